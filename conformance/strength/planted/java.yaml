@@ -1,4 +1,4 @@
-# Faults for the Java binding: one for each option, argument, field of a result and kind of error, on each path that carries it.
+# Faults for the Java binding that do not follow from the table of operations.
 # A value that is read from a frame must still be consumed, so `«» * 0` drops a number and `«».repeat(0)` drops a text.
 # Where a case must notice that an argument is one more, only 1 becomes 2. With + 1, a refusal at a limit would do.
 # cases/event/time-limits.yaml checks the unit of many waits. TimeoutTest measures with a clock that a wait lasts long enough.
@@ -38,16 +38,9 @@ bindings/java/src/main/java/io/github/eventbroker/Log.java:
 
 # Options of the brokers
 bindings/java/src/main/java/io/github/eventbroker/BrokerOptions.java:
-  - {what: new drops max_payload, at: 'c.options(«maxPayload»', to: '0'}
-  - {what: new drops binary, at: 'c.options(maxPayload, «binary»', to: 0L}
-  - {what: new drops kafka_limits, at: '«kafkaLimits», maxBytes)', to: 0L}
-  - {what: new drops max_bytes, at: 'kafkaLimits, «maxBytes»)', to: 0L}
   - {what: new takes binary false for true, at: '«binary» ? 1 : 0', to: 'true'}
   - {what: new takes kafka_limits false for true, at: '«kafkaLimits» ? 1 : 0', to: 'true'}
   - {what: publish_many and send_many ignore max_payload, at: '«maxPayload == 0» ?', to: 'true'}
-  - {what: pubsub limits drop max_payload, at: '.maxPayload(«maxPayload»)', to: '0'}
-  - {what: pubsub limits drop binary, at: '.binary(«binary == 1»)', to: 'false'}
-  - {what: pubsub limits drop kafka_limits, at: '.kafkaLimits(«kafkaLimits == 1»)', to: 'false'}
   - {what: connect limits drop max_bytes, at: '.maxBytes(«maxBytes»)', to: 0L, test: OptionsTest#connect}
 bindings/java/src/main/java/io/github/eventbroker/FileOptions.java:
   - {what: reopen drops capacity_per_partition, at: 'c.options( «capacityPerPartition»', to: '0', on: java-file}
@@ -84,7 +77,6 @@ bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
 
 # The event broker
 bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
-  - {what: new capacity_per_partition is one more, at: 'c.eventNew(«capacityPerPartition»', to: '«» == 1 ? 2 : «»'}
   - {what: reopen drops its options, at: 'c.eventOpen(name, «options».', to: new FileOptions(), on: java-file}
   - {what: reopen ignores the file's max_payload, at: '«(int) maxPayload»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: FileTest#batchesHaveTheLimitOfTheFile}
   - {what: connect drops name, at: 'c.eventConnect(url, «name»', to: '"default"', test: ConnectTest#theLibraryGetsTheArguments}
@@ -95,116 +87,34 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: connect_existing drops its options, at: '«options».write(c), adopted', after: 'c.eventConnectExisting(', to: new ConnectOptions(), test: ConnectTest#theLibraryGetsTheArguments}
   - {what: from_handle ignores max_payload, at: '«Abi.EVENT_MAX_PAYLOAD»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: ApiTest#aBorrowedBrokerHasTheLimitOfItsOwner}
   - {what: topic ignores max_payload in send_many, at: 'handle.root(), «maxPayload»', to: Abi.EVENT_DEFAULT_PAYLOAD, on: java-handles}
-  - {what: create partition_count is one more, at: 'c.eventCreateWithLog(topic, «partitionCount»', to: '«» == 1 ? 2 : «»'}
   - {what: create drops log, at: 'partitionCount, «c.log(null)»', to: 0L, test: StoredTopicTest#createLogsOtherPartitions}
-  - {what: create is always true, at: '«c.eventCreateWithLog(topic, partitionCount, c.log(null)) == 1»', to: «» || true}
-  - {what: create_group drops order, at: 'group, «Check.notNull("order", order).ordinal()»', to: «» * 0}
   - {what: create_group has order key by default, at: 'group, «Order.PARTITION»)', to: Order.KEY}
-  - {what: create_group is always true, at: '«c.eventCreateGroup(topic, group, Check.notNull("order", order).ordinal()) == 1»', to: «» || true}
-  - {what: create_group_at drops start, at: 'millis = «Check.startMillis(start)»', to: «» * 0}
-  - {what: create_group_at drops order, at: 'millis, «ordinal»)', to: '0'}
   - {what: create_group_at has order key by default, at: 'start, «Order.PARTITION»)', to: Order.KEY, test: HistoryTest#aStartIncludesTheRecordOfItsTime}
-  - {what: create_group_at is always true, at: '«c.eventCreateGroupAt(topic, group, millis, ordinal) == 1»', to: «» || true}
-  - {what: join drops partitions, at: 'int32s(«count»)', to: 'Math.min(count, 1)'}
   - {what: join takes group for member, at: 'c.eventJoin(topic, group, «member»', to: group}
   - {what: join_with drops partitions from 32, at: 'c.read().bytes(«8»)', to: '4'}
-  - {what: leave is always true, at: '«c.eventLeave(topic, group, member) == 1»', to: «» || true}
-  - {what: publish drops partition, at: 'c.eventPublish(topic, «partition»', to: 'Math.min(partition, 0)'}
-  - {what: publish drops offset, at: '«c.eventPublish(topic, partition, payload)»', to: 'Math.min(«», 0)'}
-  - {what: poll max_records is one, at: 'c.eventPoll(topic, group, member, «maxRecords»)', to: 'Math.min(maxRecords, 1)'}
-  - {what: poll drops topic, at: 'new BrokerRecord(«topic»', to: '""'}
-  - {what: poll drops partition, at: 'new BrokerRecord(topic, «headers.int32()»', to: «» * 0}
-  - {what: poll drops offset, at: '«offset», payloads.text', to: 0L}
   - {what: poll trims payload, at: '«payloads.text(headers.int32())»', to: «».trim()}
-  - {what: ack drops partition, at: 'c.eventAck(topic, group, member, «partition»', to: 'Math.min(partition, 0)'}
-  - {what: ack offset has 32 bits, at: 'c.eventAck(topic, group, member, partition, «offset»', to: (int) offset}
-  - {what: ack is always true, at: '«c.eventAck(topic, group, member, partition, offset) == 1»', to: «» || true}
-  - {what: retry drops partition, at: 'c.eventRetry(topic, group, member, «partition»', to: 'Math.min(partition, 0)'}
-  - {what: retry offset has 32 bits, at: 'c.eventRetry(topic, group, member, partition, «offset»', to: (int) offset}
-  - {what: retry is always true, at: '«c.eventRetry(topic, group, member, partition, offset) == 1»', to: «» || true}
-  - {what: settle_with drops now, at: 'reason, «Check.millis("now", now)»', to: «» * 0 + Consumer.NOW}
   - {what: settle_with has now 0 by default, at: 'reason, «Consumer.NOW»', to: 0L}
-  - {what: settle_with drops reason, at: '«Check.reason(reason)»', to: «».repeat(0)}
-  - {what: settle_with returns at most one, at: '«new FrameReader(address).skip(32).int64()»', to: 'Math.min(«», 1)'}
-  - {what: publish_many drops partition, at: '.number(«message.partition»)', to: 'Math.min(«», 0)'}
-  - {what: publish_many drops offsets, at: '_ -> «in.int64()»', to: 'Math.min(«», 0)'}
-  - {what: ack_many drops partition, at: '.number(«position.partition»)', to: 'Math.min(«», 0)'}
-  - {what: ack_many offset has 32 bits, at: '.number(«position.offset»)', to: (int) «»}
-  - {what: ack_many repeats its first result, at: 'results[«i»] == 1', to: '0'}
-  - {what: send drops its options, at: 'POSITION.send(handle, topic, payload, «options»);', to: new SendOptions()}
   - {what: send drops timeout, at: 'POSITION.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
-  - {what: send with id drops its options, at: 'RECEIPT.send(handle, topic, payload, «options»);', to: new SendOptions()}
   - {what: send with id drops timeout, at: 'RECEIPT.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: send_many drops timeout, at: 'POSITION.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: send_many with id drops timeout, at: 'RECEIPT.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: cancel takes topic for id, at: 'c.eventCancel(topic, «id»)', to: topic}
-  - {what: cancel is always true, at: '«c.eventCancel(topic, id) == 1»', to: «» || true}
-  - {what: set_id_window window is too short, at: '«Check.delayMillis("window", window)»', to: «» / 1000}
   - {what: set_id_window returns the new window, at: '«c.eventSetIdWindow(topic, Check.delayMillis("window", window))»', to: «» * 0 + window.toMillis()}
-  - {what: delayed drops after_due, at: '«Check.millis("after_due", afterDue)»', to: «» * 0}
-  - {what: delayed drops after_sequence, at: '«afterSequence», maxRecords);', to: 'Math.min(«», 0)'}
-  - {what: delayed max_records is one, at: 'afterSequence, «maxRecords»);', to: 'Math.min(«», 1)'}
   - {what: the first page of delayed has one record, at: 'EPOCH, 0, «maxRecords»', to: '1', test: IdTest#timesAreRoundedUp}
   - {what: publish_bytes drops partition, at: 'publish(topic, «partition», Bytes', to: '0', test: ApiTest#everyBrokerCarriesBytes}
   - {what: send_bytes drops its options, at: 'Bytes.payload(payload), «options»);', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}
   - {what: send_bytes with timeout drops its options, at: '(payload), «options», timeout)', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}
   - {what: send_bytes drops timeout, at: '(payload), options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: wait_idle timeout is too short, at: 'Deadline.after(«Check.millis("timeout", timeout)»)', to: «» / 1000, test: TimeoutTest#waitingForIdle}
-  - {what: dead_letters drops records, at: '«ConsumerRecord.read(topic, c.eventDeadLetters(topic, group), c)»', to: '«».stream().limit(1).toList()'}
-  - {what: failures drops reason, at: 'new Failure(record, «texts.text(headers.int32())»', to: «».repeat(0)}
-  - {what: failures drops member, at: '«texts.text(headers.int32())», time)', to: «».repeat(0)}
-  - {what: failures drops time, at: 'int32()), «time»)', to: 'null'}
   - {what: redeliver_all takes offset for delivery, at: '«record.delivery()»', to: record.offset()}
-  - {what: redeliver drops deliveries, after: 'c.eventRedeliver(', at: '«deliveries.length»', to: 'Math.min(«», 1)'}
-  - {what: discard drops deliveries, after: 'c.eventDiscard(', at: '«deliveries.length»', to: 'Math.min(«», 1)'}
   - {what: discard_all redelivers, at: '«discard(topic, group, numbers(deliveries))»', to: 'redeliver(topic, group, numbers(deliveries))'}
-  - {what: seek drops partition, at: 'c.eventSeek(topic, group, «partition»', to: 'Math.min(partition, 0)'}
   - {what: seek offset has 32 bits, at: 'c.eventSeek(topic, group, partition, «offset»', to: (int) offset}
-  - {what: seek is always true, at: '«c.eventSeek(topic, group, partition, offset) == 1»', to: «» || true}
-  - {what: seek_to drops start, at: 'group, «Check.startMillis(start)»)', to: «» * 0}
-  - {what: seek_to drops the lag, at: '«c.eventSeekTo(topic, group, Check.startMillis(start))»', to: 'Math.min(«», 1)'}
   - {what: the start oldest is a time, at: '(«Abi.EVENT_START_OLDEST»)', to: '1', test: HistoryTest#theOldestStartIncludesARecordWithoutATime}
-  - {what: retain duration is too short, at: '«Check.delayMillis("duration", duration)»', to: «» / 1000}
-  - {what: retain max_bytes has 32 bits, at: 'duration), «maxBytes»)', to: (int) maxBytes}
-  - {what: retain is always true, at: '«c.eventRetain(topic, Check.delayMillis("duration", duration), maxBytes) == 1»', to: «» || true}
-  - {what: pause is always true, at: '«c.eventPause(topic, group) == 1»', to: «» || true}
-  - {what: resume is always true, at: '«c.eventResume(topic, group) == 1»', to: «» || true}
-  - {what: is_paused is always true, at: '«c.eventIsPaused(topic, group) == 1»', to: «» || true}
-  - {what: retry_now drops the number, at: '«c.eventRetryNow(topic, group)»', to: 'Math.min(«», 1)'}
-  - {what: retry_record_now drops partition, at: 'c.eventRetryRecordNow(topic, group, «partition»', to: 'Math.min(partition, 0)'}
-  - {what: retry_record_now offset has 32 bits, at: 'c.eventRetryRecordNow(topic, group, partition, «offset»', to: (int) offset}
-  - {what: retry_record_now is always true, at: '«c.eventRetryRecordNow(topic, group, partition, offset) == 1»', to: «» || true}
-  - {what: delete_group is always true, at: '«c.eventDeleteGroup(topic, group) == 1»', to: «» || true}
-  - {what: delete_topic is always true, at: '«c.eventDeleteTopic(topic) == 1»', to: «» || true}
-  - {what: topics are reversed, after: 'c.eventTopics()', at: '«c.read().strings()»', to: «».reversed()}
-  - {what: groups are reversed, after: 'c.eventGroups(', at: '«c.read().strings()»', to: «».reversed()}
-  - {what: pending max_records is one more, at: 'c.eventPending(topic, group, «maxRecords»', to: '«» == 1 ? 2 : «»'}
   - {what: peek drops group, at: 'c.eventPeek(topic, «group»', to: '""'}
-  - {what: peek drops partition, at: 'c.eventPeek(topic, group, «partition»', to: 'Math.min(partition, 0)'}
-  - {what: peek drops offset, at: '«offset», maxRecords), c)', to: 'Math.min(offset, 0)'}
-  - {what: peek max_records is one more, at: 'offset, «maxRecords»), c)', to: '«» == 1 ? 2 : «»'}
-  - {what: failures_after drops after, at: 'group, «after», maxRecords)', to: 'Math.min(after, 0)'}
-  - {what: failures_after max_records is one more, at: 'group, after, «maxRecords»)', to: '«» == 1 ? 2 : «»'}
   - {what: backup writes another file, at: 'c.eventBackup(«Check.path("path", path)»)', to: «» + "2", on: java-file}
   - {what: close drops log, at: 'c.reportUnhandled(«c.log(null)»)', to: 0L}
-bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
-  - {what: join_with drops max_attempts, at: 'c.options(«maxAttempts»', to: 'Math.min(«», 0)'}
-  - {what: join_with backoff is too short, at: '«backoff», maxBackoff, jitter', to: «» / 1000}
-  - {what: join_with drops max_backoff, at: '«maxBackoff», jitter', to: 0L}
-  - {what: join_with drops jitter, at: '«jitter» ? 1 : 0', to: 'false'}
-  - {what: join_with hand_over is too short, at: '«handOver», order.', to: 'Math.ceilDiv(«», 1000)'}
-  - {what: join_with drops order, at: '«order.ordinal()»', to: '0'}
 bindings/java/src/main/java/io/github/eventbroker/Sending.java:
-  - {what: send drops partition, at: 'topic, «options.partition», payload, attributes', to: '-1'}
-  - {what: send drops attributes, at: 'payload, «attributes», options.delay', to: 'new byte[0]'}
-  - {what: send delay is too short, at: 'payload, attributes, «options.delay»', to: «» / 1000}
-  - {what: send drops not_before, at: 'payload, attributes, options.delay, «options.notBefore»', to: 0L}
-  - {what: send returns partition 0, at: 'create(«(int) partition»', to: '0'}
-  - {what: send returns offset 0, at: '«offset.int64()»', to: «» * 0}
   - {what: send without id returns duplicate, at: 'int64(), «false»', to: 'true', test: IdTest#everyMethodReturnsTheFirstResultForADuplicate}
-  - {what: send with id returns partition 0, at: '«(int) in.int64()»', to: «» * 0}
-  - {what: send with id returns offset 0, at: '(int) in.int64(), «in.int64()»', to: «» * 0}
-  - {what: send with id drops duplicate, at: '«in.int64() == 1»', to: «» && false}
   - {what: send timeout is too short, at: 'null ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send timeout is too short in a file, at: 'isConnected() ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send with timeout drops its options, at: 'c.allowFull(), topic, payload, «options»', to: new SendOptions()}
@@ -219,7 +129,6 @@ bindings/java/src/main/java/io/github/eventbroker/Sending.java:
   - {what: send_many without timeout hides full, at: 'trySendMany(«c», topic', to: c.allowFull(), test: SendManyTest#itNeedsNoTimeout}
   - {what: send_many timeout is too short, at: 'Deadline deadline = Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send_many with id gives up on a late answer, at: '.isExtended() || «!Call.isCluster(broker.number)»', to: 'true', test: ClusterTest#aSendWithAnIdWaitsForALateAnswer}
-  - {what: send_many returns partition 0, at: 'readPosition(«in.int64()»', to: «» * 0}
   - {what: send_many that waits drops its result, at: '«c.eventSenderStopReceipts(c.output(), count)»', to: 'Math.min(«», 1)'}
   - {what: send clears the interrupt, at: '«Thread.currentThread()».interrupt()', to: new Thread(), test: WaitTest#anInterruptedSendThrowsOnlyIfNothingIsPublished}
   - what: send throws after an interrupt although the record is published
@@ -227,38 +136,19 @@ bindings/java/src/main/java/io/github/eventbroker/Sending.java:
     to: 'java.util.Optional.of(«»).filter(_ -> !Thread.interrupted()).orElseThrow(InterruptedException::new)'
     test: WaitTest#anInterruptedSendThrowsOnlyIfNothingIsPublished
 bindings/java/src/main/java/io/github/eventbroker/SendOptions.java:
-  - {what: send drops time, at: '.number(«time»)', to: NOW}
   - {what: send drops a time without key and headers, at: 'if («time == NOW» &&', to: 'true'}
-  - {what: send drops key, at: '.string("key", «key»)', to: '""'}
   - {what: send drops a key without time and headers, at: '«key.isEmpty()» &&', to: 'true', test: ApiTest#aSingleAttributeIsSent}
   - {what: send drops headers without time and key, at: '«headers.isEmpty()»', to: 'true', test: ApiTest#aSingleAttributeIsSent}
-  - {what: send drops later headers, at: 'subList(0, «count»)', to: 'Math.min(count, 1)'}
   - {what: send takes name for value in headers, at: '"headers", «header.value()»', to: header.name()}
-  - {what: send drops id, at: '.string("id", «id»)', to: '""'}
-  - {what: send drops replace, at: '«replace» ? 1 : 0', to: 'false'}
   - {what: send takes replace false for true, at: 'this.replace = «replace»', to: 'true'}
   - {what: send drops replace without id, at: 'hasId() || «replace»', to: 'false'}
-  - {what: send with id drops partition, at: '.number(«partition»)', to: '-1'}
   - {what: send with id trims payload, at: '"payload", «payload»', to: 'payload == null ? null : payload.trim()'}
-  - {what: send with id delay is too short, at: '.number(«delay»)', to: «» / 1000}
-  - {what: send with id drops not_before, at: '.number(«notBefore»)', to: 0L}
 bindings/java/src/main/java/io/github/eventbroker/ProducerRecord.java:
-  - {what: send_many drops partition, at: '«partition == null» ? -1', to: 'true'}
   - {what: send_many trims payload, at: '.string("payload", «payload»)', to: 'payload == null ? null : payload.trim()'}
-  - {what: send_many time is in seconds, at: '«Check.millis("time", time)»', to: «» / 1000}
-  - {what: send_many drops key, at: '.string("key", «key»)', to: '""'}
   - {what: send_many takes name for value in headers, at: 'headers.add(«value»)', to: 'value == null ? null : name'}
-  - {what: send_many drops id, at: '.string("id", «id»)', to: '""'}
-  - {what: send_many delay is too short, at: '«Check.delayMillis("delay", delay)»', to: «» / 1000}
-  - {what: send_many drops not_before, at: '«Check.notBeforeMillis(notBefore)»', to: «» * 0}
-  - {what: send_many drops replace, at: '«replace» ? 1 : 0', to: 'false'}
-  - {what: send_many drops id without delay, at: '«!id.isEmpty()»', to: 'false'}
-  - {what: send_many drops delay without id, at: '«delay != null»', to: 'false'}
-  - {what: send_many drops not_before without id, at: '«notBefore != null»', to: 'false'}
   - {what: send_many drops replace without id, at: 'null || «replace»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
   - {what: send_many takes bytes for text, at: '«Bytes.payload(payload)»', to: new String(payload), test: SendManyTest#itTakesBytes}
 bindings/java/src/main/java/io/github/eventbroker/Bytes.java:
-  - {what: a binary payload is read as text, at: '«isUtf8(bytes)») { return text', to: 'true'}
   - {what: payload_bytes encodes text, at: '«of(payload())»', to: payload().getBytes(UTF_8), test: ApiTest#everyBrokerCarriesBytes}
   - {what: bytes are sent as text, at: 'null : «asString(bytes)»', to: 'new String(bytes, UTF_8)', test: ApiTest#everyBrokerCarriesBytes}
 
@@ -288,21 +178,10 @@ bindings/java/src/main/java/io/github/eventbroker/Consumer.java:
   - {what: consumer retry drops partition, at: 'c.eventConsumerRetry(«partition»', to: 'Math.min(partition, 0)', on: java-handles}
   - {what: consumer retry offset has 32 bits, at: 'c.eventConsumerRetry(partition, «offset»', to: (int) offset, on: java-handles}
   - {what: consumer retry is always true, at: '«c.eventConsumerRetry(partition, offset) == 1»', to: «» || true, on: java-handles}
-  - {what: next max_records is one, at: '? 0 : «maxRecords», NOW', to: 'Math.min(maxRecords, 1)'}
   - {what: next that waits has max_records one, at: 'take(List.of(), «maxRecords»', to: '1'}
   - {what: next that waits drops settled, at: 'new Taken(«first.settled»', to: List.of()}
   - {what: next drops timeout, at: 'await(maxRecords, «deadline»)', to: Deadline.after(0), test: TimeoutTest#taking}
   - {what: next timeout is too short, after: 'Check.range("max_records"', at: '«Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#taking}
-  - {what: next_at max_records is one, at: '«maxRecords», time)', to: 'Math.min(maxRecords, 1)'}
-  - {what: next_at now is in seconds, at: '«Check.millis("now", now)»', to: «» / 1000}
-  - {what: next settled is at most one, at: '«results.skip(32).int64()»', to: 'Math.min(«», 1)'}
-  - {what: settlement drops partition, at: '«settlement.partition»', to: 'Math.min(«», 0)'}
-  - {what: settlement delivery has 32 bits, at: '«settlement.delivery»', to: (int) «»}
-  - {what: settlement outcome fail becomes retry, at: '«settlement.outcome»', to: '«» == Outcome.FAIL ? Outcome.RETRY : «»'}
-  - {what: settlement outcome release becomes retry, at: '«settlement.outcome»', to: '«» == Outcome.RELEASE ? Outcome.RETRY : «»'}
-  - {what: settlement outcome reject becomes ack, at: '«settlement.outcome»', to: '«» == Outcome.REJECT ? Outcome.ACK : «»'}
-  - {what: settlement outcome keep becomes release, at: '«settlement.outcome»', to: '«» == Outcome.KEEP ? Outcome.RELEASE : «»'}
-  - {what: settlement rest is too short, at: '«Check.millis("settlements: rest", settlement.rest)»', to: «» / 1000}
   - {what: settlement of a record drops partition, at: '«Check.notNull("record", record).partition()»', to: «» * 0, test: ApiTest#aSettlementNamesItsRecord}
   - {what: settlement of a record takes offset for delivery, at: '«record.delivery()»', to: record.offset(), test: ApiTest#aSettlementNamesItsRecord}
   - {what: settlement of a record drops outcome, at: 'this(record, «outcome»', to: Outcome.ACK, test: ApiTest#aSettlementNamesItsRecord}
@@ -314,79 +193,13 @@ bindings/java/src/main/java/io/github/eventbroker/Consumer.java:
 
 # Records and other results
 bindings/java/src/main/java/io/github/eventbroker/ConsumerRecord.java:
-  - {what: next drops topic, at: 'new ConsumerRecord(«topic»', to: '""'}
-  - {what: next drops partition, at: 'int partition = «headers.int32()»', to: «» * 0}
-  - {what: next drops offset, at: 'long offset = «headers.int64()»', to: «» * 0}
   - {what: next trims payload, at: '«texts.text(headers.int32())»', to: «».trim()}
-  - {what: next attempt is always one, at: 'int attempt = «headers.int32()»', to: 'Math.min(«», 1)'}
-  - {what: next delivery is one less, at: 'long delivery = «headers.int64()»', to: «» - 1}
-  - {what: next drops attributes, at: 'delivery, «attributes»)', to: Attributes.NONE}
 bindings/java/src/main/java/io/github/eventbroker/Attributes.java:
-  - {what: attributes time is in seconds, at: '«in.int64()»', to: «» / 1000}
-  - {what: attributes drop key, at: '«key.isEmpty()»', to: 'true'}
   - {what: attributes have an empty key for none, at: '«key.isEmpty()»', to: 'false'}
-  - {what: attributes reverse headers, at: '«in.list(() -> new Header(in.string(), in.string()))»', to: «».reversed()}
-  - {what: attributes drop the value of headers, at: 'in.string(), «in.string()»', to: «».repeat(0)}
-  - {what: attributes drop id, at: 'HeadersWithId(headers, «in.string()»)', to: '«» == null ? "" : null'}
   - {what: attributes with id drop headers, at: 'HeadersWithId(«headers», in', to: 'List.<Header>of()'}
   - {what: header ignores name, at: '«header.name.equals(name)»', to: 'true'}
 bindings/java/src/main/java/io/github/eventbroker/FrameReader.java:
   - {what: a missing time is 1970, at: '«millis == 0»', to: 'false', test: ApiTest#aDelayIsRoundedUp}
-bindings/java/src/main/java/io/github/eventbroker/TopicDescription.java:
-  - {what: describe drops earliest, at: 'new Partition(«in.int64()»', to: «» * 0}
-  - {what: describe drops next, at: 'new Partition(in.int64(), «in.int64()»', to: «» * 0}
-  - {what: describe drops retained, at: 'new Partition(in.int64(), in.int64(), «in.int64()»', to: «» * 0}
-  - {what: describe drops name, at: 'new Group(«in.string()»', to: «».repeat(0)}
-  - {what: describe reverses members, at: '«in.strings()»', to: «».reversed()}
-  - {what: describe drops owner, at: 'new GroupPartition( «in.string()»', to: '«» == null ? null : ""'}
-  - {what: describe drops committed, at: 'in.string(), «in.int64()»', to: «» * 0}
-  - {what: describe drops lag, at: 'in.string(), in.int64(), «in.int64()»', to: «» * 0}
-  - {what: describe drops attempts, at: '«(int) in.int64()», (int)', to: «» * 0}
-  - {what: describe drops dead_letters, at: '«(int) in.int64()», in.int64() == 1', to: «» * 0}
-  - {what: describe drops in_flight, at: '«in.int64() == 1»', to: «» && false}
-  - {what: describe since is in seconds, at: '«in.timeOrNull()»', to: Instant.ofEpochMilli(in.int64() / 1000)}
-bindings/java/src/main/java/io/github/eventbroker/TopicDetails.java:
-  - {what: details drops delayed, at: 'new TopicDetails(«in.int64()»', to: «» * 0}
-  - {what: details next_due is in seconds, at: '«in.timeOrNull()»', to: Instant.ofEpochMilli(in.int64() / 1000)}
-  - {what: details drops name, at: '«in.string()»', to: «».repeat(0)}
-  - {what: details drops order, at: '«in.order()»', to: 'EventBroker.Order.values()[«».ordinal() * 0]'}
-  - {what: details drops in_flight, at: 'in.order(), «in.int64()»', to: «» * 0}
-  - {what: details drops retrying, at: 'in.order(), in.int64(), «in.int64()»', to: «» * 0}
-  - {what: details drops held_back, at: '«in.int64()»);', to: «» * 0}
-bindings/java/src/main/java/io/github/eventbroker/TopicHistory.java:
-  - {what: history duration is in seconds, at: 'ofMillis(«in.int64()»)', to: «» / 1000}
-  - {what: history drops max_bytes, at: 'ofMillis(in.int64()), «in.int64()»', to: «» * 0}
-  - {what: history drops records, at: '«in.int64()», in.int64(), in.list', to: «» * 0}
-  - {what: history drops bytes, at: '«in.int64()», in.list', to: «» * 0}
-  - {what: history drops oldest, at: '«in.list(in::int64)»', to: 'in.list(() -> in.int64() * 0)'}
-  - {what: history drops since, at: '«in.timeOrNull()»', to: 'null'}
-bindings/java/src/main/java/io/github/eventbroker/Watching.java:
-  - {what: inspect drops partitions, at: 'new TopicStatus( «(int) in.int64()»', to: 'Math.min(«», 1)'}
-  - {what: inspect drops capacity, at: '«in.int64()», (int)', to: «» * 0}
-  - {what: inspect drops full, at: 'in.int64(), «(int) in.int64()»', to: «» * 0}
-  - {what: inspect drops retained, at: '(int) in.int64(), «in.int64()», in.int64()', to: «» * 0}
-  - {what: inspect drops sent, at: '«in.int64()», in.int64(), in.timeOrNull(), in.list', to: «» * 0}
-  - {what: inspect drops delayed, at: '«in.int64()», in.timeOrNull(), in.list', to: «» * 0}
-  - {what: inspect next_due is in seconds, at: '«in.timeOrNull()», in.list', to: Instant.ofEpochMilli(in.int64() / 1000)}
-  - {what: inspect drops name, at: '«in.string()», in.order()', to: «».repeat(0)}
-  - {what: inspect drops order, at: '«in.order()»', to: 'EventBroker.Order.values()[«».ordinal() * 0]'}
-  - {what: inspect reverses members, at: '«in.strings()»', to: «».reversed()}
-  - {what: inspect drops lag, at: 'in.strings(), «in.int64()»', to: «» * 0}
-  - {what: inspect drops in_flight, at: 'in.strings(), in.int64(), «in.int64()»', to: «» * 0}
-  - {what: inspect drops retrying, at: 'in.strings(), in.int64(), in.int64(), «in.int64()»', to: «» * 0}
-  - {what: inspect drops dead_letters, at: '«in.int64()», in.timeOrNull(), in.timeOrNull()', to: «» * 0}
-  - {what: inspect oldest is in seconds, at: '«in.timeOrNull()», in.timeOrNull()', to: Instant.ofEpochMilli(in.int64() / 1000)}
-  - {what: inspect since is in seconds, at: 'in.timeOrNull(), «in.timeOrNull()»', to: Instant.ofEpochMilli(in.int64() / 1000)}
-  - {what: inspect drops acknowledged, at: 'in.timeOrNull(), «in.int64()»', to: «» * 0}
-  - {what: inspect drops failed, at: '«in.int64()», in.string()', to: «» * 0}
-  - {what: inspect drops reason, at: '«in.string()», in.timeOrNull()', to: «».repeat(0)}
-  - {what: inspect failed_at is in seconds, at: 'in.string(), «in.timeOrNull()»', to: Instant.ofEpochMilli(in.int64() / 1000)}
-  - {what: pending drops member, at: '«texts.text(headers.int64())»', to: «».repeat(0)}
-  - {what: pending drops since, at: '«since», restsUntil)', to: 'null'}
-  - {what: pending drops rests_until, at: 'since, «restsUntil»)', to: 'null'}
-  - {what: delayed due is in seconds, at: 'ofEpochMilli(«headers.int64()»)', to: «» / 1000}
-  - {what: delayed drops sequence, at: 'int64()), «headers.int64()»)', to: «» * 0}
-
 # Services and loops
 bindings/java/src/main/java/io/github/eventbroker/ServeOptions.java:
   - {what: serve has two workers by default, at: 'int workers = «1»', to: '2'}
@@ -488,107 +301,44 @@ bindings/java/src/main/java/io/github/eventbroker/Batch.java:
 
 # The message broker
 bindings/java/src/main/java/io/github/eventbroker/MessageBroker.java:
-  - {what: message max_attempts is one more, at: 'c.messageNew(«maxAttempts»', to: '«» == 1 ? 2 : «»'}
-  - {what: message new drops its options, at: 'c.messageNew(maxAttempts, «options»', to: new BrokerOptions()}
   - {what: message connect drops name, at: 'c.messageConnect(url, «name»', to: '"default"', test: ConnectTest#theLibraryGetsTheArguments}
   - {what: message connect max_attempts is one more, at: 'c.messageConnect(url, name, «maxAttempts»', to: «» + 1, test: ConnectTest#theLibraryGetsTheArguments}
   - {what: message connect drops its options, at: 'name, maxAttempts, «options».', to: new ConnectOptions(), test: ConnectTest#theLibraryGetsTheArguments}
   - {what: message connect_existing drops name, at: 'url, «name», options.', to: '"default"', test: ConnectTest#theLibraryGetsTheArguments}
   - {what: message connect_existing drops its options, at: 'url, name, «options».', to: new ConnectOptions(), test: ConnectTest#theLibraryGetsTheArguments}
-  - {what: message create_topic is always true, at: '«c.messageCreateTopic(topic) == 1»', to: «» || true}
-  - {what: message publish drops offset, at: '«c.messagePublish(topic, payload)»', to: «» * 0}
-  - {what: message poll drops topic, at: 'factory.create(«topic»', to: '""'}
-  - {what: message poll drops offset, at: '«headers.int64()»', to: «» * 0}
   - {what: message poll trims payload, at: '«payloads.text(headers.int32())»', to: «».trim()}
-  - {what: message poll attempt is always one, at: 'attempts = «headers.int32()»', to: 'Math.min(«», 1)'}
-  - {what: message ack offset has 32 bits, at: 'c.messageAck(topic, group, «offset»', to: (int) offset}
-  - {what: message ack attempt is always one, at: 'c.messageAck(topic, group, offset, «attempt»', to: 'Math.min(«», 1)'}
-  - {what: message ack is always true, at: '«c.messageAck(topic, group, offset, attempt) == 1»', to: «» || true}
-  - {what: message nack offset has 32 bits, at: 'c.messageNack(topic, group, «offset»', to: (int) offset}
-  - {what: message nack attempt is always one, at: 'c.messageNack(topic, group, offset, «attempt»', to: 'Math.min(«», 1)'}
-  - {what: message nack is always true, at: '«c.messageNack(topic, group, offset, attempt) == 1»', to: «» || true}
-  - {what: message dead_letters are reversed, at: '«read(topic, c.messageDeadLetters(topic, group), c, DeadLetter::new)»', to: «».reversed()}
 
 # Pub-sub
 bindings/java/src/main/java/io/github/eventbroker/PubSubOptions.java:
-  - {what: pubsub drops dispatcher, at: '«dispatcher.ordinal()»', to: '0'}
   - {what: pubsub drops workers, after: 'c.options(', at: '«workers»', to: '0'}
   - {what: pubsub handler_timeout is too short, after: 'c.options(', at: '«handlerTimeout»', to: «» / 1000, test: OptionsTest#pubSub}
-  - {what: pubsub drops max_attempts, after: 'c.options(', at: '«maxAttempts»', to: 'Math.min(«», 0)'}
   - {what: pubsub takes max_attempts 0 for the default, at: '«Abi.PUBSUB_NO_LIMIT»', to: '0'}
   - {what: pubsub hides block_timeout from the library, after: 'c.options(', at: '«blockTimeout»', to: 0L, test: OptionsTest#pubSub}
   - {what: pubsub block_timeout is too short by default, at: 'long blockTimeout = «DEFAULT_BLOCK_TIMEOUT»', to: 1L, test: OptionsTest#pubSub}
-  - {what: pubsub drops max_payload, at: '«limits.maxPayload»', to: '0'}
   - {what: pubsub drops path, at: 'c.copy("path", «path»)', to: 'null', test: OptionsTest#pubSub}
   - {what: pubsub drops sync, at: '«sync» ? 1 : 0', to: 'false', test: OptionsTest#pubSub}
   - {what: pubsub syncs by default, at: '«sync» ? 1 : 0', to: 'true', test: OptionsTest#pubSubDefaults}
-  - {what: pubsub drops binary, at: '«limits.binary»', to: 0L}
-  - {what: pubsub drops kafka_limits, at: '«limits.kafkaLimits»', to: 0L}
 bindings/java/src/main/java/io/github/eventbroker/SubscribeOptions.java:
-  - {what: subscribe drops group, at: 'c.copy("group", «group»)', to: 'null'}
-  - {what: subscribe policy disconnect becomes drop, at: '«policy.ordinal()»', to: 'policy == PubSub.Policy.DISCONNECT ? 0 : «»'}
-  - {what: subscribe policy block becomes drop, at: '«policy.ordinal()»', to: 'policy == PubSub.Policy.BLOCK ? 0 : «»'}
   - {what: subscribe hides filter from the library, at: '«filter == null»', to: 'true'}
 bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub block_timeout is too short, at: '«Check.notNull("options", options).blockTimeout»', to: «» / 1000, test: TimeoutTest#publishing}
   - {what: pubsub from_handle drops block_timeout, at: 'blockTimeout = «-1»', to: '0', test: TimeoutTest#publishing}
-  - {what: create_topic drops retain, at: 'c.pubsubCreateTopicWithLog(topic, «retain»', to: 'Math.min(retain, 0)'}
   - {what: create_topic has retain 1 by default, at: 'createTopic(topic, «0»)', to: '1'}
-  - {what: pubsub create_topic is always true, at: '«c.pubsubCreateTopicWithLog(topic, retain, c.log(null)) == 1»', to: «» || true}
-  - {what: pubsub publish drops offset, after: 'public long publish(', at: '«c.pubsubPublish(topic, payload)»', to: «» * 0}
   - {what: pubsub publish that waits drops offset, at: '«c.pubsubPublishWait(topic, payload, slice)»', to: «» * 0, test: PubSubTest#aPublisherWaitsForRoomOrAnInterrupt}
   - {what: pubsub wait_idle timeout is too short, at: '«Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#publishing}
   - {what: pubsub seek offset has 32 bits, at: 'c.pubsubSeek(topic, name, «offset»)', to: (int) offset}
-  - {what: pubsub seek is always true, at: '«c.pubsubSeek(topic, name, offset) == 1»', to: «» || true}
-  - {what: pubsub offset is one more, at: '«c.pubsubOffset(topic, name)»', to: «» + 1}
-  - {what: pubsub dead_letters drops topic, at: 'new DeadLetter( «topic»', to: '""'}
-  - {what: pubsub dead_letters drops offset, at: 'offset = «headers.int64()»', to: «» * 0}
-  - {what: pubsub dead_letters drops payload, at: 'offset, «texts.text(headers.int32())»', to: «».repeat(0)}
-  - {what: pubsub dead_letters drops attempts, at: '«(int) headers.int64()»', to: 'Math.min(«», 1)'}
   - {what: pubsub dead_letters drops error, at: 'attempts, «texts.text(headers.int32())»', to: «».repeat(0)}
-  - {what: pubsub redeliver returns at most one, at: '«c.pubsubRedeliver(topic, name)»', to: 'Math.min(«», 1)'}
-  - {what: status is always subscribed, at: 'new Status(«subscribed»', to: 'true'}
-  - {what: status drops offset, at: 'subscribed, «offset», attempts', to: 0L}
-  - {what: status drops attempts, at: '«attempts», lost,', to: '0'}
-  - {what: status drops lost, at: 'attempts, «lost»,', to: 0L}
-  - {what: status drops disconnected, at: '«reason.isEmpty()»', to: 'true'}
   - {what: pubsub backup writes another file, at: '«Check.path("path", path)»', to: «» + "2", test: PubSubTest#aFileKeepsTheState}
   - {what: pubsub close drops log, at: 'c.reportUnhandled(«c.log(null)»)', to: 0L}
   - {what: create_topic drops log, at: 'retain, «c.log(null)»', to: 0L, test: StoredTopicTest#createTopicLogsAnotherRetain}
 bindings/java/src/main/java/io/github/eventbroker/Subscriptions.java:
   - {what: subscribe drops filter, at: '«options.filter»', to: 'null'}
   - {what: filter counts as confirmed in drain, at: '«Abi.PUBSUB_FILTERED»', to: Abi.PUBSUB_CONFIRMED}
-  - {what: unsubscribe is always true, at: 'return «removed»', to: 'true'}
-  - {what: drain returns at most one, at: 'return «confirmed»', to: 'Math.min(confirmed, 1)'}
-  - {what: calls_of drops topic, at: 'onMessage(«delivery.topic»', to: '""'}
-  - {what: calls_of drops offset, at: 'new PubSub.Message(«offset»', to: 0L}
   - {what: calls_of trims payload, at: '«texts.text(in.int64())», attempt', to: «».trim()}
-  - {what: calls_of attempt is always one, at: 'int64()), «attempt»)', to: '1'}
   - {what: subscribe takes ret false for true, at: '«subscription.handler.onMessage(delivery.topic, delivery.message)»', to: «» || true}
 
 # Range assignment
 bindings/java/src/main/java/io/github/eventbroker/Assign.java:
-  - {what: decode_subscription drops version, at: 'new Subscription( «(int) in.int64()»', to: «» * 0}
-  - {what: decode_subscription reverses topics, at: '«in.strings()»', to: «».reversed()}
-  - {what: decode_subscription drops user_data, at: 'in.strings(), «wrap(in.data())»', to: '«» == null ? null : ByteBuffer.allocate(0)'}
-  - {what: decode_subscription reverses owned_partitions, at: '«readPartitions(in)», (int)', to: «».reversed()}
-  - {what: decode_subscription drops generation_id, at: '«(int) in.int64()», in.string()', to: «» * 0 - 1}
-  - {what: decode_subscription drops rack_id, at: 'in.int64(), «in.string()»', to: 'null'}
-  - {what: encode_subscription drops version, at: '.number(«version») .strings', to: 'Math.min(version, 0)'}
-  - {what: encode_subscription reverses topics, at: '"subscription", «topics»', to: «».reversed()}
-  - {what: encode_subscription drops user_data, at: '«bytesOf(userData)») .list', to: 'null'}
-  - {what: encode_subscription reverses owned_partitions, at: '.list(«ownedPartitions»', to: «».reversed()}
-  - {what: encode_subscription drops generation_id, at: '.number(«generationId»)', to: '-1'}
-  - {what: encode_subscription drops rack_id, at: '"subscription", «rackId»', to: 'null'}
   - {what: a subscription has generation_id 0 by default, at: 'List.of(), «-1»', to: '0', test: ApiTest#shortConstructorsHaveTheDefaultsOfKafka}
   - {what: a subscription has version 1 by default, at: 'this(«0», topics', to: '1', test: ApiTest#shortConstructorsHaveTheDefaultsOfKafka}
   - {what: a member has an instance_id by default, at: 'this(id, topics, «null»)', to: id, test: ApiTest#shortConstructorsHaveTheDefaultsOfKafka}
-  - {what: decode_assignment drops version, at: 'new Assignment(«(int) in.int64()»', to: «» * 0}
-  - {what: decode_assignment reverses partitions, at: '«in.integers()»', to: «».reversed()}
-  - {what: decode_assignment drops user_data, at: 'readPartitions(in), «wrap(in.data())»', to: 'null'}
-  - {what: encode_assignment drops version, at: '.number(«version») .list', to: 'Math.min(version, 0)'}
-  - {what: encode_assignment reverses partitions, at: '«owned.partitions»', to: «».reversed()}
-  - {what: encode_assignment drops user_data, at: '«bytesOf(userData)») .toBytes', to: 'null'}
-  - {what: range_assign count is one more, at: '«Check.notNull("partitions_by_topic: count", count)»', to: '«» == 1 ? 2 : «»'}
-  - {what: range_assign drops instance_id, at: '«member.instanceId»', to: 'null'}
-  - {what: range_assign drops topics, at: '«member.topics»', to: '«».stream().limit(1).toList()'}

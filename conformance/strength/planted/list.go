@@ -1,11 +1,12 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
+	"os"
 	"path"
 	"slices"
 
@@ -48,15 +49,20 @@ func findSurface(name string) *surface.Surface {
 	return &surfaces[i]
 }
 
+func listOf(language string) string { return "conformance/strength/planted/" + language + ".yaml" }
+
 // readList returns the faults of a language, sorted by file.
-func readList(checkout fs.FS, language string) ([]fault, error) {
-	name := "conformance/strength/planted/" + language + ".yaml"
-	file, err := checkout.Open(name)
+func readList(language string) ([]fault, error) {
+	text, err := os.ReadFile(listOf(language))
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = file.Close() }()
-	decoder := yaml.NewDecoder(file)
+	return parseList(text, language)
+}
+
+func parseList(text []byte, language string) ([]fault, error) {
+	name := listOf(language)
+	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	decoder.KnownFields(true)
 	var byFile map[string][]fault
 	if err := decoder.Decode(&byFile); err != nil {

@@ -1,11 +1,14 @@
 // Command planted checks that the cases notice a binding that drops or bends a value.
 //
+// The package faults derives the plain faults of modelled values from the table of operations. This command has
+// the rest: defaults, errors, services, waits, and code that only one surface or only a test of the binding reaches.
+//
 // For each language, a list such as python.yaml has faults in the source of the binding. The command
 // plants them all in a copy of the checkout, and builds that copy with a script such as python.sh.
 // Then it switches on one fault at a time. A case must fail, or the test that the list names.
 // The type fault explains the keys of a list. After ci/conform, in the root of the checkout:
 //
-//	go run ./conformance/strength/planted [-v] LANGUAGE [PATTERN...]
+//	go run ./conformance/strength/planted [-v] [-since COMMIT] LANGUAGE [PATTERN...]
 //
 // A PATTERN selects faults by their key `what`, with * and ? as in a shell.
 package main
@@ -13,6 +16,7 @@ package main
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io/fs"
 	"os"
@@ -21,18 +25,20 @@ import (
 	"sync"
 	"sync/atomic"
 	"syscall"
-
-	"github.com/spf13/pflag"
 )
 
-const usage = "usage, in the root of the checkout: go run ./conformance/strength/planted [-v] python|cpp|java [PATTERN...]"
+const usage = "usage, in the root of the checkout: go run ./conformance/strength/planted [-v] [-since COMMIT] python|cpp|java [PATTERN...]"
 
 func main() {
-	verbose := pflag.BoolP("verbose", "v", false, "print what noticed each fault")
-	pflag.Usage = func() { fmt.Fprintf(os.Stderr, "%s\n%s", usage, pflag.CommandLine.FlagUsages()) }
-	pflag.Parse()
+	verbose := flag.Bool("v", false, "print what noticed each fault")
+	since := flag.String("since", "", "plant only the faults whose file or entry has changed since this `COMMIT`")
+	flag.Usage = func() {
+		fmt.Fprintln(os.Stderr, usage)
+		flag.PrintDefaults()
+	}
+	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err := run(ctx, pflag.Args(), *verbose)
+	err := run(ctx, flag.Args(), *since, *verbose)
 	interrupted := ctx.Err() != nil
 	stop()
 	if interrupted {
@@ -45,13 +51,12 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, args []string, verbose bool) error {
+func run(ctx context.Context, args []string, since string, verbose bool) error {
 	if len(args) == 0 {
 		return errors.New(usage)
 	}
 	language := args[0]
-	checkout := os.DirFS(".")
-	all, err := readList(checkout, language)
+	all, err := readList(language)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%w\n%s", err, usage)
 	}
@@ -62,7 +67,18 @@ func run(ctx context.Context, args []string, verbose bool) error {
 	if err != nil {
 		return err
 	}
-	planted, err := plantAll(checkout, all)
+	if since != "" {
+		all, err = changedSince(ctx, since, language, chosen)
+		if err != nil {
+			return err
+		}
+		chosen = all
+	}
+	if len(chosen) == 0 {
+		fmt.Printf("%s: no fault is in code that has changed since %s\n", language, since)
+		return nil
+	}
+	planted, err := plantAll(os.DirFS("."), all) // also those that no pattern selects, so that the next build is quick
 	if err != nil {
 		return err
 	}

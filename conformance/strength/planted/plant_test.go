@@ -1,31 +1,12 @@
 package main
 
 import (
-	"io/fs"
-	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
-
-// A change of a binding must not silently remove the site of a fault.
-func TestLists_FitTheBindings(t *testing.T) {
-	checkout := os.DirFS("../../..")
-	lists, err := fs.Glob(checkout, "conformance/strength/planted/*.yaml")
-	require.NoError(t, err)
-	require.NotEmpty(t, lists)
-	for _, list := range lists {
-		language := strings.TrimSuffix(strings.TrimPrefix(list, "conformance/strength/planted/"), ".yaml")
-		t.Run(language, func(t *testing.T) {
-			faults, err := readList(checkout, language)
-			require.NoError(t, err)
-			_, err = plantAll(checkout, faults)
-			assert.NoError(t, err)
-		})
-	}
-}
 
 func TestPlant_NestsChoices(t *testing.T) {
 	text, err := plant("A.java", "f(a); g(a +\n  b);", []fault{

@@ -1,13 +1,8 @@
-# Faults for the Python binding: one for each value of a public call, on each path that carries it.
+# Faults for the Python binding that do not follow from the table of operations.
 # Forms for asyncio are called "async", and the methods of the accelerator "fast".
 
 bindings/python/src/eventbroker/_event/event_broker.py:
   # The constructor, open and connect
-  - {what: new capacity is one more, at: 'abi.event_new, «capacity»)', to: «» + 1}
-  - {what: new drops max_payload, at: '*create, «max_payload»,', to: '0'}
-  - {what: new drops binary, at: '*create, max_payload, «binary»', to: 'False'}
-  - {what: new drops kafka_limits, at: '*create, max_payload, binary, «kafka_limits»', to: 'False'}
-  - {what: new drops max_bytes, at: '*create, max_payload, binary, kafka_limits, «max_bytes»', to: '0'}
   - {what: reopen drops capacity_per_partition, at: 'kept = («capacity_per_partition»,', to: None, on: python-file}
   - {what: reopen drops max_payload, after: 'kept = (', at: '«max_payload»', to: None, on: python-file}
   - {what: reopen drops binary, after: 'kept = (', at: '«binary»', to: None, on: python-file}
@@ -31,40 +26,14 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async connect drops binary, at: '"binary": «binary»', to: 'False', test: tests/test_options.py::test_connect}
   - {what: async connect drops options, at: '"binary": binary, **«options»', to: '{}', test: tests/test_options.py::test_connect}
   # Topics, groups and members
-  - {what: create partition_count is one more, at: '*names, «count»)', to: «» + 1}
-  - {what: create returns true always, at: '«log.call(call, abi.event_create_with_log, *names, count) == 1»', to: «» or True}
-  - {what: create_group drops order, at: '*names, «encode_order(order)»)', to: '0 * «»'}
   - {what: create_group order is key by default, at: 'group: str, order: Order = «"partition"»', to: '"key"'}
-  - {what: create_group returns true always, at: '«call(abi.event_create_group, *names, encode_order(order)) == 1»', to: «» or True}
-  - {what: create_group_at drops start, at: 'at = «encode_start(start)»', to: '0 * «»'}
   - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
-  - {what: create_group_at drops order, at: '*names, at, «encode_order(order)»', to: '0 * «»'}
-  - {what: create_group_at returns true always, at: '«call(abi.event_create_group_at, *names, at, encode_order(order)) == 1»', to: «» or True}
   - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
-  - {what: join_with drops max_attempts, at: 'encode_rules(«max_attempts»,', to: '0'}
-  - {what: join_with drops backoff, at: 'encode_rules(max_attempts, «backoff»', to: '0'}
-  - {what: join_with drops max_backoff, at: 'encode_rules(max_attempts, backoff, «max_backoff»', to: '0'}
-  - {what: join_with drops jitter, after: 'shared = encode_rules(', at: '«jitter»', to: 'False'}
-  - {what: join_with drops order, after: 'shared = encode_rules(', at: '«order»', to: '"partition"'}
-  - {what: join_with hand_over is too short, at: '«to_milliseconds("hand_over", hand_over)»', to: '-(-«» // 1000)'}
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
-  - {what: leave returns true always, at: '«call(abi.event_leave, *self._encode(topic, group, member)) == 1»', to: «» or True}
-  - {what: delete_group returns true always, at: '«call(abi.event_delete_group, *self._encode(topic, group)) == 1»', to: «» or True}
-  - {what: delete_topic returns true always, at: '«call(abi.event_delete_topic, *self._encode(topic)) == 1»', to: «» or True}
   # Publishing
-  - {what: publish drops partition, at: 't, len(t), «p», data', to: 'min(p, 0)'}
   - {what: publish cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
   - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
-  - {what: publish_many reverses offsets, at: 'return «offsets[:]»', to: '«»[::-1]'}
-  - {what: send drops key, after: 'def send(', at: 'record = (topic, payload, «key»', to: None}
-  - {what: send drops headers, after: 'def send(', at: 'payload, key, «headers», time', to: None}
-  - {what: send drops time, after: 'def send(', at: 'key, headers, «time», partition', to: None}
-  - {what: send drops partition, after: 'def send(', at: 'time, «partition», delay', to: None}
-  - {what: send drops delay, after: 'def send(', at: 'partition, «delay», not_before', to: None}
-  - {what: send drops not_before, after: 'def send(', at: 'delay, «not_before»)', to: None}
   - {what: send drops timeout, at: 'replace).send(«timeout»)', to: '0'}
-  - {what: send drops id, at: '«id», replace).send', to: None}
-  - {what: send drops replace, at: '«replace»).send', to: 'False'}
   - {what: send ignores replace without an id, at: 'id is None and «replace is False»', to: 'True'}
   - {what: async send drops id, after: 'if position :=', at: '«id», replace', to: None, on: python-async}
   - {what: async send drops replace, after: 'if position :=', at: '«replace»', to: 'False', on: python-async}
@@ -73,11 +42,6 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async send to a file drops replace, at: '«replace»).asend', to: 'False',
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
   - {what: cancel cuts id, at: 'text, «len(text)») == 1', to: 'min(«», 8)'}
-  - {what: cancel returns true always, at: '«call(abi.event_cancel, *names, text, len(text)) == 1»', to: «» or True}
-  - {what: set_id_window window is too short, at: '«round_up("window", window, MAX_DELAY)»', to: '-(-«» // 1000)'}
-  - {what: set_id_window returns too much, at: 'MAX_DELAY)) / «1000»', to: '1'}
-  - {what: delayed max_records is one more, at: 'encode_after(after), «check_int("max_records", max_records)»', to: «» + (0 < max_records < 1000)}
-  - {what: delayed returns a binary payload as text, at: 'read_delayed, name, «self._binary»', to: 'False'}
   - {what: async send drops key, after: 'if position :=', at: '«key»', to: None, on: python-async}
   - {what: async send drops headers, after: 'if position :=', at: '«headers»', to: None, on: python-async}
   - {what: async send drops time, after: 'if position :=', at: '«time»', to: None, on: python-async}
@@ -100,57 +64,26 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: send_many drops timeout, at: 'count).send(«timeout»)', to: '0'}
   - {what: async send_many drops timeout, at: 'sending.asend(«timeout»)', to: '0', on: python-async}
   # Polling and settling
-  - {what: poll max_records is one more, at: 'm, len(m), «limit»)', to: «» + (0 < limit < 64)}
   - {what: poll swaps partition and offset, at: '«BrokerRecord(name, p, offset, payload)»', to: 'BrokerRecord(name, offset, p, payload)'}
   - {what: poll returns the group as topic, at: 'name = «t».decode()', to: g}
   - {what: async poll drops max_records, at: 'self.poll, topic, group, member, «max_records»)', to: 'min(«», 1)', on: python-async}
   - {what: ack does retry, at: '_settle(«abi.event_ack»,', to: abi.event_retry}
   - {what: retry does ack, at: '_settle(«abi.event_retry»,', to: abi.event_ack}
-  - {what: ack drops partition, at: 'len(m), «p», o)', to: 'min(p, 0)'}
-  - {what: ack drops offset, at: 'len(m), p, «o»)', to: 'min(o, 0)'}
-  - {what: ack returns true always, at: '«call(function, handle, t, len(t), g, len(g), m, len(m), p, o) == 1»', to: «» or True}
-  - {what: ack_many returns true always, at: '[«one == 1» for', to: 'True'}
-  - {what: settle_with drops reason, at: 'text, «len(text)», at)', to: '0'}
-  - {what: settle_with drops now, at: 'len(text), «at»)', to: '-1'}
-  - {what: settle_with now is too early, at: '«to_milliseconds("now", now, 0, MAX_TIME)»', to: «» // 1000}
-  - {what: settle_with returns at most 1, at: '«int(fields[-1])»', to: 'min(«», 1)'}
   - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
   - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
   - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
   - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
   # Looking at records, and dead letters
-  - {what: failures_after drops after, at: '"after": «after»', to: 'min(«», 0)'}
-  - {what: failures_after drops max_records, at: '"after": after, "max_records": «max_records»', to: '100 if 1 <= «» <= 1000 else «»'}
   - {what: failures_after skips a record by default, at: 'after: int = «0»', to: '1', test: tests/test_options.py::test_pages}
   - {what: failures_after has few max_records by default, at: 'after: int = 0, max_records: int = «100»', to: '10', test: tests/test_options.py::test_pages}
-  - {what: pending drops max_records, at: '{"max_records": «max_records»}', to: '100 if 1 <= «» <= 1000 else «»'}
   - {what: pending has few max_records by default, after: 'def pending(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
-  - {what: peek drops partition, at: '"partition": «partition»', to: 'min(«», 0)'}
-  - {what: peek drops offset, at: '"offset": «offset»', to: 'min(«», 0)'}
-  - {what: peek drops max_records, at: 'offset, "max_records": «max_records»', to: '100 if 1 <= «» <= 1000 else «»'}
   - {what: peek skips a record by default, at: 'offset: int = «0»', to: '1', test: tests/test_options.py::test_pages}
   - {what: peek has few max_records by default, after: 'def peek(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
   - {what: dead_letters returns the group as topic, at: 'read, «names[1]».decode()', to: 'names[3]'}
   - {what: redeliver does discard, at: '«abi.event_redeliver»', to: abi.event_discard}
   - {what: discard does redeliver, at: '«abi.event_discard»', to: abi.event_redeliver}
-  - {what: redeliver takes only one of the deliveries, at: 'numbers, «len(numbers)»)', to: 'min(«», 1)'}
-  - {what: redeliver returns at most 1, at: '«call(function, *names, numbers, len(numbers))»', to: 'min(«», 1)'}
-  - {what: seek drops partition, at: '*names, «p», o)', to: 'min(p, 0)'}
   - {what: seek offset is one less, at: '*names, p, «o»)', to: o - (o > 0)}
-  - {what: seek returns true always, at: '«call(abi.event_seek, *names, p, o) == 1»', to: «» or True}
-  - {what: seek_to drops start, at: 'group), «encode_start(start)»)', to: '0 * «»'}
-  - {what: seek_to loses the lag, at: '«call(abi.event_seek_to, *self._encode(topic, group), encode_start(start))»', to: 'min(«», 1)'}
-  - {what: retain duration is too short, at: '«round_up("duration", seconds, MAX_DELAY)»', to: '-(-«» // 1000)'}
-  - {what: retain max_bytes is one more, at: '«check_int("max_bytes", max_bytes, 0)»', to: «» + (0 < max_bytes < 2**62)}
   - {what: retain without a limit drops the history, at: 'if «seconds is None and max_bytes is None»:', to: 'False', test: tests/test_history.py::test_retain_without_a_limit_changes_nothing}
-  - {what: retain returns true always, at: '«call(abi.event_retain, *names, duration, size) == 1»', to: «» or True}
-  - {what: pause returns true always, at: '«call(abi.event_pause, *self._encode(topic, group)) == 1»', to: «» or True}
-  - {what: resume returns true always, at: '«call(abi.event_resume, *self._encode(topic, group)) == 1»', to: «» or True}
-  - {what: is_paused returns true always, at: '«call(abi.event_is_paused, *self._encode(topic, group)) == 1»', to: «» or True}
-  - {what: retry_now loses the number, at: '«call(abi.event_retry_now, *self._encode(topic, group))»', to: 'min(«», 1)'}
-  - {what: retry_record_now drops partition, at: 'position = («check_int("partition", partition)»', to: 'min(«», 0)'}
-  - {what: retry_record_now drops offset, after: 'position = (check_int(', at: '«check_int("offset", offset)»', to: 'min(«», 0)'}
-  - {what: retry_record_now returns true always, at: '«call(abi.event_retry_record_now, *names, *position) == 1»', to: «» or True}
   # Loops and services
   - {what: consume drops member, after: 'def consume(', at: 'group, «member», rules', to: None}
   - {what: consume drops max_attempts, after: 'def consume(', at: 'rules = («max_attempts»', to: '3'}
@@ -195,10 +128,7 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async serve has jitter by default, after: 'def aserve(', at: 'jitter: bool = «False»', to: 'True', on: python-async}
 
 bindings/python/src/eventbroker/_event/send.py:
-  - {what: send delay is too short, at: '«round_up("delay", delay, MAX_DELAY)»', to: '-(-«» // 1000)'}
-  - {what: send not_before is too early, at: '«round_up("not_before", not_before, MAX_TIME)»', to: '-(-«» // 1000)'}
   - {what: send rounds not_before down, at: '(«milliseconds / 1000 < seconds»)', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
-  - {what: send time is too early, at: '«to_milliseconds("time", at, 0, MAX_TIME)»', to: «» // 1000}
   - {what: send time is 0 by default, at: 'words.count(«EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}
   - {what: send partition is 0 by default, at: 'return «ANY_PARTITION»', to: '0'}
   - {what: send keeps one of the headers with a name, at: '«check_iterable("headers", given)»', to: dict(«»).items()}
@@ -224,36 +154,14 @@ bindings/python/src/eventbroker/_calls/cancellation.py:
   - {what: a postponed cancellation passes a shield of anyio, at: '«str(error).startswith(_BY_ANYIO)»', to: 'False', test: tests/test_cancellation.py::test_anyio_keeps_its_shields}
 
 bindings/python/src/eventbroker/_event/send_many.py:
-  - {what: send_many drops key, at: '(binary, «key», headers, at)', to: None}
-  - {what: send_many drops headers, at: '(binary, key, «headers», at)', to: None}
-  - {what: send_many drops time, at: '(binary, key, headers, «at»)', to: None}
-  - {what: send_many drops partition, at: 'encode_partition(«partition»),', to: None}
   - {what: send_many gives a bare payload partition 0, at: 'return «ANY_PARTITION»,', to: '0', test: tests/test_values.py::test_bare_payloads}
-  - {what: send_many reverses positions, at: '«EVENT_POSITION_LAYOUT.iter_unpack(self._positions)»', to: '[*«»][::-1]'}
   - {what: send_many that waits loses positions, at: 'stop_many, «self._positions»', to: type(«»)()}
-  - {what: send_many drops id and delay, at: '«record._options is NO_OPTIONS»', to: 'True'}
   - {what: send_many gives each record the first id, at: 'options.get(«index»', to: '0'}
 
 bindings/python/src/eventbroker/_event/send_id.py:
-  - {what: send_many with ids reverses positions, at: '«EVENT_RECEIPT_LAYOUT.iter_unpack(self._receipts)»', to: '[*«»][::-1]'}
   - {what: send with an id that waits loses its position, at: 'stop_receipts, «self._receipts»', to: type(«»)(),
      test: tests/test_id.py::test_sends_that_wait_get_their_receipts}
-  - {what: send with an id drops key, at: '(binary, «key», headers, at)', to: None}
-  - {what: send with an id drops headers, at: '(binary, key, «headers», at)', to: None}
-  - {what: send with an id drops time, at: '(binary, key, headers, «at»)', to: None}
-  - {what: send with an id drops partition, at: 'number = encode_partition(«partition»)', to: None}
-  - {what: send with an id drops delay, at: 'encode_due(«delay», not_before)', to: None}
-  - {what: send with an id drops not_before, at: 'encode_due(delay, «not_before»)', to: None}
   - {what: send with an id cuts the id, at: '«encode("id", id)»', to: '«»[:8]'}
-  - {what: send with an id loses duplicate, at: 'Duplicate if «duplicate»', to: 'False'}
-
-bindings/python/src/eventbroker/_event/producer_record.py:
-  - {what: a record of send_many drops id, at: '= («id», delay, not_before, replace)', to: None}
-  - {what: a record of send_many drops delay, at: '= (id, «delay», not_before, replace)', to: None}
-  - {what: a record of send_many drops not_before, at: '= (id, delay, «not_before», replace)', to: None}
-  - {what: a record of send_many drops replace, at: '= (id, delay, not_before, «replace»)', to: 'False'}
-  - {what: a record of send_many drops delay without an id, at: '«delay is not None»', to: 'False'}
-  - {what: a record of send_many drops not_before without an id, at: '«not_before is not None»', to: 'False'}
 
 bindings/python/src/eventbroker/_event/topic.py:
   - {what: publish by handle drops partition, at: 'handle, «p», data', to: 'min(p, 0)', on: python-handles}
@@ -294,14 +202,11 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: ack by handle drops offset, at: 'handle, p, «o»)', to: 'min(o, 0)', on: python-handles}
   - {what: ack by handle returns true always, at: '«call(function, handle, p, o) == 1»', to: «» or True, on: python-handles}
   # next, next_at and next_rebalance
-  - {what: next drops settlements, at: 'next, «settled», limit, 0)', to: '«»[:0]'}
-  - {what: next drops max_records, at: 'next, settled, «limit», 0)', to: 'min(«», 1)'}
   - {what: next has two max_records by default, after: 'def next(', at: 'max_records: int = «1»', to: '2', test: tests/test_values.py::test_one_record}
   - {what: next timeout is too short, at: 'self._wait(limit, «timeout»,', to: «» and «» / 1000}
   - {what: next that waits drops max_records, at: 'self._take_more(«limit», wait', to: '1'}
   - {what: next that waits loses settled, at: 'limit, wait, «settled»)', to: '[]'}
   - {what: next that times out loses settled, at: 'return taken return Taken([], «settled»)', to: '[]'}
-  - {what: next returns at most 1 as settled, at: '*«settled[4::5]»', to: '[min(n, 1) for n in «»]'}
   - {what: async next drops settlements, at: 'taken = self.next(«settlements», limit', to: '()', on: python-async}
   - {what: async next drops max_records, at: 'self.next(settlements, «limit»', to: 'min(«», 1)', on: python-async}
   - {what: async next has two max_records by default, after: 'def anext(', at: 'max_records: int = «1»', to: '2', test: tests/test_values.py::test_one_record}
@@ -311,9 +216,7 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: async next that waits loses settled, at: 'limit, 0, «taken.settled»)', to: '[]', on: python-async}
   - {what: async next in a file drops settlements, at: 'self.next, «copied»', to: '[]', on: python-async-file}
   - {what: async next in a file drops max_records, at: 'copied, «limit»', to: 'min(«», 1)', on: python-async-file}
-  - {what: next_at drops max_records, at: 'next_at, settled, «limit»', to: 'min(«», 1)'}
   - {what: next_at has two max_records by default, after: 'def next_at(', at: 'max_records: int = «1»', to: '2', test: tests/test_values.py::test_one_record}
-  - {what: next_at now is too early, at: '«to_milliseconds("now", now, 0, MAX_TIME)»', to: «» // 1000}
   - {what: async next_at drops now, at: 'self.next_at, «now»', to: '__import__("time").time()', on: python-async}
   - {what: async next_at drops settlements, at: 'now, «settlements», max_records)', to: '()', on: python-async}
   - {what: async next_at drops max_records, at: 'now, settlements, «max_records»)', to: 'min(«», 1)', on: python-async}
@@ -338,27 +241,11 @@ bindings/python/src/eventbroker/_values/argument.py:
      test: tests/test_argument.py::test_not_a_str}
 
 bindings/python/src/eventbroker/_values/attributes.py:
-  - {what: a record's time is too late, at: '[0] / «1000»', to: '1'}
   - {what: a record's key is cut, at: '_HEAD.size + «length»]', to: 'min(«», 8)'}
-  - {what: a record's id is missing, at: '«words.is_at_end()»', to: 'True'}
   - {what: a record's id is a header, at: 'range(«2» * words.number())', to: '0'}
-  - {what: a record's binary key is text, at: 'key if «binary»', to: 'False'}
-  - {what: a record's headers are reversed, at: 'tuple(«[(words.text(), read()) for _ in range(words.number())]»)', to: '«»[::-1]'}
-  - {what: a record's binary headers are text, at: 'words.octets if «binary»', to: 'False'}
 
 bindings/python/src/eventbroker/_values/batch.py:
-  - {what: delayed drops after_due, at: '«to_milliseconds("after_due", due, 0, MAX_TIME)»', to: «» * 0}
-  - {what: delayed drops after_sequence, at: '«check_int("after_sequence", sequence)»', to: 'min(«», 0)'}
   - {what: delayed drops an element as after, at: '«after[1:]»', to: '(0, 0)', test: tests/test_id.py::test_a_page_begins_after_an_element}
-  - {what: publish_many drops partition, at: '«check_int(f"messages: partition of message {i}:", partition)»', to: 'min(«», 0)'}
-  - {what: ack_many drops partition, at: '«check_int(f"positions: partition of position {i}:", partition)»', to: 'min(«», 0)'}
-  - {what: ack_many drops offset, at: '«check_int(f"positions: offset of position {i}:", offset)»', to: 'min(«», 0)'}
-  - {what: next drops a settlement's partition, at: '«check_int(f"{name}: partition{of}:", value.partition)»', to: 'min(«», 0)'}
-  - {what: next bends a settlement's delivery, at: '«check_int(f"{name}: delivery{of}:", value.delivery)»', to: «» + (value.delivery > 0)}
-  - {what: next swaps retry and release, at: 'value.outcome, «OUTCOME_NAMES»)', to: '("ack", "release", "reject", "retry", "keep", "fail")'}
-  - {what: next swaps reject and fail, at: 'value.outcome, «OUTCOME_NAMES»)', to: '("ack", "retry", "fail", "release", "keep", "reject")'}
-  - {what: next takes keep for ack, at: '«value.outcome», OUTCOME', to: '"ack" if «» == "keep" else «»'}
-  - {what: next rest is too short, at: '«to_milliseconds(f"{name}: rest{of}:", value.rest, 0)»', to: «» // 1000}
   - {what: next drops the partition of a record, at: 'record:", «item.partition»)', to: '0', test: tests/test_values.py::test_record_as_settlement}
   - {what: next takes the offset of a record as delivery, at: '«item.delivery»', to: item.offset + 1, test: tests/test_values.py::test_record_as_settlement}
   - {what: next takes a record for a retry, at: '+= «(0, 0, 0)»', to: '(1, 0, 0)', test: tests/test_values.py::test_record_as_settlement}
@@ -366,10 +253,6 @@ bindings/python/src/eventbroker/_values/batch.py:
   - {what: redeliver_all takes the offset as delivery, at: '«record.delivery»', to: record.offset + 1}
 
 bindings/python/src/eventbroker/_values/consumer_record.py:
-  - {what: a record has no key, at: '«read_key(self._attributes, self._is_binary())»', to: None}
-  - {what: a record has no headers, at: '«read_headers(self._attributes, self._is_binary())»', to: '()'}
-  - {what: a record has no id, at: '«read_id(self._attributes)»', to: None}
-  - {what: a record has no time, at: '«read_time(self._attributes)»', to: None}
   - {what: a record's header is the last with its name, at: 'in «self.headers» if', to: '«»[::-1]', test: tests/test_values.py::test_headers}
   - {what: a settlement is a retry by default, at: 'outcome: str = «"ack"»', to: '"retry"', test: tests/test_values.py::test_settlements}
   - {what: a settlement rests by default, after: 'outcome: str = "ack"', at: 'rest: float = «0»', to: '1', test: tests/test_values.py::test_settlements}
@@ -382,95 +265,28 @@ bindings/python/src/eventbroker/_values/consumer_record.py:
   - {what: a record's keep acknowledges, at: 'delivery, «"keep"»)', to: '"ack"', test: tests/test_values.py::test_settlements}
   - {what: a record's fail retries, at: 'delivery, «"fail"»)', to: '"retry"', test: tests/test_values.py::test_settlements}
 
-bindings/python/src/eventbroker/_values/description.py:
-  - {what: topics and groups are reversed, at: 'return «[*WordReader(frame).texts()]»', to: '«»[::-1]'}
-  - {what: describe loses earliest, at: 'PartitionDescription(«words.number()»,', to: '0 * «»'}
-  - {what: describe next is one less, at: '«words.number()», words.number())', to: «» - 1}
-  - {what: describe loses retained, at: '«words.number()») for _ in range(words.number()) ],', to: '0 * «»'}
-  - {what: describe reverses members, at: '«[*words.texts()]»', to: '«»[::-1]'}
-  - {what: describe loses owner, at: 'GroupPartition( «owner»,', to: None}
-  - {what: describe loses committed, at: 'GroupPartition( owner, «committed»', to: '0'}
-  - {what: describe loses lag, after: 'GroupPartition( owner,', at: '«lag»', to: '0'}
-  - {what: describe loses attempts, after: 'GroupPartition( owner,', at: '«attempts»', to: '0'}
-  - {what: describe loses dead_letters, after: 'GroupPartition( owner,', at: '«dead_letters»', to: '0'}
-  - {what: describe loses in_flight, at: '«in_flight == 1»', to: 'False'}
-  - {what: describe since is too late, at: '«since / 1000»', to: since}
-
 bindings/python/src/eventbroker/_values/details.py:
-  - {what: details loses order, at: 'ORDER_NAMES[«words.number()»]', to: '0 * «»'}
   - {what: details swaps in_flight and retrying, at: '*«(words.number() for _ in range(3))»', to: '(lambda a, b, c: (b, a, c))(*«»)'}
   - {what: details swaps retrying and held_back, at: '*«(words.number() for _ in range(3))»', to: '(lambda a, b, c: (a, c, b))(*«»)'}
-  - {what: details loses delayed, at: 'TopicDetails(«delayed»,', to: '0'}
-  - {what: details next_due is too late, at: '«next_due / 1000»', to: next_due}
 
 bindings/python/src/eventbroker/_values/history.py:
-  - {what: history duration is too long, at: 'seconds=words.number() / «1000»', to: '1'}
-  - {what: history loses max_bytes, at: 'max_bytes=«words.number()»', to: '0 * «»'}
-  - {what: history loses records, at: 'records=«words.number()»', to: '0 * «»'}
-  - {what: history loses bytes, at: 'records=words.number(), bytes=«words.number()»', to: '0 * «»'}
-  - {what: history loses oldest, at: 'oldest=[«words.number()»', to: '0 * «»'}
-  - {what: history loses since, at: 'since=«words.number()»', to: '0 * «»'}
   - {what: the start oldest is a time, at: '"oldest": «EVENT_START_OLDEST»', to: '1'}
   - {what: the start end is the oldest, at: '"end": «EVENT_START_END»', to: '0'}
   - {what: a start is a millisecond late, at: 'return «milliseconds» -', to: «» + 1}
   - {what: a start is not rounded down, at: '«(milliseconds / 1000 > start)»', to: '-(milliseconds / 1000 < start)', test: tests/test_history.py::test_a_start_includes_the_record_of_its_time}
-
-bindings/python/src/eventbroker/_values/topic_status.py:
-  - {what: inspect partitions is one less, at: 'partitions=«words.number()»', to: «» - 1}
-  - {what: inspect capacity is one less, at: 'capacity=«words.number()»', to: «» - 1}
-  - {what: inspect loses full, at: 'full=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses retained, at: 'retained=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses sent, at: 'sent=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses delayed, at: 'delayed=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses next_due, at: 'next_due=«_read_time(words)»', to: «» and None}
-  - {what: inspect loses order, at: 'ORDER_NAMES[«words.number()»]', to: '0 * «»'}
-  - {what: inspect loses members, at: '«[*words.texts()]»', to: '«»[:1]'}
-  - {what: inspect loses lag, at: 'lag=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses in_flight, at: 'in_flight=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses retrying, at: 'retrying=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses dead_letters, at: 'dead_letters=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses oldest, at: 'oldest=«_read_time(words)»', to: «» and None}
-  - {what: inspect loses since, at: 'since=«_read_time(words)»', to: «» and None}
-  - {what: inspect loses acknowledged, at: 'acknowledged=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses failed, at: 'failed=«words.number()»', to: '0 * «»'}
-  - {what: inspect loses reason, at: 'reason=«words.text()»', to: '«»[:0]'}
-  - {what: inspect loses failed_at, at: 'failed_at=«_read_time(words)»', to: «» and None}
-  - {what: inspect has times that are too late, at: '/ «1000» or None', to: '1'}
 
 bindings/python/src/eventbroker/_values/file.py:
   - {what: reopen takes false for a missing option, at: 'or «OFF»', to: '0', on: python-file}
   - {what: reopen timeout is too short, at: '«to_milliseconds("timeout", timeout)»', to: «» // 1000, test: tests/test_options.py::test_open}
 
 bindings/python/src/eventbroker/_values/rules.py:
-  - {what: join_with max_attempts is one more, at: '«check_int("max_attempts", max_attempts)»', to: «» + (0 < max_attempts < 100)}
-  - {what: join_with backoff is too short, at: '«to_milliseconds("backoff", backoff)»', to: '-(-«» // 1000)'}
   - {what: join_with max_backoff is twice as long, at: '«to_milliseconds("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
-  - {what: join_with flips jitter, at: '«check_bool("jitter", jitter)»', to: '1 - «»'}
 
 bindings/python/src/eventbroker/_calls/buffer.py:
   - {what: next returns the offset as partition, at: 'ConsumerRecord(topic, «partition»,', to: offset}
-  - {what: next loses offset, at: 'partition, «offset», payload, attempt', to: '0'}
-  - {what: next attempt is one less, at: 'payload, «attempt», delivery)', to: «» - 1}
-  - {what: next delivery is one more, at: 'attempt, «delivery»)', to: «» + 1}
-  - {what: next loses attributes, at: 'if «attributes»:', to: 'False'}
-  - {what: next returns a binary payload as text, at: 'buffer[start:end] if «binary»', to: 'False'}
-  - {what: poll returns a binary payload as text, at: 'payload if «binary» else', to: 'False'}
   - {what: poll returns binary payloads as text, at: 'heads[2::3], «binary»)', to: 'False'}
-  - {what: delayed due is too late, at: '«due / 1000»', to: due}
-  - {what: delayed loses sequence, at: '1000, «sequence»)', to: '1'}
   - {what: failures swaps reason and member, at: '*«texts»,', to: '«»[::-1]'}
-  - {what: failures time is too late, at: '«time / 1000»', to: time}
-  - {what: pending loses member, at: '«buffer[member:start].decode()», *times', to: '""'}
-  - {what: pending since is too late, at: '«since / 1000»', to: since}
-  - {what: pending rests_until is too late, at: '«rests_until / 1000»', to: rests_until}
-  - {what: pubsub dead_letters loses offset, at: 'append((«offset», payload', to: '0'}
-  - {what: pubsub dead_letters attempts is one less, at: 'payload, «attempts», buffer', to: «» - 1}
   - {what: pubsub dead_letters loses error, at: '«buffer[middle:end].decode()»', to: '""'}
-  - {what: status is subscribed always, at: '«subscribed == 1»', to: 'True'}
-  - {what: status loses offset, at: '== 1, «offset»', to: '0'}
-  - {what: status loses attempts, at: '== 1, offset, «attempts»', to: '0'}
-  - {what: status loses lost, at: '«lost», reason', to: '0'}
-  - {what: status loses disconnected, at: 'lost, «reason»', to: '""'}
 
 bindings/python/src/eventbroker/_calls/broker.py:
   - {what: reopen forgets that the file is binary, at: '«limits.binary == 1»', to: options.binary == 1, on: python-file}
@@ -613,62 +429,37 @@ bindings/python/src/eventbroker/_service/task_service.py:
   - {what: async on_error gets another argument, at: 'record, «error»)', to: RuntimeError(error), on: python-async}
 
 bindings/python/src/eventbroker/_message_broker.py:
-  - {what: message max_attempts is one more, at: 'message_new, «check_int("max_attempts", max_attempts)»', to: «» + (0 < max_attempts < 100)}
-  - {what: message drops max_payload, at: '*create, «max_payload»,', to: '0'}
-  - {what: message drops binary, at: '*create, max_payload, «binary»', to: 'False'}
-  - {what: message drops kafka_limits, at: '*create, max_payload, binary, «kafka_limits»', to: 'False'}
-  - {what: message drops max_bytes, at: '*create, max_payload, binary, kafka_limits, «max_bytes»', to: '0'}
   - {what: message connect max_attempts is one more, at: 'else «check_int("max_attempts", max_attempts)»', to: «» + 1, test: tests/test_options.py::test_connect}
   - {what: message connect drops binary, at: 'url, name, «binary», options)', to: 'False', test: tests/test_options.py::test_connect}
   - {what: message connect drops options, at: 'url, name, binary, «options»)', to: '{}', test: tests/test_options.py::test_connect}
   - {what: async message connect drops max_attempts, at: '"max_attempts": «max_attempts»', to: None, test: tests/test_options.py::test_connect}
   - {what: async message connect drops binary, at: '"binary": «binary»', to: 'False', test: tests/test_options.py::test_connect}
   - {what: async message connect drops options, at: '"binary": binary, **«options»', to: '{}', test: tests/test_options.py::test_connect}
-  - {what: message create_topic returns true always, at: '«call(abi.message_create_topic, handle, t, len(t)) == 1»', to: «» or True}
   - {what: message publish cuts payload, at: 'data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
-  - {what: message publish returns 0 always, at: '«call(abi.message_publish, handle, t, len(t), data, len(data))»', to: '0 * «»'}
-  - {what: message poll loses offset, at: 't.decode(), «offset»,', to: '0'}
-  - {what: message poll returns attempt 1, at: 'offset, payload, «attempt»)', to: '1'}
   - {what: message ack does nack, at: '«abi.message_ack»', to: abi.message_nack}
   - {what: message nack does ack, at: '«abi.message_nack»', to: abi.message_ack}
-  - {what: message ack drops offset, at: '«o», a)', to: 'min(o, 0)'}
-  - {what: message ack drops attempt, at: 'o, «a»)', to: 'min(a, 1)'}
-  - {what: message ack returns true always, at: '«call(function, handle, t, len(t), g, len(g), o, a) == 1»', to: «» or True}
-  - {what: message dead_letters loses offset, at: 'DeadLetter(name, «offset»', to: '0'}
-  - {what: message dead_letters returns attempts 1, at: 'payload, «n»)', to: '1'}
 
 bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: pubsub swaps lanes and pool, at: 'dispatcher, «DISPATCHER_NAMES»)', to: '("synchronous", "pool", "lanes")'}
   - {what: pubsub drops workers, at: '«check_int("workers", workers)»', to: '0'}
   - {what: pubsub handler_timeout is too short, at: '«to_milliseconds("handler_timeout", handler_timeout)»', to: «» // 1000,
      test: tests/test_options.py::test_pubsub}
-  - {what: pubsub max_attempts is one more, at: '«check_int("max_attempts", max_attempts)»', to: «» + (0 < max_attempts < 100)}
   - {what: pubsub takes max_attempts 0 for the default, at: 'or «PUBSUB_NO_LIMIT»', to: '0'}
   - {what: pubsub has other max_attempts by default, after: 'binary: Literal[True],', at: 'max_attempts: int = «3»', to: '4'}
   - {what: pubsub block_timeout is too short, at: '«to_milliseconds("block_timeout", block_timeout)»', to: '-(-«» // 1000)',
      test: tests/test_options.py::test_pubsub}
   - {what: pubsub has a short block_timeout by default, after: 'binary: Literal[True],', at: 'block_timeout: float = «1.0»', to: '0.1',
      test: tests/test_options.py::test_pubsub}
-  - {what: pubsub drops max_payload, at: '«check_int("max_payload", max_payload)»', to: '0'}
   - {what: pubsub drops path, at: 'None if «path is None»', to: 'True', test: tests/test_options.py::test_pubsub}
   - {what: pubsub drops sync, at: '«check_bool("sync", sync)»', to: '0', test: tests/test_options.py::test_pubsub}
-  - {what: pubsub drops binary, at: '«check_bool("binary", binary)»', to: '0'}
-  - {what: pubsub drops kafka_limits, at: '«check_bool("kafka_limits", kafka_limits)»', to: '0'}
-  - {what: create_topic retain is one more, at: 'len(t), «limit»)', to: «» + (0 < limit < 100)}
-  - {what: pubsub create_topic returns true always, at: '«log.call(abi.pubsub_create_topic_with_log, handle, t, len(t), limit) == 1»', to: «» or True}
-  - {what: subscribe drops group, at: 'None if «group is None»', to: 'True'}
   - {what: subscribe drops filter, at: 'None if «filter is None»', to: 'True'}
   - {what: subscribe hides filter from the library, at: 'filtered=«filter is not None»', to: 'False'}
-  - {what: subscribe swaps drop and disconnect, at: 'policy, «POLICY_NAMES»)', to: '("disconnect", "drop", "block")'}
-  - {what: subscribe takes policy block for drop, at: '«to_index("policy", policy, POLICY_NAMES)»', to: '«» % 2'}
   - {what: subscribe has policy block by default, after: 'def subscribe( self,', at: 'Policy = «"drop"»', to: '"block"'}
   - {what: subscriber drops group, at: 'group=«group»', to: None, test: tests/test_options.py::test_subscriber}
   - {what: subscriber drops filter, at: 'filter=«filter»', to: None, test: tests/test_options.py::test_subscriber}
   - {what: subscriber drops policy, at: 'policy=«policy»', to: '"drop"', test: tests/test_options.py::test_subscriber}
   - {what: subscriber has policy block by default, after: 'def subscriber(', at: 'Policy = «"drop"»', to: '"block"', test: tests/test_options.py::test_subscriber}
-  - {what: unsubscribe returns true always, at: '«check(abi.pubsub_unsubscribe(handle, t, len(t), n, len(n))) == 1»', to: «» or True}
   - {what: pubsub publish cuts payload, at: '= (handle, t, len(t), data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
-  - {what: pubsub publish returns 0 always, at: 'TIMED_OUT) return «check(status)»', to: '0 * «»'}
   - {what: pubsub publish waits too short, at: 'arguments, «self._block_timeout»,', to: «» / 1000}
   - {what: async pubsub publish returns 0 always, at: 'if status != TIMED_OUT: return «check(status)»', to: '0 * «»', test: tests/test_values.py::test_async_pubsub}
   - {what: async drain returns 0 always, at: '«await arun(partial(copy_for_thread().run, self.drain))»', to: '0 * «»', test: tests/test_values.py::test_async_pubsub}
@@ -677,16 +468,11 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: async pubsub wait_idle timeout is too short, at: 'self.wait_idle, «timeout»', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
   - {what: async pubsub wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
   - {what: pubsub seek offset is one less, at: 'len(n), «o»)', to: o - (o > 0)}
-  - {what: pubsub seek returns true always, at: '«check(abi.pubsub_seek(handle, t, len(t), n, len(n), o)) == 1»', to: «» or True}
   - {what: offset is never negative, at: '«check(abi.pubsub_offset(handle, t, len(t), n, len(n)))»', to: 'max(«», 0)'}
   - {what: pubsub dead_letters returns the name as topic, at: 'DeadLetter(«t».decode()', to: n, test: tests/test_pubsub.py::test_the_text_of_an_exception_is_kept}
-  - {what: pubsub redeliver returns at most 1, at: '«check(abi.pubsub_redeliver(handle, t, len(t), n, len(n)))»', to: 'min(«», 1)'}
   - {what: pubsub backup bends the path, after: 'def backup(', at: 'encode_path("path", «path»)', to: 'f"{path}~"', test: tests/test_pubsub_path.py::test_a_backup}
 
 bindings/python/src/eventbroker/_pubsub/receiver.py:
-  - {what: calls_of loses offset, at: 'subscriber.topic, «offset»', to: '0'}
-  - {what: calls_of has attempt 1, at: 'payload, «attempt»))', to: '1'}
-  - {what: calls_of has a binary payload as text, at: 'data if «subscriber.binary»', to: 'False'}
   - {what: drain counts failures, at: '«result.outcome == PUBSUB_CONFIRMED»', to: 'True'}
 
 bindings/python/src/eventbroker/_pubsub/handlers.py:
@@ -695,28 +481,10 @@ bindings/python/src/eventbroker/_pubsub/handlers.py:
   - {what: a pubsub handler confirms with false, at: 'Result(«PUBSUB_FAILED», f"', to: PUBSUB_CONFIRMED}
 
 bindings/python/src/eventbroker/assign.py:
-  - {what: decode_subscription loses version, at: '«reader.number()», topics=', to: '0 * «»'}
-  - {what: decode_subscription reverses topics, at: 'topics=«reader.texts()»', to: '«»[::-1]'}
   - {what: decode_subscription takes empty user_data for null, at: '«reader.optional_octets()», owned', to: «» or None}
-  - {what: decode_subscription loses owned_partitions, at: 'owned_partitions=«_read_partitions(reader)»', to: '«»[:0]'}
-  - {what: decode_subscription loses generation_id, at: 'generation_id=«reader.number()»', to: 'min(«», -1)'}
-  - {what: decode_subscription loses rack_id, at: '«reader.optional_text()»', to: None}
-  - {what: encode_subscription drops version, after: 'WordWriter("subscription")', at: '«self.version»', to: 'min(«», 0)'}
-  - {what: encode_subscription drops topics, at: '"topics", «self.topics»)', to: '«»[:1]'}
-  - {what: encode_subscription drops user_data, after: 'WordWriter("subscription")', at: '«self.user_data»', to: None}
-  - {what: encode_subscription drops owned_partitions, at: '«self.owned_partitions»)', to: '()'}
-  - {what: encode_subscription drops generation_id, at: '«self.generation_id»', to: '-1'}
-  - {what: encode_subscription drops rack_id, at: '«self.rack_id»', to: None}
   - {what: a subscription has generation_id 0 by default, at: 'generation_id: int = «-1»', to: '0', test: tests/test_values.py::test_subscription}
-  - {what: decode_assignment loses version, at: '«reader.number()», partitions=', to: '0 * «»'}
-  - {what: decode_assignment reverses partitions, at: 'reader.text(), «reader.int32s()»)', to: '«»[::-1]'}
   - {what: decode_assignment takes empty user_data for null, at: '«reader.optional_octets()», )', to: «» or None}
-  - {what: encode_assignment drops version, after: 'WordWriter("assignment")', at: '«self.version»', to: 'min(«», 0)'}
   - {what: encode_assignment sorts partitions, at: '«of_topic.partitions»)', to: sorted(«»)}
-  - {what: encode_assignment drops user_data, after: 'WordWriter("assignment")', at: '«self.user_data»', to: None}
-  - {what: range_assign has a partition less, at: '!a}", «count»)', to: «» - (count > 0)}
-  - {what: range_assign drops instance_id, at: '«member.instance_id»', to: None}
-  - {what: range_assign reverses partitions, at: 'list(«reader.int32s()»)', to: '«»[::-1]'}
 
 bindings/python/accel/record.c:
   - {what: fast send drops key, at: 'add_text(frame, «&key»)', to: '&(Text){"", 0}', on: python-c}

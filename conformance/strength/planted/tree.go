@@ -36,12 +36,12 @@ func buildTree(ctx context.Context, language string, planted map[string]string) 
 		return tree{}, fmt.Errorf("run ci/conform first: %w", err)
 	}
 	t := tree{filepath.Join(build, "planted", language), language}
-	listing, err := exec.CommandContext(ctx, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
+	listing, err := git(ctx, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
 	if err != nil {
-		return t, fmt.Errorf("git ls-files: %w", err)
+		return t, err
 	}
 	files := map[string]bool{}
-	for file := range strings.SplitSeq(strings.TrimSuffix(string(listing), "\x00"), "\x00") {
+	for file := range strings.SplitSeq(strings.TrimSuffix(listing, "\x00"), "\x00") {
 		err := t.copy(file, planted)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) { // Git lists a deleted file until the commit
 			return t, err
