@@ -11,7 +11,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
-from handlers import PROGRAM_HANG
+from alone import isolate
+from handlers import HANG, PROGRAM_HANG
 from handles import ByHandles
 
 import eventbroker
@@ -24,16 +25,22 @@ if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:  # in a background job of 
     signal.signal(signal.SIGINT, signal.default_int_handler)  # programs inherit it
 
 
-@pytest.fixture(autouse=True)
-def no_collection() -> Iterator[None]:
-    """Collect garbage only between tests, and where a test asks for it.
+@pytest.hookimpl(trylast=True)  # after -k and -m have chosen the tests
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    items[:] = map(isolate, items)
+    gc.freeze()  # otherwise each gc.collect would visit all modules and tests
 
-    Otherwise the finalizers of earlier tests run at any moment. Python ignores a Ctrl-C that comes
-    in one of them, and Python 3.11 can deadlock if one runs in sys._current_frames.
-    """
-    gc.disable()
-    yield
-    gc.enable()
+
+@pytest.fixture(autouse=True)
+def no_earlier_garbage() -> None:
+    """Finalize what earlier tests have left, because a forgotten broker logs its lost records."""
+    gc.collect()
+
+
+@pytest.fixture(autouse=True)
+def patience(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let cleaning up wait for a file. On a busy machine, the usual second may be too short."""
+    monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
 
 
 @pytest.fixture(params=[EventBroker, ByHandles])

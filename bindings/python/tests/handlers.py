@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import gc
 import sys
 import threading
 import time
+from pathlib import Path
 from traceback import walk_stack
 from typing import TYPE_CHECKING, Any
 
@@ -12,6 +14,7 @@ from eventbroker._native import abi
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from types import FrameType
 
     import pytest
 
@@ -19,6 +22,8 @@ if TYPE_CHECKING:
 
 HANG = 60  # seconds after which a test stops waiting for another thread
 PROGRAM_HANG = 300  # seconds after which it stops waiting for a program, on a busy machine
+
+_looking = threading.Lock()  # held while stack_of has switched off the garbage collector
 
 
 def eventually(holds: Callable[[], object]) -> None:
@@ -29,10 +34,49 @@ def eventually(holds: Callable[[], object]) -> None:
         time.sleep(0.001)
 
 
-def waits(thread: int) -> bool:
+def stack_of(thread: int | None) -> list[FrameType]:
+    """Return the frames of a thread, with the innermost first."""
+    with _looking:
+        gc.disable()  # in Python 3.11, a finalizer in _current_frames can deadlock
+        innermost = sys._current_frames().get(thread or 0)
+        gc.enable()
+    return [frame for frame, _ in walk_stack(innermost)] if innermost else []
+
+
+def functions_of(thread: int | None) -> list[str]:
+    """Return the names of the functions that a thread is in, with the innermost first."""
+    return [frame.f_code.co_name for frame in stack_of(thread)]
+
+
+def waits(thread: int | None) -> bool:
     """Return whether the thread is in a call of Consumer.next, a loop or a service that waits."""
-    stack = [frame.f_code.co_name for frame, _ in walk_stack(sys._current_frames()[thread])]
-    return "_take_more" in stack[1:2] or "repeat" in stack[1:]
+    functions = functions_of(thread)
+    return "_take_more" in functions[1:2] or "repeat" in functions[1:]
+
+
+def waits_with_timeout(thread: int | None) -> bool:
+    """Return whether the thread waits for room, or in wait_idle of a broker."""
+    calls = [frame for frame in stack_of(thread) if frame.f_code.co_name == "call_and_wait"]
+    return any(frame.f_locals.get("wait", 0) > 0 for frame in calls)
+
+
+def is_asleep(thread: threading.Thread) -> bool:
+    """Return whether the thread stays in one call, and on Linux whether it needs no processor.
+
+    Python misses a signal that comes just before a thread falls asleep, until the thread wakes.
+    """
+
+    def look() -> object:
+        frame = stack_of(thread.ident)[0]
+        return frame.f_code, frame.f_lasti
+
+    before = look()
+    time.sleep(0.02)  # the thread can take the interpreter's lock meanwhile
+    if sys.platform == "linux":
+        status = Path(f"/proc/self/task/{thread.native_id}/stat").read_bytes()
+        if not status.rpartition(b") ")[2].startswith(b"S"):
+            return False
+    return look() == before
 
 
 class Collector:

@@ -107,6 +107,7 @@ def test_help_is_the_same(kind: type) -> None:
         assert shown == [p.replace(annotation=p.empty) for p in written]
 
 
+@pytest.mark.alone
 @needs_it
 def test_reference_counts_stay_the_same() -> None:
     name = "topic-of-this-test"

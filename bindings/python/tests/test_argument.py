@@ -202,6 +202,9 @@ def test_an_endless_iterable_is_not_read_to_its_end(broker: EventBroker) -> None
         broker.discard("t", "g", endless(1, 65536))
     with pytest.raises(ValueError, match=r"headers .* max_payload"):
         broker.send("t", "x", headers=endless(("", ""), 65536))
+
+
+def test_endless_topics_of_a_member_are_not_read_to_their_end() -> None:
     with pytest.raises(ValueError, match="topics: has 10000001 or more elements"):
         assign.Member("m", endless("t", 10**7))  # type: ignore[arg-type]
 

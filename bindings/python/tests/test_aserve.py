@@ -56,6 +56,7 @@ class Hangs:
             self.cleaned += 1
 
 
+@pytest.mark.alone
 def test_everything_runs_in_the_callers_loop_and_ends_with_the_block(broker: EventBroker) -> None:
     places: set[tuple[object, ...]] = set()
 

@@ -114,7 +114,8 @@ def test_drain_in_an_async_handler() -> None:
 def test_ctrl_c_cancels_an_async_handler(run_python: RunPython) -> None:
     """It also works when the handler is just ending."""
     done = run_python("""
-import asyncio, signal
+import asyncio, signal, threading
+from handlers import eventually, is_asleep
 from systems import send_signal
 from eventbroker import PubSub
 b = PubSub()
@@ -123,6 +124,7 @@ b.create_topic("t")
 async def handle(m):
     try:
         if m.attempt == 1:
+            eventually(lambda: is_asleep(threading.main_thread()))
             send_signal(signal.SIGINT)
             await asyncio.sleep(60)
     finally: print("ended", m.attempt)

@@ -85,6 +85,7 @@ def test_an_exception_while_a_batch_is_read_gives_it_back(
         assert take_again(broker) == [("a", 1), ("b", 1)]
 
 
+@pytest.mark.alone
 def test_ctrl_c_ends_the_wait_for_a_full_batch(broker: EventBroker) -> None:
     def interrupt() -> None:
         eventually(lambda: count_in_flight(broker) == 2)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, get_type_hints
 
 import pytest
-from handlers import Collector
+from handlers import HANG, Collector
 from handles import ByHandles
 
 import eventbroker
@@ -74,7 +74,7 @@ def test_handlers_of_an_event_broker() -> None:
         broker.join("t", "keeps", "m")  # so that later groups get the record, too
         broker.publish("t", 0, RAW)
         with broker.serve("t", "g", handle) as service:
-            service.wait_idle()
+            service.wait_idle(HANG)
         with broker.consume("t", "h", timeout=0) as records:
             for record in records:
                 assert_type(record, HeldRecord[bytes])
@@ -114,7 +114,7 @@ def test_a_pubsub(dispatcher: Any) -> None:
         broker.publish("t", RAW)
         broker.publish("t", b"x")
         broker.drain()
-        broker.wait_idle()
+        broker.wait_idle(HANG)
         assert given.payloads == [RAW]
         assert [letter.payload for letter in broker.dead_letters("t", "a")] == [RAW]
 

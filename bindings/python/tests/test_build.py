@@ -153,6 +153,7 @@ def test_python_m_becomes_the_program(tmp_path: Path) -> None:
     assert start() == (3, "PID send --help\ninput", "")
 
 
+@pytest.mark.slow
 def test_if_the_accelerator_fails_to_build_the_wheel_has_none(tmp_path: Path) -> None:
     output = build(
         PROJECT,
@@ -279,8 +280,12 @@ def test_a_defect_of_the_library_is_an_internal_error(
     tmp_path: Path, run_python: RunPython
 ) -> None:
     """The library is built with a function that panics. Other brokers continue to work."""
-    builder = CHECKOUT / "cabi" / "build.sh"
-    subprocess.run([builder, tmp_path, "-tags", "ebtest"], check=True, timeout=300)
+    library = Path(ffi.load()._name)
+    hooked = library.parent.with_name("lib-ebtest") / library.name  # the kit builds it second
+    if not hooked.exists() or hooked.stat().st_mtime < library.stat().st_mtime:
+        builder = CHECKOUT / "cabi" / "build.sh"
+        subprocess.run([builder, tmp_path, "-tags", "ebtest"], check=True, timeout=300)
+        hooked = tmp_path / "libeventbroker.so.1"
     done = run_python(
         "from ctypes import c_uint64\n"
         "from eventbroker import EventBroker, InternalError\n"
@@ -292,7 +297,7 @@ def test_a_defect_of_the_library_is_an_internal_error(
         "except InternalError as error: print(str(error).splitlines()[0])\n"
         "broken.close()\n"
         "print(other.create('t', 1))\n",
-        EVENTBROKER_LIBRARY=str(tmp_path / "libeventbroker.so.1"),
+        EVENTBROKER_LIBRARY=str(hooked),
     )
     assert done.stderr == ""
     error, other = done.stdout.splitlines()

@@ -24,12 +24,6 @@ needs_cancelling = pytest.mark.skipif(sys.version_info < (3, 11), reason="needs 
 aio: Any = asyncio  # with the names that Python 3.10 lacks
 
 
-@pytest.fixture(autouse=True)
-def patience(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let a cancelled asend wait for its file. A busy machine may need more than a second."""
-    monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
-
-
 @pytest.fixture(params=["memory", "file"])
 def full(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker]:
     """A broker whose topic t is full."""

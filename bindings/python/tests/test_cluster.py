@@ -10,10 +10,8 @@ import pickle
 import signal
 import socket
 import subprocess
-import sys
 import threading
 import time
-import traceback
 from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from pathlib import Path
@@ -22,7 +20,7 @@ from tempfile import mkdtemp
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, eventually
+from handlers import HANG, eventually, functions_of
 from marks import needs_fork
 from systems import resume, send_signal, suspend
 from test_no_wait import count_direct_calls
@@ -95,6 +93,11 @@ def running(variable: str, *arguments: str | Path) -> Iterator[int]:
 
 
 @pytest.fixture
+def patience() -> None:
+    """Keep the short limit of cleaning up, because it must end during an outage."""
+
+
+@pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[Cluster]:
     started = Cluster(tmp_path)
     with started.processes:
@@ -144,10 +147,7 @@ def interrupt(call: Callable[[], object]) -> None:
     main = threading.get_ident()
 
     def press() -> None:
-        def stack() -> list[str]:
-            return [frame.name for frame in traceback.extract_stack(sys._current_frames()[main])]
-
-        eventually(lambda: stack()[-1] == "result")
+        eventually(lambda: functions_of(main)[0] == "result")
         send_signal(signal.SIGINT)
 
     threading.Thread(target=press).start()
@@ -197,8 +197,7 @@ def test_a_replaced_log_ends_everything(cluster: Cluster, broker: EventBroker) -
     consumer = broker.topic("u").join("g", "m")
 
     def both_wait(poller: Poller) -> bool:
-        stacks = map(traceback.extract_stack, sys._current_frames().values())
-        in_next = any(frame.name == "_take_more" for stack in stacks for frame in stack)
+        in_next = any("_take_more" in functions_of(one.ident) for one in threading.enumerate())
         return in_next and consumer._handle in poller._waiting
 
     async def main() -> None:
@@ -474,6 +473,7 @@ def test_a_service_stops_during_an_outage(cluster: Cluster, broker: EventBroker)
     assert (len(broker.dead_letters("t", "g")), members(broker)) == (1, [])
 
 
+@pytest.mark.alone
 def test_ctrl_c_ends_calls_and_loses_no_record(cluster: Cluster, broker: EventBroker) -> None:
     consumers = [broker.topic("t").join(group, "m") for group in "fgh"]
     for consumer in consumers:
@@ -528,12 +528,14 @@ def test_exit(
 ) -> None:
     ended = run_python(f"""
 from systems import suspend
-from eventbroker import EventBroker
+from eventbroker import EventBroker, _exit
 broker = EventBroker.connect({cluster.url!r}, name="n", capacity=2, timeout={NEVER}, lease={NEVER})
 broker.join("t", "g", "m")
 broker.serve("t", "h", id).wait_idle({HANG})
 if {outage}:
     suspend({cluster.server})
+else:
+    _exit._GRACE = {HANG}
 """)
     resume(cluster.server)
     assert (ended.returncode, ended.stderr) == (0, "")

@@ -14,30 +14,25 @@ if TYPE_CHECKING:
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
 HEAD = """
-import asyncio, signal, sys, threading, time
+import asyncio, signal, threading
 from eventbroker import *
-from handlers import eventually
+from handlers import eventually, functions_of, is_asleep, stack_of, waits, waits_with_timeout
 from systems import KEYS, press
 import logging; logging.disable()
 
-def interrupt(call):
-    '''Press the key when the main thread has stood still for a moment, somewhere in the call.'''
-    def look():
-        frame = sys._current_frames()[threading.main_thread().ident]
-        return frame.f_code, frame.f_lasti
-    def stands_still():
-        before = look()
-        time.sleep(0.02)
-        return begun and look() == before
+def waits_for_handler(thread): return functions_of(thread)[:2] == ["wait", "run"]
+def loop_sleeps(thread):
+    selects = [frame for frame in stack_of(thread) if frame.f_code.co_name == "select"]
+    return any(frame.f_locals["timeout"] != 0 for frame in selects)
+
+def interrupt(call, has_begun=waits):
     def wait_and_press():
-        eventually(stands_still)
+        main = threading.main_thread()
+        eventually(lambda: has_begun(main.ident) and is_asleep(main))
         press(key)
-    begun = False
     presser = threading.Thread(target=wait_and_press)
     presser.start()
-    try:
-        begun = True
-        call()
+    try: call()
     except KeyboardInterrupt: print("interrupted", flush=True)
     presser.join()
 
@@ -53,10 +48,10 @@ p = PubSub(); p.create_topic("t"); p.subscribe("t", "a", hang); p.publish("t", "
 with b.serve("full", "h", lambda _: leave.wait()) as s, b.consume("empty", "h") as records:
     interrupt(s.wait)
     interrupt(lambda: s.drain(None))
-    interrupt(lambda: b.send("full", "y", timeout=None))
+    interrupt(lambda: b.send("full", "y", timeout=None), waits_with_timeout)
     interrupt(b.topic("empty").join("g", "m").next)
     interrupt(lambda: next(iter(records)))
-    interrupt(p.drain)
+    interrupt(p.drain, waits_for_handler)
     leave.set()
 p.unsubscribe("t", "a")
 """
@@ -74,7 +69,7 @@ def run(new_loop, main):
     loop = new_loop()
     task = loop.create_task(main)
     loop.run_until_complete(asyncio.sleep(0))
-    interrupt(loop.run_forever)
+    interrupt(loop.run_forever, loop_sleeps)
     task.cancel()
     loop.run_until_complete(asyncio.wait([task]))
     loop.close()

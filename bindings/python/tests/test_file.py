@@ -29,6 +29,7 @@ from eventbroker import (
     accelerated,
 )
 from eventbroker._calls import background_call
+from eventbroker._calls.background_call import BackgroundCall
 from eventbroker._native import abi
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ SOON = 0.05
 
 OPEN = """
 import sys
-from eventbroker import EventBroker
+from eventbroker import EventBroker, _exit
 broker = EventBroker.open(sys.argv[1], timeout=3600)
 """
 IDLE = """
@@ -112,6 +113,26 @@ def locked(path: Path) -> Iterator[None]:
         end = time.monotonic() + HANG
         yield
         assert time.monotonic() < end, "a call has waited for its timeout"
+
+
+@contextmanager
+def noting_helpers() -> Iterator[list[str]]:
+    """Yield a list that gets a "-" for each call that goes to a helper."""
+    steps: list[str] = []
+    start = BackgroundCall.start
+
+    def note_helper(call: BackgroundCall[Any]) -> BackgroundCall[Any]:
+        steps.append("-")
+        return start(call)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(BackgroundCall, "start", note_helper)
+        yield steps
+
+
+async def until_helpers(steps: list[str], count: int) -> None:
+    """Let the other tasks run until noting_helpers has noted that many calls."""
+    await asyncio.to_thread(eventually, lambda: len(steps) >= count)
 
 
 def interrupt(call: Callable[[], object]) -> None:
@@ -225,6 +246,7 @@ def test_the_main_thread_needs_no_helper(path: Path, monkeypatch: pytest.MonkeyP
         assert broker.groups("t") == ["g", "h", "i"]
 
 
+@pytest.mark.alone
 def test_ctrl_c_ends_the_wait_for_a_stopped_process(broker: EventBroker, path: Path) -> None:
     topic = broker.topic("t")
     consumer = topic.join("g", "m")
@@ -270,10 +292,10 @@ def test_tasks_run_while_a_stopped_process_holds_the_lock(path: Path) -> None:
         async with await EventBroker.aopen(path, timeout=2 * HANG) as broker:
             await broker.acreate("t", 1)
             consumer = await (await broker.atopic("t")).ajoin("g", "m")
-            with locked(path):
+            with locked(path), noting_helpers() as steps:
                 calls = (broker.asend("t", "a"), broker.apublish("t", 0, "a"), consumer.anext())
                 waiting = asyncio.gather(*calls, EventBroker.aopen(path, timeout=2 * HANG))
-                await asyncio.sleep(SOON)
+                await until_helpers(steps, 4)
             *_, taken, other = await waiting
             other.close()
             assert taken.records[0].payload == "a"
@@ -298,7 +320,8 @@ def test_a_deleted_file_ends_next_with_what_it_has_settled(broker: EventBroker, 
 
 @pytest.mark.parametrize("is_locked", [False, True])
 def test_exit_without_close(broker: EventBroker, path: Path, is_locked: bool) -> None:
-    with running(IDLE, path) as idle, locked(path) if is_locked else nullcontext():
+    grace = "" if is_locked else f"_exit._GRACE = {HANG}"
+    with running(grace + IDLE, path) as idle, locked(path) if is_locked else nullcontext():
         assert b"Traceback" not in idle.communicate(timeout=HANG)[1]
         assert idle.returncode == 0
     if not is_locked:  # a death would count as an attempt

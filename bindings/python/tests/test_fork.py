@@ -134,7 +134,7 @@ def test_so_is_one_that_is_forked_while_a_thread_waits_for_a_record() -> None:
     with ThreadPoolExecutor(1) as pool, consumer._broker as broker:  # close ends the wait
         taken = pool.submit(consumer.next)
         (thread,) = pool._threads
-        eventually(lambda: waits(thread.ident or 0))
+        eventually(lambda: waits(thread.ident))
         assert exit_code_of_fork(lambda: refuse_every_call(consumer)) == 0
         broker.publish("t", 0, "x")
         assert taken.result(HANG).records[0].payload == "x"

@@ -22,7 +22,7 @@ service = events.serve("t", "g", lambda record: late.append(record), on_assigned
 with events.consume("t", "h") as records:
     threading.Thread(target=events.publish, args=("t", 0, "x")).start()
     for record in records: records.stop()
-service.wait_idle()
+service.wait_idle(60)
 print(record.payload, late[0].payload, changes, service.drain())
 
 def take_over():
@@ -53,7 +53,7 @@ pubsub.create_topic("t")
 pubsub.subscribe("t", "s", lambda message: True)
 pubsub.publish("t", "x")
 threading.Thread(target=pubsub.drain).start()
-pubsub.wait_idle()
+pubsub.wait_idle(60)
 
 async def handle(message): return True
 pubsub.subscribe("t", "async", handle)
@@ -66,7 +66,7 @@ for dispatcher in ("pool", "lanes"):
         pubsub.create_topic("t")
         pubsub.subscribe("t", "s", print)
     except RuntimeError as error: print(error)
-events.serve("t", "g", id).wait_idle()  # the exit stops it
+events.serve("t", "g", id).wait_idle(60)  # the exit stops it
 """
 PATCHES = {
     "gevent": "import gevent.monkey; gevent.monkey.patch_all()",

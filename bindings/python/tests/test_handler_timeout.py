@@ -145,6 +145,7 @@ if not {exiting}: service.stop(0); ended.wait()
     assert (done.stdout.count("_work"), done.stderr, done.returncode) == (workers, "", 0)
 
 
+@pytest.mark.alone
 def test_replaced_workers_are_freed(broker: EventBroker) -> None:
     service = broker.serve("t", "g", hang, **LIMIT)
     for _ in range(20):
@@ -177,6 +178,7 @@ def test_a_worker_that_cannot_be_replaced_ends_the_service(
     done.set()
 
 
+@pytest.mark.alone
 def test_the_supervisor_of_a_loop_ends_with_it(broker: EventBroker) -> None:
     """Also if the loop is only collected."""
     with broker.consume("t", "g", **LIMIT):

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import contextlib
-import gc
 from typing import TYPE_CHECKING, Any
 
 import pytest
 from calls import make
-from handlers import Collector
+from handlers import HANG, Collector
 from systems import resident
 
 from eventbroker import EventBroker, FullError, MessageBroker, ProducerRecord, PubSub
@@ -17,15 +16,17 @@ from eventbroker.assign import Member, Subscription, TopicPartitions, range_assi
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+pytestmark = pytest.mark.alone
+
 CALLS = 100_000
-TIMES = 5
+TIMES = 10  # rounds; in the first ones, the heap of Go grows to its usual size
 ALLOWED = 4 << 20  # bytes of noise; a leak of 40 bytes in each call is as much
+LITTLE = 1 << 20  # if the calls are steady; then a quarter of them shows the same leak
 MUCH = 32 << 20  # if each call takes so much memory that the size of Go's heap varies
 
 
 def check_size(call: Callable[[], object], times: int, allowed: int = ALLOWED) -> None:
     """Fail if the process grows in each of several rounds; garbage collectors may lag behind."""
-    gc.enable()  # as in a program; see no_collection
     for _ in range(times // 4):
         call()
     grown: list[int] = []
@@ -90,6 +91,7 @@ def fail(broker: EventBroker) -> None:
         broker.publish_many("t", [(1, "x"), (1, "\ud83d")])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("call", "times"),
     [
@@ -121,7 +123,7 @@ def test_message_broker() -> None:
             assert len(broker.dead_letters("t", "g")) == 1
             assert broker.ack("t", "g", 0, 1) is False
 
-        check_size(deliver, CALLS)
+        check_size(deliver, CALLS // 4, LITTLE)
 
 
 VALUE = Subscription(3, ["a"], b"u" * 100, [TopicPartitions("a", range(20))], 1, "rack")
@@ -138,7 +140,7 @@ def use_assign() -> None:
 
 
 def test_assign() -> None:
-    check_size(use_assign, CALLS // 4)
+    check_size(use_assign, CALLS // 16, LITTLE)
 
 
 def test_long_payloads() -> None:
@@ -179,7 +181,7 @@ def test_pubsub_deliveries() -> None:
             assert broker.drain() == 1
             given.messages.clear()
 
-        check_size(deliver, CALLS // 10)
+        check_size(deliver, CALLS // 40, LITTLE)
 
 
 def test_pubsub_subscriptions() -> None:
@@ -192,7 +194,7 @@ def test_pubsub_subscriptions() -> None:
             broker.status("t", "a")
             broker.unsubscribe("t", "a")
 
-        check_size(come_and_go, CALLS // 4)
+        check_size(come_and_go, CALLS // 16, LITTLE)
 
 
 @pytest.mark.parametrize("dispatcher", ["lanes", "pool"])
@@ -202,6 +204,6 @@ def test_pubsub_threads(dispatcher: Any) -> None:
             broker.create_topic("t")
             broker.subscribe("t", "a", lambda _: True)
             broker.publish("t", "x" * 1000)
-            broker.wait_idle()
+            broker.wait_idle(HANG)
 
     check_size(use, 500)

@@ -70,6 +70,7 @@ def interrupt_at(line: int) -> Callable[..., Any]:
     return trace
 
 
+@pytest.mark.alone
 @pytest.mark.parametrize("kind", [EventBroker, MessageBroker])  # for PubSub see test_pubsub_exit.py
 def test_an_interrupted_close_can_be_repeated(kind: Any) -> None:
     [good] = [good for k, method, good in CALLS if k is kind and method == "publish"]
@@ -94,6 +95,7 @@ def test_an_interrupted_close_can_be_repeated(kind: Any) -> None:
     assert line > 3
 
 
+@pytest.mark.alone
 @pytest.mark.parametrize(
     ("kind", "new", "options"),
     [

@@ -142,7 +142,7 @@ def waiting(consumer: Consumer) -> Iterator[Callable[[], Taken]]:
         thread.join(HANG)
         return results[0]
 
-    eventually(lambda: waits(thread.ident or 0))
+    eventually(lambda: waits(thread.ident))
     yield finish
     broker_of(consumer).close()
     thread.join(HANG)
@@ -178,19 +178,23 @@ def test_only_the_main_thread_waits_in_slices(
     consumer: Consumer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     call = abi.event_consumer_next
-    times = []
+    times: list[int] = []
 
     def remember(*arguments: Any) -> Any:
-        times.append(arguments[4])
+        if arguments[4] > 0:
+            times.append(arguments[4])
+        if len(times) == last:
+            broker_of(consumer).publish("t", last % 2, "x")
         return call(*arguments)
 
     monkeypatch.setattr(abi, "event_consumer_next", remember)
-    assert consumer.next(timeout=0.25) == Taken([], [])
-    assert max(times) == 100
-    times.clear()
+    last = 2
+    assert consumer.next(timeout=HANG).records
+    assert times == [100, 100]
+    last = 3
     with ThreadPoolExecutor(1) as pool:
-        assert pool.submit(consumer.next, timeout=0.25).result() == Taken([], [])
-    assert max(times) > 100
+        assert pool.submit(consumer.next, timeout=HANG).result().records
+    assert times[2] > 100
 
 
 def test_threads_share_a_member(consumer: Consumer) -> None:
@@ -279,6 +283,7 @@ def test_an_interrupted_call_gives_its_records_back(run_python: RunPython) -> No
     assert int(done.stdout) < 50
 
 
+@pytest.mark.alone
 def test_an_interrupted_wait_gives_its_records_back(consumer: Consumer) -> None:
     """Ctrl-C can interrupt a wait where a function begins, and after a function written in C."""
     broker_of(consumer).publish("t", 0, "x")
@@ -304,6 +309,6 @@ def test_an_interrupted_wait_gives_its_records_back(consumer: Consumer) -> None:
     record = consumer.next().records[0]
     while call_with_interrupt(at, record):
         consumer.next([record.release()], 0)  # if the call was interrupted before it did so
-        [record], _ = consumer.next(timeout=1)
+        [record], _ = consumer.next(timeout=HANG)
         at += 1
     assert at > 10

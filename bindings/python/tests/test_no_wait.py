@@ -7,17 +7,15 @@ from __future__ import annotations
 
 import asyncio
 import time
-from contextlib import contextmanager
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG, Slow, eventually
 from test_awaitable import COUNT, by_asend, by_aserve, by_loop, check_other_tasks_run
-from test_file import SOON, locked
+from test_file import locked, noting_helpers, until_helpers
 
 from eventbroker import EventBroker, FullError, HeldRecord
-from eventbroker._calls.background_call import BackgroundCall
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -48,21 +46,6 @@ async def by_asend_with_id(broker: EventBroker, work: Callable[[], object]) -> N
 
 
 SENDS = [by_asend, by_asend_many, by_asend_with_id]
-
-
-@contextmanager
-def noting_helpers() -> Iterator[list[str]]:
-    """Yield a list that gets a "-" for each call that goes to a helper."""
-    steps: list[str] = []
-    start = BackgroundCall.start
-
-    def note_helper(call: BackgroundCall[Any]) -> BackgroundCall[Any]:
-        steps.append("-")
-        return start(call)
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(BackgroundCall, "start", note_helper)
-        yield steps
 
 
 def count_direct_calls(broker: EventBroker, repeat: Any) -> int:
@@ -166,11 +149,11 @@ def test_a_stopped_process_holds_up_no_other_task_or_thread(
         looping = asyncio.create_task(loop())
         async with broker.aserve("t", "tasks", handle) as service:
             await asyncio.to_thread(eventually, lambda: len(handled) == 2 and slow.entered.is_set())
-            with locked(path):
+            with locked(path), noting_helpers() as steps:
                 is_locked.set()
                 slow.leave.set()
                 sending = asyncio.gather(broker.asend("t", "b"), broker.asend_many("t", ["b"]))
-                await asyncio.sleep(SOON)
+                await until_helpers(steps, 4)  # two acknowledgements and two sends
                 assert handled == ["a", "a"]
             await sending
             await broker.asend("t", "c")

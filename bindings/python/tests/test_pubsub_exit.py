@@ -16,19 +16,20 @@ if TYPE_CHECKING:
 HEAD = """
 import faulthandler, os, signal, sys, threading, time
 from eventbroker import *
+from handlers import eventually, functions_of, waits_with_timeout
 from systems import send_signal
 
-def interrupt_once(holds):
+def interrupt_when(holds):
     def interrupt():
-        while not holds(): time.sleep(0.001)
-        time.sleep(0.05)  # gives the main thread time to begin its wait
+        eventually(lambda: holds(threading.main_thread().ident))
         send_signal(signal.SIGINT)
     threading.Thread(target=interrupt, daemon=True).start()
 
 entered, leave = threading.Event(), threading.Event()
 def hang(message):
     entered.set()
-    return any(leave.wait(0.1) for _ in range(600))  # on Windows, Ctrl-C ends no such wait
+    eventually(leave.is_set)  # Ctrl-C in leave.wait could break the event's lock
+    return True
 """
 
 
@@ -36,7 +37,7 @@ def test_ctrl_c_in_a_handler_of_drain(run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 b = PubSub()
 b.create_topic("t"); b.subscribe("t", "a", hang); b.publish("t", "x")
-interrupt_once(entered.is_set)
+interrupt_when(lambda main: "eventually" in functions_of(main))
 try: b.drain()
 except KeyboardInterrupt: print(b.status("t", "a").attempts)
 leave.set()
@@ -131,7 +132,7 @@ entered.wait(60)
 def closed():
     try: return b.offset("t", "a") < 0
     except ClosedError: return True
-interrupt_once(closed)
+interrupt_when(lambda main: closed() and "close_and_wait" in functions_of(main))
 try: b.close()
 except KeyboardInterrupt: print("interrupted")
 try: b.publish("t", "y")
@@ -148,15 +149,12 @@ def test_ctrl_c_while_publish_waits(run_python: RunPython) -> None:
 b = PubSub(dispatcher="lanes", block_timeout=3600)
 b.create_topic("t", retain=1); b.subscribe("t", "a", hang, policy="block"); b.publish("t", "x")
 entered.wait(60)
-from eventbroker._native import abi
-waits, publish_wait = threading.Event(), abi.pubsub_publish_wait
-abi.pubsub_publish_wait = lambda *what: waits.set() or publish_wait(*what)
-interrupt_once(waits.is_set)
+interrupt_when(waits_with_timeout)
 try: b.publish("t", "y")
 except KeyboardInterrupt: print("interrupted")
 leave.set()
 print(b.publish("t", "z"))
-b.wait_idle()
+b.wait_idle(60)
 b.close()
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n1\n", "", 0)
@@ -166,14 +164,11 @@ def test_ctrl_c_while_wait_idle_waits(run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 b = PubSub(dispatcher="lanes")
 b.create_topic("t"); b.subscribe("t", "a", hang); b.publish("t", "x")
-from eventbroker._native import abi
-waits, wait_idle = threading.Event(), abi.pubsub_wait_idle
-abi.pubsub_wait_idle = lambda *what: waits.set() or wait_idle(*what)
-interrupt_once(waits.is_set)
+interrupt_when(waits_with_timeout)
 try: b.wait_idle(3600)
 except KeyboardInterrupt: print("interrupted")
 leave.set()
-b.wait_idle()
+b.wait_idle(60)
 b.close()
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n", "", 0)
@@ -226,7 +221,7 @@ def test_the_interpreter_exits_with_a_broker_open(
 import logging; logging.disable()  # the exit counts the messages that are lost
 b = PubSub(dispatcher="{dispatcher}", max_attempts=0)
 b.create_topic("t")
-for n in range(4): b.subscribe("t", f"s{{n}}", {handler})
+for n in range(4): b.subscribe("t", f"s{{n}}", lambda m: entered.set() or ({handler})(m))
 b.itself = b
 try: b.publish("t", "x")
 except ClosedError: pass
@@ -234,7 +229,7 @@ def drain():
     try: b.drain()
     except (ClosedError, SystemExit): pass
 if "{dispatcher}" == "synchronous": threading.Thread(target=drain, daemon=True).start()
-else: time.sleep(0.01)
+assert entered.wait(60)
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("", "", 0)
 
@@ -264,7 +259,7 @@ b = PubSub(dispatcher="lanes")
 b.create_topic("t")
 b.subscribe("t", "a", lambda m: print(m.payload) is None)
 def work():
-    time.sleep(0.1)
+    threading.main_thread().join()  # returns when the exit has begun
     b.publish("t", "x")
     b.wait_idle(60)
 threading.Thread(target=work).start()
@@ -278,9 +273,9 @@ def test_exit_functions_may_use_brokers(run_python: RunPython) -> None:
 import atexit
 def flush():
     orders.publish(0, "x")
-    billing.wait_idle()
+    billing.wait_idle(60)
     pushed.publish("t", "y")
-    pushed.wait_idle()
+    pushed.wait_idle(60)
     messages.publish("t", "z")
     print(messages.poll("t", "g").payload)
 atexit.register(flush)

@@ -102,6 +102,7 @@ print(b.publish("t", "y") == count)
     assert (done.stdout, done.stderr, done.returncode) == ("full\nTrue\n", "", 0)
 
 
+@pytest.mark.alone
 @needs_alarm
 def test_ctrl_c_while_a_file_is_opened(path: Path) -> None:
     """The file is free afterwards."""
@@ -111,7 +112,7 @@ def test_ctrl_c_while_a_file_is_opened(path: Path) -> None:
             broker.publish("t", "x" * 100)
     interrupts = 0
     opened: list[PubSub] = []
-    previous = signal.signal(signal.SIGALRM, signal.default_int_handler)
+    signal.signal(signal.SIGALRM, signal.default_int_handler)
     for delay in range(1, 200):  # in 20 microseconds: from too early to too late
         try:
             signal.setitimer(signal.ITIMER_REAL, delay / 50_000)
@@ -122,7 +123,6 @@ def test_ctrl_c_while_a_file_is_opened(path: Path) -> None:
         while opened:  # not earlier, because an interrupt of its finalizer would be a warning
             opened.pop().close()
         PubSub(path=path).close()
-    signal.signal(signal.SIGALRM, previous)
     assert interrupts > 0
 
 

@@ -12,7 +12,7 @@ from collections import Counter
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, Collector, Slow, eventually, fail_first_settle
+from handlers import HANG, Collector, Slow, eventually, fail_first_settle, waits_with_timeout
 
 from eventbroker import ClosedError, DiskFullError, InternalError, Message, PubSub, TimedOutError
 from eventbroker._native import abi
@@ -30,15 +30,22 @@ def dispatcher(request: pytest.FixtureRequest) -> Any:
     return request.param
 
 
+earlier_threads: set[threading.Thread] = set()
+
+
 def broker_threads() -> list[threading.Thread]:
-    return [t for t in threading.enumerate() if t.name == "eventbroker-pubsub"]
+    """Return the threads of the brokers of this test."""
+    threads = (t for t in threading.enumerate() if t not in earlier_threads)
+    return [t for t in threads if t.name == "eventbroker-pubsub"]
 
 
 @pytest.fixture(autouse=True)
 def no_thread_is_left() -> Iterator[None]:
     """After each test no thread is left, because close waits for them."""
+    earlier_threads.update(threading.enumerate())
     yield
     assert broker_threads() == []
+    earlier_threads.clear()
 
 
 @contextlib.contextmanager
@@ -550,6 +557,7 @@ def test_publish_waits_for_room(dispatcher: Dispatcher) -> None:
         offsets: list[int] = []
         waits = threading.Thread(target=lambda: offsets.append(broker.publish("last", "y")))
         waits.start()
+        eventually(lambda: waits_with_timeout(waits.ident))
         slow.leave.set()
         waits.join(HANG)
         assert offsets == [1]
@@ -661,9 +669,11 @@ def test_a_broker_forgotten_while_it_delivers(dispatcher: Dispatcher) -> None:
 
 def test_a_broker_forgotten_in_its_own_handler(dispatcher: Dispatcher) -> None:
     kept: list[PubSub] = []
+    forgotten = threading.Event()
     gone = threading.Event()
 
     def handle(_: Message) -> bool:
+        assert forgotten.wait(HANG)
         kept.clear()
         gc.collect()
         gone.set()
@@ -675,6 +685,7 @@ def test_a_broker_forgotten_in_its_own_handler(dispatcher: Dispatcher) -> None:
         broker.publish("t", "x")
 
     handle_of_it = forget(dispatcher, subscribe)
+    forgotten.set()
     assert gone.wait(HANG)
     with pytest.raises(ClosedError):
         PubSub.from_handle(handle_of_it).create_topic("u")

@@ -5,14 +5,13 @@ from __future__ import annotations
 import asyncio
 import copy
 import pickle
-import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, eventually
+from handlers import HANG, eventually, waits_with_timeout
 
 from eventbroker import DELAYED, ClosedError, ConsumerRecord, EventBroker, FullError, Position
 from eventbroker._calls.wait import this_thread
@@ -48,7 +47,7 @@ def test_every_reader_gets_the_attributes(broker: EventBroker) -> None:
     assert attributes_of(letter) == sent
     seen: list[Any] = []
     with broker.serve("t", "h", seen.append) as service:
-        service.wait_idle()
+        service.wait_idle(HANG)
     with broker.consume("t", "i", timeout=0) as records:
         seen += records
     assert [*map(attributes_of, seen)] == [sent] * 2
@@ -163,13 +162,6 @@ def full() -> Iterator[EventBroker]:
         yield broker
 
 
-def waits_for_room(thread: threading.Thread) -> bool:
-    frame = sys._current_frames().get(thread.ident or 0)
-    while frame and frame.f_code.co_name != "call_and_wait":
-        frame = frame.f_back
-    return frame is not None and frame.f_locals.get("wait", 0) > 0
-
-
 async def let_tasks_wait() -> None:
     """Return when new tasks wait for room. They may first yield to the event loop."""
     await asyncio.sleep(0)
@@ -214,7 +206,7 @@ def test_what_ends_the_wait_of_a_thread(
 
     with ThreadPoolExecutor(1) as pool:
         sending = pool.submit(send)
-        eventually(lambda: threads and waits_for_room(threads[0]))
+        eventually(lambda: threads and waits_with_timeout(threads[0].ident))
         end(full)
         if error is None:
             assert sending.result(HANG) == (0, 1)
@@ -277,10 +269,10 @@ def test_the_main_thread_keeps_its_place(
         return int(wait(sender, milliseconds))
 
     def make_room(main: threading.Thread) -> list[str]:
-        eventually(lambda: waits_for_room(main))
+        eventually(lambda: waits_with_timeout(main.ident))
         second = threading.Thread(target=full.send, args=("t", "second"), kwargs={"timeout": HANG})
         second.start()
-        eventually(lambda: waits_for_room(second))
+        eventually(lambda: waits_with_timeout(second.ident))
         before = len(calls)
         eventually(lambda: calls[before:].count(calls[0]) > 1)
         payloads = []
@@ -301,8 +293,7 @@ def test_the_main_thread_keeps_its_place(
 INTERRUPT = """
 import signal, threading
 from systems import send_signal
-from handlers import eventually
-from test_send import waits_for_room
+from handlers import eventually, waits_with_timeout
 from eventbroker import EventBroker
 b = EventBroker(1); b.create("t", 1); b.join("t", "g", "m"); b.publish("t", 0, "first")
 b.poll("t", "g", "m", 1)
@@ -315,7 +306,7 @@ def handle(number, frame):
     raise KeyboardInterrupt
 
 def interrupt():
-    eventually(lambda: waits_for_room(main))
+    eventually(lambda: waits_with_timeout(main.ident))
     for number in signals: send_signal(number)
 
 for number in signals: signal.signal(number, handle)

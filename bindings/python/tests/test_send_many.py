@@ -9,8 +9,8 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, eventually
-from test_send import ENDS, attributes_of, let_tasks_wait, waits_for_room
+from handlers import HANG, eventually, waits_with_timeout
+from test_send import ENDS, attributes_of, let_tasks_wait
 
 from eventbroker import EventBroker, FullError, Position, ProducerRecord
 
@@ -139,7 +139,7 @@ def test_what_ends_the_wait_of_a_thread(
 
     with ThreadPoolExecutor(1) as pool:
         sending = pool.submit(send)
-        eventually(lambda: threads and waits_for_room(threads[0]))
+        eventually(lambda: threads and waits_with_timeout(threads[0].ident))
         end(almost_full)
         if error is None:
             assert sending.result(HANG) == [(0, 1), (0, 2)]
@@ -175,15 +175,14 @@ def test_a_cancelled_task_leaves_nothing_behind(almost_full: EventBroker) -> Non
 INTERRUPT = """
 import signal, threading
 from systems import send_signal
-from handlers import eventually
-from test_send import waits_for_room
+from handlers import eventually, waits_with_timeout
 from eventbroker import EventBroker
 b = EventBroker(2); b.create("t", 1); b.join("t", "g", "m"); b.publish("t", 0, "first")
 b.poll("t", "g", "m", 1)
 main = threading.current_thread()
 
 def interrupt():
-    eventually(lambda: waits_for_room(main))
+    eventually(lambda: waits_with_timeout(main.ident))
     send_signal(signal.SIGINT)
 
 threading.Thread(target=interrupt).start()

@@ -70,7 +70,7 @@ def test_async_handlers_run_at_the_same_time(broker: EventBroker) -> None:
             service.wait_idle(0.01)
         assert not gate.entered.acquire(timeout=0.01)
         gate.open.set()
-        service.wait_idle()
+        service.wait_idle(HANG)
     assert broker.describe("t").groups[0].members == []
 
 
@@ -183,6 +183,7 @@ def test_a_loop_that_fails_leaves_the_record_of_another_loop(broker: EventBroker
         assert not record.revoked
 
 
+@pytest.mark.alone
 def test_threads_that_cannot_be_started(
     broker: EventBroker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -335,6 +336,7 @@ def test_handlers_do_not_drain_another_service(broker: EventBroker, kind: str) -
     assert results == [(1 if kind == "plain" else 0, False)] + [(0, False)] * 3
 
 
+@pytest.mark.alone
 @pytest.mark.parametrize("method", ["wait", "wait_idle", "drain", "stop"])
 def test_ctrl_c_ends_a_wait_and_takes_no_record_away(broker: EventBroker, method: str) -> None:
     gate = Gate()
@@ -393,7 +395,7 @@ def test_async_handlers_share_an_event_loop(broker: EventBroker) -> None:
         return True
 
     with broker.serve("t", "g", handle, workers=2) as service:
-        service.wait_idle()
+        service.wait_idle(HANG)
     for dispatcher in ("synchronous", "lanes", "pool"):
         with PubSub(dispatcher=dispatcher) as pubsub:
             pubsub.create_topic("t")
@@ -482,7 +484,11 @@ def test_a_forgotten_broker_warns_of_lost_records(caplog: pytest.LogCaptureFixtu
 def test_a_signal_handler_stops_a_service(run_python: RunPython) -> None:
     """Even while the main thread is stopping it."""
     done = run_python(f"""{HEAD}
+from handlers import eventually, waits
 from systems import send_signal
+def terminate():
+    eventually(lambda: waits(threading.main_thread().ident))
+    send_signal(signal.SIGTERM)
 def handle(record):
     entered.set()
     while not stopped: time.sleep(0.001)
@@ -494,7 +500,7 @@ stopped = []
 signal.signal(signal.SIGTERM, stop)
 s = b.serve("t", "g", handle, workers=3)
 entered.wait(60)
-threading.Timer(0.05, send_signal, [signal.SIGTERM]).start()
+threading.Thread(target=terminate).start()
 s.stop()
 b.delete_topic("t")  # so that the exit loses no record
 """)
@@ -523,7 +529,7 @@ with b.serve("t", "g", count.append, workers=2) as s, loop as records:
             print(s.stop())
             sys.exit(7)
         print(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), record.ack())
-        s.wait_idle()
+        s.wait_idle(60)
         break
 print(len(count))
 b.delete_topic("t")
@@ -600,6 +606,7 @@ def test_async_handlers_in_a_row_let_the_event_loop_run(broker: EventBroker) -> 
     assert ran.is_set()
 
 
+@pytest.mark.alone
 @pytest.mark.parametrize("has_to_wait", [False, True])
 def test_an_overdue_async_handler_ends_its_worker(broker: EventBroker, has_to_wait: bool) -> None:
     """Otherwise the service would have one worker more."""

@@ -82,6 +82,7 @@ def test_each_thread_gets_its_own_results_and_errors() -> None:
         list(pool.map(work, range(THREADS)))
 
 
+@pytest.mark.alone
 @needs_alarm
 def test_a_signal_handler_may_poll_during_a_poll() -> None:
     """The inner poll must not write into the buffer that the outer one reads."""
@@ -103,32 +104,31 @@ def test_a_signal_handler_may_poll_during_a_poll() -> None:
         nonlocal interruptions
         interruptions += 1
         poll("inner")
-        if interruptions < 100:  # a later alarm would find the default action, and end pytest
+        if interruptions < 100:
             signal.setitimer(signal.ITIMER_REAL, 0.001)
 
-    before = signal.signal(signal.SIGALRM, on_alarm)
+    signal.signal(signal.SIGALRM, on_alarm)
     signal.setitimer(signal.ITIMER_REAL, 0.001)
-    try:
-        while interruptions < 100:
-            poll("outer")
-    finally:
-        signal.setitimer(signal.ITIMER_REAL, 0)
-        signal.signal(signal.SIGALRM, before)
+    while interruptions < 100:
+        poll("outer")
 
 
 def test_ctrl_c_ends_a_loop_of_calls(run_python: RunPython) -> None:
     """Ctrl-C works even if faulthandler has installed handlers without an alternate stack."""
     done = run_python("""
 import faulthandler, signal, threading
+from handlers import eventually, functions_of
 from systems import send_signal
 from eventbroker import EventBroker
 faulthandler.enable()
 b = EventBroker(1); b.create("t", 1)
-def interrupt(): send_signal(signal.SIGINT)
+def interrupt():
+    eventually(lambda: "work" in functions_of(threading.main_thread().ident))
+    send_signal(signal.SIGINT)
 def work():  # in some versions of Python, a try around calls of C functions only misses it
     while True: b.poll("t", "g", "m", 1)
 try:
-    threading.Timer(0.2, interrupt).start()
+    threading.Thread(target=interrupt).start()
     work()
 except KeyboardInterrupt: print("interrupted", b.publish("t", 0, "x"))
 """)
