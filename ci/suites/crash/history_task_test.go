@@ -50,7 +50,7 @@ func entryOf(r event.ConsumerRecord) entry {
 	return entry{event.Position{Partition: r.Partition, Offset: r.Offset}, key, n, r.Time().UnixMilli()}
 }
 
-// join joins the task's group in place of the killed process, whose lease on a cluster would last for seconds.
+// join joins the task's group in place of the killed process, whose lease on a cluster outlasts the test.
 func (t task) join(b *event.Broker) *event.Consumer {
 	const member = "m"
 	must(b.Leave(topic, t.Key, member))

@@ -4,6 +4,7 @@ package crash
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -73,17 +74,21 @@ func (r *rig) drainLiveGroups(l *historyLedger, readers []*job) (ends []int64) {
 		require.NoError(r.t, err)
 		r.startJob(j)
 	}
-	for _, group := range liveGroups {
-		r.await(func() error {
+	// All groups must be at the same ends, because the last group may make room for the waiting send of a killed process.
+	r.await(func() error {
+		ends = describeOffsets(b, "").next
+		for _, group := range liveGroups {
 			_, err := b.RetryNow(topic, group)
 			require.NoError(r.t, err)
-			lag := r.lag(b, topic, group)
-			return expect(lag == 0, fmt.Sprintf("%d records are left in group %s", lag, group))
-		})
-	}
+			if o := describeOffsets(b, group); o.lag > 0 || !slices.Equal(o.next, ends) {
+				return fmt.Errorf("%d records are left in group %s", o.lag, group)
+			}
+		}
+		return nil
+	})
 	r.kill(r.running...)
 	r.flush()
-	return describeOffsets(b, "").next
+	return ends
 }
 
 // offsets has an offset for each partition in each list.

@@ -22,8 +22,16 @@ import (
 // side is a topic whose records the ledger does not see.
 const side = "side"
 
-// impatient are the options of a connection that expects a stopped process.
-var impatient = file.Options{Timeout: 100 * time.Millisecond}
+// openImpatient opens a connection that expects a stopped process. On a busy machine, its calls may also time out
+// before a process is stopped.
+func (r *rig) openImpatient() (b *event.Broker) {
+	r.await(func() (err error) {
+		b, err = file.Open(r.path, file.Options{Timeout: 100 * time.Millisecond})
+		return err
+	})
+	r.t.Cleanup(func() { _ = b.Close() })
+	return b
+}
 
 // withAllLocks runs the test with each kind of lock that this system has.
 func withAllLocks(t *testing.T, test func(t *testing.T)) {
@@ -69,7 +77,7 @@ func TestMembers_LeaveOnlyIfTheirProcessIsDead(t *testing.T) {
 		b := r.open(file.Options{})
 		_, err := b.Create(side, 1)
 		require.NoError(t, err)
-		probe := r.open(impatient)
+		probe := r.openImpatient()
 		stopped := r.start(program{role: "a"})
 		r.awaitRecords(stopped, 0)
 		r.stop(stopped, false, probe)
@@ -197,16 +205,7 @@ func testStoppedHolder(t *testing.T, release func(*rig, *process)) {
 	require.NoError(t, err)
 	_, err = b.Publish(side, 0, "first")
 	require.NoError(t, err)
-	// The impatient connections may time out on a busy machine, even before a process is stopped.
-	connect := func() (c *event.Broker) {
-		r.await(func() error {
-			c, err = file.Open(r.path, impatient)
-			return err
-		})
-		t.Cleanup(func() { _ = c.Close() })
-		return c
-	}
-	publishing, settling, leaving, serving := connect(), connect(), connect(), connect()
+	publishing, settling, leaving, serving := r.openImpatient(), r.openImpatient(), r.openImpatient(), r.openImpatient()
 
 	var consumer *event.Consumer
 	sideTopic, err := settling.Topic(side)

@@ -113,6 +113,7 @@ func newEmptyRig(t *testing.T, path string) *rig {
 }
 
 func (r *rig) open(o file.Options) *event.Broker {
+	o.Timeout = patience
 	b, err := file.Open(r.path, o)
 	require.NoError(r.t, err)
 	r.t.Cleanup(func() { _ = b.Close() })

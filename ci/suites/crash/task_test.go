@@ -57,7 +57,11 @@ func runTask(text string) error {
 	}()
 	// The ledger would complain of warnings, but lost processes and leases are expected.
 	slog.SetLogLoggerLevel(slog.LevelError)
-	b, err := connect(t.Path, shortLease, chance(25))
+	lease := shortLease
+	if t.Role == "reader" || t.Role == "replayer" { // they fail if they lose their member, and need no lease to end
+		lease = time.Hour
+	}
+	b, err := connect(t.Path, lease, chance(25))
 	if err == nil {
 		err = roles[t.Role](t, b)
 	}

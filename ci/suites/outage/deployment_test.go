@@ -4,7 +4,6 @@ package outage
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"os"
 	"slices"
@@ -116,7 +115,10 @@ func (r *rig) size(path string) int64 {
 }
 
 func isIdle(b *event.Broker) error {
-	ctx, cancel := context.WithTimeout(context.Background(), 50*time.Millisecond)
-	defer cancel()
-	return b.WaitIdle(ctx, "t", "g")
+	status, err := b.Inspect("t")
+	if err != nil {
+		return err
+	}
+	lag := status.Groups[0].Lag
+	return expect(lag == 0, fmt.Sprint(lag, " records are left"))
 }

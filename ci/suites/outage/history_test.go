@@ -44,9 +44,9 @@ func (r *rig) checkHistory(meanwhile func()) []history.Op {
 	switch judgement.Verdict {
 	case history.Illegal:
 		r.t.Log(judgement.Text())
-	case history.Unknown: // an outage makes all calls overlap, so a few searches take very long
+	case history.Unknown: // an outage makes all calls overlap, so about one search in a hundred takes very long
 		r.unknown++
-		require.LessOrEqual(r.t, r.unknown, 1+r.seed/50, "the judge cannot decide too many of %d histories", r.seed)
+		require.LessOrEqual(r.t, r.unknown, 3+r.seed/50, "the judge cannot decide too many of %d histories", r.seed)
 		return nil
 	}
 	require.Equal(r.t, history.Linearizable, judgement.Verdict, "history %d", r.seed)

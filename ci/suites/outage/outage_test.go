@@ -55,8 +55,10 @@ func (r *rig) endure(faults []fault) {
 		}
 	}
 	l.finish()
-	_, earliest := r.stream(historyLog)
-	require.Greater(r.t, earliest, 1, "snapshots must have shortened the log")
+	r.await(func() error {
+		_, earliest := r.stream(historyLog)
+		return expect(earliest > 1, "no snapshot has shortened the log")
+	})
 	r.awaitReplicas(func(a, b natscluster.ReplicaStatus) bool { return a.Status == b.Status })
 	fmt.Printf("%d histories are linearizable and %d undecided, %d records arrived once, and the replicas are equal\n",
 		r.seed-r.unknown, r.unknown, l.sent[0]+l.sent[1]+l.served.handled.Load())
