@@ -7,6 +7,7 @@
 
 #include <atomic>
 #include <condition_variable>
+#include <cstdio>
 #include <iostream>
 #include <mutex>
 #include <optional>
@@ -146,6 +147,19 @@ json run_case(const Systems &systems, const json &request) {
     return reply;
 }
 
+/// Reads a line of any length, and reports whether there was one. std::cin would lock stdin for each character.
+bool read_line(std::string &line) {
+    line.clear();
+    char part[4096];
+    while (std::fgets(part, sizeof part, stdin) != nullptr) {
+        line += part;
+        if (!line.empty() && line.back() == '\n') {
+            break;
+        }
+    }
+    return !line.empty();
+}
+
 } // namespace
 
 json failure(const std::exception &error) {
@@ -182,7 +196,7 @@ int main(int argc, char **argv) {
                 : Systems{{"event", event}, {"message", message}, {"pubsub", pubsub}, {"assign", assign}};
     const json greeting = {{"hello", hello(surface_name + (handles ? "-handles" : ""), systems)}};
     std::string line;
-    while (std::getline(std::cin, line)) {
+    while (read_line(line)) {
         try {
             const json request = json::parse(line);
             const json reply = request.contains("hello") ? greeting : run_case(systems, request);

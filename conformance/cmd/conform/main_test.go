@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
@@ -45,7 +44,7 @@ func TestHelp_EveryCommandHasAnExample(t *testing.T) {
 
 // The examples in the help texts name existing cases.
 func TestHelp_NamesCasesOfTheCorpus(t *testing.T) {
-	all, err := corpus.Load(cases.FS)
+	all, err := builtInCases()
 	require.NoError(t, err)
 	patterns := regexp.MustCompile(`\b[a-z]+-\*|\b[a-z]+(-[a-z]+){3,}`).FindAllString(allHelp(), -1)
 	assert.NotEmpty(t, patterns)

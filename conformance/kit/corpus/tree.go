@@ -51,8 +51,10 @@ func (r *reader) tree(data []byte) *yaml.Node {
 }
 
 func checkBytes(data []byte) error {
-	if bytes.ContainsAny(data, "\u0085\u2028\u2029") {
-		return errors.New("a line separator of Unicode: write \\u2028")
+	for _, separator := range "\u0085\u2028\u2029" {
+		if bytes.ContainsRune(data, separator) {
+			return errors.New("a line separator of Unicode: write \\u2028")
+		}
 	}
 	return textfile.CheckUTF8(data)
 }

@@ -171,20 +171,17 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 		},
 		"reason": func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
 	} {
-		rules, found := model.CorrectEventRules(), 0
+		rules := model.CorrectEventRules()
 		change(&rules)
-		for _, h := range histories {
+		differs := func(h history.History) bool {
 			m, err := model.NewEventWith(rules, h.New, h.Options)
 			require.NoError(t, err)
-			if slices.ContainsFunc(h.Ops, func(op history.Op) bool {
+			return slices.ContainsFunc(h.Ops, func(op history.Op) bool {
 				value, _ := m.Call(op.Call.Op, op.Call.Args)
 				return !wire.Equal(value, op.Value)
-			}) {
-				found++
-			}
+			})
 		}
-		assert.Positive(t, found, name)
-		t.Logf("%s: %d of %d histories", name, found, len(histories))
+		assert.True(t, slices.ContainsFunc(histories, differs), name)
 	}
 }
 

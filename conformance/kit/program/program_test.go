@@ -2,6 +2,7 @@ package program
 
 import (
 	"os/exec"
+	"sync"
 	"testing"
 	"testing/fstest"
 
@@ -73,8 +74,10 @@ func TestWrite_RefusesWhatNoProgramCanBe(t *testing.T) {
 	assert.ErrorContains(t, err, `no language "go-handles"`, "a program makes its calls by names")
 }
 
+var loadOnce = sync.OnceValues(func() ([]corpus.Case, error) { return corpus.Load(cases.FS) })
+
 func load(t *testing.T) []corpus.Case {
-	list, err := corpus.Load(cases.FS)
+	list, err := loadOnce()
 	require.NoError(t, err)
 	return list
 }

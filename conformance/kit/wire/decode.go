@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/tidwall/gjson"
@@ -102,10 +103,11 @@ func bytesOrMap(object map[string]any) (any, error) {
 // gjson would replace it silently.
 func checkSurrogates(data string) error {
 	for i := 0; i < len(data); i++ {
-		if data[i] != '\\' { // only in strings
-			continue
+		skip := strings.IndexByte(data[i:], '\\') // only in strings
+		if skip < 0 {
+			break
 		}
-		i++
+		i += skip + 1
 		if data[i] != 'u' {
 			continue
 		}

@@ -48,6 +48,12 @@ func encode(b *bytes.Buffer, v any) error {
 }
 
 func encodeString(b *bytes.Buffer, s string) error {
+	if isPlainText(s) { // an encoder for each name would take most of the time
+		b.WriteByte('"')
+		b.WriteString(s)
+		b.WriteByte('"')
+		return nil
+	}
 	if !utf8.ValidString(s) {
 		return fmt.Errorf("string %.40q is not UTF-8: it has to be Bytes", s)
 	}
@@ -58,6 +64,16 @@ func encodeString(b *bytes.Buffer, s string) error {
 	}
 	b.Truncate(b.Len() - 1) // the newline
 	return nil
+}
+
+// isPlainText reports whether the string is ASCII that needs no escapes.
+func isPlainText(s string) bool {
+	for i := range len(s) {
+		if c := s[i]; c < ' ' || c > '~' || c == '"' || c == '\\' {
+			return false
+		}
+	}
+	return true
 }
 
 func encodeList(b *bytes.Buffer, list []any) error {

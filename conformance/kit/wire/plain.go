@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -51,12 +52,12 @@ func ParsePlain(s string) (any, error) {
 
 // parseInteger returns an int64, or a *big.Int if the integer does not fit.
 func parseInteger(s string) (any, error) {
+	if n, err := strconv.ParseInt(s, 10, 64); err == nil && strconv.FormatInt(n, 10) == s {
+		return n, nil // the usual case, without the cost of the pattern
+	}
 	if !integer.MatchString(s) || s == "-0" || len(s) > maxDigits {
 		return nil, ErrNumeral
 	}
 	n, _ := new(big.Int).SetString(s, 10)
-	if n.IsInt64() {
-		return n.Int64(), nil
-	}
 	return n, nil
 }
