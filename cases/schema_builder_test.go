@@ -385,7 +385,7 @@ func callOf(s surface.System) object {
 		call["description"] = fmt.Sprintf("%s returns: %s.", op.Name, op.Returns)
 		operations = append(operations, call)
 	}
-	return object{"oneOf": operations}
+	return object{"anyOf": operations} // the names differ, and oneOf would try all operations for each call
 }
 
 func stepOf(s surface.System) object {
