@@ -27,7 +27,7 @@ type Session struct {
 	timeouts int     // in a row
 
 	script func(*corpus.Case, int, []string) history.Script // see Options
-	rounds func(*corpus.Case) int                 // returns this surface's share of the rounds; nil means all
+	rounds func(*corpus.Case) int                           // returns this surface's share of the rounds; nil means all
 }
 
 // Open starts the adapter, so that one that cannot be started is noticed even without

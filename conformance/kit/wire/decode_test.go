@@ -83,6 +83,7 @@ func TestDecode_Refused(t *testing.T) {
 func TestEncode(t *testing.T) {
 	for expected, v := range map[string]any{
 		`"<a&b>\n\u0000é"`:                  "<a&b>\n\x00é",
+		`["a b","\"","\\","\t"]`:            []any{"a b", `"`, `\`, "\t"},
 		`[null,true,-1,{"hex":"ff00"}]`:     []any{nil, true, int64(-1), wire.Bytes("\xff\x00")},
 		`{"a":18446744073709551616,"b":[]}`: map[string]any{"b": []any{}, "a": bigger("18446744073709551616")},
 	} {
