@@ -102,3 +102,20 @@ func TestStop_BesideCallsInProgress(t *testing.T) {
 		})
 	}
 }
+
+// The Go binding does not set WaitForOthers, so its cases do not test it.
+func TestStop_InAHandlerWaitsOnlyForTheOtherHandlers(t *testing.T) {
+	withList(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, s *Service, m *listMember) {
+		m.add(2)
+		require.NotNil(t, s.Next(1, 0, Forever, Forever).Delivery)
+		require.NotNil(t, s.Next(2, 0, Forever, Forever).Delivery)
+		began := time.Now()
+		time.AfterFunc(time.Second, func() { s.Finish(2, Ack, "") })
+		ctx, cancel := within(t.Context(), time.Minute)
+		defer cancel()
+		assert.Zero(t, s.StopAndWait(ctx, true, Caller{Service: s, Delivery: 1}))
+		assert.Equal(t, time.Second, time.Since(began))
+		s.Finish(1, Ack, "")
+		assert.Equal(t, []string{"ack 2", "ack 1"}, m.takeSettled(), "the record of the caller counts")
+	})
+}

@@ -60,10 +60,10 @@ broker/event/internal/base:
     CheckTexts: {survivors: 1, why: "gap: the argument that the error names, at the exact limit"}
 
 broker/event/internal/block:
-  package: {why: only the slow tests of files reach it, tests: [broker/event/internal/machine, broker/file]}
+  package: {why: it needs the slow tests of files, tests: [broker/event/internal/machine, broker/file]}
 
 broker/event/internal/client:
-  package: {why: only the slow tests of files and clusters reach it, tests: [broker/file, broker/cluster]}
+  package: {why: it needs the slow tests of files and clusters, tests: [broker/file, broker/cluster]}
 
 broker/event/internal/core:
   functions:
@@ -249,20 +249,20 @@ broker/event/internal/inspect:
     trueFirst: {survivors: 2, why: only the sign counts}
 
 broker/event/internal/machine:
-  package: {why: only the slow tests of files and clusters reach it, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
+  package: {why: it needs the slow tests of files and clusters, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
 
 broker/event/internal/pqueue:
   functions:
     elements.Pop: {survivors: 1, why: only frees memory}
 
 broker/event/internal/protocol:
-  package: {why: only the slow tests of files and clusters reach it, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
+  package: {why: it needs the slow tests of files and clusters, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
 
 broker/event/internal/sleep:
   package: {why: its survivors depend on the timing of threads, tests: [broker/event, broker/event/internal/core]}
 
 broker/event/internal/snapshot:
-  package: {why: "only the slow tests of files and copies reach saving, restoring, salvage and repartition", tests: [broker/event/internal/machine, broker/file, broker/admin/transfer]}
+  package: {why: "saving, restoring, salvage and repartition need the slow tests of files and copies", tests: [broker/event/internal/snapshot, broker/event/internal/machine, broker/file, broker/admin/transfer]}
 
 broker/event/internal/stored:
   package: {why: most of it needs the slow tests of files, tests: [broker/event/internal/machine, broker/file]}

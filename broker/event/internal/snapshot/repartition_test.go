@@ -55,3 +55,13 @@ func TestRepartitioning_KeepsSuspects(t *testing.T) {
 	g = file.Image.Topics["t"].Groups["g"]
 	assert.Equal(t, []uint64{base.Bit(0), base.Bit(1)}, []uint64{g.Suspects, g.SuspectLetters})
 }
+
+// A back-off can outlast its record, and then holds back the next record of the partition.
+func TestRepartitioning_KeepsTheBackoffOfAnEmptyPartition(t *testing.T) {
+	topic := topicWith(stored.Group{Places: []stored.Progress{3: {Rests: 5000}}, Resting: base.Bit(3)})
+	file := &stored.File{Image: &stored.State{Topics: map[string]stored.Topic{"t": topic}}}
+	require.NoError(t, (&Repartitioning{Partitions: map[string]int{"t": 2}}).Apply(file, nil))
+	g := file.Image.Topics["t"].Groups["g"]
+	assert.Equal(t, base.Bit(1), g.Resting)
+	assert.EqualValues(t, 5000, g.Places[1].Rests)
+}
