@@ -37,12 +37,18 @@ class Churn:
     def __init__(self, broker: EventBroker) -> None:
         self.broker = broker
         self.end = time.monotonic() + SECONDS
-        self.published = threading.Event()
+        self.empty = set(range(PARTITIONS))
         self.handled: dict[tuple[str, int], list[int]] = defaultdict(list)
 
+    def is_over(self) -> bool:
+        """On a busy machine, the time may be over before each partition has a record."""
+        return time.monotonic() >= self.end and not self.empty
+
     def publish(self) -> None:
-        while time.monotonic() < self.end:
-            self.broker.publish("t", random.randrange(PARTITIONS), "x")
+        while not self.is_over():
+            partition = random.randrange(PARTITIONS)
+            self.broker.publish("t", partition, "x")
+            self.empty.discard(partition)
             time.sleep(0.0005)
 
     def handle(self, group: str, record: HeldRecord) -> None:
@@ -91,7 +97,7 @@ class Churn:
         asyncio.run(main())
 
     def repeat(self, work: Callable[[str], None], group: str) -> None:
-        while time.monotonic() < self.end:
+        while not self.is_over():
             with suppress(ValueError, SystemExit):
                 work(group)
 
