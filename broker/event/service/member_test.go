@@ -18,11 +18,11 @@ type listMember struct {
 	Member
 	records chan Record
 
-	mu       sync.Mutex
-	added    int64
-	settled  []string
-	revoked  int64 // a delivery that has ended, or 0
-	fail     error // all calls of Settle fail with it
+	mu      sync.Mutex
+	added   int64
+	settled []string
+	revoked int64 // a delivery that has ended, or 0
+	fail    error // all calls of Settle fail with it
 
 	nextFail error // the next call that asks for records fails with it, and settles nothing; needs no lock
 }

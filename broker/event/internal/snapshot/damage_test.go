@@ -82,7 +82,8 @@ func TestDropDamaged_TheAttemptsOfARecordAreLostWithIt(t *testing.T) {
 	} {
 		var d disk
 		log := d.queue(layout, func(offset int64) []byte { return recordAt(offset).AppendItem(nil) })
-		topic := topicWith(stored.Group{Places: []stored.Progress{{Committed: 2, Failures: 2}, {}}, Suspects: 0b11, Resting: 0b11})
+		places := []stored.Progress{{Committed: 2, Failures: 2}, {}}
+		topic := topicWith(stored.Group{Places: places, Suspects: 0b11, Resting: 0b11})
 		topic.Partitions[0].Base = log.End
 		r, _ := d.salvage(topic, stored.TopicBlocks{Records: []block.Queue{*log, {}}})
 		g := r.topic.Groups["g"]
@@ -94,9 +95,11 @@ func TestDropDamaged_TheAttemptsOfARecordAreLostWithIt(t *testing.T) {
 
 // MV-06. The head has the offset 10. The blocks have the offsets from 11 on, and the memory has 20 and 21.
 func TestDropDamaged_KeepsTheOtherRecordsOfAKeyInOrder(t *testing.T) {
-	lostHead := remote.Loss{Kind: remote.LostRecords, Topic: "t", Group: "g", Count: 1, Offsets: []remote.Range{{First: 10, Last: 10}}}
+	lostHead := remote.Loss{Kind: remote.LostRecords, Topic: "t", Group: "g", Count: 1}
+	lostHead.Offsets = []remote.Range{{First: 10, Last: 10}}
 	lostAmong := func(first, last int64) remote.Loss {
-		return remote.Loss{Kind: remote.LostHeldBack, Topic: "t", Group: "g", Count: 2, Offsets: []remote.Range{{First: first, Last: last}}}
+		offsets := []remote.Range{{First: first, Last: last}}
+		return remote.Loss{Kind: remote.LostHeldBack, Topic: "t", Group: "g", Count: 2, Offsets: offsets}
 	}
 	for name, c := range map[string]struct {
 		head, heldBack string // layouts
@@ -113,18 +116,21 @@ func TestDropDamaged_KeepsTheOtherRecordsOfAKeyInOrder(t *testing.T) {
 		var d disk
 		held := func(offset int64) stored.Numbered { return stored.Numbered{Number: offset, Record: recordAt(offset)} }
 		head := d.queue(c.head, func(int64) []byte { return recordAt(10).AppendItem(nil) })
+		location := stored.Locate(head, 0, stored.RecordItem)
 		size := recordAt(10).Size()
 		w := stored.Window{Records: 99, Bytes: 99, Slots: []stored.Entry{{
-			State:   stored.EntryState{Offset: 10, Key: 7, Size: size, Stored: stored.Locate(head, 0, stored.RecordItem)},
+			State:   stored.EntryState{Offset: 10, Key: 7, Size: size, Stored: location},
 			Shelved: d.queue(c.heldBack, func(n int64) []byte { return held(11 + n).AppendItem(nil) }),
 			Backlog: []stored.Numbered{held(20), held(21)},
 		}}}
 		place := stored.Progress{Committed: 30}
 		if c.hasRedelivery {
-			w.Slots = append(w.Slots, stored.Entry{State: stored.EntryState{Offset: 5, Key: 7, Letter: true}, Record: recordAt(5)})
+			state := stored.EntryState{Offset: 5, Key: 7, Letter: true}
+			w.Slots = append(w.Slots, stored.Entry{State: state, Record: recordAt(5)})
 			place.Letters = 1
 		}
-		r, losses := d.salvage(topicWith(stored.Group{Places: []stored.Progress{place}, Windows: []stored.Window{w}}), stored.TopicBlocks{})
+		topic := topicWith(stored.Group{Places: []stored.Progress{place}, Windows: []stored.Window{w}})
+		r, losses := d.salvage(topic, stored.TopicBlocks{})
 		assert.Equal(t, c.losses, losses, name)
 
 		g := r.wholeGroup("g")
@@ -159,9 +165,10 @@ func TestDropDamaged_KeepsTheOtherRedeliveriesInOrder(t *testing.T) {
 		})
 		placeholder := []base.ConsumerRecord{{Attempt: 2}}
 		place := stored.Progress{Letters: q.Len() + len(c.inMemory), Offered: slices.Concat(placeholder, c.inMemory)}
+		letters := &stored.DeadLetterBlocks{Offered: map[int]*block.Queue{0: q}}
 		r, losses := d.salvage(
 			topicWith(stored.Group{Places: []stored.Progress{place, {}}, SuspectLetters: 0b11, Offered: 0b11}),
-			stored.TopicBlocks{Letters: map[string]*stored.DeadLetterBlocks{"g": {Offered: map[int]*block.Queue{0: q}}}},
+			stored.TopicBlocks{Letters: map[string]*stored.DeadLetterBlocks{"g": letters}},
 		)
 		assert.Equal(t, []remote.Loss{{Kind: remote.LostDeadLetters, Topic: "t", Group: "g", Count: 2}}, losses, name)
 
@@ -197,8 +204,10 @@ func TestDropDamaged_ACancelledRecordStaysCancelled(t *testing.T) {
 		run.Remove(&d, 1)
 		run.Remove(&d, 4)
 		delays := &stored.Delays{Partitions: []stored.DelayQueue{{Runs: []stored.Run{run}}}, Blocked: 1, Quarantined: 1}
-		r, losses := d.salvage(stored.Topic{Partitions: make([]stored.Partition, 1), Delays: delays}, stored.TopicBlocks{})
-		assert.Equal(t, []remote.Loss{{Kind: remote.LostDelayed, Topic: "t", Count: want.lost, Due: want.due}}, losses, layout)
+		topic := stored.Topic{Partitions: make([]stored.Partition, 1), Delays: delays}
+		r, losses := d.salvage(topic, stored.TopicBlocks{})
+		loss := remote.Loss{Kind: remote.LostDelayed, Topic: "t", Count: want.lost, Due: want.due}
+		assert.Equal(t, []remote.Loss{loss}, losses, layout)
 
 		var left []int64
 		for record := range r.delayed(0) {
