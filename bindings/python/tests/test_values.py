@@ -71,11 +71,17 @@ def test_causes(cause: str, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_async_pubsub() -> None:
     async def main() -> None:
-        async with PubSub() as broker:
+        async with PubSub(max_attempts=1) as broker:
             broker.create_topic("t")
-            broker.subscribe("t", "a", lambda _: True)
-            assert [await broker.apublish("t", payload) for payload in "xy"] == [0, 1]
+            broker.subscribe("t", "a", lambda message: message.payload != "z")
+            assert [await broker.apublish("t", payload) for payload in "xyz"] == [0, 1, 2]
             assert await broker.adrain() == 2
+            assert [letter.payload for letter in await broker.adead_letters("t", "a")] == ["z"]
+            assert await broker.aredeliver("t", "a") == 1
+            assert await broker.aseek("t", "a", 1)
+            assert await broker.aoffset("t", "a") == 1
+            assert await broker.astatus("t", "a") == broker.status("t", "a")
+            assert [await broker.aunsubscribe("t", "a") for _ in range(2)] == [True, False]
 
     asyncio.run(main())
 

@@ -11,13 +11,12 @@ python:
   PubSub.apublish(: test_async_pubsub
   PubSub.asubscribe(: test_tasks_run_while_a_pubsub_waits
   PubSub.await_idle(: test_async_idle
-  # The function awaitable makes these from methods that the cases run. The test shows only that they exist.
-  PubSub.adead_letters(: test_every_call_that_can_wait_can_be_awaited
-  PubSub.aoffset(: test_every_call_that_can_wait_can_be_awaited
-  PubSub.aredeliver(: test_every_call_that_can_wait_can_be_awaited
-  PubSub.aseek(: test_every_call_that_can_wait_can_be_awaited
-  PubSub.astatus(: test_every_call_that_can_wait_can_be_awaited
-  PubSub.aunsubscribe(: test_every_call_that_can_wait_can_be_awaited
+  PubSub.adead_letters(: test_async_pubsub
+  PubSub.aoffset(: test_async_pubsub
+  PubSub.aredeliver(: test_async_pubsub
+  PubSub.aseek(: test_async_pubsub
+  PubSub.astatus(: test_async_pubsub
+  PubSub.aunsubscribe(: test_async_pubsub
 
 cpp:
   Consumer.next(std::vector<Settlement, std::allocator<Settlement> > const&, Integer): Timeouts
@@ -42,6 +41,5 @@ java:
   Topic.sendBytes(: everyBrokerCarriesBytes
   Topic.sendMany(List): itNeedsNoTimeout
   Topic.sendManyWithReceipts(List): everyMethodReturnsTheFirstResultForADuplicate
-  # These only forward their arguments. The test shows only that they refuse null and a closed broker.
-  EventBroker.sendManyWithReceipts(String, List): everyMethodRefusesNullAndThenClose
-  Topic.send(String): everyMethodRefusesNullAndThenClose
+  EventBroker.sendManyWithReceipts(String, List): everyMethodReturnsTheFirstResultForADuplicate
+  Topic.send(String): everyMethodReturnsTheFirstResultForADuplicate

@@ -38,7 +38,9 @@ class IdTest {
         var duplicate = new Receipt(0, 1, true);
         assertEquals(duplicate, topic.sendWithReceipt("b", options));
         assertEquals(List.of(duplicate), topic.sendManyWithReceipts(batch));
+        assertEquals(List.of(duplicate), broker.sendManyWithReceipts("t", batch));
         assertEquals(List.of(new Receipt(0, 2, false)), topic.sendManyWithReceipts(List.of(new ProducerRecord("c"))));
+        assertEquals(new Position(0, 3), topic.send("b")); // it has no id
     }
 
     @Test
