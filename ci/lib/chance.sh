@@ -37,6 +37,7 @@ chance_steps() {
     "$1" 1 go "kit" "Go: fuzzing" go_fuzzing
     "$1" 5 go "kit" "Go: handlers" go_race_test -count=10 -run 'Slow|Concurrent|NothingBegins|MembersChange' ./broker/pubsub
     "$1" 3 go "kit" "Go: members" go_members
+    "$1" 5 go "kit" "Go: 60 mutants of exempt code" figures +1 seeded mutate --exempt --system event --sample 60
 
     "$1" 5 native "kit test" "C++: handlers" cpp_tests --gtest_brief=1 --gtest_repeat=10 --gtest_filter='*Workers*:Pool.*:Drain.*'
     "$1" 3 native "kit test" "C++: members" cpp_members
