@@ -68,11 +68,14 @@ static void be_holder(void) {
 
 static int64_t publish(uint64_t broker) { return eb_event_publish(broker, S("t"), 0, S("x")); }
 
+/* On a busy machine, a call may also time out because a thread of this process has the lock. */
 static void stop_with_lock(pid_t holder, uint64_t impatient) {
+    char reason[64];
+    snprintf(reason, sizeof reason, "process %d holds the lock", (int)holder);
     for (int status = 0;; usleep(2000)) {
         CHECK_EQ(kill(holder, SIGSTOP), 0);
         CHECK(waitpid(holder, &status, WUNTRACED) == holder && WIFSTOPPED(status));
-        if (publish(impatient) == EB_TIMED_OUT)
+        if (publish(impatient) == EB_TIMED_OUT && strstr(last_error(), reason) != NULL)
             return;
         CHECK_EQ(kill(holder, SIGCONT), 0);
     }

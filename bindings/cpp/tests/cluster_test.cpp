@@ -232,7 +232,7 @@ TEST_F(Cluster, AnIdResolvesTheUnknownOutcomeOfASender) {
     ProducerRecord record("c");
     record.set_id("i");
     EventBroker impatient = connect(1s);
-    Sender sender = impatient.start_send_many("t", {record});
+    Sender sender = retrying([&] { return impatient.start_send_many("t", {record}); });
     ASSERT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
     while_silent([&] { EXPECT_THROW(sender.stop(), unknown_outcome_error); });
     EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0)); // publishes the record, unless the stop comes first

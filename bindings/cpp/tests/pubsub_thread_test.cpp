@@ -349,13 +349,15 @@ TEST(Pool, LateHandlerHasFailed) { // PS-11
     });
     broker.subscribe("t", "other", others.handler());
     broker.publish("t", "a");
-    broker.wait_idle(hang_limit); // the other handler gets it on another thread
+    broker.wait_idle(hang_limit);
+    others.wait_for(1); // on another thread; on a busy machine that call is late, too, and wait_idle leaves it out
     EXPECT_EQ(others.messages().size(), 1U);
     EXPECT_EQ(broker.dead_letters("t", "slow").at(0).attempts, 1);
     broker.publish("t", "b");
     others.wait_for(2);
     EXPECT_EQ(after.messages().size(), 0U) << "two calls at once";
     late.set();
+    after.wait_for(2);
     broker.wait_idle(hang_limit);
     EXPECT_EQ(after.messages().size(), 2U);
 }

@@ -17,12 +17,12 @@ constexpr const char *no_full_disk = nullptr;
 constexpr const char *no_removal_of_open_files = nullptr;
 constexpr const char *no_shared_definitions = nullptr;
 
-/// Runs test in a forked child, for at most ten seconds, and returns its exit code.
+/// Runs test in a forked child, for at most a minute, and returns its exit code.
 template <typename Test>
 int in_child(Test test) {
     const pid_t child = fork();
     if (child == 0) {
-        alarm(10);
+        alarm(60);
         test();
         _exit(testing::Test::HasFailure() ? 1 : 0);
     }
