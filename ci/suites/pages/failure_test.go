@@ -29,7 +29,7 @@ func TestFailures(t *testing.T) {
 func script(t *testing.T, text string) call {
 	c := command(t, "bash", "-c", "source \"$ROOT/ci/suites/pages/testdata/failures.sh\"\n"+text)
 	c.Dir = t.TempDir()
-	c.Env = append(c.Env, "ROOT="+root(t), "LIB="+libraryFolder(t))
+	c.Env = append(c.Env, "ROOT="+root(t), "LIB="+libraryFolder(t), "PYTHON="+python())
 	return c
 }
 

@@ -133,7 +133,7 @@ func checkPython(t *testing.T, all []program) {
 	for _, p := range all {
 		t.Run(p.name, func(t *testing.T) {
 			t.Parallel()
-			c := command(t, "python3", "-W", "error", "-")
+			c := command(t, python(), "-W", "error", "-")
 			c.Stdin = strings.NewReader(p.text)
 			p.check(t, c)
 		})

@@ -2,7 +2,6 @@ package pages_test
 
 import (
 	"encoding/json"
-	"path/filepath"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -50,8 +49,7 @@ func TestReaders_KnownFailures(t *testing.T) {
 // The hello, the names of native errors and the times differ.
 func TestReaders_Protocol(t *testing.T) {
 	t.Parallel()
-	adapter := filepath.Join(t.TempDir(), "adapter")
-	require.NoError(t, command(t, "go", "build", "-o", adapter, "./conformance/adapters/go").quietly())
+	adapter := kitFolder(t) + "adapter-go"
 	for _, text := range readBy(t, "protocol") {
 		requests, shown := conversation(t, text)
 		c := command(t, adapter)

@@ -38,7 +38,7 @@ func (r recipe) with(text, replacement string) recipe {
 }
 
 func (r recipe) python(text string) call {
-	c := command(r.t, "python3", "-c", text)
+	c := command(r.t, python(), "-c", text)
 	c.Dir = r.folder
 	return c
 }

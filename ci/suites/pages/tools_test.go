@@ -2,6 +2,7 @@ package pages_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -16,8 +17,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// scratch is a temporary folder that all tests of this run share.
-var scratch string
+var (
+	// scratch is a temporary folder that all tests of this run share.
+	scratch string
+
+	// builtKit is the absolute path of the folder in which ci/lib/kit.sh has built the library and the kit. If it is
+	// empty, the tests build what they need in scratch.
+	builtKit = os.Getenv("EVENTBROKER_BUILD")
+)
 
 func TestMain(m *testing.M) {
 	var err error
@@ -29,13 +36,24 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// once builds something for all tests of this run. If the build fails, they all fail.
+// python returns the path of the interpreter, because python3 may be a script that takes as long as a short program.
+var python = sync.OnceValue(func() string {
+	path, _ := exec.Command("python3", "-c", "import sys; print(sys.executable)").Output()
+	return cmp.Or(strings.TrimSpace(string(path)), "python3")
+})
+
+func inKit(path string) string { return filepath.Join(cmp.Or(builtKit, scratch), path) }
+
+// once builds a part of the kit for all tests of this run. If the build fails, they all fail.
 type once struct {
 	sync.Once
 	err error
 }
 
 func (o *once) do(t *testing.T, build func() error) {
+	if builtKit != "" {
+		return
+	}
 	o.Do(func() {
 		o.err = errors.New("another test failed to build it")
 		o.err = build()
@@ -43,20 +61,22 @@ func (o *once) do(t *testing.T, build func() error) {
 	require.NoError(t, o.err)
 }
 
-var library, kit once
+var library, programsOfKit once
 
-// libraryFolder builds the library from this checkout and returns its folder.
+// libraryFolder returns the folder with the library of this checkout.
 func libraryFolder(t *testing.T) string {
-	folder := filepath.Join(scratch, "lib")
+	folder := inKit("lib")
 	library.do(t, func() error { return command(t, filepath.Join(root(t), "cabi/build.sh"), folder).quietly() })
 	return folder
 }
 
-// kitFolder builds conform and returns its folder.
+// kitFolder returns the folder with conform and adapter-go.
 func kitFolder(t *testing.T) string {
-	folder := filepath.Join(scratch, "bin") + "/"
-	kit.do(t, func() error {
-		return command(t, "go", "build", "-ldflags=-s", "-o", folder, "./conformance/cmd/conform").quietly()
+	folder := inKit("bin") + "/"
+	programsOfKit.do(t, func() error {
+		return errors.Join(
+			command(t, "go", "build", "-ldflags=-s", "-o", folder, "./conformance/cmd/conform").quietly(),
+			command(t, "go", "build", "-ldflags=-s", "-o", folder+"adapter-go", "./conformance/adapters/go").quietly())
 	})
 	return folder
 }
@@ -75,9 +95,10 @@ func command(t *testing.T, name string, args ...string) call {
 	c := exec.CommandContext(ctx, name, args...)
 	c.Dir = root(t)
 	c.Env = append(os.Environ(),
-		"EVENTBROKER_LIBRARY="+filepath.Join(scratch, "lib", "libeventbroker.so.1"),
+		"EVENTBROKER_LIBRARY="+inKit("lib/libeventbroker.so.1"),
 		"PYTHONPATH="+filepath.Join(c.Dir, "bindings/python/src"),
-		"PYTHONDONTWRITEBYTECODE=1", "PYTHONUNBUFFERED=1")
+		"PYTHONPYCACHEPREFIX="+filepath.Join(scratch, "pycache"), // so that only the first program compiles the binding
+		"PYTHONDONTWRITEBYTECODE=", "PYTHONUNBUFFERED=1")
 	return call{Cmd: c}
 }
 

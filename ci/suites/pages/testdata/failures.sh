@@ -1,12 +1,16 @@
 # Shared by the scripts in blocks/errors.yaml. Each runs in a new folder. $ROOT is the
-# checkout, $LIB the folder of the library, and $APP a program that is linked with
-# the library but cannot find it.
+# checkout, $LIB the folder of the library, $PYTHON the interpreter, and $APP a program
+# that is linked with the library but cannot find it.
 # shellcheck shell=bash
 set -euo pipefail
 export CMAKE_GENERATOR=Ninja
 
 # py PROGRAM: runs it with Python; - reads the program from standard input.
-py() { if [[ $1 == - ]]; then python3 -; else python3 -c "$1"; fi; }
+py() {
+    # With a limit of the file size, Python could leave half a file of bytecode to the other tests.
+    [[ $(ulimit -f) == unlimited ]] || export PYTHONDONTWRITEBYTECODE=1
+    if [[ $1 == - ]]; then "$PYTHON" -; else "$PYTHON" -c "$1"; fi
+}
 
 # program: prints the source of a program that makes a broker.
 program() { echo '#include <eventbroker/event.hpp>
