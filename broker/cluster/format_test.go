@@ -45,7 +45,11 @@ func TestReleasedLog(t *testing.T) {
 
 // Otherwise a change of an operation could go unnoticed, although it changes what a replica makes of a log.
 func TestReleasedLog_HasEveryOperation(t *testing.T) {
-	withoutEntry := []string{"failures_after", "inspect", "inspect_all", "peek", "pending", "plan_delete", "plan_seek"}
+	withoutEntry := []string{
+		"delayed", "failures_after", "history", "inspect", "inspect_all", "is_paused", "peek", "pending", "plan_delete",
+		"plan_seek",
+		"quarantine", "shed_history", // only a file makes these calls
+	}
 	for _, path := range codectest.Samples(t, sampleName) {
 		var used []string
 		for _, recorded := range readSample(t, path) {
@@ -74,12 +78,32 @@ func operationsOf(e Entry) (operations []string) {
 }
 
 func replayFromEverySnapshot(t *testing.T, steps []step) {
-	replay(t, newState(), steps)
+	wanted := make([]step, len(steps))
+	for i, recorded := range steps {
+		wanted[i] = withoutWording(t, recorded)
+	}
+	replay(t, newState(), wanted)
 	for i, s := range steps {
 		if s.Snapshot != nil {
-			replay(t, must(readState(codec.Latest, bytes.NewReader(s.Snapshot))), steps[i+1:min(i+101, len(steps))])
+			replay(t, must(readState(codec.Latest, bytes.NewReader(s.Snapshot))), wanted[i+1:min(i+101, len(steps))])
 		}
 	}
+}
+
+// withoutWording returns the step without the texts of its errors. It fails unless the snapshot, read and written, has
+// the same bytes.
+func withoutWording(t *testing.T, recorded step) step {
+	var answers []*answer
+	level := must(decode(codec.Latest, recorded.Answers, &answers))
+	recorded.Answers = answersWithoutWording(level, answers)
+	if recorded.Snapshot != nil {
+		stored, err := readState(codec.Latest, bytes.NewReader(recorded.Snapshot))
+		require.NoError(t, err, "snapshot %d", recorded.Position)
+		require.Equal(t, recorded.Snapshot, written(t, stored.snapshot()),
+			"snapshot %d, read and written", recorded.Position)
+		recorded.Snapshot = stateWithoutWording(t, stored)
+	}
+	return recorded
 }
 
 func readSample(t *testing.T, path string) (steps []step) {
@@ -92,22 +116,15 @@ func readSample(t *testing.T, path string) (steps []step) {
 	return steps
 }
 
+// replay takes steps from [withoutWording].
 func replay(t *testing.T, s *state, steps []step) {
-	for _, recorded := range steps {
-		b, err := decodeBatch(codec.Latest, recorded.Data)
-		require.NoError(t, err, "entry %d", recorded.Position)
-		var want []*answer
-		level := must(decode(codec.Latest, recorded.Answers, &want))
-		got := s.apply(recorded.Entry, b.Requests)
-		require.Equal(t, answersWithoutWording(level, want), answersWithoutWording(level, got), "entry %d: %.200q",
-			recorded.Position, recorded.Data)
-		if recorded.Snapshot != nil {
-			stored, err := readState(codec.Latest, bytes.NewReader(recorded.Snapshot))
-			require.NoError(t, err, "snapshot %d", recorded.Position)
-			require.Equal(t, recorded.Snapshot, written(t, stored.snapshot()),
-				"snapshot %d, read and written", recorded.Position)
-			require.Equal(t, stateWithoutWording(t, stored), stateWithoutWording(t, s),
-				"snapshot %d", recorded.Position)
+	for _, want := range steps {
+		b, err := decodeBatch(codec.Latest, want.Data)
+		require.NoError(t, err, "entry %d", want.Position)
+		got := answersWithoutWording(want.level(), s.apply(want.Entry, b.Requests))
+		require.Equal(t, want.Answers, got, "entry %d: %.200q", want.Position, want.Data)
+		if want.Snapshot != nil {
+			require.Equal(t, want.Snapshot, stateWithoutWording(t, s), "snapshot %d", want.Position)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // The scenes in this file give the sample of a release what the levels after the first have added.
@@ -75,16 +77,24 @@ func services(t *testing.T, w *world) {
 
 // randomWork lets the members of two clients work with rules. One client loses its lease from time to time.
 // In the middle, the broker is exported, and imported again.
-func randomWork(t *testing.T, w *world) {
+func randomWork(t *testing.T, w *world) { workAroundAMove(t, w, (*sampleWorker).step) }
+
+// randomOperations is [randomWork] with ids, pauses, a history and the repairs of the command.
+func randomOperations(t *testing.T, w *world) { workAroundAMove(t, w, (*sampleWorker).stepOrOperate) }
+
+// A sampleStep makes the call with this number.
+type sampleStep func(s *sampleWorker, ctx context.Context, n int)
+
+func workAroundAMove(t *testing.T, w *world, step sampleStep) {
 	random := rand.New(rand.NewPCG(3, 4))
-	workAtRandom(w, random)
+	workAtRandom(w, random, step)
 	exported := w.export()
 	require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))
 	require.NoError(t, w.importArchive(exported, func(int64) error { return nil }))
-	workAtRandom(w, random)
+	workAtRandom(w, random, step)
 }
 
-func workAtRandom(w *world, random *rand.Rand) {
+func workAtRandom(w *world, random *rand.Rand, step sampleStep) {
 	steady, _ := connectSample(w, time.Hour)
 	shaky, link := connectSample(w, 2*time.Second)
 	var workers []*sampleWorker
@@ -95,7 +105,7 @@ func workAtRandom(w *world, random *rand.Rand) {
 		must(steady.CreateGroup("t", group, sampleRules[group].Order))
 	}
 	for n := 1; n <= 600; n++ {
-		workers[random.IntN(len(workers))].step(w.t.Context(), n)
+		step(workers[random.IntN(len(workers))], w.t.Context(), n)
 		if n%75 == 0 {
 			link.cut.Store(true)
 			time.Sleep(3 * time.Second)
@@ -171,4 +181,118 @@ func (s *sampleWorker) settle(n int) {
 		_, _ = s.SettleWith("t", s.group, s.member, r.Settle(outcome), fmt.Sprint("reason ", n), time.Now())
 	}
 	s.held = nil
+}
+
+func (s *sampleWorker) stepOrOperate(ctx context.Context, n int) {
+	switch choice := s.IntN(10); {
+	case choice < 6:
+		s.step(ctx, n)
+	case choice < 8:
+		s.sendWithID(ctx, n)
+	default:
+		s.operate()
+	}
+}
+
+// sendWithID draws from few ids, so that many records are duplicates.
+func (s *sampleWorker) sendWithID(ctx context.Context, n int) {
+	id := func() string { return fmt.Sprint("id ", s.IntN(8)) }
+	payload := fmt.Sprint("with an id ", n)
+	delay := time.Duration(1+s.IntN(3000)) * time.Millisecond
+	switch s.IntN(8) {
+	case 0, 1:
+		_, _ = s.Send(ctx, "t", payload, event.SendOptions{ID: id(), Key: "a"})
+	case 2, 3:
+		_, _ = s.Send(ctx, "t", payload, event.SendOptions{ID: id(), Delay: delay, Replace: n%2 == 0})
+	case 4:
+		_, _ = s.SendMany(ctx, "t", []event.ProducerRecord{
+			{Payload: payload, ID: id(), NotBefore: time.Now().Add(delay), Replace: true},
+			{Payload: payload, ID: id(), Delay: delay},
+			{Payload: payload, ID: id()},
+		}, event.SendManyOptions{})
+	case 5, 6:
+		_, _ = s.Cancel("t", id())
+	default:
+		_, _ = s.SetIDWindow("t", []time.Duration{0, time.Second, time.Minute}[s.IntN(3)])
+	}
+}
+
+func (s *sampleWorker) operate() {
+	start := []event.Start{event.Oldest, event.End, event.StartAt(time.Now().Add(-time.Second))}[s.IntN(3)]
+	repairer := remote.RepairerOf(s.Broker)
+	switch choice := s.IntN(20); {
+	case choice < 2:
+		_, _ = s.Pause("t", s.group)
+	case choice < 7:
+		_, _ = s.Resume("t", s.group)
+	case choice < 8:
+		_, _ = s.RetryNow("t", s.group)
+	case choice < 10:
+		pending, _ := s.Pending("t", s.group, 2)
+		for _, p := range pending {
+			_, _ = s.RetryRecordNow("t", s.group, p.Record.Partition, p.Record.Offset)
+		}
+	case choice < 13:
+		limits := []event.Retention{{}, {MaxBytes: 600}, {MaxBytes: 2000}, {MaxBytes: 2000, Duration: time.Second}}
+		_, _ = s.Retain("t", limits[s.IntN(len(limits))])
+	case choice < 16:
+		_, _ = s.SeekTo("t", s.group, start)
+	case choice < 17:
+		_, _ = s.CreateGroupAt("t", "late", start)
+	case choice < 18:
+		seek := remote.Seek{To: []remote.SeekTarget{remote.ToEarliest, remote.ToEnd}[s.IntN(2)]}
+		plan, _ := repairer.PlanSeek("t", s.group, seek)
+		seek.Agreed = plan.Steps
+		_, _ = repairer.Seek("t", s.group, seek)
+	default:
+		agreed, _ := repairer.PlanDelete("t", "late")
+		_, _ = repairer.Delete("t", "late", &agreed)
+	}
+}
+
+// waitingSends has a batch that reserves room until its timeout, and one that does so only during its client's lease.
+func waitingSends(t *testing.T, w *world) {
+	lost, link := w.connect(Options{Lease: 4 * time.Second, Timeout: time.Hour})
+	b, _ := w.connect(Options{Lease: time.Hour})
+	must(b.Publish("t", 0, ""))
+	limited := waitWithPair(t, lost, 2*time.Second)
+	link.cut.Store(true)
+	must(b.Send(t.Context(), "t", "behind the batch", event.SendOptions{Partition: new(0), Timeout: time.Minute}))
+	link.cut.Store(false)
+	require.ErrorIs(t, <-limited, broker.ErrFull)
+
+	unlimited := waitWithPair(t, lost, event.Forever)
+	link.cut.Store(true)
+	time.Sleep(6 * time.Second)
+	link.cut.Store(false)
+	must(b.CreateGroupAt("t", "g", event.End))
+	require.NoError(t, <-unlimited)
+	require.NoError(t, lost.Close())
+	require.NoError(t, b.Close())
+}
+
+// longHistory has a history that keeps its records in pieces, and a replay by key. Then the clock is set back while
+// there are ids, a delayed record and a pause.
+func longHistory(t *testing.T, w *world) {
+	w.skew.Store(int64(10 * time.Second))
+	b, _ := w.connect(Options{Options: broker.Options{MaxPayload: 30_000}, Lease: time.Hour})
+	must(b.Retain("t", event.Retention{Duration: time.Minute, MaxBytes: 60_000}))
+	must(b.CreateGroup("t", "g"))
+	for n := range 20 {
+		payload := strings.Repeat(".", max(20_000-n*10_000, 100))
+		must(b.Send(t.Context(), "t", payload, event.SendOptions{ID: fmt.Sprint(n), Key: fmt.Sprint(n % 3)}))
+		must(b.SeekTo("t", "g", event.End))
+	}
+	must(b.Send(t.Context(), "t", "later", event.SendOptions{ID: "later", Delay: 5 * time.Second}))
+	must(b.Pause("t", "g"))
+	w.skew.Store(0)
+	must(b.CreateGroupAt("t", "keyed", event.Oldest, event.ByKey))
+	must(b.JoinWith("t", "keyed", "m", event.Rules{Order: event.ByKey}))
+	time.Sleep(6 * time.Second)
+	require.NotEmpty(t, must(b.NextAt("t", "keyed", "m", nil, 2, time.Now())).Records)
+	must(b.DeleteGroup("t", "keyed"))
+	time.Sleep(70 * time.Second)
+	must(b.Resume("t", "g"))
+	require.Less(t, must(b.History("t")).Records, int64(20))
+	require.NoError(t, b.Close())
 }

@@ -31,9 +31,12 @@ type step struct {
 func TestReleasedLog_OfThisVersion(t *testing.T) {
 	var steps []step
 	s := newState()
-	for i, e := range record(t, everyOperation, randomCalls, services, randomWork, longCalls) {
+	scenes := []func(*testing.T, *world){
+		everyOperation, waitingSends, longHistory, randomCalls, services, randomWork, randomOperations, longCalls,
+	}
+	for i, e := range record(t, scenes...) {
 		next := step{Entry: e, Answers: encode(e.level(), s.apply(e, must(decodeBatch(codec.Latest, e.Data)).Requests))}
-		if i < 100 || i%100 == 0 {
+		if i < 200 || i%100 == 0 {
 			next.Snapshot = written(t, s.snapshot())
 		}
 		steps = append(steps, next)

@@ -6,8 +6,10 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -33,6 +35,7 @@ func TestFileFormat_Layout(t *testing.T) {
 		require.NoError(t, err)
 		return fmt.Sprintf("%x", j.buffer)
 	}
+	leavesOut := remote.Entry{Time: time.UnixMilli(0x7172737475), Level: 5, LeavesOut: true, Call: []byte("call")}
 	frame := func(k kind, noRoom bool, call string) string {
 		return written(
 			j.append(&entry{k, remote.Entry{Session: 0x61626364, Time: time.UnixMilli(0x7172737475), Level: firstLevel,
@@ -46,6 +49,7 @@ func TestFileFormat_Layout(t *testing.T) {
 		"frames, each with the mark": strings.Join([]string{frame(callFrame, false, "call"),
 			frame(callFrame, true, "call"),
 			frame(closeFrame, false, ""), frame(lossFrame, false, ""), written(j.link(b, firstLevel))}, "\n"),
+		"frames of level 5": frame(clockFrame, false, "step") + "\n" + written(j.append(&entry{callFrame, leavesOut})),
 	})
 }
 
@@ -73,6 +77,23 @@ var sampleAnswers = map[string]string{
 	"killed-small": "killed.txt",
 	"closed":       "closed.txt",
 	"backup":       "closed.txt",
+
+	"damaged-killed": "damaged-killed.txt",
+	"damaged-closed": "damaged-closed.txt",
+}
+
+// answersOfSample reads the content of the sample with this name.
+func answersOfSample(t *testing.T, name string, level codec.Level, file []byte) string {
+	if strings.HasPrefix(name, "damaged") {
+		return answersOfDamaged(t, level, file)
+	}
+	return answersOf(t, level, file)
+}
+
+// levelOfSample returns the level that the folder of a sample names.
+func levelOfSample(path string) (level codec.Level) {
+	must(fmt.Sscanf(filepath.Base(filepath.Dir(path)), "file-%d", &level))
+	return level
 }
 
 // The samples of each level open with all their content, and give the answers of the version that wrote them.
@@ -81,10 +102,8 @@ func TestFileFormat_Samples(t *testing.T) {
 		for _, path := range codectest.FileSamples(t, name+".db.gz") {
 			folder := filepath.Dir(path)
 			t.Run(filepath.Base(folder)+"/"+name, func(t *testing.T) {
-				var level codec.Level
-				must(fmt.Sscanf(filepath.Base(folder), "file-%d", &level))
 				assert.Equal(t, codectest.ReadText(t, filepath.Join(folder, answers)),
-					answersOf(t, level, unpack(path)))
+					answersOfSample(t, name, levelOfSample(path), unpack(path)))
 			})
 		}
 	}
@@ -100,7 +119,7 @@ func TestFileFormat_SamplesOfAnotherSystem(t *testing.T) {
 	for name, answers := range sampleAnswers {
 		file := unpack(filepath.Join(*foreignSamples, name+".db.gz"))
 		want := codectest.ReadText(t, filepath.Join(*foreignSamples, answers))
-		assert.Equal(t, want, answersOf(t, codec.Latest, file), name)
+		assert.Equal(t, want, answersOfSample(t, name, codec.Latest, file), name)
 	}
 }
 
@@ -110,23 +129,33 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 		t.Skip("the samples are not complete yet")
 	}
 	for _, path := range codectest.FileSamples(t, "killed.db.gz") {
-		s, found := storeWith(t, unpack(path))
-		j := newJournal(s, found.segment)
-		calls := []string{}
-		kinds := map[byte]bool{}
-		for data := must(j.read(found.at)); len(data) > 0; data = j.skip(data) {
-			body, _, err := j.peek(data)
-			require.NoError(t, err)
-			calls = append(calls, string(readEntry(body).Call))
-			kinds[body[0]] = true
-		}
-		assert.Equal(t, map[byte]bool{byte(callFrame): true, byte(callFrame) | noRoomBit: true, byte(closeFrame): true,
-			byte(lossFrame): true}, kinds)
-		for _, operation := range codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt")) {
-			head := firstLevel.Append(nil, operation)
-			assert.True(t, event.IsQuery(&remote.Entry{Call: head}) ||
-				strings.Contains("\n"+strings.Join(calls, "\n"), "\n"+string(head)), "%s lacks %s", path, operation)
-		}
+		operations := codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt"))
+		checkJournal(t, unpack(path), levelOfSample(path), operations)
+	}
+}
+
+// checkJournal fails unless the file's journal has each kind of frame of the level, and each of these operations that
+// is no query.
+func checkJournal(t *testing.T, file []byte, level codec.Level, operations []string) {
+	s, found := storeWith(t, file)
+	j := newJournal(s, found.segment)
+	calls := ""
+	kinds := map[kind]bool{}
+	for data := must(j.read(found.at)); len(data) > 0; data = j.skip(data) {
+		body, _, err := j.peek(data)
+		require.NoError(t, err)
+		calls += "\n" + string(readEntry(body).Call)
+		kinds[kind(body[0])] = true
+	}
+	want := []kind{callFrame, callFrame | noRoomBit, closeFrame, lossFrame}
+	if level >= 5 {
+		want = append(want, callFrame|leavesOutBit, clockFrame)
+	}
+	assert.ElementsMatch(t, want, slices.Collect(maps.Keys(kinds)), "level %d", level)
+	for _, operation := range operations {
+		head := firstLevel.Append(nil, operation)
+		assert.True(t, event.IsQuery(&remote.Entry{Call: head}) || strings.Contains(calls, "\n"+string(head)),
+			"the sample of level %d lacks %s", level, operation)
 	}
 }
 
@@ -135,12 +164,10 @@ func TestFileFormat_NewSamples(t *testing.T) {
 	files := map[string][]byte{}
 	answers := map[string]string{}
 	bubble.Test(t, func(t *testing.T) {
-		w := writeSample(t, newTuning())
-		files["killed"] = must(os.ReadFile(w.path))
-		for _, b := range w.brokers {
-			require.NoError(t, b.Close())
-		}
-		files["closed"] = must(os.ReadFile(w.path))
+		files["killed"], files["closed"] = writeSample(t, newTuning()).killedAndClosed()
+	})
+	bubble.Test(t, func(t *testing.T) {
+		files["damaged-killed"], files["damaged-closed"] = writeDamagedSample(t).killedAndClosed()
 	})
 	bubble.Test(t, func(t *testing.T) {
 		w := writeSample(t, small(&fakeDisk{}))
@@ -148,14 +175,15 @@ func TestFileFormat_NewSamples(t *testing.T) {
 		require.NoError(t, w.brokers[0].Backup(w.path+".backup"))
 		files["backup"] = must(os.ReadFile(w.path + ".backup"))
 	})
+	checkJournal(t, files["killed"], codec.Latest, nil)
 	for name, file := range files {
-		got := answersOf(t, codec.Latest, file)
+		got := answersOfSample(t, name, codec.Latest, file)
 		if other, found := answers[sampleAnswers[name]]; found {
-			require.Equal(t, other, got, name)
+			assert.Equal(t, other, got, name)
 		}
 		answers[sampleAnswers[name]] = got
 	}
-	if *codectest.Record == "" {
+	if *codectest.Record == "" || t.Failed() {
 		return
 	}
 	for name, file := range files {

@@ -17,7 +17,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
@@ -207,7 +206,7 @@ func (l *ledger) salvage(t *testing.T, name string, damaged []byte, isOneBit boo
 	return "nothing lost"
 }
 
-// The files of a release have no spare and no labels.
+// The files below level 5 have no spare and no labels.
 func TestSalvage_CorrectsABitInTheCheckpointOfARelease(t *testing.T) {
 	for _, sample := range codectest.FileSamples(t, "closed.db.gz") {
 		content := unpack(sample)
@@ -221,8 +220,7 @@ func TestSalvage_CorrectsABitInTheCheckpointOfARelease(t *testing.T) {
 		assert.Len(t, d.Faults, 1)
 		require.NoError(t, os.WriteFile(path, unpack(sample), 0o600))
 		must(salvageTo(path, path+".whole"))
-		var level codec.Level
-		must(fmt.Sscanf(filepath.Base(filepath.Dir(sample)), "file-%d", &level))
+		level := levelOfSample(sample)
 		assert.Equal(t, answersOf(t, level, must(os.ReadFile(path+".whole"))),
 			answersOf(t, level, must(os.ReadFile(path+".new"))))
 	}

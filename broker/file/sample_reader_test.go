@@ -60,6 +60,9 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 		}
 		reopen()
 		r.describe("after open")
+		if level >= 5 {
+			r.sendAgain()
+		}
 		r.measureBudget()
 		r.eachGroup(func(topic, group string) { r.failOnce(topic, group, began) })
 		require.NoError(t, r.Close())
@@ -67,6 +70,10 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 		r.eachGroup(func(topic, group string) { r.drain(topic, group, began.Add(48*time.Hour)) })
 		r.describe("at the end")
 		r.measureBudget()
+		if level >= 5 {
+			time.Sleep(2 * time.Hour) // so that the windows of the first ids end
+			r.sendAgain()
+		}
 		assert.Empty(t, warnings.String())
 	})
 	return r.answers.String()
@@ -81,6 +88,9 @@ func (r *sampleReader) noteRecord(what any, record event.ConsumerRecord) {
 	}
 	for name, value := range record.Headers() {
 		text += fmt.Sprintf(" %s=%s", name, value)
+	}
+	if record.ID() != "" {
+		text += fmt.Sprintf(" id %q", record.ID())
 	}
 	r.note("   ", what, record.Topic, record.Partition, record.Offset, "attempt", record.Attempt, "delivery",
 		record.Delivery, text)
@@ -117,11 +127,16 @@ func (r *sampleReader) describe(when string) {
 		if r.level >= 4 {
 			r.inspect(topic)
 		}
+		if r.level >= 5 {
+			r.inspectMore(topic)
+			r.inspectHistory(topic)
+		}
 	}
 }
 
+func milliseconds(t time.Time) int64 { return max(t.UnixMilli(), 0) }
+
 func (r *sampleReader) inspect(topic string) {
-	milliseconds := func(t time.Time) int64 { return max(t.UnixMilli(), 0) }
 	status := must(r.Inspect(topic))
 	r.note("  delayed", status.Delayed, "due", milliseconds(status.NextDue))
 	for _, g := range status.Groups {
@@ -131,6 +146,20 @@ func (r *sampleReader) inspect(topic string) {
 			r.noteRecord(fmt.Sprintf("pending (%s, %d, %d)", p.Member, milliseconds(p.Since),
 				milliseconds(p.RestsUntil)), p.Record)
 		}
+	}
+}
+
+// inspectMore notes what level 5 has added to a status, and the delayed records.
+func (r *sampleReader) inspectMore(topic string) {
+	status := must(r.Inspect(topic))
+	r.note("  ids", status.IDs, "for", status.IDWindow, "blocked", status.Blocked.ByBytes, status.Blocked.ByBatch,
+		status.Blocked.ForDelays)
+	for _, g := range status.Groups {
+		r.note("  group", g.Name, "damaged", g.Damaged, "redeliveries", g.Redeliveries, "waits",
+			milliseconds(g.WaitingSince), "paused", milliseconds(g.PausedSince), "replays", g.Replaying)
+	}
+	for _, d := range must(r.Delayed(topic, time.Time{}, 0, event.MaxPage)) {
+		r.noteRecord(fmt.Sprintf("delayed (%d, %d)", milliseconds(d.Due), d.Sequence), d.Record)
 	}
 }
 
@@ -154,6 +183,7 @@ func (r *sampleReader) measureBudget() {
 func (r *sampleReader) failOnce(topic, group string, from time.Time) {
 	r.note("\n# fail once:", topic, group,
 		must(r.JoinWith(topic, group, "reader", event.Rules{MaxAttempts: 2, Order: r.order(topic, group)})))
+	r.resume(topic, group, from)
 	var failures []event.Settlement
 	for minute := range 61 {
 		for _, record := range must(r.NextAt(topic, group, "reader", nil, event.MaxRecords,

@@ -1,12 +1,16 @@
 package file
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math"
+	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -24,6 +28,8 @@ type sampleWriter struct {
 	path    string
 	tuning  tuning
 	brokers []*event.Broker
+
+	diskFails atomic.Bool // see [failingDevice]
 }
 
 // A sampleClient can make calls that otherwise need a fault.
@@ -33,14 +39,18 @@ type sampleClient struct {
 }
 
 func (c *sampleClient) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error) {
+	return c.Do(ctx, &remote.Request{Call: call, KeepTrying: keepTrying})
+}
+
+func (c *sampleClient) Do(ctx context.Context, r *remote.Request) ([]byte, error) {
 	if detour := c.detour; detour != nil {
 		c.detour = nil
 		return nil, c.step(func() error {
-			detour(call)
+			detour(bytes.Clone(r.Call))
 			return errors.New("no answer")
 		})
 	}
-	return c.client.Call(ctx, call, keepTrying)
+	return c.client.Do(ctx, r)
 }
 
 // Watch makes no system call, because that would stop the clock.
@@ -51,32 +61,66 @@ func (*sampleClient) Watch(ctx context.Context, _ []byte) error {
 
 func (c *sampleClient) step(do func() error) error { return c.lockedUntil(context.Background())(do) }
 
+func newSampleWriter(t *testing.T, tuned tuning) *sampleWriter {
+	w := &sampleWriter{t: t, path: tempPath(t), tuning: tuned}
+	w.tuning.delay = time.Hour // so that no maintenance changes the file meanwhile
+	w.tuning.retired = math.MaxInt64
+	w.tuning.wrap = func(d device) device { return failingDevice{fakeDevice{d, &fakeDisk{}}, &w.diskFails} }
+	return w
+}
+
 // writeSample returns with open connections, so a copy of the file is that of killed processes.
 func writeSample(t *testing.T, tuned tuning) *sampleWriter {
-	tuned.delay = time.Hour // so that no maintenance changes the file meanwhile
-	tuned.retired = math.MaxInt64
-	w := &sampleWriter{t: t, path: tempPath(t), tuning: tuned}
+	w := newSampleWriter(t, tuned)
 	b, c := w.connect()
 	w.fill(b)
 	w.fillWindows(b)
 	w.delay(b)
+	w.fillIDs(b)
+	w.fillHistory(b)
+	w.fillScans(b)
 	require.NoError(t, c.step(c.endJournal)) // the following calls find their records and dead letters in blocks
 	require.NoError(t, c.advanceHeader(c.step))
-	for _, calls := range []func(*event.Broker){w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey,
-		w.delayMore, w.sendBatches, w.waitForRoom} {
+	for _, calls := range []func(*event.Broker){
+		w.quarantine, w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.useIDs, w.pause,
+		w.repair, w.shedHistory, w.sendBatches, w.expireSend, w.waitForRoom, w.replay, w.setClockBack,
+	} {
 		time.Sleep(time.Second)
 		calls(b)
 	}
 	return w
 }
 
+// killedAndClosed returns the file before and after it has closed all connections.
+func (w *sampleWriter) killedAndClosed() (killed, closed []byte) {
+	killed = must(os.ReadFile(w.path))
+	for _, b := range w.brokers {
+		require.NoError(w.t, b.Close())
+	}
+	return killed, must(os.ReadFile(w.path))
+}
+
 func (w *sampleWriter) connect() (*event.Broker, *sampleClient) {
-	_, c := connect(w.t, w.path, Options{Capacity: 16, MaxPayload: 5000, Binary: new(true), MaxBytes: 25_000}, w.tuning)
+	o := Options{Capacity: 16, MaxPayload: 5000, Binary: new(true), MaxBytes: 65_000}
+	o.Logger = slog.New(slog.DiscardHandler)
+	_, c := connect(w.t, w.path, o, w.tuning)
 	wrapped := &sampleClient{client: c}
 	b := event.NewRemote(wrapped, c.settings.Limits)
 	w.brokers = append(w.brokers, b)
 	w.t.Cleanup(func() { _ = b.Close() })
 	return b, wrapped
+}
+
+// callWithoutArguments makes a call that only a connection itself makes, from a new connection.
+func (w *sampleWriter) callWithoutArguments(operation string) {
+	_, c := w.connect()
+	var call []byte
+	require.NoError(w.t, c.step(func() error {
+		call = c.local.machine.ShedHistory()
+		return nil
+	}))
+	call = bytes.Replace(call, codec.Latest.Append(nil, "shed_history"), codec.Latest.Append(nil, operation), 1)
+	must(c.Call(w.t.Context(), call, false))
 }
 
 func (w *sampleWriter) create(b *event.Broker, topic string, partitions, records int) {
@@ -296,6 +340,28 @@ func (w *sampleWriter) sendBatches(b *event.Broker) {
 	must(b.Seek("batches", "work", 0, 2))
 }
 
+// expireSend has a sender whose wait has ended at its deadline, and a batch with a duplicate that still waits.
+func (w *sampleWriter) expireSend(b *event.Broker) {
+	w.create(b, "late", 1, 15)
+	must(b.Send(w.t.Context(), "late", "in time", event.SendOptions{ID: "first"}))
+	must(b.StartSendWithin("late", "waits too long", event.SendOptions{}, time.Second))
+	must(b.StartSendManyWithin("late", []event.ProducerRecord{{ID: "first"}, {Payload: "still waits"}}, time.Hour))
+	time.Sleep(2 * time.Second)
+	w.callWithoutArguments("expire_sends")
+}
+
+// setClockBack makes a call at a time that is two seconds ahead, so that the next call moves all waits.
+func (w *sampleWriter) setClockBack(*event.Broker) {
+	b, c := w.connect()
+	c.detour = func(call []byte) {
+		e := c.entryFor(call, time.Now().Add(2*time.Second))
+		_, _, err := c.change(&e)
+		require.NoError(w.t, err)
+	}
+	_, _ = b.Create("ahead", 1)
+	require.True(w.t, must(b.DeleteTopic("ahead")))
+}
+
 // waitForRoom has senders that wait for the budget or for a partition. The last one still waits at the end.
 func (w *sampleWriter) waitForRoom(b *event.Broker) {
 	start := func(topic, payload string) *event.Sender {
@@ -303,8 +369,8 @@ func (w *sampleWriter) waitForRoom(b *event.Broker) {
 	}
 	w.create(b, "queue", 1, 17)
 	w.create(b, "bulk", 1, 0)
-	offsets := must(b.PublishMany("bulk", slices.Repeat([]event.Message{{Payload: strings.Repeat("bulk ", 1000)}}, 4)))
-	require.EqualValues(w.t, event.Full, offsets[3])
+	offsets := must(b.PublishMany("bulk", slices.Repeat([]event.Message{{Payload: strings.Repeat("bulk ", 1000)}}, 8)))
+	require.EqualValues(w.t, event.Full, offsets[7])
 	sender := start("jobs", "has waited for the budget")
 	must(b.DeleteTopic("bulk"))
 	must(sender.Stop())

@@ -2,6 +2,7 @@ package transfer
 
 import (
 	"bytes"
+	"context"
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
@@ -19,19 +20,72 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // firstSample is the oldest backup of a cluster. A sample never changes; see [codec.Level].
 var firstSample = Home{Path: "testdata/level-4.backup"}
 
+func describe(r event.ConsumerRecord) string {
+	text := fmt.Sprintf("%d/%d attempt %d key %q header %q payload %q of %d bytes", r.Partition, r.Offset, r.Attempt,
+		r.Key(), r.Header("h"), strings.TrimRight(r.Payload, "."), len(r.Payload))
+	if r.ID() != "" {
+		text += " id " + r.ID()
+	}
+	return text
+}
+
+// answersOf returns the content of a sample's broker. The samples have recorded it, so it must stay as it is.
+func answersOf(b *event.Broker, level codec.Level) string {
+	if level < 5 {
+		return drain(b)
+	}
+	return resume(b) + drain(b) + sendAgain(b)
+}
+
+// resume returns the history, the delayed records and the pauses of a workload, and ends the pauses.
+func resume(b *event.Broker) string {
+	var text strings.Builder
+	status := must(b.Inspect("t"))
+	h := status.History
+	fmt.Fprintln(&text, "ids", status.IDs, "for", status.IDWindow)
+	fmt.Fprintln(&text, "history for", h.Duration, "of at most", h.MaxBytes, "has", h.Records, "records of", h.Bytes)
+	for partition, oldest := range h.Oldest {
+		for _, r := range must(b.Peek("t", "", partition, oldest, event.MaxPage)) {
+			fmt.Fprintln(&text, "kept", describe(r))
+		}
+	}
+	for _, d := range must(b.Delayed("t", time.Time{}, 0, event.MaxPage)) {
+		fmt.Fprintln(&text, "delayed", describe(d.Record), d.Due.UnixMilli(), d.Sequence)
+	}
+	for _, g := range status.Groups {
+		fmt.Fprintln(&text, "group", g.Name, "paused since", max(g.PausedSince.UnixMilli(), 0), "replays", g.Replaying,
+			"resumed", must(b.Resume("t", g.Name)))
+	}
+	return text.String()
+}
+
+// skipAll makes room in all partitions.
+func skipAll(b *event.Broker) {
+	for _, group := range must(b.Groups("t")) {
+		must(b.SeekTo("t", group, event.End))
+	}
+}
+
+// sendAgain returns which ids of a workload the broker remembers.
+func sendAgain(b *event.Broker) string {
+	var text strings.Builder
+	for id := range 60 {
+		skipAll(b)
+		receipt := must(b.SendWithReceipt(context.Background(), "t", "", event.SendOptions{ID: fmt.Sprint(id)}))
+		fmt.Fprintln(&text, "id", id, receipt.Partition, receipt.Offset, receipt.Duplicate)
+	}
+	return text.String()
+}
+
 // drain returns everything that the groups get from the broker of a workload.
 func drain(b *event.Broker) string {
 	var text strings.Builder
-	describe := func(r event.ConsumerRecord) string {
-		return fmt.Sprintf("%d/%d attempt %d key %q header %q payload %q of %d bytes", r.Partition, r.Offset, r.Attempt,
-			r.Key(), r.Header("h"),
-			strings.TrimRight(r.Payload, "."), len(r.Payload))
-	}
 	status := must(b.Inspect("t"))
 	fmt.Fprintln(&text, "capacity", status.Capacity, "sent", status.Sent, "delayed", status.Delayed, "next due",
 		status.NextDue.UnixMilli())
@@ -62,6 +116,11 @@ func TestRecordSample(t *testing.T) {
 	}
 	source, b := create(t, file.Options{Capacity: capacity})
 	work(b, 0, 0)
+	must(b.Retain("t", event.Retention{Duration: time.Hour, MaxBytes: 8000}))
+	skipAll(b)
+	work(b, 0, 1)
+	must(b.Retain("t", event.Retention{Duration: 3 * time.Hour, MaxBytes: 9000}))
+	must(b.SetIDWindow("t", 2*time.Hour))
 	h, _ := startReplica(t, servers(t, 1), "orders")
 	fillMessages(t, connectMessages(t, copyTo(t, source, h, Changes{})))
 	backup := newFile(t)
@@ -69,19 +128,24 @@ func TestRecordSample(t *testing.T) {
 	must(Backup(t.Context(), h, backup.Path, Options{Timeout: testTimeout}))
 	require.NoError(t, b.Close())
 	codectest.WriteSample(t, name+".backup", must(os.ReadFile(backup.Path)))
-	codectest.WriteSample(t, name+".txt", []byte(drain(open(t, source))))
+	codectest.WriteSample(t, name+".txt", []byte(answersOf(open(t, source), codec.Latest)))
 }
 
 // MV-05
 func TestSamples_StayReadable(t *testing.T) {
 	for _, path := range append(codectest.Samples(t, "*.backup"), firstSample.Path) {
-		restored := copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})
-		assert.Equal(t, codectest.ReadText(t, strings.TrimSuffix(path, "backup")+"txt"), drain(open(t, restored)), path)
+		data := must(os.ReadFile(path))
+		level := codec.Level(data[len(archive.Magic)])
+		content := must(archive.Read(bytes.NewReader(data), codec.Latest))
+		want := codectest.ReadText(t, strings.TrimSuffix(path, "backup")+"txt")
+		bubble.Test(t, func(t *testing.T) {
+			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
+			restored := copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})
+			assert.Equal(t, want, answersOf(open(t, restored), level), path)
+		})
 
 		var again bytes.Buffer
-		data := must(os.ReadFile(path))
-		require.NoError(t, must(archive.Read(bytes.NewReader(data), codec.Latest)).Write(&again,
-			codec.Level(data[len(archive.Magic)])))
+		require.NoError(t, content.Write(&again, level))
 		assert.True(t, bytes.Equal(data, again.Bytes()), "%s, read and written", path)
 	}
 }

@@ -18,16 +18,13 @@ import (
 // clusterPrograms has the paths of the replica and of testdata/client in one version.
 type clusterPrograms struct{ replica, client string }
 
+// buildCluster builds both programs. Without flags, it shares the replica with other tests.
 func buildCluster(t *testing.T, tr tree, flags ...string) clusterPrograms {
-	folder := t.TempDir()
-	p := clusterPrograms{filepath.Join(folder, "replica"), filepath.Join(folder, "client")}
-	for program, source := range map[string]string{
-		p.replica: "./broker/cluster/cmd/eventbroker-replica",
-		p.client:  todaysTree(t).path("ci/suites/released/testdata/client/main.go"),
-	} {
-		tr.run(t, "go", append(append([]string{"build", "-ldflags=-s -w", "-o", program}, flags...), source)...)
+	client := tr.buildAlone(t, todaysTree(t).path("ci/suites/released/testdata/client/main.go"), flags...)
+	if len(flags) == 0 {
+		return clusterPrograms{tr.build(t, replicaFolder), client}
 	}
-	return p
+	return clusterPrograms{tr.buildAlone(t, "./"+replicaFolder, flags...), client}
 }
 
 func TestCluster(t *testing.T) {

@@ -11,8 +11,11 @@
 //   - Its case files, Go adapter and JSON report work with today's conform.
 //   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.
 //   - Its replica and clients hand over under load to this version, and with ci/released --all to a made-up next level.
-//   - The samples in testdata equal their first committed version. TestFileLevels opens the files with a made-up next
-//     level, and lets the two versions share a file.
+//   - The samples in testdata equal their first committed version. TestFileLevels lets this version and a made-up next
+//     level share a file, and with ci/released --all the next level opens the samples.
+//
+// Each release has kept the names, flags and outputs of those before it. So without --all, they are compared only
+// with the last release, except in C. Everything else is tested for each release.
 //
 // A release is a commit in releases.txt, even without a tag.
 //

@@ -37,18 +37,10 @@ func TestFileLevels(t *testing.T) {
 			assert.DirExists(t, fmt.Sprint("testdata/file-", levelOf(t, release)), "see codectest.Record")
 		}
 	}
-	overlay := "-overlay=" + nextLevel(t)
-	build := func(flags ...string) string {
-		program := filepath.Join(t.TempDir(), "fileclient")
-		todaysTree(t).run(t, "go", append(append([]string{"build", "-ldflags=-s -w", "-o", program}, flags...), "ci/suites/released/testdata/fileclient/main.go")...)
-		return program
-	}
-	today, next := build(), build(overlay)
+	const client = "ci/suites/released/testdata/fileclient/main.go"
+	today := todaysTree(t).buildAlone(t, client)
+	next := todaysTree(t).buildAlone(t, client, "-overlay="+nextLevel(t))
 	for name, test := range map[string]func(*fileRig){
-		"the next level opens the samples": func(r *fileRig) {
-			output := todaysTree(r.t).run(r.t, "go", "test", overlay, "-vet=off", "-ldflags=-s -w", "-count=1", "-v", "-run=^TestFileFormat_(Layout|Samples)$", "./broker/file")
-			assert.Contains(r.t, output, "--- PASS: TestFileFormat_Samples")
-		},
 		"a newer version looks and waits":     (*fileRig).lookAndWait,
 		"a newer version recovers the file":   (*fileRig).recoverFile,
 		"a newer version appends a call":      func(r *fileRig) { r.upgrade(1) },
@@ -59,6 +51,17 @@ func TestFileLevels(t *testing.T) {
 			test(&fileRig{t, filepath.Join(t.TempDir(), "orders.db"), today, next})
 		})
 	}
+}
+
+// Code that uses the latest level instead of a file's level fails only if the two differ in fields.
+func TestFileLevels_TheNextLevelOpensTheSamples(t *testing.T) {
+	t.Parallel()
+	if !everyWay() {
+		t.Skip("only with ci/released --all, because it compiles the tests of the file again")
+	}
+	output := todaysTree(t).run(t, "go", "test", "-overlay="+nextLevel(t), "-vet=off", "-count=1", "-v",
+		"-run=^TestFileFormat_(Layout|Samples)$", "./broker/file")
+	assert.Contains(t, output, "--- PASS: TestFileFormat_Samples")
 }
 
 // create returns a connection to a new file with numbered records.

@@ -22,8 +22,8 @@ type goPackages map[string]*types.Package
 func (p goPackages) public() iter.Seq2[string, types.Object] {
 	return func(yield func(string, types.Object) bool) {
 		for _, path := range slices.Sorted(maps.Keys(p)) {
-			if strings.Contains(path+"/", "/internal/") {
-				continue
+			if strings.Contains(path+"/", "/internal/") || strings.HasPrefix(path+"/", "broker/textfile/") {
+				continue // textfile is outside internal only because the kit uses it
 			}
 			for _, name := range p[path].Scope().Names() {
 				object := p[path].Scope().Lookup(name)

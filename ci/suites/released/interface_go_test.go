@@ -19,7 +19,7 @@ import (
 
 func TestInterface_Go(t *testing.T) {
 	t.Parallel()
-	releases := releaseTrees(t)
+	releases := comparedReleases(t)
 	today := loadGo(t, todaysTree(t))
 	loaded := map[string]goPackages{}
 	for _, release := range releases {

@@ -29,9 +29,13 @@ func TestInterface_Outputs(t *testing.T) {
 		l := outputLister{newClusterRig(t), tr, t.TempDir(), api{}}
 		l.startShop()
 		l.listPage()
-		l.listMonitor("metrics", l.serve("metrics")["metrics"])
+		l.listMonitor("metrics", l.serve("metrics", shopFile)["metrics"])
 		l.listFileCommands()
 		l.listCluster()
+		if levelOf(t, tr) >= 5 {
+			l.listOperations()
+			l.listDamage()
+		}
 		if tr != todaysTree(t) {
 			l.checkAllKeysAreListed()
 		}
@@ -50,9 +54,7 @@ type outputLister struct {
 const shopFile = "shop.db"
 
 func (l outputLister) startShop() {
-	program := filepath.Join(l.folder, "shop")
-	source := todaysTree(l.t).path("ci/suites/released/testdata/shop/main.go")
-	l.tree.run(l.t, "go", "build", "-ldflags=-s -w", "-o", program, source)
+	program := l.tree.buildAlone(l.t, todaysTree(l.t).path("ci/suites/released/testdata/shop/main.go"))
 	l.startUntil(`(ready)`, program, filepath.Join(l.folder, shopFile))
 }
 
@@ -116,12 +118,15 @@ func (l outputLister) listFileCommands() {
 	}
 }
 
+func (l outputLister) write(name, content string) {
+	require.NoError(l.t, os.WriteFile(filepath.Join(l.folder, name), []byte(content), 0o600))
+}
+
 // listCluster restores a backup that has both brokers.
 func (l outputLister) listCluster() {
 	address := l.startUntil(`(?s)address=(\S+).*INFO ready`,
 		l.tree.build(l.t, replicaFolder), "--server", l.servers.URL(), "--name", "shop", "--listen", "127.0.0.1:0")
-	sample := todaysTree(l.t).read(l.t, "ci/suites/released/testdata/a94940a/cluster/level-4.backup")
-	require.NoError(l.t, os.WriteFile(filepath.Join(l.folder, "sample.backup"), []byte(sample), 0o600))
+	l.write("sample.backup", todaysTree(l.t).read(l.t, "ci/suites/released/testdata/a94940a/cluster/level-4.backup"))
 	cluster := l.servers.URL() + "/shop"
 	l.command("restore sample.backup", cluster)
 	l.command("backup", cluster, "cluster.backup")
@@ -129,9 +134,9 @@ func (l outputLister) listCluster() {
 }
 
 // serve starts a command that listens, and returns the addresses that it prints.
-func (l outputLister) serve(command string) (addresses map[string]string) {
+func (l outputLister) serve(command, file string) (addresses map[string]string) {
 	printed := l.startUntil(`(?m)^(\{.*\})\n`,
-		l.tree.build(l.t, commandFolder), command, filepath.Join(l.folder, shopFile), "--json", "--timeout=2m", "--listen=127.0.0.1:0")
+		l.tree.build(l.t, commandFolder), command, filepath.Join(l.folder, file), "--json", "--timeout=2m", "--listen=127.0.0.1:0")
 	addJSON(l.t, l.api, "eventbroker "+command, printed)
 	require.NoError(l.t, json.Unmarshal([]byte(printed), &addresses))
 	return addresses
@@ -175,7 +180,7 @@ func (l outputLister) listMonitor(program, metricsURL string) {
 }
 
 func (l outputLister) listPage() {
-	addresses := l.serve("web")
+	addresses := l.serve("web", shopFile)
 	l.listMonitor("web", addresses["metrics"])
 	page, token, _ := strings.Cut(addresses["page"], "#token=")
 	l.request("web GET /", http.MethodGet, page, "")
@@ -198,7 +203,7 @@ func (l outputLister) checkAllKeysAreListed() {
 	for name := range l.api {
 		listed = append(listed, name[strings.LastIndex(name, ".")+1:])
 	}
-	for _, folder := range []string{commandFolder, "broker/admin"} {
+	for _, folder := range []string{commandFolder, "broker/admin", "broker/internal/remote"} {
 		require.NoError(l.t, fs.WalkDir(os.DirFS(l.tree.root), folder, func(path string, _ fs.DirEntry, err error) error {
 			if strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") {
 				for _, key := range submatches(`json:"(\w+)`, l.tree.read(l.t, path)) {

@@ -55,9 +55,19 @@ func (a api) breaks(today, overruling api) map[string]string {
 	return messages
 }
 
-// compareAPIs compares today's api with that of each release that has the folder.
+// comparedReleases returns the last release, or with --all every release. The api of the last release includes
+// the earlier ones, because it has passed the same comparison. Listing an api takes seconds.
+func comparedReleases(t *testing.T) []tree {
+	releases := releaseTrees(t)
+	if everyWay() {
+		return releases
+	}
+	return releases[len(releases)-1:]
+}
+
+// compareAPIs compares today's api with that of each compared release that has the folder.
 func compareAPIs(t *testing.T, folder string, list func(*testing.T, tree) api) {
-	releases := slices.DeleteFunc(releaseTrees(t), func(release tree) bool { return !release.has(folder) })
+	releases := slices.DeleteFunc(comparedReleases(t), func(release tree) bool { return !release.has(folder) })
 	require.NotEmpty(t, releases)
 	apis := map[string]api{}
 	for _, release := range releases {

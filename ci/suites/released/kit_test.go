@@ -1,7 +1,6 @@
 package released_test
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -48,6 +47,14 @@ var kitReleases = map[string]kitRelease{
 			"join_with,next,settle_with,wait_idle,failures,seek,delete_topic,describe,details,inspect,pending,peek,failures_after," +
 			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,services,close_warning,cancellation,batches",
 		ownCases: 1845, floor: 1845,
+	},
+	"b75652c": {
+		require: "event,message,pubsub,assign,threads,long_integers,raw_bytes,send,send_many,create_group,delete_group,batch," +
+			"join_with,next,settle_with,wait_idle,failures,seek,delete_topic,describe,details,inspect,pending,peek,failures_after," +
+			"cancel,set_id_window,delayed,pause,resume,is_paused,retry_now,retry_record_now,retain,history,create_group_at,seek_to," +
+			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,id,replace,batch_options," +
+			"services,close_warning,cancellation,batches,whole_records,prefetch",
+		ownCases: 2197, floor: 2197,
 	},
 }
 
@@ -150,19 +157,20 @@ func TestKit_SchemaAcceptsTheCases(t *testing.T) {
 	releases := releaseTrees(t)
 	schema, err := jsonschema.NewCompiler().Compile(todaysTree(t).path("cases/case.schema.json"))
 	require.NoError(t, err)
-	for _, release := range releases {
-		names, err := filepath.Glob(release.path("cases/*/*.yaml"))
+	seen := map[string]bool{} // by content
+	for _, tr := range append([]tree{todaysTree(t)}, releases...) {
+		names, err := filepath.Glob(tr.path("cases/*/*.yaml"))
 		require.NoError(t, err)
 		require.NotEmpty(t, names)
 		for _, name := range names {
 			data, err := os.ReadFile(name)
 			require.NoError(t, err)
-			if today, _ := os.ReadFile(todaysTree(t).path(strings.TrimPrefix(name, release.root))); bytes.Equal(today, data) {
-				continue // package cases validates it
+			if tr != todaysTree(t) && !seen[string(data)] { // package cases validates today's files
+				var file any
+				require.NoError(t, yaml.Unmarshal(data, &file), name)
+				assert.NoError(t, schema.Validate(file), name)
 			}
-			var file any
-			require.NoError(t, yaml.Unmarshal(data, &file), name)
-			assert.NoError(t, schema.Validate(file), name)
+			seen[string(data)] = true
 		}
 	}
 }

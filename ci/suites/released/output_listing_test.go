@@ -56,20 +56,25 @@ var (
 	metricSample = regexp.MustCompile(`(?m)^(\w+)(\{.*\})? \S+$`)
 )
 
-// addMetrics adds the type and the labels of each metric. A new label is a break, because it changes what queries match.
+// addMetrics adds the type and the labels of each metric, and the values of the label cause. A new label is a
+// break, because it changes what queries match.
 func addMetrics(a api, name, text string) {
 	for _, match := range metricType.FindAllStringSubmatch(text, -1) {
 		a.add(name+" "+match[1], match[2])
 	}
 	for _, match := range metricSample.FindAllStringSubmatch(text, -1) {
 		a.add(name+" "+match[1], fmt.Sprint("has exactly the labels ", submatches(`(\w+)="`, match[2])))
+		for _, cause := range submatches(`\bcause="(\w+)"`, match[2]) {
+			a.add(name+" "+match[1], "has the cause "+cause)
+		}
 	}
 }
 
 func TestInterface_OutputsFindBreaks(t *testing.T) {
 	const (
 		status  = `{"problems": [{"kind": "full", "text": "No room.", "lag": 3, "since": "2026-01-02T03:04:05Z", "record": null}]}`
-		metrics = "# HELP lag Records.\n# TYPE lag gauge\nlag{group=\"g\",topic=\"t\"} 7\n# TYPE up gauge\nup 1\n"
+		metrics = "# HELP lag Records.\n# TYPE lag gauge\nlag{group=\"g\",topic=\"t\"} 7\n# TYPE up gauge\nup 1\n" +
+			"blocked{cause=\"batch\"} 0\n"
 	)
 	list := func(old, replacement string) api {
 		a := api{}
@@ -88,6 +93,7 @@ func TestInterface_OutputsFindBreaks(t *testing.T) {
 		"a lost null":    {`, "record": null`, "", "status .problems[].record"},
 		"a renamed name": {"up ", "alive ", "metric up"},
 		"a counter":      {"lag gauge", "lag counter", "metric lag"},
+		"another cause":  {"batch", "many", "metric blocked"},
 		"a new label":    {`"t"}`, `"t",zone="z"}`, "metric lag"},
 	} {
 		breaks := list("", "").breaks(list(c.old, c.replacement), nil)

@@ -21,7 +21,7 @@ import (
 )
 
 // A pageProgram is a program on a page of a release. The fields with capitals come from its entry in
-// the release's conformance/pages, which explains them.
+// the release's suite pages, which explains them.
 type pageProgram struct {
 	Starts, Wrap, Prints, Stop     string
 	Skip, Elsewhere, Fails, Source string // the block is no program if one of them is set
@@ -38,10 +38,14 @@ var (
 // pagePrograms returns the programs in a language that the release has tested.
 func pagePrograms(t *testing.T, release tree, language string) (programs []pageProgram) {
 	var entries map[string][]pageProgram // page => entries
-	files, err := fs.Glob(os.DirFS(release.root), "conformance/pages/blocks/*.yaml")
+	suite := "ci/suites/pages"
+	if !release.has(suite) { // b75652c and earlier releases
+		suite = "conformance/pages"
+	}
+	files, err := fs.Glob(os.DirFS(release.root), suite+"/blocks/*.yaml")
 	require.NoError(t, err)
 	if len(files) == 0 { // a94940a and earlier releases have one file
-		files = []string{"conformance/pages/blocks.yaml"}
+		files = []string{suite + "/blocks.yaml"}
 	}
 	for _, file := range files {
 		require.NoError(t, yaml.Unmarshal([]byte(release.read(t, file)), &entries))
@@ -52,7 +56,7 @@ func pagePrograms(t *testing.T, release tree, language string) (programs []pageP
 		}
 		blocks := pageBlocks(t, release, page, entries[page])
 		for i, p := range blocks {
-			if p.Skip == "ci/readme_test.sh runs it" {
+			if strings.HasSuffix(p.Skip, "/readme_test.sh runs it") { // in ci or in ci/lib
 				p.Skip, p.input, p.Prints = "", "book\nyacht\n", "billed book\ngave up 1"
 			}
 			if p.language != language || p.Skip+p.Elsewhere+p.Fails+p.Source != "" {
@@ -62,7 +66,7 @@ func pagePrograms(t *testing.T, release tree, language string) (programs []pageP
 				p.Prints = blocks[i+1].text
 			}
 			if p.Wrap != "" {
-				p.text = wrapBlock(release.read(t, "conformance/pages/testdata/"+p.Wrap), p.text)
+				p.text = wrapBlock(release.read(t, suite+"/testdata/"+p.Wrap), p.text)
 			}
 			programs = append(programs, p)
 		}
@@ -93,6 +97,11 @@ func wrapBlock(frame, block string) string {
 		indent := blockMarker.FindStringSubmatch(line)[1]
 		return indent + strings.ReplaceAll(strings.TrimSuffix(block, "\n"), "\n", "\n"+indent) + "\n"
 	})
+}
+
+// isSame reports whether the two differ only in their places.
+func (p pageProgram) isSame(other pageProgram) bool {
+	return p.text == other.text && p.input == other.input && p.Prints == other.Prints && p.Stop == other.Stop
 }
 
 // source returns the text to build. A program for a cluster gets a server and a replica of its own.

@@ -31,6 +31,7 @@ func TestPrograms_Found(t *testing.T) {
 	counts := map[string]map[string]int{
 		"cb97c13": {"go": 12, "python": 11, "c": 5, "cpp": 10},
 		"a94940a": {"go": 6, "python": 26, "c": 4, "cpp": 4, "java": 7},
+		"b75652c": {"go": 6, "python": 30, "c": 3, "cpp": 4, "java": 5},
 	}
 	var found []string
 	for _, release := range releaseTrees(t) {
@@ -50,7 +51,7 @@ func TestPrograms_Found(t *testing.T) {
 // everyWay reports whether ci/released has the option --all.
 func everyWay() bool { return os.Getenv("EVENTBROKER_RELEASES_ALL") != "" }
 
-// A programRun is the programs in one language on the pages of a release, and the binding that they
+// A programRun is programs in one language from the pages of releases, and the binding that they
 // use. The library is always today's. So with the release's own binding, they stand for programs
 // that were built before the library was upgraded.
 type programRun struct {
@@ -58,41 +59,52 @@ type programRun struct {
 	programs []pageProgram
 }
 
-// forEachRun tests the programs of each release with today's binding. If own is positive, it also
-// tests the first own programs with their own binding, or with --all every program.
+// forEachRun tests the programs of all releases with today's binding, and only once if several releases have the
+// same. It also tests the first own programs of each release with their own binding. If own is positive, --all
+// tests every program that way.
 func forEachRun(t *testing.T, language string, own int, test func(*testing.T, programRun)) {
 	t.Parallel()
+	if own > 0 && everyWay() {
+		own = math.MaxInt
+	}
 	releases := releaseTrees(t)
+	today := programRun{binding: todaysTree(t)}
+	var runs []programRun
 	for i, release := range releases {
 		programs := pagePrograms(t, release, language)
-		if len(programs) == 0 {
-			require.Less(t, i, len(releases)-1, "the last release has no programs in this language")
-			continue
+		require.True(t, len(programs) > 0 || i < len(releases)-1, "the last release has no programs in this language")
+		for _, p := range programs {
+			if p = overrule(t, p); !slices.ContainsFunc(today.programs, p.isSame) {
+				today.programs = append(today.programs, p)
+			}
 		}
-		runs := []programRun{{todaysTree(t), programs}}
-		if own > 0 && everyWay() {
-			runs = append(runs, programRun{release, programs})
-		} else if own > 0 {
-			runs = append(runs, programRun{release, programs[:min(own, len(programs))]})
-		}
-		for _, r := range runs {
-			t.Run("pages="+release.name+",binding="+r.binding.name, func(t *testing.T) {
-				t.Parallel()
-				test(t, r)
-			})
+		if count := min(own, len(programs)); count > 0 {
+			runs = append(runs, programRun{release, programs[:count]})
 		}
 	}
+	for _, r := range append(runs, today) {
+		t.Run("binding="+r.binding.name, func(t *testing.T) {
+			t.Parallel()
+			test(t, r)
+		})
+	}
+}
+
+// overrule returns the program with what it prints with today's binding.
+func overrule(t *testing.T, p pageProgram) pageProgram {
+	if change, ok := overruledOutputs[p.where]; ok {
+		require.Contains(t, p.Prints+p.text, change[0])
+		p.Prints = strings.ReplaceAll(p.Prints, change[0], change[1])
+		p.text = strings.ReplaceAll(p.text, change[0], change[1])
+	}
+	return p
 }
 
 // check runs the command that start returns for each program.
 func (r programRun) check(t *testing.T, start func(t *testing.T, i int) *exec.Cmd) {
 	for i, p := range r.programs {
-		t.Run(strings.SplitN(p.where, "/", 2)[1], func(t *testing.T) {
+		t.Run(p.where, func(t *testing.T) {
 			t.Parallel()
-			if change, ok := overruledOutputs[p.where]; ok && r.binding == todaysTree(t) {
-				require.Contains(t, p.Prints+p.text, change[0])
-				p.Prints, p.text = strings.ReplaceAll(p.Prints, change[0], change[1]), strings.ReplaceAll(p.text, change[0], change[1])
-			}
 			p.check(t, start(t, i))
 		})
 	}
@@ -171,9 +183,7 @@ func joinCpp(t *testing.T, programs []pageProgram) string {
 func TestPrograms_Go(t *testing.T) {
 	forEachRun(t, "go", 0, func(t *testing.T, r programRun) {
 		build := func(t *testing.T, source string, flags ...string) string {
-			file := temporaryFile(t, "main.go", source)
-			r.binding.run(t, "go", slices.Concat([]string{"build", "-ldflags=-s", "-o", file + ".out"}, flags, []string{file})...)
-			return file + ".out"
+			return r.binding.buildAlone(t, temporaryFile(t, "main.go", source), flags...)
 		}
 		r.checkJoined(t, func(t *testing.T, source string) string { return build(t, source) }, func() string {
 			source, overlay := joinGo(t, r.programs)

@@ -1,11 +1,9 @@
 package released_test
 
 import (
-	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -29,7 +27,7 @@ func TestPubSubFiles(t *testing.T) {
 		for _, name := range []string{"closed", "killed"} {
 			t.Run(commit+"/"+name, func(t *testing.T) {
 				sample := filepath.Join("testdata", commit, "pubsub", name)
-				r := pubsubReplay{t: t, path: unpackPubSubFile(t, sample+".db.gz"), options: options}
+				r := pubsubReplay{t: t, path: temporaryFile(t, "sample.db", unpackSample(t, sample+".db.gz")), options: options}
 				text, err := os.ReadFile(sample + ".txt")
 				require.NoError(t, err)
 				for i, line := range strings.Split(strings.TrimSpace(string(text)), "\n") {
@@ -40,19 +38,6 @@ func TestPubSubFiles(t *testing.T) {
 			})
 		}
 	}
-}
-
-func unpackPubSubFile(t *testing.T, sample string) (path string) {
-	packed, err := os.Open(sample)
-	require.NoError(t, err)
-	defer func() { require.NoError(t, packed.Close()) }()
-	reader, err := gzip.NewReader(packed)
-	require.NoError(t, err)
-	content, err := io.ReadAll(reader)
-	require.NoError(t, err)
-	path = filepath.Join(t.TempDir(), "sample.db")
-	require.NoError(t, os.WriteFile(path, content, 0o600))
-	return path
 }
 
 // A pubsubReplay makes the calls of a sample, and formats the answers as sample.go does.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -96,8 +97,23 @@ func (tr tree) build(t *testing.T, folder string) string {
 	return program
 }
 
+// buildAlone builds a Go file or package with the tree's packages, and returns the path of a program for one test.
+func (tr tree) buildAlone(t *testing.T, source string, flags ...string) string {
+	program := filepath.Join(t.TempDir(), "program")
+	tr.run(t, "go", slices.Concat([]string{"build", "-buildvcs=false", "-ldflags=-s", "-o", program}, flags, []string{source})...)
+	return program
+}
+
+// goCommand lets one go command run at a time. Otherwise two of them would compile the same packages, because
+// Go's cache has a package only when it is done.
+var goCommand sync.Mutex
+
 // standardOutput runs the command. An error contains all that the command has printed.
 func standardOutput(c *exec.Cmd) (string, error) {
+	if c.Args[0] == "go" {
+		goCommand.Lock()
+		defer goCommand.Unlock()
+	}
 	var stderr bytes.Buffer
 	c.Stderr = &stderr
 	output, err := c.Output()

@@ -1,7 +1,11 @@
 package released_test
 
 import (
+	"bytes"
+	"compress/gzip"
+	"io"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -54,4 +58,15 @@ func TestSamples_Unchanged(t *testing.T) {
 			t.Errorf("the sample %s has changed. Restore it: git show %s > %[1]s", path, first[path])
 		}
 	}
+}
+
+// unpackSample returns the content of a compressed sample.
+func unpackSample(t *testing.T, path string) string {
+	packed, err := os.ReadFile(path)
+	require.NoError(t, err)
+	reader, err := gzip.NewReader(bytes.NewReader(packed))
+	require.NoError(t, err)
+	content, err := io.ReadAll(reader)
+	require.NoError(t, err)
+	return string(content)
 }
