@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"reflect"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -40,6 +41,9 @@ func same(t require.TestingT, want, got []engine.KeptTopic) {
 }
 
 func difference(want, got []engine.KeptTopic) string {
+	if reflect.DeepEqual(want, got) { // much faster than cmp, and nearly always true
+		return ""
+	}
 	return cmp.Diff(want, got, cmpopts.EquateEmpty())
 }
 

@@ -161,12 +161,13 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 		}
 		whole := load(nil)
 		machines := []remote.FileMachine{load(nil), load(nil), load(nil)}
+		snapshot := machine.CoreOf(whole).SnapshotFile()
 		for step := range 3000 {
 			now = now.Add(time.Duration(r.IntN(300)) * time.Millisecond)
 			caller := r.IntN(len(machines))
 			e := remote.Entry{Session: remote.Session(caller + 1), Time: now, Level: codec.Latest}
 			e.NoRoom = r.IntN(15) == 0
-			c := drawCall(r, stateOf(whole), e.Session, step)
+			c := drawCall(r, snapshot.Image, e.Session, step)
 			e.Call = codec.Latest.Append(nil, &c)
 			want, _ := whole.Try(e)
 			got, effect := machines[caller].Try(e)
@@ -183,8 +184,9 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 				}
 			}
 			require.NoError(t, machine.CheckInvariants(whole), "seed %d, step %d: %+v", seed, step, c)
+			snapshot = machine.CoreOf(whole).SnapshotFile() // only one in a step, because they take most of the time
 			if options.MaxBytes != 0 {
-				require.Equal(t, usageOf(whole), usageOf(machines[0]), "seed %d, step %d: %+v", seed, step, c)
+				require.Equal(t, usageIn(snapshot), usageOf(machines[0]), "seed %d, step %d: %+v", seed, step, c)
 			}
 			if r.IntN(20) == 0 {
 				blocks.next = map[int64]string{}
@@ -198,8 +200,10 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 }
 
 // usageOf returns the bytes that the budget counts for the topic t, and for its dead letters.
-func usageOf(m remote.FileMachine) [2]int64 {
-	blocks := machine.CoreOf(m).SnapshotFile().Shelved["t"]
+func usageOf(m remote.FileMachine) [2]int64 { return usageIn(machine.CoreOf(m).SnapshotFile()) }
+
+func usageIn(snapshot *stored.File) [2]int64 {
+	blocks := snapshot.Shelved["t"]
 	return [2]int64{blocks.Bytes, blocks.OfLetters}
 }
 
