@@ -24,7 +24,8 @@ func TestConcurrentCallsAreLinearizable(t *testing.T) {
 	if testing.Short() {
 		seeds = 100
 	}
-	for seed := range seeds {
+	for seed := uint64(0); seed < seeds || overlapping == 0; seed++ { // a busy machine may run the threads in turn
+		require.Less(t, seed, 20*seeds, "no calls overlapped, so the test proves nothing")
 		script, err := history.Generate("event", seed, 4, 10)
 		require.NoError(t, err)
 		h := runScript(t, script)
@@ -37,7 +38,6 @@ func TestConcurrentCallsAreLinearizable(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, history.Linearizable, j.Verdict, "seed %d: %s\n%s", seed, j.Anomaly, j.Text())
 	}
-	require.Positive(t, overlapping, "no calls overlapped, so the test proves nothing")
 }
 
 func runScript(t *testing.T, script history.Script) history.History {
