@@ -22,7 +22,7 @@ type listMember struct {
 	added   int64
 	settled []string
 	revoked int64 // a delivery that has ended, or 0
-	fail    error // all calls of Settle fail with it
+	fail    error // all calls of Settle and WaitIdleOrDelayed fail with it
 
 	nextFail error // the next call that asks for records fails with it, and settles nothing; needs no lock
 }
@@ -36,6 +36,8 @@ func (m *listMember) WatchDeliveries(context.Context) <-chan struct{} { return m
 func (m *listMember) Backlog(context.Context) (Backlog, error)        { return Backlog{}, nil }
 
 func (m *listMember) Paused(context.Context, int, int64) (time.Duration, error) { return 0, nil }
+
+func (m *listMember) WaitIdleOrDelayed(context.Context) (bool, error) { return false, m.fail }
 
 func (m *listMember) Wait(ctx context.Context) error {
 	<-ctx.Done()

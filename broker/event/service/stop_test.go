@@ -119,3 +119,12 @@ func TestStop_InAHandlerWaitsOnlyForTheOtherHandlers(t *testing.T) {
 		assert.Equal(t, []string{"ack 2", "ack 1"}, m.takeSettled(), "the record of the caller counts")
 	})
 }
+
+// No worker has noticed the damage, and after the stop it would be no failure.
+func TestDrain_FailsTheServiceIfItsWaitFindsDamage(t *testing.T) {
+	withList(t, Options{}, func(t *testing.T, s *Service, m *listMember) {
+		m.fail = broker.ErrDamaged
+		s.Drain(t.Context(), false, Caller{})
+		assert.ErrorIs(t, s.WaitEnd(t.Context(), Caller{}), broker.ErrDamaged)
+	})
+}

@@ -74,7 +74,6 @@ broker/event/internal/core:
     group.budgetSize: {survivors: 2, why: "gap: the exact bytes after the deletion of a group that only polls"}
     Replicated.MoveWaits: {survivors: 3, why: any time in the past will do}
     history.moveWaits: {survivors: 1, why: any time in the past will do}
-    Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer of JoinNew"}
     Consumer.MaxRecord: {survivors: 1, why: "gap: the zero Consumer"}
     Consumer.hadRules: {survivors: 1, why: "gap: the text of the error for a member that is gone"}
     collectDeadLetters: {survivors: 1, why: only capacity}
@@ -112,7 +111,6 @@ broker/event/internal/core:
     topicState.publishFirst: {survivors: 3, why: only frees memory; a larger estimate is safe; any change of the count will do}
     failAttempt: {survivors: 2, why: "a case would need 2,147,483,646 attempts"}
     group.leave: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
-    spares.Swap: {survivors: 1, why: "gap: a spare that leaves after the heap has moved it"}
     spares.Pop: {survivors: 1, why: only frees memory}
     GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
     keyCursor.Before: {survivors: 1, why: no two records have the same offset}
@@ -121,22 +119,19 @@ broker/event/internal/core:
     GroupView.pendingByPartition: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
     member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
     keyState.endDelivery: {survivors: 8, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
-    keyState.inFlightWhere: {survivors: 1, why: "gap: the order of the dead letters of one loss"}
     topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
-    topicState.takeByKey: {survivors: 12, why: "only capacity; gap: a smaller record after a record that does not fit, the turn after an empty call, and the exact deadline of a suspect"}
+    topicState.takeByKey: {survivors: 12, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call, and the exact deadline of a suspect"}
     topicState.nextQueue: {survivors: 1, why: every record has more than one byte}
-    topicState.settleByKey: {survivors: 5, why: "needless wake-ups; gap: the wake-up when a full window opens, or after a suspect"}
+    topicState.settleByKey: {survivors: 2, why: only needless wake-ups}
     turns.note: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
     turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
-    Replicated.setPresenceIn: {survivors: 2, why: "gap: members of several sessions in one group"}
+    Replicated.setPresenceIn: {survivors: 1, why: "gap: a record that the session has taken for a member of another session"}
     topicState.failLost: {survivors: 1, why: setPresenceIn ends the same deliveries}
-    topicState.failLostByKey: {survivors: 1, why: "gap: a lost suspect with attempts left"}
-    Replicated.isolate: {survivors: 4, why: "gap: members without rules, and several suspects"}
+    Replicated.isolate: {survivors: 4, why: "an early wake-up only takes time; gap: members without rules"}
     Replicated.isolateByKey: {survivors: 1, why: a time that is not in the future holds up nothing}
-    group.busyFor: {survivors: 1, why: "gap: records of other sessions beside a suspect by key"}
     member.takeRebalance: {survivors: 1, why: "gap: a member without partitions whose topic or group is deleted"}
     Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
-    topicState.take: {survivors: 5, why: "only capacity; gap: the records after a record that does not fit or cannot join the batch, and the turn after an empty call"}
+    topicState.take: {survivors: 5, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
     sooner: {survivors: 1, why: "gap: a wait of 1 ms"}
     partition.removeGroup: {survivors: 1, why: the log has no record at its end}
     topicState.append: {survivors: 1, why: only frees memory}
@@ -205,9 +200,9 @@ broker/event/internal/core:
     topicState.wakeAll: {survivors: 4, why: "no call waits for a deleted topic, and its timers do nothing"}
     deliveryState.describe: {survivors: 1, why: "with one redelivery on the disk, the sum is the same"}
     topicState.describeWindow: {survivors: 3, why: "no two records have the same offset; gap: the attempts of a record behind a redelivery"}
-    Broker.Progress: {survivors: 2, why: "gap: the records in flight of a group by key"}
+    Broker.Progress: {survivors: 1, why: "gap: a redelivery behind a record that finds no room among the dead letters"}
     waiter.take: {survivors: 1, why: "gap: a pause of 1 ns"}
-    waiter.tryToTake: {survivors: 15, why: "only time and ignored results; gap: Wait before any Next, reused sleepers, a context that ends beside a record, a refused record, and room made by a waiting call"}
+    waiter.tryToTake: {survivors: 15, why: "only time and ignored results; gap: Wait before any Next, reused sleepers, a refused record, and room made by a waiting call"}
     topicState.wakeNext: {survivors: 3, why: "needless wake-ups; gap: a record that becomes available just now"}
     group.wakeOwner: {survivors: 5, why: a group by key has no owners; only needless wake-ups}
     group.wakeWatchers: {survivors: 3, why: only frees memory; only needless calls}
@@ -218,7 +213,6 @@ broker/event/internal/core:
     topicState.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
     topicState.removeHead: {survivors: 1, why: only saves an allocation}
     topicState.popBacklog: {survivors: 2, why: only frees memory}
-    topicState.clearWindow: {survivors: 1, why: "gap: a seek with several redeliveries of a key"}
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
     topicState.openHistory: {survivors: 1, why: only the keys of the map count}
     topicState.closeHistoryIfUnused: {survivors: 2, why: no piece has 1 byte; a late timer finds no history}

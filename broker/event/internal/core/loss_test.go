@@ -204,3 +204,80 @@ func TestLoss_ARedeliveredRecordCanBeASuspect(t *testing.T) {
 	r.lose()
 	assert.Len(t, block.Must(r.Broker.Failures("t", "g")), 1)
 }
+
+// CL-05
+func TestLoss_ASuspectKeepsTheAttemptsThatItHasLeft(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 2)
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 3, HandOver: time.Second})
+		r.send(0, "makes-suspects")
+		r.take(m, 1)
+		r.lose()
+		r.send(1, "later")
+		r.take(m, 2)
+		r.lose()
+		r.settle(m, r.take(m, 1)[0], base.Ack)
+		assert.Equal(t, 2, r.take(m, 1)[0].Attempt)
+		r.lose()
+		assert.Equal(t, 3, r.take(m, 1)[0].Attempt)
+		r.lose()
+		assert.Len(t, block.Must(r.Broker.Failures("t", "g")), 1)
+	}
+}
+
+// Otherwise the replicas of a cluster would differ.
+func TestLoss_MakesDeadLettersInTheOrderOfTheirDeliveries(t *testing.T) {
+	const records = 20 // many, because the order of a map is random
+	r := newReplica(t, records, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey, MaxAttempts: 1, HandOver: time.Second})
+	r.send(0, make([]string, records)...)
+	r.take(m, records)
+	r.lose()
+	var want, got []int64
+	for range records {
+		want = append(want, r.take(m, 1)[0].Offset)
+		r.now += 1000 // the suspect no longer holds up the next suspect
+	}
+	r.lose()
+	for _, dead := range r.Snapshot().Topics["t"].Groups["g"].Dead {
+		got = append(got, dead.Offset)
+	}
+	assert.Equal(t, want, got)
+}
+
+func TestLoss_ThePartitionsGoToTheMembersOfOtherSessions(t *testing.T) {
+	r := newReplica(t, 4, 2)
+	stays := r.join(2, "g", "a", base.Rules{})
+	r.join(1, "g", "b", base.Rules{})
+	r.send(0, "of a")
+	r.send(1, "of b")
+	r.setPresence(1, remote.Absent)
+	r.take(stays, 2)
+}
+
+// CL-05
+func TestLoss_ASuspectDoesNotHoldUpOtherSessions(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	rules := base.Rules{Order: base.ByKey, MaxAttempts: 2, HandOver: time.Second}
+	m := r.join(1, "g", "m", rules)
+	other := r.join(2, "g", "other", rules)
+	r.send(0, "suspect")
+	r.take(m, 1)
+	r.lose()
+	r.take(m, 1)
+	for _, key := range []string{"a", "b"} {
+		r.send(0, key)
+		r.take(other, 1)
+	}
+}
+
+// Unlike lose, this test does not restart, because a restart would rebuild the queues.
+func TestLoss_ALostRecordComesAgainOnce(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a")
+	r.take(m, 1)
+	r.setPresence(1, remote.Absent)
+	r.setPresence(1, remote.Present)
+	assert.Equal(t, 2, r.take(m, 1)[0].Attempt)
+}

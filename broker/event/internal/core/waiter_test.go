@@ -1,6 +1,7 @@
 package core
 
 import (
+	"math"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -51,4 +52,20 @@ func TestNext_WithoutContext(t *testing.T) {
 		_, _ = c.Next(nil, base.Taken{}, nil, 1, &base.NextOptions{}, &base.Batch{}) //nolint:staticcheck // the mistake
 	})
 	require.True(t, c.topic.state.mu.TryLock())
+}
+
+// Its caller may be gone, and then the record would stay in flight.
+func TestWaiter_TakesNoRecordAfterItsContextHasEnded(t *testing.T) {
+	b, c := newMember(t, 1)
+	topic, m, err := c.lockMember(nil)
+	require.NoError(t, err)
+	topic.mu.Unlock()
+	_, err = c.topic.Publish(0, "x")
+	require.NoError(t, err)
+	w := waiter{ctx: t.Context(), consumer: c, topic: topic, member: m, want: demand{limit: 1, room: math.MaxInt}}
+	records, _, over := w.tryToTake(nil, b.now(), sleep.Endless, true)
+	assert.True(t, over)
+	assert.Empty(t, records)
+	records, _, _ = w.tryToTake(nil, b.now(), sleep.Endless, false)
+	assert.Len(t, records, 1)
 }

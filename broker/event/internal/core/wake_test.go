@@ -124,3 +124,30 @@ func TestSetPaused_EndsAWaitThatAsksForIt(t *testing.T) {
 		assert.ErrorIs(t, b.WaitIdle(ctx, "t", "g", base.Holdups{Paused: true}), base.ErrHeldUp)
 	})
 }
+
+// waitFor starts a call of Next, and returns when it waits. The call sets the records when it ends.
+func waitFor(ctx context.Context, c *Consumer) (records *[]base.ConsumerRecord) {
+	records = new([]base.ConsumerRecord)
+	o := &base.NextOptions{Timeout: base.Forever}
+	go func() { *records = block.Must(c.Next(ctx, base.Taken{}, nil, 1, o, &base.Batch{})).Records }()
+	synctest.Wait()
+	return records
+}
+
+// EX-23
+func TestNext_IsWokenWhenAFullWindowOpens(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		_, topic := newTopic(t)
+		busy := joinNew(topic, "busy", base.ByKey)
+		block.Must(topic.Publish(0, "a"))
+		block.Must(topic.Publish(0, "b"))
+		taken := block.Must(busy.Next(t.Context(), base.Taken{}, nil, 2, &base.NextOptions{}, &base.Batch{}))
+		block.Must(topic.Publish(0, "c"))
+		records := waitFor(t.Context(), joinNew(topic, "idle", base.ByKey))
+		require.Empty(t, *records)
+		ack := []base.Settlement{taken.Records[0].Settle(base.Ack)}
+		block.Must(busy.Next(t.Context(), base.Taken{}, ack, 0, &base.NextOptions{}, &base.Batch{}))
+		synctest.Wait()
+		assert.Len(t, *records, 1)
+	})
+}

@@ -43,3 +43,41 @@ func TestNext_TakesOnlyRecordsThatFitTheRoom(t *testing.T) {
 		}
 	}
 }
+
+func TestNext_ABatchGoesOnBehindARecordThatCannotJoinIt(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 2)
+		m := r.join(1, "g", "m", base.Rules{Order: order})
+		r.send(0, "failed")
+		r.send(1, "first", "behind")
+		first := r.next(m, 2, base.NextOptions{}, base.Batch{}).Records // then partition 0 has the turn again
+		r.settle(m, first[0], base.Retry)
+		r.settle(m, first[1], base.Ack)
+		records := r.next(m, 3, base.NextOptions{}, base.Batch{State: base.BegunBatch}).Records
+		if assert.Len(t, records, 1) {
+			assert.Equal(t, "behind", records[0].Payload)
+		}
+	}
+}
+
+// EX-24
+func TestWindow_ASeekKeepsTheRedeliveriesOfAKeyInOrder(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a", "a", "a")
+	var deliveries []int64
+	for range 3 {
+		rejected := r.take(m, 1)[0]
+		r.settle(m, rejected, base.Reject)
+		deliveries = append(deliveries, rejected.Delivery)
+	}
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", deliveries)) })
+	r.settle(m, r.take(m, 1)[0], base.Release) // all three have entered the window
+	r.seekTo(0, 3)
+	for offset := range int64(3) {
+		again := r.take(m, 1)[0]
+		assert.Equal(t, offset, again.Offset)
+		r.settle(m, again, base.Ack)
+	}
+	r.take(m, 0)
+}

@@ -165,11 +165,12 @@ func TestDropDamaged_KeepsTheOtherRedeliveriesInOrder(t *testing.T) {
 		})
 		placeholder := []base.ConsumerRecord{{Attempt: 2}}
 		place := stored.Progress{Letters: q.Len() + len(c.inMemory), Offered: slices.Concat(placeholder, c.inMemory)}
-		letters := &stored.DeadLetterBlocks{Offered: map[int]*block.Queue{0: q}}
+		letters := map[string]*stored.DeadLetterBlocks{"g": {Offered: map[int]*block.Queue{0: q}}}
 		r, losses := d.salvage(
 			topicWith(stored.Group{Places: []stored.Progress{place, {}}, SuspectLetters: 0b11, Offered: 0b11}),
-			stored.TopicBlocks{Letters: map[string]*stored.DeadLetterBlocks{"g": letters}},
+			stored.TopicBlocks{Letters: letters},
 		)
+		assert.Same(t, q, letters["g"].Offered[0], "a running broker shares the map")
 		assert.Equal(t, []remote.Loss{{Kind: remote.LostDeadLetters, Topic: "t", Group: "g", Count: 2}}, losses, name)
 
 		var got []string

@@ -1,0 +1,45 @@
+package core
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+)
+
+// The heap of the spares moves its members when they join in this order.
+func TestGroup_ThePartitionGoesToTheFirstSpareThatIsLeft(t *testing.T) {
+	for leaves, heir := range map[string]string{"b": "c", "c": "b", "d": "b", "e": "b"} {
+		r := newReplica(t, 4, 1)
+		members := map[string]base.Member{}
+		for _, name := range []string{"a", "e", "d", "c", "b"} {
+			members[name] = r.join(1, "g", name, base.Rules{})
+		}
+		r.leave(members[leaves])
+		r.leave(members["a"])
+		r.send(0, "x")
+		r.take(members[heir], 1)
+	}
+}
+
+// Otherwise a worker that stops late would take records from the member that has its name now.
+func TestConsumer_ACloneStandsForTheSameMember(t *testing.T) {
+	_, topic := newTopic(t)
+	c := joinNew(topic, "m", base.ByPartition)
+	clone := c.Clone()
+	assert.True(t, block.Must(clone.Leave()))
+	later := joinNew(topic, "m", base.ByPartition)
+	assert.False(t, block.Must(clone.Leave()))
+	assert.True(t, block.Must(later.Leave()))
+}
+
+// A drain waits for these records.
+func TestProgress_CountsTheRecordsInFlightByKey(t *testing.T) {
+	r := newReplica(t, 4, 2)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(1, "a", "b", "a")
+	r.take(m, 2)
+	assert.Equal(t, []int{0, 2}, block.Must(r.Broker.Progress("t", "g")).InFlight)
+}
