@@ -85,9 +85,10 @@ func (r *rig) start(args ...string) *natstest.Process {
 // cleanUp kills the process at the end of the test, and shows its output after a failure.
 func (r *rig) cleanUp(p *natstest.Process) {
 	r.t.Cleanup(func() {
+		wasRunning := p.Running()
 		p.Kill()
 		if r.t.Failed() {
-			r.t.Logf("%s\n%s", p.Args, p.Output())
+			r.t.Logf("%s\nwas running: %t; exit code %d\n%s", p.Args, wasRunning, p.ExitCode(), p.Output())
 		}
 	})
 }
