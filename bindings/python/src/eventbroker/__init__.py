@@ -97,7 +97,7 @@ __all__ = [
     "accelerated",
     "assign",
 ]
-__version__ = "0.2.0"
+__version__ = "0.3.0"
 
 DELAYED = _EVENT_DELAYED
 """The offset that EventBroker.send returns for a delayed record."""
