@@ -23,9 +23,13 @@ native_adapters() {
     cmake --build "$kit/native" --target "${1:-all}"
 }
 
+# accelerator waits for Python's tests in other lanes, because they copy and compare the files of the package.
 accelerator() {
     cd "$root"
-    CC="${CC:-gcc} -Werror" bindings/python/accel/build.sh bindings/python/src/eventbroker "$python"
+    {
+        [[ $OSTYPE != linux* ]] || flock 9
+        CC="${CC:-gcc} -Werror" bindings/python/accel/build.sh bindings/python/src/eventbroker "$python"
+    } 9>"$build/python.lock"
 }
 
 # java_adapter compiles the binding and its adapter if they have changed, and writes the file

@@ -3,7 +3,7 @@
 
 # python_tests PURE OPTION...: runs pytest. If PURE is 1, the tests leave out the accelerator.
 python_tests() (
-    cd "$root/bindings/python" && EVENTBROKER_PURE=$1 "$build/venv/bin/pytest" -q "${@:2}"
+    cd "$root/bindings/python" && EVENTBROKER_PURE=$1 flock --shared --close "$build/python.lock" "$build/venv/bin/pytest" -q "${@:2}"
 )
 
 # The oldest version, the newest, and its free-threaded build. release.yaml has the same list.

@@ -218,8 +218,8 @@ def run(command, env, **options):
     if command[1] == "build":
         commands = struct.pack("<4I6I", 0x19, 16, 0, 0, 0x32, 24, 1, 12 << 16, 0, 0)
         command[command.index("-o") + 1].write_bytes(bytes(32) + commands)
-    elif command[1] == "tool" and "-notices" not in command:
-        print(command[4], env["MACOSX_DEPLOYMENT_TARGET"], env["ARCHFLAGS"])
+    elif command[1] == "run" and "-notices" not in command:
+        print(command[-2], env["MACOSX_DEPLOYMENT_TARGET"], env["ARCHFLAGS"])
     return subprocess.CompletedProcess(command, 0, "", "")
 subprocess.run = run
 print(build_backend.build_wheel({str(tmp_path)!r}).partition("-py3-none-")[2])
