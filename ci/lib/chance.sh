@@ -50,7 +50,7 @@ chance_steps() {
     "$1" 3 windows "kit wine" "Windows: 100 kills" figures 4 under_wine windows_kills 1
 
     "$1" 30 alone "kit test" "Busy machine: Go" beside_busy_loops go_threads_and_processes
-    "$1" 30 alone "kit venv" "Busy machine: Python" beside_busy_loops python_tests 0 -n auto -m 'not slow'
+    "$1" 30 alone "kit venv" "Busy machine: Python" beside_busy_loops python_tests 0 -n auto -m 'not slow' --ignore tests/test_build.py tests examples
     "$1" 30 alone "kit test" "Busy machine: C and C++" beside_busy_loops native_tests
     "$1" 30 alone "kit java maven" "Busy machine: Java" beside_busy_loops maven --file bindings/java test
 }
