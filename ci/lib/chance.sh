@@ -98,7 +98,7 @@ python_rounds() { EVENTBROKER_ROUNDS=$1 python_tests 0 "$2"; } # ROUNDS FILE
 
 go_threads_and_processes() {
     go_tests_with_threads go_test -count=1
-    go_test -count=1 ./ci/suites/crash
+    crashes 0
 }
 
 native_tests() {

@@ -25,4 +25,4 @@ go_tests_with_threads() {
 with_rounds() { EVENTBROKER_ROUNDS=$1 go_test -count=1 -v "${@:2}"; }
 
 # crashes ROUNDS OPTION...: each round has 100 kills. With 0 rounds, the tests have their short form.
-crashes() { EVENTBROKER_BUILD=$build with_rounds "$@" ./ci/suites/crash; }
+crashes() { with_rounds "$@" ./ci/suites/crash; }

@@ -67,6 +67,7 @@ need_kit() {
             touch "$shared/built"
         fi
     } 9>"$shared/lock"
+    export EVENTBROKER_BUILD=$build # Go's tests then use the kit, instead of building parts of it again
 }
 
 # figures LINES COMMAND...: runs the command of a step. If it passes, the run prints these lines of its output.
