@@ -22,7 +22,7 @@ import (
 func TestDamage(t *testing.T) {
 	for _, killed := range []bool{false, true} {
 		path := tempPath(t)
-		w := newWorkload(1)
+		w := newWorkload(firstSeed + 1)
 		tuned := small(&fakeDisk{})
 		tuned.delay = time.Hour
 		tuned.retired = 1 << 30

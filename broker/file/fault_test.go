@@ -284,7 +284,7 @@ func TestFullDisk_WithWaitingSenders(t *testing.T) {
 
 // After a failed write the call has changed nothing, and after a failed sync its outcome is unknown.
 func TestFailingDisk(t *testing.T) {
-	for seed := range 15 * rounds() {
+	for _, seed := range seeds(15 * rounds()) {
 		path := tempPath(t)
 		w := newWorkload(seed)
 		disk := &fakeDisk{}

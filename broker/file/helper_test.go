@@ -24,6 +24,18 @@ func rounds() int {
 	return 4
 }
 
+// firstSeed is 0 unless ci/soak sets it, so that each of its rounds makes other files.
+var firstSeed, _ = strconv.Atoi(os.Getenv("EVENTBROKER_SEED"))
+
+// seeds returns n seeds in a row.
+func seeds(n int) []int {
+	all := make([]int, n)
+	for i := range all {
+		all[i] = firstSeed + i
+	}
+	return all
+}
+
 // A fakeDisk is between the connections and a real file. Its syncs take no time.
 type fakeDisk struct {
 	mu      sync.Mutex

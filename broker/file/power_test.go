@@ -120,7 +120,7 @@ func TestLossOfPower(t *testing.T) {
 	path := tempPath(t)
 	mixes := [][]string{{"sync"}, {"no sync"}, {"sends"}, {"no sync", "sends", "sync"}}
 	earlier := map[string]int{} // by mix: the files that lack a step that had returned
-	for seed := range rounds() {
+	for _, seed := range seeds(rounds()) {
 		w := newWorkload(seed)
 		modes := mixes[seed%len(mixes)]
 		h := record(t, w, modes)

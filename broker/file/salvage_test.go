@@ -136,7 +136,7 @@ func (l *ledger) drainCopy(t *testing.T, content []byte) map[string]handout {
 // MV-06. Each round damages a file in 25 ways.
 func TestSalvage_AfterRandomDamage(t *testing.T) {
 	outcomes := map[string]int{}
-	for seed := range rounds() {
+	for _, seed := range seeds(rounds()) {
 		bubble.Test(t, func(t *testing.T) {
 			l, whole := writeLedgerFile(t, seed)
 			want := l.drainCopy(t, whole)
