@@ -21,7 +21,6 @@ pytestmark = pytest.mark.alone
 CALLS = 100_000
 TIMES = 10  # rounds; in the first ones, the heap of Go grows to its usual size
 ALLOWED = 4 << 20  # bytes of noise; a leak of 40 bytes in each call is as much
-LITTLE = 1 << 20  # if the calls are steady; then a quarter of them shows the same leak
 MUCH = 32 << 20  # if each call takes so much memory that the size of Go's heap varies
 
 
@@ -123,7 +122,7 @@ def test_message_broker() -> None:
             assert len(broker.dead_letters("t", "g")) == 1
             assert broker.ack("t", "g", 0, 1) is False
 
-        check_size(deliver, CALLS // 4, LITTLE)
+        check_size(deliver, CALLS)
 
 
 VALUE = Subscription(3, ["a"], b"u" * 100, [TopicPartitions("a", range(20))], 1, "rack")
@@ -140,7 +139,7 @@ def use_assign() -> None:
 
 
 def test_assign() -> None:
-    check_size(use_assign, CALLS // 16, LITTLE)
+    check_size(use_assign, CALLS // 4)
 
 
 def test_long_payloads() -> None:
@@ -181,7 +180,7 @@ def test_pubsub_deliveries() -> None:
             assert broker.drain() == 1
             given.messages.clear()
 
-        check_size(deliver, CALLS // 40, LITTLE)
+        check_size(deliver, CALLS // 10)
 
 
 def test_pubsub_subscriptions() -> None:
@@ -194,7 +193,7 @@ def test_pubsub_subscriptions() -> None:
             broker.status("t", "a")
             broker.unsubscribe("t", "a")
 
-        check_size(come_and_go, CALLS // 16, LITTLE)
+        check_size(come_and_go, CALLS // 4)
 
 
 @pytest.mark.parametrize("dispatcher", ["lanes", "pool"])
