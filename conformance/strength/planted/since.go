@@ -24,13 +24,13 @@ func changedSince(ctx context.Context, commit, language string, all []fault) ([]
 	}), nil
 }
 
-// listAt returns the faults that a commit has for a language.
+// listAt returns the faults that a commit has for a language. Release 0.2.0 has the lists in another folder.
 func listAt(ctx context.Context, commit, language string) ([]fault, error) {
-	found, err := git(ctx, "ls-tree", commit, "--", listOf(language))
+	found, err := git(ctx, "ls-tree", "--name-only", commit, "--", listOf(language), "conformance/planted/"+language+".yaml")
 	if err != nil || found == "" {
 		return nil, err
 	}
-	text, err := git(ctx, "cat-file", "blob", commit+":"+listOf(language))
+	text, err := git(ctx, "cat-file", "blob", commit+":"+strings.TrimSpace(found))
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 func TestSince_TakesChangedFilesAndEntries(t *testing.T) {
 	const list = "a.py: [{what: one, at: «a», to: '0'}]\nb.py: [{what: two, at: «b», to: '0'}]\n"
 	t.Chdir(t.TempDir())
+	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
 	write := func(name, text string) {
 		require.NoError(t, os.MkdirAll(path.Dir(name), 0o755))
 		require.NoError(t, os.WriteFile(name, []byte(text), 0o644))
