@@ -35,8 +35,8 @@ the entries that could shrink, but these are no failure.
 The list exempts some files and packages, such as services and snapshots.
 --exempt changes only these, and runs the cases on the surfaces go and file,
 and the Go tests that the list names. It prints all survivors, but fails only
-if their share is above a third by more than chance explains. The tests of the
-cluster need NATS_SERVER and EVENTBROKER_REPLICA.
+if their share is above a quarter by more than chance explains. The tests of
+the cluster need NATS_SERVER and EVENTBROKER_REPLICA.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
 adapters. Without --sample, --since and --path, the system event alone takes

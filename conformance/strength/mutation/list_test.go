@@ -116,13 +116,13 @@ func TestScore_LimitsTheShareOfExemptSurvivors(t *testing.T) {
 		), false)
 	}
 	assert.True(t, sample(5, 0).Passed(), "so few may survive by chance")
-	assert.True(t, sample(57, 43).Passed())
-	assert.False(t, sample(58, 42).Passed())
+	assert.True(t, sample(43, 57).Passed())
+	assert.False(t, sample(44, 56).Passed())
 
 	text := textOf(sample(1, 99))
 	assert.Contains(t, text, "99.0 % of the mutants detected")
 	assert.Contains(t, text, "no case or test detects this change: a.go:7 f")
-	assert.Contains(t, text, "at most 57 may")
+	assert.Contains(t, text, "at most 43 may")
 	assert.NotContains(t, text, "functions:", "exempt code has no entries")
 }
 

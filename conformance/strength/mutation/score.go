@@ -64,13 +64,13 @@ func compare(a, b Mutant) int {
 func (s Score) Passed() bool { return len(s.Unknown) == 0 && len(s.Exempt) <= s.exemptLimit() }
 
 // exemptShare is the share of the mutants in exempt code that may survive.
-const exemptShare = 1.0 / 3
+const exemptShare = 1.0 / 4
 
-// exemptLimit returns how many mutants of a sample of exempt code may survive. The margin of five standard deviations
-// keeps an unlucky sample from failing: at exactly exemptShare, about one sample in a million exceeds it.
+// exemptLimit returns how many mutants of a sample of exempt code may survive. The margin of four standard deviations
+// keeps an unlucky sample from failing: at exactly exemptShare, less than one sample in ten thousand exceeds it.
 func (s Score) exemptLimit() int {
 	n := float64(s.Fates[Killed] + s.Fates[TimedOut] + s.Fates[Survived])
-	return int(min(n, math.Ceil(n*exemptShare+5*math.Sqrt(n*exemptShare*(1-exemptShare)))))
+	return int(min(n, math.Ceil(n*exemptShare+4*math.Sqrt(n*exemptShare*(1-exemptShare)))))
 }
 
 // Percent returns how many of the mutants that can be detected the cases and tests have detected.
