@@ -107,6 +107,8 @@ func (p pageProgram) isSame(other pageProgram) bool {
 // source returns the text to build. A program for a cluster gets a server and a replica of its own.
 func (p pageProgram) source(t *testing.T) string {
 	const pageURL = "nats://127.0.0.1:4222"
+	// Also without the library, this handler can deadlock: it may interrupt Event.wait, which holds the event's lock.
+	p.text = strings.ReplaceAll(p.text, "lambda *_: stop.set()", "lambda *_: threading.Thread(target=stop.set).start()")
 	if strings.Contains(p.text, pageURL) {
 		url := natstest.New(t, 1, natstest.Options{}).URL()
 		replica := natstest.Process{Log: os.DevNull, Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "orders"}}
@@ -143,8 +145,7 @@ type stoppingOutput struct {
 	command *exec.Cmd
 	stop    string
 	// repeats sends a second SIGTERM if the program goes on. Also without the library, Python's Event.wait misses a
-	// signal that comes after Python's last look at signals, and before the main thread sleeps. The second signal
-	// does not help if the handler has deadlocked: it calls Event.set, and Event.wait may hold the event's lock.
+	// signal that comes after Python's last look at signals, and before the main thread sleeps.
 	repeats bool
 	text    bytes.Buffer
 }
