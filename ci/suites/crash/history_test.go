@@ -81,7 +81,7 @@ func (r *rig) drainLiveGroups(l *historyLedger, readers []*job) (ends []int64) {
 			_, err := b.RetryNow(topic, group)
 			require.NoError(r.t, err)
 			if o := describeOffsets(b, group); o.lag > 0 || !slices.Equal(o.next, ends) {
-				return fmt.Errorf("%d records are left in group %s", o.lag, group)
+				return fmt.Errorf("group %s has the lag %d and the ends %v, not %v", group, o.lag, o.next, ends)
 			}
 		}
 		return nil

@@ -53,7 +53,7 @@ func TestFileLevels(t *testing.T) {
 	}
 }
 
-// Code that uses the latest level instead of a file's level fails only if the two differ in fields.
+// A made-up next level must read each sample by the sample's own level.
 func TestFileLevels_TheNextLevelOpensTheSamples(t *testing.T) {
 	t.Parallel()
 	if !everyWay() {

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The outputs in this file exist since b75652c. They have files of their own, so that the outputs that an earlier
-// release has, too, come from the same data in every version.
+// These outputs exist since b75652c. They use their own broker files, so that the older outputs come from the same
+// data in every version.
 
 // listOperations lists the commands, the routes and the metrics for ids, pauses and a history.
 func (l outputLister) listOperations() {
