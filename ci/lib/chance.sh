@@ -7,7 +7,8 @@ source "$root/ci/lib/python.sh"
 source "$root/ci/lib/windows.sh"
 
 # chance_steps VISIT: the first column has the rounds that a release needs, and steps.sh explains the others.
-# A name says what one round does. Random calls and data follow from EVENTBROKER_SEED; the moments of kills do not.
+# A name says what one round does. EVENTBROKER_SEED chooses the calls of conform and of a cluster's faults, the damage
+# to the event broker's file, and the mix of processes that are killed. All other chance is new in each run.
 chance_steps() {
     local mode
     "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster quietly with_rounds 1 -skip '^TestWorkers' ./ci/suites/outage
@@ -27,17 +28,16 @@ chance_steps() {
     "$1" 10 file "kit" "Pub-sub file: loss of power" torn_files
     "$1" 5 file "kit" "Pub-sub file: migration" with_rounds 10 -run Migrate ./broker/pubsub/disk
 
-    "$1" 50 corpus "kit" "Corpus: 20,000 random steps" seeded fuzz --count 20000
+    "$1" 55 corpus "kit" "Corpus: 20,000 random steps" seeded fuzz --count 20000
     "$1" 20 corpus "kit" "Corpus: 50 histories" histories 50
     "$1" 20 corpus "kit java" "Corpus: 50 histories of virtual threads" histories 50 --surface java-virtual
     for mode in none start attach; do
-        "$1" 10 corpus "kit java" "Java: storm of signals, profiler $mode" figures 1 java_storm 30 $mode
+        "$1" 10 corpus "kit java maven" "Java: storm of signals, profiler $mode" figures 1 java_storm 30 $mode
     done
 
     "$1" 1 go "kit" "Go: fuzzing" go_fuzzing
     "$1" 5 go "kit" "Go: handlers" go_race_test -count=10 -run 'Slow|Concurrent|NothingBegins|MembersChange' ./broker/pubsub
     "$1" 3 go "kit" "Go: members" go_members
-    "$1" 5 go "kit" "Go: 60 mutants of exempt code" figures +1 seeded mutate --exempt --system event --sample 60
 
     "$1" 5 native "kit test" "C++: handlers" cpp_tests --gtest_brief=1 --gtest_repeat=10 --gtest_filter='*Workers*:Pool.*:Drain.*'
     "$1" 3 native "kit test" "C++: members" cpp_members
@@ -49,7 +49,8 @@ chance_steps() {
 
     "$1" 3 windows "kit wine" "Windows: 100 kills" figures 4 under_wine windows_kills 1
 
-    "$1" 30 alone "kit test" "Busy machine: Go" beside_busy_loops go_threads_and_processes
+    "$1" 5 alone "kit" "Go: 60 mutants of exempt code" figures +1 seeded mutate --exempt --system event --sample 60
+    "$1" 30 alone "kit test java" "Busy machine: Go" beside_busy_loops go_threads_and_processes
     "$1" 30 alone "kit venv" "Busy machine: Python" beside_busy_loops python_tests 0 -n auto -m 'not slow' --ignore tests/test_build.py tests examples
     "$1" 30 alone "kit test" "Busy machine: C and C++" beside_busy_loops native_tests
     "$1" 30 alone "kit java maven" "Busy machine: Java" beside_busy_loops maven --file bindings/java test

@@ -23,13 +23,19 @@ native_adapters() {
     cmake --build "$kit/native" --target "${1:-all}"
 }
 
-# accelerator waits for Python's tests in other lanes, because they copy and compare the files of the package.
+# accelerator builds it into Python's package if its sources or the built file have changed. It waits for
+# Python's tests in other lanes, because they copy and compare the files of the package.
 accelerator() {
+    local package=bindings/python/src/eventbroker file=_accel.abi3.so inputs
+    [[ ! $exe ]] || file=_accel.pyd
     cd "$root"
+    inputs=(bindings/python/accel/*.* cabi/eventbroker.h "$package/$file")
+    ! cksum "${inputs[@]}" 2>/dev/null | cmp -s - "$build/$file.hashes" || return 0
     {
         [[ $OSTYPE != linux* ]] || flock 9
-        CC="${CC:-gcc} -Werror" bindings/python/accel/build.sh bindings/python/src/eventbroker "$python"
+        CC="${CC:-gcc} -Werror" bindings/python/accel/build.sh "$package" "$python"
     } 9>"$build/python.lock"
+    cksum "${inputs[@]}" >"$build/$file.hashes"
 }
 
 # java_adapter compiles the binding and its adapter if they have changed, and writes the file
@@ -87,7 +93,7 @@ bindings() {
 # build_kit prints to standard error, because standard output belongs to its caller.
 build_kit() {
     {
-        step 'build: the library and the bindings' together library bindings
-        step 'build: the kit and its adapters' together counting_library kit_programs
+        step "build${exe:+ for Windows}: the library and the bindings" together library bindings
+        step "build${exe:+ for Windows}: the kit and its adapters" together counting_library kit_programs
     } >&2
 }

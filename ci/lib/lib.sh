@@ -20,7 +20,7 @@ compile_once() {
 }
 
 # use_users_flags undoes compile_once.
-use_users_flags() { [[ ${GOFLAGS-} != *" $library_flags" ]] || GOFLAGS=${GOFLAGS%" $library_flags"}; }
+use_users_flags() { [[ ${GOFLAGS-} != *"$library_flags" ]] || GOFLAGS=${GOFLAGS%"$library_flags"}; }
 
 use_users_flags # because another command may have started this one
 
@@ -97,13 +97,13 @@ step() {
     show_progress "$title" "$log" &
     progress=$!
     set +e
-    { time { (set -e && "$@") >"$log" 2>&1; }; } 2>"$log.time"
+    { time { (set -e && "$@") >"$log" 2>&1; }; } 2>"$log.$$"
     status=$?
     { kill "$progress" && wait "$progress"; } 2>/dev/null
     [[ $options != *e* ]] || set -e
     [[ ! $terminal ]] || printf '\r\033[K' >&2
-    read -r wall user system < <(tail -n 1 "$log.time") # an earlier line may report a signal
-    rm "$log.time"
+    read -r wall user system < <(tail -n 1 "$log.$$") # an earlier line may report a signal
+    rm "$log.$$"
     printf '%d\t%d\t%d\t%s\n' "$wall" $((user + system)) $status "$title" >>"$times"
     took="$wall s, CPU $((user + system)) s"
     if [[ $status -eq $exit_skipped ]]; then

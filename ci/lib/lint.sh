@@ -1,4 +1,4 @@
-# The linters; sourced by ci/test. Each finds its files, so it checks a new file in any folder.
+# The linters; sourced after lib.sh. Each finds its files, so it checks a new file in any folder.
 # shellcheck shell=bash disable=SC2154
 
 # sources FIND-TEST...: prints the paths of the project's files that pass the tests, one a line.

@@ -31,7 +31,8 @@ choose_steps() {
         helps "$argument"
         case $argument in
             --list) list=yes ;;
-            -*) die "$argument is no option here: $command --help" ;;
+            --all | --since) die "$argument must come first, if $command has it: $command --help" ;;
+            -*) die "$argument is no option: $command --help" ;;
             *)
                 patterns=("$argument")
                 [[ $argument && $(steps print_name) ]] ||
@@ -89,7 +90,7 @@ run_step() {
         0) result=passed ;;
         "$exit_skipped") result=skipped ;;
     esac
-    echo "$result $2" >>"$shared/results"
+    echo "$result $2" >>"$shared/results" || exit
     cat "$shared/figures-$worker"
 }
 

@@ -63,7 +63,7 @@ func testKills(t *testing.T, languages []language) {
 		perRound = 15
 	}
 	for round := range cmp.Or(rounds(t), len(mixes)) {
-		m := mixes[round%len(mixes)]
+		m := mixes[(firstSeed+round)%len(mixes)]
 		draw := func(publishers int) program {
 			p := program{language: pick(drawn), role: pick(r.groups), sync: pick(m.syncs), small: chance(m.small)}
 			p.prefetch = pick(prefetches)

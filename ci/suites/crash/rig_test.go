@@ -31,6 +31,9 @@ const (
 	switches   = "EVENTBROKER_TEST_FILE"
 )
 
+// firstSeed is 0 unless ci/soak sets it, so that its short rounds begin with different mixes.
+var firstSeed, _ = strconv.Atoi(os.Getenv("EVENTBROKER_SEED"))
+
 // rounds returns the rounds of the long form, or 0 for the short form.
 func rounds(t *testing.T) int {
 	n, err := strconv.Atoi(cmp.Or(os.Getenv("EVENTBROKER_ROUNDS"), "0"))

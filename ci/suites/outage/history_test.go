@@ -22,7 +22,7 @@ import (
 func (r *rig) checkHistory(meanwhile func()) []history.Op {
 	r.seed++
 	system := []string{"event", "event", "message", "event", "event"}[r.seed%5]
-	script, err := history.Generate(system, r.seed, clients, history.MaxCalls/clients)
+	script, err := history.Generate(system, firstSeed+r.seed, clients, history.MaxCalls/clients)
 	require.NoError(r.t, err)
 	// Each client has its own connection, so the calls for watching need not be linearizable.
 	script = script.For(slices.DeleteFunc(slices.Clone(surface.Features), func(f string) bool { return slices.Contains(surface.Watching, f) }))

@@ -25,6 +25,9 @@ func TestFaults(t *testing.T) {
 	newRig(t, natstest.Options{}).endure(faults)
 }
 
+// firstSeed is 0 unless ci/soak sets it, so that each of its rounds has other histories.
+var firstSeed, _ = strconv.ParseUint(os.Getenv("EVENTBROKER_SEED"), 10, 64)
+
 // rounds returns 0 for the short form.
 func rounds(t *testing.T) int {
 	n, err := strconv.Atoi(cmp.Or(os.Getenv("EVENTBROKER_ROUNDS"), "0"))
