@@ -19,7 +19,8 @@ import (
 var ErrEncoding = errors.New("save it as UTF-8")
 
 // ErrZeroBytes is the error for a line with zero bytes in a text that begins as UTF-8.
-var ErrZeroBytes = fmt.Errorf("has zero bytes, so it is probably UTF-16, which >> appends in PowerShell 5: %w", ErrEncoding)
+var ErrZeroBytes = fmt.Errorf("has zero bytes, so it is probably UTF-16, which >> appends in PowerShell 5: %w",
+	ErrEncoding)
 
 const byteOrderMark = '\uFEFF'
 
@@ -47,7 +48,9 @@ type encoding struct {
 }
 
 // UTF-32 comes first, because its little-endian form begins like that of UTF-16.
-var wideEncodings = []encoding{{4, binary.LittleEndian}, {4, binary.BigEndian}, {2, binary.LittleEndian}, {2, binary.BigEndian}}
+var wideEncodings = []encoding{
+	{4, binary.LittleEndian}, {4, binary.BigEndian}, {2, binary.LittleEndian}, {2, binary.BigEndian},
+}
 
 func (e encoding) unit(data []byte) rune {
 	if e.width == 2 {
@@ -153,5 +156,6 @@ func (w *wideReader) nextUnit() (rune, error) {
 }
 
 func (w *wideReader) invalid() error {
-	return fmt.Errorf("the text begins as UTF-%d, but is damaged or goes on in another encoding: %w", 8*w.width, ErrEncoding)
+	return fmt.Errorf("the text begins as UTF-%d, but is damaged or goes on in another encoding: %w",
+		8*w.width, ErrEncoding)
 }

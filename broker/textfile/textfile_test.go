@@ -45,7 +45,8 @@ func TestCopies(t *testing.T) {
 		require.NoError(t, err, how)
 		assert.Equal(t, text, whole, how)
 
-		for _, source := range []io.Reader{strings.NewReader(content), iotest.OneByteReader(strings.NewReader(content))} {
+		sources := []io.Reader{strings.NewReader(content), iotest.OneByteReader(strings.NewReader(content))}
+		for _, source := range sources {
 			lines, err := numbered(textfile.NewLines(source, len(long)))
 			assert.Equal(t, io.EOF, err, how)
 			assert.Equal(t, []string{"1:a é", "4:\u0a0d\uFFFD", "5:" + long, "6:last"}, lines, how)
@@ -80,7 +81,8 @@ func TestDamagedText(t *testing.T) {
 	}
 	assert.EqualError(t, textfile.CheckUTF8([]byte("é\ncaf\xe9\n")), "line 2 is not UTF-8: save it as UTF-8")
 	for _, appended := range []string{"b\x00\n\x00", "\xff\xfeb\x00"} {
-		assert.ErrorContains(t, textfile.CheckUTF8([]byte("a\n"+appended)), "line 2 has zero bytes, so it is probably UTF-16")
+		assert.ErrorContains(t, textfile.CheckUTF8([]byte("a\n"+appended)),
+			"line 2 has zero bytes, so it is probably UTF-16")
 	}
 }
 

@@ -17,7 +17,8 @@ func Copies(text string) map[string]string {
 			for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
 				narrow, _ := binary.Append(nil, order, utf16.Encode(runes)) // integers cannot fail
 				wide, _ := binary.Append(nil, order, runes)
-				copies["UTF-16 "+order.String()+with], copies["UTF-32 "+order.String()+with] = string(narrow), string(wide)
+				copies["UTF-16 "+order.String()+with] = string(narrow)
+				copies["UTF-32 "+order.String()+with] = string(wide)
 			}
 		}
 	}
