@@ -8,6 +8,7 @@ gazelle=$build/tools/gazelle-v0.42.0/gazelle # later versions need rules that do
 # would always ask for newer versions.
 build_gazelle() {
     [[ ! -x $gazelle ]] || return 0
+    compile_once
     GOPROXY=file://$(go env GOMODCACHE)/cache/download,$(go env GOPROXY) GOBIN=$(dirname "$gazelle") \
         go install github.com/bazelbuild/bazel-gazelle/cmd/gazelle@v0.42.0
 }

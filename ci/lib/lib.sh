@@ -13,6 +13,9 @@ unset PYTHONDONTWRITEBYTECODE # otherwise every start of Python compiles the bin
 # the library. Without debug information, the compiler needs a tenth less time.
 library_flags='-trimpath -buildmode=pie -gcflags=all=-dwarf=false'
 
+# With more memory, the compiler needs a sixth less time. Only Go's tools get these variables, because tests measure the heap.
+[[ $OSTYPE != linux* ]] || library_flags+=" '-toolexec=/usr/bin/env GOGC=1600 GOMEMLIMIT=2GiB'"
+
 # compile_once lets all later builds, tests and linters of Go share the library's packages. It requires `needs`.
 compile_once() {
     GOFLAGS="$(go env GOFLAGS) $library_flags"

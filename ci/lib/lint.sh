@@ -41,7 +41,7 @@ go_lint() { # MODULE [PACKAGE]...
     local lint packages=("${@:2}")
     lint=$(golangci_lint)
     cd "$1" || return
-    local -x GOGC=200 # more memory, less processor time
+    local -x GOGC=800 GOMEMLIMIT=4GiB # more memory, less processor time
     # The shared cache is faster, but has the paths of other checkouts. If such a checkout is gone, its
     # nolint comments are, too. So only a run with a cache of this checkout can fail the step.
     "$lint" run --allow-parallel-runners "${packages[@]:-./...}" &>/dev/null ||
@@ -66,7 +66,7 @@ go_lint_of() {
 other_systems_lint() {
     local platform
     golangci_lint >/dev/null # for this system
-    go_lint_of darwin
+    GOFLAGS="${GOFLAGS-} '-gcflags=all=-dwarf=false -N -l'" go_lint_of darwin # only the linter reads this compilation
     CGO_ENABLED=1 CC=x86_64-w64-mingw32-gcc go_lint_of windows
     GOOS=windows CC=x86_64-w64-mingw32-gcc c_warnings
     cd bindings/python || return
