@@ -14,9 +14,11 @@ unset PYTHONDONTWRITEBYTECODE # otherwise every start of Python compiles the bin
 library_flags='-trimpath -buildmode=pie -gcflags=all=-dwarf=false'
 
 # With more memory, the compiler needs a sixth less time. Only Go's tools get these variables, because tests measure the heap.
+# shellcheck disable=SC2089 # Go reads the quotes
 [[ $OSTYPE != linux* ]] || library_flags+=" '-toolexec=/usr/bin/env GOGC=1600 GOMEMLIMIT=2GiB'"
 
 # compile_once lets all later builds, tests and linters of Go share the library's packages. It requires `needs`.
+# shellcheck disable=SC2090
 compile_once() {
     GOFLAGS="$(go env GOFLAGS) $library_flags"
     export GOFLAGS
