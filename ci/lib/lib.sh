@@ -73,6 +73,9 @@ copy_tree() (
     git -c user.name=copy -c user.email=copy@localhost commit --quiet --no-gpg-sign --message='The tree as it is'
 )
 
+# released_commits prints the commit of each release, oldest first.
+released_commits() { awk '/^[^#]/ { print $1 }' "$root/ci/suites/released/releases.txt"; }
+
 # readme LANGUAGE [PAGE]: prints the first block in this language of the page, by default the README.
 readme() {
     awk -v fence="\`\`\`$1" '
@@ -94,8 +97,7 @@ times=$build/times/${0##*/}-$(date +%Y%m%d-%H%M%S)-$$.tsv
 # `function || status=$?`: the function would go on after a failed command. The same
 # happens in `step ... || ...`, so write that only if the step is a single command.
 step() {
-    local title=$1 log options=$- TIMEFORMAT='%0R %0U %0S' progress status wall user system took
-    log=$(log_of "$1")
+    local title=$1 log=$logs/${1//[^A-Za-z0-9]/-}.log options=$- TIMEFORMAT='%0R %0U %0S' progress status wall user system took
     shift
     mkdir -p "$logs" "${times%/*}"
     : >"$log"
@@ -121,8 +123,6 @@ step() {
     fi
     return $status
 }
-
-log_of() { echo "$logs/${1//[^A-Za-z0-9]/-}.log"; } # TITLE
 
 # show_progress TITLE LOG: shows every second how long a step has been running and the last line of
 # its log. Steps that run at the same time take turns. Without a terminal it prints a line a minute.
