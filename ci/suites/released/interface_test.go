@@ -65,7 +65,7 @@ func comparedReleases(t *testing.T) []tree {
 	return releases[len(releases)-1:]
 }
 
-// compareAPIs compares today's api with that of each compared release that has the folder.
+// compareAPIs compares today's api with the api of each compared release that has the folder.
 func compareAPIs(t *testing.T, folder string, list func(*testing.T, tree) api) {
 	releases := slices.DeleteFunc(comparedReleases(t), func(release tree) bool { return !release.has(folder) })
 	require.NotEmpty(t, releases)

@@ -90,7 +90,7 @@ func forEachRun(t *testing.T, language string, own int, test func(*testing.T, pr
 	}
 }
 
-// overrule returns the program with what it prints with today's binding.
+// overrule returns the program with the output that today's binding gives it.
 func overrule(t *testing.T, p pageProgram) pageProgram {
 	if change, ok := overruledOutputs[p.where]; ok {
 		require.Contains(t, p.Prints+p.text, change[0])

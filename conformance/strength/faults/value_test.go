@@ -83,7 +83,7 @@ func notices(c corpus.Case, fault faults.ValueFault) bool {
 	if d == nil || d.Step == runner.Constructor {
 		return false
 	}
-	// Any other error is a refusal, also that of the model for a send without a time.
+	// Any other error is a refusal, including the model's error for a send without a time.
 	isPerformed := slices.Contains([]string{"", surface.Full, surface.TimedOut}, d.Got.Error)
 	return isPerformed || bent.Steps[d.Step].Call.Op != fault.Op
 }

@@ -5,7 +5,7 @@
 //
 //	go run ./conformance/strength/reach python|cpp|java
 //
-// A method carries an operation if its name contains that of the operation, as sendBytes and asend do.
+// A method carries an operation if its name contains the operation's name, as sendBytes and asend do.
 // exceptions.yaml names a test of the binding for each method that no adapter calls.
 package main
 
