@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import re
 import sys
 import threading
 import time
@@ -125,3 +126,11 @@ def fail_first_settle(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
         return status if first.acquire(blocking=False) else settled
 
     monkeypatch.setattr(abi, "pubsub_settle", fail_once)
+
+
+def without_late_warnings(errors: str) -> str:
+    """Return the standard error of a program whose handlers publish while it ends.
+
+    If a message comes between Python's log entry and the close, the library itself warns of it.
+    """
+    return re.sub("eventbroker: records were not handled: .*\n", "", errors)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from handlers import without_late_warnings
 from marks import needs_alarm
 
 if TYPE_CHECKING:
@@ -231,7 +232,8 @@ def drain():
 if "{dispatcher}" == "synchronous": threading.Thread(target=drain, daemon=True).start()
 assert entered.wait(60)
 """)
-    assert (done.stdout, done.stderr, done.returncode) == ("", "", 0)
+    errors = without_late_warnings(done.stderr) if "publish" in handler else done.stderr
+    assert (done.stdout, errors, done.returncode) == ("", "", 0)
 
 
 def test_the_exit_waits_for_handlers(run_python: RunPython) -> None:

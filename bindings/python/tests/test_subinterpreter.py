@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-import re
 import sys
 from typing import TYPE_CHECKING
 
 import pytest
+from handlers import without_late_warnings
 
 if TYPE_CHECKING:
     import subprocess
@@ -118,8 +118,7 @@ os.write({{write}}, repr([b.handle for b in (e, m, s, *pushed)]).encode())
         except ClosedError: pass
 print(own.create("t", 1), threading.active_count())
 """)
-    # The library itself counts the messages that come between the log entry and the close.
-    errors = re.sub("eventbroker: records were not handled: .*\n", "", done.stderr)
+    errors = without_late_warnings(done.stderr)
     assert (done.stdout, errors, done.returncode) == ("True 1\n", "", 0)
 
 
