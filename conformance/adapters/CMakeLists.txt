@@ -23,8 +23,21 @@ set(CMAKE_CXX_STANDARD 17)
 set(CMAKE_CXX_EXTENSIONS OFF)
 add_compile_options(${warnings})
 include_directories("${repository}/bindings/cpp/include" "${repository}/cabi")
-link_directories("${kit}/lib")
 link_libraries(Threads::Threads)
+if(WIN32)
+  set(library "${kit}/lib/eventbroker.lib")
+else()
+  set(library eventbroker)
+  link_directories("${kit}/lib")
+endif()
+
+# Debian's linker for MinGW needs minutes for this many instances of templates, and LLD less than a second.
+# Debian's compiler ignores -fuse-ld, so a file of specs names the linker.
+find_program(EVENTBROKER_LLD ld.lld)
+if(MINGW AND CMAKE_CROSSCOMPILING AND EVENTBROKER_LLD)
+  file(WRITE "${PROJECT_BINARY_DIR}/lld.specs" "*linker:\nld.lld\n")
+  add_link_options("-specs=${PROJECT_BINARY_DIR}/lld.specs")
+endif()
 
 # Optimization pays only for the code that reads and writes JSON.
 add_library(protocol OBJECT native/protocol.cpp native/services.cpp native/system_${system}.cpp)
@@ -41,5 +54,5 @@ foreach(surface c cpp)
   set_target_properties(protocol ${surface} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   # The linker takes the first instance of a template, which is the optimized one.
   add_executable(adapter-${surface} $<TARGET_OBJECTS:protocol> $<TARGET_OBJECTS:${surface}>)
-  target_link_libraries(adapter-${surface} PRIVATE eventbroker ${CMAKE_DL_LIBS})
+  target_link_libraries(adapter-${surface} PRIVATE ${library} ${CMAKE_DL_LIBS})
 endforeach()
