@@ -7,14 +7,17 @@ source "$root/ci/lib/python.sh"
 source "$root/ci/lib/windows.sh"
 
 # chance_steps VISIT: the first column has the rounds that a release needs, and steps.sh explains the others.
-# A name says what one round does. EVENTBROKER_SEED chooses the calls of conform and of a cluster's faults, the damage
-# to the event broker's file, and the mix of processes that are killed. All other chance is new in each run.
+# A name says what one round does. EVENTBROKER_SEED chooses the calls of conform and of a cluster's faults, the states that
+# are copied, the damage to the event broker's file, and the mix of processes that are killed.
+# All other chance is new in each run.
 chance_steps() {
     local mode
     "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster quietly with_rounds 1 -skip '^TestWorkers' ./ci/suites/outage
     "$1" 5 cluster "kit cluster" "Cluster: 80 replacements, and a killer" with_cluster with_rounds 1 -run '^TestWorkers' ./ci/suites/outage
     "$1" 10 cluster "kit cluster" "Cluster: ids, 100 kills" with_cluster crashes 1 -run Pipeline_OnACluster
     "$1" 10 cluster "kit cluster" "Cluster: history, 100 kills" with_cluster crashes 1 -run History_OnACluster
+    "$1" 3 cluster "kit cluster" "Cluster: backups and copies" with_cluster with_rounds 1 ./broker/admin/transfer
+    "$1" 20 cluster "kit cluster" "Cluster: concurrent cases" with_cluster concurrent_cases --cluster
 
     "$1" 25 file "kit java" "Event file: 200 kills" figures 4 crashes 2 -run AllLanguages
     "$1" 10 file "kit" "Event file: full disk, stops, portable locks" crashes 1 -skip 'AllLanguages|Pipeline|Reminders|History'
@@ -22,12 +25,14 @@ chance_steps() {
     "$1" 10 file "kit" "Event file: history, 100 kills" crashes 1 -run History_InAFile
     "$1" 10 file "kit" "Event file: loss of power, damage, failing disk" with_rounds 20 -run 'Power|^TestDamage$|Failing' ./broker/file
     "$1" 10 file "kit" "Event file: 500 salvages" figures 3 with_rounds 20 -run AfterRandomDamage ./broker/file
-    "$1" 10 file "kit" "Event file: random calls on a disk" random_calls_on_file TMPDIR="$build"
-    "$1" 10 file "kit" "Event file: random calls with portable locks" random_calls_on_file EVENTBROKER_TEST_FILE=portable
+    "$1" 10 file "kit" "Event file: random calls on a disk" on_disk random_calls_on_file
+    "$1" 10 file "kit" "Event file: random calls with portable locks" with_portable_locks random_calls_on_file
+    "$1" 20 file "kit java" "Event file: concurrent cases" concurrent_cases_on_file
     "$1" 10 file "kit" "Pub-sub file: 200 kills" with_rounds 100 -run Kill -skip Migrate ./broker/pubsub/disk
     "$1" 10 file "kit" "Pub-sub file: loss of power" torn_files
     "$1" 5 file "kit" "Pub-sub file: migration" with_rounds 10 -run Migrate ./broker/pubsub/disk
 
+    "$1" 20 corpus "kit" "Corpus: concurrent cases" concurrent_cases
     "$1" 55 corpus "kit" "Corpus: 20,000 random steps" seeded fuzz --count 20000
     "$1" 20 corpus "kit" "Corpus: 50 histories" histories 50
     "$1" 20 corpus "kit java" "Corpus: 50 histories of virtual threads" histories 50 --surface java-virtual
@@ -48,6 +53,7 @@ chance_steps() {
     "$1" 1 python "kit venv" "Event file: FastAPI in gunicorn, with kills" python_shop
 
     "$1" 3 windows "kit wine" "Windows: 100 kills" figures 4 under_wine windows_kills 1
+    "$1" 20 windows "wine cluster" "Windows: concurrent cases on a cluster" if_wine ci/conform --windows --surface cluster-r1 "${ten_rounds[@]}"
 
     "$1" 5 alone "kit" "Go: 60 mutants of exempt code" figures +1 seeded mutate --exempt --system event --sample 60
     "$1" 30 alone "kit test java" "Busy machine: Go" beside_busy_loops go_threads_and_processes
@@ -71,8 +77,25 @@ seeded() { build/bin/conform "$@" --seed "$EVENTBROKER_SEED"; }
 
 histories() { seeded check --save "$build/failed-histories" --histories "$@"; } # COUNT [OPTION]...
 
-random_calls_on_file() { # VARIABLE=VALUE
-    export "${1?}"
+# These run a command with the event broker's file in another configuration.
+on_disk() { TMPDIR=$build "$@"; }
+with_portable_locks() { EVENTBROKER_TEST_FILE=portable "$@"; }
+with_small_blocks() { EVENTBROKER_TEST_FILE=small "$@"; }
+with_sync_sends() { CONFORM_SYNC_SENDS=1 "$@"; }
+
+# No case asks for more than 200 rounds, so a release runs these 20 times.
+ten_rounds=(--rounds 10 '*concurrent-*')
+
+concurrent_cases() { conform_run "$@" "${ten_rounds[@]}"; }
+
+concurrent_cases_on_file() {
+    on_disk concurrent_cases --surface file
+    with_portable_locks concurrent_cases --surface file
+    with_sync_sends concurrent_cases --surface file
+    with_small_blocks concurrent_cases --surface "$bindings_on_file"
+}
+
+random_calls_on_file() {
     seeded fuzz --surface file --system event --count 10000
     histories 100 --surface file --system event
 }

@@ -68,6 +68,8 @@ cluster_programs() {
     go_program -o "$kit/bin/adapter-cluster$exe" -tags cluster ./conformance/adapters/go
 }
 
+conform_run() { GOGC=400 "$build/bin/conform" run "$@"; } # more memory, less processor time
+
 # The surfaces that open a file from the other languages.
 # shellcheck disable=SC2034 # the tables of steps use it
 bindings_on_file=c-file,python-file,python-c-file,python-async-file,cpp-file,java-file

@@ -74,7 +74,7 @@ func requireMessages(t *testing.T, b *message.Broker) {
 func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 	large := servers(t, 3)
 	small := natstest.New(t, 1, natstest.Options{})
-	for seed := range 1 + rounds {
+	for seed := firstSeed; seed < firstSeed+1+rounds; seed++ {
 		source, b := create(t, file.Options{Capacity: capacity})
 		work(b, seed, 0)
 		must(b.Create("large", 1))

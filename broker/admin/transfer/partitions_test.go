@@ -255,7 +255,7 @@ func (s *scene) finish(h Home, partitions int) outcome {
 func TestCopy_ToOtherPartitionsKeepsKeysAndProgress(t *testing.T) {
 	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
 	var copied, refused int
-	for seed := range 25 + 100*rounds {
+	for seed := firstSeed; seed < firstSeed+25+100*rounds; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			source, b := create(t, file.Options{})
 			s := newScene(t, b, seed)

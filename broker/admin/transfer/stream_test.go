@@ -196,7 +196,7 @@ func TestCopy_RefusesTheMalformedBackupsThatAReplicaRefuses(t *testing.T) {
 	from := asArchive(t, usedFile(t))
 	intact := must(os.ReadFile(from.Path))
 	intact = intact[:len(intact)-crc32.Size]
-	random := rand.New(rand.NewPCG(1, 2))
+	random := rand.New(rand.NewPCG(uint64(firstSeed)+1, 2))
 	refused := 0
 	for range 300 + 3000*rounds {
 		data := bytes.Clone(intact)

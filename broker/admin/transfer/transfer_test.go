@@ -50,7 +50,7 @@ func copyError(t *testing.T, from, to Home) error {
 // The source loses its members, too, so all calls after that must have the same results (MV-01).
 func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
 	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
-	for seed := range 2 + 100*rounds {
+	for seed := firstSeed; seed < firstSeed+2+100*rounds; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			source, b := create(t, file.Options{Capacity: capacity, MaxBytes: int64(seed % 2 * 12_000)})
 			work(b, seed, 0)

@@ -31,6 +31,9 @@ const (
 // rounds multiplies the work of the random tests.
 var rounds, _ = strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
 
+// firstSeed is 0 unless ci/soak sets it, so that each of its rounds makes other states.
+var firstSeed, _ = strconv.Atoi(os.Getenv("EVENTBROKER_SEED"))
+
 var orders = map[string]event.Order{"plain": event.ByPartition, "keyed": event.ByKey, "slow": event.ByKey}
 
 func must[T any](value T, err error) T {
