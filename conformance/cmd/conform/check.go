@@ -28,8 +28,8 @@ at the same time. On the surface file, each thread is a process.
 
 Calls that do not overlap prove nothing, so the library counts those that do,
 and conform compares the number with the times of the calls. If too few calls
-overlap, conform makes more histories, up to %d times as many, and then gives
-up.
+overlap, conform makes more histories, up to %d times as many but at least %d,
+and then gives up.
 
 For a history that is not linearizable, conform shows what is wrong and the
 calls on the topic until then. It saves the history as JSON, which --history
@@ -70,7 +70,7 @@ func checkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "check [PATTERN...]",
 		Short:   "check that concurrent calls are linearizable",
-		Long:    fmt.Sprintf(checkLong, runner.Persistence),
+		Long:    fmt.Sprintf(checkLong, runner.Persistence, runner.Persistence*runner.LeastRounds),
 		Example: checkExample,
 		RunE: func(cmd *cobra.Command, patterns []string) error {
 			if err := f.together(cmd.Flags().Changed, patterns); err != nil {

@@ -46,7 +46,7 @@ func ScriptOf(c *corpus.Case) history.Script {
 // judgeHistories makes the session's rounds of a concurrent case, each with a new
 // broker. It stops at the first illegal history, or after [Patience] searches that took
 // too long. If too few calls overlapped, perhaps because the machine is busy, it
-// continues for up to [Persistence] times the rounds of the case.
+// makes more rounds; see [Persistence].
 func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 	o.Histories = &Tally{}
 	if !slices.Contains(history.Systems, o.Case.System) {
@@ -57,7 +57,8 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 	if s.rounds != nil {
 		rounds = s.rounds(o.Case)
 	}
-	for round := 0; round < rounds || round < Persistence*o.Case.Rounds && o.Histories.apart(rounds); round++ {
+	most := Persistence * max(o.Case.Rounds, LeastRounds)
+	for round := 0; round < rounds || round < most && o.Histories.apart(rounds); round++ {
 		if !s.judgeRound(ctx, o, round) {
 			return
 		}
@@ -148,7 +149,8 @@ func (t *Tally) add(h history.History, j history.Judgement, overlap *int64) {
 const LeastOverlap = 1.0
 
 // Persistence limits the rounds of a case in which too few calls overlap, to this many times
-// the number that the case asks for.
+// the number that the case asks for. A case with few rounds counts as one with [LeastRounds],
+// because on a busy machine, ten short histories in a row may have no overlap.
 const Persistence = 10
 
 // apart reports whether too few calls overlapped.

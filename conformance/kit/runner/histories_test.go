@@ -61,7 +61,7 @@ func TestRun_ConcurrentCases(t *testing.T) {
 		{"both do", recorder(1, true, true, true), runner.Fail, "no order of the calls: create u 1 → true", runner.ExitFailed},
 		{"the preparation goes wrong", recorder(1, false, true, false), runner.Fail,
 			"before the threads, step 1: create t 1 → false instead of true", runner.ExitFailed},
-		{"they never met", recorder(0, true, true, false), runner.Incomplete, "only 0 of 60 calls overlapped, less than 1 % of those in 3 histories", runner.ExitIncomplete},
+		{"they never met", recorder(0, true, true, false), runner.Incomplete, "only 0 of 200 calls overlapped, less than 1 % of those in 3 histories", runner.ExitIncomplete},
 		{"only the times show that they met", silent, runner.Pass, "", runner.ExitOK},
 		{"nobody says when", withPreparation(truthful()), runner.Incomplete, "returns no times", runner.ExitIncomplete},
 		{"there is no broker", refusing, runner.Fail, "the constructor failed with E: no", runner.ExitFailed},
@@ -148,7 +148,7 @@ func TestRun_ThreadsThatDoNotMeetAtFirst(t *testing.T) {
 func TestRun_OverlapIsComparedWithTheTimes(t *testing.T) {
 	for stub, want := range map[string]runner.Tally{
 		"threads": {Histories: 3, Calls: 6, Overlap: 6},
-		"in-turn": {Histories: 3 * runner.Persistence, Calls: 6 * runner.Persistence},
+		"in-turn": {Histories: 100, Calls: 200},
 	} {
 		report, _ := run(t, runner.Process(stub, adaptertest.Command(stub), ample), []corpus.Case{concurrent()})
 		assert.Equal(t, &want, report.Outcomes[0].Histories, stub)
