@@ -370,7 +370,8 @@ func TestCopy_RefusesADamagedBackup(t *testing.T) {
 		intact := must(os.ReadFile(from.Path))
 		wanted := must(os.ReadFile(asArchive(t, copyTo(t, from, newFile(t), Changes{})).Path))
 		used := len(strings.TrimRight(string(intact), "\x00"))
-		for at := 1; at < used; at += 1 + used/(30+500*rounds) {
+		stride := 1 + used/(30+500*rounds)
+		for at := 1 + firstSeed%stride; at < used; at += stride {
 			flipped := []byte(string(intact))
 			flipped[at] ^= 1 << (at % 8)
 			for i, data := range [][]byte{intact[:at], flipped} {
