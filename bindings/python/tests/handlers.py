@@ -133,4 +133,4 @@ def without_late_warnings(errors: str) -> str:
 
     If a message comes between Python's log entry and the close, the library itself warns of it.
     """
-    return re.sub("eventbroker: records were not handled: .*\n", "", errors)
+    return re.sub(r'(?m)^eventbroker: records were not handled: \S+ groups="?t/.*\n', "", errors)
