@@ -52,9 +52,9 @@ source "$root/ci/lib/needs.sh"
 # only_on_linux ends a command that needs the tools of GNU or Debian.
 only_on_linux() { [[ $OSTYPE == linux* ]] || die "needs Linux; this is $OSTYPE, where ci/conform runs the cases"; }
 
-# helps ARGUMENT...: prints the command's first comment and ends if the first argument asks for help.
+# helps ARGUMENT...: prints the command's first comment and ends if an argument asks for help.
 helps() {
-    [[ ${1-} == -h || ${1-} == --help ]] || return 0
+    [[ " $* " == *' -h '* || " $* " == *' --help '* ]] || return 0
     sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"
     exit
 }

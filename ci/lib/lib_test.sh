@@ -144,8 +144,12 @@ mistyped_arguments_start_nothing() {
     prints 'needs the minutes first'
     ! copied strength --since nowhere || fail 'ci/strength takes an unknown commit'
     prints 'no commit "nowhere"'
+    ! copied released '' || fail 'ci/released takes an empty pattern'
+    prints 'the pattern is empty'
+    ! copied bare bookworm -- Pyhton || fail 'ci/bare takes a step that does not exist'
+    prints 'no step is called "Pyhton"'
     for name in test prove soak strength released bare bazel bench kafka; do
-        copied "$name" --help || fail "ci/$name has no help"
+        copied "$name" --all --help || fail "ci/$name has no help"
         [[ -s $work/out ]] || fail "the help of ci/$name is empty"
     done
 }

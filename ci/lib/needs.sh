@@ -96,7 +96,7 @@ make_venv() {
 needs() {
     make_build_folder
     local uses=(go "$@") modules=(.) packages lacks_go='' lacks_venv='' lacks_jdk=''
-    [[ " $* " != *' bare '* || $(id -u) -eq 0 ]] || die 'only root can make a bare system'
+    [[ " $* " != *' bare '* || $(id -u) -eq 0 ]] || die 'needs root, for a bare system or the faults of a cluster'
     [[ " $* " != *' bench '* && " $* " != *' cluster '* ]] || modules+=(ci/suites/bench) # it may need a newer Go
     go_builds "${modules[@]}" 2>/dev/null || use_own_go
     [[ " $* " != *' venv '* ]] || cmp -s <(venv_contents 2>/dev/null) "$build/venv/contents" || lacks_venv=yes

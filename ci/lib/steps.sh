@@ -24,19 +24,23 @@ print_name() { ! selected "$1" "$3" || printf '%-9s %s\n' "$1" "$3"; }
 
 print_uses() { ! selected "$1" "$3" || echo "$2"; }
 
+refuse_name() { # NAME
+    patterns=("*$1*")
+    [[ ! $1 || ! $(steps print_name) ]] || die "no step is called \"$1\"; '*$1*' matches those that contain it"
+    die "no step is called \"$1\": ci/${0##*/} --list (ci/test, ci/prove and ci/strength have different steps)"
+}
+
 # choose_steps ARGUMENT...: takes --help, --list, and patterns for the names of steps or lanes.
 choose_steps() {
     local argument names=() list='' command=ci/${0##*/}
+    helps "$@"
     for argument in "$@"; do
-        helps "$argument"
         case $argument in
             --list) list=yes ;;
-            --all | --since) die "$argument must come first, if $command has it: $command --help" ;;
-            -*) die "$argument is no option: $command --help" ;;
+            -*) die "takes no $argument in this place: $command --help" ;;
             *)
                 patterns=("$argument")
-                [[ $argument && $(steps print_name) ]] ||
-                    die "no step is called \"$argument\": $command --list (each command has steps of its own)"
+                [[ $argument && $(steps print_name) ]] || refuse_name "$argument"
                 names+=("$argument")
                 ;;
         esac
