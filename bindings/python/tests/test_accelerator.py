@@ -110,7 +110,7 @@ def test_help_is_the_same(kind: type) -> None:
 @pytest.mark.alone
 @needs_it
 def test_reference_counts_stay_the_same() -> None:
-    name = "topic-of-this-test"
+    name = f"topic-{os.getpid()}"  # a constant may be immortal, and then its count means nothing
     kept: list[Any] = [BrokerRecord, Delivery, Topic, Consumer, name]
     kept += [ConsumerRecord, Taken, Position]
     if sys.version_info < (3, 12):  # later they are immortal, and their counts mean nothing
@@ -149,7 +149,8 @@ def test_reference_counts_stay_the_same() -> None:
             work()
         after = [sys.getrefcount(one) for one in kept]
     # Others use None and True, too. A leak would change a count by 1000.
-    assert all(abs(one - other) < 500 for one, other in zip(counts, after, strict=True))
+    changes = [(one, new - old) for one, old, new in zip(kept, counts, after, strict=True)]
+    assert [(one, change) for one, change in changes if abs(change) >= 500] == []
 
 
 @needs_it
