@@ -32,7 +32,7 @@ chance_steps() {
     "$1" 10 file "kit" "Pub-sub file: loss of power" torn_files
     "$1" 5 file "kit" "Pub-sub file: migration" with_rounds 10 -run Migrate ./broker/pubsub/disk
 
-    "$1" 20 corpus "kit" "Corpus: concurrent cases" concurrent_cases
+    "$1" 20 corpus "kit java" "Corpus: concurrent cases" concurrent_cases_in_memory
     "$1" 55 corpus "kit" "Corpus: 20,000 random steps" seeded fuzz --count 20000
     "$1" 20 corpus "kit" "Corpus: 50 histories" histories 50
     "$1" 20 corpus "kit java" "Corpus: 50 histories of virtual threads" histories 50 --surface java-virtual
@@ -87,6 +87,12 @@ with_sync_sends() { CONFORM_SYNC_SENDS=1 "$@"; }
 ten_rounds=(--rounds 10 '*concurrent-*')
 
 concurrent_cases() { conform_run "$@" "${ten_rounds[@]}"; }
+
+# In memory, python-c and python-async make no calls at the same time. conform fails if a surface runs no case.
+concurrent_cases_in_memory() {
+    local languages=go,c,python,cpp,java
+    concurrent_cases --surface "$languages,${languages//,/-handles,}-handles"
+}
 
 concurrent_cases_on_file() {
     on_disk concurrent_cases --surface file
