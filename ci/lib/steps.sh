@@ -20,7 +20,8 @@ selected() {
     return 1
 }
 
-print_name() { ! selected "$1" "$3" || printf '%-9s %s\n' "$1" "$3"; }
+# print_name appends $remark, which the table may set for a step.
+print_name() { ! selected "$1" "$3" || printf '%-9s %s\n' "$1" "$3${remark-}"; }
 
 print_uses() { ! selected "$1" "$3" || echo "$2"; }
 
