@@ -97,7 +97,7 @@ times=$build/times/${0##*/}-$(date +%Y%m%d-%H%M%S)-$$.tsv
 # `function || status=$?`: the function would go on after a failed command. The same
 # happens in `step ... || ...`, so write that only if the step is a single command.
 step() {
-    local title=$1 log=$logs/${1//[^A-Za-z0-9]/-}.log options=$- TIMEFORMAT='%0R %0U %0S' progress status wall user system took
+    local title=$1 log=$logs/${1//[^A-Za-z0-9]/-}.log options=$- TIMEFORMAT='%0R %0U %0S' progress status
     shift
     mkdir -p "$logs" "${times%/*}"
     : >"$log"
@@ -109,6 +109,7 @@ step() {
     { kill "$progress" && wait "$progress"; } 2>/dev/null
     [[ $options != *e* ]] || set -e
     [[ ! $terminal ]] || printf '\r\033[K' >&2
+    local wall user system took # only here, because they would hide the caller's variables from the command
     read -r wall user system < <(tail -n 1 "$log.$$") # an earlier line may report a signal
     rm "$log.$$"
     printf '%d\t%d\t%d\t%s\n' "$wall" $((user + system)) $status "$title" >>"$times"

@@ -43,6 +43,12 @@ a_step_fails_with_any_of_its_commands() {
     ! grep -q 'went on' "$work/out" || fail 'a step goes on after a failure'
 }
 
+# The steps of ci/bare read these two.
+a_step_sees_the_variables_of_its_caller() {
+    local script="source '$work/ci/lib/lib.sh'; user=1 system=2; f() { ((user + system == 3)); }; step title f"
+    bash -c "$script" >"$work/out" 2>&1 || fail 'a step hides a variable of its caller'
+}
+
 a_good_step_prints_one_line() {
     step_runs 'echo hidden'
     copied test 'Commands: tests' || fail 'a run fails though its steps passed'
@@ -207,6 +213,7 @@ main() {
     a_failed_step_fails_the_run
     a_failed_build_ends_the_run
     a_step_fails_with_any_of_its_commands
+    a_step_sees_the_variables_of_its_caller
     a_good_step_prints_one_line
     mistyped_arguments_start_nothing
     another_bazel_is_passed_over
