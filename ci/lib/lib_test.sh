@@ -43,7 +43,7 @@ a_step_fails_with_any_of_its_commands() {
     ! grep -q 'went on' "$work/out" || fail 'a step goes on after a failure'
 }
 
-# The steps of ci/bare read these two.
+# The steps of ci/bare read the variables user and system.
 a_step_sees_the_variables_of_its_caller() {
     local script="source '$work/ci/lib/lib.sh'; user=1 system=2; f() { ((user + system == 3)); }; step title f"
     bash -c "$script" >"$work/out" 2>&1 || fail 'a step hides a variable of its caller'
