@@ -121,6 +121,15 @@ type Machine interface {
 	Restore(snapshot any)
 }
 
+// An Expirer is a [Machine] or [FileMachine] in which data expires. Each change first drops what has expired.
+type Expirer interface {
+	// ExpiryDue returns when data expires next, in milliseconds since 1970, or [Never]. It may be too early, and may
+	// differ between copies. After a change, it is later than the time of that change.
+	ExpiryDue() int64
+	// ExpiryCall returns a call of the level [codec.Latest] that only drops what has expired.
+	ExpiryCall() []byte
+}
+
 // ClockLevel is the level from which the waits of a state machine move with a clock that is set back.
 const ClockLevel codec.Level = 5
 

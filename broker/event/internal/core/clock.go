@@ -106,6 +106,7 @@ func (h *history) moveWaits(step int64) {
 	}
 	h.firstEnd = 0
 	moveTime(&h.Period.Began, step)
+	moveTime(&h.CutAt, step)
 	for _, pieces := range h.Partitions {
 		for i := range pieces {
 			moveTime(&pieces[i].Entered, step)

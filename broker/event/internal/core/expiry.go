@@ -36,6 +36,9 @@ func (r *Replicated) Expire() bool {
 	return r.expireIDs() || hasExpired
 }
 
+// DataExpiresAt returns when [Replicated.Expire] next drops a part of a history, or ids. It may be too early.
+func (r *Replicated) DataExpiresAt() int64 { return min(r.firstHistoryEnd, r.firstPeriodEnd) }
+
 func (r *Replicated) expireSenders() bool {
 	now := r.time()
 	if now < r.firstDeadline {

@@ -7,7 +7,12 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
+
+// replayLevel is the level from which a history waits for the records of windows, makes room for a replay, knows when
+// delayed records were due, and notes that it was cut short.
+const replayLevel codec.Level = 6
 
 // A history is the state of [stored.History]. This file lets records enter it, and history_drop.go drops them.
 type history struct {
@@ -194,6 +199,16 @@ func (h *history) isPeriodOver(bytes, now int64) bool {
 
 // HasHistory reports whether the partition has a record in the history.
 func (v View) HasHistory(partition int) bool { return len(v.topic.history.pieces(partition)) > 0 }
+
+// HistoryCutAt returns when a full disk or broker has last dropped records that the history would still have, or the
+// zero time.
+func (v View) HistoryCutAt() time.Time {
+	h := v.topic.history
+	if h == nil || h.CutAt == 0 || h.Duration != 0 && v.topic.broker.callTime() > h.CutAt+h.Duration {
+		return time.Time{}
+	}
+	return time.UnixMilli(h.CutAt)
+}
 
 // History sums up the topic's history (EX-48).
 func (v View) History() base.History {

@@ -24,6 +24,7 @@ func (t *topicState) trimHistory(now int64) {
 			return
 		}
 		t.dropPiece(partition)
+		h.CutAt = 0
 	}
 }
 
@@ -42,6 +43,7 @@ func (t *topicState) dropOldPieces(now int64) {
 			end := p.Entered + 1 + h.Duration // the time is rounded down
 			if end <= now && p.End <= needed[i] {
 				t.dropPiece(i)
+				h.CutAt = 0
 				continue
 			}
 			h.firstEnd = min(h.firstEnd, end)
@@ -181,6 +183,9 @@ func dropFromLargest(topics iter.Seq[*topicState]) int64 {
 	}
 	bytes := largest.history.Partitions[partition][0].Bytes
 	largest.dropPiece(partition)
+	if largest.replicated.hasLevel(replayLevel) {
+		largest.history.CutAt = max(largest.broker.callTime(), 1)
+	}
 	return bytes
 }
 

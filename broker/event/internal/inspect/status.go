@@ -60,6 +60,7 @@ func topicStatus(v core.View) base.TopicStatus {
 		Blocked:    v.Blocked(),
 		History:    history(v),
 	}
+	s.HistoryCutAt = v.HistoryCutAt()
 	s.IDs, s.IDWindow = v.IDs()
 	for _, p := range description.Partitions {
 		s.Retained += p.Retained

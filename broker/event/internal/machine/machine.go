@@ -90,6 +90,12 @@ func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
 	return func() int64 { return m.core.RecordDue(member) }
 }
 
+func (m *stateMachine) ExpiryDue() int64 { return m.core.DataExpiresAt() }
+
+func (*stateMachine) ExpiryCall() []byte {
+	return codec.Latest.Append(nil, &protocol.Call{Op: protocol.ExpireSends.Name})
+}
+
 func (m *stateMachine) SetPresence(session remote.Session, presence remote.Presence, now time.Time) {
 	m.core.SetPresence(core.Call{Session: session, Time: now}, presence)
 }

@@ -7,6 +7,10 @@ type History struct {
 	MaxBytes   int64     // or 0
 	Partitions [][]Piece // by partition, in the order of their offsets
 	Period     HistoryPeriod
+
+	// CutAt is when a full disk or broker has last dropped records, in milliseconds since 1970. It is 0 again when the
+	// history reaches one of its own limits.
+	CutAt int64 `level:"6"`
 }
 
 // HasLimit reports whether the history keeps more than the records that a group needs. h may be nil.
