@@ -29,7 +29,7 @@ func (t *topicState) noteArrival(partition int, due int64) {
 	if len(list) > 0 && due-list[len(list)-1].Due < arrivalGap {
 		return
 	}
-	list = append(list, stored.Arrival{Offset: t.partitions[partition].log.Next(), Due: due})
+	list = append(list, stored.Arrival{Offset: t.partitions[partition].end(), Due: due})
 	list = slices.Delete(list, 0, max(stored.LastArrival(list, t.firstNeeded(partition)), 0))
 	if len(list) > maxArrivals {
 		i := leastUseful(list)
@@ -43,7 +43,7 @@ func (t *topicState) noteArrival(partition int, due int64) {
 
 // firstNeeded returns an offset below which all groups have settled the partition's records.
 func (t *topicState) firstNeeded(partition int) int64 {
-	first := t.earliest(partition)
+	first := t.partitions[partition].earliest()
 	for _, g := range t.groups {
 		if g.keys != nil {
 			for _, e := range g.keys.windows[partition].entries {

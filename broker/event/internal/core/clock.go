@@ -20,7 +20,7 @@ func (r *Replicated) MoveWaits(by time.Duration) {
 		moveTime(&t.diskFullUntil, step)
 		t.delays.moveWaits(step)
 		t.ids.moveWaits(step)
-		t.history.moveWaits(step)
+		t.moveHistory(step)
 		for _, list := range t.arrivals {
 			for i := range list {
 				moveTime(&list[i].Due, step)
@@ -99,17 +99,18 @@ func (ids *idState) moveWaits(step int64) {
 	}
 }
 
-// moveWaits moves the times at which the records have entered. h may be nil.
-func (h *history) moveWaits(step int64) {
+// moveHistory moves the times at which records have entered the history, if there is one.
+func (t *topicState) moveHistory(step int64) {
+	h := t.history
 	if h == nil {
 		return
 	}
 	h.firstEnd = 0
 	moveTime(&h.Period.Began, step)
 	moveTime(&h.CutAt, step)
-	for _, pieces := range h.Partitions {
-		for i := range pieces {
-			moveTime(&pieces[i].Entered, step)
+	for _, p := range t.partitions {
+		for i := range p.pieces {
+			moveTime(&p.pieces[i].Entered, step)
 		}
 	}
 }

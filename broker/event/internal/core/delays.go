@@ -127,7 +127,7 @@ func (t *topicState) publishDue(now int64) {
 		d := t.delays
 		var published moveCount
 		for !published.isEnough() && d.partitions[i].due() <= now && t.mayPublish(i) {
-			if t.retained(i) >= t.capacity {
+			if t.partitions[i].retained() >= t.capacity {
 				if d.blocked&base.Bit(i) == 0 {
 					t.progressCount++
 				}
@@ -142,13 +142,13 @@ func (t *topicState) publishDue(now int64) {
 // mayPublish reports false if a full disk (FI-06) or a quarantine keeps due records out of the partition.
 func (t *topicState) mayPublish(partition int) bool {
 	return t.delays.quarantined&base.Bit(partition) == 0 &&
-		(t.diskFullUntil <= t.replicated.time() || t.retained(partition) == 0)
+		(t.diskFullUntil <= t.replicated.time() || t.partitions[partition].retained() == 0)
 }
 
 // publishBlocked publishes the records that have waited for room, if they have room now.
 func (t *topicState) publishBlocked() {
 	for blocked := t.delays.blocked; blocked != 0; blocked &= blocked - 1 {
-		if i := bits.TrailingZeros64(blocked); t.retained(i) < t.capacity && t.mayPublish(i) {
+		if i := bits.TrailingZeros64(blocked); t.partitions[i].retained() < t.capacity && t.mayPublish(i) {
 			t.publishFirst(i)
 			t.wakeGroups(i)
 		}
@@ -172,7 +172,7 @@ func (t *topicState) publishFirst(partition int) int {
 	t.progressCount++
 	t.removeDelayed(first)
 	t.noteArrival(partition, first.Time.Due)
-	offset := t.append(partition, first.Record)
+	offset := t.partitions[partition].append(first.Record)
 	if !first.id.IsZero() {
 		t.rememberID(first.id, stored.IDPlace{Partition: int32(partition), Offset: offset, WasDelayed: true})
 	}
@@ -186,7 +186,7 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 		return at
 	}
 	for i := range t.partitions {
-		retained := t.retained(i)
+		retained := t.partitions[i].retained()
 		isBlocked := t.delays.blocked&base.Bit(i) != 0 && retained >= t.capacity
 		if partitions&^t.delays.quarantined&base.Bit(i) == 0 || isBlocked {
 			continue

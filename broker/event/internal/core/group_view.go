@@ -32,7 +32,7 @@ func (v GroupView) Quarantined() uint64 { return v.topic.quarantined(v.group) }
 
 // Records returns the number of the partition's records that the group has not settled, without redeliveries.
 func (v GroupView) Records(partition int) int {
-	records := int(v.topic.partitions[partition].log.Next() - v.group.committed[partition])
+	records := int(v.topic.partitions[partition].end() - v.group.committed[partition])
 	if k := v.group.keys; k != nil {
 		records += k.windows[partition].records
 	}
@@ -45,7 +45,7 @@ func (v GroupView) Replays(partition int, committed int64) bool {
 	if k := v.group.keys; k != nil {
 		return committed < k.windows[partition].replays
 	}
-	return committed < v.topic.earliest(partition)
+	return committed < v.topic.partitions[partition].earliest()
 }
 
 // DeadLettersAfter returns the dead letters whose delivery numbers are above this number, in two lists. Each list is

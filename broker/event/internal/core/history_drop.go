@@ -1,13 +1,12 @@
 package core
 
 import (
+	"cmp"
 	"iter"
 	"maps"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // trimHistory drops the pieces that exceed a limit and that no group needs (EX-45, EX-46).
@@ -19,11 +18,11 @@ func (t *topicState) trimHistory(now int64) {
 		t.scheduleHistoryEnd(h.firstEnd)
 	}
 	for !h.HasLimit() || h.MaxBytes != 0 && h.bytes > h.MaxBytes {
-		partition, found := t.nextToDrop()
-		if !found {
+		p := t.nextToDrop()
+		if p == nil {
 			return
 		}
-		t.dropPiece(partition)
+		p.dropPiece()
 		h.CutAt = 0
 	}
 }
@@ -36,13 +35,13 @@ func (t *topicState) dropOldPieces(now int64) {
 	if h.Duration == 0 {
 		return
 	}
-	needed := t.neededOffsets()
 	next := int64(base.Never)
-	for i := range h.Partitions {
-		for _, p := range h.Partitions[i] {
-			end := p.Entered + 1 + h.Duration // the time is rounded down
-			if end <= now && p.End <= needed[i] {
-				t.dropPiece(i)
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		for _, piece := range p.pieces {
+			end := piece.Entered + 1 + h.Duration // the time is rounded down
+			if end <= now && piece.End <= p.firstCommitted() {
+				p.dropPiece()
 				h.CutAt = 0
 				continue
 			}
@@ -56,57 +55,18 @@ func (t *topicState) dropOldPieces(now int64) {
 	t.scheduleHistoryEnd(next)
 }
 
-// neededOffsets returns the lowest committed offset of each partition, or a higher number if there is no group.
-func (t *topicState) neededOffsets() (needed [base.MaxPartitions]int64) {
+// nextToDrop returns the partition whose first piece has entered first, of the pieces that no group needs, or nil.
+func (t *topicState) nextToDrop() (first *partition) {
 	for i := range t.partitions {
-		needed[i] = base.Never
-	}
-	for _, g := range t.groups {
-		for i, offset := range g.committed {
-			needed[i] = min(needed[i], offset)
+		p := &t.partitions[i]
+		if len(p.pieces) == 0 || first != nil && first.pieces[0].Period <= p.pieces[0].Period {
+			continue
+		}
+		if p.pieces[0].End <= p.firstCommitted() {
+			first = p
 		}
 	}
-	return needed
-}
-
-// nextToDrop returns the partition whose first piece has entered first, of the pieces that no group needs.
-func (t *topicState) nextToDrop() (partition int, found bool) {
-	needed := t.neededOffsets()
-	var first *stored.Piece
-	for i, pieces := range t.history.Partitions {
-		if len(pieces) > 0 && pieces[0].End <= needed[i] && (first == nil || pieces[0].Period < first.Period) {
-			first = &pieces[0]
-			partition = i
-		}
-	}
-	return partition, first != nil
-}
-
-// dropPiece removes the partition's first piece and its records.
-func (t *topicState) dropPiece(partition int) {
-	h := t.history
-	piece := h.Partitions[partition][0]
-	h.Partitions[partition] = h.Partitions[partition][1:]
-	t.countHistory(-piece.Bytes)
-	if t.onDisk != nil {
-		dropFromDisk(&t.onDisk[partition], piece)
-	}
-	for log := &t.partitions[partition].log; log.Base() < piece.End; log.Shrink() {
-		log.TrimFront()
-	}
-}
-
-// dropFromDisk removes the first piece from a log in blocks, and keeps [block.Queue.Freed] right.
-func dropFromDisk(q *block.Queue, piece stored.Piece) {
-	freed := q.Freed + int(piece.Bytes)
-	for len(q.Blocks) > 0 && q.Blocks[0].End() <= piece.End {
-		freed -= stored.BytesOf(&q.Blocks[0])
-		q.DropBefore(q.Blocks[0].End())
-	}
-	if len(q.Blocks) > 0 {
-		q.First = piece.End
-		q.Freed = freed
-	}
+	return first
 }
 
 func (t *topicState) scheduleHistoryEnd(at int64) {
@@ -167,26 +127,19 @@ func (b *budget) dropHistories() {
 // dropFromLargest drops a piece of the largest history that can drop one, and returns its bytes, or 0. All topics
 // must have a history.
 func dropFromLargest(topics iter.Seq[*topicState]) int64 {
-	var largest *topicState
-	var partition int
+	var chosen *partition
 	for t := range topics {
-		if largest != nil && !t.hasLargerHistory(largest) {
-			continue
-		}
-		if i, found := t.nextToDrop(); found {
-			largest = t
-			partition = i
+		if chosen == nil || t.hasLargerHistory(chosen.topic) {
+			chosen = cmp.Or(t.nextToDrop(), chosen)
 		}
 	}
-	if largest == nil {
+	if chosen == nil {
 		return 0
 	}
-	bytes := largest.history.Partitions[partition][0].Bytes
-	largest.dropPiece(partition)
-	if largest.replicated.hasLevel(replayLevel) {
-		largest.history.CutAt = max(largest.broker.callTime(), 1)
+	if t := chosen.topic; t.replicated.hasLevel(replayLevel) {
+		t.history.CutAt = max(t.broker.callTime(), 1)
 	}
-	return bytes
+	return chosen.dropPiece()
 }
 
 func (t *topicState) hasLargerHistory(other *topicState) bool {

@@ -53,7 +53,7 @@ func (r *replica) kept(topics ...string) (records []int64) {
 
 // pieceEnds returns the ends of the pieces of the topic t.
 func (r *replica) pieceEnds() (ends []int64) {
-	for _, p := range block.Must(r.Broker.topics.find("t")).history.pieces(1) {
+	for _, p := range block.Must(r.Broker.topics.find("t")).partitions[1].pieces {
 		ends = append(ends, p.End)
 	}
 	return ends
@@ -120,7 +120,7 @@ func TestShedHistory_SaysWhenNothingIsLeft(t *testing.T) {
 	r.call(1, func() { assert.False(t, r.ShedHistory()) })
 }
 
-func TestDropFromDisk_CountsTheFreedBytesOfTheFirstBlock(t *testing.T) {
+func TestDropPiece_CountsTheFreedBytesOfTheFirstBlock(t *testing.T) {
 	spans := []block.Span{
 		{Block: remote.Block{Size: 1000}, First: 0, Count: 10},
 		{Block: remote.Block{Size: 2000}, First: 10, Count: 10},
@@ -133,7 +133,10 @@ func TestDropFromDisk_CountsTheFreedBytesOfTheFirstBlock(t *testing.T) {
 		{End: 21, Bytes: first + second + 1000}: {First: 20, End: 20, Blocks: spans[2:]}, // ends in memory
 	} {
 		q := block.Queue{First: 1, End: 20, Blocks: spans, Freed: 100}
-		dropFromDisk(&q, piece)
+		p := partition{onDisk: &q, pieces: []stored.Piece{piece}, topic: &topicState{history: &history{}}}
+		p.log.StartAt(q.End)
+		p.log.Append(logRecord{})
+		p.dropPiece()
 		assert.Equal(t, want, q, "%+v", piece)
 	}
 }
@@ -144,10 +147,10 @@ func TestPassedBlocks_AreThoseThatNoGroupNeeds(t *testing.T) {
 	r.pass("t", 4, kib)
 	r.seekTo(1, 2)
 	first, second := remote.Block{Size: 1}, remote.Block{Size: 2}
-	r.topic.onDisk = []block.Queue{
+	r.topic.useLogBlocks([]block.Queue{
 		{Blocks: []block.Span{{Block: first}}},
 		{Blocks: []block.Span{{Block: second, Count: 2}, {First: 2, Count: 2}}},
-	}
+	})
 	assert.Equal(t, []remote.Block{first, second}, slices.Collect(r.PassedBlocks))
 	for range r.PassedBlocks {
 		break // it would panic if it went on

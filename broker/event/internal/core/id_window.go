@@ -109,7 +109,7 @@ func (t *topicState) endPeriods(now int64) bool {
 // they must read them.
 func (t *topicState) dropEndedRuns() {
 	for i := range t.partitions {
-		if t.retained(i) > 0 {
+		if t.partitions[i].retained() > 0 {
 			return
 		}
 	}

@@ -97,7 +97,7 @@ func (t *topicState) isRemembered(place stored.IDPlace) bool {
 
 // isKept reports whether the record is retained, or in a window that it has entered while it was retained.
 func (t *topicState) isKept(partition int, offset int64) bool {
-	if offset >= t.earliest(partition) {
+	if offset >= t.partitions[partition].earliest() {
 		return true
 	}
 	for _, g := range t.groups {
@@ -148,7 +148,7 @@ func (t *topicState) newIDFilter() idFilter {
 
 // firstKept returns an offset below which isKept is false.
 func (t *topicState) firstKept(partition int) int64 {
-	first := t.earliest(partition)
+	first := t.partitions[partition].earliest()
 	for _, g := range t.groups {
 		if g.keys == nil {
 			continue

@@ -48,8 +48,8 @@ func (b *Broker) verifyBudget() error {
 		histories += View{t}.History().Bytes
 		ids += t.ids.count()
 		for i := range t.partitions {
-			for offset := t.earliest(i); offset < t.partitions[i].log.Next(); offset++ {
-				records += t.record(i, offset).Size()
+			for offset := t.partitions[i].earliest(); offset < t.partitions[i].end(); offset++ {
+				records += t.partitions[i].record(offset).Size()
 			}
 			if t.delays == nil {
 				continue
@@ -109,13 +109,13 @@ func (t *topicState) verifyHistory() error {
 		return nil
 	}
 	var all int64
-	for i, pieces := range t.history.Partitions {
-		offset := t.oldest(i)
-		for _, p := range pieces {
+	for i := range t.partitions {
+		offset := t.partitions[i].oldest()
+		for _, p := range t.partitions[i].pieces {
 			var bytes, latest int64
 			for ; offset < p.End; offset++ {
-				bytes += int64(t.record(i, offset).Size())
-				latest = max(latest, t.record(i, offset).Time())
+				bytes += int64(t.partitions[i].record(offset).Size())
+				latest = max(latest, t.partitions[i].record(offset).Time())
 			}
 			if bytes == 0 || bytes != p.Bytes || latest > p.Latest || p.Period > t.history.Period.Number {
 				return fmt.Errorf("partition %d: piece %+v has %d bytes, and the latest time %d", i, p, bytes, latest)
@@ -286,8 +286,8 @@ func (g *group) verifyHandOvers() error {
 // verifyPartition compares the counts of groups with the groups' committed offsets.
 func (t *topicState) verifyPartition(i int) error {
 	p := &t.partitions[i]
-	if t.retained(i) > t.capacity {
-		return fmt.Errorf("%d records with a capacity of %d", t.retained(i), t.capacity)
+	if t.partitions[i].retained() > t.capacity {
+		return fmt.Errorf("%d records with a capacity of %d", t.partitions[i].retained(), t.capacity)
 	}
 	counts := map[int64]int32{} // offset => number of groups
 	atEnd := map[*group]bool{}
@@ -316,8 +316,8 @@ func (t *topicState) verifyPartition(i int) error {
 	if len(atEnd) > 0 {
 		return fmt.Errorf("%d groups at the end are not listed", len(atEnd))
 	}
-	if len(t.groups) > 0 && t.firstCommitted(i) > t.earliest(i) {
-		return fmt.Errorf("the record at %d is retained though every group acknowledged it", t.earliest(i))
+	if len(t.groups) > 0 && t.partitions[i].firstCommitted() > t.partitions[i].earliest() {
+		return fmt.Errorf("the record at %d is retained though every group acknowledged it", t.partitions[i].earliest())
 	}
 	return nil
 }

@@ -63,7 +63,7 @@ func (t *topicState) pollSize(g *group, chosen uint64) int {
 	need := 0
 	for ; chosen != 0; chosen &= chosen - 1 {
 		i := bits.TrailingZeros64(chosen)
-		need += base.RecordOverhead + len(t.record(i, g.committed[i]).Payload())
+		need += base.RecordOverhead + len(t.partitions[i].record(g.committed[i]).Payload())
 	}
 	return need
 }
@@ -84,7 +84,7 @@ func (t *topicState) appendRecords(dst []base.Record, g *group, chosen uint64) [
 		if log := &t.partitions[i].log; log.Has(r.Offset) { // saves the call of t.record, which is not inlined
 			r.Payload = log.At(r.Offset).content().Payload()
 		} else {
-			r.Payload = t.record(i, r.Offset).Payload()
+			r.Payload = t.partitions[i].record(r.Offset).Payload()
 		}
 		n++
 	}
@@ -165,7 +165,7 @@ func (t *topicState) settleOffset(m *member, partition int, offset int64, commit
 	}
 	if commit {
 		g.counters.Acknowledged++
-		t.commit(g, partition)
+		t.partitions[partition].commit(g)
 	} else {
 		g.counters.Failed++
 		failAttempt(&g.ensureDeliveries().progress[partition].failures)

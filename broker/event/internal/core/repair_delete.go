@@ -13,10 +13,10 @@ func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
 	}
 	l := remote.Deletion{Delayed: t.delays.len(), Accepted: int64(t.delays.len())}
 	for i := range t.partitions {
-		l.Accepted += t.partitions[i].log.Next()
+		l.Accepted += t.partitions[i].end()
 		if name == "" {
-			l.Records += t.retained(i)
-			l.History += t.earliest(i) - t.oldest(i)
+			l.Records += t.partitions[i].retained()
+			l.History += t.partitions[i].earliest() - t.partitions[i].oldest()
 		}
 	}
 	for _, g := range t.groups {

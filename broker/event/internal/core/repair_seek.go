@@ -62,14 +62,14 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 		to := s.Offset
 		switch s.To {
 		case remote.ToEarliest:
-			to = t.oldest(i)
+			to = t.partitions[i].oldest()
 		case remote.ToTime:
 			if err := base.CheckStart(s.Offset); err != nil {
 				return nil, err
 			}
-			to = t.offsetAt(i, s.Offset)
+			to = t.partitions[i].offsetAt(s.Offset)
 		case remote.ToEnd:
-			to = t.partitions[i].log.Next()
+			to = t.partitions[i].end()
 		case remote.ToOffset:
 		}
 		if fault := t.offsetFault(i, to); fault != "" {
@@ -93,7 +93,7 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 	for _, plan := range s.Agreed {
 		i := plan.Partition
 		if t.history != nil && s.To != remote.ToOffset { // it may drop records while the operator reads the plan
-			plan.To = max(plan.To, t.oldest(i))
+			plan.To = max(plan.To, t.partitions[i].oldest())
 		}
 		step := t.countStep(g, i, positions[i].Committed, plan.To)
 		hasPassed := plan.Repeated == 0 && step.Repeated > 0
@@ -123,8 +123,8 @@ func (g *group) isFailing(p base.GroupPartition) bool {
 
 // offsetFault says why a group cannot continue at the offset (EX-09), or returns "" if it can.
 func (t *topicState) offsetFault(partition int, offset int64) string {
-	earliest := t.oldest(partition)
-	end := t.partitions[partition].log.Next()
+	earliest := t.partitions[partition].oldest()
+	end := t.partitions[partition].end()
 	if earliest <= offset && offset <= end {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -34,7 +35,7 @@ func (r *Replicated) RestoreFile(file *stored.File) {
 	r.Estimate.AddLoaded(file.Image)
 	for _, t := range r.Broker.topics.all() {
 		blocks := file.Shelved[t.name]
-		t.onDisk = blocks.Records
+		t.useLogBlocks(blocks.Records)
 		for name, deadLetters := range blocks.Letters {
 			t.groups[name].deliveries.deadOnDisk = deadLetters
 		}
@@ -48,8 +49,15 @@ func (r *Replicated) RestoreFile(file *stored.File) {
 func (r *Replicated) Recount(file *stored.File) {
 	for _, t := range r.Broker.topics.all() {
 		blocks := file.Shelved[t.name]
-		t.onDisk = blocks.Records
+		t.useLogBlocks(blocks.Records)
 		t.usage = usage{all: blocks.Bytes, deadLetters: blocks.OfLetters}
+	}
+}
+
+// useLogBlocks gives each partition its records on the disk. logs is nil if the topic has none.
+func (t *topicState) useLogBlocks(logs []block.Queue) {
+	for i := range logs {
+		t.partitions[i].onDisk = &logs[i]
 	}
 }
 
@@ -109,7 +117,7 @@ func (t *topicState) restore(saved stored.Topic) {
 		log := &t.partitions[i].log
 		log.StartAt(p.Base)
 		for _, record := range p.Records {
-			if log.Append(logRecord{text: record.Text, attributes: record.Attributes}) >= t.earliest(i) {
+			if log.Append(logRecord{text: record.Text, attributes: record.Attributes}) >= t.partitions[i].earliest() {
 				t.count(record.Size())
 			}
 		}
@@ -118,7 +126,7 @@ func (t *topicState) restore(saved stored.Topic) {
 		g := t.restoreGroup(name, group)
 		g.revocations = t.replicated.revocations // only now, because the restored joins revoke nothing
 		for i := range t.partitions {
-			t.partitions[i].addGroup(g, g.committed[i], base.Bit(i))
+			t.partitions[i].addGroup(g)
 		}
 		t.groups[name] = g
 		records, deadLetters := g.budgetSize()

@@ -5,7 +5,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // Seek makes the group continue at the offset, and reports whether the group exists (EX-09).
@@ -18,8 +17,8 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, e
 	if err := t.checkPosition(partition, offset); err != nil {
 		return false, err
 	}
-	end := t.partitions[partition].log.Next()
-	if err := broker.CheckRange("offset", int(offset), int(t.oldest(partition)), int(end)); err != nil || g == nil {
+	end := t.partitions[partition].end()
+	if err := broker.CheckRange("offset", int(offset), int(t.partitions[partition].oldest()), int(end)); err != nil || g == nil {
 		return false, err
 	}
 	t.seek(g, base.Position{Partition: partition, Offset: offset})
@@ -71,7 +70,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 // checkRewind fails if a seek to the partition's oldest record would skip a record that only the group's window has.
 // committed is the offset that describeGroup returns.
 func (t *topicState) checkRewind(g *group, committed int64, to base.Position) error {
-	if to.Offset != t.oldest(to.Partition) || committed >= to.Offset {
+	if to.Offset != t.partitions[to.Partition].oldest() || committed >= to.Offset {
 		return nil
 	}
 	const format = "would lose offset %d of partition %d, which group %q has not settled, and the topic no longer " +
@@ -83,41 +82,9 @@ func (t *topicState) checkRewind(g *group, committed int64, to base.Position) er
 func (t *topicState) findStart(start int64) []base.Position {
 	positions := make([]base.Position, len(t.partitions))
 	for i := range positions {
-		positions[i] = base.Position{Partition: i, Offset: t.offsetAt(i, start)}
+		positions[i] = base.Position{Partition: i, Offset: t.partitions[i].offsetAt(start)}
 	}
 	return positions
-}
-
-// offsetAt returns the offset of the partition's first record whose time is at least the start, or its end. It reads
-// only the blocks and the pieces that may have such a record.
-func (t *topicState) offsetAt(partition int, start int64) int64 {
-	log := &t.partitions[partition].log
-	switch {
-	case start == 0:
-		return t.oldest(partition)
-	case start == base.End:
-		return log.Next()
-	case t.onDisk != nil:
-		blocks := t.useBlocks(partition, 0)
-		if offset, found := stored.FindTime(blocks, &t.onDisk[partition], t.name, partition, start); found {
-			return offset
-		}
-	}
-	offset := log.Base()
-	isFoundBefore := func(limit int64) bool {
-		for offset < limit && log.At(offset).content().Time() < start {
-			offset++
-		}
-		return offset < limit
-	}
-	for _, piece := range t.history.pieces(partition) {
-		if piece.Latest >= start && isFoundBefore(piece.End) {
-			return offset
-		}
-		offset = max(offset, piece.End)
-	}
-	isFoundBefore(log.Next())
-	return offset
 }
 
 // seek moves the group to the positions, which are in different partitions. It removes records only after all moves,
@@ -127,7 +94,7 @@ func (t *topicState) seek(g *group, to ...base.Position) {
 		t.move(g, p.Partition, p.Offset)
 	}
 	for _, p := range to {
-		t.trim(p.Partition)
+		t.partitions[p.Partition].trim()
 		g.quarantined &^= base.Bit(p.Partition) // only now, so that trim reads no damaged block
 	}
 }
@@ -137,7 +104,7 @@ func (t *topicState) move(g *group, partition int, offset int64) {
 	d := g.ensureDeliveries()
 	if g.keys != nil {
 		t.clearWindow(g, partition)
-		if earliest := t.earliest(partition); offset < earliest {
+		if earliest := t.partitions[partition].earliest(); offset < earliest {
 			g.keys.windows[partition].replays = earliest
 		}
 	}
@@ -149,5 +116,5 @@ func (t *topicState) move(g *group, partition int, offset int64) {
 	p := &t.partitions[partition]
 	p.removeGroup(g, g.committed[partition])
 	g.committed[partition] = offset
-	p.addGroup(g, offset, mask)
+	p.addGroup(g)
 }

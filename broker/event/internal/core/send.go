@@ -132,7 +132,7 @@ func (t *topicState) send(s *Sender) bool {
 // publishAt publishes a sender's record in a partition that has room. The id may be zero.
 func (t *topicState) publishAt(partition int, record stored.Record, id stored.IDHash) base.Receipt {
 	t.budget.giveWay()
-	receipt := base.Receipt{Partition: partition, Offset: t.append(partition, record)}
+	receipt := base.Receipt{Partition: partition, Offset: t.partitions[partition].append(record)}
 	if !id.IsZero() {
 		t.ensureIDs()
 		t.rememberID(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset})

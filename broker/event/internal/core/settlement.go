@@ -56,7 +56,7 @@ func (t *topicState) settle(m *member, s *base.Settlement, why cause, now int64)
 	case isRedelivery:
 		t.countDeadLetters(-t.dropRedelivery(d, s.Partition))
 	default:
-		t.commit(g, s.Partition)
+		t.partitions[s.Partition].commit(g)
 	}
 	d.setBackoff(s.Partition, now, backoff)
 	g.wake(s.Partition) // also after a back-off has begun, because the waiter must know when it ends

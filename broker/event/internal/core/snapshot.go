@@ -54,7 +54,7 @@ func (t *topicState) snapshot() stored.Topic {
 		CrampedUntil: t.diskFullUntil,
 		Arrivals:     cloneArrivals(t.arrivals),
 		IDs:          t.snapshotIDs(),
-		History:      t.history.snapshot(),
+		History:      t.snapshotHistory(),
 	}
 	for i := range t.partitions {
 		log := &t.partitions[i].log
@@ -81,15 +81,14 @@ func (t *topicState) snapshotIDs() *stored.IDs {
 	return &copied
 }
 
-// snapshot returns nil if h is nil.
-func (h *history) snapshot() *stored.History {
-	if h == nil {
+// snapshotHistory returns nil if the topic has no history.
+func (t *topicState) snapshotHistory() *stored.History {
+	if t.history == nil {
 		return nil
 	}
-	copied := h.History
-	copied.Partitions = nil
-	for _, pieces := range h.Partitions {
-		copied.Partitions = append(copied.Partitions, append([]stored.Piece(nil), pieces...))
+	copied := t.history.History
+	for _, p := range t.partitions {
+		copied.Partitions = append(copied.Partitions, append([]stored.Piece(nil), p.pieces...))
 	}
 	return &copied
 }
@@ -197,10 +196,14 @@ func (r *Replicated) SnapshotFile() *stored.File {
 	file := &stored.File{Image: r.Snapshot(), Shelved: map[string]stored.TopicBlocks{}}
 	for _, t := range r.Broker.topics.all() {
 		blocks := stored.TopicBlocks{
-			Records:   t.onDisk,
 			Letters:   map[string]*stored.DeadLetterBlocks{},
 			Bytes:     t.usage.all,
 			OfLetters: t.usage.deadLetters,
+		}
+		for _, p := range t.partitions {
+			if p.onDisk != nil {
+				blocks.Records = append(blocks.Records, *p.onDisk)
+			}
 		}
 		for name, g := range t.groups {
 			if g.deliveries.deadOnDisk != nil {
@@ -217,8 +220,10 @@ func (r *Replicated) SnapshotFile() *stored.File {
 func (r *Replicated) BlockBytes() int64 {
 	var size int64
 	for _, t := range r.Broker.topics.all() {
-		for i := range t.onDisk {
-			size += t.onDisk[i].Size()
+		for _, p := range t.partitions {
+			if p.onDisk != nil {
+				size += p.onDisk.Size()
+			}
 		}
 		size += t.delays.blockBytes()
 		if t.ids != nil {
@@ -234,9 +239,12 @@ func (r *Replicated) BlockBytes() int64 {
 // PassedBlocks yields the blocks of the histories that no group has yet to read.
 func (r *Replicated) PassedBlocks(yield func(remote.Block) bool) {
 	for _, t := range r.Broker.topics.all() {
-		for i := 0; t.history != nil && i < len(t.onDisk); i++ {
-			needed := min(t.firstCommitted(i), t.earliest(i))
-			for _, s := range t.onDisk[i].Blocks {
+		for _, p := range t.partitions {
+			if t.history == nil || p.onDisk == nil {
+				continue
+			}
+			needed := min(p.firstCommitted(), p.earliest())
+			for _, s := range p.onDisk.Blocks {
 				if s.End() <= needed && !yield(s.Block) {
 					return
 				}

@@ -50,7 +50,7 @@ func (v View) Blocked() (b base.Blocked) {
 	unreserved := t.roomFor(nil)
 	for i := range t.partitions {
 		switch {
-		case t.retained(i) >= t.capacity:
+		case t.partitions[i].retained() >= t.capacity:
 		case !free.fitsOne(i):
 			b.ByBytes++
 		case !unreserved.fitsOne(i):
@@ -78,8 +78,8 @@ func (v View) Group(name string) (GroupView, bool) {
 func (v View) Records(partition int, from int64) iter.Seq[base.ConsumerRecord] {
 	t := v.topic
 	return func(yield func(base.ConsumerRecord) bool) {
-		for offset := max(from, t.oldest(partition)); offset < t.partitions[partition].log.Next(); offset++ {
-			if !yield(t.consumerRecord(partition, offset, t.record(partition, offset))) {
+		for offset := max(from, t.partitions[partition].oldest()); offset < t.partitions[partition].end(); offset++ {
+			if !yield(t.consumerRecord(partition, offset, t.partitions[partition].record(offset))) {
 				return
 			}
 		}
@@ -99,7 +99,7 @@ func (v View) Describe() base.TopicDescription {
 	d := base.TopicDescription{Partitions: make([]base.PartitionDescription, len(t.partitions))}
 	for i := range t.partitions {
 		d.Partitions[i] = base.PartitionDescription{
-			Earliest: t.earliest(i), Next: t.partitions[i].log.Next(), Retained: t.retained(i),
+			Earliest: t.partitions[i].earliest(), Next: t.partitions[i].end(), Retained: t.partitions[i].retained(),
 		}
 	}
 	for _, g := range t.sortedGroups() {
@@ -114,7 +114,7 @@ func (t *topicState) describeGroup(g *group) base.GroupDescription {
 	for i := range partitions {
 		p := &partitions[i]
 		p.Committed = g.committed[i]
-		p.Lag = int(t.partitions[i].log.Next() - p.Committed)
+		p.Lag = int(t.partitions[i].end() - p.Committed)
 		p.InFlight = g.inFlight&base.Bit(i) != 0
 		if len(members) > 0 && g.keys == nil {
 			p.Owner = &members[i%len(members)]

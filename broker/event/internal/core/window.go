@@ -156,7 +156,7 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 		w.records++
 		w.bytes += e.Size
 		t.count(e.Size)
-		t.commit(g, partition)
+		t.partitions[partition].commit(g)
 		if head := w.heads[e.Key]; head != nil {
 			t.holdBack(head, stored.Numbered{Number: e.Offset, Record: e.record})
 			return e.Size
@@ -181,18 +181,15 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 func (t *topicState) nextEntry(g *group, partition int) entry {
 	e := entry{partition: partition}
 	e.Offset = g.committed[partition]
-	switch d := g.deliveries; {
-	case d.toRedeliver&base.Bit(partition) != 0:
+	if d := g.deliveries; d.toRedeliver&base.Bit(partition) != 0 {
 		first := t.firstRedelivery(d, partition)
 		e.Letter = true
 		e.Offset = first.Offset
 		e.record = stored.RecordOf(&first)
 		e.Stored = d.deadOnDisk.LocateRedelivery(partition)
-	case t.partitions[partition].log.Has(e.Offset):
-		e.record = t.partitions[partition].log.At(e.Offset).content()
-	default:
-		e.record = t.readFromDisk(partition, e.Offset)
-		e.Stored = stored.Locate(&t.onDisk[partition], e.Offset, stored.RecordItem)
+	} else {
+		e.record = t.partitions[partition].read(e.Offset)
+		e.Stored = t.partitions[partition].locate(e.Offset)
 	}
 	e.Key = e.record.KeyHash()
 	e.Size = e.record.Size()
