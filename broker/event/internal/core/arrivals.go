@@ -45,10 +45,8 @@ func (t *topicState) noteArrival(partition int, due int64) {
 func (t *topicState) firstNeeded(partition int) int64 {
 	first := t.partitions[partition].earliest()
 	for _, g := range t.groups {
-		if g.keys != nil {
-			for _, e := range g.keys.windows[partition].entries {
-				first = min(first, e.Offset)
-			}
+		for _, e := range g.window(partition).entries {
+			first = min(first, e.Offset)
 		}
 	}
 	return first

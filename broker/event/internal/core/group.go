@@ -1,10 +1,6 @@
 package core
 
 import (
-	"container/heap"
-	"slices"
-	"strings"
-
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -38,94 +34,6 @@ type group struct {
 	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
 
 	_ [32]byte // pads to four cache lines
-}
-
-func (g *group) order() base.Order {
-	if g.keys != nil {
-		return base.ByKey
-	}
-	return base.ByPartition
-}
-
-// join returns the member of that name, which it adds with these rules if necessary (EB-09).
-func (g *group) join(name string, rules *base.Rules) *member {
-	if m := g.byName[name]; m != nil {
-		return m
-	}
-	m := &member{name: strings.Clone(name), group: g, rules: rules}
-	g.byName[m.name] = m
-	if g.keys != nil {
-		return m
-	}
-	before := slices.Clone(g.owners)
-	i, _ := slices.BinarySearchFunc(g.owners, name, compareName)
-	g.owners = slices.Insert(g.owners, i, m)
-	if partitions := len(g.committed); len(g.owners) > partitions {
-		heap.Push(&g.spares, g.owners[partitions])
-		g.owners = slices.Delete(g.owners, partitions, len(g.owners))
-	}
-	g.rebalance(before, 0)
-	return m
-}
-
-func (g *group) leave(m *member) {
-	delete(g.byName, m.name)
-	if g.keys != nil {
-		g.keys.release(func(e *entry) bool { return e.holder == m })
-		g.keys.turns.forget(m)
-		m.remove()
-		g.revoke(0, 0)
-		return
-	}
-	before := slices.Clone(g.owners)
-	if i, owns := slices.BinarySearchFunc(g.owners, m.name, compareName); owns {
-		g.owners = slices.Delete(g.owners, i, i+1)
-		if len(g.spares) > 0 {
-			g.owners = append(g.owners, heap.Pop(&g.spares).(*member))
-		}
-	} else {
-		heap.Remove(&g.spares, m.spareIndex)
-	}
-	m.remove()
-	g.rebalance(before, m.handingOver)
-}
-
-func compareName(m *member, name string) int { return strings.Compare(m.name, name) }
-
-// rebalance gives partition p to the member at p mod n (EB-08). If a partition has a new owner, its delivery
-// ends (EB-10), unless it is handed over. The deliveries in the set ended end in any case. The time does
-// not depend on the number of members.
-func (g *group) rebalance(before []*member, ended uint64) {
-	var moved uint64
-	for i := range g.committed {
-		from := ownerAmong(before, i)
-		to := g.owner(i)
-		if from == to {
-			continue
-		}
-		moved |= base.Bit(i)
-		if !g.handOver(i, from, to) {
-			ended |= base.Bit(i)
-		}
-		if from != nil {
-			from.setOwned(from.owned &^ base.Bit(i))
-			from.wakeAll()
-		}
-		if to != nil {
-			to.owned |= base.Bit(i)
-		}
-	}
-	g.revoke(ended, moved)
-}
-
-// owner returns the member that owns the partition, or nil if the group has no members.
-func (g *group) owner(partition int) *member { return ownerAmong(g.owners, partition) }
-
-func ownerAmong(owners []*member, partition int) *member {
-	if len(owners) == 0 {
-		return nil
-	}
-	return owners[partition%len(owners)]
 }
 
 // revoke ends every delivery of the partitions in the set ended. moved is the set of partitions
@@ -171,31 +79,4 @@ func (g *group) countFailure(reason string, now int64) {
 	if reason != c.Reason {
 		c.Reason = base.CutReason(reason)
 	}
-}
-
-// spares are the members of a group that own no partition, because the group has more members than
-// partitions. They are a [container/heap.Interface] with the first name on top.
-type spares []*member
-
-func (s spares) Len() int { return len(s) }
-
-func (s spares) Less(i, j int) bool { return s[i].name < s[j].name }
-
-func (s spares) Swap(i, j int) {
-	s[i], s[j] = s[j], s[i]
-	s[i].spareIndex = i
-	s[j].spareIndex = j
-}
-
-func (s *spares) Push(m any) {
-	m.(*member).spareIndex = len(*s)
-	*s = append(*s, m.(*member))
-}
-
-func (s *spares) Pop() any {
-	last := len(*s) - 1
-	m := (*s)[last]
-	(*s)[last] = nil
-	*s = (*s)[:last]
-	return m
 }

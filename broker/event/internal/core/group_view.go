@@ -32,11 +32,7 @@ func (v GroupView) Quarantined() uint64 { return v.topic.quarantined(v.group) }
 
 // Records returns the number of the partition's records that the group has not settled, without redeliveries.
 func (v GroupView) Records(partition int) int {
-	records := int(v.topic.partitions[partition].end() - v.group.committed[partition])
-	if k := v.group.keys; k != nil {
-		records += k.windows[partition].records
-	}
-	return records
+	return int(v.topic.partitions[partition].end()-v.group.committed[partition]) + v.group.window(partition).records
 }
 
 // Replays reports whether the group's first record of the partition has come from the history. committed is the offset
@@ -65,11 +61,9 @@ func (v GroupView) DeadLettersAfter(delivery int64) (inMemory, onDisk iter.Seq[b
 // First returns the first record of the partition that the group has not settled, or an empty record. committed
 // is the offset that [View.Describe] has returned. First is faster than [GroupView.Unsettled] for a full window.
 func (v GroupView) First(partition int, committed int64) base.ConsumerRecord {
-	if k := v.group.keys; k != nil {
-		for _, e := range k.windows[partition].entries {
-			if !e.Letter && e.Offset == committed {
-				return v.topic.consumerRecord(partition, committed, v.topic.entryRecord(e))
-			}
+	for _, e := range v.group.window(partition).entries {
+		if !e.Letter && e.Offset == committed {
+			return v.topic.consumerRecord(partition, committed, v.topic.entryRecord(e))
 		}
 	}
 	for record := range v.Unsettled(partition, committed) {
@@ -81,11 +75,9 @@ func (v GroupView) First(partition int, committed int64) base.ConsumerRecord {
 // Unsettled yields the partition's records from the offset on that the group has not settled, without redeliveries.
 func (v GroupView) Unsettled(partition int, from int64) iter.Seq[base.ConsumerRecord] {
 	return func(yield func(base.ConsumerRecord) bool) {
-		if k := v.group.keys; k != nil {
-			for r := range v.topic.windowRecords(&k.windows[partition], from) {
-				if !yield(v.topic.consumerRecord(partition, r.Number, r.Record)) {
-					return
-				}
+		for r := range v.topic.windowRecords(v.group.window(partition), from) {
+			if !yield(v.topic.consumerRecord(partition, r.Number, r.Record)) {
+				return
 			}
 		}
 		View{v.topic}.Records(partition, max(from, v.group.committed[partition]))(yield)

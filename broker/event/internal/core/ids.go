@@ -101,10 +101,11 @@ func (t *topicState) isKept(partition int, offset int64) bool {
 		return true
 	}
 	for _, g := range t.groups {
-		if g.keys == nil || offset < g.keys.windows[partition].replays {
+		w := g.window(partition)
+		if offset < w.replays {
 			continue
 		}
-		for _, e := range g.keys.windows[partition].entries {
+		for _, e := range w.entries {
 			if !e.Letter && e.Offset == offset || (e.Letter || e.Offset < offset) && t.holdsBack(e, offset) {
 				return true
 			}
@@ -150,10 +151,7 @@ func (t *topicState) newIDFilter() idFilter {
 func (t *topicState) firstKept(partition int) int64 {
 	first := t.partitions[partition].earliest()
 	for _, g := range t.groups {
-		if g.keys == nil {
-			continue
-		}
-		for _, e := range g.keys.windows[partition].entries {
+		for _, e := range g.window(partition).entries {
 			if !e.Letter {
 				first = min(first, e.Offset)
 			} else if e.backlog.len() > 0 {

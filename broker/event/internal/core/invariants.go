@@ -251,9 +251,7 @@ func (t *topicState) verifyDeliveries(g *group) error {
 		listed[deadLetter.Record.Partition]++
 	}
 	for i, p := range d.progress {
-		if g.keys != nil {
-			listed[i] += g.keys.windows[i].redeliveries
-		}
+		listed[i] += g.window(i).redeliveries
 		if marked := d.toRedeliver&base.Bit(i) != 0; marked != (len(p.redeliveries) > 0) {
 			return fmt.Errorf("partition %d: to redeliver is %v with %d redeliveries", i, marked, len(p.redeliveries))
 		}

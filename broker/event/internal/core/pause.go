@@ -1,10 +1,6 @@
 package core
 
-import (
-	"math/bits"
-
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-)
+import "github.com/eventbroker/eventbroker/broker/event/internal/base"
 
 // SetPaused pauses or resumes the group, and reports whether that is a change (EX-42).
 func (b *Broker) SetPaused(topic, group string, paused bool) (bool, error) {
@@ -51,53 +47,9 @@ func (b *Broker) RetryNow(topic, group string, only *base.Position) (ended int, 
 			return 0, err
 		}
 	}
-	if g.keys != nil {
-		ended = g.keys.endBackoffs(only)
-	} else {
-		ended = t.endBackoffs(g, only)
-	}
+	ended = t.endBackoffs(g, only)
 	if ended > 0 {
 		g.wakeHolders(0)
 	}
 	return ended, nil
-}
-
-func (t *topicState) endBackoffs(g *group, only *base.Position) int {
-	d := g.ensureDeliveries()
-	set := d.backingOff &^ g.inFlight
-	if only != nil {
-		set &= base.Bit(only.Partition)
-		if set == 0 || !t.waitsForPartition(g, *only) {
-			return 0
-		}
-	}
-	d.backingOff &^= set
-	return bits.OnesCount64(set)
-}
-
-// waitsForPartition reports whether the record is at the group's committed offset, or is its first redelivery.
-func (t *topicState) waitsForPartition(g *group, p base.Position) bool {
-	d := g.deliveries
-	mask := base.Bit(p.Partition)
-	return g.ready&mask != 0 && g.committed[p.Partition] == p.Offset ||
-		d.toRedeliver&mask != 0 && t.firstRedelivery(d, p.Partition).Offset == p.Offset
-}
-
-func (k *keyState) endBackoffs(only *base.Position) (ended int) {
-	requeue := func(q *entryQueue) {
-		entries := *q
-		*q = nil
-		for _, e := range entries {
-			if e.Rests != 0 && (only == nil || *only == base.Position{Partition: e.partition, Offset: e.Offset}) {
-				e.Rests = 0
-				ended++
-			}
-			k.enqueue(e)
-		}
-	}
-	for i := range k.windows {
-		requeue(&k.windows[i].backingOff)
-	}
-	requeue(&k.suspects)
-	return ended
 }

@@ -138,7 +138,7 @@ func (t *topicState) hasOnlyQuarantined(g *group) bool {
 	busy := g.ready | g.deliveries.toRedeliver
 	for i := range t.partitions {
 		hasDelayed := t.delays != nil && t.delays.partitions[i].count > 0 && t.delays.quarantined&base.Bit(i) == 0
-		if hasDelayed || g.keys != nil && len(g.keys.windows[i].entries) > 0 {
+		if hasDelayed || len(g.window(i).entries) > 0 {
 			busy |= base.Bit(i)
 		}
 	}

@@ -139,10 +139,7 @@ func (t *topicState) countStep(g *group, partition int, from, to int64) remote.S
 	step := remote.SeekStep{
 		Partition: partition, From: from, To: to, Skipped: max(to-read, 0), Repeated: max(read-to, 0),
 	}
-	if g.keys == nil {
-		return step
-	}
-	w := &g.keys.windows[partition]
+	w := g.window(partition)
 	before := w.records
 	if to < read {
 		before = t.countBefore(w, to)

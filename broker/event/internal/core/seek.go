@@ -91,30 +91,10 @@ func (t *topicState) findStart(start int64) []base.Position {
 // because a history must not drop a later position to make room. The caller must call finish.
 func (t *topicState) seek(g *group, to ...base.Position) {
 	for _, p := range to {
-		t.move(g, p.Partition, p.Offset)
+		t.move(g, &t.partitions[p.Partition], p.Offset)
 	}
 	for _, p := range to {
 		t.partitions[p.Partition].trim()
 		g.quarantined &^= base.Bit(p.Partition) // only now, so that trim reads no damaged block
 	}
-}
-
-// move sets the committed offset, and ends the delivery of the group's current record.
-func (t *topicState) move(g *group, partition int, offset int64) {
-	d := g.ensureDeliveries()
-	if g.keys != nil {
-		t.clearWindow(g, partition)
-		if earliest := t.partitions[partition].earliest(); offset < earliest {
-			g.keys.windows[partition].replays = earliest
-		}
-	}
-	mask := base.Bit(partition)
-	d.progress[partition].failures = 0
-	d.backingOff &^= mask
-	d.suspects &^= mask
-	g.revoke(mask&^d.redelivering, 0)
-	p := &t.partitions[partition]
-	p.removeGroup(g, g.committed[partition])
-	g.committed[partition] = offset
-	p.addGroup(g)
 }

@@ -20,49 +20,6 @@ type cause struct {
 	failedBatch bool   // a batch has failed, so no record is known to be at fault (SV-21)
 }
 
-// settle carries out a settlement and returns its result (EX-04).
-func (t *topicState) settle(m *member, s *base.Settlement, why cause, now int64) int {
-	g := m.group
-	if g.keys != nil {
-		return t.settleByKey(m, s, why, now)
-	}
-	d := g.ensureDeliveries()
-	mask := base.Bit(s.Partition)
-	p := &d.progress[s.Partition]
-	if d.heldBy(m)&g.inFlight&d.numbered&mask == 0 || p.delivery != s.Delivery {
-		return base.Late
-	}
-	if s.Outcome == base.Keep {
-		return base.Settled
-	}
-	isRedelivery := d.redelivering&mask != 0
-	outcome, backoff, result := t.decideOutcome(m, s, why, *p.failuresOf(isRedelivery)+1, isRedelivery)
-	g.countOutcome(outcome, why.reason, now)
-	g.inFlight &^= mask
-	d.redelivering &^= mask
-	if m.handingOver != 0 {
-		d.endHandOvers(mask)
-	}
-	if outcome == base.Reject {
-		var r base.ConsumerRecord
-		t.readNext(&r, g, s.Partition, isRedelivery)
-		r.Delivery = s.Delivery
-		t.addDeadLetter(m, r, why.reason, now)
-	}
-	switch {
-	case outcome == base.Retry:
-		failAttempt(p.failuresOf(isRedelivery))
-	case outcome == base.Release: // counts no attempt
-	case isRedelivery:
-		t.countDeadLetters(-t.dropRedelivery(d, s.Partition))
-	default:
-		t.partitions[s.Partition].commit(g)
-	}
-	d.setBackoff(s.Partition, now, backoff)
-	g.wake(s.Partition) // also after a back-off has begun, because the waiter must know when it ends
-	return result
-}
-
 // decideOutcome returns what a settlement does in this attempt: the outcome, the back-off in milliseconds, and the
 // result (EX-07, EX-19).
 func (t *topicState) decideOutcome(

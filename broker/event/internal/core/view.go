@@ -122,9 +122,7 @@ func (t *topicState) describeGroup(g *group) base.GroupDescription {
 		if g.deliveries != nil {
 			g.deliveries.describe(p, i)
 		}
-		if g.keys != nil {
-			t.describeWindow(p, &g.keys.windows[i])
-		}
+		t.describeWindow(p, g.window(i))
 	}
 	return base.GroupDescription{Name: g.name, Members: members, Partitions: partitions}
 }
@@ -165,7 +163,7 @@ func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
 			}
 		}
 	}
-	if p.InFlight {
+	if since != base.Never {
 		p.Since = time.UnixMilli(since)
 	}
 }

@@ -262,24 +262,16 @@ func (t *topicState) popBacklog(e *entry) {
 	b.log.Shrink()
 }
 
-// clearWindow removes all records except the redeliveries, and ends their deliveries (EX-24).
-func (t *topicState) clearWindow(g *group, partition int) {
-	k := g.keys
-	w := &k.windows[partition]
-	entries := w.sorted()
-	t.count(-w.bytes)
-	*w = window{redeliveries: w.redeliveries, last: w.last}
-	k.removeSuspects(partition)
-	for _, e := range entries {
-		e.next = nil
-		e.backlog = nil
-		if !e.Letter {
-			k.endDelivery(e)
-			t.replicated.estimateFreeEntry()
-			continue
-		}
-		if isHead := w.insert(e); isHead && e.holder == nil {
-			k.enqueue(e)
-		}
+// readEntry returns the record of an entry for its next or current attempt.
+func (t *topicState) readEntry(e *entry) base.ConsumerRecord {
+	record := t.entryRecord(e)
+	return base.ConsumerRecord{
+		Topic:      t.name,
+		Partition:  e.partition,
+		Offset:     e.Offset,
+		Payload:    record.Payload(),
+		Attributes: record.Frame(),
+		Attempt:    e.Failures + 1,
+		Delivery:   e.Delivery,
 	}
 }

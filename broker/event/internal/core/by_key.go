@@ -1,0 +1,204 @@
+package core
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// A group ordered by key reads records from the log into its windows, and delivers the heads from there; see [window].
+// Any member takes any head, so a delivery belongs to an entry, not to a partition.
+
+// takeByKey takes one record from each partition in turn, so that a backlog in one starves no other (EX-23).
+func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand, now int64) []base.ConsumerRecord {
+	g := m.group
+	k := g.keys
+	first := len(dst)
+	var few [4]*entry // so that most calls allocate nothing
+	taken := few[:0]
+	takeFirst := func(from *entryQueue) bool {
+		r := t.readEntry((*from)[0])
+		want.room -= r.Size()
+		if want.room < 0 { // shorter records must not overtake it, because it might then wait for ever
+			want.limit = 0
+			return false
+		}
+		if !want.accept(&r) {
+			return false
+		}
+		if len(taken) == 1 { // more will probably follow
+			dst = slices.Grow(dst, want.limit+1)
+		}
+		dst = append(dst, r)
+		taken = append(taken, from.RemoveFirst())
+		m.next = r.Partition + 1
+		return true
+	}
+	set := base.AllPartitions >> (base.MaxPartitions - len(k.windows)) &^ g.quarantined
+	if k.hasSuspects() { // a suspect comes alone, so that the next loss of the process shows whether it is the cause
+		othersAt, suspectAt := t.replicated.isolateByKey(m, now)
+		if suspectAt <= now {
+			takeFirst(&k.suspects)
+		}
+		if suspectAt <= now || othersAt > now {
+			set = 0
+		}
+	}
+	// One key may have the whole log. So a call holds back only a few records of each partition, and is then repeated.
+	var heldBack [base.MaxPartitions]moveCount
+	from := m.next
+	for set != 0 && want.limit > 0 {
+		i := firstFrom(set, from)
+		if q := t.nextQueue(g, i, &heldBack[i], now); q == nil || !takeFirst(q) {
+			set &^= base.Bit(i)
+		}
+		from = i + 1
+	}
+	want.giveTurn(m, len(taken) > 0)
+	// All topics share the counter, so the numbers are taken in one step (EX-03).
+	last := t.broker.lastDelivery.Add(int64(len(taken)))
+	for i, e := range taken {
+		e.Delivery = last - int64(len(taken)-1-i)
+		e.Since = now
+		e.Rests = 0
+		dst[first+i].Delivery = e.Delivery
+		k.beginDelivery(e, m)
+	}
+	return dst
+}
+
+// nextQueue returns the queue whose first entry the partition delivers next, or nil. It may move records into the
+// window, and counts those that it holds back.
+func (t *topicState) nextQueue(g *group, partition int, heldBack *moveCount, now int64) *entryQueue {
+	w := &g.keys.windows[partition]
+	if len(w.backingOff) > 0 && w.backingOff[0].Rests <= now {
+		return &w.backingOff
+	}
+	for len(w.ready) == 0 {
+		if heldBack.isEnough() || t.opensAt(g, partition) > t.replicated.time() {
+			return nil
+		}
+		if size := t.admit(g, partition); size > 0 {
+			heldBack.add(size)
+		}
+	}
+	return &w.ready
+}
+
+func (t *topicState) readyAtByKey(m *member, now int64) int64 {
+	at := t.windowsReadyAt(m.group)
+	if m.group.keys.hasSuspects() {
+		others, suspect := t.replicated.isolateByKey(m, now)
+		at = min(max(at, others), suspect)
+	}
+	return min(at, t.nextDue(base.AllPartitions))
+}
+
+// windowsReadyAt is readyAt for a group ordered by key, without suspects and delayed records.
+func (t *topicState) windowsReadyAt(g *group) int64 {
+	at := int64(base.Never)
+	for i := range g.keys.windows {
+		w := &g.keys.windows[i]
+		if g.quarantined&base.Bit(i) != 0 {
+			continue
+		}
+		if len(w.ready) > 0 {
+			return 0
+		}
+		at = min(at, t.opensAt(g, i))
+		if len(w.backingOff) > 0 {
+			at = min(at, w.backingOff[0].Rests)
+		}
+	}
+	return at
+}
+
+// settleByKey removes the record from its window, or leaves it there as the head of its key (EX-24).
+func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now int64) int {
+	g := m.group
+	e := g.keys.inFlight[s.Delivery]
+	if e == nil || e.holder != m || e.partition != s.Partition {
+		return base.Late
+	}
+	if s.Outcome == base.Keep {
+		return base.Settled
+	}
+	outcome, backoff, result := t.decideOutcome(m, s, why, e.Failures+1, e.Letter)
+	g.countOutcome(outcome, why.reason, now)
+	if outcome == base.Reject {
+		t.addDeadLetter(m, t.readEntry(e), why.reason, now)
+	}
+	g.keys.endDelivery(e)
+	if outcome == base.Ack || outcome == base.Reject {
+		// Most acks give a waiting call nothing new, and waking it would cost a context switch.
+		wasClosed := t.opensAt(g, s.Partition) != 0
+		wasSuspect := e.Suspect
+		hasNewHead := t.removeHead(g, e)
+		if hasNewHead || wasClosed && t.opensAt(g, s.Partition) != base.Never || wasSuspect {
+			g.wake(s.Partition)
+		}
+		return result
+	}
+	if outcome == base.Retry {
+		failAttempt(&e.Failures)
+	}
+	e.Refused = result == base.NoRoom
+	if backoff > 0 {
+		e.Rests = now + backoff
+	}
+	g.keys.enqueue(e)
+	g.wake(s.Partition)
+	return result
+}
+
+// leaveByKey ends the deliveries of a member that leaves.
+func (g *group) leaveByKey(m *member) {
+	g.keys.release(func(e *entry) bool { return e.holder == m })
+	g.keys.turns.forget(m)
+	m.remove()
+	g.revoke(0, 0) // wakes the other members
+}
+
+// seekByKey removes all records except the redeliveries from the window, and ends their deliveries (EX-24).
+func (t *topicState) seekByKey(g *group, p *partition, offset int64) {
+	k := g.keys
+	w := &k.windows[p.index]
+	entries := w.sorted()
+	t.count(-w.bytes)
+	*w = window{redeliveries: w.redeliveries, last: w.last}
+	if offset < p.earliest() {
+		w.replays = p.earliest()
+	}
+	k.removeSuspects(p.index)
+	for _, e := range entries { // a redelivery may become a head, so all are inserted anew
+		e.next = nil
+		e.backlog = nil
+		if !e.Letter {
+			k.endDelivery(e)
+			t.replicated.estimateFreeEntry()
+			continue
+		}
+		if isHead := w.insert(e); isHead && e.holder == nil {
+			k.enqueue(e)
+		}
+	}
+}
+
+func (k *keyState) endBackoffsByKey(only *base.Position) (ended int) {
+	requeue := func(q *entryQueue) {
+		entries := *q
+		*q = nil
+		for _, e := range entries {
+			if e.Rests != 0 && (only == nil || *only == base.Position{Partition: e.partition, Offset: e.Offset}) {
+				e.Rests = 0
+				ended++
+			}
+			k.enqueue(e)
+		}
+	}
+	for i := range k.windows {
+		requeue(&k.windows[i].backingOff)
+	}
+	requeue(&k.suspects)
+	return ended
+}

@@ -1,0 +1,187 @@
+package core
+
+import (
+	"math/bits"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// A group ordered by partition has at most one record of each partition in flight: the record at the committed offset,
+// or the partition's first redelivery. So a partition's state is a bit in a set, and most steps are operations on sets.
+
+// takeByPartition begins with the partition after the last partition from which the member took a record (EX-02).
+func (t *topicState) takeByPartition(
+	dst []base.ConsumerRecord, m *member, want demand, now int64,
+) []base.ConsumerRecord {
+	g := m.group
+	d := g.ensureDeliveries()
+	first := len(dst)
+	set := m.owned & (g.ready | d.toRedeliver) &^ (g.inFlight | g.quarantined)
+	if d.backingOff|d.inHandOver|d.suspects|d.suspectRedeliveries != 0 { // rare; available knows all these rules
+		// No timer ends a hand-over, so the new owner does it when it wants the record.
+		if expired, _ := g.expiredHandOvers(m, now); expired != 0 {
+			g.revoke(expired, 0)
+		}
+		set, _ = t.available(m, now)
+	}
+	dst = slices.Grow(dst, min(want.limit, bits.OnesCount64(set)))
+	for set != 0 && want.limit > 0 {
+		i := firstFrom(set, m.next)
+		mask := base.Bit(i)
+		set &^= mask
+		isRedelivery := d.toRedeliver&mask != 0
+		// The record is read in place, because a copy would cost more than taking back the rare record that stays.
+		dst = append(dst, base.ConsumerRecord{})
+		r := &dst[len(dst)-1]
+		t.readNext(r, g, i, isRedelivery)
+		want.room -= r.Size()
+		if want.room < 0 { // shorter records must not overtake it, because it might then wait for ever
+			dst = dst[:len(dst)-1]
+			break
+		}
+		if !want.accept(r) {
+			dst = dst[:len(dst)-1]
+			continue
+		}
+		d.numbered |= mask
+		if isRedelivery {
+			d.redelivering |= mask
+		}
+		g.inFlight |= mask
+		m.next = i + 1
+	}
+	want.giveTurn(m, len(dst) > first)
+	t.numberDeliveries(d, dst[first:], now)
+	return dst
+}
+
+// numberDeliveries gives the deliveries their numbers, all at the same instant (EX-03).
+func (t *topicState) numberDeliveries(d *deliveryState, records []base.ConsumerRecord, now int64) {
+	last := t.broker.lastDelivery.Add(int64(len(records)))
+	for i := range records {
+		r := &records[i]
+		r.Delivery = last - int64(len(records)-1-i)
+		p := &d.progress[r.Partition]
+		p.delivery = r.Delivery
+		p.since = now
+	}
+}
+
+// readNext sets r to the record that the partition delivers next: its first redelivery, or the record at the
+// committed offset.
+func (t *topicState) readNext(r *base.ConsumerRecord, g *group, partition int, isRedelivery bool) {
+	if isRedelivery {
+		*r = t.firstRedelivery(g.deliveries, partition)
+	} else {
+		record := t.partitions[partition].record(g.committed[partition])
+		r.Topic = t.name
+		r.Partition = partition
+		r.Offset = g.committed[partition]
+		r.Payload = record.Payload()
+		r.Attributes = record.Frame()
+		r.Attempt = g.deliveries.progress[partition].failures
+	}
+	r.Attempt++
+}
+
+// available returns the partitions from which the member can take a record. If other partitions will become
+// available without another call, it also returns the milliseconds until the first does; otherwise 0.
+// It changes nothing. The group must have its deliveries.
+func (t *topicState) available(m *member, now int64) (set uint64, left int64) {
+	g := m.group
+	d := g.deliveries
+	set, left = g.expiredHandOvers(m, now)
+	set |= m.owned & (g.ready | d.toRedeliver) &^ g.inFlight
+	set &^= g.quarantined
+	for backingOff := set & d.backingOff; backingOff != 0; backingOff &= backingOff - 1 {
+		i := bits.TrailingZeros64(backingOff)
+		if backoff := d.progress[i].backoffEnd - now; backoff > 0 {
+			set &^= base.Bit(i)
+			left = sooner(left, backoff)
+		}
+	}
+	if d.suspects|d.suspectRedeliveries != 0 {
+		allowed, busy := t.replicated.isolate(m, set, now)
+		return allowed, sooner(left, busy)
+	}
+	return set, left
+}
+
+func (t *topicState) readyAtByPartition(m *member, now int64) int64 {
+	switch available, left := t.available(m, now); {
+	case available != 0:
+		return 0
+	case left > 0:
+		return min(now+left, t.nextDue(m.owned))
+	}
+	return t.nextDue(m.owned)
+}
+
+func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause, now int64) int {
+	g := m.group
+	d := g.ensureDeliveries()
+	mask := base.Bit(s.Partition)
+	p := &d.progress[s.Partition]
+	// The number tells this delivery from a later one of the same record, which the same member may hold.
+	if d.heldBy(m)&g.inFlight&d.numbered&mask == 0 || p.delivery != s.Delivery {
+		return base.Late
+	}
+	if s.Outcome == base.Keep {
+		return base.Settled
+	}
+	isRedelivery := d.redelivering&mask != 0
+	outcome, backoff, result := t.decideOutcome(m, s, why, *p.failuresOf(isRedelivery)+1, isRedelivery)
+	g.countOutcome(outcome, why.reason, now)
+	g.inFlight &^= mask
+	d.redelivering &^= mask
+	if m.handingOver != 0 {
+		d.endHandOvers(mask)
+	}
+	if outcome == base.Reject { // now, because the next step may delete the record
+		var r base.ConsumerRecord
+		t.readNext(&r, g, s.Partition, isRedelivery)
+		r.Delivery = s.Delivery
+		t.addDeadLetter(m, r, why.reason, now)
+	}
+	switch {
+	case outcome == base.Retry:
+		failAttempt(p.failuresOf(isRedelivery))
+	case outcome == base.Release: // counts no attempt
+	case isRedelivery:
+		t.countDeadLetters(-t.dropRedelivery(d, s.Partition))
+	default:
+		t.partitions[s.Partition].commit(g)
+	}
+	d.setBackoff(s.Partition, now, backoff)
+	g.wake(s.Partition) // also after a back-off has begun, because the waiter must know when it ends
+	return result
+}
+
+// seekByPartition forgets the attempts and the back-off, because they belong to the record that the group leaves.
+func (d *deliveryState) seekByPartition(partition int) {
+	d.progress[partition].failures = 0
+	d.backingOff &^= base.Bit(partition)
+	d.suspects &^= base.Bit(partition)
+}
+
+func (t *topicState) endBackoffsByPartition(g *group, only *base.Position) int {
+	d := g.ensureDeliveries()
+	set := d.backingOff &^ g.inFlight
+	if only != nil {
+		set &= base.Bit(only.Partition)
+		if set == 0 || !t.waitsForPartition(g, *only) {
+			return 0
+		}
+	}
+	d.backingOff &^= set
+	return bits.OnesCount64(set)
+}
+
+// waitsForPartition reports whether the record is at the group's committed offset, or is its first redelivery.
+func (t *topicState) waitsForPartition(g *group, p base.Position) bool {
+	d := g.deliveries
+	mask := base.Bit(p.Partition)
+	return g.ready&mask != 0 && g.committed[p.Partition] == p.Offset ||
+		d.toRedeliver&mask != 0 && t.firstRedelivery(d, p.Partition).Offset == p.Offset
+}

@@ -1,0 +1,110 @@
+package core
+
+import (
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// A group has one of two orders for its whole life (EX-22). Each function in this file does what both have in common,
+// and then chooses between by_partition.go and by_key.go. An interface would move the callers' arrays to the heap.
+
+func (g *group) order() base.Order {
+	if g.keys != nil {
+		return base.ByKey
+	}
+	return base.ByPartition
+}
+
+// window returns the group's window of the partition. For a group ordered by partition, that is an empty window,
+// which the caller must not change.
+func (g *group) window(partition int) *window {
+	if g.keys != nil {
+		return &g.keys.windows[partition]
+	}
+	return &noWindow
+}
+
+var noWindow window
+
+// join returns the member of that name, which it adds with these rules if necessary (EB-09).
+func (g *group) join(name string, rules *base.Rules) *member {
+	if m := g.byName[name]; m != nil {
+		return m
+	}
+	m := &member{name: strings.Clone(name), group: g, rules: rules}
+	g.byName[m.name] = m
+	if g.keys == nil {
+		g.addOwner(m)
+	}
+	return m
+}
+
+// leave removes the member, and ends its deliveries.
+func (g *group) leave(m *member) {
+	delete(g.byName, m.name)
+	if g.keys != nil {
+		g.leaveByKey(m)
+	} else {
+		g.removeOwner(m)
+	}
+}
+
+// take publishes the records that are due, puts records for the member in flight, and appends them to dst.
+func (t *topicState) take(dst []base.ConsumerRecord, m *member, want demand, now int64) []base.ConsumerRecord {
+	if want.limit == 0 || m.group.isPaused() {
+		return dst
+	}
+	if t.delays != nil {
+		t.publishDue(now)
+	}
+	if m.group.keys != nil {
+		return t.takeByKey(dst, m, want, now)
+	}
+	return t.takeByPartition(dst, m, want, now)
+}
+
+// readyAt returns the time from which take takes or moves a record for the member. That time may be in the past, or
+// [base.Never]. It changes nothing. The group must have its deliveries.
+//
+// It must agree with take: if it is too late, a worker sleeps beside a record; if it is too early, the worker spins.
+func (t *topicState) readyAt(m *member, now int64) int64 {
+	switch {
+	case m.group.isPaused():
+		return base.Never
+	case m.group.keys != nil:
+		return t.readyAtByKey(m, now)
+	}
+	return t.readyAtByPartition(m, now)
+}
+
+// settle carries out a settlement and returns its result (EX-04).
+func (t *topicState) settle(m *member, s *base.Settlement, why cause, now int64) int {
+	if m.group.keys != nil {
+		return t.settleByKey(m, s, why, now)
+	}
+	return t.settleByPartition(m, s, why, now)
+}
+
+// move sets the group's committed offset for a seek. It ends the partition's deliveries, except those of dead letters,
+// and removes no record.
+func (t *topicState) move(g *group, p *partition, offset int64) {
+	d := g.ensureDeliveries()
+	if g.keys != nil {
+		t.seekByKey(g, p, offset)
+	} else {
+		d.seekByPartition(p.index)
+	}
+	g.revoke(base.Bit(p.index)&^d.redelivering, 0)
+	p.removeGroup(g, g.committed[p.index])
+	g.committed[p.index] = offset
+	p.addGroup(g)
+}
+
+// endBackoffs ends the back-off of the record at this position, or for nil all back-offs. It returns their number.
+func (t *topicState) endBackoffs(g *group, only *base.Position) int {
+	if g.keys != nil {
+		return g.keys.endBackoffsByKey(only)
+	}
+	return t.endBackoffsByPartition(g, only)
+}

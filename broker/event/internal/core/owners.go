@@ -1,0 +1,103 @@
+package core
+
+import (
+	"container/heap"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// In a group ordered by partition, each partition has an owner among the members (EB-08).
+
+// addOwner gives a new member its partitions.
+func (g *group) addOwner(m *member) {
+	before := slices.Clone(g.owners)
+	i, _ := slices.BinarySearchFunc(g.owners, m.name, compareName)
+	g.owners = slices.Insert(g.owners, i, m)
+	if partitions := len(g.committed); len(g.owners) > partitions {
+		heap.Push(&g.spares, g.owners[partitions])
+		g.owners = slices.Delete(g.owners, partitions, len(g.owners))
+	}
+	g.rebalance(before, 0)
+}
+
+// removeOwner gives the partitions of a member that leaves to the other members.
+func (g *group) removeOwner(m *member) {
+	before := slices.Clone(g.owners)
+	if i, owns := slices.BinarySearchFunc(g.owners, m.name, compareName); owns {
+		g.owners = slices.Delete(g.owners, i, i+1)
+		if len(g.spares) > 0 {
+			g.owners = append(g.owners, heap.Pop(&g.spares).(*member))
+		}
+	} else {
+		heap.Remove(&g.spares, m.spareIndex)
+	}
+	m.remove()
+	g.rebalance(before, m.handingOver)
+}
+
+func compareName(m *member, name string) int { return strings.Compare(m.name, name) }
+
+// rebalance gives partition p to the member at p mod n (EB-08). If a partition has a new owner, its delivery
+// ends (EB-10), unless it is handed over. The deliveries in the set ended end in any case. The time does
+// not depend on the number of members.
+func (g *group) rebalance(before []*member, ended uint64) {
+	var moved uint64
+	for i := range g.committed {
+		from := ownerAmong(before, i)
+		to := g.owner(i)
+		if from == to {
+			continue
+		}
+		moved |= base.Bit(i)
+		if !g.handOver(i, from, to) {
+			ended |= base.Bit(i)
+		}
+		if from != nil {
+			from.setOwned(from.owned &^ base.Bit(i))
+			from.wakeAll()
+		}
+		if to != nil {
+			to.owned |= base.Bit(i)
+		}
+	}
+	g.revoke(ended, moved)
+}
+
+// owner returns the member that owns the partition, or nil if the group has no members.
+func (g *group) owner(partition int) *member { return ownerAmong(g.owners, partition) }
+
+func ownerAmong(owners []*member, partition int) *member {
+	if len(owners) == 0 {
+		return nil
+	}
+	return owners[partition%len(owners)]
+}
+
+// spares are the members of a group that own no partition, because the group has more members than
+// partitions. They are a [container/heap.Interface] with the first name on top.
+type spares []*member
+
+func (s spares) Len() int { return len(s) }
+
+func (s spares) Less(i, j int) bool { return s[i].name < s[j].name }
+
+func (s spares) Swap(i, j int) {
+	s[i], s[j] = s[j], s[i]
+	s[i].spareIndex = i
+	s[j].spareIndex = j
+}
+
+func (s *spares) Push(m any) {
+	m.(*member).spareIndex = len(*s)
+	*s = append(*s, m.(*member))
+}
+
+func (s *spares) Pop() any {
+	last := len(*s) - 1
+	m := (*s)[last]
+	(*s)[last] = nil
+	*s = (*s)[:last]
+	return m
+}
