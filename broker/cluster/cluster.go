@@ -16,6 +16,7 @@ package cluster
 //	watch.go           requests that wait on a replica, without an entry
 //	query.go           reads the state of a replica, without an entry
 //	long_answer.go     answers queries, in parts if necessary
+//	expiry.go          makes a call when data has expired and no client calls
 //	inspect.go         what a replica tells its own process
 //	digest.go          identifies the log, and compares it with what a client knows
 //	peer.go            compares the log with the logs of other replicas

@@ -56,7 +56,7 @@ func snapshotToArchive(from io.Reader, to io.Writer) (clients int, err error) {
 		return 0, damaged()
 	}
 	for _, c := range meta.Sessions {
-		if c != nil && c.System != "" && !c.Absent {
+		if c != nil && c.System != "" && !c.Absent && c.Lease != expiryLease {
 			clients++
 		}
 	}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -25,17 +26,18 @@ func (r *Replica) InspectAll() (map[string]event.TopicStatus, error) {
 	case m == nil:
 		return map[string]event.TopicStatus{}, nil
 	}
-	return event.NewRemote(machineQuerier{machine: m}, r.state.Settings["event"].Limits).InspectAll()
+	return event.NewRemote(machineQuerier{machine: m, now: r.now()}, r.state.Settings["event"].Limits).InspectAll()
 }
 
 // A machineQuerier is a client that can only make queries.
 type machineQuerier struct {
 	remote.Client // nil
 	machine       remote.Machine
+	now           time.Time
 }
 
 func (q machineQuerier) Query(_ context.Context, call []byte) ([]byte, error) {
-	result := q.machine.Query(codec.Latest, call)
+	result := q.machine.Query(q.now, codec.Latest, call)
 	if result.Error != nil {
 		return nil, result.Error
 	}

@@ -72,7 +72,7 @@ func (r *Replica) startQuery(p pending, q query) {
 	if m == nil { // after a reset, until the client has opened its next session
 		return
 	}
-	result := m.Query(p.level, q.Call)
+	result := m.Query(r.now(), p.level, q.Call)
 	if len(result.Value) <= smallPart {
 		p.answer(&answer{Error: result.Error, Data: result.Value})
 		return

@@ -117,6 +117,7 @@ func (r *Replica) Run(ctx context.Context) error {
 	defer cancel()
 	defer context.AfterFunc(r.stopped, cancel)()
 	r.tasks.Go(func() { r.write(ctx) })
+	r.tasks.Go(func() { r.expire(ctx) })
 	for reloads := 0; ; reloads++ {
 		before := r.position()
 		err := r.retry(ctx, r.load)
@@ -172,7 +173,7 @@ func (r *Replica) Healthy() bool { return r.healthy.Load() }
 
 // A Status describes the state of a replica.
 type Status struct {
-	Position uint64 // the position of the last entry; constant while no client is connected
+	Position uint64 // the position of the last entry; constant while no client is connected and nothing expires
 	Clients  int
 	Digest   string // a hash of the whole state; replicas at the same position have the same digest
 }

@@ -67,7 +67,7 @@ func (stateMachine) Pause(time.Duration) {}
 
 func (stateMachine) MoveWaits(time.Duration) {}
 
-func (stateMachine) Query(level codec.Level, _ []byte) remote.Result {
+func (stateMachine) Query(_ time.Time, level codec.Level, _ []byte) remote.Result {
 	return remote.NewResult(level, nil, remote.ErrMalformed)
 }
 

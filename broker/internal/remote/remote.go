@@ -104,8 +104,9 @@ type Machine interface {
 	// Apply carries out a call at the log's time. The call may be malformed. The call and the
 	// result have the level of the client.
 	Apply(from Session, now time.Time, level codec.Level, call []byte) Result
-	// Query answers a call that changes nothing, and leaves no trace. It refuses other calls.
-	Query(level codec.Level, call []byte) Result
+	// Query answers a call that changes nothing, and leaves no trace. It refuses other calls. It hides what has
+	// expired at the log's current time.
+	Query(now time.Time, level codec.Level, call []byte) Result
 	// Watch returns a function that tells from when a condition holds if no more calls come, in
 	// milliseconds since 1970: 0, the end of a back-off or another deadline, or [Never]. It changes nothing.
 	Watch(level codec.Level, condition []byte) (due func() int64)
@@ -126,8 +127,8 @@ type Expirer interface {
 	// ExpiryDue returns when data expires next, in milliseconds since 1970, or [Never]. It may be too early, and may
 	// differ between copies. After a change, it is later than the time of that change.
 	ExpiryDue() int64
-	// ExpiryCall returns a call of the level [codec.Latest] that only drops what has expired.
-	ExpiryCall() []byte
+	// ExpiryCall returns a call that only drops what has expired. The level must be at least 5.
+	ExpiryCall(level codec.Level) []byte
 }
 
 // ClockLevel is the level from which the waits of a state machine move with a clock that is set back.

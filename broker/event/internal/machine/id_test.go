@@ -165,7 +165,7 @@ func TestMachine_HidesIDsFromAnEarlierClient(t *testing.T) {
 		call := earlier.Append(nil, protocol.Call{Op: op, Topic: "t", Group: "g", Member: "m", Count: 1})
 		answers := []string{string(d.machine.Apply(1, time.Now(), earlier, call).Value)}
 		if protocol.Find(op, earlier).Kind == protocol.Queries {
-			answers = append(answers, string(d.machine.Query(earlier, call).Value))
+			answers = append(answers, string(d.machine.Query(time.Now(), earlier, call).Value))
 		}
 		for _, answer := range answers {
 			assert.Contains(t, answer, "the-key", op)

@@ -44,8 +44,14 @@ func New(capacity int, options broker.Options) (remote.Machine, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &stateMachine{core: replicated}, nil
+	m := &stateMachine{core: replicated}
+	m.findExpiry()
+	return m, nil
 }
+
+// findExpiry makes ExpiryDue exact before the first call; otherwise an idle replica would make a call in vain. It drops
+// nothing, because the core's time is still 0.
+func (m *stateMachine) findExpiry() { m.core.Expire() }
 
 func (m *stateMachine) Apply(from remote.Session, now time.Time, level codec.Level, data []byte) remote.Result {
 	var c protocol.Direct
@@ -62,14 +68,15 @@ func (m *stateMachine) Apply(from remote.Session, now time.Time, level codec.Lev
 	return result
 }
 
-func (m *stateMachine) Query(level codec.Level, data []byte) remote.Result {
+func (m *stateMachine) Query(now time.Time, level codec.Level, data []byte) remote.Result {
 	var c protocol.Direct
 	err := level.Decode(data, &c.Call)
 	op := protocol.Find(c.Op, level)
 	if err != nil || op == nil || op.Kind != protocol.Queries {
 		return remote.NewResult(level, nil, remote.ErrMalformed)
 	}
-	value, err := m.apply(op, &c)
+	var value any
+	m.core.Query(now, level, func() { value, err = m.apply(op, &c) })
 	return remote.NewResult(level, hideIDs(level, value), err)
 }
 
@@ -92,8 +99,8 @@ func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
 
 func (m *stateMachine) ExpiryDue() int64 { return m.core.DataExpiresAt() }
 
-func (*stateMachine) ExpiryCall() []byte {
-	return codec.Latest.Append(nil, &protocol.Call{Op: protocol.ExpireSends.Name})
+func (*stateMachine) ExpiryCall(level codec.Level) []byte {
+	return level.Append(nil, &protocol.Call{Op: protocol.ExpireSends.Name})
 }
 
 func (m *stateMachine) SetPresence(session remote.Session, presence remote.Presence, now time.Time) {
@@ -106,7 +113,10 @@ func (m *stateMachine) MoveWaits(by time.Duration) { m.core.MoveWaits(by) }
 
 func (m *stateMachine) Snapshot() any { return m.core.Snapshot() }
 
-func (m *stateMachine) Restore(state any) { m.core.Restore(state.(*stored.State)) }
+func (m *stateMachine) Restore(state any) {
+	m.core.Restore(state.(*stored.State))
+	m.findExpiry()
+}
 
 func (m *stateMachine) HasTopics() bool {
 	topics, _ := m.core.Broker.Topics() // the broker is never closed

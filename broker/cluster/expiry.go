@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"context"
+	"math/rand/v2"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A state machine reads no clock, and drops what has expired only when it gets a call. If no client makes a call, a
+// replica connects like a client and makes one. So replicas of earlier versions apply it, too.
+
+const (
+	// expiryCheck is the mean time between two checks of a replica. The times are random, so one replica mostly comes
+	// first, and the others then find nothing to do.
+	expiryCheck = time.Second
+	// expiryDelay is how long expired data waits for the call of a client.
+	expiryDelay = 500 * time.Millisecond
+	// expiryLease is shorter than the lease of any client, so a copy can tell a replica's session from a client's.
+	expiryLease = 3 * maxStep / 2
+	// expiryLevel is the level from which data expires.
+	expiryLevel codec.Level = 5
+)
+
+// An expiry is a call that makes a broker drop what has expired.
+type expiry struct {
+	system string
+	level  codec.Level
+	call   []byte
+}
+
+// now returns the log's current time, as long as the replica is healthy. It is early by the time that the last entry
+// took to arrive. The local clock only measures, because it may differ from the log's clock. The caller holds r.mu.
+func (r *Replica) now() time.Time { return r.state.Time.Add(time.Since(r.applied)) }
+
+// expire makes the calls that are due, until ctx ends.
+func (r *Replica) expire(ctx context.Context) {
+	for ctx.Err() == nil {
+		for _, e := range r.dueExpiries() {
+			r.sendExpiry(ctx, e)
+		}
+		sleep(ctx, expiryCheck/2+rand.N(expiryCheck))
+	}
+}
+
+func (r *Replica) dueExpiries() (due []expiry) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	level := r.state.level // a higher level would stop the replicas of an earlier version
+	if !r.Healthy() || level < expiryLevel {
+		return nil
+	}
+	overdue := r.now().Add(-expiryDelay).UnixMilli()
+	for system, m := range r.state.machines {
+		if expirer, ok := m.(remote.Expirer); ok && expirer.ExpiryDue() <= overdue {
+			due = append(due, expiry{system, level, expirer.ExpiryCall(level)})
+		}
+	}
+	return due
+}
+
+// sendExpiry makes the call in a session of its own. If it fails, the next check repeats it.
+func (r *Replica) sendExpiry(ctx context.Context, e expiry) {
+	h := hello{System: e.system, Lease: expiryLease, Existing: true}
+	sender := &requestSender{transport: ownTransport{r}, level: e.level, hello: h}
+	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
+	defer cancel()
+	if sender.open(ctx) != nil {
+		return
+	}
+	if _, err := sender.send(ctx, [][]byte{e.call}); err == nil {
+		_ = sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+	}
+}
+
+// An ownTransport is the [Transport] from a replica to itself.
+type ownTransport struct{ replica *Replica }
+
+func (t ownTransport) Request(ctx context.Context, request []byte) ([]byte, error) {
+	answers := make(chan []byte, 1)
+	t.replica.Handle(request, func(answer []byte) { answers <- answer })
+	select {
+	case answer := <-answers:
+		return answer, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+func (ownTransport) Close() {}
