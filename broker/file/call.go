@@ -118,7 +118,7 @@ func (c *client) query(e *entry) (result remote.Result, isCertain bool) {
 		if err := c.refresh(e.Time); err != nil {
 			return err
 		}
-		result, _ = c.local.apply(e)
+		result = c.local.apply(e).Result
 		return nil
 	})
 	return result, err == nil && c.blocks.failures == failures

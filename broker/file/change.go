@@ -13,11 +13,18 @@ import (
 // The methods in this file need the write lock.
 
 // change carries out an entry, and commits it if it has an effect. It may drop the local state.
+//
+// Only the state machine knows what an entry needs, and it cannot undo one. So a try applies the entry first, and drops
+// the local state if the commit fails. Each round thus begins with the state that all connections see, and the entry
+// is committed at most once. The remedies between the rounds are changes of their own, which stay if the entry fails.
+//
+// The loop ends, because each remedy uses something up: a partition without a quarantine, the garbage, a part of the
+// histories, or the one try with NoRoom.
 func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, err error) {
 	for reclaimed := false; ; {
 		var quarantine []byte
 		result, effect, quarantine, err = c.tryChange(e)
-		if err == nil || c.noWait {
+		if err == nil || c.noWait { // each remedy may wait or log, so it is left to the repetition of the call
 			return result, effect, err
 		}
 		if quarantine != nil {
@@ -29,13 +36,16 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 		if !errors.Is(err, broker.ErrDiskFull) {
 			return result, effect, err
 		}
+
+		// The disk is full. The remedies come in the order of their harm: garbage costs only time, a history costs
+		// replays, and NoRoom refuses dead letters and slows the topic down. They all need the state without the entry.
 		if err := c.catchUpLocked(); err != nil {
 			return result, effect, err
 		}
 		switch grows := effect >= remote.Joined; {
 		case effect != remote.Added && c.isPinned(): // a worker can wait
 			return result, effect, busyError("the disk is full, and a backup keeps the file from reusing its space")
-		case !reclaimed && (!grows || c.hasGarbage()):
+		case !reclaimed && (!grows || c.hasGarbage()): // without growth, the reserve is enough once the header advances
 			reclaimed = true
 			if err := c.reclaim(); endsConnection(err) {
 				return result, effect, err
@@ -46,9 +56,9 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 		case endsConnection(failure):
 			return result, effect, failure
 		case changed:
-			reclaimed = false
-		case (effect == remote.DeadLettered || effect == remote.Moved) && !e.NoRoom: // the same call, but without these
-			e.NoRoom = true
+			reclaimed = false // the dropped records are garbage now
+		case (effect == remote.DeadLettered || effect == remote.Moved) && !e.NoRoom:
+			e.NoRoom = true // only workers can empty the file, so their calls go on without what needs disk
 		default:
 			return result, effect, err
 		}
@@ -90,18 +100,20 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	}
 	machine := c.local.machine
 	err = c.recovering(func() error {
-		result, effect = c.local.apply(e)
+		out := c.local.apply(e)
+		result = out.Result
+		effect = out.Effect
 		if effect == remote.Nothing {
 			// The first record may be from a connection that does not sync.
-			if c.syncsChange(e.IsWork) && machine.FoundDuplicates() {
+			if c.syncsChange(e.IsWork) && out.FoundDuplicates {
 				c.shared.syncWanted.Store(c.shared.end.Load())
 			}
 			return nil
 		}
-		if machine.HasInterrupted() { // before the commit, because the process may die
+		if out.Interrupts { // before the commit, because the process may die
 			c.shared.interruptions.Add(1)
 		}
-		c.wakeUps = append(c.wakeUps, machine.WakeUps()...)
+		c.wakeUps = append(c.wakeUps, out.WakeUps...)
 		return c.commit(e, effect)
 	})
 	if err == nil {

@@ -41,9 +41,9 @@ func (l *localState) clockEntry(now time.Time, jump int64) *entry {
 }
 
 // moveWaits applies a clockFrame.
-func (l *localState) moveWaits(e *entry) {
-	l.machine.MoveWaits(time.Duration(le.Uint64(e.Call)) * time.Millisecond)
+func (l *localState) moveWaits(e *entry) remote.Outcome {
 	l.saved.Time = e.Time.UnixMilli()
+	return l.machine.MoveWaits(time.Duration(le.Uint64(e.Call)) * time.Millisecond)
 }
 
 // isClockSet reports whether the waits may have to move. recently is a time that the caller has read.

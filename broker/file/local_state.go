@@ -83,21 +83,20 @@ func (l *localState) endSessions(how kind) {
 }
 
 // apply changes only the state machine. If the entry has an effect, the caller must write it, or drop the local state.
-func (l *localState) apply(e *entry) (result remote.Result, effect remote.Effect) {
+func (l *localState) apply(e *entry) (out remote.Outcome) {
 	switch e.kind {
 	case callFrame:
-		result, effect = l.machine.Try(e.Entry)
-		e.LeavesOut = l.machine.LeftOut()
+		out = l.machine.Try(e.Entry)
 	case clockFrame:
-		l.moveWaits(e)
-		effect = remote.Changed
+		out = l.moveWaits(e)
 	default:
-		effect = l.machine.End(e.Entry, e.kind == lossFrame)
+		out = l.machine.End(e.Entry, e.kind == lossFrame)
 	}
-	if effect != remote.Nothing {
+	if out.Effect != remote.Nothing {
+		e.LeavesOut = out.LeavesOut
 		l.track(e)
 	}
-	return result, effect
+	return out
 }
 
 // track updates the level, the time and the sessions after an entry that had an effect.

@@ -35,7 +35,7 @@ type localClient struct {
 }
 
 func (c localClient) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
-	result, _ := c.apply(&entry{callFrame, remote.Entry{Level: codec.Latest, Call: call}})
+	result := c.apply(&entry{callFrame, remote.Entry{Level: codec.Latest, Call: call}}).Result
 	return result.Value, nil
 }
 

@@ -125,7 +125,7 @@ func (v *viewer) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 	var c *client
 	var err error
 	if event.IsQuery(&e.Entry) {
-		c, err = v.read(func(local *localState) { result, _ = local.apply(&e) })
+		c, err = v.read(func(local *localState) { result = local.apply(&e).Result })
 	} else {
 		c, err = v.connect()
 	}

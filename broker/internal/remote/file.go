@@ -12,8 +12,8 @@ type FileClient interface {
 	Client
 	// Do is Call with more options. It obeys [WithoutWaiting], and does not keep the request.
 	Do(ctx context.Context, r *Request) ([]byte, error)
-	// Interruptions returns a number that rises before each change for which [FileMachine.HasInterrupted] is true,
-	// in any connection. It never waits.
+	// Interruptions returns a number that rises before each change for which [Outcome.Interrupts] is true, in any
+	// connection. It never waits.
 	Interruptions() uint64
 	// Backup writes the state of one instant to another file.
 	Backup(path string) error
@@ -38,13 +38,13 @@ type Request struct {
 type FileMachine interface {
 	Copyable
 	// Try is [Machine.Apply], but a call without an effect leaves no trace, so it needs no entry.
-	Try(e Entry) (Result, Effect)
+	Try(e Entry) Outcome
 	// Replay carries out a call that has had an effect.
 	Replay(e Entry)
 	// End ends the entry's session. If lost is true, that counts like the end of a lease.
-	End(e Entry, lost bool) Effect
+	End(e Entry, lost bool) Outcome
 	// MoveWaits is [Machine.MoveWaits]. It counts like a call with the effect Changed.
-	MoveWaits(by time.Duration)
+	MoveWaits(by time.Duration) Outcome
 	// Quarantine follows a [BlockError] of Try or End. It returns a call of the level [codec.Latest] after which the
 	// failed call may succeed without that block, or nil.
 	Quarantine() []byte
@@ -57,12 +57,6 @@ type FileMachine interface {
 	Watch(level codec.Level, condition []byte) (due func() int64)
 	// WakeUpFor returns the wake-up that is sent when the result of Watch may have changed.
 	WakeUpFor(level codec.Level, condition []byte) WakeUp
-	// WakeUps returns the wake-ups that the last Try or End causes, in addition to [AnyChange]. The next call reuses
-	// the slice.
-	WakeUps() []WakeUp
-	// HasInterrupted reports whether the last Try or End may have revoked a delivery, changed the members of a group,
-	// or paused it.
-	HasInterrupted() bool
 
 	// Stored returns the size of the blocks in use.
 	Stored() int64
@@ -75,11 +69,6 @@ type FileMachine interface {
 	// state. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
 
-	// FoundDuplicates reports whether the result of the last Try says that an earlier call has stored a record.
-	FoundDuplicates() bool
-	// LeftOut reports whether the last Try has refused records, has found duplicates, lets records wait for room, or
-	// has had only side effects.
-	LeftOut() bool
 	// BeginAdditions prepares for ReplayAdditions. It lifts the limits, because the room that was free is unknown. It
 	// drops the records that wait for room, and returns their number.
 	BeginAdditions() (dropped int64)
@@ -110,13 +99,28 @@ type Entry struct {
 	NoRoom  bool // the disk has no room for a dead letter
 	Call    []byte
 
-	// LeavesOut is the result of [FileMachine.LeftOut] after the Try of the call. Replay and a salvage need it.
-	LeavesOut bool
+	LeavesOut bool // from the [Outcome] of the call; Replay and a salvage need it
 
 	// The rest is not stored.
 	Undoable bool // the result needs its Undo
 	IsWork   bool // see [Request]
 	Direct   any  // see [Request]
+}
+
+// An Outcome is all that has happened in a Try, End or MoveWaits of a [FileMachine].
+type Outcome struct {
+	Result Result
+	Effect Effect
+
+	// WakeUps are those that the change causes, in addition to [AnyChange]. The next call reuses the slice.
+	WakeUps []WakeUp
+	// Interrupts says that the change may have revoked a delivery, changed the members of a group, or paused it.
+	Interrupts bool
+	// FoundDuplicates says that the result names a record that an earlier call has stored.
+	FoundDuplicates bool
+	// LeavesOut says that the call has refused records, has found duplicates, lets records wait for room, or has had
+	// only side effects.
+	LeavesOut bool
 }
 
 // An Effect says what a call has done to a [FileMachine]. From Joined on, the state has grown, and each effect

@@ -27,7 +27,8 @@ type savedFile struct {
 	state        []byte // of the last checkpoint
 	now          int64
 	diskFull     bool
-	effect       remote.Effect // of the last call
+	effect       remote.Effect   // of the last call
+	wakeUps      []remote.WakeUp // likewise
 }
 
 func newSavedFile(t *testing.T, partitions int, order base.Order) *savedFile {
@@ -49,12 +50,14 @@ func (f *savedFile) call(c protocol.Call, value any) {
 	c.Topic = "t"
 	e := remote.Entry{Session: 1, Time: time.UnixMilli(f.now), Level: codec.Latest, NoRoom: f.diskFull}
 	e.Call = codec.Latest.Append(nil, &c)
-	want, _ := f.whole.Try(e)
-	got, effect := f.saved.Try(e)
+	want := f.whole.Try(e).Result
+	out := f.saved.Try(e)
+	got := out.Result
 	require.Nil(f.t, got.Error)
 	require.Equal(f.t, want, got, c.Op)
 	require.Equal(f.t, usageOf(f.whole), usageOf(f.saved), c.Op)
-	f.effect = effect
+	f.effect = out.Effect
+	f.wakeUps = out.WakeUps
 	if value != nil {
 		require.NoError(f.t, codec.Latest.Decode(got.Value, value))
 	}
@@ -243,11 +246,11 @@ func TestFileMachine_WakesOnlyTheGroupsByKeyThatHaveRecords(t *testing.T) {
 	both := []remote.WakeUp{wakeUpFor("g"), wakeUpFor("by-key")}
 
 	f.send(1, withKeys(1))
-	assert.ElementsMatch(t, both, f.saved.WakeUps())
+	assert.ElementsMatch(t, both, f.wakeUps)
 	f.take()
-	assert.Equal(t, both[1:], f.saved.WakeUps())
+	assert.Equal(t, both[1:], f.wakeUps)
 	f.send(1, delayed)
-	assert.ElementsMatch(t, both, f.saved.WakeUps())
+	assert.ElementsMatch(t, both, f.wakeUps)
 }
 
 func TestFileMachine_ReadsABacklogThatIsPartlyOnTheDisk(t *testing.T) {

@@ -52,14 +52,14 @@ func TestMoveWaits_DelayedRecords(t *testing.T) {
 			f.machine.Try(f.entry(encodeFor(protocol.Call{Op: "send", Payload: payload, Send: &o})))
 		}
 		f.now++
-		taken, _ := f.machine.Try(f.entry(encodeFor(nextCall(1, base.Ack))))
+		taken := f.machine.Try(f.entry(encodeFor(nextCall(1, base.Ack)))).Result
 		var result base.NextResult
 		assert.NoError(t, codec.Latest.Decode(taken.Value, &result))
 		if inBlocks {
 			f.checkpoint()
 		}
 		f.setClock(-time.Hour)
-		details, _ := f.machine.Try(f.entry(encodeFor(protocol.Call{Op: "details"})))
+		details := f.machine.Try(f.entry(encodeFor(protocol.Call{Op: "details"}))).Result
 		var d base.TopicDetails
 		assert.NoError(t, codec.Latest.Decode(details.Value, &d))
 		assert.Equal(t, time.UnixMilli(f.now+60_000), d.NextDue)

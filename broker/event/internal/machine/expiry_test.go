@@ -79,19 +79,19 @@ func TestExpiry_MovesWithTheClock(t *testing.T) {
 // A salvage must not publish the refused record.
 func TestExpiry_PutsARefusedCallIntoTheJournal(t *testing.T) {
 	m := block.Must(machine.NewFile(2, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
-	try := func(c protocol.Call, second int64) remote.Effect {
-		_, effect := m.Try(remote.Entry{Time: time.Unix(second, 0), Level: codec.Latest, Call: encodeFor(c)})
-		return effect
+	try := func(c protocol.Call, second int64) remote.Outcome {
+		return m.Try(remote.Entry{Time: time.Unix(second, 0), Level: codec.Latest, Call: encodeFor(c)})
 	}
 	for _, c := range append(withRoomForOne[:2:2], pairWithin(time.Second)) {
 		try(c, 0)
 	}
 	refused := protocol.Call{Op: "send_many", Records: make([]base.ProducerRecord, 2)}
-	assert.Equal(t, remote.Nothing, try(refused, 1))
+	assert.Equal(t, remote.Nothing, try(refused, 1).Effect)
 	try(protocol.Call{Op: "describe"}, 2) // must change nothing, because it gets no entry
-	assert.Equal(t, remote.Changed, try(refused, 2))
-	assert.True(t, m.LeftOut())
-	assert.Equal(t, []remote.WakeUp{remote.RareChange}, m.WakeUps())
+	out := try(refused, 2)
+	assert.Equal(t, remote.Changed, out.Effect)
+	assert.True(t, out.LeavesOut)
+	assert.Equal(t, []remote.WakeUp{remote.RareChange}, out.WakeUps)
 }
 
 // Other processes replay most polls without the payloads, and these would fit any buffer.
@@ -106,9 +106,9 @@ func TestReplay_OfAPollWhoseBufferWasTooSmallTakesNothing(t *testing.T) {
 		f.checkpoint()
 		poll := protocol.Call{Op: "poll", Group: "g", Member: "m", Count: 1, Room: 100}
 		e := remote.Entry{Session: 1, Time: time.UnixMilli(f.now + 2000), Level: codec.Latest, Call: encodeFor(poll)}
-		_, effect := f.saved.Try(e)
-		require.NotEqual(t, remote.Nothing, effect, cause)
-		e.LeavesOut = f.saved.LeftOut()
+		out := f.saved.Try(e)
+		require.NotEqual(t, remote.Nothing, out.Effect, cause)
+		e.LeavesOut = out.LeavesOut
 		other := f.load()
 		other.Replay(e)
 		assert.Zero(t, stateOf(other).Topics["t"].Groups["g"].InFlight, cause)

@@ -24,11 +24,7 @@ type fileMachine struct {
 	blocks     remote.BlockReader
 	loadedSize int             // of the state with which it began
 	decoded    protocol.Direct // the current call; it is reused, because each process decodes the calls of all
-	wakeUps    []remote.WakeUp // that the last Try or End causes
-	leftOut    bool            // of the last Try
-
-	foundDuplicates bool // in the last Try
-	hasInterrupted  bool // in the last Try or End
+	wakeUps    []remote.WakeUp // the memory of [remote.Outcome.WakeUps]
 }
 
 // NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
@@ -52,20 +48,19 @@ func NewFile(
 	}, nil
 }
 
-func (m *fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
+func (m *fileMachine) Try(e remote.Entry) (out remote.Outcome) {
 	defer m.forgetCall()
-	m.wakeUps = m.wakeUps[:0]
-	value, effect, err := m.applyEntry(&e, false)
-	m.foundDuplicates = sentOf(value).Duplicates() > 0
+	value, err := m.applyEntry(&e, false, &out)
+	out.FoundDuplicates = sentOf(value).Duplicates() > 0
 	if direct, _ := e.Direct.(*protocol.Direct); direct != nil && err == nil {
 		detach(direct.Next.Records)
-		return remote.Result{}, effect
+		return out
 	}
-	result := remote.NewResult(e.Level, value, err)
+	out.Result = remote.NewResult(e.Level, value, err)
 	if e.Undoable {
-		result.Undo = m.undo.encode(e.Level)
+		out.Result.Undo = m.undo.encode(e.Level)
 	}
-	return result, effect
+	return out
 }
 
 var notSent base.Sent
@@ -91,13 +86,9 @@ func detach(records []base.ConsumerRecord) {
 	}
 }
 
-func (m *fileMachine) FoundDuplicates() bool { return m.foundDuplicates }
-
-func (m *fileMachine) HasInterrupted() bool { return m.hasInterrupted }
-
 func (m *fileMachine) Replay(e remote.Entry) {
 	defer m.forgetCall()
-	_, _, _ = m.applyEntry(&e, true)
+	_, _ = m.applyEntry(&e, true, &remote.Outcome{})
 }
 
 // forgetCall frees the payloads of the last call that was decoded.
@@ -107,29 +98,34 @@ func (m *fileMachine) forgetCall() {
 	}
 }
 
-func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Effect, error) {
+// applyEntry carries out a call, and returns its result. It fills out, except for the fields that only Try needs.
+//
+// Only a call with an effect gets into the journal, and the other processes know nothing but the journal. So:
+//   - A call with the effect Nothing must leave the state as it was, including the number of the last call.
+//   - A replay must leave the same state as the Try, although it reads less. Its result is not used, and may differ.
+//   - After each call, the estimate covers the next checkpoint, because the file reserves that room before it commits.
+func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Outcome) (any, error) {
 	m.undo = undo{}
 	direct, _ := e.Direct.(*protocol.Direct)
 	if direct == nil {
 		direct = &m.decoded
 		if e.Level.Decode(e.Call, &direct.Call) != nil {
-			return nil, remote.Nothing, remote.ErrMalformed
+			return nil, remote.ErrMalformed
 		}
 	}
 	c := &direct.Call
 	op := protocol.Find(c.Op, e.Level)
 	if op == nil {
-		return nil, remote.Nothing, remote.ErrMalformed
+		return nil, remote.ErrMalformed
 	}
 	call := core.Call{Session: e.Session, Time: e.Time, Level: e.Level}
-	if op.OnlyReads() {
+	if op.OnlyReads() { // nothing may expire now, because the other processes would not learn of it
 		m.core.Begin(call)
 		m.core.DropNumber() // Ownership returns the number, and the next change must have a higher number
-		value, err := m.apply(op, direct)
-		return value, remote.Nothing, err
+		return m.apply(op, direct)
 	}
 	call.Topic = c.Topic
-	if op.Kind == protocol.Flows {
+	if op.Kind == protocol.Flows { // a quarantine helps only a call that can go on in other partitions
 		call.Group = c.Group
 	}
 	call.DiskFull = e.NoRoom
@@ -138,25 +134,29 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Ef
 	before := m.core.Estimate
 	hadSenders := m.core.HasSenders()
 	m.core.Begin(call)
-	hasExpired := m.core.Expire()
+	hasExpired := m.core.Expire() // a file has no timers, so time passes only here, and alike in all processes
 	value, err := m.apply(op, direct)
+
+	// Side effects may put a refused call into the journal. A salvage lifts the limits, so it must know that the call
+	// itself has stored nothing.
 	effect := op.Effect(c, value, err)
-	m.leftOut = effect == remote.Nothing || leavesOut(value) // side effects may put a refused call into the journal
+	out.LeavesOut = effect == remote.Nothing || leavesOut(value)
 	effect = m.withSideEffects(effect, hasExpired)
 	switch {
 	case effect == remote.Nothing:
 		m.core.DropNumber()
-	case effect == remote.Added || effect == remote.Joined:
+	case effect == remote.Added || effect == remote.Joined: // the core counts only what moves, not what comes in
 		m.estimateAdded(op, c, value)
-	case !e.NoRoom && m.core.Estimate.Exceeds(&before):
+	case !e.NoRoom && m.core.Estimate.Exceeds(&before): // with NoRoom, the call is the last try, and must not be refused
 		effect = growthEffect(effect, c)
 	}
-	if !isReplay && effect != remote.Nothing {
-		m.addWakeUps(op, c, hadSenders, hasExpired)
-		m.hasInterrupted = op.MayInterrupt() || m.core.HasRevoked()
+	out.Effect = effect
+	if !isReplay && effect != remote.Nothing { // before End, which forgets the revocations
+		out.WakeUps = m.wakeUpsOf(op, c, hadSenders, hasExpired)
+		out.Interrupts = op.MayInterrupt() || m.core.HasRevoked()
 	}
 	m.core.End()
-	return value, effect, err
+	return value, err
 }
 
 // growthEffect returns the effect of a call that adds no record, topic or member, but needs more disk.
@@ -231,9 +231,8 @@ func idBytes(id string) int {
 	return base.IDSize(id) + stored.IDOverhead
 }
 
-func (m *fileMachine) End(e remote.Entry, lost bool) remote.Effect {
-	m.wakeUps = append(m.wakeUps[:0], remote.RareChange)
-	m.hasInterrupted = true
+func (m *fileMachine) End(e remote.Entry, lost bool) remote.Outcome {
+	out := remote.Outcome{Effect: remote.Changed, WakeUps: rareChange, Interrupts: true}
 	unsaved := m.Unsaved()
 	call := core.Call{Session: e.Session, Time: e.Time, DiskFull: e.NoRoom}
 	if lost {
@@ -241,14 +240,14 @@ func (m *fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 	}
 	m.core.SetPresence(call, remote.Gone)
 	if m.Unsaved() > unsaved && !e.NoRoom {
-		return remote.DeadLettered
+		out.Effect = remote.DeadLettered
 	}
-	return remote.Changed
+	return out
 }
 
-func (m *fileMachine) MoveWaits(by time.Duration) {
-	m.wakeUps = append(m.wakeUps[:0], remote.RareChange)
+func (m *fileMachine) MoveWaits(by time.Duration) remote.Outcome {
 	m.core.MoveWaits(by)
+	return remote.Outcome{Effect: remote.Changed, WakeUps: rareChange}
 }
 
 func (m *fileMachine) Quarantine() []byte {

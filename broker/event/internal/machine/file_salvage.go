@@ -12,8 +12,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-func (m *fileMachine) LeftOut() bool { return m.leftOut }
-
 // leavesOut reports whether a result shows that some records of the call were refused, are duplicates, or wait.
 func leavesOut(result any) bool {
 	offsets, _ := result.([]int64)
@@ -46,7 +44,8 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 		return 0
 	}
 	if !e.LeavesOut {
-		if _, effect, _ := m.applyEntry(&e, true); effect == remote.Added {
+		var out remote.Outcome
+		if _, _ = m.applyEntry(&e, true, &out); out.Effect == remote.Added {
 			return 0
 		}
 	}

@@ -169,14 +169,13 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			e.NoRoom = r.IntN(15) == 0
 			c := drawCall(r, snapshot.Image, e.Session, step)
 			e.Call = codec.Latest.Append(nil, &c)
-			want, _ := whole.Try(e)
-			got, effect := machines[caller].Try(e)
-			require.Equal(t, want, got, "seed %d, step %d: %+v", seed, step, c)
-			e.LeavesOut = machines[caller].LeftOut()
+			got := machines[caller].Try(e)
+			require.Equal(t, whole.Try(e).Result, got.Result, "seed %d, step %d: %+v", seed, step, c)
+			e.LeavesOut = got.LeavesOut
 			ends := r.IntN(60) == 0
 			lost := r.IntN(4) > 0
 			for i, m := range append(machines, whole) {
-				if i != caller && m != whole && effect != remote.Nothing {
+				if i != caller && m != whole && got.Effect != remote.Nothing {
 					m.Replay(e)
 				}
 				if ends {
@@ -215,9 +214,9 @@ func TestFileMachine_ACallThatFindsNothingMayPublish(t *testing.T) {
 		c.Group = "g"
 		c.Member = "m"
 		call := codec.Latest.Append(nil, &c)
-		result, effect := m.Try(remote.Entry{Time: time.UnixMilli(ms), Level: codec.Latest, NoRoom: noRoom, Call: call})
-		require.Nil(t, result.Error)
-		return effect
+		out := m.Try(remote.Entry{Time: time.UnixMilli(ms), Level: codec.Latest, NoRoom: noRoom, Call: call})
+		require.Nil(t, out.Result.Error)
+		return out.Effect
 	}
 	try(1, false, protocol.Call{Op: "create", Count: 1})
 	try(1, false, protocol.Call{Op: "join_with"})

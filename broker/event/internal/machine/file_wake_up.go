@@ -27,17 +27,18 @@ func wakeUpOf(topic, group string) remote.WakeUp {
 	return remote.WakeUp(crc32.ChecksumIEEE([]byte(topic+"/"+group))>>1) + remote.RareChange + 1
 }
 
-func (m *fileMachine) WakeUps() []remote.WakeUp { return m.wakeUps }
+var rareChange = []remote.WakeUp{remote.RareChange}
 
-// addWakeUps follows a call that has had an effect. hadSenders says whether records waited for room before the call.
+// wakeUpsOf follows a call that has had an effect. hadSenders says whether records waited for room before the call.
 // With a budget, or if a sender has expired, the call may have published the waiting records of other topics.
-func (m *fileMachine) addWakeUps(op *protocol.Operation, c *protocol.Call, hadSenders, hasExpired bool) {
+func (m *fileMachine) wakeUpsOf(op *protocol.Operation, c *protocol.Call, hadSenders, hasExpired bool) []remote.WakeUp {
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
 	if op.Kind != protocol.Flows || m.core.HasRevoked() || hadSenders && hasBudget || hasExpired {
-		m.wakeUps = append(m.wakeUps, remote.RareChange)
-		return
+		return rareChange
 	}
+	m.wakeUps = m.wakeUps[:0]
 	for group := range m.core.ActiveKeyGroups {
 		m.wakeUps = append(m.wakeUps, wakeUpOf(c.Topic, group))
 	}
+	return m.wakeUps
 }

@@ -83,8 +83,7 @@ func TestHistory_ACallWithoutAnEffectLeavesNoTrace(t *testing.T) {
 	f.call(protocol.Call{Op: "seek_to", Group: "g"}, nil)
 	late := remote.Entry{Time: time.UnixMilli(f.now).Add(time.Hour), Level: remote.ClockLevel}
 	late.Call = encodeFor(protocol.Call{Op: "expire_sends"})
-	_, effect := f.saved.Try(late)
-	assert.Equal(t, remote.Nothing, effect)
+	assert.Equal(t, remote.Nothing, f.saved.Try(late).Effect)
 	f.settle(f.take(), base.Ack)
 	f.now += 2 * time.Minute.Milliseconds()
 	assert.Zero(t, f.history().Records)
@@ -223,5 +222,5 @@ func TestPause_ARecordWakesNoProcess(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByKey)
 	f.call(protocol.Call{Op: "pause", Group: "g"}, nil)
 	f.send(1, withKeys(1))
-	assert.Empty(t, f.saved.WakeUps())
+	assert.Empty(t, f.wakeUps)
 }

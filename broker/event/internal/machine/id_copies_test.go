@@ -52,7 +52,7 @@ func TestIDs_AreTheSameInAllCopies(t *testing.T) {
 			call := codec.Latest.Append(nil, &c)
 			want := steady.Apply(1, now, codec.Latest, call)
 			require.Equal(t, want, restored.Apply(1, now, codec.Latest, call), at)
-			got, _ := file.Try(remote.Entry{Session: 1, Time: now, Level: codec.Latest, Call: call})
+			got := file.Try(remote.Entry{Session: 1, Time: now, Level: codec.Latest, Call: call}).Result
 			require.Equal(t, want.Error == nil, got.Error == nil, at)
 			if c.Op == "send" || c.Op == "send_many" || c.Op == "cancel" || c.Op == "delayed" {
 				require.Equal(t, want.Value, got.Value, at) // other results have the numbers of calls

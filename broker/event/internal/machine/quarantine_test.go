@@ -82,7 +82,7 @@ func (f *failingFile) change(do func()) bool {
 		if call == nil {
 			return false
 		}
-		if _, effect := f.machine.Try(f.entry(call)); effect == remote.Nothing {
+		if f.machine.Try(f.entry(call)).Effect == remote.Nothing {
 			return false
 		}
 		var c protocol.Call
@@ -101,7 +101,7 @@ func encodeFor(c protocol.Call) []byte {
 // try decodes the result into value, which may be nil.
 func (f *failingFile) try(c protocol.Call, value any) error {
 	var result remote.Result
-	if !f.change(func() { result, _ = f.machine.Try(f.entry(encodeFor(c))) }) {
+	if !f.change(func() { result = f.machine.Try(f.entry(encodeFor(c))).Result }) {
 		return broker.ErrDamaged
 	}
 	if result.Error != nil {
@@ -287,7 +287,7 @@ func TestQuarantine_EndsADeliveryWhoseSettlementNeedsTheBlock(t *testing.T) {
 		assert.Equal(t, []string{"g/1", "g/1"}, f.calls)
 		assert.True(t, f.onlyDamageIsLeft())
 		again := protocol.Call{Op: "quarantine", Group: "g", Partition: 1}
-		_, effect := f.machine.Try(f.entry(encodeFor(again)))
+		effect := f.machine.Try(f.entry(encodeFor(again))).Effect
 		assert.Equal(t, remote.Nothing, effect, "otherwise a file would repeat a call for ever")
 	}
 }
@@ -347,7 +347,7 @@ func TestQuarantine_DoesNotHelpAnOperatorsCall(t *testing.T) {
 	assert.Empty(t, f.calls)
 	for _, c := range []protocol.Call{{Topic: "x"}, {Group: "x"}, {Group: "g", Partition: 2}, {}} {
 		c.Op = "quarantine"
-		_, effect := f.machine.Try(f.entry(encodeFor(c)))
+		effect := f.machine.Try(f.entry(encodeFor(c))).Effect
 		assert.Equal(t, remote.Nothing, effect, c)
 	}
 }
