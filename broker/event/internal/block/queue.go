@@ -20,7 +20,10 @@ type Span struct {
 	First int64 // number of its first item
 	Count int   // number of items
 
-	Bound int64 `level:"5"` // above the rank of each item, or 0 if that is unknown; see [Writer.Rank]
+	// The rest is only for the log of a partition; see [Writer.Describe].
+	Bound     int64 `level:"5"` // above the arrival of each record, or 0 if that is unknown
+	Timed     bool  `level:"6"` // each record is known to have a time
+	Uncounted int   `level:"6"` // bytes of due times, which no limit counts
 }
 
 // End returns the number of the first item after the block.
@@ -80,8 +83,7 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 		extended.Blocks = append(extended.Blocks, s)
 	}
 	rewritten := int(q.End - first)
-	next := first
-	var bound int64
+	span := Span{First: first}
 	w.Write(rewritten+count, func(dst []byte, i int) []byte {
 		item := len(dst)
 		if i < rewritten {
@@ -89,14 +91,15 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 		} else {
 			dst = appendItem(dst, i-rewritten)
 		}
-		if w.Rank != nil {
-			bound = max(bound, w.Rank(dst[item:])+1)
+		if w.Describe != nil {
+			w.Describe(&span, dst[item:])
 		}
 		return dst
 	}, func(b remote.Block, items int) {
-		extended.Blocks = append(extended.Blocks, Span{Block: b, First: next, Count: items, Bound: bound})
-		next += int64(items)
-		bound = 0
+		span.Block = b
+		span.Count = items
+		extended.Blocks = append(extended.Blocks, span)
+		span = Span{First: span.End()}
 	})
 	return extended
 }

@@ -11,7 +11,10 @@ import (
 type Writer struct {
 	From remote.BlockReader // reads the blocks of the old state
 	To   remote.BlockWriter
-	Rank func(item []byte) int64 // from 0; with it, a search can pass blocks without reading them; may be nil
+
+	// Describe notes facts about a new item in the span of its block, so that calls can pass the block without reading
+	// it. It may be nil.
+	Describe func(s *Span, item []byte)
 
 	data, ends []byte                        // the two parts of the block that is being filled
 	kept       map[remote.Block]remote.Block // an old block that has moved => where it is now

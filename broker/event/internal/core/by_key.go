@@ -134,6 +134,9 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 		wasClosed := t.opensAt(g, s.Partition) != 0
 		wasSuspect := e.Suspect
 		hasNewHead := t.removeHead(g, e)
+		if p := &t.partitions[s.Partition]; p.open > 0 {
+			p.trim()
+		}
 		if hasNewHead || wasClosed && t.opensAt(g, s.Partition) != base.Never || wasSuspect {
 			g.wake(s.Partition)
 		}

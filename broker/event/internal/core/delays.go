@@ -127,7 +127,7 @@ func (t *topicState) publishDue(now int64) {
 		d := t.delays
 		var published moveCount
 		for !published.isEnough() && d.partitions[i].due() <= now && t.mayPublish(i) {
-			if t.partitions[i].retained() >= t.capacity {
+			if t.isAtCapacity(i) {
 				if d.blocked&base.Bit(i) == 0 {
 					t.progressCount++
 				}
@@ -148,7 +148,7 @@ func (t *topicState) mayPublish(partition int) bool {
 // publishBlocked publishes the records that have waited for room, if they have room now.
 func (t *topicState) publishBlocked() {
 	for blocked := t.delays.blocked; blocked != 0; blocked &= blocked - 1 {
-		if i := bits.TrailingZeros64(blocked); t.partitions[i].retained() < t.capacity && t.mayPublish(i) {
+		if i := bits.TrailingZeros64(blocked); !t.isAtCapacity(i) && t.mayPublish(i) {
 			t.publishFirst(i)
 			t.wakeGroups(i)
 		}
@@ -172,7 +172,11 @@ func (t *topicState) publishFirst(partition int) int {
 	t.progressCount++
 	t.removeDelayed(first)
 	t.noteArrival(partition, first.Time.Due)
-	offset := t.partitions[partition].append(first.Record)
+	record := first.Record
+	if t.replicated.hasLevel(replayLevel) {
+		record = record.WithDue(first.Time.Due)
+	}
+	offset := t.partitions[partition].append(record)
 	if !first.id.IsZero() {
 		t.rememberID(first.id, stored.IDPlace{Partition: int32(partition), Offset: offset, WasDelayed: true})
 	}
@@ -186,13 +190,12 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 		return at
 	}
 	for i := range t.partitions {
-		retained := t.partitions[i].retained()
-		isBlocked := t.delays.blocked&base.Bit(i) != 0 && retained >= t.capacity
+		isBlocked := t.delays.blocked&base.Bit(i) != 0 && t.isAtCapacity(i)
 		if partitions&^t.delays.quarantined&base.Bit(i) == 0 || isBlocked {
 			continue
 		}
 		due := t.delays.partitions[i].due()
-		if retained > 0 {
+		if t.partitions[i].retained() > 0 {
 			due = max(due, t.diskFullUntil)
 		}
 		at = min(at, due)

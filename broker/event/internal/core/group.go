@@ -20,6 +20,7 @@ type group struct {
 	inFlight  uint64  // partitions with a record in flight: the record at the committed offset, or a redelivery
 	watched   uint64  // partitions whose owner waits for a record; deliveries is then not nil
 
+	replaying   uint64 // partitions in which it has not reached the end since it went into the past (EX-50)
 	quarantined uint64 // partitions in which the group needs a damaged block of a file
 	pausedSince int64  // 0 unless the group is paused
 
@@ -33,7 +34,7 @@ type group struct {
 	counters    stored.Counters
 	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
 
-	_ [32]byte // pads to four cache lines
+	_ [24]byte // pads to four cache lines
 }
 
 // revoke ends every delivery of the partitions in the set ended. moved is the set of partitions

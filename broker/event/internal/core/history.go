@@ -15,7 +15,7 @@ const replayLevel codec.Level = 6
 
 // A history is the state of [stored.History]. This file lets records enter it, and history_drop.go drops them.
 type history struct {
-	stored.History       // without the pieces, which the partitions have
+	stored.History       // without its lists, which the partitions have
 	bytes          int64 // of all pieces
 
 	firstEnd int64       // the time of no piece is over earlier; it may differ between copies
@@ -43,6 +43,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 		t.replicated.estimatePieces(len(t.partitions) + 1)
 		for i := range t.partitions {
 			t.partitions[i].forgetFreed()
+			t.partitions[i].countRetained()
 		}
 	}
 	t.history.Duration = r.Duration.Milliseconds()
@@ -50,6 +51,9 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	t.history.firstEnd = 0
 	t.trimHistory(b.callTime())
 	t.closeHistoryIfUnused()
+	if t.replicated.hasLevel(replayLevel) {
+		t.publishWaiting() // a larger history has more room for a replay
+	}
 	return true, nil
 }
 
@@ -77,8 +81,12 @@ func (h *history) retention() base.Retention {
 func (t *topicState) openHistory(saved stored.History) {
 	t.history = &history{History: saved, timerAt: base.Never}
 	t.history.Partitions = nil
+	t.history.Open = nil
 	for i, pieces := range saved.Partitions {
 		t.partitions[i].pieces = pieces
+	}
+	for i, open := range saved.Open {
+		t.partitions[i].open = open
 	}
 	if t.budget != nil {
 		t.budget.histories[t] = true
@@ -108,17 +116,17 @@ func (t *topicState) countHistory(bytes int64) {
 func (t *topicState) trimToHistory(p *partition) {
 	now := t.broker.callTime()
 	passed := p.firstCommitted()
+	p.closeSettled(now)
 	for len(t.groups) > 0 && p.earliest() < passed {
-		next := p.nextPiece(passed)
-		t.count(-int(next.Bytes))
-		t.enterHistory(p, next, now)
+		t.enterHistory(p, p.nextPiece(passed), now)
+		p.closeSettled(now)
 		t.trimHistory(now) // at once, so that a small history never has long pieces
 	}
 	t.trimHistory(now)
 	t.closeHistoryIfUnused()
 }
 
-// enterHistory adds the piece, or joins it to the partition's last piece.
+// enterHistory moves the earliest retained records into the history, as a new piece or as a part of the last piece.
 func (t *topicState) enterHistory(p *partition, piece stored.Piece, now int64) {
 	h := t.history
 	if h.isPeriodOver(piece.Bytes, now) {
@@ -126,6 +134,11 @@ func (t *topicState) enterHistory(p *partition, piece stored.Piece, now int64) {
 	}
 	h.Period.Bytes += piece.Bytes
 	t.countHistory(piece.Bytes)
+	t.count(-int(piece.Bytes))
+	p.retainedBytes -= piece.Bytes
+	if p.open > 0 || t.replicated.hasLevel(replayLevel) {
+		p.open += piece.End - p.earliest()
+	}
 	piece.Entered = now
 	piece.Period = h.Period.Number
 	if n := len(p.pieces); n > 0 && (p.pieces[n-1].Period == piece.Period || t.replicated.isDiskFull()) {
@@ -146,32 +159,4 @@ func (t *topicState) enterHistory(p *partition, piece stored.Piece, now int64) {
 func (h *history) isPeriodOver(bytes, now int64) bool {
 	return h.Period.Bytes+bytes > stored.MaxPeriodBytes(h.bytes) ||
 		h.Duration != 0 && now > h.Period.Began+h.Duration/stored.PeriodsPerHistory
-}
-
-// HasHistory reports whether the partition has a record in the history.
-func (v View) HasHistory(partition int) bool { return len(v.topic.partitions[partition].pieces) > 0 }
-
-// HistoryCutAt returns when a full disk or broker has last dropped records that the history would still have, or the
-// zero time.
-func (v View) HistoryCutAt() time.Time {
-	h := v.topic.history
-	if h == nil || h.CutAt == 0 || h.Duration != 0 && v.topic.broker.callTime() > h.CutAt+h.Duration {
-		return time.Time{}
-	}
-	return time.UnixMilli(h.CutAt)
-}
-
-// History sums up the topic's history (EX-48).
-func (v View) History() base.History {
-	t := v.topic
-	limits := t.history.retention()
-	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes}
-	if t.history != nil {
-		sum.Bytes = t.history.bytes
-	}
-	for i := range t.partitions {
-		sum.Oldest = append(sum.Oldest, t.partitions[i].oldest())
-		sum.Records += t.partitions[i].earliest() - t.partitions[i].oldest()
-	}
-	return sum
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // trimHistory drops the pieces that exceed a limit and that no group needs (EX-45, EX-46).
@@ -17,8 +18,8 @@ func (t *topicState) trimHistory(now int64) {
 	} else { // only this copy may have seen a later time, and found that a group needed the piece
 		t.scheduleHistoryEnd(h.firstEnd)
 	}
-	for !h.HasLimit() || h.MaxBytes != 0 && h.bytes > h.MaxBytes {
-		p := t.nextToDrop()
+	for t.isHistoryTooLarge() {
+		p := t.nextToDrop(h.HasLimit())
 		if p == nil {
 			return
 		}
@@ -27,8 +28,16 @@ func (t *topicState) trimHistory(now int64) {
 	}
 }
 
+func (t *topicState) isHistoryTooLarge() bool {
+	h := t.history
+	if h.MaxBytes == 0 {
+		return !h.HasLimit()
+	}
+	return h.bytes > h.MaxBytes && h.bytes-t.unsettledBytes() > h.MaxBytes // the first test only saves time
+}
+
 // dropOldPieces drops the pieces whose time is over, and makes sure that it is called again in time. If a group needs
-// such a piece, the call that moves the group drops it.
+// such a piece, firstEnd stays in the past, so the call that moves the group comes here again.
 func (t *topicState) dropOldPieces(now int64) {
 	h := t.history
 	h.firstEnd = base.Never
@@ -38,31 +47,55 @@ func (t *topicState) dropOldPieces(now int64) {
 	next := int64(base.Never)
 	for i := range t.partitions {
 		p := &t.partitions[i]
-		for _, piece := range p.pieces {
-			end := piece.Entered + 1 + h.Duration // the time is rounded down
-			if end <= now && piece.End <= p.firstCommitted() {
-				p.dropPiece()
-				h.CutAt = 0
-				continue
-			}
-			h.firstEnd = min(h.firstEnd, end)
-			if end > now {
-				next = min(next, end)
-			}
-			break
+		for range p.expiredPieces(now) {
+			p.dropPiece()
+			h.CutAt = 0
+		}
+		if len(p.pieces) == 0 {
+			continue
+		}
+		end := h.endOf(&p.pieces[0])
+		h.firstEnd = min(h.firstEnd, end)
+		if end > now {
+			next = min(next, end)
 		}
 	}
 	t.scheduleHistoryEnd(next)
 }
 
+// endOf returns when the time of the piece is over. The history must have a Duration.
+func (h *history) endOf(piece *stored.Piece) int64 {
+	return piece.Entered + 1 + h.Duration // the time is rounded down
+}
+
+// expiredPieces returns the number of the first pieces whose time is over, and that no group needs.
+func (p *partition) expiredPieces(now int64) (n int) {
+	for ; n < len(p.pieces); n++ {
+		piece := &p.pieces[n]
+		if p.topic.history.endOf(piece) > now || piece.End > min(p.firstOpen(), p.firstCommitted()) {
+			break
+		}
+	}
+	return n
+}
+
+// dropExpired precedes a call that may move a group into the history. In memory, the timer may be late; a replicated
+// broker has called Expire.
+func (t *topicState) dropExpired() {
+	if t.history != nil && t.replicated == nil {
+		t.dropOldPieces(t.broker.now())
+	}
+}
+
 // nextToDrop returns the partition whose first piece has entered first, of the pieces that no group needs, or nil.
-func (t *topicState) nextToDrop() (first *partition) {
+// With onlySettled, it also spares the pieces that have unsettled records.
+func (t *topicState) nextToDrop(onlySettled bool) (first *partition) {
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		if len(p.pieces) == 0 || first != nil && first.pieces[0].Period <= p.pieces[0].Period {
 			continue
 		}
-		if p.pieces[0].End <= p.firstCommitted() {
+		if end := p.pieces[0].End; end <= p.firstCommitted() && (!onlySettled || end <= p.settledEnd()) {
 			first = p
 		}
 	}
@@ -130,7 +163,7 @@ func dropFromLargest(topics iter.Seq[*topicState]) int64 {
 	var chosen *partition
 	for t := range topics {
 		if chosen == nil || t.hasLargerHistory(chosen.topic) {
-			chosen = cmp.Or(t.nextToDrop(), chosen)
+			chosen = cmp.Or(t.nextToDrop(false), chosen)
 		}
 	}
 	if chosen == nil {

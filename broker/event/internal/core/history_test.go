@@ -182,7 +182,9 @@ func TestFullError_SaysWhyTheFirstGroupIsBehind(t *testing.T) {
 	reason := func() string { return r.topic.fullError(1, "no room").Error() }
 	assert.Regexp(t, `group "g" has not acknowledged offset 1 of partition 1$`, reason())
 	r.seekTo(1, 0)
-	assert.Contains(t, reason(), "because it replays the history")
+	assert.Contains(t, reason(), `group "last"`, "the history has room for the replay")
+	r.retain("t", base.Retention{MaxBytes: kib})
+	assert.Contains(t, reason(), "because it replays the history, and has used up the history's max_bytes")
 	r.call(1, func() { block.Must(r.Broker.SetPaused("t", "g", true)) })
 	assert.Contains(t, reason(), "because it is paused")
 }

@@ -45,7 +45,9 @@ func (b *Broker) verifyBudget() error {
 	var records, deadLetters int
 	var ids, histories int64
 	for _, t := range b.topics.all() {
-		histories += View{t}.History().Bytes
+		for _, p := range t.partitions {
+			histories += bytesOf(p.pieces)
+		}
 		ids += t.ids.count()
 		for i := range t.partitions {
 			for offset := t.partitions[i].earliest(); offset < t.partitions[i].end(); offset++ {
@@ -115,16 +117,38 @@ func (t *topicState) verifyHistory() error {
 			var bytes, latest int64
 			for ; offset < p.End; offset++ {
 				bytes += int64(t.partitions[i].record(offset).Size())
-				latest = max(latest, t.partitions[i].record(offset).Time())
+				latest = max(latest, t.partitions[i].record(offset).Arrival())
 			}
 			if bytes == 0 || bytes != p.Bytes || latest > p.Latest || p.Period > t.history.Period.Number {
 				return fmt.Errorf("partition %d: piece %+v has %d bytes, and the latest time %d", i, p, bytes, latest)
 			}
 			all += bytes
 		}
+		if err := t.partitions[i].verifyCounts(); err != nil {
+			return fmt.Errorf("partition %d: %w", i, err)
+		}
 	}
 	if all != t.history.bytes {
 		return fmt.Errorf("the history has %d bytes, but %d are counted", all, t.history.bytes)
+	}
+	return nil
+}
+
+// verifyCounts is for a topic with a history.
+func (p *partition) verifyCounts() error {
+	var bytes int64
+	for offset := p.earliest(); offset < p.end(); offset++ {
+		bytes += int64(p.record(offset).Size())
+	}
+	if bytes != p.retainedBytes {
+		return fmt.Errorf("it retains %d bytes, but %d are counted", bytes, p.retainedBytes)
+	}
+	if p.open < 0 || p.firstOpen() < p.oldest() {
+		return fmt.Errorf("%d of %d records of its history are open", p.open, p.earliest()-p.oldest())
+	}
+	isNeeded := func(g *group) bool { return p.topic.describeGroup(g).Partitions[p.index].Committed <= p.firstOpen() }
+	if p.open > 0 && !slices.ContainsFunc(p.topic.sortedGroups(), isNeeded) {
+		return fmt.Errorf("offset %d is open, but all groups have settled it", p.firstOpen())
 	}
 	return nil
 }
@@ -284,8 +308,8 @@ func (g *group) verifyHandOvers() error {
 // verifyPartition compares the counts of groups with the groups' committed offsets.
 func (t *topicState) verifyPartition(i int) error {
 	p := &t.partitions[i]
-	if t.partitions[i].retained() > t.capacity {
-		return fmt.Errorf("%d records with a capacity of %d", t.partitions[i].retained(), t.capacity)
+	if p.retained() > t.capacity && !t.wasReplayed {
+		return fmt.Errorf("%d records with a capacity of %d", p.retained(), t.capacity)
 	}
 	counts := map[int64]int32{} // offset => number of groups
 	atEnd := map[*group]bool{}

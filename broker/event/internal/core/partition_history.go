@@ -1,6 +1,9 @@
 package core
 
 import (
+	"slices"
+	"sort"
+
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
@@ -17,6 +20,7 @@ func (p *partition) nextPiece(passed int64) stored.Piece {
 		q := p.onDisk
 		if q.Freed == 0 { // this reads only if the history was opened within a block, and without a budget
 			q.Freed = stored.BytesBefore(t.useBlocks(p.index, 0), q, t.name, p.index)
+			p.retainedBytes -= int64(q.Freed)
 		}
 		span := q.SpanOf(offset)
 		isWorthSkipping := span.First == offset && span.Count > 1 && stored.MaxPeriodBytes(t.history.bytes) > 0
@@ -25,7 +29,7 @@ func (p *partition) nextPiece(passed int64) stored.Piece {
 		}
 	}
 	record := p.read(offset)
-	return stored.Piece{End: offset + 1, Bytes: int64(record.Size()), Latest: record.Time()}
+	return stored.Piece{End: offset + 1, Bytes: int64(record.Size()), Latest: record.Arrival()}
 }
 
 // retainedBytesOf counts the retained records in the block of the earliest one, without reading it.
@@ -38,10 +42,7 @@ func (p *partition) retainedBytesOf(span *block.Span) int64 {
 	for i := 0; i < len(q.Blocks) && q.Blocks[i].First <= span.First; i++ {
 		bytes += int64(stored.BytesOf(&q.Blocks[i]))
 	}
-	for _, piece := range p.pieces {
-		bytes -= piece.Bytes
-	}
-	return bytes
+	return bytes - bytesOf(p.pieces)
 }
 
 // forgetFreed precedes a new history. Without a budget, [block.Queue.Freed] is out of date; nextPiece counts it anew.
@@ -49,6 +50,44 @@ func (p *partition) forgetFreed() {
 	if p.onDisk != nil && p.topic.budget == nil {
 		p.onDisk.Freed = 0
 	}
+}
+
+// countRetained sets retainedBytes if the topic has a history. It reads no block.
+func (p *partition) countRetained() {
+	if p.topic.history == nil {
+		return
+	}
+	var bytes int
+	for offset := p.log.Base(); offset < p.end(); offset++ {
+		bytes += p.log.At(offset).content().Size()
+	}
+	if q := p.onDisk; q != nil {
+		for i := range q.Blocks {
+			bytes += stored.BytesOf(&q.Blocks[i])
+		}
+		bytes -= q.Freed
+	}
+	p.retainedBytes = int64(bytes) - bytesOf(p.pieces)
+}
+
+func bytesOf(pieces []stored.Piece) (bytes int64) {
+	for i := range pieces {
+		bytes += pieces[i].Bytes
+	}
+	return bytes
+}
+
+// pieceAt returns the index of the piece that has the offset. It returns the number of pieces for a later offset.
+func (p *partition) pieceAt(offset int64) int {
+	return sort.Search(len(p.pieces), func(i int) bool { return p.pieces[i].End > offset })
+}
+
+// startOf returns the offset at which the piece with this index begins, or at which the next piece would.
+func (p *partition) startOf(piece int) int64 {
+	if piece == 0 {
+		return p.oldest()
+	}
+	return p.pieces[piece-1].End
 }
 
 // dropPiece removes the first piece and its records, without reading them. It returns their bytes.
@@ -70,37 +109,56 @@ func (p *partition) dropPiece() int64 {
 		p.log.TrimFront()
 		p.log.Shrink()
 	}
+	p.open = min(p.open, p.earliest()-p.oldest())
 	p.topic.countHistory(-piece.Bytes)
 	return piece.Bytes
 }
 
-// offsetAt returns the offset of the first record whose time is at least the start, or the end. It reads only the
-// blocks and the pieces that may have such a record.
-func (p *partition) offsetAt(start int64) int64 {
-	switch {
-	case start == 0:
+// offsetAt returns the offset that the start stands for (EX-47). It reads only the blocks and the pieces that may have
+// that record.
+func (p *partition) offsetAt(at int64) int64 {
+	switch at {
+	case 0:
 		return p.oldest()
-	case start == base.End:
+	case base.End:
 		return p.end()
-	case p.onDisk != nil:
-		blocks := p.topic.useBlocks(p.index, 0)
-		if offset, found := stored.FindTime(blocks, p.onDisk, p.topic.name, p.index, start); found {
+	}
+	start := stored.Start{Time: at, UntimedFrom: p.untimedFrom(at)}
+	if p.onDisk != nil {
+		if offset, found := start.Find(p.topic.useBlocks(p.index, 0), p.onDisk, p.topic.name, p.index); found {
 			return offset
 		}
 	}
 	offset := p.log.Base()
 	isFoundBefore := func(limit int64) bool {
-		for offset < limit && p.log.At(offset).content().Time() < start {
+		for offset < limit && !start.Selects(p.log.At(offset).content(), offset) {
 			offset++
 		}
 		return offset < limit
 	}
-	for _, piece := range p.pieces {
-		if piece.Latest >= start && isFoundBefore(piece.End) {
+	for i := range p.pieces {
+		if start.MaySelect(&p.pieces[i]) && isFoundBefore(p.pieces[i].End) {
 			return offset
 		}
-		offset = max(offset, piece.End)
+		offset = max(offset, p.pieces[i].End)
 	}
 	isFoundBefore(p.end())
 	return offset
+}
+
+// untimedFrom returns the offset of the first record that may have been published at this time or later.
+//
+// Publish stores no time, because reading the clock would cost as much as the rest of the call. But a record that was
+// settled before the time was also published before it.
+func (p *partition) untimedFrom(at int64) int64 {
+	t := p.topic
+	at = t.broker.onOwnClock(at)
+	if !t.replicated.hasLevel(replayLevel) || at > t.broker.callTime() {
+		return p.end()
+	}
+	later := slices.IndexFunc(p.pieces, func(piece stored.Piece) bool { return piece.Entered >= at })
+	if later < 0 {
+		return p.firstOpen()
+	}
+	return min(p.startOf(later), p.firstOpen())
 }

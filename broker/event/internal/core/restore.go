@@ -57,7 +57,9 @@ func (r *Replicated) Recount(file *stored.File) {
 // useLogBlocks gives each partition its records on the disk. logs is nil if the topic has none.
 func (t *topicState) useLogBlocks(logs []block.Queue) {
 	for i := range logs {
-		t.partitions[i].onDisk = &logs[i]
+		p := &t.partitions[i]
+		p.onDisk = &logs[i]
+		p.countRetained()
 	}
 }
 
@@ -121,6 +123,7 @@ func (t *topicState) restore(saved stored.Topic) {
 				t.count(record.Size())
 			}
 		}
+		t.partitions[i].countRetained()
 	}
 	for name, group := range saved.Groups {
 		g := t.restoreGroup(name, group)
@@ -190,6 +193,8 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 	g.inFlight = saved.InFlight
 	g.quarantined = saved.Quarantined
 	g.pausedSince = saved.PausedSince
+	g.replaying = saved.Replaying & (base.AllPartitions >> (base.MaxPartitions - len(t.partitions)))
+	t.wasReplayed = t.wasReplayed || g.replaying != 0
 	g.deliveries = restoreDeliveries(&saved)
 	for member, partitions := range saved.Kept {
 		for _, i := range base.Partitions(partitions) {

@@ -17,6 +17,7 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, e
 	if err := t.checkPosition(partition, offset); err != nil {
 		return false, err
 	}
+	t.dropExpired()
 	end := t.partitions[partition].end()
 	if err := broker.CheckRange("offset", int(offset), int(t.partitions[partition].oldest()), int(end)); err != nil || g == nil {
 		return false, err
@@ -36,10 +37,12 @@ func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Orde
 		return false, err
 	}
 	defer t.mu.Unlock()
+	t.dropExpired()
 	g, err := t.ensureGroup(group, order)
 	if existing != nil {
 		return false, err
 	}
+	g.replaying = 0 // only the start decides
 	t.seek(g, t.findStart(start)...)
 	t.finish(g)
 	return true, nil
@@ -55,6 +58,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 		return 0, err
 	}
 	defer t.mu.Unlock()
+	t.dropExpired()
 	to := t.findStart(start)
 	for i, p := range t.describeGroup(g).Partitions {
 		if err := t.checkRewind(g, p.Committed, to[i]); err != nil && start != base.End {
@@ -93,6 +97,7 @@ func (t *topicState) seek(g *group, to ...base.Position) {
 	for _, p := range to {
 		t.move(g, &t.partitions[p.Partition], p.Offset)
 	}
+	t.closeAllSettled()
 	for _, p := range to {
 		t.partitions[p.Partition].trim()
 		g.quarantined &^= base.Bit(p.Partition) // only now, so that trim reads no damaged block

@@ -87,8 +87,9 @@ func (t *topicState) snapshotHistory() *stored.History {
 		return nil
 	}
 	copied := t.history.History
-	for _, p := range t.partitions {
+	for i, p := range t.partitions {
 		copied.Partitions = append(copied.Partitions, append([]stored.Piece(nil), p.pieces...))
+		setAt(&copied.Open, len(t.partitions), i, p.open)
 	}
 	return &copied
 }
@@ -129,6 +130,7 @@ func (g *group) snapshot() stored.Group {
 		SuspectLetters: d.suspectRedeliveries,
 		Quarantined:    g.quarantined,
 		PausedSince:    g.pausedSince,
+		Replaying:      g.replaying,
 	}
 	copied.Claims.Members = maps.Clone(g.claims.Members)
 	copied.Claims.Partitions = slices.Clone(g.claims.Partitions)

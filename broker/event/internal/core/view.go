@@ -43,6 +43,16 @@ func (v View) Close() { v.topic.mu.Unlock() }
 // Capacity returns the number of records that a partition can hold.
 func (v View) Capacity() int { return v.topic.capacity }
 
+// Full counts the partitions that have reached their capacity.
+func (v View) Full() (n int) {
+	for i := range v.topic.partitions {
+		if v.topic.isAtCapacity(i) {
+			n++
+		}
+	}
+	return n
+}
+
 // Blocked counts the partitions that refuse records for another cause than their capacity.
 func (v View) Blocked() (b base.Blocked) {
 	t := v.topic
@@ -50,7 +60,7 @@ func (v View) Blocked() (b base.Blocked) {
 	unreserved := t.roomFor(nil)
 	for i := range t.partitions {
 		switch {
-		case t.partitions[i].retained() >= t.capacity:
+		case t.isAtCapacity(i):
 		case !free.fitsOne(i):
 			b.ByBytes++
 		case !unreserved.fitsOne(i):
@@ -76,10 +86,10 @@ func (v View) Group(name string) (GroupView, bool) {
 
 // Records yields the partition's records from the offset on, with its history.
 func (v View) Records(partition int, from int64) iter.Seq[base.ConsumerRecord] {
-	t := v.topic
+	p := &v.topic.partitions[partition]
 	return func(yield func(base.ConsumerRecord) bool) {
-		for offset := max(from, t.partitions[partition].oldest()); offset < t.partitions[partition].end(); offset++ {
-			if !yield(t.consumerRecord(partition, offset, t.partitions[partition].record(offset))) {
+		for offset := max(from, p.startOf(v.firstShown(p))); offset < p.end(); offset++ {
+			if !yield(v.topic.consumerRecord(partition, offset, p.record(offset))) {
 				return
 			}
 		}

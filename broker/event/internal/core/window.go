@@ -43,6 +43,9 @@ type window struct {
 	redeliveries   int   // number of entries that are redeliveries
 	last           int64 // number of the last entry
 	replays        int64 // the records below this offset have come from the history
+
+	first      int64 // the last result of firstInWindow
+	firstHolds bool  // that record is still in the window
 }
 
 // An entry is a head, or a redelivery that waits behind a head. Of the stored names, Letter says that it is a
@@ -100,6 +103,26 @@ func (t *topicState) entryRecord(e *entry) stored.Record {
 	return e.record
 }
 
+// firstInWindow returns the lowest offset of the window's records, without redeliveries, or [base.Never].
+func (t *topicState) firstInWindow(w *window) int64 {
+	if w.records == 0 {
+		return base.Never
+	}
+	if w.firstHolds {
+		return w.first
+	}
+	w.first = base.Never
+	for _, e := range w.entries {
+		if !e.Letter {
+			w.first = min(w.first, e.Offset)
+		} else if e.backlog.len() > 0 {
+			w.first = min(w.first, t.heldBackAt(e, 0).Number)
+		}
+	}
+	w.firstHolds = true
+	return w.first
+}
+
 // sorted returns the entries in the order in which they came.
 func (w *window) sorted() []*entry {
 	return slices.SortedFunc(slices.Values(w.entries), func(a, b *entry) int { return cmp.Compare(a.Number, b.Number) })
@@ -153,6 +176,10 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 		g.deliveries.progress[partition].deadLetters++ // it keeps its place among the dead letters
 		w.redeliveries++
 	} else {
+		if w.records == 0 { // commit may ask for it before the record has an entry
+			w.first = e.Offset
+			w.firstHolds = true
+		}
 		w.records++
 		w.bytes += e.Size
 		t.count(e.Size)
@@ -217,6 +244,7 @@ func (t *topicState) removeHead(g *group, e *entry) bool {
 		g.deliveries.progress[e.partition].deadLetters--
 		t.countDeadLetters(-e.Size)
 	} else {
+		w.firstHolds = w.firstHolds && e.Offset != w.first
 		w.records--
 		w.bytes -= e.Size
 		t.count(-e.Size)

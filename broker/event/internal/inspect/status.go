@@ -55,6 +55,7 @@ func topicStatus(v core.View) base.TopicStatus {
 	s := base.TopicStatus{
 		Partitions: len(description.Partitions),
 		Capacity:   v.Capacity(),
+		Full:       v.Full(),
 		Delayed:    details.Delayed,
 		NextDue:    details.NextDue,
 		Blocked:    v.Blocked(),
@@ -65,9 +66,6 @@ func topicStatus(v core.View) base.TopicStatus {
 	for _, p := range description.Partitions {
 		s.Retained += p.Retained
 		s.Sent += p.Next
-		if p.Retained >= s.Capacity {
-			s.Full++
-		}
 	}
 	for i := range description.Groups {
 		g, _ := v.Group(description.Groups[i].Name)
@@ -80,9 +78,7 @@ func topicStatus(v core.View) base.TopicStatus {
 func history(v core.View) base.History {
 	h := v.History()
 	for i := range h.Oldest {
-		if v.HasHistory(i) {
-			h.Since = earlier(h.Since, oldestTime(v, i))
-		}
+		h.Since = earlier(h.Since, firstArrival(v, i))
 	}
 	return h
 }
@@ -133,13 +129,10 @@ func firstTime(g core.GroupView, partition int, committed int64) (_ time.Time, i
 	return g.First(partition, committed).Time(), true
 }
 
-// oldestTime returns the time of the partition's first record. Like firstTime, it does not fail.
-func oldestTime(v core.View, partition int) (at time.Time) {
+// firstArrival is [core.View.FirstArrival]. Like firstTime, it does not fail.
+func firstArrival(v core.View, partition int) time.Time {
 	defer remote.CatchBlockError(new(error))
-	for record := range v.Records(partition, 0) {
-		return record.Time()
-	}
-	return at
+	return v.FirstArrival(partition)
 }
 
 // earlier returns the earlier of two times. It ignores a zero time.

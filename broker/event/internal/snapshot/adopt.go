@@ -292,9 +292,7 @@ func resetEntry(e *stored.Entry) {
 	e.State.Size = e.Record.Size()
 }
 
-func isMalformed(r stored.Record) bool {
-	return r.Attributes < 0 || int(r.Attributes) > len(r.Text) || !base.ValidAttributes(r.Frame())
-}
+func isMalformed(r stored.Record) bool { return !r.IsValid() }
 
 func validCause(c stored.Cause) bool {
 	return isReason(c.Reason) && areCounts(c.Time) && (c.Member == "" || anyName.CheckName("member", c.Member) == nil)

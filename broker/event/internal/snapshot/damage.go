@@ -192,6 +192,10 @@ func (s *salvager) movePieces(partition int, first int64, move offsetMove) {
 	if s.topic.History == nil {
 		return
 	}
+	if open := s.open(partition); open > 0 {
+		end := s.earliest(partition)
+		s.topic.History.Open[partition] = move.newOffset(end) - move.newOffset(end-open)
+	}
 	var left []stored.Piece
 	for _, p := range s.pieces(partition) {
 		oldCount := p.End - first

@@ -10,7 +10,9 @@ import (
 // validHistory validates all but the pieces.
 func validHistory(h *stored.History, partitions int) bool {
 	return len(h.Partitions) == partitions &&
-		areCounts(h.Duration, h.Period.Number, h.Period.Began, h.Period.Bytes) &&
+		(len(h.Open) == 0 || len(h.Open) == partitions) &&
+		areCounts(h.Open...) &&
+		areCounts(h.Duration, h.Period.Number, h.Period.Began, h.Period.Bytes, h.CutAt) &&
 		h.Duration <= base.MaxDelay.Milliseconds() &&
 		h.MaxBytes >= 0
 }
@@ -28,13 +30,13 @@ func (r *topicReader) validPieces(partition int) bool {
 		first = p.End
 		period = p.Period
 	}
-	return first <= r.end(partition)
+	return first <= r.end(partition) && r.open(partition) <= first-r.first(partition)
 }
 
 // addToPiece counts the size and the time of a record.
 func addToPiece(p *stored.Piece, record stored.Record) {
 	p.Bytes += int64(record.Size())
-	p.Latest = max(p.Latest, record.Time())
+	p.Latest = max(p.Latest, record.Arrival())
 }
 
 // unlessUnused returns nil for a history without limits and records.

@@ -25,7 +25,7 @@ import (
 // scanLog reads the records of a log, and returns their blocks.
 func scanLog(in remote.Input, first int64, count int) block.Queue {
 	start := in.Position()
-	w := &block.Writer{Rank: stored.ItemTime, To: blockSink{pieceBytes, func(content []byte) remote.Block {
+	w := &block.Writer{Describe: stored.DescribeRecord, To: blockSink{pieceBytes, func(content []byte) remote.Block {
 		piece := remote.Block{Offset: start, Size: in.Position() - start, Sum: uint64(crc32.ChecksumIEEE(content))}
 		start += piece.Size
 		return piece
@@ -53,7 +53,7 @@ func appendItem(dst []byte, from codec.Reader) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if length > int64(base.MaxRecordSize(&broker.Limits{MaxPayload: broker.MaxMaxPayload})) {
+	if length > int64(base.MaxRecordSize(&broker.Limits{MaxPayload: broker.MaxMaxPayload}))+stored.DueBytes {
 		return nil, malformed("record")
 	}
 	dst = append(dst, make([]byte, max(length, 0))...)
@@ -64,10 +64,10 @@ func appendItem(dst []byte, from codec.Reader) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if size < 0 || size > int64(len(dst)-text) || !base.ValidAttributes(base.Attributes(dst[len(dst)-int(size):])) {
+	stored.Record{Attributes: int32(size)}.AppendItem(dst[:item]) // overwrites only what comes before the text
+	if size != int64(int32(size)) || !stored.RecordIn(dst[item:]).IsValid() {
 		return nil, malformed("record")
 	}
-	stored.Record{Attributes: int32(size)}.AppendItem(dst[:item]) // overwrites only what comes before the text
 	return dst, nil
 }
 

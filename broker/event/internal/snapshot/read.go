@@ -102,6 +102,14 @@ func (r *topicReader) pieces(partition int) []stored.Piece {
 	return r.topic.History.Partitions[partition]
 }
 
+// open returns the number of the partition's open records (EX-49).
+func (r *topicReader) open(partition int) int64 {
+	if h := r.topic.History; h != nil && len(h.Open) > 0 {
+		return h.Open[partition]
+	}
+	return 0
+}
+
 // record returns a record of the partition's log.
 func (r *topicReader) record(partition int, offset int64) stored.Record {
 	if p := &r.topic.Partitions[partition]; offset >= p.Base {

@@ -112,7 +112,7 @@ type position struct {
 // A movedRecord is a record of a log, or an older record of which a window or a dead letter has a copy.
 type movedRecord struct {
 	from         position
-	time         int64 // the latest time of the old partition's records up to this record
+	time         int64 // the latest arrival of the old partition's records up to this record
 	readByOwners int32 // number of groups ordered by partition that have settled it
 	readByKey    int32 // number of groups ordered by key that have settled it, or have it in a window
 	isFailing    bool  // a group ordered by partition counts its failed attempts
@@ -174,7 +174,7 @@ func (m *topicMove) run() (stored.Topic, error) {
 			t.Arrivals = append(t.Arrivals, m.newArrivals(i))
 		}
 	}
-	t.History = m.newHistory(t.Partitions, earliest)
+	t.History = m.newHistory(&t, earliest)
 	return t, nil
 }
 
@@ -205,7 +205,7 @@ func (m *topicMove) listRecords(ids map[stored.IDHash]position) {
 	for i, p := range m.source.topic.Partitions {
 		var latest int64
 		for k, record := range p.Records {
-			latest = max(latest, record.Time())
+			latest = max(latest, record.Arrival())
 			m.list(position{i, p.Base + int64(k)}, record.Frame().Key(), latest)
 		}
 	}

@@ -61,6 +61,9 @@ func (m *topicMove) moveGroup(name string) (stored.Group, error) {
 	g := &groupMove{topicMove: m, name: name, old: m.source.topic.Groups[name]}
 	g.new = stored.Group{Places: make([]stored.Progress, len(m.lists)), Causes: g.old.Causes, Tally: g.old.Tally}
 	g.new.PausedSince = g.old.PausedSince
+	if g.old.Replaying != 0 { // the core ends the replay of a partition that the group has finished
+		g.new.Replaying = base.AllPartitions >> (base.MaxPartitions - len(m.lists))
+	}
 	for i, list := range m.lists {
 		end := len(list)
 		for end > 0 && !g.hasRead(&g.old, list[end-1].from) {

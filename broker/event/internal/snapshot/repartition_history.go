@@ -1,8 +1,10 @@
 package snapshot
 
 import (
+	"slices"
 	"sort"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -54,18 +56,46 @@ func (m *topicMove) historyBounds(partition, passed int) (first, end int) {
 	return first, end
 }
 
-// newHistory returns the history of the new logs, whose retained records begin at these offsets.
-func (m *topicMove) newHistory(logs []stored.Partition, earliest []int64) *stored.History {
+// newHistory returns the history of the new topic, whose retained records begin at these offsets.
+func (m *topicMove) newHistory(t *stored.Topic, earliest []int64) *stored.History {
 	if m.source.topic.History == nil {
 		return nil
 	}
 	h := *m.source.topic.History
 	maxBytes := stored.MaxPeriodBytes(h.Size())
-	h.Partitions = make([][]stored.Piece, len(logs))
-	for i, log := range logs {
+	h.Partitions = make([][]stored.Piece, len(t.Partitions))
+	h.Open = make([]int64, len(t.Partitions))
+	unsettled := firstUnsettled(t)
+	for i, log := range t.Partitions {
 		h.Partitions[i] = m.newPieces(i, log.Base, earliest[i], maxBytes)
+		first := max(unsettled[i], log.Base)
+		for first < earliest[i] && m.wasSettled(m.lists[i][first-m.starts[i]].from) { // a replay opens no record
+			first++
+		}
+		h.Open[i] = max(earliest[i]-first, 0)
 	}
 	return unlessUnused(&h)
+}
+
+// wasSettled reports whether a record is before the open and the retained records of its old partition (EX-49).
+func (m *topicMove) wasSettled(at position) bool {
+	return at.offset < m.source.earliest(at.partition)-m.source.open(at.partition)
+}
+
+// firstUnsettled returns for each partition the lowest offset that a group has yet to settle, or [base.Never].
+func firstUnsettled(t *stored.Topic) []int64 {
+	first := slices.Repeat([]int64{base.Never}, len(t.Partitions))
+	for _, g := range t.Groups {
+		for i := range first {
+			first[i] = min(first[i], g.Places[i].Committed)
+		}
+		for _, r := range windowRecords(&g) {
+			if !r.State.Letter {
+				first[r.from.partition] = min(first[r.from.partition], r.from.offset)
+			}
+		}
+	}
+	return first
 }
 
 // newPieces returns the pieces for these offsets of a new partition. No record gets older than it was.

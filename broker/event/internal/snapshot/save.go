@@ -65,8 +65,8 @@ func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level c
 
 // writeLogs returns the blocks of each partition, or nil if all partitions are empty.
 func writeLogs(partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer) []block.Queue {
-	w.Rank = stored.ItemTime
-	defer func() { w.Rank = nil }()
+	w.Describe = stored.DescribeRecord
+	defer func() { w.Describe = nil }()
 	var logs []block.Queue
 	for i, p := range partitions {
 		log := old.Log(i)

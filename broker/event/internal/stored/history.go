@@ -11,6 +11,8 @@ type History struct {
 	// CutAt is when a full disk or broker has last dropped records, in milliseconds since 1970. It is 0 again when the
 	// history reaches one of its own limits.
 	CutAt int64 `level:"6"`
+	// Open has for each partition the number of its last records that are open (EX-49). It is empty if none is.
+	Open []int64 `level:"6"`
 }
 
 // HasLimit reports whether the history keeps more than the records that a group needs. h may be nil.
@@ -31,8 +33,8 @@ func (h *History) Size() (bytes int64) {
 type Piece struct {
 	End     int64 // offset after its last record; for the last piece, that is the earliest retained offset
 	Bytes   int64 // that its records count (OP-03); they are not in [TopicBlocks.Bytes]
-	Latest  int64 // none of its records has a later time; the highest number if the times are unknown
-	Entered int64 // when its last record entered the history, in milliseconds since 1970
+	Latest  int64 // none of its records has a later arrival; the highest number if that is unknown
+	Entered int64 // when its last record entered the history or stopped being open, in milliseconds since 1970
 	Period  int64 // the number of its period; the lowest is dropped first
 }
 

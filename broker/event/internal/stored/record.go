@@ -2,6 +2,7 @@ package stored
 
 import (
 	"encoding/binary"
+	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -12,16 +13,21 @@ import (
 // A Record is the content of a record. Its payload and its attributes share a string, so that a record without
 // attributes takes no memory for them.
 //
-// In a block, it is the 32-bit length of its attributes, and its text.
+// From level 6 on, a record that was delayed ends with the time at which it was due. That time has [DueBytes], and
+// attributes have whole words, so the length shows whether it is there. No user sees it, and no limit counts it.
+//
+// In a block, a record is Attributes in 32 bits, and Text.
 type Record struct {
-	Text       string // the payload, and then the attributes
-	Attributes int32  // length of the attributes
+	Text       string // the payload, the attributes, and perhaps the due time
+	Attributes int32  // length of all after the payload
 }
 
 const (
 	lengthBytes = 4 // in a block, of the length of the attributes
 	numberBytes = 8 // in a block, of an offset, a time or another number
 
+	// DueBytes is the length of the due time of a published record. It suffices for the year 9999.
+	DueBytes = 6
 	// RecordItemOverhead is the number of bytes that a [Record] takes in a block beside its text.
 	RecordItemOverhead = lengthBytes + block.ItemOverhead
 	// MovedItemOverhead is the most bytes that a [Delayed] or [Numbered] record takes in a block beside its text.
@@ -36,20 +42,44 @@ func RecordOf(r *base.ConsumerRecord) Record {
 // Payload returns the first part of the text.
 func (r Record) Payload() string { return r.Text[:len(r.Text)-int(r.Attributes)] }
 
-// Frame returns the second part of the text.
+// Frame returns the attributes.
 func (r Record) Frame() base.Attributes {
-	return base.Attributes(r.Text[len(r.Text)-int(r.Attributes):])
+	return base.Attributes(r.Text[len(r.Text)-int(r.Attributes) : len(r.Text)-r.dueLength()])
+}
+
+func (r Record) dueLength() int { return int(r.Attributes & (numberBytes - 1)) }
+
+// IsValid reports whether a record from outside has the right form. The other methods rely on that.
+func (r Record) IsValid() bool {
+	hasValidDue := r.dueLength() == 0 || r.dueLength() == DueBytes && r.Attributes > DueBytes
+	return r.Attributes >= 0 && int(r.Attributes) <= len(r.Text) && hasValidDue && base.ValidAttributes(r.Frame())
 }
 
 // Size returns the number of bytes that the option MaxBytes counts for the record (OP-03).
-func (r Record) Size() int { return broker.RecordBytes + len(r.Text) }
+func (r Record) Size() int { return broker.RecordBytes + len(r.Text) - r.dueLength() }
 
-// Time returns the record's time in milliseconds since 1970, or 0 if it has no attributes.
-func (r Record) Time() int64 {
-	if r.Attributes == 0 {
+// Arrival returns the time by which a start selects the record (EX-47), in milliseconds since 1970: the later of its
+// time and its due time. It returns 0 if the record has no attributes.
+func (r Record) Arrival() int64 {
+	switch {
+	case r.Attributes == 0:
 		return 0
+	case r.dueLength() == 0:
+		return decodeNumber(string(r.Frame()))
 	}
-	return decodeNumber(string(r.Frame()))
+	var due [numberBytes]byte
+	copy(due[:], r.Text[len(r.Text)-DueBytes:])
+	return int64(binary.LittleEndian.Uint64(due[:]))
+}
+
+// WithDue returns a delayed record as it enters the log.
+func (r Record) WithDue(due int64) Record {
+	if due <= r.Arrival() {
+		return r
+	}
+	var number [numberBytes]byte
+	binary.LittleEndian.PutUint64(number[:], uint64(min(due, base.End)))
+	return Record{Text: r.Text + string(number[:DueBytes]), Attributes: r.Attributes + DueBytes}
 }
 
 // KeyHash returns the FNV-1a hash of the record's key, or 0 if it has no key. A window keeps only the hash,
@@ -72,13 +102,18 @@ func (r Record) AppendItem(dst []byte) []byte {
 	return append(dst, r.Text...)
 }
 
-// ItemTime is [Record.Time] for the result of [Record.AppendItem].
-func ItemTime(item []byte) int64 {
-	attributes := int(binary.LittleEndian.Uint32(item))
-	if attributes == 0 {
-		return 0
-	}
-	return int64(binary.LittleEndian.Uint64(item[len(item)-attributes:]))
+// RecordIn returns the record of an item that [Record.AppendItem] has made. It shares the item's memory.
+func RecordIn(item []byte) Record {
+	return decodeRecord(unsafe.String(unsafe.SliceData(item), len(item)))
+}
+
+// DescribeRecord is [block.Writer.Describe] for a log.
+func DescribeRecord(s *block.Span, item []byte) {
+	r := RecordIn(item)
+	isFirst := s.Bound == 0
+	s.Timed = (isFirst || s.Timed) && r.Attributes != 0
+	s.Bound = max(s.Bound, r.Arrival()+1)
+	s.Uncounted += r.dueLength()
 }
 
 func decodeRecord(item string) Record {
@@ -101,27 +136,10 @@ func withOffsets(err error, log *block.Queue, s *block.Span, topic string, parti
 		max(s.First, log.First), s.End()-1, partition, topic)
 }
 
-// FindTime returns the offset of the log's first record whose time is at least this time, and whether there is one. It
-// reads only the blocks that may have such a record, and fails like [ReadRecord].
-func FindTime(from remote.BlockReader, log *block.Queue, topic string, partition int, at int64) (int64, bool) {
-	for i := range log.Blocks {
-		s := &log.Blocks[i]
-		if s.Bound != 0 && s.Bound <= at {
-			continue
-		}
-		content, err := remote.ReadOnce(from, s.Block)
-		block.Must(content, withOffsets(err, log, s, topic, partition))
-		for offset := max(s.First, log.First); offset < s.End(); offset++ {
-			if decodeRecord(block.Item(content, s.Count, int(offset-s.First))).Time() >= at {
-				return offset, true
-			}
-		}
-	}
-	return 0, false
-}
-
 // BytesOf returns the sum of [Record.Size] for a block of a log, without reading it.
-func BytesOf(s *block.Span) int { return int(s.Size) + (broker.RecordBytes-RecordItemOverhead)*s.Count }
+func BytesOf(s *block.Span) int {
+	return int(s.Size) - s.Uncounted + (broker.RecordBytes-RecordItemOverhead)*s.Count
+}
 
 // BytesBefore returns the right value of [block.Queue.Freed] for a log. It fails like [ReadRecord].
 func BytesBefore(from remote.BlockReader, log *block.Queue, topic string, partition int) (bytes int) {

@@ -64,6 +64,8 @@ type Group struct {
 
 	Quarantined uint64 `level:"5"` // set of the partitions in which the group needs a damaged block
 	PausedSince int64  `level:"5"` // in milliseconds since 1970, or 0
+
+	Replaying uint64 `level:"6"` // set of the partitions that the group replays (EX-50)
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.

@@ -1,0 +1,56 @@
+package core
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// A view changes nothing, and a file or a cluster drops an expired piece only a moment later. So views skip the pieces
+// that the next change would drop (EX-46).
+
+// firstShown returns the index of the partition's first piece that has not expired.
+func (v View) firstShown(p *partition) (first int) {
+	h := v.topic.history
+	if len(p.pieces) == 0 || h.Duration == 0 {
+		return 0
+	}
+	return p.expiredPieces(v.topic.broker.callTime())
+}
+
+// History sums up the topic's history (EX-48). It leaves Since to [View.FirstArrival].
+func (v View) History() base.History {
+	t := v.topic
+	limits := t.history.retention()
+	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes, Bytes: -t.unsettledBytes()}
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		first := v.firstShown(p)
+		sum.Oldest = append(sum.Oldest, p.startOf(first))
+		sum.Records += p.settledEnd() - p.startOf(first)
+		sum.Bytes += bytesOf(p.pieces[first:])
+	}
+	return sum
+}
+
+// FirstArrival returns the arrival of the partition's first settled record in the history. It returns the zero time if
+// there is no such record, or if the record has no attributes.
+func (v View) FirstArrival(partition int) time.Time {
+	p := &v.topic.partitions[partition]
+	if offset := p.startOf(v.firstShown(p)); offset < p.settledEnd() {
+		if record := p.read(offset); record.Attributes != 0 {
+			return time.UnixMilli(record.Arrival())
+		}
+	}
+	return time.Time{}
+}
+
+// HistoryCutAt returns when a full disk or broker has last dropped records that the history would still have, or the
+// zero time.
+func (v View) HistoryCutAt() time.Time {
+	h := v.topic.history
+	if h == nil || h.CutAt == 0 || h.Duration != 0 && v.topic.broker.callTime() > h.CutAt+h.Duration {
+		return time.Time{}
+	}
+	return time.UnixMilli(h.CutAt)
+}

@@ -1,0 +1,94 @@
+package core
+
+import (
+	"math/bits"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// Reading the past must not stop the present. So the records that only replaying groups need count for the size of
+// the history, and not for the capacity (EX-50). They stay retained, because they are not settled: they keep their
+// ids, their time has not begun, and they count for the budget.
+
+// noteReplay follows each step that places a group in the partition.
+func (t *topicState) noteReplay(g *group, p *partition) {
+	offset := g.committed[p.index]
+	isInPast := offset < p.earliest() || p.end()-offset > int64(t.capacity)
+	if isInPast && t.history != nil && t.history.HasLimit() && t.replicated.hasLevel(replayLevel) {
+		g.replaying |= base.Bit(p.index)
+		t.wasReplayed = true
+	}
+}
+
+// isAtCapacity reports whether the partition has as many records as its capacity allows.
+func (t *topicState) isAtCapacity(partition int) bool {
+	p := &t.partitions[partition]
+	return p.retained() >= t.capacity && p.used(t.relieved()) >= t.capacity // the first test only saves time
+}
+
+// used returns the number of the records that count for the capacity. relieved is the result of that method.
+func (p *partition) used(relieved uint64) int {
+	mask := base.Bit(p.index)
+	if relieved&mask == 0 {
+		return p.retained()
+	}
+	first := p.end()
+	for _, g := range p.topic.groups {
+		if g.replaying&mask == 0 {
+			first = min(first, g.committed[p.index])
+		}
+	}
+	return int(p.end() - max(first, p.earliest()))
+}
+
+// relieved returns the partitions that a group replays, if the history has room for their records.
+func (t *topicState) relieved() uint64 {
+	h := t.history
+	if h == nil || !h.HasLimit() {
+		return 0
+	}
+	replayed, bytes := t.replayed()
+	if replayed == 0 || h.MaxBytes == 0 {
+		return replayed
+	}
+	excess := h.bytes + bytes - h.MaxBytes
+	for i := 0; excess >= 0 && i < len(t.partitions); i++ { // the history would drop these pieces for a new record
+		p := &t.partitions[i]
+		needed := p.firstCommitted()
+		for k := 0; excess >= 0 && k < len(p.pieces) && p.pieces[k].End <= needed; k++ {
+			excess -= p.pieces[k].Bytes
+		}
+	}
+	if excess >= 0 {
+		return 0
+	}
+	return replayed
+}
+
+// replayed returns the partitions that a group replays, and the bytes of their retained records.
+func (t *topicState) replayed() (partitions uint64, bytes int64) {
+	for _, g := range t.groups {
+		partitions |= g.replaying
+	}
+	for set := partitions; set != 0; set &= set - 1 {
+		bytes += t.partitions[bits.TrailingZeros64(set)].retainedBytes
+	}
+	return partitions, bytes
+}
+
+// giveWayToReplay precedes each new record of a topic with a history. If the record exceeds the capacity, the history
+// makes room for it.
+func (t *topicState) giveWayToReplay(to *partition) {
+	h := t.history
+	if to.retained() < t.capacity || h.MaxBytes == 0 {
+		return
+	}
+	replayed, bytes := t.replayed()
+	for replayed&base.Bit(to.index) != 0 && h.bytes+bytes >= h.MaxBytes {
+		p := t.nextToDrop(false)
+		if p == nil {
+			return
+		}
+		p.dropPiece()
+	}
+}

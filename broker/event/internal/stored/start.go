@@ -1,0 +1,39 @@
+package stored
+
+import (
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Start selects the records of one partition that have arrived at a time or later (EX-47).
+type Start struct {
+	Time        int64 // in milliseconds since 1970; above 0
+	UntimedFrom int64 // the offset from which a record without attributes may be that late
+}
+
+// Selects reports whether the record at this offset may have arrived at the start or later.
+func (s Start) Selects(r Record, offset int64) bool {
+	return r.Arrival() >= s.Time || r.Attributes == 0 && offset >= s.UntimedFrom
+}
+
+// MaySelect reports false if the start selects no record of the piece.
+func (s Start) MaySelect(p *Piece) bool { return p.Latest >= s.Time || p.End > s.UntimedFrom }
+
+// Find returns the offset of the log's first record that the start selects, and whether there is one. It reads only
+// the blocks that may have such a record, and fails like [ReadRecord].
+func (s Start) Find(from remote.BlockReader, log *block.Queue, topic string, partition int) (int64, bool) {
+	for i := range log.Blocks {
+		span := &log.Blocks[i]
+		if span.Bound != 0 && span.Bound <= s.Time && (span.Timed || span.End() <= s.UntimedFrom) {
+			continue
+		}
+		content, err := remote.ReadOnce(from, span.Block)
+		block.Must(content, withOffsets(err, log, span, topic, partition))
+		for offset := max(span.First, log.First); offset < span.End(); offset++ {
+			if s.Selects(decodeRecord(block.Item(content, span.Count, int(offset-span.First))), offset) {
+				return offset, true
+			}
+		}
+	}
+	return 0, false
+}
