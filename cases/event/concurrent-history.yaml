@@ -48,3 +48,59 @@ cases:
       - [[seek_to, t, g, 0]]
     rounds: 50
     check: linearizable
+
+  - id: concurrent-start-of-a-replay-makes-room
+    spec: [EB-15, EX-50, EX-17]
+    why: a send that waits is published when the only group goes back
+    needs: [safe_replay]
+    new: [1]
+    before:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [publish, t, 0, b], returns: 1}
+    threads:
+      - [[send, t, z, {time: 5, timeout: 60000}]]
+      - [[seek_to, t, g, 0]]
+    rounds: 20
+    check: linearizable
+
+  - id: concurrent-retain-makes-room-for-a-replay
+    spec: [EB-15, EX-50, EX-17]
+    why: a send that waits is published when the history may grow
+    needs: [safe_replay]
+    new: [1]
+    before:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 66], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 1}
+      - {call: [publish, t, 0, b], returns: 1}
+    threads:
+      - [[send, t, z, {time: 5, timeout: 60000}]]
+      - [[retain, t, 0, 1000]]
+    rounds: 20
+    check: linearizable
+
+  - id: concurrent-replay-makes-room-in-another-partition
+    spec: [EB-15, EX-50, EX-17]
+    why: a send that waits is published when an acknowledgement frees the history
+    needs: [safe_replay]
+    new: [1]
+    before:
+      - {call: [create, t, 2], returns: true}
+      - {call: [retain, t, 0, 99], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 1, b], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 2}
+      - {call: [publish, t, 1, c], returns: 1}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+    threads:
+      - [[send, t, z, {time: 5, partition: 1, timeout: 60000}]]
+      - [[ack, t, g, m, 0, 0]]
+    rounds: 20
+    check: linearizable

@@ -79,3 +79,90 @@ cases:
       - {call: [reopen, copy], returns: null}
       - {call: [send, t, b, {time: 5, id: z}], returns: {partition: 0, offset: 1, duplicate: true}}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 2}}
+
+  - id: file-keeps-the-arrival-of-a-delayed-record
+    spec: [FI-02, FI-09, EX-47]
+    why: a backup knows when the records were due, in the history and after it
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, not_before: 200}], returns: {partition: 0, offset: -2}}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [seek, t, g, 0, 1], returns: true}
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, first], returns: null}
+      - {call: [seek_to, t, g, 101], returns: 1}
+      - {call: [seek_to, t, g, 100], returns: 2}
+      - {call: [reopen, copy], returns: null}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 57, oldest: [0], since: 100}}
+      - {call: [seek_to, t, g, 200], returns: 1}
+      - {call: [seek_to, t, g, 100], returns: 2}
+      - {call: [seek_to, t, g, 201], returns: 0}
+
+  - id: file-keeps-which-records-are-open
+    spec: [FI-02, FI-09, EX-49]
+    why: the settled record stays settled in a second window, and a new group begins at the open one
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
+      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [seek_to, t, g, 0], returns: 2}
+      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 3}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 4}]}}
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, first], returns: null}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0], since: 0}}
+      - {call: [reopen, copy], returns: null}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0], since: 0}}
+      - {call: [join, t, h, m], returns: [0]}
+      - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
+
+  - id: file-keeps-a-replay
+    spec: [FI-02, FI-09, EX-50]
+    why: the group has left the history, and the partition retains more than its capacity
+    needs: [safe_replay]
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [seek, t, g, 0, 1], returns: true}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 2}
+      - {call: [publish_many, t, [[0, c], [0, d], [0, e]]], returns: [2, 3, 4]}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, first], returns: null}
+      - {call: [publish, t, 0, f], returns: 5}
+      - {call: [reopen, copy], returns: null}
+      - {call: [publish, t, 0, f], returns: 5}
+      - {call: [seek_to, t, g, 253402300800000], returns: 0}
+      - {call: [reopen, copy], returns: null}
+      - {call: [publish_many, t, [[0, g], [0, h]]], returns: [6, -1]}
+
+  - id: file-has-room-for-a-replay-without-max-bytes
+    spec: [EX-50, EX-46]
+    why: a history with a duration alone is never used up
+    needs: [safe_replay]
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 600000, 0], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [seek, t, g, 0, 1], returns: true}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 2}
+      - {call: [reopen, first], returns: null}
+      - {call: [publish_many, t, [[0, c], [0, d], [0, e]]], returns: [2, 3, 4]}

@@ -18,7 +18,7 @@ cases:
       - {call: [seek, t, g, 0, 3], returns: true}
       - {call: [describe, t], returns: {partitions: [{earliest: 2, next: 3, retained: 1}], groups: [{name: g, members: [m], partitions: [{owner: m, committed: 3, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: h, members: [m], partitions: [{owner: m, committed: 0, lag: 3, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
       - {call: [peek, t, h, 0, 1, 9], returns: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 0, delivery: 0}, {topic: t, partition: 0, offset: 2, payload: c, attempt: 0, delivery: 0}]}
-      - {call: [publish_many, t, [[0, d], [0, e]]], returns: [3, -1]}
+      - {call: [publish, t, 0, d], returns: 3}
       - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, h, m, 0, 0], returns: true}
       - {call: [next_at, t, h, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 1}]}}

@@ -169,6 +169,7 @@ cases:
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [publish_many, t, [[0, a], [0, b], [1, c], [1, d]]], returns: [0, 1, 0, 1]}
       - {call: [next_at, t, g, m, [], 4, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: c, attempt: 1, delivery: 2}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 3}, {topic: t, partition: 1, offset: 1, payload: d, attempt: 1, delivery: 4}]}}
+      - {call: [next_at, t, g, m, [[0, 1, ack, 0], [1, 2, ack, 0], [0, 3, ack, 0], [1, 4, ack, 0]], 0, 0], returns: {settled: [1, 1, 1, 1], records: []}}
       - {call: [history, t], returns: {duration: 0, max_bytes: 66, records: 2, bytes: 66, oldest: [1, 1], since: 0}}
 
   - id: history-outlasts-the-groups-but-not-the-topic

@@ -37,7 +37,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [retain, t, 0, 1000], returns: true}
       - {call: [create_group, t, g], returns: true}
-      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [send, t, a, {time: 0}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, b, {time: 20}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c, {time: 10}], returns: {partition: 0, offset: 2}}
       - {call: [send, t, d, {time: 30}], returns: {partition: 0, offset: 3}}
@@ -83,9 +83,9 @@ cases:
       - {call: [seek_to, t, g, 15], returns: 1}
       - {call: [seek_to, t, g, 25], returns: 0}
 
-  - id: start-of-a-delayed-record-is-its-time
+  - id: start-at-the-end-skips-no-delayed-record
     spec: [EX-47, EX-27]
-    why: the end does not skip a delayed record, and when it was due does not count
+    why: the record is not in the log yet
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -94,7 +94,6 @@ cases:
       - {call: [seek_to, t, g, 253402300800000], returns: 0}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [seek_to, t, g, 5], returns: 1}
-      - {call: [seek_to, t, g, 6], returns: 0}
 
   - id: start-removes-the-records-that-every-group-has-passed
     spec: [EX-47, EB-14]

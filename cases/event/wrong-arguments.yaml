@@ -120,6 +120,6 @@ cases:
       - {call: [join, t, g, m], returns: [0, 1]}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [retain, t, 0, 1000], returns: true}
-      - {call: [seek_to, t, g, 5], returns: 0}
+      - {call: [seek_to, t, g, 253402300800000], returns: 0}
       - {call: [create_group_at, t, h, 0, key], returns: true}
       - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0, 0], since: 0}}

@@ -37,7 +37,7 @@ record Main(boolean handles, boolean virtual) {
                             + "order delay not_before details batches inspect pending peek failures_after send_many "
                             + "id replace batch_options cancel set_id_window delayed "
                             + "pause resume is_paused retry_now retry_record_now "
-                            + "retain history create_group_at seek_to prefetch")
+                            + "retain history create_group_at seek_to prefetch safe_replay")
                     .split(" "));
 
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();

@@ -45,7 +45,8 @@ json hello(const std::string &surface, const Systems &systems) {
                           "failures_after", "batches",       "send_many",       "whole_records", "id",
                           "replace",        "batch_options", "cancel",          "set_id_window", "delayed",
                           "pause",          "resume",        "is_paused",       "retry_now",     "retry_record_now",
-                          "retain",         "history",       "create_group_at", "seek_to",       "prefetch"}},
+                          "retain",         "history",       "create_group_at", "seek_to",       "prefetch",
+                          "safe_replay"}},
             {"errors", error_names}};
 }
 

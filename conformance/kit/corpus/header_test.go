@@ -3,6 +3,7 @@ package corpus_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -51,6 +52,18 @@ func TestReadFile_StaysValidWithANewFeature(t *testing.T) {
 	t.Cleanup(func() { leave.Feature, surface.Features = "", features })
 	leave.Feature, surface.Features = "later", append(slices.Clone(features), "later")
 	assert.Equal(t, []string{"batch", "later"}, read(t, file).Needs)
+}
+
+func TestLoad_OnlyAHistoryOrAStartMayNeedSafeReplay(t *testing.T) {
+	file := func(step string) string {
+		return strings.Replace(withStep("event", step), "why: b,", "why: b, needs: [safe_replay],", 1)
+	}
+	const retain = `{call: [retain, t, 0, 1], returns: true}`
+	assert.NotContains(t, read(t, withStep("event", retain)).Needs, surface.SafeReplay)
+	assert.Contains(t, read(t, file(retain)).Needs, surface.SafeReplay)
+
+	_, err := corpus.Load(files("a.yaml", file(`{call: [publish, t, 0, a], returns: 0}`)))
+	assert.ErrorContains(t, err, "nothing in this case needs safe_replay")
 }
 
 func TestLoad_WrongArgumentsNeedTheFeaturesOfOptions(t *testing.T) {

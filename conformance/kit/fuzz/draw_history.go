@@ -9,7 +9,7 @@ import (
 )
 
 // A history drops or replays a record only after several calls about it, which would be rare by chance. So the
-// traces that have called retain use the history often (EX-44 to EX-48).
+// traces that have called retain use the history often (EX-44 to EX-50).
 
 // longDuration is longer than any trace, because no time passes in the model.
 const longDuration int64 = 600_000
@@ -21,18 +21,28 @@ func usesHistory(e *model.Event) bool {
 	})
 }
 
-// isReplaying reports whether a group is at the beginning of a history.
-func isReplaying(e *model.Event) bool {
-	return anyTopic(e, func(t *model.EventTopic) bool {
-		return slices.ContainsFunc(t.Entered, t.Needs)
-	})
+// isNeeded reports whether a group has yet to read a record of the history.
+func isNeeded(t *model.EventTopic) bool { return t.NeededBytes() > 0 }
+
+func replays(g *model.EventGroup) bool {
+	return slices.ContainsFunc(g.Cursors, func(c model.EventCursor) bool { return c.Replays })
+}
+
+func hasOpenRecords(t *model.EventTopic) bool {
+	return slices.ContainsFunc(t.Partitions, func(log *model.EventPartition) bool { return log.Open > 0 })
 }
 
 // historyOp returns an operation that fills, reads or shows a history.
 func historyOp(d drawer, e *model.Event) string {
 	switch {
-	case isReplaying(e) && d.oneIn(2):
+	case anyGroup(e, replays) && d.oneIn(2):
+		return pick(d, "send", "send", "publish_many", "publish_many", "send_many", "inspect")
+	case anyTopic(e, isNeeded) && d.oneIn(2):
 		return pick(d, "retain", "retain", "next_at", "history")
+	case anyTopic(e, hasOpenRecords) && d.oneIn(2):
+		return pick(d, "retain", "create_group", "next_at", "history", "history")
+	case anyGroup(e, isByKey) && d.oneIn(2):
+		return byKeyOp(d, e)
 	case d.oneIn(4):
 		return pick(d, "retain", "retain", "create_group_at", "create_group_at", "seek", "peek", "delete_group")
 	}
@@ -44,7 +54,8 @@ func historyOp(d drawer, e *model.Event) string {
 func (d drawer) drawHistoryArguments(args arguments, topic *model.EventTopic) {
 	maxBytes := pick(d, 0, math.MaxInt64, 2000, 33*(1+d.Int64N(8))-d.Int64N(2), 1+d.Int64N(600), 1+d.Int64N(600))
 	if topic != nil && len(topic.Entered) > 0 && !d.oneIn(4) {
-		maxBytes = pick(d, 0, 0, topic.HistoryBytes()/2, topic.HistoryBytes()-1, topic.HistoryBytes())
+		all, held := topic.HistoryBytes(), topic.NeededBytes()+topic.ReplayedBytes()
+		maxBytes = pick(d, 0, 0, all/2, all-1, all, held, held+1)
 	}
 	args["max_bytes"], args["duration"] = maxBytes, int64(0)
 	if maxBytes > 0 {
@@ -53,11 +64,23 @@ func (d drawer) drawHistoryArguments(args arguments, topic *model.EventTopic) {
 	args["start"] = pick(d, 0, 0, 0, 1+d.Int64N(4), 1+d.Int64N(4), model.End-1, model.End, model.End, model.End)
 }
 
+// past is a time that the clocks of brokers and of the model have passed, in the year 2004.
+const past int64 = 1 << 40
+
+// startOf returns 0 if the call has no start.
+func startOf(call corpus.Call) int64 {
+	if call.Op != "seek_to" && call.Op != "create_group_at" {
+		return 0
+	}
+	start, _ := call.Args[2].(int64)
+	return start
+}
+
 // dependsOnTimeOrHome reports whether the call is a retain whose duration could end during the trace, or that only
-// a file accepts (EX-46).
+// a file accepts (EX-46). A start near the current time depends on the clock, too (EX-47).
 func dependsOnTimeOrHome(call corpus.Call) bool {
 	if call.Op != "retain" {
-		return false
+		return past < startOf(call) && startOf(call) < future
 	}
 	duration, _ := call.Args[1].(int64)
 	return duration > 0 && (duration < longDuration || call.Args[2] == int64(0))

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
@@ -42,9 +43,23 @@ func needCall(needed map[string]bool, system surface.System, call corpus.Call) {
 	if op.Feature != "" {
 		needed[op.Feature] = true
 	}
+	if mayNeedSafeReplay(call) {
+		needed[surface.SafeReplay] = true
+	}
 	args, options := splitOptions(op, call.Args)
 	needAll(needed, op.Params, args)
 	needOptions(needed, op.Options, options)
+}
+
+// mayNeedSafeReplay reports whether the call gives a history a limit, or has a start between the oldest record and
+// the end. Without such calls, no result depends on the feature.
+func mayNeedSafeReplay(call corpus.Call) bool {
+	if call.Op == "retain" {
+		maxBytes, _ := call.Args[2].(int64)
+		return maxBytes > 0
+	}
+	start := startOf(call)
+	return 0 < start && start < model.End
 }
 
 // splitOptions separates the options from the arguments before them.

@@ -13,10 +13,14 @@ const (
 	entered, dropped, gaveWay = "record entered", "record dropped", "gave way"
 	overLimit, turnedOff      = "needed beyond its limit", "needed without limits"
 	replayed, replayedByKey   = "replayed", "replayed by key"
+	open, unsettled           = "record open", "unsettled beyond its limit"
+	beganAtOpen, startAtDue   = "group began at an open record", "start found by the due time"
+	beyondCapacity, usedUp    = "sent beyond the capacity", "used up by a replay"
 )
 
 var historySituations = row{histories, []string{
 	entered, dropped, gaveWay, overLimit, turnedOff, replayed, replayedByKey,
+	open, unsettled, beganAtOpen, startAtDue, beyondCapacity, usedUp,
 }}
 
 // watchHistory is like watch, for the situations of histories.
@@ -31,7 +35,7 @@ func (r *Reached) watchHistory(m model.System, call corpus.Call) func() {
 			if before.Topics[name] == nil {
 				continue
 			}
-			for situation, happened := range historySituationsOf(before.Topics[name], topic, call.Op) {
+			for situation, happened := range historySituationsOf(e, before.Topics[name], topic, call) {
 				if happened {
 					r.times[pair{"event", histories, situation}]++
 				}
@@ -40,13 +44,26 @@ func (r *Reached) watchHistory(m model.System, call corpus.Call) func() {
 	}
 }
 
-// historySituationsOf returns the situations that an operation has reached in a topic.
-func historySituationsOf(was, is *model.EventTopic, op string) map[string]bool {
+// historySituationsOf returns the situations that a call has reached in a topic.
+func historySituationsOf(e *model.Event, was, is *model.EventTopic, call corpus.Call) map[string]bool {
 	limit, bytes := is.Retention.MaxBytes, is.HistoryBytes()
-	shrunk, publishes := bytes < was.HistoryBytes(), op == "publish" || op == "send"
+	shrunk, publishes := bytes < was.HistoryBytes(), call.Op == "publish" || call.Op == "send"
 	reached := map[string]bool{
 		entered: bytes > was.HistoryBytes(), dropped: shrunk && !publishes, gaveWay: shrunk && publishes,
-		overLimit: limit > 0 && bytes > limit, turnedOff: limit == 0 && bytes > 0,
+		overLimit: limit > 0 && e.SettledBytes(is) > limit, turnedOff: limit == 0 && bytes > 0,
+		open: hasOpenRecords(is), unsettled: e.SettledBytes(is) <= limit && bytes > limit,
+		beganAtOpen: hasOpenRecords(was) && len(is.Groups) > len(was.Groups) && call.Op != "create_group_at",
+		usedUp:      limit > 0 && hasGroup(is, replays) && !e.Rules.HistoryHasRoom(is),
+	}
+	start := startOf(call)
+	for p, log := range was.Partitions {
+		now := is.Partitions[p]
+		if now.Next > log.Next && int64(len(now.Retained)) > e.Capacity {
+			reached[beyondCapacity] = true
+		}
+		if first, found := log.At(e.Rules.StartOffset(log, start)); found && first.Due > 0 && first.Time < start {
+			reached[startAtDue] = true
+		}
 	}
 	isReplayed := func(entry model.EventEntry) bool { return entry.Replayed }
 	for _, group := range is.Groups {

@@ -103,6 +103,24 @@ func TestRetell_LeavesOutWhatCannotBeSaid(t *testing.T) {
 	assert.Equal(t, int64(-1), less.Steps[2].Returns, "nobody subscribed")
 }
 
+// A surface without safe_replay has other results than the model if a history has a limit, or a start is a time.
+func TestRetell_LeavesOutWhatDependsOnSafeReplayOrTheClock(t *testing.T) {
+	c := corpus.Case{System: "event", New: []any{int64(1)}, Steps: []corpus.Step{
+		{Call: corpus.Call{Op: "create", Args: []any{"t", int64(1)}}},
+		{Call: corpus.Call{Op: "retain", Args: []any{"t", int64(0), int64(0)}}},
+		{Call: corpus.Call{Op: "create_group_at", Args: []any{"t", "g", int64(0)}}},
+		{Call: corpus.Call{Op: "retain", Args: []any{"t", int64(0), int64(1)}}},
+		{Call: corpus.Call{Op: "seek_to", Args: []any{"t", "g", int64(1)}}},
+		{Call: corpus.Call{Op: "seek_to", Args: []any{"t", "g", int64(1 << 41)}}},
+	}}
+	whole, _ := fuzz.Retell(c, surface.Features)
+	assert.Len(t, whole.Steps, 5)
+	assert.Contains(t, whole.Needs, surface.SafeReplay)
+
+	less, _ := fuzz.Retell(c, []string{surface.Retain, surface.CreateGroupAt, surface.SeekTo})
+	assert.Equal(t, whole.Steps[:3], less.Steps)
+}
+
 func TestRetell_NoCaseIsLeft(t *testing.T) {
 	refused := corpus.Call{Op: "poll", Args: []any{"t", "g", "m", int64(1)}}
 	_, is := fuzz.Retell(corpus.Case{System: "event", New: []any{int64(1)}, Steps: []corpus.Step{{Call: refused}}}, nil)

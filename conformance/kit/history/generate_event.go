@@ -55,6 +55,8 @@ var eventMixes = [][]weight{
 		{"send", 6}, {"next_at", 6}, {"retain", 1}, {"history", 3}, {"create_group_at", 4}, {"delete_group", 2},
 		{"join", 2}, {"describe", 1},
 	},
+	// Senders that wait for room during a replay.
+	{{"send", 10}, {"send_many", 2}, {"publish", 2}, {"next_at", 10}, {"retain", 1}, {"seek_to", 2}, {"inspect", 1}},
 }
 
 type eventGenerator struct {
@@ -145,6 +147,9 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		}
 		offset, delivery = g.behind(cursors[partition].Committed), max(1, cursors[partition].Delivery)
 	}
+	if op.Name == "retry_record_now" && cursors != nil {
+		partition, offset = restingOr(g.Topics[topic].Groups[group], partition, offset)
+	}
 	if cursors != nil && op.Takes("settlements") && g.chance(95) { // otherwise the call fails
 		member = cmp.Or(pick(g.drawer, cursors[partition].Owner, cursors[partition].Holder()), member)
 	}
@@ -157,7 +162,7 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		"window":          g.idWindow(),
 		"duration":        int64(0),
 		"max_bytes":       g.historyBytes(),
-		"start":           pick(g.drawer, 0, 0, g.Int64N(1000), model.End),
+		"start":           g.start(),
 		"partition_count": g.partitions,
 		"max_records":     pick[int64](g.drawer, 1, 2, 64, 64),
 		"payload":         g.payload(),
@@ -181,6 +186,18 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		values[surface.Order] = "key"
 	}
 	return values
+}
+
+// restingOr returns the position of a record that rests in a window, or else the given position.
+func restingOr(group *model.EventGroup, partition, offset int64) (int64, int64) {
+	for p, window := range group.Windows {
+		for _, entry := range window {
+			if entry.Rest > 0 {
+				return int64(p), entry.Offset
+			}
+		}
+	}
+	return partition, offset
 }
 
 // rules returns rules whose times are as short as those of the calls.
@@ -209,7 +226,7 @@ func (g *eventGenerator) hasRules(topic, group, member string) bool {
 
 // sendOptions make some calls wait for room, which other threads may make meanwhile.
 func (g *eventGenerator) sendOptions(partition int64) map[string]any {
-	options := map[string]any{"time": g.Int64N(1000), "timeout": pick[int64](g.drawer, 0, 5, 20)}
+	options := map[string]any{"time": g.time(), "timeout": pick[int64](g.drawer, 0, 5, 20)}
 	if g.chance(30) {
 		options["headers"] = []any{[]any{"h", g.payload()}}
 	}
@@ -230,6 +247,17 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 	return options
 }
 
+// time returns a time in the past. It is often so early that a delayed record is due later (EX-47).
+func (g *eventGenerator) time() int64 { return g.Int64N(pick[int64](g.drawer, 4, 1000)) }
+
+// start returns only the oldest record or the end if the surface may compare a start with other times than the model.
+func (g *eventGenerator) start() int64 {
+	if g.has(surface.SafeReplay) && g.chance(25) {
+		return g.time()
+	}
+	return pick(g.drawer, 0, 0, model.End)
+}
+
 // id returns one of three ids, so that threads compete for them. They change as the script goes on,
 // because otherwise all later sends would be duplicates.
 func (g *eventGenerator) id() string { return fmt.Sprint("x", g.payloads/200+g.IntN(3)) }
@@ -244,9 +272,10 @@ func (g *eventGenerator) idWindow() int64 {
 }
 
 // historyBytes returns a limit that a few records reach, or 0. With a large capacity it is always 0, because one
-// seek could make the history so large that it has pieces (EX-46).
+// seek could make the history so large that it has pieces (EX-46). It is also 0 if the surface's history may
+// follow other rules than the model's.
 func (g *eventGenerator) historyBytes() int64 {
-	if g.Capacity > 4 || g.chance(20) {
+	if g.Capacity > 4 || !g.has(surface.SafeReplay) || g.chance(20) {
 		return 0
 	}
 	return 50 + g.Int64N(500)

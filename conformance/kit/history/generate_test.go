@@ -102,6 +102,22 @@ func TestGenerateFor_DrawsOnlyWhatTheSurfaceHas(t *testing.T) {
 	}
 }
 
+// A surface without safe_replay has other results than the model if a history has a limit, or a start is a time.
+func TestGenerateFor_ASurfaceWithoutSafeReplay(t *testing.T) {
+	features := slices.DeleteFunc(slices.Clone(surface.Features), func(f string) bool { return f == surface.SafeReplay })
+	drawn := map[any]bool{}
+	for seed := range uint64(60) {
+		s, err := history.GenerateFor(features, "event", seed, 2, 10)
+		require.NoError(t, err)
+		for _, call := range slices.Concat(s.Before, slices.Concat(s.Threads...)) {
+			if slices.Contains([]string{"retain", "seek_to", "create_group_at"}, call.Op) {
+				drawn[call.Args[2]] = true // max_bytes or the start
+			}
+		}
+	}
+	assert.Equal(t, map[any]bool{int64(0): true, model.End: true}, drawn)
+}
+
 // A mix for other calls would leave a small surface with little but publish.
 func TestGenerateFor_ASmallSurfaceGetsDeliveries(t *testing.T) {
 	for seed := range uint64(30) {
@@ -154,9 +170,9 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 			}
 		},
 		"order of dropping": func(r *model.EventRules) {
-			r.Droppable = func(t *model.EventTopic) (int, bool) {
+			r.Droppable = func(t *model.EventTopic, may func(*model.EventTopic, int) bool) (int, bool) {
 				for _, p := range slices.Backward(t.Entered) {
-					if !t.Needs(p) {
+					if may(t, p) {
 						return p, true
 					}
 				}
@@ -169,7 +185,9 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 				return correct(&model.EventPartition{Retained: log.Retained, Next: log.Next}, start)
 			}
 		},
-		"reason": func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
+		"open records": func(r *model.EventRules) { r.Unsettled = func(*model.EventTopic, int) int { return 0 } },
+		"replay":       func(r *model.EventRules) { r.HistoryHasRoom = func(*model.EventTopic) bool { return false } },
+		"reason":       func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
 	} {
 		rules := model.CorrectEventRules()
 		change(&rules)

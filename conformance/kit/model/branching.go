@@ -32,7 +32,7 @@ func (t *EventTopic) copy() *EventTopic {
 	}
 	for p, partition := range t.Partitions {
 		to.Partitions[p] = &EventPartition{
-			slices.Clone(partition.History), slices.Clone(partition.Retained), partition.Next,
+			slices.Clone(partition.History), partition.Open, slices.Clone(partition.Retained), partition.Next,
 			slices.Clone(partition.Delayed), partition.Overdue,
 		}
 	}
@@ -58,8 +58,8 @@ func (e *Event) Same(other Branching) bool {
 }
 
 func samePartition(a, b *EventPartition) bool {
-	return a.Next == b.Next && slices.Equal(a.History, b.History) && slices.Equal(a.Retained, b.Retained) &&
-		slices.Equal(a.Delayed, b.Delayed) && a.Overdue == b.Overdue
+	return a.Next == b.Next && slices.Equal(a.History, b.History) && a.Open == b.Open &&
+		slices.Equal(a.Retained, b.Retained) && slices.Equal(a.Delayed, b.Delayed) && a.Overdue == b.Overdue
 }
 
 func sameEventGroup(a, b *EventGroup) bool {

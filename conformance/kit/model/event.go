@@ -41,6 +41,7 @@ type EventTopic struct {
 // An EventPartition has the retained records, oldest first, and the next offset.
 type EventPartition struct {
 	History  []EventRecord // the removed records that are not dropped yet (EX-44)
+	Open     int           // how many of the last records of History are open (EX-49)
 	Retained []EventRecord
 	Next     int64
 	Delayed  []EventDelayed // in the order in which they will be published (EX-28)
@@ -57,8 +58,8 @@ type EventRecord struct {
 
 	AttributesSize int64 // what the attributes count towards max_bytes (OP-03)
 
-	ID         string // "" is none (EX-35)
-	WasDelayed bool   // so its send has returned the offset Delayed
+	ID  string // "" is none (EX-35)
+	Due int64  // 0 unless the record is delayed, or was delayed (EX-27)
 }
 
 // An EventGroup has sorted members, and a cursor for each partition.
@@ -118,6 +119,7 @@ type EventCursor struct {
 	Since     int64  // when next_at began it
 	Attempts  int64  // failed attempts of the record at Committed (EX-05)
 	Rest      int64  // until when next_at takes nothing (EX-06)
+	Replays   bool   // EX-50
 }
 
 // NewEvent returns an empty broker (EB-01).
@@ -244,15 +246,19 @@ func (e *Event) join(c eventCall) any {
 }
 
 // createGroup returns false if the group exists, which does not change it (EX-18).
-func (e *Event) createGroup(c eventCall) any {
+func (e *Event) createGroup(c eventCall) any { return e.addGroup(c, e.Rules.Start) }
+
+// addGroup reports whether the group is new. It then begins at the offsets that start returns.
+func (e *Event) addGroup(c eventCall, start func(*EventPartition) int64) bool {
 	topic := e.Topics[c.topic]
 	if topic.Groups[c.group] != nil {
 		return false
 	}
 	group := &EventGroup{First: map[string]int{}, MemberRules: map[string]MemberRules{}}
-	for _, partition := range topic.Partitions {
-		start := e.Rules.Start(partition)
-		group.Cursors = append(group.Cursors, EventCursor{Committed: start, InFlight: NoDelivery})
+	for p, partition := range topic.Partitions {
+		cursor := EventCursor{Committed: start(partition), InFlight: NoDelivery}
+		cursor.Replays = e.Rules.BeginsReplay(e, topic, p, cursor.Committed)
+		group.Cursors = append(group.Cursors, cursor)
 	}
 	if c.order == "key" {
 		group.Windows = make([]EventWindow, len(topic.Partitions))
@@ -308,11 +314,12 @@ func (e *Event) publish(c eventCall) any {
 		return Full
 	}
 	e.giveWay()
-	return topic.append(c.partition, c.record())
+	return e.append(topic, c.partition, c.record())
 }
 
 // append gives the record the next offset, and returns it. The window of its id begins (EX-36).
-func (t *EventTopic) append(partition int, record EventRecord) int64 {
+func (e *Event) append(t *EventTopic, partition int, record EventRecord) int64 {
+	e.giveWayToReplay(t, partition)
 	log := t.Partitions[partition]
 	record.Offset = log.Next
 	log.Retained = append(log.Retained, record)
@@ -376,28 +383,34 @@ func (e *Event) seek(c eventCall) any {
 	if group == nil {
 		return false
 	}
-	e.move(group, c.partition, c.offset)
+	e.move(topic, group, c.partition, c.offset)
 	e.RemoveAcknowledged(topic)
 	return true
 }
 
 // move sets the committed offset. Only dead letters stay in the window (EX-24).
-func (e *Event) move(group *EventGroup, p int, offset int64) {
+func (e *Event) move(topic *EventTopic, group *EventGroup, p int, offset int64) {
 	group.Cursors[p] = e.Rules.Sought(group.Cursors[p], offset)
+	if e.Rules.BeginsReplay(e, topic, p, offset) {
+		group.Cursors[p].Replays = true
+	}
 	if group.ByKey() {
 		group.Windows[p] = slices.DeleteFunc(group.Windows[p], func(entry EventEntry) bool { return !entry.Again })
 	}
 }
 
-// RemoveAcknowledged moves the records that are no longer retained into the history (EB-14, EX-44), which then
-// drops what exceeds its limit.
+// RemoveAcknowledged follows each change of a group's progress. It moves the records that are no longer retained into
+// the history (EB-14, EX-44), which drops what exceeds its limit after each of them (EX-45).
 func (e *Event) RemoveAcknowledged(topic *EventTopic) {
+	for p := range topic.Partitions {
+		topic.endReplays(p)
+		e.closeSettled(topic, p)
+	}
 	for p, partition := range topic.Partitions {
 		partition.Retained = slices.DeleteFunc(partition.Retained, func(r EventRecord) bool {
 			removed := e.Rules.Removable(topic, p, r.Offset)
 			if removed {
-				partition.History = append(partition.History, r)
-				topic.Entered = append(topic.Entered, p)
+				e.enterHistory(topic, p, r)
 			}
 			return removed
 		})

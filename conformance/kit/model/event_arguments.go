@@ -38,7 +38,7 @@ type eventCall struct {
 func (c eventCall) record() EventRecord {
 	return EventRecord{
 		Payload: c.payload, Key: c.key, Time: c.time, Attributes: c.attributes, AttributesSize: c.attributesSize,
-		ID: c.id, WasDelayed: c.due > 0,
+		ID: c.id, Due: c.due,
 	}
 }
 

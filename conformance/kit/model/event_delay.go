@@ -11,7 +11,6 @@ const Delayed int64 = -2
 // An EventDelayed is a record that waits outside the log. It has no offset yet.
 type EventDelayed struct {
 	EventRecord
-	Due      int64
 	Sequence int64 // EX-41
 }
 
@@ -37,13 +36,13 @@ func (e *Event) hasRoomBeside(topic *EventTopic, partition int) bool {
 }
 
 // delay keeps the records sorted by the time at which they are due, and then by the order of sending (EX-28).
-func (t *EventTopic) delay(partition int, record EventRecord, due int64) {
+func (t *EventTopic) delay(partition int, record EventRecord) {
 	if !slices.ContainsFunc(t.Partitions, func(p *EventPartition) bool { return len(p.Delayed) > 0 }) {
 		t.Sequence = 0
 	}
 	t.Sequence++
 	p := t.Partitions[partition]
-	p.Delayed = append(p.Delayed, EventDelayed{record, due, t.Sequence})
+	p.Delayed = append(p.Delayed, EventDelayed{record, t.Sequence})
 	slices.SortStableFunc(p.Delayed, func(a, b EventDelayed) int { return cmp.Compare(a.Due, b.Due) })
 }
 
@@ -57,7 +56,7 @@ func (e *Event) publishDue(topic *EventTopic, now int64) {
 				break
 			}
 			published.add(partition.Delayed[0].EventRecord)
-			topic.publishDelayed(p)
+			e.publishDelayed(topic, p)
 		}
 	}
 }
@@ -67,15 +66,15 @@ func (e *Event) publishDue(topic *EventTopic, now int64) {
 func (e *Event) publishOverdue(topic *EventTopic) (published bool) {
 	for p, partition := range topic.Partitions {
 		if partition.Overdue && !e.Rules.IsFull(e, topic, p) {
-			topic.publishDelayed(p)
+			e.publishDelayed(topic, p)
 			published = true
 		}
 	}
 	return published
 }
 
-func (t *EventTopic) publishDelayed(partition int) {
+func (e *Event) publishDelayed(t *EventTopic, partition int) {
 	p := t.Partitions[partition]
-	t.append(partition, p.Delayed[0].EventRecord)
+	e.append(t, partition, p.Delayed[0].EventRecord)
 	p.Delayed, p.Overdue = p.Delayed[1:], false
 }

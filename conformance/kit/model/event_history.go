@@ -10,6 +10,7 @@ import (
 const exactHistory = 16_384
 
 // An EventRetention has the limits of a history (EX-44). No time passes in the model, so Duration drops no record.
+// Duration needs MaxBytes, so the history has a limit exactly if MaxBytes is not 0.
 type EventRetention struct{ Duration, MaxBytes int64 }
 
 // judgeHistoryBytes validates max_bytes of retain like a broker that is not in a file (EX-46).
@@ -35,41 +36,54 @@ func (e *Event) history(c eventCall) any {
 	topic := e.Topics[c.topic]
 	oldest := []any{}
 	var times []int64
-	for _, log := range topic.Partitions {
+	var records int64
+	for p, log := range topic.Partitions {
 		oldest = append(oldest, e.Rules.StartOffset(log, 0))
-		if len(log.History) > 0 && log.History[0].Attributes != "" {
-			times = append(times, log.History[0].Time)
+		settled := e.settledHistory(topic, p)
+		records += int64(len(settled))
+		if len(settled) > 0 && settled[0].Attributes != "" {
+			times = append(times, settled[0].Arrival())
 		}
 	}
 	return map[string]any{
 		"duration": topic.Retention.Duration, "max_bytes": topic.Retention.MaxBytes,
-		"records": int64(len(topic.Entered)), "bytes": topic.HistoryBytes(), "oldest": oldest,
+		"records": records, "bytes": e.SettledBytes(topic), "oldest": oldest,
 		"since": earliest(times),
 	}
 }
 
-// HistoryBytes returns what the records of the history count (EX-45).
+// HistoryBytes returns what all records of the history count, also the unsettled ones.
 func (t *EventTopic) HistoryBytes() (bytes int64) {
 	for _, partition := range t.Partitions {
-		for _, record := range partition.History {
-			bytes += record.size()
-		}
+		bytes += sizeOf(partition.History)
 	}
 	return bytes
 }
 
-// trim drops records while the history exceeds its max_bytes, which is 0 if it keeps nothing (EX-45).
+// enterHistory adds a record that is no longer retained. It is open, unless every group has settled it (EX-49).
+func (e *Event) enterHistory(topic *EventTopic, p int, record EventRecord) {
+	log := topic.Partitions[p]
+	log.History = append(log.History, record)
+	log.Open++
+	topic.Entered = append(topic.Entered, p)
+	e.closeSettled(topic, p)
+	e.trim(topic)
+}
+
+// trim drops settled records while they exceed max_bytes. Without a limit, it drops all that it can (EX-45).
 func (e *Event) trim(topic *EventTopic) {
-	bytes := topic.HistoryBytes()
-	if bytes > exactHistory && topic.Retention.MaxBytes > 0 {
+	limit := topic.Retention.MaxBytes
+	if limit > 0 && topic.HistoryBytes() > exactHistory {
 		e.MayHavePieces = true
 	}
-	for bytes > topic.Retention.MaxBytes {
-		p, can := e.Rules.Droppable(topic)
+	may := func(topic *EventTopic, p int) bool {
+		return topic.CanDrop(p) && (limit == 0 || len(e.settledHistory(topic, p)) > 0)
+	}
+	for limit == 0 || e.SettledBytes(topic) > limit {
+		p, can := e.Rules.Droppable(topic, may)
 		if !can {
 			return
 		}
-		bytes -= topic.Partitions[p].History[0].size()
 		topic.drop(p)
 	}
 }
@@ -81,7 +95,7 @@ func (e *Event) giveWay() {
 		var partition int
 		for _, name := range slices.Sorted(maps.Keys(e.Topics)) {
 			topic := e.Topics[name]
-			p, can := e.Rules.Droppable(topic)
+			p, can := e.Rules.Droppable(topic, (*EventTopic).CanDrop)
 			if can && (largest == nil || topic.HistoryBytes() > largest.HistoryBytes()) {
 				largest, partition = topic, p
 			}
@@ -103,26 +117,33 @@ func (e *Event) HistoryBytes() (bytes int64) {
 
 // drop drops the partition's first record from the history.
 func (t *EventTopic) drop(p int) {
-	t.Partitions[p].History = t.Partitions[p].History[1:]
+	log := t.Partitions[p]
+	log.History = log.History[1:]
+	log.Open = min(log.Open, len(log.History))
 	i := slices.Index(t.Entered, p)
 	t.Entered = slices.Delete(t.Entered, i, i+1)
 }
 
-// enteredFirst chooses the record that entered first of those that the history can drop (EX-45).
-func enteredFirst(topic *EventTopic) (partition int, can bool) {
+// enteredFirst chooses the record that entered first of those that may be dropped (EX-45).
+func enteredFirst(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool) {
 	for _, p := range topic.Entered {
-		if !topic.Needs(p) {
+		if may(topic, p) {
 			return p, true
 		}
 	}
 	return 0, false
 }
 
-// Needs reports whether a group has not passed the first record in the partition's history (EX-45).
-func (t *EventTopic) Needs(p int) bool {
+// CanDrop reports whether the partition's history has a first record that every group has passed (EX-45).
+func (t *EventTopic) CanDrop(p int) bool {
 	history := t.Partitions[p].History
+	return len(history) > 0 && !t.needsOffset(p, history[0].Offset)
+}
+
+// needsOffset reports whether a group has yet to acknowledge the record (EB-14).
+func (t *EventTopic) needsOffset(p int, offset int64) bool {
 	for _, group := range t.Groups {
-		if len(history) > 0 && group.Cursors[p].Committed <= history[0].Offset {
+		if group.Cursors[p].Committed <= offset {
 			return true
 		}
 	}

@@ -26,7 +26,7 @@ func (r EventReceipt) value(duplicate bool) map[string]any {
 }
 
 func (r EventRecord) receipt(partition int) EventReceipt {
-	if r.WasDelayed {
+	if r.Due > 0 {
 		return EventReceipt{partition, Delayed}
 	}
 	return EventReceipt{partition, r.Offset}

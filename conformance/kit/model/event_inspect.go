@@ -29,9 +29,9 @@ func (c *EventCounters) count(outcome, reason string, now int64) {
 func (e *Event) inspect(c eventCall) any {
 	topic := e.Topics[c.topic]
 	var full, retained, sent int64
-	for _, log := range topic.Partitions {
+	for p, log := range topic.Partitions {
 		retained, sent = retained+int64(len(log.Retained)), sent+log.Next
-		if int64(len(log.Retained)) >= e.Capacity {
+		if e.occupied(topic, p) >= e.Capacity {
 			full++
 		}
 	}

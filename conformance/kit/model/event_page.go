@@ -68,7 +68,7 @@ func (e *Event) delayed(c eventCall) any {
 		partition int
 	}
 	compare := func(a, b placed) int { return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Sequence, b.Sequence)) }
-	after := placed{EventDelayed: EventDelayed{Due: c.afterDue, Sequence: c.after}}
+	after := placed{EventDelayed: EventDelayed{EventRecord{Due: c.afterDue}, c.after}}
 	var records []placed
 	for p, partition := range e.Topics[c.topic].Partitions {
 		for _, record := range partition.Delayed {

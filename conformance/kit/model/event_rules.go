@@ -89,10 +89,22 @@ type EventRules struct {
 	// Reason returns what a dead letter keeps of a reason (EX-21).
 	Reason func(reason string) string
 
-	// Droppable returns the partition whose first record the history drops next, if it can drop a record (EX-45).
-	Droppable func(*EventTopic) (partition int, can bool)
+	// Droppable returns the partition whose first record the history drops next, of those that may lose it (EX-45).
+	Droppable func(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool)
 	// StartOffset returns the offset that a start stands for (EX-47).
 	StartOffset func(log *EventPartition, start int64) int64
+
+	// StaysOpen reports whether an open record of the history is still open. Unsettled returns how many of the
+	// last records of a partition's history count as unsettled (EX-49).
+	StaysOpen func(topic *EventTopic, partition int, offset int64) bool
+	Unsettled func(topic *EventTopic, partition int) int
+
+	// BeginsReplay reports whether a group that comes to the offset replays the partition. HistoryHasRoom reports
+	// whether replayed partitions may exceed their capacity. CrowdsReplay reports whether the history must drop a
+	// record before the partition takes one (EX-50).
+	BeginsReplay   func(e *Event, topic *EventTopic, partition int, offset int64) bool
+	HistoryHasRoom func(*EventTopic) bool
+	CrowdsReplay   func(e *Event, topic *EventTopic, partition int) bool
 }
 
 // CorrectEventRules returns the rules of the contract.
@@ -107,7 +119,7 @@ func CorrectEventRules() EventRules {
 		Partition:      func(count int) Range { return Range{0, int64(count) - 1} },
 		Identifier:     IsIdentifier,
 		Payload:        isPayload,
-		Start:          earliestRetained,
+		Start:          (*EventPartition).firstOpen,
 		Sort:           slices.Sort[[]string],
 		Assign:         modulo,
 		HandOver:       cancelWhereMoved,
@@ -147,6 +159,11 @@ func CorrectEventRules() EventRules {
 		HistoryDuration: Range{0, 315_360_000_000},
 		Droppable:       enteredFirst,
 		StartOffset:     firstSince,
+		StaysOpen:       isUncommitted,
+		Unsettled:       mostLeft,
+		BeginsReplay:    isInThePast,
+		HistoryHasRoom:  isBelowItsSize,
+		CrowdsReplay:    exceedsTogether,
 	}
 }
 
@@ -200,7 +217,7 @@ func cancelWhereMoved(cursor EventCursor, owner string, _ *EventPartition) Event
 // atCapacity reports whether the partition is full. Other partitions do not count
 // (EB-05).
 func atCapacity(e *Event, topic *EventTopic, partition int) bool {
-	return int64(len(topic.Partitions[partition].Retained)) >= e.Capacity
+	return e.occupied(topic, partition) >= e.Capacity
 }
 
 // readyPartitions returns partitions of the member in ascending order, if they have a

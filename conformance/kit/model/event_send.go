@@ -111,10 +111,10 @@ func (e *Event) send(c eventCall) (any, error) {
 func (e *Event) store(t *EventTopic, c eventCall) EventReceipt {
 	e.giveWay()
 	if c.due > 0 {
-		t.delay(c.partition, c.record(), c.due)
+		t.delay(c.partition, c.record())
 		return EventReceipt{c.partition, Delayed}
 	}
-	return EventReceipt{c.partition, t.append(c.partition, c.record())}
+	return EventReceipt{c.partition, e.append(t, c.partition, c.record())}
 }
 
 // choose returns the partition for a key. Without a key, partitions take turns, and those that

@@ -61,7 +61,7 @@ func (e *Event) roomOf(topic *EventTopic) room {
 	free := room{make([]int64, len(topic.Partitions)), make([]int64, len(topic.Partitions))}
 	for p, partition := range topic.Partitions {
 		if e.HasRoom(topic, p) {
-			free.log[p] = e.Capacity - int64(len(partition.Retained))
+			free.log[p] = e.Capacity - e.occupied(topic, p)
 		}
 		if e.hasRoomBeside(topic, p) {
 			free.delayed[p] = e.Capacity - int64(len(partition.Delayed))

@@ -7,9 +7,9 @@ const End int64 = 253_402_300_800_000
 
 // createGroupAt leaves a group that exists where it is (EX-47).
 func (e *Event) createGroupAt(c eventCall) any {
-	created := e.createGroup(c).(bool)
+	created := e.addGroup(c, func(log *EventPartition) int64 { return e.Rules.StartOffset(log, c.start) })
 	if created {
-		e.seekTo(c)
+		e.RemoveAcknowledged(e.Topics[c.topic])
 	}
 	return created
 }
@@ -20,7 +20,7 @@ func (e *Event) seekTo(c eventCall) any {
 	group := topic.Groups[c.group]
 	var lag int64
 	for p, log := range topic.Partitions {
-		e.move(group, p, e.Rules.StartOffset(log, c.start))
+		e.move(topic, group, p, e.Rules.StartOffset(log, c.start))
 		lag += group.describe(topic, p)["lag"].(int64)
 	}
 	e.RemoveAcknowledged(topic)
@@ -43,13 +43,22 @@ func (e *Event) judgeSeekTo(c eventCall, topic *EventTopic) error {
 	return nil
 }
 
-// firstSince returns the offset of the first record whose time is at least the start, or else the next offset.
-// Later records may have earlier times (EX-47).
+// firstSince returns the offset of the first record whose arrival is at least the start, or else the next offset.
+// Later records may have earlier arrivals (EX-47).
 func firstSince(log *EventPartition, start int64) int64 {
 	for _, record := range log.Log() {
-		if record.Time >= start {
+		if record.Arrival() >= start {
 			return record.Offset
 		}
 	}
 	return log.Next
+}
+
+// Arrival returns the time that a start is compared with (EX-47). No time passes in the model, so a record without
+// attributes has arrived at the current time, also in the history.
+func (r EventRecord) Arrival() int64 {
+	if r.Attributes == "" {
+		return later
+	}
+	return max(r.Time, r.Due)
 }

@@ -39,6 +39,9 @@ func (t *EventTopic) String() string {
 			} else {
 				fmt.Fprintf(&b, "    partition %d: %s\n", p, cursor)
 			}
+			if cursor.Replays {
+				b.WriteString("      replays it\n")
+			}
 		}
 	}
 	return b.String()
@@ -51,7 +54,7 @@ func (p *EventPartition) String() string {
 	}
 	s := fmt.Sprintf("retains %d, next %d", retained, p.Next)
 	if len(p.History) > 0 {
-		s += fmt.Sprintf(", history from %d", p.History[0].Offset)
+		s += fmt.Sprintf(", history from %d", p.History[0].Offset) + unlessZero(" with %d open", int64(p.Open))
 	}
 	if len(p.Delayed) > 0 {
 		s += fmt.Sprintf(", delays %v", p.Delayed)

@@ -128,6 +128,7 @@ func (e *Event) enterFront(topic *EventTopic, group *EventGroup, p int, heldBack
 			}
 		}
 		group.Windows[p] = slices.Insert(window, at, entry)
+		e.RemoveAcknowledged(topic) // only now, because the history counts the records of the window (EX-49)
 		if front < 0 {
 			return at
 		}
@@ -156,7 +157,6 @@ func (e *Event) nextToEnter(topic *EventTopic, group *EventGroup, p int) (EventE
 	}
 	entry := EventEntry{EventRecord: record, Replayed: record.Offset < earliestRetained(topic.Partitions[p])}
 	group.Cursors[p].Committed++
-	e.RemoveAcknowledged(topic)
 	return entry, true
 }
 

@@ -11,6 +11,13 @@ const (
 
 func (r EventRecord) size() int64 { return recordBytes + int64(len(r.Payload)) + r.AttributesSize }
 
+func sizeOf(records []EventRecord) (bytes int64) {
+	for _, record := range records {
+		bytes += record.size()
+	}
+	return bytes
+}
+
 // IsFull reports whether the broker stores at least max_bytes.
 func (e *Event) IsFull() bool { return e.MaxBytes > 0 && e.Rules.Stored(e) >= e.MaxBytes }
 
@@ -47,9 +54,7 @@ func storedBytes(e *Event) int64 {
 	stored := letters(e) + e.IDBytes()
 	for _, topic := range e.Topics {
 		for _, partition := range topic.Partitions {
-			for _, record := range partition.Retained {
-				stored += record.size()
-			}
+			stored += sizeOf(partition.Retained)
 			for _, record := range partition.Delayed {
 				stored += record.size()
 			}

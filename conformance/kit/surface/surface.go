@@ -153,6 +153,10 @@ const (
 	SeekTo         = "seek_to"
 )
 
+// SafeReplay says that the broker has arrivals, open records and replays (EX-47, EX-49, EX-50). Without them, the
+// same operations have other results. So the calls of a case do not show that it needs this feature.
+const SafeReplay = "safe_replay"
+
 // Features of the operations for watching. Each has the name of its operation.
 const (
 	Inspect       = "inspect"
@@ -176,7 +180,7 @@ var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, R
 
 // OperationFeatures lists the features that modelled operations name. The project's own
 // surfaces have all of them, and their adapters must name them. Some options are features, too.
-var OperationFeatures = slices.Concat(operationFeatures(), optionFeatures, []string{BatchOptions})
+var OperationFeatures = slices.Concat(operationFeatures(), optionFeatures, []string{BatchOptions, SafeReplay})
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be
 // in this list, because released adapters do not know it.

@@ -41,13 +41,7 @@ var histories = []fault{
 	}, {
 		What: "The history drops records that a group without members needs.",
 		Rules: dropsIn(func(t *topic) {
-			all := t.Groups
-			t.Groups = map[string]*group{}
-			for name, g := range all {
-				if len(g.Members) > 0 {
-					t.Groups[name] = g
-				}
-			}
+			t.Groups = withGroups(t, func(g *group) bool { return len(g.Members) > 0 }).Groups
 		}),
 	}, {
 		What:  "The history drops nothing while a group needs its oldest record.",
@@ -95,11 +89,11 @@ var histories = []fault{
 // dropsIn lets the history choose its record in a changed copy of the topic. The copy shares its partitions and groups.
 func dropsIn(change func(*topic)) func(*rules) {
 	return func(r *rules) {
-		r.Droppable = func(t *topic) (int, bool) {
+		r.Droppable = func(t *topic, may func(*topic, int) bool) (int, bool) {
 			changed := *t
 			changed.Entered = slices.Clone(t.Entered)
 			change(&changed)
-			return correct.Droppable(&changed)
+			return correct.Droppable(&changed, may)
 		}
 	}
 }

@@ -1,0 +1,103 @@
+# yaml-language-server: $schema=../case.schema.json
+# Starts among delayed records, and records without a time. 1700000000000 is in the past, and 8796093022208 in the future.
+system: event
+cases:
+  - id: start-in-the-past-keeps-delayed-records-that-wait
+    spec: [EX-47, EX-27]
+    why: they were sent before the start but due after it, to the millisecond
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, d, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [seek_to, t, g, 50], returns: 4}
+      - {call: [seek_to, t, g, 100], returns: 4}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [seek_to, t, g, 101], returns: 0}
+
+  - id: start-in-the-past-keeps-a-record-with-a-delay
+    spec: [EX-47, EX-27]
+    why: its delay ran from the current time, so its own time does not count
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 5, delay: 1}], returns: {partition: 0, offset: -2}}
+      - {call: [next, t, g, m, [], 1, 60000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
+      - {call: [seek_to, t, g, 1700000000000], returns: 1}
+      - {call: [seek_to, t, g, 8796093022208], returns: 0}
+
+  - id: start-in-the-past-repeats-delayed-records-that-were-handled
+    spec: [EX-47, EX-48]
+    why: a group that goes back and a new group by key both get all that was due since the start
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 5, not_before: 40}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 114, oldest: [0], since: 40}}
+      - {call: [create_group_at, t, k, 50, key], returns: true}
+      - {call: [join_with, t, k, m, {order: key}], returns: []}
+      - {call: [next_at, t, k, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}, {topic: t, partition: 0, offset: 2, payload: c, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: []}}]}}
+      - {call: [seek_to, t, g, 50], returns: 2}
+      - {call: [seek_to, t, k, 100], returns: 2}
+      - {call: [seek_to, t, g, 40], returns: 3}
+
+  - id: start-counts-a-time-that-is-later-than-the-due-time
+    spec: [EX-47, EX-48]
+    why: the later of the two is the arrival
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 200, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [seek_to, t, g, 200], returns: 1}
+      - {call: [seek_to, t, g, 201], returns: 0}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 57, oldest: [0], since: 200}}
+      - {call: [seek_to, t, g, 200], returns: 1}
+
+  - id: start-in-the-past-keeps-records-without-a-time
+    spec: [EX-47]
+    why: a retained record from publish counts as arrived now, so only a start in the future skips it
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [send, t, a, {time: 5}], returns: {partition: 0, offset: 0}}
+      - {call: [publish_many, t, [[0, b], [0, c]]], returns: [1, 2]}
+      - {call: [seek_to, t, g, 1700000000000], returns: 2}
+      - {call: [create_group_at, t, h, 1700000000000], returns: true}
+      - {call: [delete_group, t, g], returns: true}
+      - {call: [join, t, h, m], returns: [0]}
+      - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
+      - {call: [seek_to, t, h, 8796093022208], returns: 0}
+
+  - id: start-in-the-past-repeats-records-without-a-time
+    spec: [EX-47, EX-48]
+    why: in the history, they count as arrived when they were settled, but give it no since
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
+      - {call: [seek_to, t, g, 1700000000000], returns: 2}
+      - {call: [seek_to, t, g, 8796093022208], returns: 0}

@@ -1,0 +1,157 @@
+package event
+
+import (
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+)
+
+var arrivals = []fault{
+	{
+		What:  "A delayed record arrives when it is sent.",
+		Rules: startsAmong(func(r *model.EventRecord) { r.Due = 0 }),
+	}, {
+		What: "A delayed record arrives when it is due, even if its time is later.",
+		Rules: startsAmong(func(r *model.EventRecord) {
+			if r.Due > 0 {
+				r.Time = 0
+			}
+		}),
+	}, {
+		What:  "A record without attributes arrives at the time 0.",
+		Rules: startsAmong(func(r *model.EventRecord) { r.Attributes = "{}" }),
+	},
+}
+
+var openRecords = []fault{
+	{
+		What: "A new group begins after the open records.",
+		Rules: func(r *rules) {
+			r.Start = func(l *log) int64 { return l.Next - int64(len(l.Retained)) }
+		},
+	}, {
+		What: "A record stays open only while a window has it.",
+		Rules: func(r *rules) {
+			r.StaysOpen = func(t *topic, p int, offset int64) bool {
+				return correct.StaysOpen(withGroups(t, (*group).ByKey), p, offset)
+			}
+		},
+	}, {
+		What: "A record stays open when the last group is deleted.",
+		Rules: func(r *rules) {
+			r.StaysOpen = func(t *topic, p int, offset int64) bool {
+				return len(t.Groups) == 0 || correct.StaysOpen(t, p, offset)
+			}
+		},
+	}, {
+		What:  "No open record counts as unsettled.",
+		Rules: func(r *rules) { r.Unsettled = func(*topic, int) int { return 0 } },
+	}, {
+		What:  "Every open record counts as unsettled.",
+		Rules: func(r *rules) { r.Unsettled = func(t *topic, p int) int { return t.Partitions[p].Open } },
+	}, {
+		What: "The unsettled records of all groups are added.",
+		Rules: func(r *rules) {
+			r.Unsettled = func(t *topic, p int) (sum int) {
+				for _, one := range t.Groups {
+					sum += correct.Unsettled(withGroups(t, func(g *group) bool { return g == one }), p)
+				}
+				return min(sum, t.Partitions[p].Open)
+			}
+		},
+	},
+}
+
+var replays = []fault{
+	{
+		What: "Only a group that comes to the history replays.",
+		Rules: func(r *rules) {
+			r.BeginsReplay = func(e *model.Event, t *topic, p int, offset int64) bool {
+				l := t.Partitions[p]
+				return l.Next-offset > int64(len(l.Retained)) && correct.BeginsReplay(e, t, p, offset)
+			}
+		},
+	}, {
+		What: "A group that is exactly the capacity before the end replays.",
+		Rules: func(r *rules) {
+			r.BeginsReplay = func(e *model.Event, t *topic, p int, offset int64) bool {
+				smaller := *e
+				smaller.Capacity--
+				return correct.BeginsReplay(&smaller, t, p, offset)
+			}
+		},
+	}, {
+		What: "A group replays although the history has no limit.",
+		Rules: func(r *rules) {
+			r.BeginsReplay = func(e *model.Event, t *topic, p int, offset int64) bool {
+				return correct.BeginsReplay(e, withMoreBytes(t), p, offset)
+			}
+		},
+	}, {
+		What: "A seek ends a replay.",
+		Rules: func(r *rules) {
+			r.Sought = func(c cursor, offset int64) cursor {
+				c.Replays = false
+				return correct.Sought(c, offset)
+			}
+		},
+	}, {
+		What: "A pause ends a replay.",
+		Around: faults.After(func(e *model.Event, c call, changed any) any {
+			cursors := placeOf(e, c).group.Cursors
+			for p := range cursors {
+				cursors[p].Replays = false
+			}
+			return changed
+		}, "pause"),
+	}, {
+		What: "A history that is used up to the byte has room.",
+		Rules: func(r *rules) {
+			r.HistoryHasRoom = func(t *topic) bool { return correct.HistoryHasRoom(withMoreBytes(t)) }
+		},
+	}, {
+		What: "Records that a replay has passed use up the history.",
+		Rules: func(r *rules) {
+			r.HistoryHasRoom = func(t *topic) bool { return t.HistoryBytes()+t.ReplayedBytes() < t.Retention.MaxBytes }
+		},
+	}, {
+		What:  "The history does not give way to a replay.",
+		Rules: func(r *rules) { r.CrowdsReplay = func(*model.Event, *topic, int) bool { return false } },
+	}, {
+		What: "The history gives way to a record within the capacity.",
+		Rules: func(r *rules) {
+			r.CrowdsReplay = func(_ *model.Event, t *topic, p int) bool { return correct.CrowdsReplay(&model.Event{}, t, p) }
+		},
+	},
+}
+
+// startsAmong looks for a start among changed copies of the records.
+func startsAmong(change func(*model.EventRecord)) func(*rules) {
+	return func(r *rules) {
+		r.StartOffset = func(l *log, start int64) int64 {
+			records := l.Log()
+			for i := range records {
+				change(&records[i])
+			}
+			return correct.StartOffset(&log{Retained: records, Next: l.Next}, start)
+		}
+	}
+}
+
+// withGroups returns a copy of the topic that has only some of its groups.
+func withGroups(t *topic, keeps func(*group) bool) *topic {
+	changed := *t
+	changed.Groups = map[string]*group{}
+	for name, g := range t.Groups {
+		if keeps(g) {
+			changed.Groups[name] = g
+		}
+	}
+	return &changed
+}
+
+// withMoreBytes returns a copy of the topic whose history may have one more byte.
+func withMoreBytes(t *topic) *topic {
+	changed := *t
+	changed.Retention.MaxBytes++
+	return &changed
+}
