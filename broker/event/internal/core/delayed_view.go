@@ -19,9 +19,11 @@ func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.De
 		}
 		from := stored.DueTime{Due: afterDue, Number: min(afterSequence, base.Never-1) + 1}
 		next := pqueue.Queue[*delayedRecord](t.delays.firstInMemory(from, limit)) // and the next record of each run
+		// A record of a run waits with only its time, so that a damaged block behind the page is not read.
 		addFromRun := func(partition int, run *stored.Run, number int64) {
 			if number = run.SkipCancelled(number); number < run.Records.End {
-				next.Add(readDelayed(t.replicated.blocks, partition, run, number))
+				unread := stored.Delayed{Time: run.TimeOf(t.replicated.blocks, number)}
+				next.Add(&delayedRecord{Delayed: unread, partition: partition, run: run, index: number})
 			}
 		}
 		for i := range t.delays.partitions {
@@ -31,11 +33,14 @@ func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.De
 		}
 		for left := limit; left > 0 && len(next) > 0; left-- {
 			d := next.RemoveFirst()
+			if d.run != nil {
+				d = readDelayed(t.replicated.blocks, d.partition, d.run, d.index)
+			}
 			record := t.consumerRecord(d.partition, base.Delayed, d.Record)
 			if !yield(base.DelayedRecord{Record: record, Due: time.UnixMilli(d.Time.Due), Sequence: d.Time.Number}) {
 				return
 			}
-			if d.run != nil {
+			if d.run != nil && left > 1 {
 				addFromRun(d.partition, d.run, d.index+1)
 			}
 		}

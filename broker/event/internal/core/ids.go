@@ -1,10 +1,12 @@
 package core
 
 import (
+	"cmp"
 	"sort"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -77,17 +79,18 @@ func (t *topicState) findInDelayRuns(id stored.IDHash, place stored.IDPlace) *de
 	}
 	at := t.ids.DueTime(place)
 	partition := int(place.Partition)
+	var failure error // a damaged block of one run does not matter if another run has the record
 	for _, run := range t.delays.partitions[partition].runs {
 		if !run.MayHave(at, place.Relative) {
 			continue
 		}
-		if number := run.Search(t.replicated.blocks, at); number < run.Records.End && !run.IsCancelled(number) {
-			if d := readDelayed(t.replicated.blocks, partition, run, number); d.id == id {
-				return d
-			}
+		number, err := run.Find(t.replicated.blocks, at, id)
+		if number >= 0 {
+			return readDelayed(t.replicated.blocks, partition, run, number)
 		}
+		failure = cmp.Or(failure, err)
 	}
-	return nil
+	return block.Must[*delayedRecord](nil, failure)
 }
 
 // isRemembered reports whether the window of a published record's id is not over, or the record is kept.

@@ -288,6 +288,7 @@ func (s *salvager) salvageRun(old stored.Run, partition int) stored.Run {
 	s.topic.Delays.Blocked &^= base.Bit(partition) // its first record may not be due any more
 	run := old
 	run.Records = records
+	run.Firsts = nil
 	run.Cancelled = nil
 	run.Gaps = 0
 	if run.Len() > 0 {

@@ -10,20 +10,20 @@ import (
 )
 
 // writeDelayed moves the records into runs. Relative records have their own, because only they move with the clock.
-func writeDelayed(q *stored.DelayQueue, w *block.Writer, _ codec.Level) {
+func writeDelayed(q *stored.DelayQueue, w *block.Writer, level codec.Level) {
 	var runs []stored.Run
 	for _, isRelative := range []bool{false, true} {
 		isOther := func(d stored.Delayed) bool { return d.Relative != isRelative }
 		records := slices.DeleteFunc(slices.Clone(q.Records), isOther)
 		old := slices.DeleteFunc(slices.Clone(q.Runs), func(r stored.Run) bool { return r.Relative != isRelative })
-		runs = append(runs, writeRun(records, old, w)...)
+		runs = append(runs, writeRun(records, old, w, level)...)
 	}
 	*q = stored.DelayQueue{Runs: runs}
 }
 
 // writeRun moves the records into a new run, and returns all runs. It merges the old runs that are not much longer into
 // the new run, so a record is written again only when its run doubles, or when half of its run is cancelled.
-func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer) (runs []stored.Run) {
+func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer, level codec.Level) (runs []stored.Run) {
 	complete, small := w.To.Sizes()
 	var size int64
 	for i := range records {
@@ -42,13 +42,13 @@ func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer) (runs
 		size += runSize
 	}
 	if len(records) > 0 {
-		runs = append(runs, newRun(records, w))
+		runs = append(runs, newRun(records, w, level))
 	}
 	return runs
 }
 
 // newRun sorts and writes records that are all relative, or all not.
-func newRun(records []stored.Delayed, w *block.Writer) stored.Run {
+func newRun(records []stored.Delayed, w *block.Writer, level codec.Level) stored.Run {
 	slices.SortFunc(records, stored.CompareDelayed)
 	run := stored.Run{Next: records[0].Time, Records: extend(&block.Queue{}, w, records), Relative: records[0].Relative}
 	for i := range records {
@@ -56,6 +56,9 @@ func newRun(records []stored.Delayed, w *block.Writer) stored.Run {
 			run.Low = min(cmp.Or(run.Low, number), number)
 			run.High = max(run.High, number)
 		}
+	}
+	for i := 0; level >= stored.FirstsLevel && i < len(run.Records.Blocks); i++ {
+		run.AddFirst(records[run.Records.Blocks[i].First].Time)
 	}
 	return run
 }
