@@ -11,7 +11,8 @@ import (
 )
 
 // A Start says where a group reads on: in each partition, at the first record whose time is at least this many
-// milliseconds after 1970 began. A record from [Broker.Publish] has the time 0.
+// milliseconds after 1970 began. A delayed record counts from when it was due. A record from [Broker.Publish] has no
+// time, so it counts from when it was settled, or else from now.
 type Start int64
 
 // The starts that need no time.
@@ -33,7 +34,7 @@ func StartAt(t time.Time) Start {
 
 // Retain gives the topic a history: it keeps the records that all groups have settled, so that a group can read them
 // again. It reports whether it has changed a limit. A lower limit drops records at once, and the zero Retention drops
-// all. But a history never drops a record that a group has not settled, and never makes a partition full.
+// all. But a history never takes a record from a group that has not settled it, and never makes a partition full.
 //
 // Retain fails with [broker.ErrInvalidArgument] if the topic does not exist, a limit is out of range, or a Duration
 // comes without MaxBytes and the broker is not in a file. It fails with [broker.ErrClosed] after [Broker.Close].
@@ -70,7 +71,7 @@ func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order)
 // group then has not settled.
 //
 // It fails like [Broker.Pause], and with [broker.ErrInvalidArgument] if start is out of range. It also fails so if a
-// group ordered by key would go to the first record of a partition, and skip an older record that it has not settled.
+// group ordered by key would go back, and lose a record that it has not settled and that the topic no longer has.
 func (b *Broker) SeekTo(topic, group string, start Start) (lag int64, err error) {
 	if b.remote != nil {
 		call := protocol.Call{Topic: topic, Group: group, Offset: int64(start)}

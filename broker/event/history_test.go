@@ -2,6 +2,7 @@ package event
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -82,6 +83,76 @@ func TestHistory_KeepsOldRecordsThatAGroupNeeds(t *testing.T) {
 		time.Sleep(61 * time.Second)
 		assert.Zero(t, s.kept(), "a shorter duration holds for the earlier records")
 	})
+}
+
+// EX-46, EX-49. An idle worker pulls the whole backlog into the window at once.
+func TestHistory_ItsTimeBeginsWhenARecordIsSettled(t *testing.T) {
+	for _, order := range []Order{ByPartition, ByKey} {
+		bubble.Test(t, func(t *testing.T) {
+			s := shop{newBroker(t, 200), t}
+			must(s.Create("t", 1))
+			must(s.Retain("t", Retention{Duration: time.Second, MaxBytes: 1 << 20}))
+			must(s.SendMany(t.Context(), "t", slices.Repeat([]ProducerRecord{{Key: "ann"}}, 200), SendManyOptions{}))
+			service := must(s.Serve("t", "g", func(context.Context, *HeldRecord) error {
+				time.Sleep(10 * time.Millisecond)
+				return nil
+			}, ServeOptions{Order: order, Workers: 2}))
+			time.Sleep(1505 * time.Millisecond)
+			assert.Equal(t, 100, s.kept())
+			assert.Len(t, must(s.Peek("t", "", 0, 0, 200)), 150)
+			must(service.DrainOrFail(t.Context()))
+			assert.Equal(t, 101, s.kept())
+			time.Sleep(1002 * time.Millisecond)
+			assert.Zero(t, s.kept())
+		})
+	}
+}
+
+// EX-46, EX-49
+func TestHistory_WaitsForARecordInABackOff(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := shop{newBroker(t, 200), t}
+		must(s.Create("t", 1))
+		must(s.Retain("t", Retention{Duration: time.Minute, MaxBytes: 1 << 20}))
+		for range 100 { // so large that the history has pieces of several records
+			must(s.Publish("t", 0, strings.Repeat("x", 1000)))
+		}
+		service := must(s.Serve("t", "g", func(_ context.Context, r *HeldRecord) error {
+			if r.Offset == 90 && r.Attempt == 1 {
+				r.RetryAfter(time.Hour)
+			}
+			return nil
+		}, ServeOptions{Order: ByKey}))
+		defer service.Stop(t.Context())
+		oldest := func() int64 { return must(s.History("t")).Oldest[0] }
+		time.Sleep(time.Hour + 59*time.Second)
+		assert.InDelta(t, 87, oldest(), 3)
+		time.Sleep(2 * time.Second)
+		assert.EqualValues(t, 100, oldest())
+	})
+}
+
+// EX-47
+func TestSeekTo_GivesAllThatHasArrivedSince(t *testing.T) {
+	for name, send := range map[string]func(shop){
+		"delayed":   func(s shop) { must(s.Send(s.t.Context(), "t", "", SendOptions{Partition: new(0), Delay: time.Hour})) },
+		"published": func(s shop) { time.AfterFunc(time.Hour, func() { must(s.Publish("t", 0, "")) }) },
+	} {
+		bubble.Test(t, func(t *testing.T) {
+			s := newShop(t, Retention{MaxBytes: 1 << 20})
+			for range 4 { // a record arrives at 1:00, 2:00, 3:00 and 4:00, and is settled a minute later
+				send(s)
+				time.Sleep(61 * time.Minute)
+				if r := must(s.Poll("t", "g", "m", 1))[0]; r.Offset < 3 {
+					must(s.Ack("t", "g", "m", 0, r.Offset))
+				}
+			}
+			must(s.CreateGroupAt("t", "keeps-all", Oldest))
+			for ago, want := range map[time.Duration]int64{-time.Second: 0, time.Hour: 1, 2 * time.Hour: 2, 5 * time.Hour: 4} {
+				assert.Equal(t, want, must(s.SeekTo("t", "g", StartAt(time.Now().Add(-ago)))), "%s, %v ago", name, ago)
+			}
+		})
+	}
 }
 
 // EX-46, EX-47

@@ -472,7 +472,8 @@ func TestCopy_ToFewerPartitionsLosesNoRetainedRecordThatEntersTheHistory(t *test
 
 	b = withPartitions(t, source, 1, groups)
 	status := must(b.Inspect("t"))
-	assert.EqualValues(t, 2, status.History.Records)
+	assert.Zero(t, status.History.Records, "its two records are open")
+	assert.Len(t, must(b.Peek("t", "", 0, 0, 9)), 3)
 	assert.Equal(t, []int{1, 3}, []int{status.Retained, status.Groups[0].Lag})
 	assert.True(t, must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: "id"})).Duplicate)
 	for _, want := range []string{"failing 2", "replayed 1", "retained 1"} {
@@ -568,5 +569,37 @@ func TestCopy_RefusesPartitionsThatCannotWork(t *testing.T) {
 			require.ErrorContains(t, err, text)
 			require.Empty(t, filesOf(to), text)
 		}
+	}
+}
+
+// MV-01, EX-47, EX-49, EX-50
+func TestCopy_KeepsDueTimesOpenRecordsAndReplays(t *testing.T) {
+	const capacity = 4
+	source, b := withTopic(t, file.Options{Capacity: capacity}, 1, map[string]event.Order{"g": event.ByKey})
+	must(b.Retain("t", event.Retention{MaxBytes: 1 << 20}))
+	due := sceneTime.Add(-time.Minute)
+	for i := range 3 {
+		o := event.SendOptions{Time: time.UnixMilli(1), NotBefore: due.Add(time.Duration(i) * time.Second)}
+		must(b.Send(t.Context(), "t", "a reminder", o))
+	}
+	settleNext(b, "g", event.Ack, 0)
+	settleNext(b, "g", event.Retry, time.Hour)
+	must(b.CreateGroupAt("t", "report", event.Oldest))
+	for range 2 * capacity {
+		settleNext(b, "g", event.Ack, 0)
+		must(b.Send(t.Context(), "t", "beyond the capacity", event.SendOptions{Time: sceneTime}))
+	}
+
+	for name, target := range map[string]Home{
+		"file":       copyTo(t, source, newFile(t), Changes{}),
+		"cluster":    copyTo(t, asArchive(t, source), newFile(t), Changes{}),
+		"partitions": copyTo(t, source, newFile(t), Changes{Partitions: &Partitions{"t": 2}}),
+	} {
+		b := open(t, target)
+		must(b.Publish("t", 0, "has room"))
+		h := must(b.History("t"))
+		assert.EqualValues(t, 1, h.Records, name)
+		assert.Equal(t, due.UnixMilli(), h.Since.UnixMilli(), name)
+		assert.EqualValues(t, 2+2*capacity+1, must(b.SeekTo("t", "report", event.StartAt(due.Add(time.Second)))), name)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"math"
 	"strconv"
 	"time"
 
@@ -38,7 +37,7 @@ for another attempt. With --json it prints one line for each record.
 	pending := flags.Bool("pending", false, "show the group's records that are in flight or have failed")
 	partition := flags.Int("partition", 0, "show only the partition `P`")
 	offset := flags.Int64("offset", 0, "begin at this `OFFSET`")
-	since := flags.String("since", "", "begin at the first record that was sent at this `TIME` or later")
+	since := flags.String("since", "", "begin at the first record that was sent, or became due, at this `TIME` or later")
 	_ = cmd.RegisterFlagCompletionFunc("since", cobra.NoFileCompletions)
 	list := a.newListing(cmd, 5, "show `N` records of each partition, or of each kind with --pending")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -104,7 +103,7 @@ func (a *app) peekPartition(
 	ctx context.Context, t *target, list *listing, partition int, offset int64, from time.Time,
 ) (err error) {
 	if !from.IsZero() {
-		if offset, err = t.offsetAt(ctx, partition, from); err != nil {
+		if offset, err = t.offsetAt(partition, from); err != nil {
 			return err
 		}
 	}
@@ -126,42 +125,12 @@ func (a *app) peekPartition(
 	return nil
 }
 
-// offsetAt returns the offset of the first record of the target whose time is at least from, or an offset after all
-// records.
-func (t *target) offsetAt(ctx context.Context, partition int, from time.Time) (int64, error) {
-	for record, err := range t.records(ctx, partition, t.offsetBefore(partition, from), event.MaxPage) {
-		if err != nil || !record.Time().Before(from) {
-			return record.Offset, err
-		}
-	}
-	return math.MaxInt64, nil
-}
 
-// offsetBefore returns an offset before which all records are older than from. It plans a seek of a group, because
-// the broker then uses its index. Without a plan it returns 0, which is only slower.
-func (t *target) offsetBefore(partition int, from time.Time) int64 {
-	if len(t.status.Groups) == 0 {
-		return 0
-	}
-	group := cmp.Or(t.group, t.status.Groups[0].Name)
-	next, err := t.Peek(t.topic, group, partition, 0, 1)
-	if err != nil {
-		return 0
-	}
-	if t.group != "" && len(next) > 0 && t.isOnlyInWindow(partition, next[0].Offset) {
-		return 0 // the index does not know this record
-	}
-	s := remote.Seek{Partition: &partition, To: remote.ToTime, Offset: from.UnixMilli()}
-	plan, err := remote.RepairerOf(t.Broker).PlanSeek(t.topic, group, s)
-	switch {
-	case err != nil:
-		return 0
-	case len(plan.Steps) > 0:
-		return plan.Steps[0].To
-	case len(next) > 0: // the group is at that offset
-		return next[0].Offset
-	}
-	return math.MaxInt64
+
+// offsetAt returns the offset of the target's first record from this time on, or an offset after all records.
+func (t *target) offsetAt(partition int, from time.Time) (int64, error) {
+	start := min(max(event.StartAt(from), event.Oldest), event.End)
+	return remote.RepairerOf(t.Broker).FindStart(t.topic, t.group, partition, int64(start))
 }
 
 func (a *app) peekPending(t *target, list *listing) error {

@@ -128,13 +128,12 @@ func TestSeekAndPeek_KnowARecordThatOnlyAWindowHas(t *testing.T) {
 	f.send("b", "waits")
 	assert.Equal(t, []string{"in flight", "waits"}, f.payloads("billing", "--since", "1d"))
 	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "end")...).err, "older than the history for good")
-	for _, to := range []string{"oldest", "1d"} {
-		for _, yes := range []string{"--yes", "--yes=false"} {
-			r := run(t, f.seekArgs("billing", "--to", to, yes)...)
-			assert.Equal(t, exitFailed, r.code)
-			assert.Regexp(t, `eventbroker: nothing was changed, because this seek would lose offset 0 of partition 0`+
-				`.* a seek to offset 1\nTo see the record: eventbroker peek .* orders billing\n$`, r.err)
-		}
+	for _, yes := range []string{"--yes", "--yes=false"} {
+		r := run(t, f.seekArgs("billing", "--to", "oldest", yes)...)
+		assert.Equal(t, exitFailed, r.code)
+		assert.Regexp(t, `eventbroker: nothing was changed, because this seek would lose offset 0 of partition 0`+
+			`.* a seek to offset 1\nTo see the record: eventbroker peek .* orders billing\n$`, r.err)
+		assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1d", yes)...), "the group is already there")
 	}
 	assert.Equal(t, []string{"in flight", "waits"}, f.payloads("billing"))
 	ok(t, f.seekArgs("billing", "--to", "1", "--yes")...)
@@ -146,7 +145,7 @@ func TestSeek_WithoutAHistoryOnlyEarliestSkipsAWindow(t *testing.T) {
 	ok(t, f.on("create", "billing", "--order", "key")...)
 	f.send("a", "in flight")
 	f.take("billing")
-	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1d", "--yes")...).err, "would lose offset 0")
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "2h", "--yes")...).err, "would lose offset 0")
 	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "earliest", "--yes")...), "skip 1 record for good")
 	assert.Empty(t, f.payloads("billing"))
 }
@@ -247,15 +246,28 @@ func TestPeek_FindsATimeWithoutReadingTheHistory(t *testing.T) {
 	f.send("", "wanted")
 	found, err := findTarget(f.Broker, home{}, []string{"orders"})
 	require.NoError(t, err)
-	for _, groupAt := range []int64{0, 500, 501} {
-		f.moveGroup("billing", 0, groupAt)
-		_, bytes := m.cost(func() {
-			offset, err := found.offsetAt(t.Context(), 0, from.Truncate(time.Millisecond))
-			require.NoError(t, err)
-			assert.EqualValues(t, 500, offset)
-		})
-		assert.Less(t, bytes, 500)
+	_, bytes := m.cost(func() {
+		offset, err := found.offsetAt(0, from)
+		require.NoError(t, err)
+		assert.EqualValues(t, 500, offset)
+	})
+	assert.Less(t, bytes, 500)
+}
+
+func TestSeekAndPeek_CountADelayedRecordFromWhenItWasDue(t *testing.T) {
+	f := newFixture(t, 1)
+	_, err := f.CreateGroup("orders", "billing", event.ByKey)
+	require.NoError(t, err)
+	for _, payload := range []string{"in the window", "in the log"} {
+		o := event.SendOptions{Time: f.then.Add(-24 * time.Hour), NotBefore: f.then.Add(-time.Minute)}
+		_, err = f.Send(t.Context(), "orders", payload, o)
+		require.NoError(t, err)
 	}
+	f.take("billing")
+	assert.Equal(t, []string{"in the log"}, f.payloads("--since", "4h"))
+	assert.Equal(t, []string{"in the window", "in the log"}, f.payloads("billing", "--since", "4h"))
+	assert.Empty(t, f.payloads("billing", "--since", "2h"))
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "4h")...), "the group is already there")
 }
 
 func TestStatus_AReplayIsNotBehind(t *testing.T) {

@@ -15,6 +15,11 @@ func (n *Connection) Seek(topic, group string, s remote.Seek) (remote.SeekResult
 	return Ask[remote.SeekResult](n, protocol.RepairSeek, protocol.Call{Topic: topic, Group: group, Seek: &s})
 }
 
+// FindStart implements [remote.Repairer].
+func (n *Connection) FindStart(topic, group string, partition int, start int64) (int64, error) {
+	return Ask[int64](n, protocol.FindStart, protocol.Call{Topic: topic, Group: group, Partition: partition, Offset: start})
+}
+
 // PlanDelete implements [remote.Repairer].
 func (n *Connection) PlanDelete(topic, group string) (remote.Deletion, error) {
 	return Ask[remote.Deletion](n, protocol.PlanDelete, protocol.Call{Topic: topic, Group: group})

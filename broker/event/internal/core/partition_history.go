@@ -1,7 +1,6 @@
 package core
 
 import (
-	"slices"
 	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -9,7 +8,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// This file has the methods of partition that only a history or a start by time needs.
+// This file has the methods of partition that only a history needs.
 
 // nextPiece describes the earliest retained record. If a seek has passed its block, it may describe the rest of that
 // block without reading it, so that the seek is fast, and can pass damage.
@@ -112,53 +111,4 @@ func (p *partition) dropPiece() int64 {
 	p.open = min(p.open, p.earliest()-p.oldest())
 	p.topic.countHistory(-piece.Bytes)
 	return piece.Bytes
-}
-
-// offsetAt returns the offset that the start stands for (EX-47). It reads only the blocks and the pieces that may have
-// that record.
-func (p *partition) offsetAt(at int64) int64 {
-	switch at {
-	case 0:
-		return p.oldest()
-	case base.End:
-		return p.end()
-	}
-	start := stored.Start{Time: at, UntimedFrom: p.untimedFrom(at)}
-	if p.onDisk != nil {
-		if offset, found := start.Find(p.topic.useBlocks(p.index, 0), p.onDisk, p.topic.name, p.index); found {
-			return offset
-		}
-	}
-	offset := p.log.Base()
-	isFoundBefore := func(limit int64) bool {
-		for offset < limit && !start.Selects(p.log.At(offset).content(), offset) {
-			offset++
-		}
-		return offset < limit
-	}
-	for i := range p.pieces {
-		if start.MaySelect(&p.pieces[i]) && isFoundBefore(p.pieces[i].End) {
-			return offset
-		}
-		offset = max(offset, p.pieces[i].End)
-	}
-	isFoundBefore(p.end())
-	return offset
-}
-
-// untimedFrom returns the offset of the first record that may have been published at this time or later.
-//
-// Publish stores no time, because reading the clock would cost as much as the rest of the call. But a record that was
-// settled before the time was also published before it.
-func (p *partition) untimedFrom(at int64) int64 {
-	t := p.topic
-	at = t.broker.onOwnClock(at)
-	if !t.replicated.hasLevel(replayLevel) || at > t.broker.callTime() {
-		return p.end()
-	}
-	later := slices.IndexFunc(p.pieces, func(piece stored.Piece) bool { return piece.Entered >= at })
-	if later < 0 {
-		return p.firstOpen()
-	}
-	return min(p.startOf(later), p.firstOpen())
 }

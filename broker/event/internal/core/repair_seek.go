@@ -59,25 +59,12 @@ func (t *topicState) chosenPartitions(s *remote.Seek) ([]int, error) {
 func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps []remote.SeekStep, err error) {
 	positions := t.describeGroup(g).Partitions
 	for _, i := range partitions {
-		to := s.Offset
-		switch s.To {
-		case remote.ToEarliest:
-			to = t.partitions[i].oldest()
-		case remote.ToTime:
-			if err := base.CheckStart(s.Offset); err != nil {
-				return nil, err
-			}
-			to = t.partitions[i].offsetAt(s.Offset)
-		case remote.ToEnd:
-			to = t.partitions[i].end()
-		case remote.ToOffset:
-		}
-		if fault := t.offsetFault(i, to); fault != "" {
-			return nil, base.Invalid("offset", "%s", fault)
-		}
-		err := t.checkRewind(g, positions[i].Committed, base.Position{Partition: i, Offset: to})
-		if err != nil && (s.To == remote.ToTime || s.To == remote.ToEarliest && t.history != nil) { // a release skips
+		to, stays, err := t.repairTarget(g, &t.partitions[i], positions[i].Committed, s)
+		if err != nil {
 			return nil, err
+		}
+		if stays {
+			continue
 		}
 		step := t.countStep(g, i, positions[i].Committed, to)
 		if movesGroup(step) || s.To == remote.ToOffset && g.isFailing(positions[i]) {
@@ -85,6 +72,29 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 		}
 	}
 	return steps, nil
+}
+
+// repairTarget is seekTarget for the command.
+func (t *topicState) repairTarget(g *group, p *partition, committed int64, s *remote.Seek) (int64, bool, error) {
+	switch s.To {
+	case remote.ToEarliest:
+		if t.history == nil { // a release skips the window, and the command asks before it does
+			return p.oldest(), false, nil
+		}
+		return t.seekTarget(g, p, committed, 0)
+	case remote.ToTime:
+		if err := base.CheckStart(s.Offset); err != nil {
+			return 0, false, err
+		}
+		return t.seekTarget(g, p, committed, s.Offset)
+	case remote.ToEnd:
+		return p.end(), false, nil
+	case remote.ToOffset:
+	}
+	if fault := t.offsetFault(p.index, s.Offset); fault != "" {
+		return 0, false, base.Invalid("offset", "%s", fault)
+	}
+	return s.Offset, false, nil
 }
 
 // recountSeek returns the agreed steps that are still needed, with their current counts, or why they are refused.

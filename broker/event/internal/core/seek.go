@@ -59,36 +59,20 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 	}
 	defer t.mu.Unlock()
 	t.dropExpired()
-	to := t.findStart(start)
+	var to []base.Position
 	for i, p := range t.describeGroup(g).Partitions {
-		if err := t.checkRewind(g, p.Committed, to[i]); err != nil && start != base.End {
+		offset, stays, err := t.seekTarget(g, &t.partitions[i], p.Committed, start)
+		if err != nil {
 			return 0, err
+		}
+		if !stays {
+			to = append(to, base.Position{Partition: i, Offset: offset})
 		}
 	}
 	t.seek(g, to...)
 	lag = int64(t.lag(g) - t.delays.len())
 	t.finish(g)
 	return lag, nil
-}
-
-// checkRewind fails if a seek to the partition's oldest record would skip a record that only the group's window has.
-// committed is the offset that describeGroup returns.
-func (t *topicState) checkRewind(g *group, committed int64, to base.Position) error {
-	if to.Offset != t.partitions[to.Partition].oldest() || committed >= to.Offset {
-		return nil
-	}
-	const format = "would lose offset %d of partition %d, which group %q has not settled, and the topic no longer " +
-		"has; settle it first, or skip it with a seek to offset %d"
-	return base.Invalid("start", format, committed, to.Partition, g.name, to.Offset)
-}
-
-// findStart returns the position that the start stands for in each partition.
-func (t *topicState) findStart(start int64) []base.Position {
-	positions := make([]base.Position, len(t.partitions))
-	for i := range positions {
-		positions[i] = base.Position{Partition: i, Offset: t.partitions[i].offsetAt(start)}
-	}
-	return positions
 }
 
 // seek moves the group to the positions, which are in different partitions. It removes records only after all moves,

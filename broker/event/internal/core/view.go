@@ -245,3 +245,18 @@ func (b *Broker) Progress(topic, group string) (base.Progress, error) {
 	}
 	return p, nil
 }
+
+// FindStart returns the offset of the partition's first record that the start selects (EX-47), or its end. With a group,
+// only the records that the group has not settled count.
+func (v View) FindStart(group string, partition int, start int64) int64 {
+	p := &v.topic.partitions[partition]
+	g := v.topic.groups[group]
+	if g == nil {
+		return p.offsetAt(start, 0)
+	}
+	read := g.committed[partition]
+	if offset := v.topic.findInWindow(g.window(partition), start, read); offset < read {
+		return offset
+	}
+	return p.offsetAt(start, read)
+}

@@ -111,3 +111,16 @@ func page[Item any](items iter.Seq[Item], limit int, recordOf func(*Item) *base.
 	}
 	return first
 }
+
+// FindStart returns the offset from which [Peek] shows the records of this start.
+func FindStart(b *core.Broker, topic, group string, partition int, start int64) (int64, error) {
+	v, err := b.View(topic)
+	if err != nil {
+		return 0, err
+	}
+	defer v.Close()
+	if err := cmp.Or(v.CheckPosition(partition, 0), base.CheckStart(start)); err != nil {
+		return 0, err
+	}
+	return v.FindStart(group, partition, start), nil
+}

@@ -96,6 +96,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 
 	case protocol.PlanSeek, protocol.RepairSeek:
 		return r.RepairSeek(c.Topic, c.Group, cmp.Or(c.Seek, &remote.Seek{}), op == protocol.PlanSeek)
+	case protocol.FindStart:
+		return inspect.FindStart(b, c.Topic, c.Group, c.Partition, c.Offset)
 	case protocol.PlanDelete:
 		return r.PlanDelete(c.Topic, c.Group)
 	case protocol.RepairDelete:

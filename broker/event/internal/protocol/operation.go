@@ -54,6 +54,7 @@ var (
 	// Only the command makes these calls; see [remote.Repairer].
 	PlanSeek     = define(5, "plan_seek", Queries, nil)
 	RepairSeek   = define(5, "repair_seek", Changes, repairSeekEffect)
+	FindStart    = define(6, "find_start", Queries, nil) // Offset has the start
 	PlanDelete   = define(5, "plan_delete", Queries, nil)
 	RepairDelete = define(5, "repair_delete", Changes, repairDeleteEffect)
 

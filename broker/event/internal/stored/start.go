@@ -7,13 +7,14 @@ import (
 
 // A Start selects the records of one partition that have arrived at a time or later (EX-47).
 type Start struct {
-	Time        int64 // in milliseconds since 1970; above 0
+	Time        int64 // in milliseconds since 1970
+	From        int64 // the offset of the first record that may be selected
 	UntimedFrom int64 // the offset from which a record without attributes may be that late
 }
 
 // Selects reports whether the record at this offset may have arrived at the start or later.
 func (s Start) Selects(r Record, offset int64) bool {
-	return r.Arrival() >= s.Time || r.Attributes == 0 && offset >= s.UntimedFrom
+	return offset >= s.From && (r.Arrival() >= s.Time || r.Attributes == 0 && offset >= s.UntimedFrom)
 }
 
 // MaySelect reports false if the start selects no record of the piece.
@@ -24,7 +25,7 @@ func (s Start) MaySelect(p *Piece) bool { return p.Latest >= s.Time || p.End > s
 func (s Start) Find(from remote.BlockReader, log *block.Queue, topic string, partition int) (int64, bool) {
 	for i := range log.Blocks {
 		span := &log.Blocks[i]
-		if span.Bound != 0 && span.Bound <= s.Time && (span.Timed || span.End() <= s.UntimedFrom) {
+		if span.End() <= s.From || span.Bound != 0 && span.Bound <= s.Time && (span.Timed || span.End() <= s.UntimedFrom) {
 			continue
 		}
 		content, err := remote.ReadOnce(from, span.Block)

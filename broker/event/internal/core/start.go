@@ -1,0 +1,115 @@
+package core
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// A start is a time, and stands for an offset in each partition (EX-47). 0 is the oldest record, and [base.End] the end.
+
+// findStart returns the position that the start stands for in each partition.
+func (t *topicState) findStart(start int64) []base.Position {
+	positions := make([]base.Position, len(t.partitions))
+	for i := range positions {
+		positions[i] = base.Position{Partition: i, Offset: t.partitions[i].offsetAt(start, 0)}
+	}
+	return positions
+}
+
+// offsetAt returns the offset that the start stands for. For a time, it ignores the records before the offset from. It
+// reads only the blocks and the pieces that may have the record.
+func (p *partition) offsetAt(at, from int64) int64 {
+	switch at {
+	case 0:
+		return p.oldest()
+	case base.End:
+		return p.end()
+	}
+	start := stored.Start{Time: at, From: from, UntimedFrom: p.untimedFrom(at)}
+	if p.onDisk != nil {
+		if offset, found := start.Find(p.topic.useBlocks(p.index, 0), p.onDisk, p.topic.name, p.index); found {
+			return offset
+		}
+	}
+	offset := max(p.log.Base(), from)
+	isFoundBefore := func(limit int64) bool {
+		for offset < limit && !start.Selects(p.log.At(offset).content(), offset) {
+			offset++
+		}
+		return offset < limit
+	}
+	for i := range p.pieces {
+		if start.MaySelect(&p.pieces[i]) && isFoundBefore(p.pieces[i].End) {
+			return offset
+		}
+		offset = max(offset, p.pieces[i].End)
+	}
+	isFoundBefore(p.end())
+	return offset
+}
+
+// untimedFrom returns the offset of the first record without a time that may have been published at this time or later.
+//
+// Publish stores no time, because reading the clock would cost as much as the rest of the call. But a record that was
+// settled before the time was also published before it.
+func (p *partition) untimedFrom(at int64) int64 {
+	if !p.topic.selectsUntimed(at) {
+		return p.end()
+	}
+	at = p.topic.broker.onOwnClock(at)
+	later := slices.IndexFunc(p.pieces, func(piece stored.Piece) bool { return piece.Entered >= at })
+	if later < 0 {
+		return p.firstOpen()
+	}
+	return min(p.startOf(later), p.firstOpen())
+}
+
+// selectsUntimed reports whether the start selects a record that has no time, and that is not settled.
+func (t *topicState) selectsUntimed(at int64) bool {
+	return t.replicated.hasLevel(replayLevel) && t.broker.onOwnClock(at) <= t.broker.callTime()
+}
+
+// findInWindow returns the offset of the window's first record that the start selects, or limit if that is lower.
+func (t *topicState) findInWindow(w *window, at, limit int64) int64 {
+	start := stored.Start{Time: at, UntimedFrom: base.Never}
+	if t.selectsUntimed(at) {
+		start.UntimedFrom = 0
+	}
+	for r := range t.windowRecords(w, 0) {
+		if r.Number >= limit {
+			break
+		}
+		if start.Selects(r.Record, r.Number) {
+			return r.Number
+		}
+	}
+	return limit
+}
+
+// seekTarget returns the offset to which a seek to the start moves the group in the partition. committed is the offset
+// that describeGroup returns.
+//
+// A seek empties the window, and the window may have the last copy of a record. If the start asks for such a record,
+// the seek fails. But if it asks for exactly what the group gets anyway, the group stays where it is.
+func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) (offset int64, stays bool, err error) {
+	offset = p.offsetAt(start, 0)
+	oldest := p.oldest()
+	if start == base.End || committed >= oldest {
+		return offset, false, nil
+	}
+	selected := oldest
+	if start != 0 && t.replicated.hasLevel(replayLevel) {
+		selected = t.findInWindow(g.window(p.index), start, oldest)
+	}
+	switch {
+	case selected == committed && g.committed[p.index] == oldest:
+		return committed, true, nil
+	case selected == oldest && offset > oldest: // the start is clearly meant to skip
+		return offset, false, nil
+	}
+	const format = "would lose offset %d of partition %d, which group %q has not settled, and the topic no longer " +
+		"has; settle it first, or skip it with a seek to offset %d"
+	return offset, false, base.Invalid("start", format, committed, p.index, g.name, offset)
+}
