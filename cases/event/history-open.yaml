@@ -85,7 +85,6 @@ cases:
   - id: settled-record-is-never-open-again
     spec: [EX-49, EB-07]
     why: in a second window it still counts for the history, and a new group begins after it
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -58,7 +58,6 @@ cases:
   - id: start-counts-a-time-that-is-later-than-the-due-time
     spec: [EX-47, EX-48]
     why: the later of the two is the arrival
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

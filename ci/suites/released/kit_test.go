@@ -54,7 +54,14 @@ var kitReleases = map[string]kitRelease{
 			"cancel,set_id_window,delayed,pause,resume,is_paused,retry_now,retry_record_now,retain,history,create_group_at,seek_to," +
 			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,id,replace,batch_options," +
 			"services,close_warning,cancellation,batches,whole_records,prefetch",
-		ownCases: 2197, floor: 2197,
+		ownCases: 2192, floor: 2197,
+		ownFailures: `
+start-of-a-delayed-record-is-its-time mine fail a start before the due time skipped the record (EX-47)
+start-among-times-that-are-not-in-order mine fail a start in the past skipped a record of publish (EX-47)
+history-wrong-arguments mine fail a start in the past skipped a record of publish (EX-47)
+history-takes-records-as-they-enter-a-window mine fail the history dropped unsettled records (EX-49)
+replay-gets-the-history-and-then-the-retained-records mine fail a replay stopped the senders (EX-50)
+`,
 	},
 }
 

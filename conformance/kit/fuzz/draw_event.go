@@ -240,6 +240,9 @@ func (d drawer) eventPlace(e *model.Event, op string) place {
 	if strings.HasPrefix(op, "retry_") && !d.oneIn(4) {
 		d.toRest(&p, e)
 	}
+	if op == "publish" {
+		d.toReplay(&p, e)
+	}
 	return p
 }
 

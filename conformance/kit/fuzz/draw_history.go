@@ -28,15 +28,48 @@ func replays(g *model.EventGroup) bool {
 	return slices.ContainsFunc(g.Cursors, func(c model.EventCursor) bool { return c.Replays })
 }
 
+// isUsedUp reports whether a replay has left the history no room.
+func isUsedUp(t *model.EventTopic) bool {
+	limit := t.Retention.MaxBytes
+	return limit > 0 && hasGroup(t, replays) && t.NeededBytes()+t.ReplayedBytes() >= limit
+}
+
 func hasOpenRecords(t *model.EventTopic) bool {
 	return slices.ContainsFunc(t.Partitions, func(log *model.EventPartition) bool { return log.Open > 0 })
+}
+
+func hasDueRecords(t *model.EventTopic) bool {
+	return slices.ContainsFunc(t.Partitions, func(log *model.EventPartition) bool {
+		return len(log.Delayed) > 0 && log.Delayed[0].Due < past
+	})
+}
+
+// hasArrivals reports whether the log or the history has a record that was delayed.
+func hasArrivals(t *model.EventTopic) bool { return len(pastDueTimes(t)) > 0 }
+
+// toReplay chooses a partition that a group replays, if there is one.
+func (d drawer) toReplay(p *place, e *model.Event) {
+	for _, name := range topicsWith(e, replays) {
+		for i := range e.Topics[name].Partitions {
+			if e.Topics[name].IsReplayed(i) && !d.oneIn(4) {
+				p.topic, p.partition = name, i
+				return
+			}
+		}
+	}
 }
 
 // historyOp returns an operation that fills, reads or shows a history.
 func historyOp(d drawer, e *model.Event) string {
 	switch {
-	case anyGroup(e, replays) && d.oneIn(2):
-		return pick(d, "send", "send", "publish_many", "publish_many", "send_many", "inspect")
+	case anyTopic(e, isUsedUp) && d.oneIn(2):
+		return pick(d, "retain", "retain", "retain", "publish")
+	case anyGroup(e, replays) && !d.oneIn(3):
+		return pick(d, "publish", "publish", "publish", "publish", "send", "send_many", "inspect", "retain")
+	case anyTopic(e, hasDueRecords) && d.oneIn(2):
+		return pick(d, "join", "poll", "poll")
+	case anyTopic(e, hasArrivals) && d.oneIn(3):
+		return pick(d, "seek_to", "seek_to", "create_group_at", "history")
 	case anyTopic(e, isNeeded) && d.oneIn(2):
 		return pick(d, "retain", "retain", "next_at", "history")
 	case anyTopic(e, hasOpenRecords) && d.oneIn(2):
@@ -54,14 +87,34 @@ func historyOp(d drawer, e *model.Event) string {
 func (d drawer) drawHistoryArguments(args arguments, topic *model.EventTopic) {
 	maxBytes := pick(d, 0, math.MaxInt64, 2000, 33*(1+d.Int64N(8))-d.Int64N(2), 1+d.Int64N(600), 1+d.Int64N(600))
 	if topic != nil && len(topic.Entered) > 0 && !d.oneIn(4) {
-		all, held := topic.HistoryBytes(), topic.NeededBytes()+topic.ReplayedBytes()
-		maxBytes = pick(d, 0, 0, all/2, all-1, all, held, held+1)
+		maxBytes = pick(d, 0, 0, topic.HistoryBytes()/2, topic.HistoryBytes()-1, topic.HistoryBytes())
+	}
+	if topic != nil && hasGroup(topic, replays) && !d.oneIn(4) {
+		maxBytes = topic.NeededBytes() + topic.ReplayedBytes() + pick[int64](d, 0, 1, 100, 300, 2000)
 	}
 	args["max_bytes"], args["duration"] = maxBytes, int64(0)
 	if maxBytes > 0 {
 		args["duration"] = pick(d, 0, 0, longDuration, 315_360_000_000)
 	}
 	args["start"] = pick(d, 0, 0, 0, 1+d.Int64N(4), 1+d.Int64N(4), model.End-1, model.End, model.End, model.End)
+	if due := pastDueTimes(topic); len(due) > 0 && d.oneIn(2) {
+		args["start"] = pick(d, due...) + d.Int64N(2)
+	}
+}
+
+// pastDueTimes returns when the records were due that have been published after a delay. The topic may be nil.
+func pastDueTimes(topic *model.EventTopic) (times []int64) {
+	if topic == nil {
+		return nil
+	}
+	for _, log := range topic.Partitions {
+		for _, record := range log.Log() {
+			if record.Due > 0 {
+				times = append(times, record.Due)
+			}
+		}
+	}
+	return times
 }
 
 // past is a time that the clocks of brokers and of the model have passed, in the year 2004.

@@ -17,6 +17,9 @@ func (d drawer) sendOptions(e *model.Event, partitions int64) map[string]any {
 	options := map[string]any{"time": pick[int64](d, 0, 1, 253_402_300_799_999)}
 	if usesHistory(e) && !d.oneIn(4) {
 		options["time"] = d.Int64N(4)
+		if d.oneIn(4) {
+			options["not_before"] = 1 + d.Int64N(3)
+		}
 	}
 	if d.oneIn(2) {
 		options["key"] = d.payload(e.Limits)

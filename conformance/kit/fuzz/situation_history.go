@@ -53,7 +53,7 @@ func historySituationsOf(e *model.Event, was, is *model.EventTopic, call corpus.
 		overLimit: limit > 0 && e.SettledBytes(is) > limit, turnedOff: limit == 0 && bytes > 0,
 		open: hasOpenRecords(is), unsettled: e.SettledBytes(is) <= limit && bytes > limit,
 		beganAtOpen: hasOpenRecords(was) && len(is.Groups) > len(was.Groups) && call.Op != "create_group_at",
-		usedUp:      limit > 0 && hasGroup(is, replays) && !e.Rules.HistoryHasRoom(is),
+		usedUp:      isUsedUp(is),
 	}
 	start := startOf(call)
 	for p, log := range was.Partitions {

@@ -117,7 +117,7 @@ func TestRetell_LeavesOutWhatDependsOnSafeReplayOrTheClock(t *testing.T) {
 	assert.Len(t, whole.Steps, 5)
 	assert.Contains(t, whole.Needs, surface.SafeReplay)
 
-	less, _ := fuzz.Retell(c, []string{surface.Retain, surface.CreateGroupAt, surface.SeekTo})
+	less, _ := fuzz.Retell(c, []string{surface.Retain, surface.MaxBytes, surface.CreateGroupAt, surface.SeekTo})
 	assert.Equal(t, whole.Steps[:3], less.Steps)
 }
 
