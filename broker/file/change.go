@@ -100,6 +100,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	}
 	machine := c.local.machine
 	err = c.recovering(func() error {
+		e.Notes = nil // those of an earlier try may be about other blocks
 		out := c.local.apply(e)
 		result = out.Result
 		effect = out.Effect
@@ -114,7 +115,8 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 			c.shared.interruptions.Add(1)
 		}
 		c.wakeUps = append(c.wakeUps, out.WakeUps...)
-		return c.commit(e, effect)
+		e.Notes = out.Notes
+		return c.commit(e, &out)
 	})
 	if err == nil {
 		return result, effect, nil, nil
@@ -130,14 +132,14 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 
 // commit writes an entry that the local state has applied: as a frame, or as part of a checkpoint if the journal has
 // no room for it. So a long record is written only once.
-func (c *client) commit(e *entry, effect remote.Effect) error {
+func (c *client) commit(e *entry, out *remote.Outcome) error {
 	local := c.local
-	if err := c.keepReserve(effect); err != nil {
+	if err := c.keepReserve(out.Effect); err != nil {
 		return err
 	}
 	c.written.raise()
-	needsSync := c.syncsChange(e.IsWork) && effect != remote.Took && e.kind == callFrame
-	if !local.fits(e) || local.machine.Unsaved() > 2*local.segment.Room {
+	needsSync := c.syncsChange(e.IsWork) && out.Effect != remote.Took && e.kind == callFrame
+	if out.NeedsCheckpoint || !local.fits(e) || local.machine.Unsaved() > 2*local.segment.Room {
 		if c.noWait {
 			return broker.ErrWouldWait
 		}

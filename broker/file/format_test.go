@@ -36,6 +36,7 @@ func TestFileFormat_Layout(t *testing.T) {
 		return fmt.Sprintf("%x", j.buffer)
 	}
 	leavesOut := remote.Entry{Time: time.UnixMilli(0x7172737475), Level: 5, LeavesOut: true, Call: []byte("call")}
+	withNotes := remote.Entry{Time: leavesOut.Time, Level: 6, Call: []byte("call"), Notes: []byte("notes")}
 	frame := func(k kind, noRoom bool, call string) string {
 		return written(
 			j.append(&entry{k, remote.Entry{Session: 0x61626364, Time: time.UnixMilli(0x7172737475), Level: firstLevel,
@@ -50,6 +51,7 @@ func TestFileFormat_Layout(t *testing.T) {
 			frame(callFrame, true, "call"),
 			frame(closeFrame, false, ""), frame(lossFrame, false, ""), written(j.link(b, firstLevel))}, "\n"),
 		"frames of level 5": frame(clockFrame, false, "step") + "\n" + written(j.append(&entry{callFrame, leavesOut})),
+		"frames of level 6": written(j.append(&entry{callFrame, withNotes})),
 	})
 }
 
@@ -141,12 +143,15 @@ func checkJournal(t *testing.T, file []byte, level codec.Level, operations []str
 	j := newJournal(s, found.segment)
 	calls := ""
 	kinds := map[kind]bool{}
+	hasNotes := false
 	for data := must(j.read(found.at)); len(data) > 0; data = j.skip(data) {
 		body, _, err := j.peek(data)
 		require.NoError(t, err)
 		calls += "\n" + string(readEntry(body).Call)
-		kinds[kind(body[0])] = true
+		kinds[kind(body[0]&^notesBit)] = true
+		hasNotes = hasNotes || body[0]&notesBit != 0
 	}
+	assert.Equal(t, level >= 6, hasNotes, "level %d", level)
 	want := []kind{callFrame, callFrame | noRoomBit, closeFrame, lossFrame}
 	if level >= 5 {
 		want = append(want, callFrame|leavesOutBit, clockFrame)

@@ -13,11 +13,12 @@ import (
 // with the CRC of the frame before, so an old frame in reused space is never valid. An empty frame, the end marker,
 // follows the last frame; the next frame overwrites it.
 //
-// A body has a kind and a level. Then a link has the next segment, and other frames have the session, the time and
-// the call.
+// A body has a kind and a level. Then a link has the next segment, and other frames have the session, the time, the
+// notes with their 32-bit length if there are some, and the call.
 const (
 	frameHead = 8
 	entryHead = 1 + 1 + 4 + 8
+	notesHead = 4
 	linkSize  = frameHead + 2 + 5*8
 )
 
@@ -35,6 +36,7 @@ const (
 
 	noRoomBit    = 0x80 // set in the byte of the kind if the entry has NoRoom
 	leavesOutBit = 0x40 // likewise for LeavesOut, from level 5 on
+	notesBit     = 0x20 // likewise for Notes, from level 6 on
 )
 
 // An entry is a frame that changes the state machine.
@@ -43,7 +45,13 @@ type entry struct {
 	remote.Entry
 }
 
-func (e *entry) frameSize() int64 { return int64(frameHead + entryHead + len(e.Call)) }
+func (e *entry) frameSize() int64 {
+	size := frameHead + entryHead + len(e.Call)
+	if len(e.Notes) > 0 {
+		size += notesHead + len(e.Notes)
+	}
+	return int64(size)
+}
 
 func (e *entry) appendBody(dst []byte) []byte {
 	first := byte(e.kind)
@@ -53,11 +61,18 @@ func (e *entry) appendBody(dst []byte) []byte {
 	if e.LeavesOut {
 		first |= leavesOutBit
 	}
+	if len(e.Notes) > 0 {
+		first |= notesBit
+	}
 	dst = le.AppendUint32(append(dst, first, byte(e.Level)), uint32(e.Session))
-	return append(le.AppendUint64(dst, uint64(e.Time.UnixMilli())), e.Call...)
+	dst = le.AppendUint64(dst, uint64(e.Time.UnixMilli()))
+	if len(e.Notes) > 0 {
+		dst = append(le.AppendUint32(dst, uint32(len(e.Notes))), e.Notes...)
+	}
+	return append(dst, e.Call...)
 }
 
-func kindOf(body []byte) kind { return kind(body[0] &^ (noRoomBit | leavesOutBit)) }
+func kindOf(body []byte) kind { return kind(body[0] &^ (noRoomBit | leavesOutBit | notesBit)) }
 
 // isEntry reports whether the body of a frame has the form of an entry.
 func isEntry(body []byte) bool {
@@ -69,13 +84,20 @@ func isEntry(body []byte) bool {
 }
 
 func readEntry(body []byte) entry {
+	var notes []byte
+	call := body[entryHead:]
+	if body[0]&notesBit != 0 {
+		end := notesHead + int(le.Uint32(call))
+		notes, call = call[notesHead:end], call[end:]
+	}
 	return entry{kindOf(body), remote.Entry{
 		NoRoom:    body[0]&noRoomBit != 0,
 		LeavesOut: body[0]&leavesOutBit != 0,
 		Level:     codec.Level(body[1]),
 		Session:   remote.Session(le.Uint32(body[2:])),
 		Time:      time.UnixMilli(int64(le.Uint64(body[6:]))),
-		Call:      body[entryHead:],
+		Call:      call,
+		Notes:     notes,
 	}}
 }
 

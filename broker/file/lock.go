@@ -12,6 +12,9 @@ import (
 // lockWait is how long an attempt waits for the write lock while its holder changes nothing.
 const lockWait = 20 * time.Millisecond
 
+// lockRounds is how often lockNearEnd takes the lock at most.
+const lockRounds = 4
+
 // A stuckHolder describes a holder of the write lock for which an attempt has timed out.
 type stuckHolder struct {
 	holder uint64
@@ -23,12 +26,7 @@ var processID = uint64(os.Getpid())
 // locked calls do with the write lock and the newest local state. It returns a [busyError] if it does not get the lock
 // soon.
 func (c *client) locked(do func() error) error {
-	if c.local == nil || c.shared.end.Load()-c.local.at > 4<<10 { // the others need not wait for that
-		if err := c.recovering(c.catchUp); err != nil && c.noWait {
-			return err
-		}
-	}
-	wasDead, err := c.lockWriter()
+	wasDead, err := c.lockNearEnd()
 	if err != nil {
 		return err
 	}
@@ -41,6 +39,29 @@ func (c *client) locked(do func() error) error {
 		_ = c.local.writeEndMarker() // otherwise a recovery might find the frame that the process was writing
 	}
 	return do()
+}
+
+// lockNearEnd is lockWriter, but first catches up without the lock, so that the others need not wait for that. If they
+// have got far ahead meanwhile, it frees the lock and catches up again. The last round keeps the lock in any case,
+// because busy connections must not shut this one out.
+func (c *client) lockNearEnd() (wasDead bool, err error) {
+	isBehind := c.local == nil || c.shared.end.Load()-c.local.at > 4<<10
+	for round := 1; ; round++ {
+		if isBehind {
+			if err := c.recovering(c.catchUp); err != nil && c.noWait {
+				return false, err
+			}
+		}
+		wasDead, err = c.lockWriter()
+		end := c.shared.end.Load()
+		if err != nil || wasDead || c.noWait || round == lockRounds || c.local != nil && c.local.at == end {
+			return wasDead, err
+		}
+		if isBehind = c.isFarFrom(c.shared.position()); !isBehind {
+			return false, nil
+		}
+		c.unlockWriter(end)
+	}
 }
 
 // catchUpLocked calls catchUp while the caller holds the write lock. A failure is then no race, and ends the

@@ -13,7 +13,8 @@ import (
 const (
 	// spinTime is how long such a call waits for a lock. Its repetition on another thread would cost more.
 	spinTime = 50 * time.Microsecond
-	// quickBytes is the most that such a call reads of the checkpoint and the journal.
+	// quickBytes is the most that such a call reads of the checkpoint and the journal. Other calls avoid reading
+	// more with the write lock.
 	quickBytes = 64 << 10
 	// slowAccess is the time from which a read or write has waited for the disk.
 	slowAccess = 5 * time.Millisecond

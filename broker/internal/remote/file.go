@@ -41,7 +41,7 @@ type FileMachine interface {
 	Try(e Entry) Outcome
 	// Replay carries out a call that has had an effect.
 	Replay(e Entry)
-	// End ends the entry's session. If lost is true, that counts like the end of a lease.
+	// End ends the entry's session. If lost is true, that counts like the end of a lease. It also replays itself.
 	End(e Entry, lost bool) Outcome
 	// MoveWaits is [Machine.MoveWaits]. It counts like a call with the effect Changed.
 	MoveWaits(by time.Duration) Outcome
@@ -99,7 +99,9 @@ type Entry struct {
 	NoRoom  bool // the disk has no room for a dead letter
 	Call    []byte
 
-	LeavesOut bool // from the [Outcome] of the call; Replay and a salvage need it
+	// These come from the [Outcome] of the entry, and are for its replay.
+	LeavesOut bool
+	Notes     []byte
 
 	// The rest is not stored.
 	Undoable bool // the result needs its Undo
@@ -121,6 +123,12 @@ type Outcome struct {
 	// LeavesOut says that the call has refused records, has found duplicates, lets records wait for room, or has had
 	// only side effects.
 	LeavesOut bool
+
+	// Notes has what the change has read from blocks, so that a replay needs no block. The next call reuses the slice.
+	Notes []byte
+	// NeedsCheckpoint says that the change must not get into the journal, because replays would be too slow, or would
+	// need blocks.
+	NeedsCheckpoint bool
 }
 
 // An Effect says what a call has done to a [FileMachine]. From Joined on, the state has grown, and each effect

@@ -2,6 +2,8 @@ package core
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 	"sort"
 	"time"
 
@@ -103,7 +105,11 @@ func (t *topicState) isKept(partition int, offset int64) bool {
 	if offset >= t.partitions[partition].earliest() {
 		return true
 	}
-	for _, g := range t.groups {
+	groups := maps.Values(t.groups)
+	if t.replicated.isFile() { // a replay must ask for the same held-back records as the call
+		groups = slices.Values(t.sortedGroups())
+	}
+	for g := range groups {
 		w := g.window(partition)
 		if offset < w.replays {
 			continue

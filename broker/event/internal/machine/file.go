@@ -22,9 +22,11 @@ type fileMachine struct {
 	stateMachine
 	capacity   int
 	blocks     remote.BlockReader
-	loadedSize int             // of the state with which it began
-	decoded    protocol.Direct // the current call; it is reused, because each process decodes the calls of all
-	wakeUps    []remote.WakeUp // the memory of [remote.Outcome.WakeUps]
+	notebook   *stored.Notebook // through which the core reads the blocks
+	searches   int              // for delayed records in blocks, by the changes since the checkpoint
+	loadedSize int              // of the state with which it began
+	decoded    protocol.Direct  // the current call; it is reused, because each process decodes the calls of all
+	wakeUps    []remote.WakeUp  // the memory of [remote.Outcome.WakeUps]
 }
 
 // NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
@@ -32,7 +34,8 @@ type fileMachine struct {
 func NewFile(
 	capacity int, options broker.Options, blocks remote.BlockReader, level codec.Level, state []byte,
 ) (remote.FileMachine, error) {
-	replicated, err := core.NewReplicated(capacity, options, blocks)
+	notebook := stored.NewNotebook(blocks)
+	replicated, err := core.NewReplicated(capacity, options, notebook)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +47,8 @@ func NewFile(
 		replicated.RestoreFile(&file)
 	}
 	return &fileMachine{
-		stateMachine: stateMachine{core: replicated}, capacity: capacity, blocks: blocks, loadedSize: len(state),
+		stateMachine: stateMachine{core: replicated}, capacity: capacity, blocks: blocks, notebook: notebook,
+		loadedSize: len(state),
 	}, nil
 }
 
@@ -102,7 +106,7 @@ func (m *fileMachine) forgetCall() {
 //
 // Only a call with an effect gets into the journal, and the other processes know nothing but the journal. So:
 //   - A call with the effect Nothing must leave the state as it was, including the number of the last call.
-//   - A replay must leave the same state as the Try, although it reads less. Its result is not used, and may differ.
+//   - A replay must leave the same state as the Try, although it has only the notes. Its result may differ.
 //   - After each call, the estimate covers the next checkpoint, because the file reserves that room before it commits.
 func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Outcome) (any, error) {
 	m.undo = undo{}
@@ -133,6 +137,7 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 	call.HasNoDuplicates = isReplay && !e.LeavesOut
 	before := m.core.Estimate
 	hadSenders := m.core.HasSenders()
+	m.openNotebook(e, isReplay)
 	m.core.Begin(call)
 	hasExpired := m.core.Expire() // a file has no timers, so time passes only here, and alike in all processes
 	value, err := m.apply(op, direct)
@@ -142,15 +147,16 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 	effect := op.Effect(c, value, err)
 	out.LeavesOut = effect == remote.Nothing || leavesOut(value)
 	effect = m.withSideEffects(effect, hasExpired)
+	out.Effect = effect
+	m.closeNotebook(e, isReplay, before.Unsaved, out) // before the estimate gets the call's own records
 	switch {
 	case effect == remote.Nothing:
 		m.core.DropNumber()
 	case effect == remote.Added || effect == remote.Joined: // the core counts only what moves, not what comes in
 		m.estimateAdded(op, c, value)
 	case !e.NoRoom && m.core.Estimate.Exceeds(&before): // with NoRoom, the call is the last try, and must not be refused
-		effect = growthEffect(effect, c)
+		out.Effect = growthEffect(effect, c)
 	}
-	out.Effect = effect
 	if !isReplay && effect != remote.Nothing { // before End, which forgets the revocations
 		out.WakeUps = m.wakeUpsOf(op, c, hadSenders, hasExpired)
 		out.Interrupts = op.MayInterrupt() || m.core.HasRevoked()
@@ -235,10 +241,13 @@ func (m *fileMachine) End(e remote.Entry, lost bool) remote.Outcome {
 	out := remote.Outcome{Effect: remote.Changed, WakeUps: rareChange, Interrupts: true}
 	unsaved := m.Unsaved()
 	call := core.Call{Session: e.Session, Time: e.Time, DiskFull: e.NoRoom}
+	isReplay := len(e.Notes) > 0 // without notes, a replay is the same as the first time
+	m.openNotebook(&e, isReplay)
 	if lost {
 		m.core.SetPresence(call, remote.Absent)
 	}
 	m.core.SetPresence(call, remote.Gone)
+	m.closeNotebook(&e, isReplay, unsaved, &out)
 	if m.Unsaved() > unsaved && !e.NoRoom {
 		out.Effect = remote.DeadLettered
 	}

@@ -44,6 +44,7 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 		return 0
 	}
 	if !e.LeavesOut {
+		e.Notes = nil // they are about another state
 		var out remote.Outcome
 		if _, _ = m.applyEntry(&e, true, &out); out.Effect == remote.Added {
 			return 0

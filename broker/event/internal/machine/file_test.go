@@ -171,7 +171,9 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			e.Call = codec.Latest.Append(nil, &c)
 			got := machines[caller].Try(e)
 			require.Equal(t, whole.Try(e).Result, got.Result, "seed %d, step %d: %+v", seed, step, c)
+			end := e
 			e.LeavesOut = got.LeavesOut
+			e.Notes = got.Notes
 			ends := r.IntN(60) == 0
 			lost := r.IntN(4) > 0
 			for i, m := range append(machines, whole) {
@@ -179,7 +181,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 					m.Replay(e)
 				}
 				if ends {
-					m.End(e, lost)
+					m.End(end, lost)
 				}
 			}
 			require.NoError(t, machine.CheckInvariants(whole), "seed %d, step %d: %+v", seed, step, c)

@@ -142,14 +142,18 @@ func (r *Run) nextSound(from remote.BlockReader, number, end int64) (int64, DueT
 }
 
 // Find returns the number of the record with this time and id, or -1. It fails if it cannot read a block that may have
-// the record.
+// the record. A replay then gets only the -1, because the call has gone on only if another run has the record.
 func (r *Run) Find(from remote.BlockReader, at DueTime, id IDHash) (number int64, err error) {
-	defer remote.CatchBlockError(&err)
-	number = -1
-	if n := r.Search(from, at); n < r.Records.End && !r.IsCancelled(n) && r.Read(from, n).Record.IDHash() == id {
-		number = n
-	}
-	return number, nil
+	key := noteKey{delayedNote, lastBlockOf(&r.Records), id.High, id.Low}
+	number = recallNumber(from, key, func(blocks remote.BlockReader) (found int64) {
+		defer remote.CatchBlockError(&err)
+		found = -1
+		if n := r.Search(blocks, at); n < r.Records.End && !r.IsCancelled(n) && r.Read(blocks, n).Record.IDHash() == id {
+			found = n
+		}
+		return found
+	})
+	return number, err
 }
 
 // MayHave reports whether the run may have a record with an id at this time. It reads no block.
@@ -167,6 +171,6 @@ func (r *Run) Read(from remote.BlockReader, number int64) Delayed {
 }
 
 func (r *Run) item(from remote.BlockReader, number int64) string {
-	item, err := r.Records.At(from, number)
+	item, err := readQueued(from, &r.Records, number, dueTimeBytes+lengthBytes)
 	return block.Must(item, remote.WithContent(err, "delayed records"))
 }

@@ -49,6 +49,7 @@ const (
 	// IDItemBytes is the size of an [ID] in a block.
 	IDItemBytes  = 4*numberBytes + 2
 	idBlockBytes = 5 * numberBytes
+	hashBytes    = 2 * numberBytes
 )
 
 // Len returns the number of the block's ids.
@@ -89,6 +90,21 @@ func (ids *IDs) BlockBytes() (size int64) {
 
 // FindInRuns returns the newest place of the id in the runs. It fails like [block.Must].
 func (ids *IDs) FindInRuns(from remote.BlockReader, hash IDHash) (IDPlace, bool) {
+	n, blocks := notebookOf(from)
+	key := noteKey{kind: idNote, a: hash.High, b: hash.Low}
+	place, found := n.find(key)
+	if !found && !n.hasSearched() {
+		place, found = ids.find(blocks, hash)
+		n.addSearch(note{noteKey: key, text: place}, found)
+	}
+	if !found {
+		return IDPlace{}, false
+	}
+	return decodePlace(place), true
+}
+
+// find returns the place as in an item.
+func (ids *IDs) find(from remote.BlockReader, hash IDHash) (place string, found bool) {
 	for depth := range ids.Depth + 1 {
 		runs := ids.Runs[hash.Node(depth)]
 		for i := len(runs) - 1; i >= 0; i-- {
@@ -100,21 +116,21 @@ func (ids *IDs) FindInRuns(from remote.BlockReader, hash IDHash) (IDPlace, bool)
 			}
 		}
 	}
-	return IDPlace{}, false
+	return "", false
 }
 
-func (r *IDRun) find(from remote.BlockReader, hash IDHash) (IDPlace, bool) {
+func (r *IDRun) find(from remote.BlockReader, hash IDHash) (place string, found bool) {
 	after := sort.Search(len(r.Blocks)/idBlockBytes, func(i int) bool { return r.block(i).First.Compare(hash) > 0 })
 	if after == 0 {
-		return IDPlace{}, false
+		return "", false
 	}
 	b := r.block(after - 1)
 	content := mustHaveIDs(from.Get(b.Block))
-	i, found := sort.Find(b.Len(), func(i int) int { return hash.Compare(decodeID(content[i*IDItemBytes:]).Hash) })
+	i, found := sort.Find(b.Len(), func(i int) int { return hash.Compare(decodeHash(content[i*IDItemBytes:])) })
 	if !found {
-		return IDPlace{}, false
+		return "", false
 	}
-	return decodeID(content[i*IDItemBytes:]).Place, true
+	return content[i*IDItemBytes:][hashBytes:IDItemBytes], true
 }
 
 func mustHaveIDs(content string, err error) string {
@@ -149,18 +165,22 @@ func bit(isSet bool) byte {
 	return 0
 }
 
-func decodeID(item string) ID {
-	flags := item[IDItemBytes-1]
-	return ID{
-		Hash: IDHash{uint64(decodeNumber(item)), uint64(decodeNumber(item[numberBytes:]))},
-		Place: IDPlace{
-			Offset:     decodeNumber(item[2*numberBytes:]),
-			Number:     decodeNumber(item[3*numberBytes:]),
-			Partition:  int32(item[4*numberBytes]),
-			Delayed:    flags&1 != 0,
-			Relative:   flags&2 != 0,
-			WasDelayed: flags&4 != 0,
-			Gone:       flags&8 != 0,
-		},
+func decodeID(item string) ID { return ID{decodeHash(item), decodePlace(item[hashBytes:])} }
+
+func decodeHash(item string) IDHash {
+	return IDHash{uint64(decodeNumber(item)), uint64(decodeNumber(item[numberBytes:]))}
+}
+
+// decodePlace takes an item without its hash.
+func decodePlace(rest string) IDPlace {
+	flags := rest[2*numberBytes+1]
+	return IDPlace{
+		Offset:     decodeNumber(rest),
+		Number:     decodeNumber(rest[numberBytes:]),
+		Partition:  int32(rest[2*numberBytes]),
+		Delayed:    flags&1 != 0,
+		Relative:   flags&2 != 0,
+		WasDelayed: flags&4 != 0,
+		Gone:       flags&8 != 0,
 	}
 }

@@ -1,0 +1,41 @@
+package stored_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// Journals have these bytes, so they can never change.
+func TestNotebook_ReplaysAnItemWithOrWithoutItsPayload(t *testing.T) {
+	const beginning = "\x07\x00\x00\x00\x00\x00\x00\x00" + "\x09\x00\x00\x00\x00\x00\x00\x00" + "\x08\x00\x00\x00"
+	for withPayload, want := range map[bool]struct{ notes, text string }{
+		true:  {"\x00\x00\x00\x00\x1f" + beginning + "payattrs..." + "\x00\x00", "payattrs..."},
+		false: {"\x00\x00\x00\x00\x14" + beginning + "\x03\x08attrs...", "\x00\x00\x00attrs..."},
+	} {
+		disk := &pairs{layout: ".", read: map[int64]bool{}}
+		record := stored.Delayed{Time: stored.DueTime{Due: 7, Number: 9}}
+		record.Record = stored.Record{Text: "payattrs...", Attributes: 8}
+		var run stored.Run
+		run.Records = run.Records.Extend(&block.Writer{To: disk}, 1, func(dst []byte, _ int) []byte {
+			return record.AppendItem(dst)
+		})
+		n := stored.NewNotebook(disk)
+		n.Take()
+		require.Equal(t, record, run.Read(n, 0))
+		notes, isComplete := n.Encode(withPayload)
+		n.Close()
+		assert.True(t, isComplete)
+		assert.Equal(t, fmt.Sprintf("%q", want.notes), fmt.Sprintf("%q", notes))
+
+		disk.layout = "x"
+		n.Recall(notes)
+		record.Record.Text = want.text
+		assert.Equal(t, record, run.Read(n, 0))
+	}
+}
