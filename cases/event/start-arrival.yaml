@@ -100,3 +100,55 @@ cases:
       - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
       - {call: [seek_to, t, g, 1700000000000], returns: 2}
       - {call: [seek_to, t, g, 8796093022208], returns: 0}
+
+  - id: seek-to-leaves-a-window-that-the-start-asks-for
+    spec: [EX-47, EX-24]
+    why: the group gets these records anyway, so their deliveries go on; the other partition moves
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2}]}}
+      - {call: [send, t, c, {time: 5, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [seek_to, t, g, 10], returns: 2}
+      - {call: [next_at, t, g, m, [[0, 1, keep, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [seek_to, t, g, 1700000000000], returns: 1}
+      - {call: [next_at, t, g, m, [[0, 2, keep, 0]], 0, 0], returns: {settled: [1], records: []}}
+
+  - id: seek-to-loses-no-record-of-a-window-that-the-start-asks-for
+    spec: [EX-47, EX-24]
+    why: only the window has the record, so the start is refused although the log begins with an earlier one
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {time: 30, partition: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 30, key: "", headers: []}}]}}
+      - {call: [send, t, c, {time: 10, partition: 0}], returns: {partition: 0, offset: 2}}
+      - {call: [send, t, d, {time: 40, partition: 0}], returns: {partition: 0, offset: 3}}
+      - {call: [seek_to, t, g, 30], raises: invalid_argument}
+      - {call: [next_at, t, g, m, [[0, 2, keep, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [seek_to, t, g, 31], returns: 1}
+      - {call: [next_at, t, g, m, [[0, 2, keep, 0]], 0, 0], returns: {settled: [0], records: []}}
+
+  - id: seek-to-cannot-keep-a-window-and-repeat-the-history
+    spec: [EX-47, EX-24]
+    why: the start asks for the last copy of a record, and for a settled record after it
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}]}}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [send, t, b, {time: 10, partition: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 10, key: "", headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [seek_to, t, g, 10], raises: invalid_argument}
+      - {call: [next_at, t, g, m, [[0, 1, keep, 0]], 0, 0], returns: {settled: [1], records: []}}

@@ -93,6 +93,8 @@ type EventRules struct {
 	Droppable func(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool)
 	// StartOffset returns the offset that a start stands for (EX-47).
 	StartOffset func(log *EventPartition, start int64) int64
+	// AsksFor reports whether a start asks for a record that only a window still has (EX-47).
+	AsksFor func(start int64, record EventRecord) bool
 
 	// StaysOpen reports whether an open record of the history is still open. Unsettled returns how many of the
 	// last records of a partition's history count as unsettled (EX-49).
@@ -159,6 +161,7 @@ func CorrectEventRules() EventRules {
 		HistoryDuration: Range{0, 315_360_000_000},
 		Droppable:       enteredFirst,
 		StartOffset:     firstSince,
+		AsksFor:         arrivedSince,
 		StaysOpen:       isUncommitted,
 		Unsettled:       mostLeft,
 		BeginsReplay:    isInThePast,

@@ -20,27 +20,51 @@ func (e *Event) seekTo(c eventCall) any {
 	group := topic.Groups[c.group]
 	var lag int64
 	for p, log := range topic.Partitions {
-		e.move(topic, group, p, e.Rules.StartOffset(log, c.start))
+		if !e.stays(topic, group, p, c.start) {
+			e.move(topic, group, p, e.Rules.StartOffset(log, c.start))
+		}
 		lag += group.describe(topic, p)["lag"].(int64)
 	}
 	e.RemoveAcknowledged(topic)
 	return lag
 }
 
-// judgeSeekTo refuses a start that would skip records that only a window still has (EX-47).
+// judgeSeekTo refuses a start that would lose a last copy that it asks for, or skip last copies by accident (EX-47).
 func (e *Event) judgeSeekTo(c eventCall, topic *EventTopic) error {
 	if err := judgeGroup(c, topic); err != nil || c.start == End {
 		return err
 	}
+	group := topic.Groups[c.group]
 	for p, log := range topic.Partitions {
-		oldest := e.Rules.StartOffset(log, 0)
-		isSkipped := func(entry EventEntry) bool { return !entry.Again && entry.Offset < oldest }
-		window := topic.Groups[c.group].window(p)
-		if e.Rules.StartOffset(log, c.start) == oldest && slices.ContainsFunc(window, isSkipped) {
-			return &InvalidArgument{"start", "would skip records that only the window has"}
+		copies := e.lastCopies(topic, group, p)
+		if len(copies) == 0 || e.stays(topic, group, p, c.start) {
+			continue
+		}
+		isAskedFor := func(r EventRecord) bool { return e.Rules.AsksFor(c.start, r) }
+		isOldest := e.Rules.StartOffset(log, c.start) == e.Rules.StartOffset(log, 0)
+		if isOldest || slices.ContainsFunc(copies, isAskedFor) {
+			return &InvalidArgument{"start", "would lose records that only the window has"}
 		}
 	}
 	return nil
+}
+
+// lastCopies returns the records that only the group's window still has, by offset.
+func (e *Event) lastCopies(topic *EventTopic, group *EventGroup, p int) []EventRecord {
+	oldest := e.Rules.StartOffset(topic.Partitions[p], 0)
+	return slices.DeleteFunc(group.unsettled(topic, p), func(r EventRecord) bool { return r.Offset >= oldest })
+}
+
+// stays reports whether seek_to leaves the partition as it is, because the group gets all that the start asks for.
+func (e *Event) stays(topic *EventTopic, group *EventGroup, p int, start int64) bool {
+	copies := e.lastCopies(topic, group, p)
+	hasPassedNothing := group.Cursors[p].Committed == e.Rules.StartOffset(topic.Partitions[p], 0)
+	return len(copies) > 0 && e.Rules.AsksFor(start, copies[0]) && hasPassedNothing
+}
+
+// arrivedSince reports whether the start asks for a last copy. The start 0 means the oldest record of the log.
+func arrivedSince(start int64, record EventRecord) bool {
+	return start != 0 && record.Arrival() >= start
 }
 
 // firstSince returns the offset of the first record whose arrival is at least the start, or else the next offset.

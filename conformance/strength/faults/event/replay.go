@@ -19,6 +19,16 @@ var arrivals = []fault{
 	}, {
 		What:  "A record without attributes arrives at the time 0.",
 		Rules: startsAmong(func(r *model.EventRecord) { r.Attributes = "{}" }),
+	}, {
+		What:  "A start does not look at the records of a window.",
+		Rules: func(r *rules) { r.AsksFor = func(int64, model.EventRecord) bool { return false } },
+	}, {
+		What: "A start asks only for the records of a window that have arrived after it.",
+		Rules: func(r *rules) {
+			r.AsksFor = func(start int64, record model.EventRecord) bool {
+				return correct.AsksFor(start, record) && record.Arrival() != start
+			}
+		},
 	},
 }
 
