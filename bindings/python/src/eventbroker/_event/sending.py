@@ -1,5 +1,23 @@
 """Sending: a call of send or send_many, which may wait for room.
 
+A Sending has three states, and never goes back:
+
+    state     how to tell                  the record
+    new       _sender is 0                 is not in the broker's queue for room
+    waiting   _sender, not _is_stopping    is in that queue, or was published from it
+    ended     _published or _is_stopping   has its outcome, or a helper is about to learn it
+
+_begin leads from new to waiting or ended, and _end from waiting to ended. The library itself writes
+_sender, so that no signal can lose it. After an error in the state new, there is nothing to undo.
+
+There are three ways through these states. They differ in who makes the steps:
+
+    way                steps                                      wait for room
+    send               the caller; a helper for the main thread   in the library
+                       on a cluster, because of Ctrl-C
+    _asend_in_memory   the task, because no step can wait         in the poller
+    _asend_connected   the task if a file allows it, or a helper  in the poller
+
 An interrupted call must take its record out of the queue, even if more signals are pending. Their
 handlers can raise at the start of a Python function and after a C function has returned. Python
 3.10 also runs them at the start of `except` and `finally`, unless a `try` comes first. So the last
@@ -26,7 +44,7 @@ from eventbroker._native.system import monotonic
 from eventbroker._values.argument import check_timeout
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Awaitable, Callable
 
 _T = TypeVar("_T")
 
@@ -79,39 +97,48 @@ class Sending(Generic[_T]):
     def send(self, timeout: float | None) -> _T:
         """Publish the record, and wait for room if there is none."""
         check_timeout(timeout)
-        if self._arguments[0] >= CONNECTED:
-            return self._send_connected(timeout)
-        status = self._try(self._arguments[0])
-        if self._must_wait(status, timeout):
-            try:
-                self._enqueue(-1)
-                wait_for_room(self._sender.value, timeout)
-            finally:
-                try:
-                    status = self._stop()
-                finally:
-                    pass  # for Python 3.10; see the top of the file
-        return self._result(status)
-
-    async def asend(self, timeout: float | None) -> _T:
-        """Do the same as send for asyncio. A published record postpones a cancellation."""
-        end = find_deadline(timeout)
         broker = self._arguments[0]
-        status = self._try(broker | NO_WAIT) if broker < CONNECTED or broker & FILE else WOULD_WAIT
-        if broker & FILE and self._must_wait(status, timeout):
-            for _ in range(_TURNS):
-                await asyncio.sleep(0)
-                if monotonic() > end:
-                    break
-            status = self._try(broker | NO_WAIT)
-        if status != WOULD_WAIT and not self._must_wait(status, timeout):
+        is_direct = broker < CONNECTED or not needs_helper(broker)
+        stop = self._stop if is_direct else partial(start_new_thread, self._stop, ())
+        try:
+            return self._send_or_cancel(timeout, is_direct)
+        finally:
+            try:
+                if self._sender and not self._is_stopping:  # a signal has prevented it
+                    stop()
+            finally:
+                pass  # for Python 3.10; see the top of the file
+
+    def _send_or_cancel(self, timeout: float | None, is_direct: bool) -> _T:
+        try:
+            if is_direct:
+                self._begin(timeout)
+            else:
+                run(partial(self._begin, timeout), lambda _: self._stop())
+            if self._published is not None:
+                return self._published
+            wait_for_room(self._sender.value, timeout)
+            if is_direct:
+                return self._end()
+        except BaseException:
+            if self._arguments[0] >= CONNECTED and (self._sender or not is_direct):
+                self._cancel()  # in memory, send stops the sender, because that cannot wait
+            raise
+        return run(self._end)
+
+    def asend(self, timeout: float | None) -> Awaitable[_T]:
+        """Do the same as send for asyncio. A published record postpones a cancellation."""
+        way = self._asend_in_memory if self._arguments[0] < CONNECTED else self._asend_connected
+        return way(timeout, find_deadline(timeout))
+
+    async def _asend_in_memory(self, timeout: float | None, end: float) -> _T:
+        if not self._must_wait(status := self._try(self._arguments[0]), timeout):
             return self._result(status)
-        if broker >= CONNECTED:
-            return await self._asend_connected(timeout, end)
         poller = Poller.of_running_loop()
         cancellation = Cancellation()
 
         def withdraw() -> None:
+            """Stop the sender inside Task.cancel, so that it gets no room before the task runs."""
             if (stopped := self._stop()) >= 0:
                 self._published = self._result(stopped)
             cancellation.note()
@@ -130,36 +157,17 @@ class Sending(Generic[_T]):
                 pass  # for Python 3.10; see the top of the file
         return self._result(status)
 
-    def _send_connected(self, timeout: float | None) -> _T:
-        """Do the work of send in a cluster or in a file, where each step may wait."""
-        is_direct = not needs_helper(self._arguments[0])
-        stop = self._stop if is_direct else partial(start_new_thread, self._stop, ())
-        try:
-            return self._send_or_cancel(timeout, is_direct)
-        finally:
-            try:
-                if self._sender and not self._is_stopping:  # a signal has prevented it
-                    stop()
-            finally:
-                pass  # for Python 3.10; see the top of the file
-
-    def _send_or_cancel(self, timeout: float | None, is_direct: bool) -> _T:
-        begin = partial(self._begin, timeout)
-        try:
-            result = begin() if is_direct else run(begin, lambda _: self._stop())
-            if result is not None:
-                return result
-            wait_for_room(self._sender.value, timeout)
-            if is_direct:
-                return self._end()
-        except BaseException:
-            if self._sender or not is_direct:
-                self._cancel()
-            raise
-        return run(self._end)
-
     async def _asend_connected(self, timeout: float | None, end: float) -> _T:
-        """Do the same as _send_connected for asyncio."""
+        broker = self._arguments[0]
+        status = self._try(broker | NO_WAIT) if broker & FILE else WOULD_WAIT
+        if self._must_wait(status, timeout):
+            for _ in range(_TURNS):
+                await asyncio.sleep(0)
+                if monotonic() > end:
+                    break
+            status = self._try(broker | NO_WAIT)
+        if status != WOULD_WAIT and not self._must_wait(status, timeout):
+            return self._result(status)
         poller = Poller.of_running_loop()
         cancellation = Cancellation()
         helpers = _Helpers()
