@@ -24,6 +24,7 @@ from handlers import HANG, eventually, functions_of
 from marks import needs_fork
 from systems import resume, send_signal, suspend
 from test_no_wait import count_direct_calls
+from test_order import IN_EVERY_HOME, start_behind_a_call
 from test_pending_signals import AWAIT_STOP, MAKE_ROOM, interrupt_send
 
 from eventbroker import (
@@ -39,6 +40,7 @@ from eventbroker import (
 )
 from eventbroker._calls import background_call
 from eventbroker._calls.poller import Poller
+from eventbroker._event.send_group import SendGroup
 from eventbroker._native.error import OUTAGE
 
 if TYPE_CHECKING:
@@ -422,6 +424,61 @@ def test_a_send_with_an_id_waits_for_a_late_answer(
 
     asyncio.run(main())
     assert broker.send("t", "b", id="b", timeout=NEVER).duplicate
+
+
+def test_a_group_of_sends_with_ids_waits_for_a_late_answer(
+    cluster: Cluster, broker: EventBroker, hasty: EventBroker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The server stops just before the group's call. A later send keeps its own time limit."""
+
+    def stop_server(*arguments: Any) -> object:
+        insist(lambda: hasty.create("u", 2))  # so that no earlier call keeps the group's call back
+        silence.enter_context(cluster.silent())
+        is_silent.set()
+        return send_patiently(*arguments)
+
+    async def main() -> None:
+        sends = (hasty.asend("u", c, id=c, partition=1, timeout=None) for c in "ab")
+        first, *late = await start_behind_a_call(hasty.asend("u", "x", partition=0), *sends)
+        with silence:
+            await asyncio.gather(first, return_exceptions=True)
+            assert await asyncio.to_thread(is_silent.wait, HANG)
+            for _ in range(2):
+                with pytest.raises(OUTAGE):
+                    await hasty.asend("u", "x", partition=0)
+        sent = await asyncio.gather(*late)
+        assert [(*position, position.duplicate) for position in sent] == [(1, 0, 0), (1, 1, 0)]
+
+    silence = ExitStack()
+    is_silent = threading.Event()
+    send_patiently = SendGroup.send_patiently
+    monkeypatch.setattr(SendGroup, "send_patiently", stop_server)
+    broker.create("u", 2)
+    asyncio.run(main())
+
+
+def test_a_group_of_sends_with_ids_does_not_wait_for_room(cluster: Cluster) -> None:
+    async def main(broker: EventBroker) -> None:
+        sends = (broker.asend("t", c, id=c, timeout=None) for c in "bc")
+        _, second, third = await start_behind_a_call(broker.asend("t", "a"), *sends)
+        assert await asyncio.wait_for(second, HANG) == (0, 1)
+        await broker.aseek("t", "g", 0, 1)
+        assert await third == (0, 2)
+
+    with cluster.connect() as broker:
+        broker.create("t", 1)
+        broker.create_group("t", "g")
+        asyncio.run(main(broker))
+
+
+@pytest.mark.parametrize("check", IN_EVERY_HOME)
+def test_order(cluster: Cluster, check: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    def connect(capacity: int, **options: Any) -> EventBroker:
+        options |= {"kafka_limits": True, "timeout": NEVER}
+        return EventBroker.connect(cluster.url, name="n", capacity=capacity, **options)
+
+    monkeypatch.setattr(background_call, "_GRACE", HANG)
+    check(connect)
 
 
 def test_every_waiting_task_gets_its_turn(broker: EventBroker) -> None:

@@ -295,7 +295,7 @@ def test_tasks_run_while_a_stopped_process_holds_the_lock(path: Path) -> None:
             with locked(path), noting_helpers() as steps:
                 calls = (broker.asend("t", "a"), broker.apublish("t", 0, "a"), consumer.anext())
                 waiting = asyncio.gather(*calls, EventBroker.aopen(path, timeout=2 * HANG))
-                await until_helpers(steps, 4)
+                await until_helpers(steps, 3)  # apublish waits for asend
             *_, taken, other = await waiting
             other.close()
             assert taken.records[0].payload == "a"

@@ -153,7 +153,7 @@ def test_a_stopped_process_holds_up_no_other_task_or_thread(
                 is_locked.set()
                 slow.leave.set()
                 sending = asyncio.gather(broker.asend("t", "b"), broker.asend_many("t", ["b"]))
-                await until_helpers(steps, 4)  # two acknowledgements and two sends
+                await until_helpers(steps, 3)  # two acknowledgements and the first send
                 assert handled == ["a", "a"]
             await sending
             await broker.asend("t", "c")

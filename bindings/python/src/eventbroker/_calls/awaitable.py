@@ -14,7 +14,7 @@ from .poller import Poller
 from .wait import find_deadline, this_thread
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Coroutine
+    from collections.abc import Awaitable, Callable, Coroutine
 
 
 class _Target(Protocol):
@@ -28,13 +28,18 @@ _P = ParamSpec("_P")
 
 def awaitable(
     method: Callable[Concatenate[_Self, _P], _T],
+    make_call: Callable[[Any, partial[Any]], Awaitable[Any]] | None = None,
 ) -> Callable[Concatenate[_Self, _P], Coroutine[Any, Any, _T]]:
-    """Return the form for asyncio of a method that takes no records."""
+    """Return the form for asyncio of a method that takes no records.
+
+    make_call takes the place of acall.
+    """
     name = method.__name__
+    run: Callable[[Any, partial[Any]], Awaitable[_T]] = make_call or acall
 
     @wraps(method)
     async def call(self: _Self, /, *arguments: _P.args, **options: _P.kwargs) -> _T:
-        return await acall(self, partial(getattr(self, name), *arguments, **options))
+        return await run(self, partial(getattr(self, name), *arguments, **options))
 
     call.__name__ = f"a{name}"
     call.__qualname__ = f"{method.__qualname__.removesuffix(name)}a{name}"

@@ -171,6 +171,12 @@ async def arun(
     return pending.result()
 
 
+async def await_briefly(future: asyncio.Future[None]) -> bool:
+    """Wait until the future is done, but not for the end of an outage. Return whether it is."""
+    await asyncio.wait([future], timeout=_GRACE)
+    return future.done()
+
+
 def call(function: Callable[..., int], *arguments: Any) -> int:
     """Return the result of a function of the library that takes a handle, or raise its error."""
     if arguments[0] >= CONNECTED and needs_helper(arguments[0]):

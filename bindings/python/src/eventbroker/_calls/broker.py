@@ -23,8 +23,10 @@ from eventbroker._values.argument import (
 )
 from eventbroker._values.payload import Generic, Payload
 
-from .background_call import arun, run
+from .background_call import BackgroundCall, arun, run
+from .outbox import flush
 from .shield import shield_after
+from .wait import this_thread
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -56,7 +58,10 @@ class Broker(Owner, Generic[Payload]):
     before any other error.
     """
 
-    _max_payload = 0  # unknown if the broker is borrowed
+    # These are unknown if the broker is borrowed.
+    _max_payload = 0
+    _max_bytes = 0  # of a file or a cluster
+    _timeout = 0.0  # s: of the connection
 
     def _create_broker(
         self,
@@ -127,6 +132,8 @@ class Broker(Owner, Generic[Payload]):
                 log.write(entry.level, entry.text)
         broker._binary = limits.binary == 1
         broker._max_payload = limits.max_payload or EVENT_DEFAULT_PAYLOAD
+        broker._max_bytes = limits.max_bytes or options.max_bytes
+        broker._timeout = options.timeout / 1000
         open_brokers[broker._handle] = broker
         return broker
 
@@ -163,11 +170,24 @@ class Broker(Owner, Generic[Payload]):
         return self._handle or raise_closed()
 
     async def aclose(self) -> None:
-        """Do the same as close for asyncio: other tasks run while this one waits."""
-        if self._may_wait():
-            await arun(self.close)
-        else:
-            self.close()
+        """Do the same as close for asyncio: other tasks run while this one waits.
+
+        The sends that this event loop has begun on an EventBroker reach it first, unless it does
+        not answer for a second. Sends that wait for room then end.
+        """
+        if not self._may_wait():
+            try:
+                await this_thread.budget.follow_callers()
+            finally:
+                self.close()
+            return
+        try:
+            await this_thread.budget.follow_callers()
+            await flush(self._handle)
+        except BaseException:
+            BackgroundCall(self.close).start()
+            raise
+        await arun(self.close)
 
     async def __aenter__(self) -> Self:
         return self

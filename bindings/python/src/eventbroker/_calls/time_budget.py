@@ -46,6 +46,11 @@ class TimeBudget:
             finally:
                 self.callers -= 1
 
+    async def follow_callers(self) -> None:
+        """Let the tasks that wait in before_call make their calls."""
+        if self.callers:
+            await self.before_call()
+
     def is_spent(self) -> bool:
         """Return True if the loop has not run since the budget was renewed. Otherwise renew it."""
         loop = find_running_loop()

@@ -21,6 +21,7 @@ from eventbroker._calls.buffer import (
     read_pending,
     read_records,
 )
+from eventbroker._calls.outbox import outboxes
 from eventbroker._calls.wait import call_and_wait, find_slice, this_thread
 from eventbroker._native import abi, log
 from eventbroker._native.accelerate import accelerate
@@ -69,6 +70,7 @@ from eventbroker._values.record import BrokerRecord
 from eventbroker._values.rules import encode_order, encode_rules
 from eventbroker._values.topic_status import read_topic_status
 
+from .ordered_call import cancel_in_order, must_queue, publish_in_order, publish_many_in_order
 from .producer_record import ProducerRecord
 from .send import MAX_DELAY, RecordSending, round_up
 from .send_id import IdBatchSending, IdSending
@@ -730,6 +732,10 @@ class EventBroker(Broker[Payload]):
     ) -> Position:
         """Do the same as send for asyncio: other tasks run while this one waits for room.
 
+        The sends that one event loop begins for a key keep their order, also if no task waits for
+        the earlier ones. In a file or on a cluster, sends that have queued up make one call, and so
+        share a sync or a round trip. Each still gets its own error, or its own wait for room.
+
         If the task is cancelled and the record is not published, asend raises CancelledError, and
         has no effect. If the record is already published, asend returns its position, and the task
         is cancelled at its next await. So asyncio.timeout and asyncio.wait_for then return it, too.
@@ -745,10 +751,22 @@ class EventBroker(Broker[Payload]):
         budget = this_thread.budget
         if monotonic() > budget.end or budget.callers:
             await budget.before_call()
-        if position := self._try_send(
-            topic, payload, key, headers, time, partition, timeout, delay, not_before, id, replace
+        if not (outboxes and must_queue(self._handle, topic)) and (
+            sent := self._try_send(
+                topic,
+                payload,
+                key,
+                headers,
+                time,
+                partition,
+                timeout,
+                delay,
+                not_before,
+                id,
+                replace,
+            )
         ):
-            return position
+            return sent
         record = (topic, payload, key, headers, time, partition, delay, not_before)
         return await self._sending(record, id, replace).asend(timeout)
 
@@ -807,7 +825,9 @@ class EventBroker(Broker[Payload]):
         """
         await this_thread.budget.before_call()
         frame, count, has_options = self._encode_records(records)
-        if positions := self._try_send_many(topic, frame, count, has_options, timeout):
+        if not (outboxes and must_queue(self._handle, topic)) and (
+            positions := self._try_send_many(topic, frame, count, has_options, timeout)
+        ):
             return positions
         kind = IdBatchSending if has_options else BatchSending
         sending = kind(self._handle or raise_closed(), topic, frame, count)
@@ -1485,11 +1505,12 @@ class EventBroker(Broker[Payload]):
 
         asend, asend_many, aserve and `async for` over records call a file directly, unless the call
         would wait for a lock, the disk or room. Then they use a helper thread, like all other
-        awaited calls to a file or a cluster. A prefetched record needs no helper. With helpers,
-        calls of different tasks can overtake each other, and a cancelled call may still take
-        effect. An event loop has at most 64 such calls on their way, not counting services and
-        loops. Further calls wait, and their timeout begins when they start. In memory, only
-        anext_rebalance, await_idle of a broker, loops with handler_timeout and PubSub use a helper.
+        awaited calls to a file or a cluster. A prefetched record needs no helper. With helpers, a
+        cancelled call may still take effect, and calls of different tasks can overtake each other,
+        except for sends; see asend. An event loop has at most 64 such calls on their way, not
+        counting services and loops, and normally one send for each topic. Further calls wait, and
+        the timeout of the connection begins when they start. In memory, only anext_rebalance,
+        await_idle of a broker, loops with handler_timeout and PubSub use a helper.
         """
         flags = to_flags(on_assigned, on_revoked, on_error)
         rules = (max_attempts, backoff, max_backoff, jitter, order)
@@ -1679,10 +1700,10 @@ class EventBroker(Broker[Payload]):
     aleave = awaitable(leave)
     adelete_group = awaitable(delete_group)
     adelete_topic = awaitable(delete_topic)
-    apublish = awaitable(publish)
-    acancel = awaitable(cancel)
+    apublish = awaitable(publish, publish_in_order)
+    acancel = awaitable(cancel, cancel_in_order)
     aset_id_window = awaitable(set_id_window)
-    apublish_many = awaitable(publish_many)
+    apublish_many = awaitable(publish_many, publish_many_in_order)
     aack = awaitable(ack)
     aack_many = awaitable(ack_many)
     aretry = awaitable(retry)

@@ -21,6 +21,7 @@ from eventbroker._values.batch import copy_pair
 from eventbroker._values.position import Position
 from eventbroker._values.words import WordWriter
 
+from .frame import NO_ID, PADDING, pack_end, pack_head, read_route
 from .sending import Sending
 
 if TYPE_CHECKING:
@@ -60,11 +61,20 @@ class RecordSending(Sending[Position]):
         self._due = encode_due(delay, not_before)
         self._is_delayed = any(self._due)
         self._offset = c_int64()
+        self.size = len(data) + len(attributes)
         super().__init__(
             (broker, t, len(t), number, data, len(data), attributes, len(attributes)),
             abi.event_sender_stop,
             byref(self._offset),
         )
+
+    def find_route(self) -> object:
+        return read_route(self._arguments[3], self._arguments[6])
+
+    def encode_for_group(self) -> bytes:
+        partition, data, size, attributes = self._arguments[3:7]
+        head = pack_head(partition, size)
+        return b"".join((head, data, PADDING[size % 8], attributes, NO_ID, pack_end(*self._due, 0)))
 
     def _try(self, broker: int) -> int:
         offset = byref(self._offset)

@@ -13,26 +13,30 @@ from eventbroker._native.structs import EVENT_POSITION_LAYOUT
 from eventbroker._values.argument import encode, take_items, type_error
 from eventbroker._values.position import Position
 
+from .frame import NO_OPTIONS_FRAME, PADDING, add_options, pack_head
 from .producer_record import NO_OPTIONS, ProducerRecord
 from .send import ANY_PARTITION, NO_ATTRIBUTES, encode_attributes, encode_partition
-from .send_id import PADDING, encode_options, pack_head
+from .send_id import encode_options
 from .sending import Sending
 
 if TYPE_CHECKING:
     from .producer_record import ProducerRecords
 
 _ATTRIBUTES_OVERHEAD = len(NO_ATTRIBUTES)  # bytes that do not count for max_payload
-_NO_OPTIONS = encode_options(*NO_OPTIONS)
-_MAX_OPTIONS = len(_NO_OPTIONS) + EVENT_MAX_ID  # bytes
+_MAX_OPTIONS = len(NO_OPTIONS_FRAME) + EVENT_MAX_ID  # bytes
 _to_position = partial(tuple.__new__, Position)
 
 
 class BatchSending(Sending[list[Position]]):
     """A call of send_many without ids and delays."""
 
+    _is_batch = True
+
     def __init__(self, broker: int, topic: str, frame: bytes, count: int) -> None:
         """Publish nothing yet. frame and count are the result of encode_records."""
         t = encode("topic", topic)
+        self.count = count
+        self.size = len(frame)
         self._positions = (c_int64 * (2 * count))()
         super().__init__(
             (broker, t, len(t), frame, len(frame), count),
@@ -40,6 +44,9 @@ class BatchSending(Sending[list[Position]]):
             self._positions,
             count,
         )
+
+    def encode_for_group(self) -> bytes:
+        return add_options(self._arguments[3])
 
     def _try(self, broker: int) -> int:
         return int(abi.event_send_many(broker, *self._arguments[1:], 0, self._positions))
@@ -78,7 +85,7 @@ def encode_records(
         if size + len(attributes) - _ATTRIBUTES_OVERHEAD > max_payload:
             break  # the library will refuse it; do not copy the rest
     for index in range(count if options else 0):
-        parts[4 * index + 3] += options.get(index, _NO_OPTIONS)
+        parts[4 * index + 3] += options.get(index, NO_OPTIONS_FRAME)
     return b"".join(parts), count, bool(options)
 
 

@@ -18,6 +18,9 @@ There are three ways through these states. They differ in who makes the steps:
     _asend_in_memory   the task, because no step can wait         in the poller
     _asend_connected   the task if a file allows it, or a helper  in the poller
 
+In the last way, a send that a file does not take at once makes its first step through an outbox,
+which keeps the order. If the outbox sends the record in a group, the state goes from new to ended.
+
 An interrupted call must take its record out of the queue, even if more signals are pending. Their
 handlers can raise at the start of a Python function and after a C function has returned. Python
 3.10 also runs them at the start of `except` and `finally`, unless a `try` comes first. So the last
@@ -33,7 +36,10 @@ from math import ceil
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
+from eventbroker._calls.broker import open_brokers
 from eventbroker._calls.cancellation import Cancellation, acquire
+from eventbroker._calls.outbox import Place, has_outbox
+from eventbroker._calls.parcel import MAX_GROUP_SIZE, Parcel
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import call_and_wait, find_deadline
@@ -43,14 +49,23 @@ from eventbroker._native.lazy import asyncio
 from eventbroker._native.system import monotonic
 from eventbroker._values.argument import check_timeout
 
+from .send_group import SendGroup
+
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
+
+    from eventbroker._values.position import Position
 
 _T = TypeVar("_T")
 
 # How often asend lets the event loop run before it waits for room in a file. The wait needs helper
 # threads, and often the workers of the same loop make room in less time.
 _TURNS = 8
+
+# A batch may exceed max_bytes by its own size. So a group gets only a small part of that limit.
+_GROUPS_IN_MAX_BYTES = 64
+
+_PROMPT = "prompt"  # the kind of the sends that do not wait for a late answer
 
 
 class _Helpers:
@@ -78,13 +93,19 @@ class _Helpers:
         return BackgroundCall(in_turn).start() if self._has_begun else None
 
 
-class Sending(Generic[_T]):
+class Sending(Parcel, Generic[_T]):
     """Sends a record or a batch, and waits for room. Subclasses make the calls of the library."""
 
+    _is_batch = False
     _is_delayed = False
     _tries_first = True  # whether a call with a timeout begins with a call that has none
     _is_stopping = False  # whether _stop has run, or a helper will run it
     _published: _T | None = None  # the result, as soon as any thread knows it
+
+    # Only _asend_connected sets these.
+    _timeout: float | None
+    _helpers: _Helpers
+    _may_try_directly: bool  # at its next turn in the outbox
 
     def __init__(
         self, arguments: tuple[Any, ...], stop: Callable[..., int], *output: object
@@ -158,44 +179,106 @@ class Sending(Generic[_T]):
         return self._result(status)
 
     async def _asend_connected(self, timeout: float | None, end: float) -> _T:
-        broker = self._arguments[0]
-        status = self._try(broker | NO_WAIT) if broker & FILE else WOULD_WAIT
-        if self._must_wait(status, timeout):
-            for _ in range(_TURNS):
-                await asyncio.sleep(0)
-                if monotonic() > end:
-                    break
-            status = self._try(broker | NO_WAIT)
-        if status != WOULD_WAIT and not self._must_wait(status, timeout):
+        broker, topic = self._arguments[:2]
+        tries = broker & FILE != 0 and not has_outbox(broker, topic)
+        status = self._try(broker | NO_WAIT) if tries else WOULD_WAIT
+        is_full = self._must_wait(status, timeout)
+        if status != WOULD_WAIT and not is_full:
             return self._result(status)
-        poller = Poller.of_running_loop()
+        self._timeout = timeout
+        self._helpers = helpers = _Helpers()
+        self._may_try_directly = is_full or not tries
         cancellation = Cancellation()
-        helpers = _Helpers()
-        in_helper = partial(arun, limit=poller.calls, on_cancel=cancellation.note)
+        place = Place(broker, topic, self, cancellation.note)
         try:
-            if await in_helper(partial(helpers.step, self._begin, timeout)) is None:
-                await poller.wait(self._sender.value, end - monotonic(), cancellation.note)
-                await acquire(poller.calls, cancellation.note)  # the record may be published
-                await in_helper(partial(helpers.step, self._end), is_acquired=True)
+            try:
+                if is_full:  # the place keeps later sends from taking the room meanwhile
+                    await _let_workers_run(end)
+                await place.wait()
+            finally:
+                place.leave()
+            if self._published is None:
+                await self._await_room(end, cancellation.note)
         except asyncio.CancelledError as error:
-            if withdrawal := helpers.finish(self._withdraw):
-                with shield_after(asyncio.CancelledError):
-                    await arun(withdrawal.wait_briefly)
+            withdrawal = helpers.finish(self._withdraw)
+            with shield_after(asyncio.CancelledError):
+                await (arun(withdrawal.wait_briefly) if withdrawal else place.await_group())
             if self._published is None or not cancellation.postpone(error):
                 raise
         except BaseException:  # such as Ctrl-C in this task
-            helpers.finish(self._withdraw)
+            if self._sender or not place.is_done:  # otherwise its call has failed
+                helpers.finish(self._withdraw)
             raise
         return cast("_T", self._published)
 
-    def _begin(self, timeout: float | None) -> _T | None:
-        """Publish the record, or put it into the queue and return None."""
-        tries = self._tries_first or timeout == 0
+    async def _await_room(self, end: float, on_cancel: Callable[[], object]) -> None:
+        poller = Poller.of_running_loop()
+        await poller.wait(self._sender.value, end - monotonic(), on_cancel)
+        await acquire(poller.calls, on_cancel)  # the record may be published
+        stop = partial(self._helpers.step, self._end)
+        await arun(stop, limit=poller.calls, on_cancel=on_cancel, is_acquired=True)
+
+    def find_kind(self) -> object:
+        """Keep apart the sends that wait for a late answer, because their group needs a timeout."""
+        if self._timeout == 0 or self._arguments[0] & FILE:
+            return _PROMPT
+        limit = self._find_connection_timeout()
+        if self._timeout is not None and self._timeout <= limit:
+            return _PROMPT
+        if len(self.find_ids()) < self.count:
+            return _PROMPT
+        return (Sending, self._timeout) if limit else None
+
+    def find_max_size(self) -> int:
+        owner = open_brokers.get(self._arguments[0])
+        if owner is None or not owner._max_bytes:
+            return MAX_GROUP_SIZE
+        return min(MAX_GROUP_SIZE, owner._max_bytes // _GROUPS_IN_MAX_BYTES)
+
+    def _find_connection_timeout(self) -> float:
+        """Return 0 if another language owns the broker."""
+        owner = open_brokers.get(self._arguments[0])
+        return 0 if owner is None else owner._timeout
+
+    def is_waiting(self) -> bool:
+        return bool(self._sender) and not self._is_stopping
+
+    def try_directly(self, group: list[Sending[Any]]) -> bool:
+        broker, topic = self._arguments[:2]
+        if not (broker & FILE and self._may_try_directly):
+            self._may_try_directly = True
+            return False
+        if len(group) > 1:
+            return SendGroup(broker, topic, group).try_directly()
+        status = self._try(broker | NO_WAIT)
+        if status == WOULD_WAIT or self._must_wait(status, self._timeout):
+            return False
+        self._published = self._result(status)
+        return True
+
+    def call(self, group: list[Sending[Any]]) -> Callable[[], None] | None:
+        if len(group) == 1:
+            self._helpers.step(self._begin, self._timeout)
+            return None
+        together = SendGroup(self._arguments[0], self._arguments[1], group)
+        if self.find_kind() != _PROMPT:
+            return together.send_patiently(self._timeout, self._find_connection_timeout())
+        together.send()
+        return None
+
+    def note_published(self, positions: list[Position]) -> None:
+        """Keep the positions that the records have got in a group."""
+        self._published = cast("_T", positions if self._is_batch else positions[0])
+
+    def _begin(self, timeout: float | None) -> None:
+        """Publish the record, or put it into the queue."""
+        tries = timeout == 0 or (self._tries_first and (self.expects_room or self._is_delayed))
         if tries and not self._must_wait(status := self._try(self._arguments[0]), timeout):
             self._published = self._result(status)
-            return self._published
+            return
         self._enqueue(-1 if timeout is None else ceil(1000 * timeout))
-        return None if tries or abi.event_sender_wait(self._sender, 0) == 0 else self._end()
+        if not tries and abi.event_sender_wait(self._sender, 0) != 0:
+            self._end()
 
     def _end(self) -> _T:
         status = self._stop()
@@ -205,7 +288,7 @@ class Sending(Generic[_T]):
 
     def _withdraw(self) -> None:
         """Take the record out of the queue, or learn that it is published."""
-        if self._sender and not self._is_stopping:
+        if self.is_waiting():
             self._end()
 
     def _cancel(self) -> None:
@@ -216,6 +299,10 @@ class Sending(Generic[_T]):
     def _must_wait(self, status: int, timeout: float | None) -> bool:
         """Return whether the result of _try leads to a wait. A delayed record never waits."""
         return status == FULL and timeout != 0 and not self._is_delayed
+
+    def encode_for_group(self) -> bytes:
+        """Return the records as a frame for eb_event_send_records."""
+        raise NotImplementedError
 
     def _try(self, broker: int) -> int:
         """Publish without waiting for room, and return the status. broker may have NO_WAIT."""
@@ -228,6 +315,13 @@ class Sending(Generic[_T]):
     def _result(self, status: int) -> _T:
         """Convert the result of _try or _stop, or raise its error."""
         raise NotImplementedError
+
+
+async def _let_workers_run(end: float) -> None:
+    for _ in range(_TURNS):
+        await asyncio.sleep(0)
+        if monotonic() > end:
+            return
 
 
 def wait_for_room(sender: int, timeout: float | None) -> None:

@@ -50,6 +50,7 @@ from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
+from .ordered_call import publish_to_topic_in_order
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
@@ -241,7 +242,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         consumer.join()
         return consumer
 
-    apublish = awaitable(publish)
+    apublish = awaitable(publish, publish_to_topic_in_order)
     aconsumer = awaitable(consumer)
     ajoin = awaitable(join)
 

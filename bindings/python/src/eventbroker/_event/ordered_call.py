@@ -1,0 +1,146 @@
+"""The awaited forms of publish, publish_many and cancel, which keep their order among the sends."""
+
+from __future__ import annotations
+
+from contextvars import copy_context
+from ctypes import c_int64
+from types import BuiltinMethodType
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._calls.outbox import Place, has_outbox
+from eventbroker._calls.parcel import Parcel
+from eventbroker._calls.wait import this_thread
+from eventbroker._native import abi
+from eventbroker._native.constants import EVENT_MAX_PAYLOAD
+from eventbroker._native.ffi import check
+from eventbroker._values.batch import encode_messages
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+    from functools import partial
+
+    from .event_broker import EventBroker
+    from .topic import Topic
+
+
+class _Call(Parcel):
+    """A call of a blocking method, which a subclass of the broker may override."""
+
+    result: Any
+
+    def __init__(self, work: partial[Any]) -> None:
+        self._work = work
+        self._context = copy_context()
+
+    def call(self, group: list[Any]) -> None:  # noqa: ARG002 - it goes alone
+        self.result = self._context.run(self._work)
+
+
+class _Cancel(_Call):
+    only_follows_ids = True
+
+    def find_ids(self) -> Collection[bytes]:
+        return [_to_bytes(_name_arguments(self._work, "topic", "id").get("id"))]
+
+
+class _Publish(_Call):
+    """A call of publish. Its group is a call of publish_many, which has the same results."""
+
+    def __init__(
+        self, work: partial[Any], broker: EventBroker[Any], topic: bytes, given: dict[str, Any]
+    ) -> None:
+        super().__init__(work)
+        self._broker = broker
+        self._topic = topic
+        self._message = (given.get("partition"), payload := given.get("payload"))
+        is_usual = bool(given) and type(payload) in (str, bytes) and _is_original(work.func)
+        self._kind = (_Publish, id(broker)) if is_usual else None
+        self.size = len(payload) if is_usual else 0  # type: ignore[arg-type]
+
+    def find_kind(self) -> object:
+        return self._kind
+
+    def call(self, group: list[Any]) -> None:
+        if len(group) == 1:
+            super().call(group)
+            return
+        messages = [member._message for member in group]
+        data, count = encode_messages(messages, self._broker._binary, EVENT_MAX_PAYLOAD)
+        offsets = (c_int64 * count)()
+        names = (self._broker._handle, self._topic, len(self._topic))
+        check(abi.event_publish_many(*names, data, len(data), count, offsets))
+        for member, offset in zip(group, offsets, strict=True):
+            member.result = offset
+
+
+async def publish_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
+    """Return the result of EventBroker.publish."""
+    await this_thread.budget.before_call()
+    if not broker._may_wait():
+        return work()
+    topic = _find_topic(work)
+    given = _name_arguments(work, "topic", "partition", "payload")
+    return await _call_in_order(broker, topic, _Publish(work, broker, topic, given))
+
+
+async def publish_to_topic_in_order(target: Topic[Any], work: partial[Any]) -> Any:
+    """Return the result of Topic.publish."""
+    await this_thread.budget.before_call()
+    if not target._may_wait():
+        return work()
+    topic = _to_bytes(target._name)
+    given = _name_arguments(work, "partition", "payload")
+    return await _call_in_order(target._broker, topic, _Publish(work, target._broker, topic, given))
+
+
+async def publish_many_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
+    """Return the result of EventBroker.publish_many."""
+    await this_thread.budget.before_call()
+    if not broker._may_wait():
+        return work()
+    return await _call_in_order(broker, _find_topic(work), _Call(work))
+
+
+async def cancel_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
+    """Return the result of EventBroker.cancel."""
+    await this_thread.budget.before_call()
+    if not broker._may_wait():
+        return work()
+    return await _call_in_order(broker, _find_topic(work), _Cancel(work))
+
+
+def must_queue(broker: int, topic: object) -> bool:
+    """Do the same as has_outbox for a topic that is not validated yet."""
+    return has_outbox(broker, _to_bytes(topic))
+
+
+async def _call_in_order(broker: EventBroker[Any], topic: bytes, call: _Call) -> Any:
+    place = Place(broker._handle, topic, call, None)
+    try:
+        await place.wait()
+    finally:
+        place.leave()
+    return call.result
+
+
+def _find_topic(work: partial[Any]) -> bytes:
+    return _to_bytes(work.args[0] if work.args else work.keywords.get("topic"))
+
+
+def _name_arguments(work: partial[Any], *names: str) -> dict[str, Any]:
+    """Return the arguments by their names, or nothing if they are not exactly these."""
+    given = dict(zip(names, work.args, strict=False), **work.keywords)
+    is_exact = len(work.args) + len(work.keywords) == len(names) and given.keys() == {*names}
+    return given if is_exact else {}
+
+
+def _to_bytes(text: Any) -> bytes:
+    """Return a name in UTF-8. The call itself raises the error for a wrong name."""
+    return str.encode(text, errors="replace") if issubclass(type(text), str) else b""
+
+
+def _is_original(method: Any) -> bool:
+    """Return whether a bound method is the package's own. A group would bypass an override."""
+    if isinstance(method, BuiltinMethodType):  # of the accelerator
+        return True
+    return str(getattr(method, "__globals__", {}).get("__package__")) == __package__
