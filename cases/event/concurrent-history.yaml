@@ -104,3 +104,23 @@ cases:
       - [[ack, t, g, m, 0, 0]]
     rounds: 20
     check: linearizable
+
+  - id: concurrent-join-begins-a-replay-and-makes-room
+    spec: [EB-15, EX-50, EX-17]
+    why: a send that waits is published when the only group begins more than the capacity before the end
+    needs: [safe_replay]
+    new: [1]
+    before:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 1}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [publish, t, 0, c], returns: 2}
+      - {call: [delete_group, t, g], returns: true}
+    threads:
+      - [[send, t, z, {time: 5, timeout: 60000}]]
+      - [[join, t, h, m]]
+    rounds: 20
+    check: linearizable

@@ -166,3 +166,22 @@ cases:
       - {call: [seek_to, t, g, 0], returns: 2}
       - {call: [reopen, first], returns: null}
       - {call: [publish_many, t, [[0, c], [0, d], [0, e]]], returns: [2, 3, 4]}
+
+  - id: file-counts-a-replay-exactly-in-a-new-history
+    spec: [FI-09, EX-50]
+    why: the removed record shares a block with the retained ones, but does not count
+    needs: [safe_replay]
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 1}
+      - {call: [publish_many, t, [[0, b], [0, c], [0, d], [0, e]]], returns: [1, 2, 3, 4]}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, copy], returns: null}
+      - {call: [retain, t, 0, 0], returns: true}
+      - {call: [retain, t, 0, 100], returns: true}
+      - {call: [publish_many, t, [[0, f], [0, g]]], returns: [5, -1]}

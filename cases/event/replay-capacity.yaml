@@ -270,3 +270,25 @@ cases:
       - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 1, bytes: 33, oldest: [0, 0], since: 0}}
       - {call: [publish, t, 0, d], returns: 2}
       - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 1, bytes: 33, oldest: [0, 1], since: 0}}
+
+  - id: replay-of-a-new-group-makes-room
+    spec: [EX-50, EX-28]
+    why: the partition is full without a group, until one begins more than the capacity before the end
+    needs: [safe_replay]
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 1}
+      - {call: [publish_many, t, [[0, b], [0, c]]], returns: [1, 2]}
+      - {call: [retain, t, 0, 99], returns: true}
+      - {call: [send, t, d, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [delete_group, t, g], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [peek, t, "", 0, 3, 9], returns: []}
+      - {call: [create_group, t, h], returns: true}
+      - {call: [peek, t, "", 0, 3, 9], returns: [{topic: t, partition: 0, offset: 3, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}]}

@@ -39,10 +39,12 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 		return false, nil
 	}
 	if t.history == nil {
+		for i := range t.partitions { // first, because it may find a damaged block
+			t.partitions[i].resetFreed()
+		}
 		t.openHistory(stored.History{})
 		t.replicated.estimatePieces(len(t.partitions) + 1)
 		for i := range t.partitions {
-			t.partitions[i].forgetFreed()
 			t.partitions[i].countRetained()
 		}
 	}

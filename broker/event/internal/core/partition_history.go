@@ -44,10 +44,17 @@ func (p *partition) retainedBytesOf(span *block.Span) int64 {
 	return bytes - bytesOf(p.pieces)
 }
 
-// forgetFreed precedes a new history. Without a budget, [block.Queue.Freed] is out of date; nextPiece counts it anew.
-func (p *partition) forgetFreed() {
-	if p.onDisk != nil && p.topic.budget == nil {
-		p.onDisk.Freed = 0
+// resetFreed precedes a new history. Without a budget, [block.Queue.Freed] is out of date. nextPiece counts it anew,
+// which is too late only if the partition can be replayed before a record enters the history (EX-50).
+func (p *partition) resetFreed() {
+	t := p.topic
+	if p.onDisk == nil || t.budget != nil {
+		return
+	}
+	p.onDisk.Freed = 0
+	replayed, _ := t.replayed()
+	if (replayed&base.Bit(p.index) != 0 || p.retained() > t.capacity) && t.replicated.hasLevel(replayLevel) {
+		p.onDisk.Freed = stored.BytesBefore(t.useBlocks(p.index, 0), p.onDisk, t.name, p.index)
 	}
 }
 

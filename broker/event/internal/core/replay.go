@@ -20,6 +20,13 @@ func (t *topicState) noteReplay(g *group, p *partition) {
 	}
 }
 
+// finishAdding ends a call that has added the group. If the group replays a partition, that may have room now.
+func (t *topicState) finishAdding(g *group) {
+	if g.replaying != 0 {
+		t.publishWaiting()
+	}
+}
+
 // isAtCapacity reports whether the partition has as many records as its capacity allows.
 func (t *topicState) isAtCapacity(partition int) bool {
 	p := &t.partitions[partition]
