@@ -1,5 +1,5 @@
 // Package admin has what the program eventbroker and its page share: an overview of an event broker with its
-// problems, records in a form for JSON, and work on many dead letters. It uses only the public calls of the broker.
+// problems, records in a form for JSON, and work on many dead letters.
 package admin
 
 import (
@@ -35,6 +35,8 @@ type Topic struct {
 	IDWindow *int64 `json:"id_window_ms,omitempty"`
 	// History is the zero value if the topic has neither a limit for its history nor records in it.
 	History History `json:"history,omitzero"`
+	// HistoryCut is nil unless the history lacks records that its limits would keep. [NewTopic] does not set it.
+	HistoryCut *Cut `json:"history_cut,omitempty"`
 }
 
 // A History is an [event.History]. A limit of 0 is none.
@@ -126,7 +128,11 @@ func countIDs(topics map[string]event.TopicStatus) (ids int64) {
 func look(b *event.Broker, topics map[string]event.TopicStatus, ids int64) (o Overview, err error) {
 	o.Topics = []Topic{}
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
-		o.Topics = append(o.Topics, NewTopic(name, topics[name]))
+		t := NewTopic(name, topics[name])
+		if at := topics[name].HistoryCutAt; !at.IsZero() {
+			t.HistoryCut = newCut(at, b.Options().MaxBytes > 0)
+		}
+		o.Topics = append(o.Topics, t)
 	}
 	o.Time = time.Now().UTC().Truncate(time.Millisecond)
 	o.Problems, err = findProblems(b, o.Topics, ids, o.Time)

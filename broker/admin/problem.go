@@ -16,8 +16,8 @@ import (
 // A Problem is something that an operator should look at. A pause is none, and neither is the wait that it causes.
 type Problem struct {
 	Kind  Kind   `json:"kind"`
-	Topic string `json:"topic"`
-	Group string `json:"group"` // empty if the problem belongs to the topic
+	Topic string `json:"topic"` // empty if the problem belongs to the disk
+	Group string `json:"group"` // empty unless the problem belongs to a group
 
 	// Text and Advice are sentences. They contain names, but no other text from users.
 	Text   string `json:"text"`
@@ -32,17 +32,19 @@ type Kind string
 
 // The kinds, the worst first.
 const (
-	Damaged     Kind = "damaged"      // a damaged block of a file holds up a group
-	Stuck       Kind = "stuck"        // a record has been in flight for 10 seconds
-	Failing     Kind = "failing"      // a record has failed twice, or its back-off lasts 5 more seconds
-	NoMembers   Kind = "no_members"   // records wait or are overdue, and the group has no members
-	Full        Kind = "full"         // a partition refuses records
-	DeadLetters Kind = "dead_letters" // a group has dead letters
-	Behind      Kind = "behind"       // a record has waited for 5 minutes, for none of the causes above
-	NoGroups    Kind = "no_groups"    // a topic has records but no group
+	Damaged        Kind = "damaged"          // a damaged block of a file holds up a group
+	DiskFull       Kind = "disk_full"        // the disk of a file may refuse a record
+	Stuck          Kind = "stuck"            // a record has been in flight for 10 seconds
+	Failing        Kind = "failing"          // a record has failed twice, or its back-off lasts 5 more seconds
+	NoMembers      Kind = "no_members"       // records wait or are overdue, and the group has no members
+	Full           Kind = "full"             // a partition refuses records
+	DiskNearlyFull Kind = "disk_nearly_full" // a file can grow only a little
+	DeadLetters    Kind = "dead_letters"     // a group has dead letters
+	Behind         Kind = "behind"           // a record has waited for 5 minutes, for none of the causes above
+	NoGroups       Kind = "no_groups"        // a topic has records but no group
 )
 
-var kinds = []Kind{Damaged, Stuck, Failing, NoMembers, Full, DeadLetters, Behind, NoGroups}
+var kinds = []Kind{Damaged, DiskFull, Stuck, Failing, NoMembers, Full, DiskNearlyFull, DeadLetters, Behind, NoGroups}
 
 const (
 	stuckAfter   = 10 * time.Second
@@ -69,6 +71,7 @@ type finder struct {
 
 func findProblems(b *event.Broker, topics []Topic, ids int64, now time.Time) ([]Problem, error) {
 	f := &finder{broker: b, now: now, ids: ids, problems: []Problem{}}
+	f.checkDisk(topics)
 	for i := range topics {
 		f.checkTopic(&topics[i])
 		for k := range topics[i].Groups {

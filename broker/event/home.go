@@ -47,6 +47,7 @@ func NewRemote(to remote.Client, limits broker.Limits) *Broker {
 
 func init() {
 	remote.RepairerOf = func(b any) remote.Repairer { return b.(*Broker).remote }
+	remote.DiskOf = func(b any) (remote.Disk, error) { return b.(*Broker).remote.Disk() }
 }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].

@@ -103,7 +103,7 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 		local := c.local
 		target = spareEnd(local.segment.Checkpoint.Size) + local.segment.extent().Size +
 			local.machine.Stored() + local.machine.Unsaved()
-		more = c.shared.size.Load() > 2*(target+c.need(remote.Added).usable)+slack && !c.isPinned()
+		more = c.shared.size.Load() > 2*(target+c.local.need(&c.tuning, remote.Added).usable)+slack && !c.isPinned()
 		if !more {
 			return nil
 		}
@@ -140,7 +140,7 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 func (c *client) truncate() (more bool, err error) {
 	s := c.newSaver()
 	// The file keeps room for the next checkpoints.
-	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable + 2*c.local.segment.extent().Size
+	least := s.size - s.free.tail(s.size) + c.local.need(&c.tuning, remote.Added).usable + 2*c.local.segment.extent().Size
 	if least >= s.size {
 		return false, nil
 	}

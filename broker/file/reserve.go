@@ -20,32 +20,33 @@ type knownReserve struct {
 }
 
 // leastExtent returns the size that is enough for every checkpoint with a short journal, until a change adds something.
-func (c *client) leastExtent() int64 {
-	return c.local.segment.Checkpoint.Size + c.local.machine.Growth() + c.tuning.room/4
+func (l *localState) leastExtent(t *tuning) int64 {
+	return l.segment.Checkpoint.Size + l.machine.Growth() + t.room/4
 }
 
 // secondExtent returns what the checkpoint after the next one needs of the free space: nothing if it fits where the
 // current one is.
-func (c *client) secondExtent() int64 {
-	if least := c.leastExtent(); c.local.segment.extent().Size < least {
+func (l *localState) secondExtent(t *tuning) int64 {
+	if least := l.leastExtent(t); l.segment.extent().Size < least {
 		return least
 	}
 	return 0
 }
 
+func (c *client) secondExtent() int64 { return c.local.secondExtent(&c.tuning) }
+
 // need returns the space that must be left after a change with this effect. It is enough for the next two
 // checkpoints, and each frees the checkpoint before it, so workers never need more disk. Dead letters leave room for
 // members, records that move leave room for both, and publishers for all these.
-func (c *client) need(effect remote.Effect) reserve {
-	t := &c.tuning
-	state := c.local.segment.Checkpoint.Size
+func (l *localState) need(t *tuning, effect remote.Effect) reserve {
+	state := l.segment.Checkpoint.Size
 	room := t.roomFor(state)
-	next := c.local.machine.Unsaved() + c.leastExtent()
+	next := l.machine.Unsaved() + l.leastExtent(t)
 	if effect == remote.Joined {
-		next += c.secondExtent()
+		next += l.secondExtent(t)
 		return reserve{next, next}
 	}
-	next += c.leastExtent() + room + t.block
+	next += l.leastExtent(t) + room + t.block
 	if effect == remote.DeadLettered {
 		return reserve{next, next}
 	}
@@ -54,7 +55,7 @@ func (c *client) need(effect remote.Effect) reserve {
 		return reserve{next, next}
 	}
 	next += state + room // every other checkpoint may be in this extent
-	return reserve{next, next + min(int64(c.settings.Limits.MaxPayload), 8*t.deadLetters)}
+	return reserve{next, next + min(int64(l.saved.Settings.Limits.MaxPayload), 8*t.deadLetters)}
 }
 
 // keepReserve makes the file grow if a change that adds something would leave too little free space.
@@ -62,28 +63,28 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 	if effect < remote.Joined {
 		return nil
 	}
-	need := c.need(effect)
+	need := c.local.need(&c.tuning, effect)
 	if c.reserve.covers(need) && c.reserve.start == c.local.segment.Start && c.reserve.size == c.shared.size.Load() {
 		return nil
 	}
 	s := c.newSaver()
-	if !s.reserve().covers(need) {
+	if !reserveIn(s.free, s.tuning).covers(need) {
 		if c.noWait {
 			return broker.ErrWouldWait
 		}
 		err = s.grow(need.usable)
 	}
-	c.reserve = (knownReserve{s.reserve(), c.local.segment.Start, s.size})
+	c.reserve = (knownReserve{reserveIn(s.free, s.tuning), c.local.segment.Start, s.size})
 	if c.reserve.covers(need) && !endsConnection(err) {
 		return nil
 	}
 	return err
 }
 
-func (s *saver) reserve() (r reserve) {
-	for _, e := range s.free {
+func reserveIn(free space, t *tuning) (r reserve) {
+	for _, e := range free {
 		r.extent = max(r.extent, e.Size)
-		if e.Size > s.tuning.block {
+		if e.Size > t.block {
 			r.usable += e.Size
 		}
 	}

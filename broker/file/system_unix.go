@@ -50,11 +50,12 @@ func inodeOf(file *os.File) uint64 {
 	return s.Ino
 }
 
-// freeBytes returns how many bytes the folder's file system has left, or -1 if that is unknown.
-func freeBytes(folder string) int64 {
+// diskSpace returns how many bytes the folder's file system has left, and its size. Both are 0 if that is unknown.
+func diskSpace(folder string) (available, total int64) {
 	var s syscall.Statfs_t
 	if syscall.Statfs(folder, &s) != nil || s.Blocks == 0 {
-		return -1
+		return 0, 0
 	}
-	return int64(s.Bavail) * int64(s.Bsize) //nolint:unconvert // the types depend on the system
+	block := int64(s.Bsize) //nolint:unconvert // the type depends on the system
+	return int64(s.Bavail) * block, int64(s.Blocks) * block
 }

@@ -33,4 +33,4 @@ func inodeOf(*os.File) uint64 { return 0 }
 
 func networkFileSystem(string) string { return "" }
 
-func freeBytes(string) int64 { return -1 }
+func diskSpace(string) (available, total int64) { return 0, 0 }

@@ -241,11 +241,11 @@ func networkFileSystem(path string) string {
 	return ""
 }
 
-func freeBytes(folder string) int64 {
-	var available uint64
+func diskSpace(folder string) (available, total int64) {
+	var left, size uint64
 	name, err := windows.UTF16PtrFromString(folder + `\`) // the name of a share needs the backslash
-	if err != nil || windows.GetDiskFreeSpaceEx(name, &available, nil, nil) != nil {
-		return -1
+	if err != nil || windows.GetDiskFreeSpaceEx(name, &left, &size, nil) != nil {
+		return 0, 0
 	}
-	return int64(available)
+	return int64(left), int64(size)
 }

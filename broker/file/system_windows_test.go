@@ -80,7 +80,9 @@ func TestWindows_LongPaths(t *testing.T) {
 	must(b.Create("t", 1))
 	require.NoError(t, b.Backup(path+".backup"))
 	assert.Equal(t, []string{"t"}, must(openTuned(t, path+".backup", Options{}, newTuning()).Topics()))
-	assert.Positive(t, freeBytes(folder))
+	available, total := diskSpace(folder)
+	assert.Positive(t, available)
+	assert.GreaterOrEqual(t, total, available)
 }
 
 func TestWindows_RefusesNamesThatAreNoFiles(t *testing.T) {

@@ -31,7 +31,7 @@ func (t *target) write(fill func(*store) error) error {
 	if err != nil {
 		return err
 	}
-	if free := freeBytes(filepath.Dir(resolved)); 0 <= free && free < t.size {
+	if free, total := diskSpace(filepath.Dir(resolved)); total > 0 && free < t.size {
 		return fmt.Errorf("%w: %q needs about %d bytes, but only %d are free", broker.ErrDiskFull, t.path, t.size, free)
 	}
 	file, err := osfile.CreateTemp(resolved)

@@ -19,11 +19,12 @@ type tuning struct {
 	delay         time.Duration // time from a change to its sync
 	portable      bool          // use lock files and a short poll
 
-	wrap func(device) device // nil except in tests
+	wrap      func(device) device                          // nil except in tests
+	diskSpace func(folder string) (available, total int64) // for [remote.Disk]
 }
 
 // newTuning obeys the variable EVENTBROKER_TEST_FILE, so that tests in every language can reach
-// checkpoints with a few calls, and can use the way of macOS on Linux.
+// checkpoints with a few calls, can use the way of macOS on Linux, and need not depend on how full their disk is.
 func newTuning() tuning {
 	t := tuning{
 		room:        256 << 10,
@@ -40,6 +41,10 @@ func newTuning() tuning {
 		t = tuning{room: 512, maxRoom: 512, block: 512, step: 4 << 10, retired: 64 << 10, delay: 20 * time.Millisecond}
 	}
 	t.portable = !hasNativeSystem || slices.Contains(switches, "portable")
+	t.diskSpace = diskSpace
+	if slices.Contains(switches, "roomy") {
+		t.diskSpace = func(string) (available, total int64) { return 1 << 40, 1 << 40 }
+	}
 	return t
 }
 

@@ -2,7 +2,9 @@ package main
 
 import (
 	"net"
+	"net/http"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin/metrics"
@@ -29,10 +31,37 @@ They show the names of topics and groups, but no payloads, keys or reasons.`,
 				url := "http://" + listener.Addr().String()
 				a.report(map[string]string{"metrics": url + "/metrics", "health": url + "/healthz"},
 					"Serving %s/metrics and %[1]s/healthz", url)
-				return a.serve(cmd.Context(), listener, metrics.Handler(c.InspectAll, nil))
+				return a.serve(cmd.Context(), listener, metricsHandler(c))
 			})
 		},
 	}
 	cmd.Flags().StringVar(&address, "listen", "127.0.0.1:9464", "listen on this `HOST:PORT`")
 	return cmd
+}
+
+// metricsHandler serves the metrics of the connection's current broker, and of its disk.
+func metricsHandler(c *connection) http.Handler {
+	return metrics.Handler(c.InspectAll, nil, diskCollector{c})
+}
+
+var (
+	diskRoom = prometheus.NewDesc("eventbroker_disk_room_bytes",
+		"Bytes that senders can still add to the file: free on its disk and inside it, without its reserve.", nil, nil)
+	diskLowRoom = prometheus.NewDesc("eventbroker_disk_low_room_bytes",
+		"Room below which the disk of the file counts as nearly full.", nil, nil)
+)
+
+// A diskCollector has no metrics for a cluster, and for a file that cannot be read.
+type diskCollector struct{ *connection }
+
+func (diskCollector) Describe(to chan<- *prometheus.Desc) {
+	to <- diskRoom
+	to <- diskLowRoom
+}
+
+func (c diskCollector) Collect(to chan<- prometheus.Metric) {
+	if disk := c.disk.Load(); disk.Size > 0 {
+		to <- prometheus.MustNewConstMetric(diskRoom, prometheus.GaugeValue, float64(disk.Room))
+		to <- prometheus.MustNewConstMetric(diskLowRoom, prometheus.GaugeValue, float64(disk.LowRoom()))
+	}
 }

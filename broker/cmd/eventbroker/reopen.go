@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // probeInterval is how often a command that serves checks its connection.
@@ -20,6 +21,13 @@ const probeInterval = 500 * time.Millisecond
 type connection struct {
 	home    home
 	current atomic.Pointer[event.Broker]
+	disk    atomic.Pointer[remote.Disk] // of the last probe, so that a scrape never waits for it
+}
+
+// measureDisk stores the zero value if it fails.
+func (c *connection) measureDisk() {
+	disk, _ := remote.DiskOf(c.current.Load())
+	c.disk.Store(&disk)
 }
 
 // InspectAll is that call of the current broker.
@@ -32,6 +40,7 @@ func (a *app) withConnection(ctx context.Context, argument string, use func(*con
 	return a.withBroker(ctx, argument, func(first *event.Broker, h home) error {
 		c := &connection{home: h}
 		c.current.Store(first)
+		c.measureDisk()
 		ctx, stop := context.WithCancel(ctx)
 		var watcher sync.WaitGroup
 		watcher.Go(func() { a.keepOpen(ctx, c) })
@@ -53,6 +62,7 @@ func (a *app) keepOpen(ctx context.Context, c *connection) {
 			return
 		case <-time.After(probeInterval):
 		}
+		c.measureDisk()
 		_, err := c.current.Load().Inspect("-") // a topic that does not exist gives the cheapest answer
 		if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "topic" {
 			err = nil

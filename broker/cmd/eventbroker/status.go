@@ -39,8 +39,9 @@ func (a *app) statusCommand() *cobra.Command {
 		Use:   "status BROKER [TOPIC] [GROUP]",
 		Short: "show what is stuck and why, and all topics and groups",
 		Long: `status lists the problems, the worst first, each with the commands that show more
-or fix it. The paused groups, the topics and all groups follow; with a TOPIC, so do
-the members' names. A pause is no problem, unless it makes a partition full.
+or fix it. The paused groups, the histories that were cut short, the topics and all
+groups follow; with a TOPIC, so do the members' names. A pause is no problem, unless
+it makes a partition full. A full or nearly full disk is a problem of every topic.
 
   KEPT       records in the topic; each stays until every group has settled it
   DELAYED    records that have not entered their partition, and when the first is due
@@ -108,7 +109,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 		return
 	}
 	switch {
-	case len(o.Topics) == 0:
+	case len(o.Topics) == 0 && len(problems) == 0:
 		fmt.Fprintln(a.out, "The broker has no topics.")
 		return
 	case len(problems) == 0:
@@ -129,6 +130,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 		fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", figure.Number(len(problems)-printed))
 	}
 	a.printPaused(t.home, o, all)
+	a.printCuts(t.home, o, all)
 	var topics []admin.Topic
 	for i, topic := range o.Topics {
 		if all || i < shownTopics || troubled[topic.Name] {
@@ -167,8 +169,27 @@ func (a *app) printPaused(h home, o admin.Overview, all bool) {
 	}
 }
 
-// subjectOf returns the topic and the group of a problem. The group is empty if the problem belongs to the topic.
+// printCuts prints the topics whose history was cut short.
+func (a *app) printCuts(h home, o admin.Overview, all bool) {
+	cut := slices.DeleteFunc(slices.Clone(o.Topics), func(t admin.Topic) bool { return t.HistoryCut == nil })
+	for i, t := range cut {
+		if !all && i == shownProblems {
+			fmt.Fprintf(a.out, "\nTo see all %d histories that were cut short, add --all.\n", len(cut))
+			return
+		}
+		fmt.Fprintf(a.out, "\nHISTORY CUT SHORT: topic %s\n", t.Name)
+		a.printWrapped(t.HistoryCut.Text)
+		a.printField("last cut", describeInstant(t.HistoryCut.Time.Truncate(time.Second), o.Time))
+		a.printWrapped(t.HistoryCut.Advice)
+		a.printField("see more", a.commandLine("retain", h, []string{t.Name}))
+	}
+}
+
+// subjectOf returns the topic and the group of a problem. Each is empty if the problem does not belong to one.
 func subjectOf(o admin.Overview, p admin.Problem) (admin.Topic, admin.Group) {
+	if p.Topic == "" {
+		return admin.Topic{}, admin.Group{}
+	}
 	i, _ := slices.BinarySearchFunc(o.Topics, p.Topic, func(t admin.Topic, name string) int {
 		return strings.Compare(t.Name, name)
 	})
@@ -210,6 +231,8 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic, order even
 			commands = append(commands, suggestion{"resume", resume})
 		}
 		return commands
+	case admin.DiskFull, admin.DiskNearlyFull: // the tables of status show what takes the room
+		return []suggestion{}
 	case admin.Damaged:
 		return []suggestion{{"see more", a.commandLine("check", t.home, nil)}}
 	case admin.NoMembers:
@@ -232,11 +255,14 @@ func (t *target) seekSkipsOnly(p admin.Problem, order event.Order) bool {
 }
 
 func (a *app) printProblem(p problem, now time.Time) {
-	where := "topic " + p.Topic
-	if p.Group != "" {
-		where += ", group " + p.Group
+	heading := strings.ToUpper(strings.ReplaceAll(string(p.Kind), "_", " "))
+	if p.Topic != "" {
+		heading += ": topic " + p.Topic
 	}
-	fmt.Fprintf(a.out, "\n%s: %s\n", strings.ToUpper(strings.ReplaceAll(string(p.Kind), "_", " ")), where)
+	if p.Group != "" {
+		heading += ", group " + p.Group
+	}
+	fmt.Fprintf(a.out, "\n%s\n", heading)
 	a.printWrapped(p.Text)
 	if p.Record != nil {
 		a.printField("record", position(p.Record, now))

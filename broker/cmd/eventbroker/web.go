@@ -13,7 +13,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/eventbroker/eventbroker/broker/admin/metrics"
 	"github.com/eventbroker/eventbroker/broker/admin/web"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
@@ -77,7 +76,7 @@ func (a *app) serveWeb(ctx context.Context, c *connection, options web.Options, 
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	mux := http.NewServeMux()
-	monitor := metrics.Handler(c.InspectAll, nil)
+	monitor := metricsHandler(c)
 	metricsHost := host
 	mux.Handle("/{$}", currentPage(c, options))
 	metricsEnd := make(chan error, 1)

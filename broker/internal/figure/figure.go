@@ -11,6 +11,25 @@ func Count[N int | int64](n N, noun string) string {
 	return Number(n) + " " + noun
 }
 
+// Size returns bytes roughly, for example "950 bytes", "1.5 MB" or "120 GB".
+func Size(bytes int64) string {
+	const step = 1000
+	if bytes < step {
+		return Count(bytes, "byte")
+	}
+	size := float64(bytes) / step
+	units := []string{"kB", "MB", "GB", "TB"}
+	for size >= step-0.5 && len(units) > 1 {
+		size /= step
+		units = units[1:]
+	}
+	decimals := 0
+	if size < 9.95 {
+		decimals = 1
+	}
+	return strconv.FormatFloat(size, 'f', decimals, 64) + " " + units[0]
+}
+
 // Number returns for example "12,000". n must not be negative.
 func Number[N int | int64](n N) string {
 	const group = 3

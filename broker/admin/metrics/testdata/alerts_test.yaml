@@ -94,6 +94,19 @@ tests:
           - { exp_labels: { job: eventbroker, topic: a }, exp_annotations: { summary: Senders to a wait or fail } }
           - { exp_labels: { job: eventbroker, topic: b }, exp_annotations: { summary: Senders to b wait or fail } }
 
+  - name: a disk fills up
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_disk_room_bytes{job="eventbroker",instance="a"}', values: 9000000x4 2000000x5 }
+      - { series: 'eventbroker_disk_low_room_bytes{job="eventbroker",instance="a"}', values: 3000000x10 }
+    alert_rule_test:
+      - { alertname: EventBrokerDiskIsNearlyFull, eval_time: 6m }
+      - alertname: EventBrokerDiskIsNearlyFull
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { job: eventbroker }
+            exp_annotations: { summary: The file of eventbroker has room for only 2MB }
+
   - name: one program cannot read its broker, and another does not run
     interval: 1m
     input_series:

@@ -56,13 +56,14 @@
  * @property {string?} next_due
  * @property {number} [ids]
  * @property {{duration_ms: number, max_bytes: number, records: number, bytes: number, since: string?}} [history]
+ * @property {{time: string, text: string, advice: string}} [history_cut]
  * @property {Group[]} groups
  */
 
 /**
  * @typedef {object} Problem
  * @property {string} kind
- * @property {string} topic
+ * @property {string} topic empty for the disk
  * @property {string} [group]
  * @property {string} text
  * @property {string} advice

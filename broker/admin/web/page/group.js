@@ -112,13 +112,14 @@ function tabbed({ topic, group }, current, tabs) {
 }
 
 /** @type {(topic: Topic) => Child} */
-function historyFacts({ history }) {
+function historyFacts({ history, history_cut: cut }) {
   if (!history) return null;
   const limits = [history.duration_ms > 0 && exactDuration(history.duration_ms), history.max_bytes > 0 && plural(history.max_bytes, "byte")];
   return facts({
     History: `${plural(history.records, "settled record")}, ${plural(history.bytes, "byte")}`,
     Since: history.since && moment(history.since),
     Limits: limits.filter(Boolean).join(", ") || "turned off; a group still needs these records",
+    "Cut short": cut && [moment(cut.time), `. ${cut.text} ${cut.advice}`],
   });
 }
 
@@ -149,7 +150,7 @@ function detailPage(overview, route) {
     const missing = topic ? `group “${route.group}”` : `topic “${route.topic}”`;
     return emptyState(`The ${visible(missing)} does not exist`, "It may have been deleted. ", html("a", { href: "#" }, "Show all topics"));
   }
-  const problems = overview.problems.filter((problem) => problem.topic === topic.name && (!group || problem.group === group.name));
+  const problems = overview.problems.filter((problem) => (group ? problem.topic === topic.name && problem.group === group.name : [topic.name, ""].includes(problem.topic)));
   const crumbs = html(
     "nav",
     { class: "crumbs", "aria-label": "Breadcrumb" },

@@ -6,10 +6,12 @@ const ROWS = 50; // groups on one page; a topic without groups counts as one
 /** @type {Record<string, {word: string, tone: string, tab?: string}>} maps a kind of problem to its appearance */
 const KINDS = {
   damaged: { word: "Damaged", tone: "bad" },
+  disk_full: { word: "Disk full", tone: "bad" },
   stuck: { word: "Stuck", tone: "bad", tab: "pending" },
   failing: { word: "Failing", tone: "bad", tab: "pending" },
   no_members: { word: "No worker", tone: "bad", tab: "waiting" },
   full: { word: "Full", tone: "bad", tab: "waiting" },
+  disk_nearly_full: { word: "Disk nearly full", tone: "warning" },
   dead_letters: { word: "Dead letters", tone: "warning", tab: "letters" },
   no_groups: { word: "No group", tone: "warning" },
   behind: { word: "Behind", tone: "warning", tab: "waiting" },
@@ -54,7 +56,7 @@ function problemCard(problem, linked) {
   return html(
     "article",
     { class: "card", "data-tone": tone, "data-key": `${kind} ${name}` },
-    html("h3", {}, chip(tone, word), linked && html("a", { href: address({ topic, group, tab }) }, name)),
+    html("h3", {}, chip(tone, word), linked && topic && html("a", { href: address({ topic, group, tab }) }, name)),
     html("p", { class: "text" }, text),
     !listed && problemFacts(problem),
     html("footer", {}, html("p", { class: "advice" }, advice), buttons),
@@ -100,6 +102,7 @@ const topicSummary = (topic) =>
     topic.blocked.by_batch > 0 && `${number(topic.blocked.by_batch)} reserved for a batch`,
     `${number(topic.retained)} retained`,
     topic.history && `${number(topic.history.records)} in the history`,
+    topic.history_cut && `history cut short ${duration(age(topic.history_cut.time))} ago`,
     delayedOf(topic),
     `${number(topic.sent)} sent`,
     topic.ids && `${plural(topic.ids, "id")} remembered`,
@@ -185,6 +188,7 @@ function overviewPage({ topics, problems }, route) {
   if (topics.length === 0) {
     return [
       html("h1", {}, "No topics yet"),
+      problems.length > 0 && problemCards(problems, true),
       emptyState("This broker is empty", "A topic appears here as soon as a program or ", code("eventbroker create"), " creates it."),
     ];
   }
