@@ -44,13 +44,46 @@ func (f *finder) checkTopic(t *Topic) {
 
 // PausedCauses returns the paused groups that keep enough records to make partitions refuse records.
 func (t *Topic) PausedCauses() (paused []Group) {
-	isBlocked := t.Blocked.ByBatch+t.Blocked.ByBytes > 0
 	for _, g := range t.Groups {
-		if g.PausedSince != nil && (t.Full > 0 && g.Lag >= t.Capacity || isBlocked && g.Lag > 0) {
+		takesRoom := !t.isHarmlessReplay(g) && (t.Full > 0 && g.Lag >= t.Capacity || t.Blocked.ByBatch > 0 && g.Lag > 0)
+		if g.PausedSince != nil && (takesRoom || t.Blocked.ByBytes > 0 && g.Lag > 0) {
 			paused = append(paused, g)
 		}
 	}
 	return paused
+}
+
+// isHarmlessReplay reports whether the group replays the history, and is not why partitions have reached their
+// capacity. Its records count for the capacity only when they have used up the max_bytes of the history (EX-50). The
+// status does not tell that, so another group that is far enough behind gets the blame first.
+func (t *Topic) isHarmlessReplay(g Group) bool {
+	if t.History.MaxBytes == 0 {
+		return g.Replaying && t.History.Duration > 0
+	}
+	isBehind := func(other Group) bool { return !other.Replaying && other.Lag >= t.Capacity }
+	return g.Replaying && slices.ContainsFunc(t.Groups, isBehind)
+}
+
+// adviseOnSlowest says what to do about the group that keeps the most records. The topic must have a group.
+func adviseOnSlowest(t *Topic) (advice []string) {
+	groups := slices.DeleteFunc(slices.Clone(t.Groups), t.isHarmlessReplay)
+	if len(groups) == 0 {
+		groups = t.Groups
+	}
+	slowest := slices.MaxFunc(groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
+	if slowest.Replaying && t.Full > 0 && t.History.MaxBytes > 0 {
+		advice = append(advice, fmt.Sprintf("The records that wait for the replay of %s have used up the max_bytes of "+
+			"the history. The command retain raises it.", slowest.Name))
+	}
+	if slowest.PausedSince == nil {
+		among := ""
+		if len(groups) < len(t.Groups) {
+			among = " of the groups that do not replay"
+		}
+		advice = append(advice, fmt.Sprintf("A record stays until every group has settled it, and %s has the "+
+			"highest lag%s. Speed that group up, or delete it if nobody needs it.", slowest.Name, among))
+	}
+	return advice
 }
 
 // describeFull returns a sentence for each cause for which partitions refuse records, and what to do.
@@ -69,11 +102,7 @@ func describeFull(t *Topic) (causes, advice []string) {
 	case len(t.Groups) == 0:
 		advice = append(advice, "No group reads the topic. Start a worker.")
 	default:
-		slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
-		if slowest.PausedSince == nil {
-			advice = append(advice, fmt.Sprintf("A record stays until every group has settled it, and %s has the "+
-				"highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name))
-		}
+		advice = adviseOnSlowest(t)
 	}
 	if t.Blocked.ByBytes > 0 {
 		advice = append(advice, "The kept records, delayed records and dead letters of all topics count for "+

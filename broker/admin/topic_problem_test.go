@@ -131,3 +131,27 @@ func TestLook_FindsTooManyDelayedRecords(t *testing.T) {
 		"full : 1 partition of 1 reached the capacity of 2 delayed records, so a send with a delay fails.",
 	}, s.problems())
 }
+
+// EX-50
+func TestLook_BlamesAReplayOnlyIfItHasUsedUpTheHistory(t *testing.T) {
+	s := newShop(t, 10)
+	look := func(full, liveLag int, history event.History, pausedSince time.Time) []Problem {
+		return must(LookAt(s.Broker, map[string]event.TopicStatus{"t": {
+			Partitions: 1, Capacity: 10, Full: full, Retained: 500, History: history,
+			Groups: []event.GroupStatus{
+				{Name: "live", Members: []string{"m"}, Lag: liveLag},
+				{Name: "report", Members: []string{"m"}, Lag: 900, Replaying: true, PausedSince: pausedSince},
+			},
+		}})).Problems
+	}
+	bySize := event.History{MaxBytes: 1000}
+	for _, paused := range []time.Time{{}, time.Now()} {
+		assert.Empty(t, look(0, 1, bySize, paused), "more records than the capacity are no problem")
+		assert.Contains(t, look(1, 1, bySize, paused)[0].Advice, "the replay of report have used up the max_bytes")
+		for _, history := range []event.History{bySize, {Duration: time.Hour}} {
+			p := look(1, 10, history, paused)[0]
+			assert.Contains(t, p.Advice, "live has the highest lag of the groups that do not replay.")
+			assert.NotContains(t, p.Text+p.Advice, "report")
+		}
+	}
+}
