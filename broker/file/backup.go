@@ -65,6 +65,7 @@ func (c *client) withSnapshot(from *store, use func(local *localState, sessions 
 		}
 		sessions := len(local.saved.Sessions)
 		local.endSessions(closeFrame)
+		local.dropExpired()
 		return use(local, sessions)
 	})
 }

@@ -41,7 +41,7 @@ func (local *localState) instant(info fs.FileInfo) *Instant {
 	return &Instant{
 		Machine:  local.machine,
 		Settings: local.settings(),
-		Size:     local.saved.Used.size() + local.machine.Unsaved(),
+		Size:     local.machine.Stored() + local.machine.Unsaved(),
 		local:    local,
 		info:     info,
 	}
@@ -61,10 +61,12 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 		if found.isTorn {
 			found.warnOfTear(o.withDefaults().Logger)
 		}
-		i := local.instant(f.info)
-		if !found.header.IsBackup || found.at != found.header.End {
-			i.Time = time.Now()
+		if found.header.IsBackup && found.at == found.header.End {
+			return use(local.instant(f.info))
 		}
+		local.dropExpired()
+		i := local.instant(f.info)
+		i.Time = time.Now()
 		return use(i)
 	})
 	if !errors.Is(err, errBusy) {

@@ -75,7 +75,7 @@ var (
 
 // Open opens the broker in the file at path. If the file is missing or empty, Open creates it. It also
 // creates PATH-lock, which holds no data. Closing the broker ends only this connection: its members leave,
-// and the topics stay.
+// and the topics stay. While it is open, the connection drops expired histories and ids, also without a call.
 //
 // It fails, and does not change what the file stores, with
 //   - [broker.ErrInvalidArgument] if an option is out of range or differs from that of the file, if no
@@ -85,7 +85,9 @@ var (
 //     program keeps the file to itself;
 //   - [broker.ErrTimedOut], [broker.ErrDiskFull] or [broker.ErrStorage], like every call.
 func Open(path string, o Options) (*event.Broker, error) {
-	c, err := open(path, o, newTuning())
+	t := newTuning()
+	t.lookout = t.delay
+	c, err := open(path, o, t)
 	if err != nil {
 		return nil, err
 	}

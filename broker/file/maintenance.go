@@ -17,11 +17,16 @@ const (
 // The methods in this file take their locks themselves.
 
 // maintain runs until the connection is closed. After changes it advances the header, and gives free space back to
-// the system. It tries again after the next change if it fails.
+// the system. It tries again after the next change if it fails. Between changes, it is the file's [lookout].
 func (c *client) maintain() {
+	var l lookout
+	looks := time.Tick(c.tuning.lookout) // nil for 0
 	for {
 		select {
 		case <-c.written:
+		case <-looks:
+			c.runMaintenance(func() error { return l.look(c) })
+			continue
 		case <-c.closing.Done():
 			return
 		}
@@ -93,17 +98,25 @@ func (c *client) endJournal() error {
 	return c.checkpoint(c.newSaver(), false)
 }
 
-// shrink truncates the file if more than half of it is free, beside the slack. Before that it moves the blocks
-// at the end of the file into the free space.
+// leastSize returns the size that the file would have without free space.
+func (l *localState) leastSize() int64 {
+	return spareEnd(l.segment.Checkpoint.Size) + l.segment.extent().Size + l.machine.Stored() + l.machine.Unsaved()
+}
+
+// isTooLarge reports whether more than half of the file is free, beside the reserve and the slack. It needs mu.
+func (c *client) isTooLarge(slack int64) bool {
+	return c.shared.size.Load() > 2*(c.local.leastSize()+c.local.need(&c.tuning, remote.Added).usable)+slack
+}
+
+// shrink truncates the file if it is too large. Before that it moves the blocks at the end of the file into the free
+// space.
 func (c *client) shrink(ctx context.Context, slack int64) error {
 	step := c.lockedUntil(ctx)
 	target := int64(0)
 	more := false
 	err := step(func() error {
-		local := c.local
-		target = spareEnd(local.segment.Checkpoint.Size) + local.segment.extent().Size +
-			local.machine.Stored() + local.machine.Unsaved()
-		more = c.shared.size.Load() > 2*(target+c.local.need(&c.tuning, remote.Added).usable)+slack && !c.isPinned()
+		target = c.local.leastSize()
+		more = c.isTooLarge(slack) && !c.isPinned()
 		if !more {
 			return nil
 		}

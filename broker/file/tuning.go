@@ -17,6 +17,7 @@ type tuning struct {
 	retired       int64         // retired bytes above which the sync comes at once
 	slack         int64         // free bytes that a busy file keeps
 	delay         time.Duration // time from a change to its sync
+	lookout       time.Duration // time between two looks of the [lookout]; 0 for a connection that has none
 	portable      bool          // use lock files and a short poll
 
 	wrap      func(device) device                          // nil except in tests
