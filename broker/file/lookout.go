@@ -37,9 +37,8 @@ func (l *lookout) look(c *client) error {
 	l.due = remote.Never
 	isTooLarge := false
 	err := c.attempt(func() error {
-		// The next call reports a fault of the replay, unless a checkpoint spares it that replay.
 		if c.recovering(c.catchUp) != nil || c.isUnchangedBackup() {
-			return nil
+			return nil //nolint:nilerr // the next call reports the fault, unless a checkpoint spares it the replay
 		}
 		// Otherwise the checkpoints of two connections that cannot shrink the file would keep waking each other.
 		isTooLarge = c.shared.size.Load() != l.size && c.isTooLarge(c.tuning.slack)

@@ -153,7 +153,8 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 func (c *client) truncate() (more bool, err error) {
 	s := c.newSaver()
 	// The file keeps room for the next checkpoints.
-	least := s.size - s.free.tail(s.size) + c.local.need(&c.tuning, remote.Added).usable + 2*c.local.segment.extent().Size
+	room := c.local.need(&c.tuning, remote.Added).usable + 2*c.local.segment.extent().Size
+	least := s.size - s.free.tail(s.size) + room
 	if least >= s.size {
 		return false, nil
 	}
