@@ -27,13 +27,13 @@ func reminder(number int) event.ProducerRecord {
 func damageText(t *testing.T, path, text string) {
 	t.Helper()
 	file := must(os.OpenFile(path, os.O_WRONLY, 0))
-	defer file.Close()
 	content := must(os.ReadFile(path))
 	require.Contains(t, string(content), text)
 	for at := bytes.Index(content, []byte(text)); at >= 0; at = bytes.Index(content, []byte(text)) {
 		content[at] ^= 1
 		must(file.WriteAt(content[at:at+1], int64(at)))
 	}
+	require.NoError(t, file.Close())
 }
 
 // FI-10. The damaged block is in the middle, where each binary search begins.

@@ -154,7 +154,7 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 		m.core.DropNumber()
 	case effect == remote.Added || effect == remote.Joined: // the core counts only what moves, not what comes in
 		m.estimateAdded(op, c, value)
-	case !e.NoRoom && m.core.Estimate.Exceeds(&before): // with NoRoom, the call is the last try, and must not be refused
+	case !e.NoRoom && m.core.Estimate.Exceeds(&before): // the try with NoRoom is the last, and must not be refused
 		out.Effect = growthEffect(effect, c)
 	}
 	if !isReplay && effect != remote.Nothing { // before End, which forgets the revocations

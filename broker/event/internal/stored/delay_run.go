@@ -113,7 +113,8 @@ func (r *Run) Search(from remote.BlockReader, at DueTime) int64 {
 		return first
 	}
 	if blocks := r.Records.Blocks; len(r.Firsts) > 0 {
-		i := sort.Search(len(blocks)-1, func(i int) bool { return r.decodeTime(string(r.firstOf(i+1))).Compare(at) > 0 })
+		isNextLater := func(i int) bool { return r.decodeTime(string(r.firstOf(i+1))).Compare(at) > 0 }
+		i := sort.Search(len(blocks)-1, isNextLater)
 		first = max(first, blocks[i].First)
 		end = blocks[i].End()
 	}
@@ -148,7 +149,8 @@ func (r *Run) Find(from remote.BlockReader, at DueTime, id IDHash) (number int64
 	number = recallNumber(from, key, func(blocks remote.BlockReader) (found int64) {
 		defer remote.CatchBlockError(&err)
 		found = -1
-		if n := r.Search(blocks, at); n < r.Records.End && !r.IsCancelled(n) && r.Read(blocks, n).Record.IDHash() == id {
+		n := r.Search(blocks, at)
+		if n < r.Records.End && !r.IsCancelled(n) && r.Read(blocks, n).Record.IDHash() == id {
 			found = n
 		}
 		return found
