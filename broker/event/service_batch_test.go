@@ -34,3 +34,25 @@ func TestConsumeBatches_AFailedRecordDoesNotStarve(t *testing.T) {
 		})
 	}
 }
+
+// SV-20.
+func TestConsumeBatches_ABatchThatWaitsDoesNotBeginInAPause(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := must(New(100, Options{}))
+		must(b.Create("t", 2))
+		must(b.Publish("t", 0, "x"))
+		began := time.Now()
+		time.AfterFunc(time.Second, func() { must(b.Pause("t", "g")) })
+		time.AfterFunc(time.Hour, func() {
+			assert.Zero(t, must(b.Inspect("t")).Groups[0].InFlight)
+			must(b.Resume("t", "g"))
+		})
+		options := BatchOptions{Size: 2, Wait: time.Minute}
+		for batch, err := range b.ConsumeBatches(t.Context(), "t", "g", ConsumeOptions{}, options) {
+			require.NoError(t, err)
+			assert.Equal(t, 1, batch[0].Attempt)
+			break
+		}
+		assert.Equal(t, time.Hour+time.Minute, time.Since(began))
+	})
+}

@@ -32,7 +32,8 @@ type batches struct {
 type partialBatch struct {
 	records []Record
 	until   time.Time
-	waited  bool
+	waited  bool        // it has asked for more records, so the earlier ones may be revoked
+	starved bool        // the last call has brought no record, so the group may be paused
 	timer   *time.Timer // fires at until, while no call has the batch
 }
 
@@ -132,7 +133,8 @@ func (s *Service) gather(p *partialBatch, size int, slice time.Duration, began t
 		_, records, err := s.member.NextBatch(s.taking, nil, size-len(p.records), true, wait)
 		p.records = append(p.records, records...)
 		p.waited = true
-		if len(records) == 0 {
+		p.starved = len(records) == 0
+		if p.starved {
 			return err != nil || !sliced
 		}
 	}
@@ -168,7 +170,8 @@ func (s *Service) whenComplete() context.Context {
 	return b.complete
 }
 
-// holdBatch ends a call of NextBatch that has records. It gives back those beyond the size, or all after a stop.
+// holdBatch ends a call of NextBatch that has records. It gives back those beyond the size, or all after a stop or in a
+// pause.
 func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 	batch := make([]*Delivery, len(p.records))
 	for i, r := range p.records {
@@ -176,6 +179,9 @@ func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 	}
 	if p.waited {
 		batch = s.dropRevoked(batch)
+	}
+	if p.starved && s.isPaused() {
+		size = 0
 	}
 	s.threads.Or(thread.bit())
 	s.mu.Lock()
@@ -206,6 +212,13 @@ func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 	s.mu.Unlock()
 	_, _ = s.sendSettlements(s.taking, settlements(surplus, Release, ""))
 	return s.endNext(step)
+}
+
+// isPaused reports whether the group is known to be paused. The method is optional, because a released interface
+// cannot grow.
+func (s *Service) isPaused() bool {
+	m, ok := s.member.(interface{ IsPaused(context.Context) bool })
+	return ok && m.IsPaused(s.taking)
 }
 
 // dropRevoked removes the records that were revoked while the batch waited.

@@ -27,7 +27,8 @@ type Member interface {
 	// NextRebalance waits until the member's partitions change.
 	NextRebalance(ctx context.Context) (revoked, assigned []int, err error)
 	// WatchDeliveries returns a channel that is closed when another call may have ended a delivery of
-	// the member. It is nil if the member has left. The caller needs it until ctx ends.
+	// the member, or on a cluster has paused its group. It is nil if the member has left. The caller needs it until
+	// ctx ends.
 	WatchDeliveries(ctx context.Context) <-chan struct{}
 	// WaitIdle waits until the group has settled every record.
 	WaitIdle(ctx context.Context) error

@@ -68,6 +68,13 @@ func newPrefetcher(s *Service) *prefetcher {
 
 func (p *prefetcher) interruptions() uint64 { return p.member.Interruptions() + p.moves.Load() }
 
+// interrupt keeps the handlers from beginning the records that are ahead, or on their way. p may be nil.
+func (p *prefetcher) interrupt() {
+	if p != nil {
+		p.moves.Add(1)
+	}
+}
+
 // patience needs mu.
 func (p *prefetcher) patience() time.Duration {
 	return min(max(4*p.roundTrip, minPatience), maxPatience)

@@ -277,13 +277,15 @@ func (c *Consumer) updateOwnership(ctx context.Context) (before, now base.Owners
 	return before, now, err
 }
 
-// watchOwnership waits until a later call has revoked deliveries or changed the members.
+// watchOwnership waits until a later call has revoked deliveries or changed the members, or on a cluster has
+// paused the group.
 func (c *Consumer) watchOwnership(ctx context.Context, known base.Ownership) error {
 	return c.Connection.watch(ctx, protocol.Ownership, c.named(protocol.Call{Stamp: known.Stamp}))
 }
 
-// WatchDeliveries returns a channel that is closed when another call may have ended deliveries of the member, or nil
-// if the member has left. Its goroutine ends at the latest when ctx ends, the member leaves or the broker is closed.
+// WatchDeliveries returns a channel that is closed when another call may have ended deliveries of the member, or on a
+// cluster has paused its group. It returns nil if the member has left. Its goroutine ends at the latest when ctx ends,
+// the member leaves or the broker is closed.
 func (c *Consumer) WatchDeliveries(ctx context.Context) <-chan struct{} {
 	now, err := AskUntil[base.Ownership](c.hurried, c.Connection, protocol.Ownership, c.named(protocol.Call{}))
 	if isFinal(err) {

@@ -17,8 +17,9 @@ import (
 
 // A stateMachine is a [remote.Machine].
 type stateMachine struct {
-	core *core.Replicated
-	undo undo // of the current call
+	core   *core.Replicated
+	undo   undo   // of the current call
+	pauses pauses // only a cluster has them
 }
 
 // An undo has the fields of the call that gives back what another call has taken. Its zero value means none.
@@ -44,7 +45,7 @@ func New(capacity int, options broker.Options) (remote.Machine, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &stateMachine{core: replicated}
+	m := &stateMachine{core: replicated, pauses: pauses{}}
 	m.findExpiry()
 	return m, nil
 }
@@ -61,7 +62,11 @@ func (m *stateMachine) Apply(from remote.Session, now time.Time, level codec.Lev
 	m.undo = undo{}
 	m.core.Begin(core.Call{Session: from, Time: now, Level: level})
 	m.core.Expire()
-	value, err := m.apply(protocol.Find(c.Op, level), &c) // an unknown operation also takes a number
+	op := protocol.Find(c.Op, level)
+	value, err := m.apply(op, &c) // an unknown operation also takes a number
+	if op == protocol.Pause && value == true {
+		m.notePause(&c.Call)
+	}
 	m.core.End()
 	result := remote.NewResult(level, hideIDs(level, value), err)
 	result.Undo = m.undo.encode(level)
@@ -92,7 +97,7 @@ func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
 	case protocol.Backlog.Name:
 		return func() int64 { return m.core.BacklogDue(member, c.Holdups()) }
 	case protocol.Ownership.Name:
-		return func() int64 { return m.core.OwnershipDue(member, c.Stamp) }
+		return func() int64 { return m.ownershipDue(&c) }
 	}
 	return func() int64 { return m.core.RecordDue(member) }
 }

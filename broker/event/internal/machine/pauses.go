@@ -1,0 +1,35 @@
+package machine
+
+import (
+	"maps"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+)
+
+// A pause changes neither members nor deliveries, but a service must hear of it, because it may have records ahead
+// (SV-23). So a pause also ends the watches of [protocol.Ownership].
+//
+// No snapshot has the pauses, so this works with clients and replicas of every level. A replica that has loaded a
+// snapshot may miss a pause; the service then releases its records when their time is over.
+
+// pauses maps each paused group to the number of the call that has paused it.
+type pauses map[groupName]int64
+
+type groupName struct{ topic, group string }
+
+// notePause follows a call that has paused a group. It also forgets the groups that were resumed or deleted.
+func (m *stateMachine) notePause(c *protocol.Call) {
+	maps.DeleteFunc(m.pauses, func(g groupName, _ int64) bool {
+		isPaused, _ := m.core.Broker.IsPaused(g.topic, g.group)
+		return !isPaused
+	})
+	m.pauses[groupName{c.Topic, c.Group}] = m.core.Number()
+}
+
+// ownershipDue is for a client that waits for a change or a pause of its group after the call with the number c.Stamp.
+func (m *stateMachine) ownershipDue(c *protocol.Call) int64 {
+	if m.pauses[groupName{c.Topic, c.Group}] > c.Stamp {
+		return 0
+	}
+	return m.core.OwnershipDue(c.NamedMember(), c.Stamp)
+}
