@@ -33,9 +33,19 @@ func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) 
 	return s.next(s.taking, thread, last, timeout, slice)
 }
 
-// next is Next with the context taking or notWaiting.
+// next is Next with the context taking or notWaiting. It releases the lock while it calls the broker, so a stop, a time
+// limit or a revocation can come between any two of its steps. It keeps these invariants for them:
+//
+//   - While a worker may still settle a record, the record is in held or overdue, or the worker's call counts in calls.
+//     A service leaves only when calls is 0, so the leave never gives back a record that was handled in time.
+//   - After calls has risen, exactly one of endNext and hold lowers it. Otherwise a stop would wait for ever.
+//   - A delivery is settled once. The first caller of markSettled or settle sends the settlement.
+//   - No new record enters held after the stop. So a stop waits only for the handlers that had begun.
+//   - After WouldWait, the worker still holds last, and nothing is settled.
 func (s *Service) next(ctx context.Context, thread Thread, last int64, timeout, slice time.Duration) Step {
 	if s.options.OnError {
+		// The failure is settled only now, because on_error may settle the record itself. An entry ends the call at
+		// once; otherwise it would not be logged until the next record comes.
 		if entry := s.settleReported(last); entry != nil {
 			return Step{Entry: entry}
 		}
@@ -45,24 +55,30 @@ func (s *Service) next(ctx context.Context, thread Thread, last int64, timeout, 
 		s.mu.Unlock()
 		return Step{End: true, Err: errNotJoined}
 	}
-	if s.batches.used {
+	if s.batches.used { // last may stand for a whole batch, and an incomplete batch may have records
 		s.mu.Unlock()
 		return s.NextBatch(thread, last, 1, 0, timeout, slice)
 	}
+	// The time limit has settled an overdue record. If this worker has got a successor, it must end; otherwise the
+	// service would have more workers than its options say.
 	if s.limits.removeOverdue(last) && s.options.Replaces {
 		s.mu.Unlock()
 		return Step{End: true}
 	}
-	s.calls++
+	s.calls++ // under the same lock as drop, so that a stop always sees the record or the call
 	d := s.drop(last)
-	scans := s.scans
+	scans := s.scans // a scan during this call misses the new record, so hold must then check it
 	s.mu.Unlock()
 
 	if s.options.Loop {
+		// The thread may hold a record of an outer loop whose partition has moved to this loop. It would then wait for
+		// its own hand-over (SV-14).
 		if holdings := s.holdings(thread); holdings != nil {
 			defer s.takeOver(holdings)()
 		}
 	}
+	// The acknowledgement shares the call that takes the next record. So a stopping service still makes that call if it
+	// has one; ctx has ended then, so the call takes nothing.
 	var done *Delivery
 	if d.markSettled() {
 		done = d
@@ -75,13 +91,16 @@ func (s *Service) next(ctx context.Context, thread Thread, last int64, timeout, 
 	switch {
 	case next.Delivery != 0:
 		if held, stopped := s.hold(ctx, next, scans); !stopped {
-			return Step{Delivery: held}
+			return Step{Delivery: held} // nil if the record is revoked already; the worker then calls again
 		}
 		return s.endNext(Step{End: true})
 	case errors.Is(err, broker.ErrWouldWait), errors.Is(err, broker.ErrDamaged) && !remote.MayWait(ctx):
+		// The call has settled nothing. Damage needs a second call, which may wait, so it is left to the repetition.
 		s.holdAgain(d, done != nil)
 		return s.endNext(Step{WouldWait: true})
-	case done != nil && errors.Is(err, broker.ErrDamaged): // then the call has settled nothing
+	case done != nil && errors.Is(err, broker.ErrDamaged):
+		// The call has settled nothing, but the damage may concern only the next record. Without this acknowledgement,
+		// the handled record would come again.
 		_, _ = s.member.Settle(ctx, done.settlement(Ack))
 	}
 	return s.endNext(s.stepWithoutRecord(err, timeout, sliced))
@@ -187,7 +206,7 @@ func (s *Service) endNext(step Step) Step {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.endCall()
-	if step.End && s.unlogged != nil {
+	if step.End && s.unlogged != nil { // one worker logs why the service has failed, and gets the end at its next call
 		step = Step{Entry: s.unlogged}
 		s.unlogged = nil
 	}
@@ -216,7 +235,7 @@ func (s *Service) hold(ctx context.Context, d *Delivery, scans int) (held *Deliv
 		d.began = s.now()
 	}
 	s.mu.Lock()
-	if s.isStopping() {
+	if s.isStopping() { // under the lock, because a stop may come after the broker has given the record
 		s.mu.Unlock()
 		s.sendSettlement(ctx, d.settlement(Release)) // otherwise the leave does it
 		return nil, true
