@@ -50,10 +50,9 @@ cases:
       - {call: [reached, x, 1], returns: null}
       - {call: [stop, s, 0], returns: []}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
-      - {call: [service_wait, s, 0], raises: timed_out}
       - {call: [open, x], returns: null}
+      - {call: [notes, order, 2], returns: [[gate, null], [argument, [0]]]}
       - {call: [service_wait, s, null], returns: null}
-      - {call: [notes, order, 0], returns: [[gate, null], [argument, [0]]]}
 
   - id: service-records-do-not-wait-for-on-assigned
     spec: [SV-08]

@@ -93,7 +93,7 @@ cases:
       - {call: [notes, own, 1], returns: [[cancelled, false]]}
       - {call: [stop, s, 1], returns: [[0, 0]]}
       - {call: [service_wait, s, null], returns: null}
-      - {call: [notes, own, 0], returns: [[cancelled, false], [until, null], [settle, false]]}
+      - {call: [notes, own, 3], returns: [[cancelled, false], [until, null], [settle, false]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
       - {call: [notes, errors, 0], returns: []}
       - {call: [log, 0], returns: []}
@@ -119,7 +119,7 @@ cases:
       - {call: [open, x], returns: null}
       - {call: [drain, s, 0], returns: {late: [[0, 0], [1, 0]], idle: false}}
       - {call: [service_wait, s, null], returns: null}
-      - {call: [notes, own, 0], returns: [[until, null], [until, null]]}
+      - {call: [notes, own, 2], returns: [[until, null], [until, null]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0], [0, 0, 0]]}}
       - {call: [log, 0], returns: ["service stops before its group is idle: 1"]}
 

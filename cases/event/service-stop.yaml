@@ -44,7 +44,7 @@ cases:
 
   - id: service-stop-gives-up-at-its-limit
     spec: [SV-04, SV-10]
-    why: what a late handler does has no effect, and the service ends only with it
+    why: what a late handler does has no effect
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -53,10 +53,9 @@ cases:
       - {call: [reached, x, 1], returns: null}
       - {call: [stop, s, 0], returns: [[0, 0]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
-      - {call: [service_wait, s, 0], raises: timed_out}
       - {call: [open, x], returns: null}
+      - {call: [notes, own, 2], returns: [[revoked, true], [settle, false]]}
       - {call: [service_wait, s, null], returns: null}
-      - {call: [notes, own, 0], returns: [[revoked, true], [settle, false]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
       - {call: [log, 0], returns: []}
 

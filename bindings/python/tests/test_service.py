@@ -507,6 +507,43 @@ b.delete_topic("t")  # so that the exit loses no record
     assert (done.stdout, done.stderr, done.returncode) == ("[]\n", "", 0)
 
 
+GIVING_UP = {
+    "serve": """
+with b, b.serve("t", "g", hang) as s:
+    signal.signal(signal.SIGTERM, lambda *_: print(len(s.stop(0))))
+    entered.wait(60)
+    threading.Thread(target=terminate).start()
+    s.wait()
+    b.delete_topic("t")  # so that the exit loses no record
+""",
+    "aserve": """
+async def deaf(record):
+    try: await ahang(record)
+    finally: await asyncio.Event().wait()  # until asyncio.run cancels it again
+async def stop(s): print(len(await s.stop(0)))
+async def main():
+    s = await b.aserve("t", "g", deaf)
+    await asyncio.to_thread(entered.wait, 60)
+    await asyncio.gather(s.wait(), stop(s))
+    b.delete_topic("t")
+asyncio.run(main())
+""",
+}
+
+
+@pytest.mark.parametrize("kind", GIVING_UP)
+def test_a_program_exits_after_stop_has_given_up(run_python: RunPython, kind: str) -> None:
+    done = run_python(f"""{HEAD}
+from handlers import eventually, waits
+from systems import send_signal
+def terminate():
+    eventually(lambda: waits(threading.main_thread().ident))
+    send_signal(signal.SIGTERM)
+{GIVING_UP[kind]}
+""")
+    assert (done.stdout, done.stderr, done.returncode) == ("1\n", "", 0)
+
+
 @needs_fork
 def test_a_forked_child_is_refused(run_python: RunPython) -> None:
     """The end of a `with` does nothing there, and the parent goes on."""

@@ -37,6 +37,8 @@ func (m *listMember) Backlog(context.Context) (Backlog, error)        { return B
 
 func (m *listMember) Paused(context.Context, int, int64) (time.Duration, error) { return 0, nil }
 
+func (m *listMember) WaitIdle(ctx context.Context) error { return ctx.Err() }
+
 func (m *listMember) WaitIdleOrDelayed(context.Context) (bool, error) { return false, m.fail }
 
 func (m *listMember) Wait(ctx context.Context) error {

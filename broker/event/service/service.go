@@ -60,6 +60,7 @@ type Service struct {
 	mu         sync.Mutex // guards everything below; never held during a call of member, except Hurry and Closed
 	phase      phase
 	closed     bool
+	gaveUp     bool          // a stop has reached its limit
 	held       []*Delivery   // at most one record or batch for each thread; faster than a map
 	calls      int           // calls of workers that may still settle or take a record
 	scans      int           // counts the checks for revoked records

@@ -128,3 +128,43 @@ func TestDrain_FailsTheServiceIfItsWaitFindsDamage(t *testing.T) {
 		assert.ErrorIs(t, s.WaitEnd(t.Context(), Caller{}), broker.ErrDamaged)
 	})
 }
+
+// SV-10.
+func TestWaitEnd_ReturnsWhenAStopHasGivenUp(t *testing.T) {
+	const limit = time.Minute
+	for name, stop := range map[string]func(context.Context, *Service){
+		"stop": func(ctx context.Context, s *Service) { s.StopAndWait(ctx, true, Caller{}) },
+		"drain": func(ctx context.Context, s *Service) {
+			<-ctx.Done() // the group of this member is always idle
+			s.Drain(ctx, true, Caller{})
+		},
+		"a handler's stop": func(ctx context.Context, s *Service) {
+			s.StopAndWait(ctx, true, Caller{Service: s, Delivery: 2})
+			s.Finish(2, Ack, "")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := Options{Workers: 2, HandlerTimeout: time.Hour, WaitForOthers: true, ForgetLate: true}
+			withList(t, o, func(t *testing.T, s *Service, m *listMember) {
+				m.add(2)
+				require.NotNil(t, s.Next(1, 0, Forever, Forever).Delivery)
+				require.NotNil(t, s.Next(2, 0, Forever, Forever).Delivery)
+				ctx, cancel := within(t.Context(), limit)
+				defer cancel()
+				go stop(ctx, s)
+				began := time.Now()
+				require.NoError(t, s.WaitEnd(t.Context(), Caller{}))
+				require.Equal(t, limit+lateGrace, time.Since(began))
+				require.NoError(t, s.WaitEnd(expired(), Caller{}))
+
+				began = time.Now()
+				time.AfterFunc(lateGrace/2, func() {
+					s.Finish(1, Ack, "")
+					s.Finish(2, Ack, "")
+				})
+				require.NoError(t, s.WaitEnd(t.Context(), Caller{}))
+				assert.Equal(t, lateGrace/2, time.Since(began), "the handlers have cleaned up")
+			})
+		})
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -23,17 +24,25 @@ func (s *Service) CheckWait() error {
 	return nil
 }
 
-// WaitEnd waits until the service has ended, and returns the reason if it has failed.
+// lateGrace is how long [Service.WaitEnd] waits for the code on which a stop has given up. The program may exit after
+// that wait, and a handler that was cancelled needs a moment to clean up.
+const lateGrace = time.Second
+
+// WaitEnd waits until the service has ended, or has left after a stop has given up. It returns the reason if the
+// service has failed.
 func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
 	w := &wait{caller: caller, target: s, forEnd: true}
 	if !waits.begin(w) {
 		return fmt.Errorf("%w: the service cannot end while its handler or callback waits for it", broker.ErrTimedOut)
 	}
 	defer waits.end(w)
-	if !s.await(ctx, s.hasEnded) {
+	if !s.await(ctx, func() bool { return s.hasEnded() || s.gaveUp && s.hasLeft() }) {
 		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx),
 			s.group.Name, s.group.Topic)
 	}
+	grace, cancel := context.WithTimeout(ctx, lateGrace)
+	defer cancel()
+	s.await(grace, s.hasEnded)
 	s.AwaitNotices(ctx)
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -142,8 +142,9 @@ class Service(BaseService[Payload], Owner):
     def wait(self, timeout: float | None = None) -> None:
         """Wait until the service has ended, for example by stop, and its handlers have finished.
 
-        A failed handler or a closed broker is no error. In a handler of the service, or an async
-        one, it times out at once.
+        If stop or drain has given up on handlers, it waits for them at most a second, and does not
+        time out. A failed handler or a closed broker is no error. In a handler of the service, or
+        an async one, it times out at once.
 
         Args:
             timeout: how many seconds to wait, up to 86,400. None means without limit.

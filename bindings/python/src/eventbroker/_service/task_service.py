@@ -102,6 +102,8 @@ class TaskService(BaseService[Payload]):
         """After a stop, let all but overdue tasks end, so that the loop can be closed."""
         if self._loop is not asyncio.get_running_loop():
             return
+        if any(worker.delivery in self._late for worker in self._tasks.values()):
+            return  # a stop has given up on this handler, so it may never end
         ending = {t: w for t, w in self._tasks.items() if w.delivery <= 0 or w in self._workers}
         if ending and (self._is_aborted or not any(one.delivery for one in ending.values())):
             await asyncio.wait(ending, timeout=timeout)
