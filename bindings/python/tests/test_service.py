@@ -516,15 +516,22 @@ with b, b.serve("t", "g", hang) as s:
     s.wait()
     b.delete_topic("t")  # so that the exit loses no record
 """,
-    "aserve": """
+    "a cancelled block of aserve": """
+cancelled, waited = asyncio.Event(), asyncio.Event()
 async def deaf(record):
-    try: await ahang(record)
-    finally: await asyncio.Event().wait()  # until asyncio.run cancels it again
-async def stop(s): print(len(await s.stop(0)))
+    entered.set()
+    while not waited.is_set():
+        try: await waited.wait()
+        except asyncio.CancelledError: cancelled.set()
+async def run(s):
+    async with s: await asyncio.Event().wait()
 async def main():
-    s = await b.aserve("t", "g", deaf)
+    block = asyncio.create_task(run(s := b.aserve("t", "g", deaf)))
     await asyncio.to_thread(entered.wait, 60)
-    await asyncio.gather(s.wait(), stop(s))
+    block.cancel()
+    await cancelled.wait()
+    print(len((await asyncio.gather(s.wait(), s.stop(0)))[1]))
+    waited.set()
     b.delete_topic("t")
 asyncio.run(main())
 """,
