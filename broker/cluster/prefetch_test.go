@@ -105,7 +105,7 @@ func TestPrefetch_APausedGroupBecomesQuiet(t *testing.T) {
 			require.Less(t, time.Since(paused), time.Second)
 		}
 		assert.Zero(t, s.running.Load())
-		assert.EqualValues(t, s.begun.Load(), status().Acknowledged)
+		assert.Equal(t, s.begun.Load(), status().Acknowledged)
 
 		time.Sleep(time.Second)
 		before := w.entryCount()

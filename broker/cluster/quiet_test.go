@@ -36,7 +36,7 @@ func (p *process) hasSecret(t *testing.T) bool {
 	return bytes.Contains(written(t, p.state.snapshot()), []byte(secret))
 }
 
-// CL-01.
+// EX-46.
 func TestQuiet_AReplicaDropsWhatHasExpired(t *testing.T) {
 	for name, level := range map[string]codec.Level{"today's clients": codec.Latest, "an upgrade": expiryLevel} {
 		t.Run(name, func(t *testing.T) {
@@ -75,7 +75,7 @@ func TestQuiet_AReplicaDropsWhatHasExpired(t *testing.T) {
 	}
 }
 
-// CL-01. Renewals of a lease are no calls.
+// EX-46. Renewals of a lease are no calls.
 func TestQuiet_ABackupLacksWhatHasExpired(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
@@ -102,17 +102,21 @@ func TestQuiet_AQueryKnowsTheTime(t *testing.T) {
 		w.skew.Store(int64(time.Hour)) // the replicas' clocks do not count
 		b, _ := w.connect(Options{})
 		must(b.SetIDWindow("t", keptFor))
-		must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "a"}))
+		must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "a", Partition: new(1)}))
+		keepSecret(t, b)
 		replica := w.replicas[0].Load()
 
 		time.Sleep(keptFor)
 		assert.EqualValues(t, 1, must(b.Inspect("t")).IDs)
+		assert.Len(t, must(b.Peek("t", "", 0, 0, 1)), 1)
 
 		synctest.Wait()
 		w.down.Store(true) // so no entry tells the time
 		before := replica.Status()
 		time.Sleep(time.Millisecond)
 		assert.Zero(t, must(b.Inspect("t")).IDs)
+		assert.Empty(t, must(b.Peek("t", "", 0, 0, 1)))
+		assert.Zero(t, must(b.History("t")).Records)
 		assert.Zero(t, must(replica.InspectAll())["t"].IDs)
 		assert.Equal(t, before, replica.Status(), "a query leaves no trace")
 		w.down.Store(false)
