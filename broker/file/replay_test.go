@@ -66,8 +66,8 @@ func TestReplay_OfCancelsIsShortAndReadsNoBlock(t *testing.T) {
 		require.Zero(t, blocks, "after %d calls", calls)
 		mostCalls = max(mostCalls, calls)
 	}
-	assert.Greater(t, mostCalls, 50, "a checkpoint for few calls would make them slow")
-	assert.Less(t, mostCalls, 100)
+	assert.Greater(t, mostCalls, 40, "a checkpoint for few calls would make them slow")
+	assert.Less(t, mostCalls, 70)
 	assert.Equal(t, left, must(openTuned(t, path, Options{}, longJournal()).Details("t")).Delayed)
 }
 

@@ -8,8 +8,8 @@ import (
 // A call that cancels or replaces a delayed record in a block has a short frame, but is the slowest to replay. So a
 // journal has only as many as take about the time that opening the file takes anyway. That grows with the checkpoint.
 const (
-	minSearches    = 64
-	bytesPerSearch = 256 // of the saved state
+	minSearches    = 48
+	bytesPerSearch = 384 // of the saved state
 )
 
 // openNotebook precedes each change.
