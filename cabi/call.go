@@ -101,11 +101,12 @@ func closeBroker[T io.Closer](handle C.uint64_t) (result C.int64_t) {
 			if e.poison.Load() == nil {
 				unhandled := reportUnhandled(e) // otherwise Close would write it to Go's log
 				_ = b.Close()                   // never fails
-				putEntry(nil, unhandled)
+				queueEntry(e.handle, unhandled)
 			} else {
 				go func() { _ = b.Close() }() // could wait for a lock that the panic has left locked
 			}
-			handles.remove(uint64(handle))
+			handles.remove(e.handle)
+			endLogQueue(e.handle)
 		}
 	}
 	return refuseNoWait(handle)

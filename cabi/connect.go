@@ -6,7 +6,6 @@ import "C"
 import (
 	"cmp"
 	"context"
-	"log/slog"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -89,8 +88,9 @@ func connect[Broker any](
 	if err != nil {
 		return report(err)
 	}
-	warnings := newCallLog()
-	defer warnings.put(o.log)
+	var warnings connectionLog
+	var opened uint64
+	defer func() { warnings.endOpening(opened, o.log) }()
 	b, err := open(context.Background(), url, name, natscluster.Options{
 		MaxPayload:  common.MaxPayload,
 		Binary:      common.Binary,
@@ -99,12 +99,13 @@ func connect[Broker any](
 		Timeout:     duration(o.timeout),
 		Lease:       duration(o.lease),
 		Security:    security,
-		Logger:      slog.New(warnings),
+		Logger:      warnings.logger(),
 	})
 	if err != nil {
 		return report(err)
 	}
-	*handle = C.uint64_t(handles.addMarked(b, connected))
+	opened = handles.addMarked(b, connected)
+	*handle = C.uint64_t(opened)
 	return C.EB_OK
 }
 

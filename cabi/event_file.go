@@ -5,7 +5,6 @@ import "C"
 
 import (
 	"cmp"
-	"log/slog"
 	"strconv"
 	"time"
 
@@ -38,8 +37,9 @@ func shim_go_event_open(
 	if err != nil {
 		return report(err)
 	}
-	warnings := newCallLog()
-	defer warnings.put(o.log)
+	var warnings connectionLog
+	var opened uint64
+	defer func() { warnings.endOpening(opened, o.log) }()
 	b, err := file.Open(path, file.Options{
 		Capacity:    int(o.capacity_per_partition),
 		MaxPayload:  int(o.max_payload),
@@ -50,13 +50,14 @@ func shim_go_event_open(
 		Sync:        o.sync == 1,
 		SyncSends:   o.sync == C.EB_SYNC_SENDS,
 		Timeout:     duration(o.timeout),
-		Logger:      slog.New(warnings),
+		Logger:      warnings.logger(),
 	})
 	if err != nil {
 		return report(err)
 	}
 	putOptions(adopted, b.Options())
-	*handle = C.uint64_t(handles.addMarked(b, connected|inFile))
+	opened = handles.addMarked(b, connected|inFile)
+	*handle = C.uint64_t(opened)
 	return C.EB_OK
 }
 

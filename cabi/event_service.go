@@ -99,7 +99,7 @@ func shim_go_event_service_join(handle C.uint64_t, log *C.eb_log) C.int64_t {
 				var next service.Notice
 				for !next.End {
 					next = s.Supervise(service.Forever)
-					putEntry(nil, next.Entry)
+					queueEntry(e.broker, next.Entry)
 				}
 			}()
 		}

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
+	"sync"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/notice"
@@ -43,41 +44,64 @@ func shorten(text string, size int) string {
 	return strings.ToValidUTF8(text[:size-len("...")], "") + "..."
 }
 
-// A callLog is a [slog.Handler] that joins the warnings of one call, because an eb_log holds only one
-// line. It has no lock, so until put only the goroutine of the call may log to it. Later warnings go to standard error.
-type callLog struct {
-	lines      *[]string // points to nil after put
+// A connectionLog gets the log entries of a file or a cluster. While the connection opens, it joins them, because an
+// eb_log holds only one line. Later entries go to the queue of the broker.
+type connectionLog struct {
+	mu     sync.Mutex // guards the other fields, because the goroutines of the connection log, too
+	lines  []string
+	level  slog.Level // the highest of the lines
+	isOpen bool
+	broker uint64 // its handle, or 0 if it has failed to open
+}
+
+func (l *connectionLog) logger() *slog.Logger { return slog.New(logHandler{to: l}) }
+
+func (l *connectionLog) add(line logLine) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.isOpen {
+		queueLine(l.broker, line)
+		return
+	}
+	l.lines = append(l.lines, line.text)
+	l.level = max(l.level, line.level)
+}
+
+// endOpening gives the joined entries to the caller, like putEntry.
+func (l *connectionLog) endOpening(broker uint64, log *C.eb_log) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.lines) > 0 {
+		putLine(log, l.level, strings.Join(l.lines, "; "))
+	}
+	l.lines = nil
+	l.isOpen = true
+	l.broker = broker
+}
+
+// A logHandler is the [slog.Handler] of a connectionLog.
+type logHandler struct {
+	to         *connectionLog
 	attributes []slog.Attr
 }
 
-// put gives the warnings to the caller, like putEntry.
-func (l callLog) put(log *C.eb_log) {
-	if len(*l.lines) > 0 {
-		putLine(log, slog.LevelWarn, strings.Join(*l.lines, "; "))
+func (logHandler) Enabled(_ context.Context, level slog.Level) bool { return level >= slog.LevelWarn }
+
+func (h logHandler) Handle(_ context.Context, r slog.Record) error {
+	e := notice.Entry{Message: r.Message, Attributes: slices.AppendSeq(slices.Clone(h.attributes), r.Attrs)}
+	text := e.Message
+	if len(e.Attributes) > 0 {
+		text = e.String()
 	}
-	*l.lines = nil
-}
-
-func newCallLog() callLog { return callLog{lines: &[]string{}} }
-
-func (callLog) Enabled(_ context.Context, level slog.Level) bool { return level >= slog.LevelWarn }
-
-func (l callLog) Handle(_ context.Context, r slog.Record) error {
-	e := notice.Entry{Message: r.Message, Attributes: slices.AppendSeq(slices.Clone(l.attributes), r.Attrs)}
-	line := strings.TrimSuffix(e.String(), ":")
-	if *l.lines == nil {
-		putLine(nil, slog.LevelWarn, line)
-	} else {
-		*l.lines = append(*l.lines, line)
-	}
+	h.to.add(logLine{r.Level, text})
 	return nil
 }
 
-func (l callLog) WithAttrs(more []slog.Attr) slog.Handler {
-	return callLog{l.lines, slices.Concat(l.attributes, more)}
+func (h logHandler) WithAttrs(more []slog.Attr) slog.Handler {
+	return logHandler{h.to, slices.Concat(h.attributes, more)}
 }
 
-func (l callLog) WithGroup(string) slog.Handler { return l }
+func (h logHandler) WithGroup(string) slog.Handler { return h }
 
 // A reporter is an event broker or a pub-sub broker.
 type reporter interface{ ReportUnhandled() notice.Unhandled }
@@ -87,6 +111,7 @@ func shim_go_report_unhandled(handle C.uint64_t, log *C.eb_log) (result C.int64_
 	defer recoverPanic(&result)
 	entries := []*entry{handles.get(uint64(handle))}
 	if handle == 0 {
+		flushLogQueues()
 		entries = handles.all()
 	}
 	putEntry(log, reportUnhandled(entries...))

@@ -55,3 +55,10 @@ int64_t eb_report_unhandled(uint64_t broker, eb_log *log) {
     SHIM_CHECK_ARGUMENT("log", log == NULL ? NULL : shim_check_pointer(log, 8));
     return shim_go_report_unhandled(broker, log);
 }
+
+int64_t eb_next_log(uint64_t broker, int64_t timeout_ms, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ARGUMENT("log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_next_log(broker, timeout_ms, log);
+}

@@ -1,4 +1,4 @@
-/* An event broker in a file: options and handles. */
+/* An event broker in a file: options, handles and the log. */
 #include "file.h"
 
 #include <stddef.h>
@@ -57,12 +57,37 @@ static void handles(void) {
     close_and_delete(broker);
 }
 
+static void log_entries(void) {
+    eb_log log;
+    const uint64_t broker = open_with((eb_file_options){0});
+    const uint64_t topic = topic_of(broker);
+    CHECK_REFUSES(eb_next_log(broker, -2, &log), "timeout");
+    CHECK_REFUSES(eb_next_log(broker | EB_NO_WAIT, 0, &log), "handle");
+    CHECK_EQ(eb_next_log(topic, -1, &log), -1);
+    CHECK_EQ(eb_event_topic_close(topic), EB_OK);
+    CHECK_EQ(eb_next_log(broker, 1, &log), 0);
+    CHECK_EQ(log.level, EB_LOG_NONE);
+#ifdef _WIN32 /* which cannot rename an open file */
+    close_and_delete(broker);
+#else
+    CHECK_EQ(rename(PATH, "moved"), 0);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+    CHECK_EQ(rename("moved", PATH), 0);
+    close_and_delete(broker);
+    CHECK_EQ(eb_next_log(broker, 0, &log), 1); /* the entry has outlived the broker */
+    CHECK_EQ(log.level, EB_LOG_WARNING);
+    CHECK(strstr(log.text, "the file may lack the last calls: ") == log.text);
+#endif
+    CHECK_EQ(eb_next_log(broker, -1, &log), -1);
+}
+
 int main(void) {
     const char *folder = enter_new_folder();
     CHECK(folder != NULL);
     wrong_options();
     kept_options();
     handles();
+    log_entries();
     delete_folder(folder);
     return 0;
 }

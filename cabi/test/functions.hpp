@@ -51,7 +51,8 @@ struct Function {
     /* Returns the kind of the handle, for example "event topic", or "" if the function needs no open handle. */
     std::string kind() const {
         const std::string system = name.substr(3, name.find('_', 3) - 3);
-        return parameters[0].type == "uint64_t" && system != "report" ? system + " " + parameters[0].name : "";
+        const bool takes_any = system == "report" || name == "eb_next_log";
+        return parameters[0].type == "uint64_t" && !takes_any ? system + " " + parameters[0].name : "";
     }
 
     /* Closing a handle always succeeds. */

@@ -48,6 +48,21 @@ static void wait_for_offset(uint64_t broker, const char *name, int64_t name_len,
     }
 }
 
+/* The handle of a closed pub-sub broker remains while a delivery is not settled. */
+static void log_ends_with_the_broker(void) {
+    eb_log log;
+    struct delivery d;
+    uint64_t worker = 0;
+    const uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1);
+    CHECK_EQ(eb_pubsub_subscribe(broker, S("t"), S("n"), 1, NULL, &worker), EB_OK);
+    CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), 0);
+    CHECK_EQ(eb_pubsub_wait(worker, 60000, &d, sizeof d), 1);
+    CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK); /* in a handler, it does not wait */
+    CHECK_EQ(eb_next_log(broker, 0, &log), -1);
+    CHECK_EQ(eb_pubsub_settle(d.header.token, EB_PUBSUB_CONFIRMED, NULL, 0), 1);
+    CHECK_EQ(eb_pubsub_end(worker), EB_OK);
+}
+
 int main(void) {
     enum { MESSAGES = 1000 };
     struct lane billing, email;
@@ -67,5 +82,6 @@ int main(void) {
     CHECK_EQ(pthread_join(billing.thread, NULL), 0);
     CHECK_EQ(billing.confirmed, MESSAGES);
     CHECK_EQ(email.confirmed, MESSAGES);
+    log_ends_with_the_broker();
     return 0;
 }

@@ -21,7 +21,7 @@ cpp() { c++ -std=c++17 -x c++ - -x none -o app -I"$ROOT/cabi" -I"$ROOT/bindings/
 
 # Functions that the program needs besides, for a library that lacks one.
 export others='void eb_event_new(void) {} void eb_event_close(void) {} void eb_last_error(void) {} void eb_strerror(void) {}
-    void eb_report_unhandled(void) {} void eb_report_unhandled_at_exit(void) {}'
+    void eb_next_log(void) {} void eb_report_unhandled_at_exit(void) {}'
 
 # library SOURCE FLAG...: builds a different library with the same name.
 library() {

@@ -14,7 +14,7 @@ abstract class Abi {
     abstract boolean needsLargerOutput(long result) throws Throwable;
 
     static final int ABI_MAJOR = 1;
-    static final int ABI_MINOR = 2;
+    static final int ABI_MINOR = 3;
     static final int OK = 0;
     static final int INVALID_ARGUMENT = -2;
     static final int CLOSED = -3;
@@ -997,6 +997,14 @@ abstract class Abi {
     final long reportUnhandledAtExit() throws Throwable {
         long result;
         do result = Libc.call(eb_report_unhandled_at_exit, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_next_log = Library.function("eb_next_log");
+    final long nextLog(long timeoutMs, long log) throws Throwable {
+        long result;
+        do result = Libc.call(eb_next_log, handle(), timeoutMs, log, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }

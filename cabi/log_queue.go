@@ -1,0 +1,179 @@
+package main
+
+// #include "shim.h"
+import "C"
+
+import (
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// A logLine is a log entry that waits for eb_next_log.
+type logLine struct {
+	level slog.Level
+	text  string
+}
+
+// A logQueue holds the entries of one broker that no call has an eb_log for. It outlives the handle of the broker,
+// because closing logs, too.
+type logQueue struct {
+	lines    chan logLine
+	hasEnded bool // lines is closed; guarded by logQueues.mu
+}
+
+// logQueueSize is the number of entries that can wait. eventbroker.h has that number, too.
+const logQueueSize = 64
+
+// logQueues has a queue for each broker from its first eb_next_log, until the broker is closed and the queue is empty.
+var logQueues = struct {
+	mu sync.Mutex
+	of map[uint64]*logQueue // by the handle of the broker
+}{of: map[uint64]*logQueue{}}
+
+//export shim_go_next_log
+func shim_go_next_log(handle C.uint64_t, timeout C.int64_t, log *C.eb_log) (result C.int64_t) {
+	defer recoverPanic(&result)
+	if err := checkLimit("timeout", timeout); err != nil {
+		return report(err)
+	}
+	if hasNoWait(handle) {
+		return report(errNoWait)
+	}
+	q := openLogQueue(uint64(handle))
+	if q == nil {
+		return -1
+	}
+	if log == nil {
+		q.end()
+		q.flush()
+	}
+	return q.take(timeout, log)
+}
+
+// openLogQueue returns the queue of a broker, and creates it if the broker is open. It returns nil if the broker is
+// closed and no entry is left.
+func openLogQueue(handle uint64) *logQueue {
+	logQueues.mu.Lock()
+	defer logQueues.mu.Unlock()
+	isOpen := isOpenBroker(handle) // false before endLogQueue takes the lock, so every queue is ended
+	q := logQueues.of[handle]
+	switch {
+	case q == nil && isOpen:
+		q = &logQueue{lines: make(chan logLine, logQueueSize)}
+		logQueues.of[handle] = q
+	case q != nil && !isOpen && q.hasEnded && len(q.lines) == 0:
+		delete(logQueues.of, handle)
+		return nil
+	}
+	return q
+}
+
+// isOpenBroker reports whether the handle belongs to an open broker that logs. It takes no lock of the broker, because
+// a panic may have left it locked.
+func isOpenBroker(handle uint64) bool {
+	e := handles.get(handle)
+	if e == nil {
+		return false
+	}
+	switch b := e.value.(type) {
+	case *event.Broker:
+		return true
+	case *pubsub: // its handle remains until the last delivery
+		return !b.isClosed.Load()
+	}
+	return false
+}
+
+// endLogQueue ends the waits for the entries of a broker that is no longer open.
+func endLogQueue(handle uint64) {
+	logQueues.mu.Lock()
+	defer logQueues.mu.Unlock()
+	if q := logQueues.of[handle]; q != nil {
+		q.endLocked()
+		if len(q.lines) == 0 {
+			delete(logQueues.of, handle)
+		}
+	}
+}
+
+// queueEntry is [queueLine] for an entry. It does nothing if e is nil.
+func queueEntry(broker uint64, e *notice.Entry) {
+	if e != nil {
+		queueLine(broker, logLine{e.Level, e.String()})
+	}
+}
+
+// queueLine adds a line to the queue of a broker. It writes the line to standard error if there is no queue or no room.
+// It never waits for the program, because the caller may hold the lock of a file.
+func queueLine(broker uint64, line logLine) {
+	logQueues.mu.Lock()
+	q := logQueues.of[broker]
+	fits := q != nil && !q.hasEnded && len(q.lines) < cap(q.lines)
+	if fits {
+		q.lines <- line
+	}
+	logQueues.mu.Unlock()
+	if !fits {
+		putLine(nil, line.level, line.text)
+	}
+}
+
+// flushLogQueues writes the entries that wait in all queues to standard error.
+func flushLogQueues() {
+	logQueues.mu.Lock()
+	all := slices.Collect(maps.Values(logQueues.of))
+	logQueues.mu.Unlock()
+	for _, q := range all {
+		q.flush()
+	}
+}
+
+// take gives the next line to the caller, like [putLine], and returns the result of eb_next_log.
+func (q *logQueue) take(timeout C.int64_t, log *C.eb_log) C.int64_t {
+	var line logLine
+	var isLine bool
+	select {
+	case line, isLine = <-q.lines: // first alone, because the next select may prefer a timeout of 0 to a line
+	default:
+		var timedOut <-chan time.Time
+		if timeout != -1 {
+			timedOut = time.After(duration(timeout))
+		}
+		select {
+		case line, isLine = <-q.lines:
+		case <-timedOut:
+			return 0
+		}
+	}
+	if !isLine {
+		return -1
+	}
+	putLine(log, line.level, line.text)
+	return 1
+}
+
+// flush writes the lines that wait to standard error.
+func (q *logQueue) flush() {
+	for range len(q.lines) {
+		q.take(0, nil)
+	}
+}
+
+func (q *logQueue) end() {
+	logQueues.mu.Lock()
+	defer logQueues.mu.Unlock()
+	q.endLocked()
+}
+
+func (q *logQueue) endLocked() {
+	if !q.hasEnded {
+		q.hasEnded = true
+		close(q.lines)
+	}
+}
