@@ -5,17 +5,53 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <iterator>
+#include <sstream>
+#include <thread>
 
 using namespace eventbroker;
 
 namespace {
 
+void meet_damage(EventBroker &broker, int topic) {
+    broker.join(std::to_string(topic), "g", "m");
+    EXPECT_THROW((void)broker.poll(std::to_string(topic), "g", "m", 1), damaged_error);
+}
+
+/// Returns how many lines the action writes to standard error. It checks that they begin with a damaged block.
+template <typename Action>
+std::ptrdiff_t printed_lines(Action action) {
+    testing::internal::CaptureStderr();
+    action();
+    const std::string text = testing::internal::GetCapturedStderr();
+    EXPECT_TRUE(text.empty() || text.rfind("eventbroker: a damaged block holds up a partition: ", 0) == 0) << text;
+    return std::count(text.begin(), text.end(), '\n');
+}
+
 class File : public testing::Test {
   protected:
     ~File() override { std::filesystem::remove_all(folder); }
+
+    /// Returns a broker with the topics 0, 1 and so on. Each has a damaged record.
+    EventBroker open_damaged(int topics) {
+        EventBroker broker = EventBroker::open(path);
+        for (int topic = 0; topic < topics; topic++) {
+            broker.create(std::to_string(topic), 1);
+            broker.send(std::to_string(topic), "intact");
+        }
+        broker.close();
+        std::ifstream original(path, std::ios::binary);
+        std::string bytes{std::istreambuf_iterator<char>(original), {}};
+        for (std::size_t at = 0; (at = bytes.find("intact", at)) != std::string::npos;) {
+            bytes.at(at) = 'I';
+        }
+        std::ofstream(copy, std::ios::binary) << bytes;
+        return EventBroker::open(copy);
+    }
 
     const std::string folder = new_folder();
     const std::string path = folder + "/broker";
@@ -56,5 +92,50 @@ TEST_F(File, OpenWarnsOfUndoneCalls) {
     EXPECT_NO_THROW((void)EventBroker::open(copy));
     EXPECT_NE(testing::internal::GetCapturedStderr().find("incomplete"), std::string::npos);
 }
+
+TEST_F(File, EntriesGoToStandardErrorUnlessTheProgramTakesThem) {
+    EventBroker broker = open_damaged(4);
+    eb_log log;
+    EXPECT_EQ(printed_lines([&] { meet_damage(broker, 0); }), 1);
+
+    EXPECT_EQ(eb_next_log(broker.handle(), 0, &log), 0);
+    std::thread reader([&] { EXPECT_EQ(eb_next_log(broker.handle(), -1, &log), 1); });
+    EXPECT_EQ(printed_lines([&] { meet_damage(broker, 1); }), 0);
+    reader.join();
+    EXPECT_EQ(log.level, EB_LOG_ERROR);
+
+    meet_damage(broker, 2);
+    EXPECT_EQ(printed_lines([&] { EXPECT_EQ(eb_next_log(broker.handle(), 0, nullptr), -1); }), 1);
+    EXPECT_EQ(eb_next_log(broker.handle(), -1, &log), -1);
+    EXPECT_EQ(printed_lines([&] { meet_damage(broker, 3); }), 1);
+}
+
+TEST_F(File, EntriesThatAreNotTakenGoToStandardError) {
+    constexpr int room = 64;
+    EventBroker broker = open_damaged(room + 1);
+    eb_log log;
+    EXPECT_EQ(eb_next_log(broker.handle(), 0, &log), 0);
+    const auto overflow = [&] {
+        for (int topic = 0; topic <= room; topic++) {
+            meet_damage(broker, topic);
+        }
+    };
+    EXPECT_EQ(printed_lines(overflow), 1);
+    EXPECT_EQ(printed_lines([] { eb_report_unhandled(0, nullptr); }), room); // as at the end of the process
+    EXPECT_EQ(eb_next_log(broker.handle(), 0, &log), 0);
+}
+
+#ifndef _WIN32 // which cannot delete an open file
+TEST_F(File, CloseWarnsThroughCerr) {
+    EventBroker broker = EventBroker::open(path);
+    broker.create("t", 1);
+    std::filesystem::remove(path);
+    std::stringbuf log;
+    std::streambuf *const original = std::cerr.rdbuf(&log);
+    broker.close();
+    std::cerr.rdbuf(original);
+    EXPECT_EQ(log.str().rfind("eventbroker: the file may lack the last calls: ", 0), 0U) << log.str();
+}
+#endif
 
 } // namespace

@@ -69,7 +69,7 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: connect takes url for name, at: 'eb_event_connect, url, «name»', to: url, test: Stub.Connect}
   - {what: connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
   - {what: connect sets max_bytes, at: 'capacity_per_partition, options, «0»)', to: '1', test: Stub.Connect}
-  - {what: close drops its warning, at: 'report_unhandled(«broker»)', to: '0'}
+  - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
   - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key'}
   - {what: create_group_at orders by key by default, at: 'start, Order order = «Order::partition»', to: 'Order::key'}
   - {what: join cuts member short, after: eb_event_join(, at: '«member.size()»', to: 'std::min<std::int64_t>(«», 1)'}
@@ -329,7 +329,7 @@ bindings/cpp/include/eventbroker/pubsub.hpp:
   - {what: pubsub backup cuts the path short, at: '«path.size()»', to: «» - 1, test: Stub.PubSubBackup}
 
 bindings/cpp/include/eventbroker/host.hpp:
-  - {what: pubsub close drops its warning, at: 'report_unhandled(«broker_»)', to: '0'}
+  - {what: pubsub close drops its warning, at: 'close_and_print(«broker_»,', to: '0'}
 
 bindings/cpp/include/eventbroker/delivery.hpp:
   - {what: drain confirms what a filter skips, at: '«EB_PUBSUB_FILTERED»', to: EB_PUBSUB_CONFIRMED}

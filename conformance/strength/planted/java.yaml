@@ -112,7 +112,8 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: the start oldest is a time, at: '(«Abi.EVENT_START_OLDEST»)', to: '1', test: HistoryTest#theOldestStartIncludesARecordWithoutATime}
   - {what: peek drops group, at: 'c.eventPeek(topic, «group»', to: '""'}
   - {what: backup writes another file, at: 'c.eventBackup(«Check.path("path", path)»)', to: «» + "2", on: java-file}
-  - {what: close drops log, at: 'c.reportUnhandled(«c.log(null)»)', to: 0L}
+  - {what: close drops log, at: 'BrokerLog.close(c, «Call::eventClose»)', to: 'call -> call.nextLog(0, 0) + call.eventClose()'}
+  - {what: open starts the log of no broker, at: 'BrokerLog.start(«broker.handle.number»)', to: 0L, test: BrokerLogTest#anEntryNeedsNoFurtherCall}
 bindings/java/src/main/java/io/github/eventbroker/Sending.java:
   - {what: send without id returns duplicate, at: 'int64(), «false»', to: 'true', test: IdTest#everyMethodReturnsTheFirstResultForADuplicate}
   - {what: send timeout is too short, at: 'null ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
@@ -329,7 +330,7 @@ bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub seek offset has 32 bits, at: 'c.pubsubSeek(topic, name, «offset»)', to: (int) offset}
   - {what: pubsub dead_letters drops error, at: 'attempts, «texts.text(headers.int32())»', to: «».repeat(0)}
   - {what: pubsub backup writes another file, at: '«Check.path("path", path)»', to: «» + "2", test: PubSubTest#aFileKeepsTheState}
-  - {what: pubsub close drops log, at: 'c.reportUnhandled(«c.log(null)»)', to: 0L}
+  - {what: pubsub close drops log, at: 'BrokerLog.close(c, «call -> call.pubsubClose(0)»)', to: 'call -> call.nextLog(0, 0) + call.pubsubClose(0)'}
   - {what: create_topic drops log, at: 'retain, «c.log(null)»', to: 0L, test: StoredTopicTest#createTopicLogsAnotherRetain}
 bindings/java/src/main/java/io/github/eventbroker/Subscriptions.java:
   - {what: subscribe drops filter, at: '«options.filter»', to: 'null'}

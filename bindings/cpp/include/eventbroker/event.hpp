@@ -53,8 +53,7 @@ namespace eventbroker {
 namespace detail {
 /// It has default visibility, because GCC otherwise warns about EventBroker with -fvisibility-inlines-hidden.
 EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcept {
-    report_unhandled(broker);
-    eb_event_close(broker);
+    close_and_print(broker, [broker] { eb_event_close(broker); });
 }
 } // namespace detail
 

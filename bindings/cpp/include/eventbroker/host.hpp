@@ -95,7 +95,7 @@ class Host : public std::enable_shared_from_this<Host> {
         if (threads_.is_forked()) {
             return;
         }
-        report_unhandled(broker_);
+        close_and_print(broker_, [this] { eb_pubsub_close(broker_, 0); });
         std::int64_t status = EB_TIMED_OUT;
         while (status == EB_TIMED_OUT) {
             status = eb_pubsub_close(broker_, EB_PUBSUB_MAX_TIMEOUT);

@@ -40,15 +40,23 @@ class Log {
     eb_log entry_;
 };
 
-/// Prints how many records are lost if the broker is closed now. It does nothing for the handle 0 of a closed object.
-inline void report_unhandled(std::uint64_t broker) noexcept {
-    if (broker != 0) {
-        eb_report_unhandled(broker, Log().entry());
-    }
+/// Calls close, and prints what closing the broker has logged, for example how many records are lost.
+///
+/// The library writes the earlier entries of a file to standard error itself. A thread that passed them to std::cerr
+/// would race with a program that has given std::cerr its own buffer, and std::terminate could lose them.
+template <typename Close>
+void close_and_print(std::uint64_t broker, Close close) noexcept {
+    const auto print = [broker] {
+        while (eb_next_log(broker, 0, Log().entry()) == 1) {
+        }
+    };
+    print(); // from this call on, the library keeps the entries
+    close();
+    print();
 }
 
-/// Makes the end of the process print the same for all open brokers. It is registered before the static objects of the
-/// files that include this header, so it follows their destructors, which may still handle records. A library of
+/// Makes the end of the process print the lost records of all open brokers. It is registered before the static objects
+/// of the files that include this header, so it follows their destructors, which may still handle records. A library of
 /// another version may lack the function; see require_abi().
 inline const bool reports_at_exit =
     eb_abi_version() / 65536 == EB_ABI_MAJOR && eb_abi_version() % 65536 >= 1 && eb_report_unhandled_at_exit() == EB_OK;

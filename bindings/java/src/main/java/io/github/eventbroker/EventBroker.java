@@ -130,7 +130,7 @@ public final class EventBroker implements AutoCloseable {
     public EventBroker(int capacityPerPartition, BrokerOptions options) {
         Check.notNull("options", options);
         handle = Handle.open(
-                c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), EventBroker::reportAndClose);
+                c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), EventBroker::closeAndLog);
         maxPayload = options.payloadLimit();
     }
 
@@ -159,7 +159,9 @@ public final class EventBroker implements AutoCloseable {
     public static EventBroker open(Path path, FileOptions options) {
         String name = Check.path("path", path);
         Check.notNull("options", options);
-        return adopt((c, adopted) -> c.eventOpen(name, options.write(c), adopted, c.output()));
+        EventBroker broker = adopt((c, adopted) -> c.eventOpen(name, options.write(c), adopted, c.output()));
+        BrokerLog.start(broker.handle.number);
+        return broker;
     }
 
     /**
@@ -182,7 +184,7 @@ public final class EventBroker implements AutoCloseable {
         Check.notNull("options", options);
         Call.Body<?> connect = c -> c.eventConnect(url, name, capacityPerPartition, options.write(c), c.output());
         return new EventBroker(
-                Wait.offCarrier(() -> Handle.open(connect, Call::eventClose)), options.limits.payloadLimit());
+                Wait.offCarrier(() -> Handle.open(connect, EventBroker::closeAndLog)), options.limits.payloadLimit());
     }
 
     /**
@@ -210,7 +212,7 @@ public final class EventBroker implements AutoCloseable {
             long adopted = new BrokerOptions().write(c);
             opener.open(c, adopted);
             long maxPayload = new FrameReader(adopted).skip(8).int64();
-            return new EventBroker(new Handle(c.read().int64(), null, Call::eventClose), (int) maxPayload);
+            return new EventBroker(new Handle(c.read().int64(), null, EventBroker::closeAndLog), (int) maxPayload);
         }));
     }
 
@@ -810,8 +812,7 @@ public final class EventBroker implements AutoCloseable {
         handle.close();
     }
 
-    private static long reportAndClose(Call c) throws Throwable {
-        c.reportUnhandled(c.log(null));
-        return c.eventClose();
+    private static Void closeAndLog(Call c) throws Throwable {
+        return BrokerLog.close(c, Call::eventClose);
     }
 }

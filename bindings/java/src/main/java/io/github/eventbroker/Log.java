@@ -8,8 +8,10 @@ import java.util.regex.Pattern;
 /** Reports failures that have no caller to throw to. */
 final class Log {
     // Hooks run in no order, and a user's hook may still drain. So the library counts lost records after all hooks.
-    private static final Thread EXIT =
-            Wait.daemon("eventbroker-exit").unstarted(() -> Call.run(0, Call::reportUnhandledAtExit));
+    private static final Thread EXIT = Wait.daemon("eventbroker-exit").unstarted(() -> {
+        Call.run(0, Call::reportUnhandledAtExit);
+        BrokerLog.endAll();
+    });
 
     private static int handles; // the number of open handles; guarded by the class
 
@@ -69,17 +71,21 @@ final class Log {
 
     private static void write(Level level, String message, Throwable cause) {
         try {
-            if (isShuttingDown()) { // loggers are closed by shutdown hooks of their own
-                System.err.println("eventbroker: " + message);
-            } else {
-                System.getLogger("io.github.eventbroker").log(level, message, cause);
+            try {
+                if (!isShuttingDown()) { // loggers are closed by shutdown hooks of their own
+                    System.getLogger("io.github.eventbroker").log(level, message, cause);
+                }
+            } finally {
+                if (isShuttingDown()) { // also if it has begun meanwhile, because the logger may have dropped the entry
+                    System.err.println("eventbroker: " + message);
+                }
             }
         } catch (Throwable _) {
             // A worker must go on, and there is no other place to report this.
         }
     }
 
-    private static boolean isShuttingDown() {
+    static boolean isShuttingDown() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // a running thread is no waiting hook
             return false;

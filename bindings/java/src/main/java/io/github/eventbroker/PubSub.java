@@ -312,9 +312,8 @@ public final class PubSub implements AutoCloseable {
     }
 
     private static Void beginClose(Call c) throws Throwable {
-        c.reportUnhandled(c.log(null));
         try {
-            c.pubsubClose(0);
+            BrokerLog.close(c, call -> call.pubsubClose(0));
         } catch (TimedOutException | StorageException _) {
             // close asks again.
         }

@@ -1,0 +1,75 @@
+package io.github.eventbroker;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Logs the entries of a broker that belong to no call: those of an open file, and of closing. */
+final class BrokerLog {
+    private static final long PATIENCE = 5000; // milliseconds; the thread may need a lock of the one that waits for it
+    private static final Map<Long, Thread> THREADS = new ConcurrentHashMap<>(); // by the handle of their broker
+
+    private BrokerLog() {}
+
+    /**
+     * Starts the thread that logs for a broker in a file. It sleeps in the library until an entry comes or the broker
+     * is closed. Without it, the library writes to standard error.
+     */
+    static void start(long broker) {
+        if (Log.isShuttingDown()) {
+            return;
+        }
+        try {
+            Thread thread = Wait.daemon("eventbroker-log").start(() -> Call.run(broker, c -> forward(c, -1)));
+            THREADS.put(broker, thread);
+            Call.runHere(broker, c -> forward(c, 0)); // the thread's first call may come after the first entry
+        } catch (OutOfMemoryError _) {
+            // The system has no thread left, but the broker works.
+        }
+    }
+
+    /** Runs the body, which closes the broker, and logs the last entries. */
+    static Void close(Call c, Call.Body<?> close) throws Throwable {
+        Thread thread = THREADS.remove(c.handle());
+        if (thread == null) {
+            forward(c, 0); // from this call on, the library keeps the entries
+        }
+        try {
+            close.apply(c);
+        } finally {
+            await(thread);
+            forward(c, 0);
+        }
+        return null;
+    }
+
+    /** Leaves all further entries to standard error, because the JVM may halt while a thread has an entry. */
+    static void endAll() {
+        THREADS.keySet().forEach(broker -> Call.run(broker, c -> c.nextLog(0, 0)));
+        THREADS.values().forEach(BrokerLog::await);
+    }
+
+    /** Logs entries until none has come for timeout milliseconds, or none will come. */
+    private static Void forward(Call c, long timeout) throws Throwable {
+        long entry = c.log(null); // the last call clears it, so the end of the body logs nothing
+        while (c.nextLog(timeout, entry) == 1) {
+            Log.entry(entry, null);
+        }
+        return null;
+    }
+
+    /** Waits for the end of the thread, which may be null. An interrupt remains set. */
+    private static void await(Thread thread) {
+        if (thread == null || thread == Thread.currentThread()) {
+            return;
+        }
+        boolean interrupted = Thread.interrupted();
+        try {
+            thread.join(PATIENCE);
+        } catch (InterruptedException _) {
+            interrupted = true;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
