@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import re
 import sys
 import threading
 import time
@@ -126,11 +125,3 @@ def fail_first_settle(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
         return status if first.acquire(blocking=False) else settled
 
     monkeypatch.setattr(abi, "pubsub_settle", fail_once)
-
-
-def without_late_warnings(errors: str) -> str:
-    """Return the standard error of a program whose handlers publish while it ends.
-
-    If a message comes between Python's log entry and the close, the library itself warns of it.
-    """
-    return re.sub(r'(?m)^eventbroker: records were not handled: \S+ groups="?t/.*\n', "", errors)

@@ -10,7 +10,6 @@ import re
 from typing import TYPE_CHECKING
 
 import pytest
-from handlers import without_late_warnings
 from systems import TERMINATED
 
 if TYPE_CHECKING:
@@ -102,5 +101,5 @@ def test_a_process_exits_while_threads_are_in_calls(
     for n in range(ROUNDS):
         done = run_python(f"{PROGRAM}\ntime.sleep({n % 20} / 1000)\n{end}\n")
         assert (done.returncode, done.stdout) == (status, ""), done.stderr
-        errors = without_late_warnings(RACE_OF_PYTHON.sub("", done.stderr))
+        errors = RACE_OF_PYTHON.sub("", done.stderr)
         assert re.fullmatch(output, errors), done.stderr

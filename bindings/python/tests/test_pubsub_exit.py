@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
-from handlers import without_late_warnings
 from marks import needs_alarm
 
 if TYPE_CHECKING:
@@ -232,8 +231,29 @@ def drain():
 if "{dispatcher}" == "synchronous": threading.Thread(target=drain, daemon=True).start()
 assert entered.wait(60)
 """)
-    errors = without_late_warnings(done.stderr) if "publish" in handler else done.stderr
-    assert (done.stdout, errors, done.returncode) == ("", "", 0)
+    assert (done.stdout, done.stderr, done.returncode) == ("", "", 0)
+
+
+def test_the_logger_counts_a_message_that_comes_just_before_the_end(run_python: RunPython) -> None:
+    done = run_python(f"""{HEAD}
+import logging
+from eventbroker._native import abi
+logging.basicConfig(stream=sys.stdout, format="%(message)s")
+b = PubSub(dispatcher="lanes")
+b.create_topic("t")
+closed = threading.Event()
+b.subscribe("t", "s", lambda m: entered.set() or closed.wait(60))
+b.publish("t", "x")
+assert entered.wait(60)
+def publish_and_close(*arguments, close=abi.pubsub_close):
+    abi.pubsub_close = close
+    b.publish("t", "late")
+    try: return close(*arguments)
+    finally: closed.set()
+abi.pubsub_close = publish_and_close
+""")
+    lost = "records were not handled: records=1 groups=t/s\n"
+    assert (done.stdout, done.stderr, done.returncode) == (lost, "", 0)
 
 
 def test_the_exit_waits_for_handlers(run_python: RunPython) -> None:

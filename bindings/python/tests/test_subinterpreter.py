@@ -10,7 +10,6 @@ import sys
 from typing import TYPE_CHECKING
 
 import pytest
-from handlers import without_late_warnings
 
 if TYPE_CHECKING:
     import subprocess
@@ -118,8 +117,7 @@ os.write({{write}}, repr([b.handle for b in (e, m, s, *pushed)]).encode())
         except ClosedError: pass
 print(own.create("t", 1), threading.active_count())
 """)
-    errors = without_late_warnings(done.stderr)
-    assert (done.stdout, errors, done.returncode) == ("True 1\n", "", 0)
+    assert (done.stdout, done.stderr, done.returncode) == ("True 1\n", "", 0)
 
 
 @pytest.mark.parametrize(

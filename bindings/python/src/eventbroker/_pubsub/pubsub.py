@@ -9,7 +9,7 @@ from ctypes import byref, c_uint64, sizeof
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, TypeVar, overload
 
-from eventbroker._calls import coroutines
+from eventbroker._calls import broker_log, coroutines
 from eventbroker._calls.awaitable import awaitable, wait_in_slices
 from eventbroker._calls.background_call import arun
 from eventbroker._calls.broker import Broker, raise_closed
@@ -286,11 +286,10 @@ class PubSub(Broker[Payload]):
                 changes.
         """
         lost: list[str] = []
-        if pubsub_thread.is_in_handler() or sys.exc_info()[1]:  # where a warning must not raise
-            log.report_unhandled(self._owned)
-        log.report_unhandled(self._owned, lambda _, entry: lost.append(entry.decode()))
-        abi.pubsub_close(self._owned, 0)  # first: a closed object must not have an open broker
-        self._handle = 0
+        must_not_raise = pubsub_thread.is_in_handler() or sys.exc_info()[1] is not None
+        warn = log.write if must_not_raise else lambda _, entry: lost.append(entry.decode())
+        broker_log.close(pubsub_thread.begin_close, self._owned, warn)
+        self._handle = 0  # not earlier: a closed object must not have an open broker
         if self._handlers is not None:
             error = pubsub_thread.close_and_wait(self._owned)
             self._handlers.clear()

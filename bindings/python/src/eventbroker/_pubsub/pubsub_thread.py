@@ -12,14 +12,13 @@ from functools import partial
 from queue import SimpleQueue
 from typing import TYPE_CHECKING
 
-from eventbroker._calls import coroutines
+from eventbroker._calls import broker_log, coroutines
 from eventbroker._calls.thread import Thread
 from eventbroker._calls.wait import SLICE
 from eventbroker._native import abi, ffi
 from eventbroker._native.constants import CLOSED, TIMED_OUT
 from eventbroker._native.error import report
 from eventbroker._native.greenlets import require_threads
-from eventbroker._native.log import report_unhandled
 
 from .receiver import Receiver
 
@@ -189,11 +188,15 @@ class _PoolThread(WorkerThread):
         self.busy = True
 
 
+def begin_close(broker: int) -> int:
+    """Close a broker without waiting for its handlers."""
+    return int(abi.pubsub_close(broker, 0))
+
+
 def close_now(broker: int) -> None:
     """Close a broker without waiting, because it is garbage or the interpreter exits."""
     open_pubsubs.discard(broker)
-    report_unhandled(broker)
-    abi.pubsub_close(broker, 0)
+    broker_log.close(begin_close, broker)
 
 
 def is_in_handler() -> bool:
@@ -206,7 +209,7 @@ def close_and_wait(broker: int) -> Exception | None:
 
     Return the error that the broker's file had at the end.
     """
-    status = abi.pubsub_close(broker, 0)
+    status = begin_close(broker)
     while status == TIMED_OUT and not coroutines.inside.get():
         status = abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
     error = None if status in (0, TIMED_OUT) else ffi.error_of(status)

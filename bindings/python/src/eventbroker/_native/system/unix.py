@@ -43,6 +43,18 @@ def hold_during_fork(lock: RLock) -> None:
     after_fork(lock._at_fork_reinit)  # type: ignore[attr-defined]
 
 
+def call_without_signals(function: Callable[[], object]) -> None:
+    """Call the function while all signals are blocked. A thread that it starts inherits that."""
+    import signal  # noqa: PLC0415 - importing it takes long
+
+    before = signal.pthread_sigmask(signal.SIG_BLOCK, ())
+    try:
+        signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())  # may raise for Ctrl-C
+        function()
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, before)
+
+
 def map_memory(size: int) -> mmap.mmap:
     """Return zeroed memory, whose pages take time and space only when they are used."""
     return mmap.mmap(-1, size, flags=mmap.MAP_PRIVATE)

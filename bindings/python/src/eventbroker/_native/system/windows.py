@@ -48,6 +48,10 @@ def hold_during_fork(_lock: RLock) -> None:
     pass
 
 
+def call_without_signals(function: Callable[[], object]) -> None:
+    function()  # Windows has no signal masks
+
+
 def map_memory(size: int) -> mmap.mmap:
     return mmap.mmap(-1, size)
 
