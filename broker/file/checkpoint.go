@@ -67,8 +67,8 @@ type saver struct {
 	keepFree int64  // bytes that must stay free for the next checkpoint
 	spareEnd int64  // blocks before this offset should make room for the spare
 	grown    extent // unused space that evict has added to the file
-	moveFrom int64  // blocks from this offset on should move towards the beginning
-	moveLeft int64  // bytes that may still move
+
+	copies map[remote.Block]int64 // an old block => the offset of its copy, which is on the disk and is not in free
 
 	used  []extent
 	added []remote.Block
@@ -123,29 +123,11 @@ func (s *saver) Keep(b remote.Block) (remote.Block, error) {
 	var err error
 	if b.Offset < s.spareEnd {
 		b, err = s.evict(b)
-	} else if s.moveLeft > 0 && b.Offset >= s.moveFrom {
-		b, err = s.move(b)
+	} else if offset, isCopied := s.copies[b]; isCopied {
+		b.Offset = offset
 	}
 	s.used = append(s.used, extent{b.Offset, b.Size})
 	return b, err
-}
-
-// move leaves the block where it is if it is damaged, or if there is no room before it.
-func (s *saver) move(b remote.Block) (remote.Block, error) {
-	offset, found := s.free.take(b.Size, b.Offset)
-	if !found {
-		return b, nil
-	}
-	data, err := s.store.readBlock(b)
-	if errors.Is(err, broker.ErrDamaged) {
-		return b, nil
-	} else if err != nil {
-		return b, err
-	}
-	b.Offset = offset
-	s.moveLeft -= b.Size
-	s.added = append(s.added, b)
-	return b, s.store.write(data, offset)
 }
 
 func (s *saver) Sizes() (complete, small int64) {

@@ -100,6 +100,7 @@ func small(disk *fakeDisk) tuning {
 		block:    512,
 		step:     512,
 		retired:  4 << 10,
+		lastMove: 32 << 10,
 		delay:    time.Millisecond,
 		portable: newTuning().portable,
 		wrap:     func(d device) device { return fakeDevice{d, disk} },

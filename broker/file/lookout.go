@@ -51,13 +51,26 @@ func (l *lookout) look(c *client) error {
 			return err
 		})
 	})
-	switch {
-	case errors.Is(err, broker.ErrDamaged):
+	if err == nil && isTooLarge {
+		err = l.shrink(c)
+	}
+	if errors.Is(err, broker.ErrDamaged) {
 		l.due = remote.Never
-	case err != nil || isTooLarge && c.isPinned():
+	} else if err != nil {
 		l.due = 0
-	case isTooLarge:
+	}
+	return err
+}
+
+// shrink makes one attempt for each size of the file, unless that attempt must wait.
+func (l *lookout) shrink(c *client) (err error) {
+	mustWait := c.mustShrinkLater()
+	if !mustWait {
 		err = c.shrink(c.closing, c.tuning.slack)
+	}
+	if mustWait || c.mustShrinkLater() {
+		l.due = 0
+	} else {
 		l.size = c.shared.size.Load()
 	}
 	return err

@@ -8,10 +8,11 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Steps of shrink, which hold the write lock for a few milliseconds.
 const (
-	moveStep     = 4 << 20
-	truncateStep = 16 << 20
+	// truncateStep is how many bytes shrink cuts off with one hold of the write lock.
+	truncateStep = 4 << 20
+	// truncatePause times the length of such a step passes before the next one, if the file is in use.
+	truncatePause = 9
 )
 
 // The methods in this file take their locks themselves.
@@ -108,44 +109,68 @@ func (c *client) isTooLarge(slack int64) bool {
 	return c.shared.size.Load() > 2*(c.local.leastSize()+c.local.need(&c.tuning, remote.Added).usable)+slack
 }
 
+// mustShrinkLater reports whether a backup, or another connection that moves blocks, keeps the file from shrinking.
+func (c *client) mustShrinkLater() bool { return c.isPinned() || c.claimed() != nil }
+
 // shrink truncates the file if it is too large. Before that it moves the blocks at the end of the file into the free
-// space.
+// space. It writes at most two checkpoints, however large the file is.
 func (c *client) shrink(ctx context.Context, slack int64) error {
 	step := c.lockedUntil(ctx)
 	target := int64(0)
-	more := false
 	err := step(func() error {
-		target = c.local.leastSize()
-		more = c.isTooLarge(slack) && !c.isPinned()
-		if !more {
+		if !c.isTooLarge(slack) || c.mustShrinkLater() {
 			return nil
 		}
-		return c.endJournal()
+		target = c.local.leastSize()
+		return c.endJournal() // retires the blocks that were dropped
 	})
-	if err != nil || !more {
+	if err != nil || target == 0 {
 		return err
 	}
-	move := func() error {
-		to := c.newSaver()
-		to.moveFrom = target + target/4
-		to.moveLeft = moveStep + 8*c.local.segment.Checkpoint.Size
-		err := c.checkpoint(to, false)
-		more = to.moveLeft <= 0
-		return err
-	}
-	for err = c.advanceHeader(step); err == nil && more && ctx.Err() == nil; {
-		if err = step(move); err == nil {
-			err = c.advanceHeader(step)
-		}
-	}
-	// The sleep lets other connections have the lock.
-	for more = true; err == nil && more && ctx.Err() == nil; time.Sleep(time.Millisecond) {
-		err = step(func() (err error) {
+	return runSteps(
+		func() error { return c.advanceHeader(step) },
+		func() error { return c.moveBlocks(ctx, target+target/4) },
+		func() error { return c.advanceHeader(step) },
+		func() error { return c.cutFreeEnd(ctx) },
+	)
+}
+
+// cutFreeEnd truncates the file in steps, between which the other connections get the lock.
+func (c *client) cutFreeEnd(ctx context.Context) error {
+	advance := c.headerAdvancer(ctx)
+	end := c.shared.end.Load()
+	for ctx.Err() == nil {
+		more := false
+		var took time.Duration
+		err := c.lockedUntil(ctx)(func() (err error) {
+			began := time.Now()
 			more, err = c.truncate()
+			took = time.Since(began)
 			return err
 		})
+		if err != nil || !more {
+			return err
+		}
+		if err := advance(); err != nil {
+			return err
+		}
+		if c.shared.end.Load() == end || !c.pause(truncatePause*took) { // Close does not wait for that pause
+			time.Sleep(time.Millisecond / 4)
+		}
 	}
-	return err
+	return nil
+}
+
+// headerAdvancer returns a function that a long task of maintain calls often. It advances the header when that is due.
+func (c *client) headerAdvancer(ctx context.Context) func() error {
+	advanced := time.Now()
+	return func() error {
+		if time.Since(advanced) < c.tuning.delay {
+			return nil
+		}
+		advanced = time.Now()
+		return c.advanceHeader(c.lockedUntil(ctx))
+	}
 }
 
 // truncate cuts off a part of the free end of the file, and reports whether more is left. It needs mu and the write

@@ -13,10 +13,11 @@ type reserve struct{ extent, usable int64 }
 
 func (r reserve) covers(need reserve) bool { return r.extent >= need.extent && r.usable >= need.usable }
 
-// A knownReserve remembers the reserve that the file had with this checkpoint and this size.
+// A knownReserve remembers the reserve that the file had with this checkpoint, this size and this claim.
 type knownReserve struct {
 	reserve
 	start, size int64
+	claim       uint32 // its session
 }
 
 // leastExtent returns the size that is enough for every checkpoint with a short journal, until a change adds something.
@@ -64,7 +65,10 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 		return nil
 	}
 	need := c.local.need(&c.tuning, effect)
-	if c.reserve.covers(need) && c.reserve.start == c.local.segment.Start && c.reserve.size == c.shared.size.Load() {
+	known := &c.reserve
+	claim := c.shared.claim.session.Load()
+	if known.covers(need) && known.start == c.local.segment.Start && known.size == c.shared.size.Load() &&
+		known.claim == claim {
 		return nil
 	}
 	s := c.newSaver()
@@ -74,7 +78,7 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 		}
 		err = s.grow(need.usable)
 	}
-	c.reserve = (knownReserve{reserveIn(s.free, s.tuning), c.local.segment.Start, s.size})
+	c.reserve = knownReserve{reserveIn(s.free, s.tuning), c.local.segment.Start, s.size, claim}
 	if c.reserve.covers(need) && !endsConnection(err) {
 		return nil
 	}

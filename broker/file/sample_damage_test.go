@@ -96,7 +96,9 @@ func answersOfDamaged(t *testing.T, level codec.Level, file []byte) string {
 				acks = append(acks, record.Settle(event.Ack))
 			}
 		}
+		closed := time.Now().Add(time.Millisecond) // the answers have this time, however long Close pauses
 		require.NoError(t, r.Close())
+		time.Sleep(time.Until(closed))
 
 		for _, loss := range must(salvageTo(s.path, s.path+".new")).Losses {
 			r.note("lost:", loss.Kind, loss.Topic, fmt.Sprint(loss.Count))

@@ -38,6 +38,7 @@ type sharedPage struct {
 	queues    [64]waitQueue // the first has the sleepers that wait for rare changes; the others are for groups
 
 	interruptions atomic.Uint64 // see [remote.FileClient]
+	claim         claim
 }
 
 const contended = 1 << 31 // other processes may wait for the write lock

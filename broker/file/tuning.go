@@ -16,6 +16,7 @@ type tuning struct {
 	deadLetters   int64         // bytes that publishers must leave for dead letters, plus the longest record
 	retired       int64         // retired bytes above which the sync comes at once
 	slack         int64         // free bytes that a busy file keeps
+	lastMove      int64         // bytes of blocks that Close may move
 	delay         time.Duration // time from a change to its sync
 	lookout       time.Duration // time between two looks of the [lookout]; 0 for a connection that has none
 	portable      bool          // use lock files and a short poll
@@ -35,11 +36,15 @@ func newTuning() tuning {
 		deadLetters: 128 << 10,
 		retired:     4 << 20,
 		slack:       16 << 20,
+		lastMove:    64 << 20,
 		delay:       time.Second,
 	}
 	switches := strings.Split(os.Getenv("EVENTBROKER_TEST_FILE"), ",")
 	if slices.Contains(switches, "small") {
-		t = tuning{room: 512, maxRoom: 512, block: 512, step: 4 << 10, retired: 64 << 10, delay: 20 * time.Millisecond}
+		t = tuning{
+			room: 512, maxRoom: 512, block: 512, step: 4 << 10, retired: 64 << 10, lastMove: 64 << 10,
+			delay: 20 * time.Millisecond,
+		}
 	}
 	t.portable = !hasNativeSystem || slices.Contains(switches, "portable")
 	t.diskSpace = diskSpace

@@ -75,6 +75,7 @@ func (l outputLister) command(line string, addresses ...string) {
 	args := slices.Concat([]string{"--json", "--yes", "--timeout=2m"}, strings.Fields(line), addresses)
 	c := l.tree.command(l.t, l.tree.build(l.t, commandFolder), args...)
 	c.Dir = l.folder
+	c.Env = append(c.Env, "EVENTBROKER_TEST_FILE=roomy") // a nearly full disk would fail status --check
 	output, err := standardOutput(c)
 	if _, exited := errors.AsType[*exec.ExitError](err); !exited {
 		require.NoError(l.t, err)

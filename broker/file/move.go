@@ -1,0 +1,204 @@
+package file
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"sync/atomic"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Blocks move towards the beginning of the file in three steps, of which only the first and the last take the write
+// lock: claim free space, copy the blocks into it, and write a checkpoint that names the copies. Until that checkpoint
+// nothing refers to the copies, so a kill or a loss of power leaves only free space behind.
+
+// claimLevel is the level from which all connections obey a claim. The blocks of a file with a lower level stay.
+const claimLevel codec.Level = 6
+
+// A claim is a range of the file, in whose free space only one connection may write. It is in the shared page. Only the
+// holder of the write lock makes a claim. It lasts while its connection lives, because a stopped process may continue
+// its write at any time.
+type claim struct {
+	offset, size atomic.Int64
+	session      atomic.Uint32 // 0 if there is no claim
+}
+
+// release ends the claim if the session has it, and reports whether it did.
+func (c *claim) release(session uint32) bool { return c.session.CompareAndSwap(session, 0) }
+
+// claimed returns the range of the claim, or nil. It ends the claim of a dead process. It needs no lock, but the result
+// is certain only with the write lock.
+func (c *client) claimed() space {
+	claim := &c.shared.claim
+	session := claim.session.Load()
+	if session == 0 || c.isDead(remote.Session(session)) && claim.release(session) {
+		return nil
+	}
+	return space{{claim.offset.Load(), claim.size.Load()}}
+}
+
+// moveBlocks moves the blocks from this offset on, and the checkpoint, into earlier free space. If ctx ends, it moves
+// those that it has copied. It takes its locks itself.
+func (c *client) moveBlocks(ctx context.Context, from int64) error {
+	step := c.lockedUntil(ctx)
+	blocks, err := c.blocksToMove(from)
+	if err != nil || ctx.Err() != nil {
+		return err
+	}
+	defer c.shared.claim.release(c.session)
+	var room space
+	err = step(func() error {
+		room = c.claimRoomFor(blocks)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	copies, err := c.copyBlocks(ctx, blocks, room)
+	if err != nil {
+		return err
+	}
+	written := make([]extent, 0, len(copies))
+	for b, offset := range copies {
+		written = append(written, extent{offset, b.Size})
+	}
+	taken := newSpace(written)
+	return step(func() error {
+		if !c.shared.claim.release(c.session) {
+			copies = nil
+		}
+		if len(copies) == 0 && c.local.segment.Checkpoint.Offset < from {
+			return nil
+		}
+		to := c.newSaver()
+		to.free = to.free.without(taken)
+		to.copies = copies
+		return c.checkpoint(to, false)
+	})
+}
+
+// blocksToMove returns the blocks of the last checkpoint from this offset on, in ascending order. It needs no lock,
+// because it loads its own state.
+func (c *client) blocksToMove(from int64) ([]remote.Block, error) {
+	list := &blockList{dryRun: dryRun{&saver{tuning: &c.tuning, minimal: true}}, from: from}
+	err := catching(c.path, func() error {
+		seg, _ := c.shared.position()
+		local, err := localStateAt(c.store, seg, seg.Start)
+		if err == nil && local.level >= claimLevel {
+			_, err = local.machine.Save(local.level, list)
+		}
+		return err
+	})
+	slices.SortFunc(list.blocks, func(a, b remote.Block) int { return cmp.Compare(a.Offset, b.Offset) })
+	blocks := slices.Compact(list.blocks)
+	if c.closing.Err() == nil {
+		return blocks, err
+	}
+	// Close moves only the last blocks. The next connection that stays open moves the rest.
+	first := len(blocks)
+	for left := c.tuning.lastMove; first > 0 && left > 0; first-- {
+		left -= blocks[first-1].Size
+	}
+	return blocks[first:], err
+}
+
+// A blockList is a [dryRun] that collects the old blocks from an offset on.
+type blockList struct {
+	dryRun
+	from   int64
+	blocks []remote.Block
+}
+
+func (l *blockList) Keep(b remote.Block) (remote.Block, error) {
+	if b.Offset >= l.from {
+		l.blocks = append(l.blocks, b)
+	}
+	return b, nil
+}
+
+// claimRoomFor claims free space for the blocks, and returns it. It returns nil if another connection has a claim. It
+// needs the write lock.
+func (c *client) claimRoomFor(blocks []remote.Block) space {
+	if len(blocks) == 0 || c.claimed() != nil {
+		return nil
+	}
+	free := c.newSaver().free
+	room := spaceFor(blocks, free)
+	// On a full disk, the workers depend on the reserve, so it must lie outside the claim.
+	reserve := min(c.local.need(&c.tuning, remote.Added).extent, free.largest())
+	if free.without(room).largest() < reserve {
+		offset, _ := free.take(reserve, math.MaxInt64)
+		room = spaceFor(blocks, free.without(space{{0, offset}}))
+	}
+	if len(room) > 0 {
+		claim := &c.shared.claim
+		claim.offset.Store(room[0].Offset)
+		claim.size.Store(room.end() - room[0].Offset)
+		claim.session.Store(c.session) // last, because the process may die
+	}
+	return room
+}
+
+// spaceFor returns as much of the beginning of the free space as the blocks may need.
+func spaceFor(blocks []remote.Block, free space) (room space) {
+	var wanted, longest int64
+	for _, b := range blocks {
+		wanted += b.Size
+		longest = max(longest, b.Size)
+	}
+	for _, e := range free {
+		if e.Size >= wanted {
+			return append(room, extent{e.Offset, wanted})
+		}
+		room = append(room, e)
+		wanted -= max(e.Size-longest, 0) // the end of an extent may be too short for the next block
+	}
+	return room
+}
+
+// copyBlocks copies the blocks into the claimed room, and returns the offsets of the copies, which are on the disk. It
+// skips a block if that is damaged, or if there is no room before it. It takes its locks itself.
+func (c *client) copyBlocks(ctx context.Context, blocks []remote.Block, room space) (map[remote.Block]int64, error) {
+	copies := map[remote.Block]int64{}
+	var data []byte
+	unsynced := int64(0)
+	advance := c.headerAdvancer(ctx)
+	for _, b := range blocks {
+		if ctx.Err() != nil {
+			break
+		}
+		offset, found := room.take(b.Size, b.Offset)
+		if !found {
+			continue
+		}
+		data = slices.Grow(data[:0], int(b.Size))[:b.Size]
+		_, err := c.store.readBlockInto(data, b)
+		if errors.Is(err, broker.ErrDamaged) { // or it was dropped meanwhile, and its space is used again
+			continue
+		}
+		if err == nil { // with mu, because a connection that ends loses its claim
+			err = c.attempt(func() error { return c.store.write(data, offset) })
+		}
+		copies[b] = offset
+		unsynced += b.Size
+		if err == nil && unsynced > c.tuning.retired { // in parts, because the syncs of the senders wait for the copies
+			unsynced = 0
+			err = c.sync()
+		}
+		if err == nil {
+			err = advance()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if unsynced == 0 {
+		return copies, nil
+	}
+	return copies, c.sync() // so a recovery need not check the copies
+}
