@@ -7,8 +7,8 @@ source "$root/ci/lib/python.sh"
 source "$root/ci/lib/windows.sh"
 
 # chance_steps VISIT: the first column has the rounds that a release needs, and steps.sh explains the others.
-# A name says what one round does. EVENTBROKER_SEED chooses the calls of conform and of a cluster's faults, the states that
-# are copied, the damage to the event broker's file, and the mix of processes that are killed.
+# A name says what one round does. EVENTBROKER_SEED chooses the calls of conform, of the promises and of a cluster's faults,
+# the states that are copied, the damage to the event broker's file, and the mix of processes that are killed.
 # All other chance is new in each run.
 chance_steps() {
     local mode
@@ -18,6 +18,7 @@ chance_steps() {
     "$1" 10 cluster "kit cluster" "Cluster: history, 100 kills" with_cluster crashes 1 -run History_OnACluster
     "$1" 3 cluster "kit cluster" "Cluster: backups and copies" with_cluster with_rounds 1 ./broker/admin/transfer
     "$1" 20 cluster "kit cluster" "Cluster: concurrent cases" with_cluster concurrent_cases --cluster
+    "$1" 10 cluster "kit cluster" "Cluster: promises" with_cluster promises 30 -run '^TestCluster_'
 
     "$1" 25 file "kit java" "Event file: 200 kills" figures 4 crashes 2 -run AllLanguages
     "$1" 10 file "kit" "Event file: full disk, stops, portable locks" crashes 1 -skip 'AllLanguages|Pipeline|Reminders|History'
@@ -40,6 +41,7 @@ chance_steps() {
         "$1" 10 corpus "kit java maven" "Java: storm of signals, profiler $mode" figures 1 java_storm 30 $mode
     done
 
+    "$1" 10 go "kit" "Go: promises in memory and in a file" promises 40 -skip '^TestCluster_'
     "$1" 1 go "kit" "Go: fuzzing" go_fuzzing
     "$1" 5 go "kit" "Go: handlers" go_race_test -count=10 -run 'Slow|Concurrent|NothingBegins|MembersChange' ./broker/pubsub
     "$1" 3 go "kit" "Go: members" go_members
@@ -72,6 +74,9 @@ without_rounds() { "$visit" "${@:2}"; }
 
 # quietly COMMAND...: leaves out the lines with which Go begins, pauses and continues tests.
 quietly() { "$@" | grep -v '^=== '; }
+
+# promises ROUNDS OPTION...: without -v, a failure shows only its last calls.
+promises() { EVENTBROKER_ROUNDS=$1 go_test -count=1 "${@:2}" ./ci/suites/promises; }
 
 seeded() { build/bin/conform "$@" --seed "$EVENTBROKER_SEED"; }
 
