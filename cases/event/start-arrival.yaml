@@ -101,9 +101,9 @@ cases:
       - {call: [seek_to, t, g, 1700000000000], returns: 2}
       - {call: [seek_to, t, g, 8796093022208], returns: 0}
 
-  - id: seek-to-leaves-a-window-that-the-start-asks-for
+  - id: seek-to-keeps-a-window-that-the-start-asks-for
     spec: [EX-47, EX-24]
-    why: the group gets these records anyway, so their deliveries go on; the other partition moves
+    why: only the window has these records, so they stay in it, and come again from the first attempt; the other partition moves
     needs: [safe_replay]
     new: [9]
     steps:
@@ -113,11 +113,41 @@ cases:
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2}]}}
       - {call: [send, t, c, {time: 5, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [next_at, t, g, m, [[0, 1, retry, 100]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [seek_to, t, g, 10], returns: 2}
-      - {call: [next_at, t, g, m, [[0, 1, keep, 0]], 0, 0], returns: {settled: [1], records: []}}
-      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [[0, 2, keep, 0]], 1, 0], returns: {settled: [0], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 3, attributes: {time: 10, key: "", headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 3, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [seek_to, t, g, 1700000000000], returns: 1}
-      - {call: [next_at, t, g, m, [[0, 2, keep, 0]], 0, 0], returns: {settled: [1], records: []}}
+
+  - id: seek-to-a-future-time-skips-a-window
+    spec: [EX-47, EX-24]
+    why: such a time means the end, also if only the window has a record
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [seek_to, t, g, 8796093022208], returns: 0}
+
+  - id: a-window-of-a-new-group-keeps-no-id-of-the-history
+    spec: [EX-44, EX-49, EX-36]
+    why: the record behind a failing one is open but settled, so its id is free, also when a new group takes it
+    needs: [safe_replay]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [set_id_window, t, 0], returns: 3600000}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [send, t, b, {time: 5, id: x}], returns: {partition: 0, offset: 1}}
+      - {call: [next_at, t, g, m, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: [], id: x}}]}}
+      - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [join_with, t, h, m, {order: key}], returns: []}
+      - {call: [next_at, t, h, m, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 3}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 4, attributes: {time: 5, key: "", headers: [], id: x}}]}}
+      - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 2}}
 
   - id: seek-to-loses-no-record-of-a-window-that-the-start-asks-for
     spec: [EX-47, EX-24]

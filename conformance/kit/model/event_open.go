@@ -29,20 +29,20 @@ func (p *EventPartition) firstOpen() int64 {
 	return p.History[len(p.History)-p.Open].Offset
 }
 
-// mostLeft returns how many of the last records of a partition's history count as unsettled: as many as the group
-// with the most work has left, but only open records.
-func mostLeft(topic *EventTopic, p int) int {
+// allLeft returns how many of the last records of a partition's history count as unsettled: as many as all groups
+// have left, but only open records.
+func allLeft(topic *EventTopic, p int) int {
 	log := topic.Partitions[p]
 	if log.Open == 0 {
 		return 0
 	}
-	var most int64
+	var left int64
 	for _, group := range topic.Groups {
 		inWindow := group.window(p).Count(func(entry EventEntry) bool { return !entry.Again })
 		inHistory := max(0, log.History[len(log.History)-1].Offset+1-group.Cursors[p].Committed)
-		most = max(most, inWindow+inHistory)
+		left += inWindow + inHistory
 	}
-	return min(int(most), log.Open)
+	return min(int(left), log.Open)
 }
 
 // settledHistory returns the records of a partition's history without the unsettled ones.

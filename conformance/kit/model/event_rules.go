@@ -163,7 +163,7 @@ func CorrectEventRules() EventRules {
 		StartOffset:     firstSince,
 		AsksFor:         arrivedSince,
 		StaysOpen:       isUncommitted,
-		Unsettled:       mostLeft,
+		Unsettled:       allLeft,
 		BeginsReplay:    isInThePast,
 		HistoryHasRoom:  isBelowItsSize,
 		CrowdsReplay:    exceedsTogether,

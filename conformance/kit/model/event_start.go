@@ -20,7 +20,9 @@ func (e *Event) seekTo(c eventCall) any {
 	group := topic.Groups[c.group]
 	var lag int64
 	for p, log := range topic.Partitions {
-		if !e.stays(topic, group, p, c.start) {
+		if e.stays(topic, group, p, c.start) {
+			group.Windows[p].restart()
+		} else {
 			e.move(topic, group, p, e.Rules.StartOffset(log, c.start))
 		}
 		lag += group.describe(topic, p)["lag"].(int64)
@@ -41,7 +43,7 @@ func (e *Event) judgeSeekTo(c eventCall, topic *EventTopic) error {
 			continue
 		}
 		isAskedFor := func(r EventRecord) bool { return e.Rules.AsksFor(c.start, r) }
-		isOldest := e.Rules.StartOffset(log, c.start) == e.Rules.StartOffset(log, 0)
+		isOldest := e.Rules.StartOffset(log, c.start) == e.Rules.StartOffset(log, 0) && c.start <= later
 		if isOldest || slices.ContainsFunc(copies, isAskedFor) {
 			return &InvalidArgument{"start", "would lose records that only the window has"}
 		}
@@ -55,11 +57,20 @@ func (e *Event) lastCopies(topic *EventTopic, group *EventGroup, p int) []EventR
 	return slices.DeleteFunc(group.unsettled(topic, p), func(r EventRecord) bool { return r.Offset >= oldest })
 }
 
-// stays reports whether seek_to leaves the partition as it is, because the group gets all that the start asks for.
+// stays reports whether seek_to keeps the window, because the group then gets all that the start asks for.
 func (e *Event) stays(topic *EventTopic, group *EventGroup, p int, start int64) bool {
 	copies := e.lastCopies(topic, group, p)
 	hasPassedNothing := group.Cursors[p].Committed == e.Rules.StartOffset(topic.Partitions[p], 0)
 	return len(copies) > 0 && e.Rules.AsksFor(start, copies[0]) && hasPassedNothing
+}
+
+// restart ends the deliveries, attempts and rests of the window's records, except those of dead letters.
+func (w EventWindow) restart() {
+	for i, entry := range w {
+		if !entry.Again {
+			w[i] = EventEntry{EventRecord: entry.EventRecord, Replayed: entry.Replayed}
+		}
+	}
 }
 
 // arrivedSince reports whether the start asks for a last copy. The start 0 means the oldest record of the log.

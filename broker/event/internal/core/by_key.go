@@ -134,7 +134,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 		wasClosed := t.opensAt(g, s.Partition) != 0
 		wasSuspect := e.Suspect
 		hasNewHead := t.removeHead(g, e)
-		if p := &t.partitions[s.Partition]; p.open > 0 {
+		if p := &t.partitions[s.Partition]; p.open > 0 || t.history != nil && g.window(p.index).holdsHistory {
 			p.trim()
 		}
 		if hasNewHead || wasClosed && t.opensAt(g, s.Partition) != base.Never || wasSuspect {
@@ -169,9 +169,7 @@ func (t *topicState) seekByKey(g *group, p *partition, offset int64) {
 	entries := w.sorted()
 	t.count(-w.bytes)
 	*w = window{redeliveries: w.redeliveries, last: w.last}
-	if offset < p.earliest() {
-		w.replays = p.earliest()
-	}
+	w.beginAt(p, offset)
 	k.removeSuspects(p.index)
 	for _, e := range entries { // a redelivery may become a head, so all are inserted anew
 		e.next = nil
@@ -185,6 +183,29 @@ func (t *topicState) seekByKey(g *group, p *partition, offset int64) {
 			k.enqueue(e)
 		}
 	}
+}
+
+// restartWindow is a seek that keeps the window's records. It ends their deliveries, and forgets their attempts and
+// back-offs. Redeliveries stay as they are.
+func (g *group) restartWindow(partition int) {
+	k := g.keys
+	w := &k.windows[partition]
+	w.ready = nil
+	w.backingOff = nil
+	k.removeSuspects(partition)
+	for _, e := range w.sorted() {
+		if !e.Letter {
+			k.endDelivery(e)
+			e.Failures = 0
+			e.Rests = 0
+			e.Suspect = false
+			e.Refused = false
+		}
+		if w.isHead(e) && e.holder == nil {
+			k.enqueue(e)
+		}
+	}
+	g.revoke(base.Bit(partition), 0)
 }
 
 func (k *keyState) endBackoffsByKey(only *base.Position) (ended int) {

@@ -38,6 +38,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	if r == t.history.retention() {
 		return false, nil
 	}
+	t.dropExpired() // a longer time brings back no record
 	if t.history == nil {
 		for i := range t.partitions { // first, because it may find a damaged block
 			t.partitions[i].resetFreed()

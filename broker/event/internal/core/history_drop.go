@@ -72,14 +72,25 @@ func (h *history) endOf(piece *stored.Piece) int64 {
 func (p *partition) expiredPieces(now int64) (n int) {
 	for ; n < len(p.pieces); n++ {
 		piece := &p.pieces[n]
-		if p.topic.history.endOf(piece) > now || piece.End > min(p.firstOpen(), p.firstCommitted()) {
+		if p.topic.history.endOf(piece) > now || !p.isSettled(piece) {
 			break
 		}
 	}
 	return n
 }
 
-// dropExpired precedes a call that may move a group into the history. In memory, the timer may be late; a replicated
+// isSettled reports whether every group has settled the piece's records, also a group that replays them.
+func (p *partition) isSettled(piece *stored.Piece) bool {
+	for _, g := range p.topic.groups {
+		w := g.window(p.index)
+		if g.committed[p.index] < piece.End || w.holdsHistory && w.mayHaveBefore(piece.End) {
+			return false
+		}
+	}
+	return piece.End <= p.firstOpen()
+}
+
+// dropExpired precedes a call that may keep records of the history. In memory, the timer may be late; a replicated
 // broker has called Expire.
 func (t *topicState) dropExpired() {
 	if t.history != nil && t.replicated == nil {

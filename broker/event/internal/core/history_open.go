@@ -5,7 +5,7 @@ package core
 // history treats it as it would treat a retained record, as far as its memory stays bounded:
 //
 //   - The time of an open record has not begun.
-//   - The size leaves out as many open records as are really unsettled. It counts the other open records, because one
+//   - The size leaves out as many open records as the groups have left. It counts the other open records, because one
 //     failing record keeps all later records open.
 
 // firstOpen returns the offset of the first open record, or the earliest retained offset.
@@ -44,11 +44,11 @@ func (p *partition) settledEnd() int64 {
 	if p.open == 0 {
 		return earliest
 	}
-	var most int64
+	var left int64 // it may count a record twice, because comparing the windows would have to read them
 	for _, g := range p.topic.groups {
-		most = max(most, int64(g.window(p.index).records)+max(earliest-g.committed[p.index], 0))
+		left += int64(g.window(p.index).records) + max(earliest-g.committed[p.index], 0)
 	}
-	return earliest - min(most, p.open)
+	return earliest - min(left, p.open)
 }
 
 // unsettledBytes returns the bytes of the pieces that have only unsettled records.

@@ -244,6 +244,7 @@ func (g *group) restoreWindow(partition int, saved *stored.Window, members []str
 	w.bytes = saved.Bytes
 	w.last = saved.Last
 	w.replays = saved.Replays
+	w.holdsHistory = saved.HoldsHistory
 	for i := range saved.Slots {
 		e := restoreEntry(partition, &saved.Slots[i])
 		if e.Letter {

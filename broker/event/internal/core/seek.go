@@ -60,14 +60,20 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 	defer t.mu.Unlock()
 	t.dropExpired()
 	var to []base.Position
+	var staying []int
 	for i, p := range t.describeGroup(g).Partitions {
 		offset, stays, err := t.seekTarget(g, &t.partitions[i], p.Committed, start)
 		if err != nil {
 			return 0, err
 		}
-		if !stays {
+		if stays {
+			staying = append(staying, i)
+		} else {
 			to = append(to, base.Position{Partition: i, Offset: offset})
 		}
+	}
+	for _, i := range staying { // only now, because another partition may refuse the seek
+		g.restartWindow(i)
 	}
 	t.seek(g, to...)
 	lag = int64(t.lag(g) - t.delays.len())

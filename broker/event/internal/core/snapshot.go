@@ -169,6 +169,7 @@ func (g *group) snapshot() stored.Group {
 // snapshot needs the sorted names of the group's members.
 func (w *window) snapshot(members []string) stored.Window {
 	copied := stored.Window{Records: w.records, Bytes: w.bytes, Last: w.last, Replays: w.replays}
+	copied.HoldsHistory = w.holdsHistory
 	for _, e := range w.sorted() {
 		copied.Slots = append(copied.Slots, e.snapshot(members))
 	}

@@ -68,7 +68,12 @@ func (p *partition) untimedFrom(at int64) int64 {
 
 // selectsUntimed reports whether the start selects a record that has no time, and that is not settled.
 func (t *topicState) selectsUntimed(at int64) bool {
-	return t.replicated.hasLevel(replayLevel) && t.broker.onOwnClock(at) <= t.broker.callTime()
+	return t.replicated.hasLevel(replayLevel) && !t.isFuture(at)
+}
+
+// isFuture reports whether the start is after the current time. Calls below replayLevel know no future.
+func (t *topicState) isFuture(at int64) bool {
+	return t.replicated.hasLevel(replayLevel) && t.broker.onOwnClock(at) > t.broker.callTime()
 }
 
 // findInWindow returns the offset of the window's first record that the start selects, or limit if that is lower.
@@ -106,7 +111,7 @@ func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) 
 	switch {
 	case selected == committed && g.committed[p.index] == oldest:
 		return committed, true, nil
-	case selected == oldest && offset > oldest: // the start is clearly meant to skip
+	case selected == oldest && (offset > oldest || t.isFuture(start)): // the start is clearly meant to skip
 		return offset, false, nil
 	}
 	const format = "would lose offset %d of partition %d, which group %q has not settled, and the topic no longer " +

@@ -43,6 +43,7 @@ type window struct {
 	redeliveries   int   // number of entries that are redeliveries
 	last           int64 // number of the last entry
 	replays        int64 // the records below this offset have come from the history
+	holdsHistory   bool  // these records keep the history from expiring; that needs a call of replayLevel
 
 	first      int64 // the last result of firstInWindow
 	firstHolds bool  // that record is still in the window
@@ -103,6 +104,14 @@ func (t *topicState) entryRecord(e *entry) stored.Record {
 	return e.record
 }
 
+// beginAt notes that the group reads the partition from this offset on. The window has no records.
+func (w *window) beginAt(p *partition, offset int64) {
+	if offset < p.earliest() {
+		w.replays = p.earliest()
+		w.holdsHistory = p.topic.replicated.hasLevel(replayLevel)
+	}
+}
+
 // firstInWindow returns the lowest offset of the window's records, without redeliveries, or [base.Never].
 func (t *topicState) firstInWindow(w *window) int64 {
 	if w.records == 0 {
@@ -121,6 +130,17 @@ func (t *topicState) firstInWindow(w *window) int64 {
 	}
 	w.firstHolds = true
 	return w.first
+}
+
+// mayHaveBefore reports false if the window has no record before the offset, without redeliveries. Unlike
+// firstInWindow, it reads no block, so that time can pass in a damaged file.
+func (w *window) mayHaveBefore(offset int64) bool {
+	return slices.ContainsFunc(w.entries, func(e *entry) bool {
+		if e.Letter {
+			return e.backlog.len() > 0
+		}
+		return e.Offset < offset
+	})
 }
 
 // sorted returns the entries in the order in which they came.

@@ -200,7 +200,9 @@ func (g *groupMove) moveWindows() error {
 			behindHeads = append(behindHeads, r)
 		}
 	}
+	holdsHistory := slices.ContainsFunc(g.old.Windows, func(w stored.Window) bool { return w.HoldsHistory })
 	for i := range windows {
+		windows[i].HoldsHistory = holdsHistory
 		hasOnlyReplays := true
 		for k, r := range g.beforeCommitted(i) {
 			e, isUnsettled := unsettled[r.from]

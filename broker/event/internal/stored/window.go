@@ -12,6 +12,8 @@ type Window struct {
 	Last           int64   // number of the last entry
 
 	Replays int64 `level:"5"` // its records below this offset have come from the history
+
+	HoldsHistory bool `level:"6"` // these records keep the history from expiring
 }
 
 // An Entry is an entry of a window, with the records of its key that are held back behind it.

@@ -59,13 +59,13 @@ var openRecords = []fault{
 		What:  "Every open record counts as unsettled.",
 		Rules: func(r *rules) { r.Unsettled = func(t *topic, p int) int { return t.Partitions[p].Open } },
 	}, {
-		What: "The unsettled records of all groups are added.",
+		What: "Only the group with the most unsettled records counts.",
 		Rules: func(r *rules) {
-			r.Unsettled = func(t *topic, p int) (sum int) {
+			r.Unsettled = func(t *topic, p int) (most int) {
 				for _, one := range t.Groups {
-					sum += correct.Unsettled(withGroups(t, func(g *group) bool { return g == one }), p)
+					most = max(most, correct.Unsettled(withGroups(t, func(g *group) bool { return g == one }), p))
 				}
-				return min(sum, t.Partitions[p].Open)
+				return most
 			}
 		},
 	},
