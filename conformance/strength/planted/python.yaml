@@ -137,12 +137,21 @@ bindings/python/src/eventbroker/_event/send.py:
   - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], NO_ATTRIBUTES, 24)'}
 
 bindings/python/src/eventbroker/_event/sending.py:
-  - {what: send timeout is too short, at: 'self._enqueue(-1) wait_for_room(self._sender.value, «timeout»)', to: «» and «» / 1000}
-  - {what: send to a file timeout is too short, after: 'def _send_or_cancel(', at: 'self._sender.value, «timeout»)', to: «» and «» / 1000, on: python-file}
+  - {what: send timeout is too short, at: 'self._sender.value, «timeout»)', to: «» and «» / 1000}
   - {what: async send timeout is too short, at: '«end - monotonic()», withdraw)', to: '(«») / 1000', on: python-async}
-  - {what: async send to a file timeout is too short, at: '«end - monotonic()», cancellation.note)', to: '(«») / 1000', on: python-async-file}
+  - {what: async send to a file timeout is too short, at: '«end - monotonic()», on_cancel)', to: '(«») / 1000', on: python-async-file}
   - {what: async send that is cancelled loses its result, at: 'self._stop()) >= «0»', to: '64', test: tests/test_cancellation.py::test_a_task_ends_with_the_position}
   - {what: async send that is cancelled starts its call, at: 'None if «self._is_finished»', to: 'False', test: tests/test_cancellation.py::test_a_record_on_its_way_to_a_file}
+
+bindings/python/src/eventbroker/_calls/outbox.py:
+  - {what: a full partition holds up the others, at: 'if «lacks_room» and not self._is_split', to: 'False',
+     test: tests/test_order.py::test_a_full_partition_holds_up_no_other}
+  - {what: a cancelled send ignores its group, at: 'if «self.is_in_group»: self._woken', to: 'False',
+     test: tests/test_order.py::test_a_cancelled_send_learns_the_outcome_of_its_group}
+  - {what: a cancelled send stays in the outbox, at: 'and «self.places[0].is_gone()»', to: 'False',
+     test: tests/test_order.py::test_a_cancelled_send_in_the_outbox_has_no_effect}
+  - {what: the sends of a group share one exception, at: '«copy(error)»', to: error,
+     test: tests/test_order.py::test_a_group_shares_an_error_that_no_record_has_caused}
 
 bindings/python/src/eventbroker/_calls/cancellation.py:
   - {what: a postponed cancellation is lost, at: '«task.cancel(*message)»', to: None, test: tests/test_cancellation.py::test_the_next_await_is_cancelled}
