@@ -59,6 +59,36 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
       - {call: [log, 0], returns: []}
 
+  - id: service-wait-returns-when-stop-has-given-up
+    spec: [SV-04, SV-10]
+    needs: [safe_replay]
+    why: a program that stops in its signal handler can exit, although the handler still runs
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[note, order, [gate, x]]]}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [start, [note, order, [service_wait, s, null]]], returns: null}
+      - {call: [service_wait, s, 0], raises: timed_out}
+      - {call: [stop, s, 0], returns: [[0, 0]]}
+      - {call: [service_wait, s, 0], returns: null}
+      - {call: [notes, order, 1], returns: [[service_wait, null]]}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
+
+  - id: service-wait-returns-when-drain-has-given-up-on-a-callback
+    spec: [SV-04, SV-06, SV-10]
+    needs: [safe_replay]
+    why: neither the running callback nor the last on_revoked delays the end of the program
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [serve, s, t, g, [], {on_assigned: {do: [[gate, x]]}, on_revoked: {do: [[note, lost, [argument]]]}}], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [drain, s, 0], returns: {late: [], idle: true}}
+      - {call: [service_wait, s, 0], returns: null}
+      - {call: [notes, lost, 0], returns: []}
+
   - id: service-stop-sorts-late-records-by-partition
     spec: [SV-04]
     why: the order in which the handlers began does not matter

@@ -22,11 +22,12 @@
 // # Results of b75652c3 that were corrected
 //
 // In that release, a start by time skipped delayed records and those of publish (EX-47), a history dropped records
-// before they were settled (EX-49), and a replay stopped the senders (EX-50). The kit's users need these steps:
+// before they were settled (EX-49), a replay stopped the senders (EX-50), and wait went on after stop had given up
+// (SV-10). The kit's users need these steps:
 //
 //   - An adapter needs no change. Add safe_replay to its hello when its broker follows these clauses. Until then, the
 //     cases with the corrected results do not run, and random calls give no history a limit and have no time as a start.
-//   - If you run a copy of that release's cases, replace it. Five of them demand the wrong results; kitReleases lists
+//   - If you run a copy of that release's cases, replace it. Seven of them demand the wrong results; kitReleases lists
 //     them. The kit also computes the results of concurrent cases and of wrong arguments by today's clauses.
 //
 // # Two releases with the version 0.1.0

@@ -66,14 +66,15 @@ func (r *reader) names(n *yaml.Node, what string) []string {
 // deriveNeeds adds the features that the case uses. The file need not name them, so it stays
 // valid when a later version has a new feature for something in it. The file may not name others,
 // because surfaces would miss a case that they can run. Only the file can say that a case about a
-// history or a start needs safe_replay.
+// history, a start or a service needs safe_replay.
 func (r *reader) deriveNeeds(c *Case, needs *yaml.Node) {
-	hasHistoryOrStart := r.needed[surface.Retain] || r.needed[surface.CreateGroupAt] || r.needed[surface.SeekTo]
+	mayBeCorrected := r.needed[surface.Retain] || r.needed[surface.CreateGroupAt] || r.needed[surface.SeekTo] ||
+		r.needed[surface.Services]
 	for _, feature := range c.Needs {
 		switch {
 		case !slices.Contains(surface.Features, feature):
 			r.fail(needs.Line, "needs: there is no feature %s, but %s", feature, strings.Join(surface.Features, ", "))
-		case feature == surface.SafeReplay && hasHistoryOrStart:
+		case feature == surface.SafeReplay && mayBeCorrected:
 		case !r.needed[feature]:
 			r.fail(needs.Line, "needs: nothing in this case needs %s", feature)
 		}

@@ -153,8 +153,9 @@ const (
 	SeekTo         = "seek_to"
 )
 
-// SafeReplay says that the broker has arrivals, open records and replays (EX-47, EX-49, EX-50). Without them, the
-// same operations have other results. So the calls of a case do not show that it needs this feature.
+// SafeReplay says that the broker has arrivals, open records and replays (EX-47, EX-49, EX-50), and that wait
+// returns when stop has given up (SV-10). Without that, the same operations have other results. So the calls of a case
+// do not show that it needs this feature.
 const SafeReplay = "safe_replay"
 
 // Features of the operations for watching. Each has the name of its operation.

@@ -85,6 +85,7 @@ class Service {
     /// callbacks have finished. If the service has failed, it throws the reason: std::invalid_argument if the member
     /// was removed, or its group or topic deleted, and timed_out_error if workers + 64 overdue handlers were
     /// running. After the timeout, up to 24 h, it throws timed_out_error, too. By default, there is no limit of time.
+    /// If stop() or drain() has given up, it waits at most a second for the late handlers, and does not time out.
     void wait(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         wait_until(EB_EVENT_UNTIL_ENDED, timeout);
     }

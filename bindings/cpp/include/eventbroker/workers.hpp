@@ -106,7 +106,8 @@ class Workers : public std::enable_shared_from_this<Workers> {
             eb_event_service_finish(handle(), current_delivery, EB_EVENT_RELEASE, nullptr, 0, Log().entry());
             wait_as(handle(), -1, EB_EVENT_UNTIL_STOPPED, -1); // for the other handlers
             join_workers();
-        } else if (current_service == 0 || wait_as(0, 0, EB_EVENT_UNTIL_ENDED, 0) != EB_TIMED_OUT) {
+        } else if (current_service == 0 ||
+                   wait_as(current_service, current_delivery, EB_EVENT_UNTIL_ENDED, 0) != EB_TIMED_OUT) {
             member_.supervisor.finish();
             join_workers();
         }

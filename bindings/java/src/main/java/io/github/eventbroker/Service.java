@@ -134,6 +134,7 @@ public final class Service implements AutoCloseable {
 
     /**
      * Waits until the service has ended, and its handlers and listeners have finished. It does not stop the service.
+     * If {@link #stop} or {@link #drain} has given up, it waits for them at most a second, and does not time out.
      *
      * @throws IllegalArgumentException if the member was removed, or its group or topic deleted
      * @throws CompletionException if a worker could not go on, for example without heap

@@ -359,7 +359,7 @@ class WorkerTest {
         Service service = broker.serve("empty", "g", options, this::see);
         seen.take();
         assertEquals(List.of(), service.stop(Duration.ZERO));
-        service.await();
+        service.close();
         assertEquals(List.of("revoked, interrupted: false"), List.copyOf(seen));
     }
 
