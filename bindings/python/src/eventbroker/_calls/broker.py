@@ -23,6 +23,7 @@ from eventbroker._values.argument import (
 )
 from eventbroker._values.payload import Generic, Payload
 
+from . import broker_log
 from .background_call import BackgroundCall, arun, run
 from .outbox import flush
 from .shield import shield_after
@@ -83,7 +84,7 @@ class Broker(Owner, Generic[Payload]):
         )
         self._binary = binary
         self._max_payload = options.max_payload or EVENT_DEFAULT_PAYLOAD
-        self._own_new(close, new, limit, byref(options))
+        self._own_new(partial(broker_log.close, close), new, limit, byref(options))
         open_brokers[self._handle] = self
 
     @classmethod
@@ -126,7 +127,7 @@ class Broker(Owner, Generic[Payload]):
         entry = Log()
         options.log = addressof(entry)
         try:
-            broker._own_new(close, new, *arguments)
+            broker._own_new(partial(broker_log.close, close), new, *arguments)
         finally:
             if entry.level:
                 log.write(entry.level, entry.text)
@@ -135,6 +136,7 @@ class Broker(Owner, Generic[Payload]):
         broker._max_bytes = limits.max_bytes or options.max_bytes
         broker._timeout = options.timeout / 1000
         open_brokers[broker._handle] = broker
+        broker_log.start(broker._handle)
         return broker
 
     @classmethod

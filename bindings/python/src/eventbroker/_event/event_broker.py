@@ -208,7 +208,7 @@ class EventBroker(Broker[Payload]):
             ValueError: an argument is out of range.
         """
         capacity = check_int("capacity_per_partition", capacity_per_partition)
-        create = (_close, abi.event_new, capacity)
+        create = (abi.event_close, abi.event_new, capacity)
         self._create_broker(*create, max_payload, binary, kafka_limits, max_bytes)
 
     @overload
@@ -1737,8 +1737,3 @@ class EventBroker(Broker[Payload]):
         children: WeakValueDictionary[int, Child[Any]]
         children = self.__dict__.setdefault("_open_children", WeakValueDictionary())
         return children
-
-
-def _close(broker: int) -> int:
-    log.report_unhandled(broker)
-    return int(abi.event_close(broker))

@@ -7,7 +7,6 @@ from ctypes import byref
 from functools import cache
 from typing import TYPE_CHECKING
 
-from . import abi
 from .constants import LOG_ERROR, LOG_WARNING, WOULD_WAIT
 from .error import report
 from .ffi import check
@@ -51,10 +50,3 @@ def call(function: Callable[..., int], *given: object, error: BaseException | No
     finally:
         if entry.level:
             write(entry.level, entry.text, error)
-
-
-def report_unhandled(broker: int, warn: Callable[[int, bytes], object] = write) -> None:
-    """Warn if closing the broker loses records that should have been handled."""
-    entry = Log()
-    if broker and abi.report_unhandled(broker, byref(entry)) == 0 and entry.level:  # 0 means all
-        warn(entry.level, entry.text)
