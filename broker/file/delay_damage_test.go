@@ -23,11 +23,12 @@ func reminder(number int) event.ProducerRecord {
 	return event.ProducerRecord{ID: id, Payload: fmt.Sprintf("<%05d>%49s", number, ""), NotBefore: due}
 }
 
-// damageText flips a bit of each copy of the text in the file.
-func damageText(t *testing.T, path, text string) {
+// damageText flips a bit of each copy of the text in the file, except in the spared extent.
+func damageText(t *testing.T, path, text string, spared extent) {
 	t.Helper()
 	file := must(os.OpenFile(path, os.O_WRONLY, 0))
 	content := must(os.ReadFile(path))
+	clear(content[spared.Offset:spared.end()])
 	require.Contains(t, string(content), text)
 	for at := bytes.Index(content, []byte(text)); at >= 0; at = bytes.Index(content, []byte(text)) {
 		content[at] ^= 1
@@ -49,7 +50,7 @@ func TestDamagedDelayedRecords_TheOthersCanBeCancelledReplacedAndListed(t *testi
 	must(b.SendMany(t.Context(), "t", records, event.SendManyOptions{}))
 	require.True(t, must(b.Cancel("t", "id-50")), "so the block begins with a cancelled record")
 	require.NoError(t, b.Close())
-	damageText(t, path, "<00052>")
+	damageText(t, path, "<00052>", extent{})
 	isLost := func(i int) bool { return i/perBlock == 52/perBlock }
 
 	tuned := small(&fakeDisk{})

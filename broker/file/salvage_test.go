@@ -300,7 +300,16 @@ func TestSalvage_AfterAGapKeepsOnlyWhatWasAccepted(t *testing.T) {
 	assert.Equal(t, []string{"first", "second", "third"}, payloadsOf(t, path+".new"))
 }
 
-// MV-06. The search for the start needs the damaged block, so the salvage cannot repeat it.
+// withoutNotes writes frames as level 5 does.
+type withoutNotes struct{ remote.FileMachine }
+
+func (m withoutNotes) Try(e remote.Entry) remote.Outcome {
+	out := m.FileMachine.Try(e)
+	out.Notes = nil
+	return out
+}
+
+// MV-06. The search for the start needs the damaged block, so the salvage cannot repeat it without notes.
 func TestSalvage_KeepsAGroupWhoseStartIsDamaged(t *testing.T) {
 	start := time.UnixMilli(1e9)
 	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
@@ -311,6 +320,7 @@ func TestSalvage_KeepsAGroupWhoseStartIsDamaged(t *testing.T) {
 		}
 		must(b.Publish("t", 0, fmt.Sprintf("%20000s", "retained")))
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+		c.local.machine = withoutNotes{c.local.machine}
 		must(b.CreateGroupAt("t", "report", event.StartAt(start)))
 		must(b.CreateGroupAt("t", "new", event.End))
 		must(b.Pause("t", "report"))

@@ -6,11 +6,12 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // If a call of a file needs a damaged block, the file puts the partition in quarantine, and repeats the call (FI-10). A
-// quarantine is a call of its own, because other processes replay the calls without reading the same blocks.
+// quarantine is a call of its own, because other processes replay the calls without reading blocks.
 
 // A BlockUse says for what a call reads a block.
 type BlockUse struct {
@@ -31,6 +32,15 @@ func (t *topicState) useBlocks(partition int, entry int64) remote.BlockReader {
 		r.blockUse = BlockUse{t.name, r.call.Group, partition, entry}
 	}
 	return r.blocks
+}
+
+// useBlocksForResult is useBlocks for a record that [Call.SkipsPayloads] leaves out.
+func (t *topicState) useBlocksForResult(partition int, entry int64) remote.BlockReader {
+	blocks := t.useBlocks(partition, entry)
+	if t.replicated.call.ReplaySkipsPayloads {
+		return stored.WithoutNotes(blocks)
+	}
+	return blocks
 }
 
 // useDelayedBlocks is useBlocks for the delayed records of the partition.

@@ -47,7 +47,8 @@ type Call struct {
 	DiskFull      bool   // the call must add no dead letter, and must move few records (FI-06)
 	SkipsPayloads bool   // the call treats records on the disk as empty, so that it need not read them
 
-	HasNoDuplicates bool // the call is known to have none, so it need not search the ids on the disk
+	ReplaySkipsPayloads bool // so the records that the call only delivers need no notes
+	HasNoDuplicates     bool // the call is known to have none, so it need not search the ids on the disk
 }
 
 // revocations has the groups in which the current call has revoked deliveries, each with

@@ -99,7 +99,7 @@ func (t *topicState) heldBackAt(e *entry, i int) stored.Numbered {
 // entryRecord returns the record of an entry.
 func (t *topicState) entryRecord(e *entry) stored.Record {
 	if e.Stored != nil && !t.replicated.call.SkipsPayloads {
-		return e.Stored.Read(t.useBlocks(e.partition, e.Number))
+		return e.Stored.Read(t.useBlocksForResult(e.partition, e.Number))
 	}
 	return e.record
 }

@@ -133,7 +133,8 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 		call.Group = c.Group
 	}
 	call.DiskFull = e.NoRoom
-	call.SkipsPayloads = isReplay && m.needsNoPayloads(op, c, e.LeavesOut)
+	call.ReplaySkipsPayloads = m.needsNoPayloads(op, c, isReplay && e.LeavesOut)
+	call.SkipsPayloads = isReplay && call.ReplaySkipsPayloads
 	call.HasNoDuplicates = isReplay && !e.LeavesOut
 	before := m.core.Estimate
 	hadSenders := m.core.HasSenders()
@@ -149,6 +150,9 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 	effect = m.withSideEffects(effect, hasExpired)
 	out.Effect = effect
 	m.closeNotebook(e, isReplay, before.Unsaved, out) // before the estimate gets the call's own records
+	if op == protocol.Poll && out.LeavesOut && value.(protocol.Sized[base.Record]).Need > 0 {
+		out.NeedsCheckpoint = true // only the records, which have no notes, show that the buffer was too small
+	}
 	switch {
 	case effect == remote.Nothing:
 		m.core.DropNumber()

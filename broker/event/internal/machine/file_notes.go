@@ -28,8 +28,9 @@ func (m *fileMachine) closeNotebook(e *remote.Entry, isReplay bool, unsaved int6
 		m.searches += m.notebook.DelayedSearches()
 		if !isReplay {
 			// A payload that moves from a block into memory must be saved again, so the estimate shows it.
-			out.Notes, _ = m.notebook.Encode(m.Unsaved() > unsaved)
-			out.NeedsCheckpoint = m.searches > minSearches+m.loadedSize/bytesPerSearch
+			notes, isComplete := m.notebook.Encode(m.Unsaved() > unsaved)
+			out.Notes = notes
+			out.NeedsCheckpoint = !isComplete || m.searches > minSearches+m.loadedSize/bytesPerSearch
 		}
 	}
 	m.notebook.Close()

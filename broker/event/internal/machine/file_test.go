@@ -3,6 +3,7 @@ package machine_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -24,9 +25,13 @@ type mapBlocks struct {
 	blocks, next    map[int64]string // by offset: of the current state, and of the state that is being saved
 	count           int64
 	complete, small int64
+	reads           int
 }
 
-func (s *mapBlocks) Get(b remote.Block) (string, error) { return s.blocks[b.Offset], nil }
+func (s *mapBlocks) Get(b remote.Block) (string, error) {
+	s.reads++
+	return s.blocks[b.Offset], nil
+}
 
 func (s *mapBlocks) Put(data []byte) (remote.Block, error) {
 	s.count++
@@ -147,8 +152,12 @@ func drawSettlements(r *rand.Rand, g *stored.Group) []base.Settlement {
 
 func oneOf[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
 
+// These may need a checkpoint: a poll whose buffer is too small, and the seeks that ask whether a block is damaged.
+var mayLackNotes = []string{"poll", "seek_to", "repair_seek"}
+
 // Three machines make the calls in turn, replay those of the others, and often begin anew from saved blocks. The
-// fourth keeps everything in memory. The kit's traces are too short for queues over many blocks.
+// fourth keeps everything in memory. The kit's traces are too short for queues over many blocks. No replay
+// may read a block (FI-10).
 func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 	for seed := range uint64(12) {
 		r := rand.New(rand.NewPCG(seed, 0))
@@ -171,18 +180,24 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			e.Call = codec.Latest.Append(nil, &c)
 			got := machines[caller].Try(e)
 			require.Equal(t, whole.Try(e).Result, got.Result, "seed %d, step %d: %+v", seed, step, c)
-			end := e
-			e.LeavesOut = got.LeavesOut
-			e.Notes = got.Notes
-			ends := r.IntN(60) == 0
-			lost := r.IntN(4) > 0
-			for i, m := range append(machines, whole) {
-				if i != caller && m != whole && got.Effect != remote.Nothing {
-					m.Replay(e)
+			others := slices.Delete(slices.Clone(machines), caller, caller+1)
+			replay := func(out remote.Outcome, do func(remote.FileMachine, remote.Entry)) {
+				frame := e
+				frame.LeavesOut = out.LeavesOut
+				frame.Notes = out.Notes
+				blocks.reads = 0
+				for i := 0; i < len(others) && out.Effect != remote.Nothing; i++ {
+					do(others[i], frame)
 				}
-				if ends {
-					m.End(end, lost)
-				}
+				require.True(t, blocks.reads == 0 || out.NeedsCheckpoint, "seed %d, step %d: %+v", seed, step, c)
+			}
+			replay(got, remote.FileMachine.Replay)
+			if ends, lost := r.IntN(60) == 0, r.IntN(4) > 0; ends {
+				whole.End(e, lost)
+				replay(machines[caller].End(e, lost), func(m remote.FileMachine, e remote.Entry) { m.End(e, lost) })
+			}
+			if got.NeedsCheckpoint && got.Effect != remote.Nothing {
+				require.Contains(t, mayLackNotes, c.Op, "seed %d, step %d", seed, step)
 			}
 			require.NoError(t, machine.CheckInvariants(whole), "seed %d, step %d: %+v", seed, step, c)
 			snapshot = machine.CoreOf(whole).SnapshotFile() // only one in a step, because they take most of the time

@@ -100,6 +100,19 @@ func (b *DeadLetterBlock) Items(from remote.BlockReader) iter.Seq2[int, EncodedD
 	}
 }
 
+// find returns the indexes of the dead letters with these sorted delivery numbers, with 64 bits each.
+func (b *DeadLetterBlock) find(from remote.BlockReader, deliveries []int64) string {
+	return recall(from, noteKey{kind: deadLetterNote, a: uint64(b.Offset)}, func(blocks remote.BlockReader) string {
+		var indexes []byte
+		for i, item := range b.Items(blocks) {
+			if _, found := slices.BinarySearch(deliveries, item.Delivery()); found {
+				indexes = appendNumber(indexes, int64(i))
+			}
+		}
+		return string(indexes)
+	})
+}
+
 func mustReadDeadLetters(content string, err error) string {
 	return block.Must(content, remote.WithContent(err, "dead letters"))
 }
@@ -168,13 +181,12 @@ func (d *DeadLetterBlocks) Remove(from remote.BlockReader, deliveries []int64) [
 		if first, _ := slices.BinarySearch(deliveries, b.Low); first == len(deliveries) || deliveries[first] > b.High {
 			continue
 		}
-		for i, item := range b.Items(from) {
-			if _, found := slices.BinarySearch(deliveries, item.Delivery()); found {
-				record := decodeDeadLetter(string(item)).Record
-				removed = append(removed, record)
-				d.Bytes -= base.BudgetSize(&record)
-				b.remove(i)
-			}
+		for indexes := b.find(from, deliveries); indexes != ""; indexes = indexes[numberBytes:] {
+			i := int(decodeNumber(indexes))
+			record := decodeDeadLetter(mustReadDeadLetters(readItem(from, b.Block, b.Count, i, 0))).Record
+			removed = append(removed, record)
+			d.Bytes -= base.BudgetSize(&record)
+			b.remove(i)
 		}
 	}
 	d.Dead = slices.DeleteFunc(d.Dead, func(b DeadLetterBlock) bool { return b.Left == 0 })
@@ -192,7 +204,7 @@ func (d *DeadLetterBlocks) Redeliveries(partition int) int {
 // Redelivery returns the partition's redelivery at this index. The placeholder has the Attempt for index 0.
 func (d *DeadLetterBlocks) Redelivery(from remote.BlockReader, partition, index int) base.ConsumerRecord {
 	q := d.Offered[partition]
-	return decodeDeadLetter(mustReadDeadLetters(q.At(from, q.First+int64(index)))).Record
+	return decodeDeadLetter(mustReadDeadLetters(readQueued(from, q, q.First+int64(index), 0))).Record
 }
 
 // LocateRedelivery returns the location of the partition's first redelivery, or nil if the blocks have none.

@@ -60,16 +60,18 @@ type noteKey struct {
 type noteKind byte
 
 const (
-	itemNote    noteKind = iota // the offset of a block, and an index => that item
-	idNote                      // a hash => the place of that id in the runs
-	newIDsNote                  // nothing; the runs lack each id of the call that has no idNote
-	delayedNote                 // the offset of a run's last block, and a hash => the result of [Run.Find]
+	itemNote       noteKind = iota // the offset of a block, and an index => that item
+	idNote                         // a hash => the place of that id in the runs
+	newIDsNote                     // nothing; the runs lack each id of the call that has no idNote
+	delayedNote                    // the offset of a run's last block, and a hash => the result of [Run.Find]
+	startNote                      // the offset of a log's last block, and a [Start] => the result of [Start.Find]
+	deadLetterNote                 // the offset of a block => the indexes of the dead letters that the call names
 )
 
 // NewNotebook returns a closed notebook, which only forwards.
 func NewNotebook(blocks remote.BlockReader) *Notebook { return &Notebook{blocks: blocks} }
 
-// Get implements [remote.BlockReader]. Like Hold and ReadOnce, it takes no note.
+// Get implements [remote.BlockReader]. Like Hold and ReadOnce, it takes no note, so the change needs a checkpoint.
 func (n *Notebook) Get(b remote.Block) (string, error) {
 	n.hasGap = true
 	return n.blocks.Get(b)
@@ -85,6 +87,12 @@ func (n *Notebook) Hold(b remote.Block) (string, error) {
 func (n *Notebook) ReadOnce(b remote.Block) (string, error) {
 	n.hasGap = true
 	return remote.ReadOnce(n.blocks, b)
+}
+
+// WithoutNotes returns a reader for what a replay does not need.
+func WithoutNotes(from remote.BlockReader) remote.BlockReader {
+	_, blocks := notebookOf(from)
+	return blocks
 }
 
 // Take begins the notes of a change.

@@ -124,7 +124,7 @@ func decodeRecord(item string) Record {
 // ReadRecord returns a record of a partition's log. It fails like [block.Must]; the error names the records
 // of the block.
 func ReadRecord(from remote.BlockReader, log *block.Queue, topic string, partition int, offset int64) Record {
-	item, err := log.At(from, offset)
+	item, err := readQueued(from, log, offset, lengthBytes)
 	if err != nil {
 		err = withOffsets(err, log, log.SpanOf(offset), topic, partition)
 	}
@@ -169,7 +169,7 @@ func decodeNumbered(item string) Numbered {
 
 // ReadNumbered returns an item of a queue of [Numbered] records. It fails like [block.Must].
 func ReadNumbered(from remote.BlockReader, q *block.Queue, number int64) Numbered {
-	item, err := q.At(from, number)
+	item, err := readQueued(from, q, number, numberBytes+lengthBytes)
 	return decodeNumbered(block.Must(item, remote.WithContent(err, "held-back records of a key")))
 }
 

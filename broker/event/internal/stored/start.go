@@ -23,6 +23,22 @@ func (s Start) MaySelect(p *Piece) bool { return p.Latest >= s.Time || p.End > s
 // Find returns the offset of the log's first record that the start selects, and whether there is one. It reads only
 // the blocks that may have such a record, and fails like [ReadRecord].
 func (s Start) Find(from remote.BlockReader, log *block.Queue, topic string, partition int) (int64, bool) {
+	if log.Len() == 0 {
+		return 0, false
+	}
+	if s.From > log.First { // a note's key has no room for it, but only queries set it
+		offset := s.search(from, log, topic, partition)
+		return offset, offset < log.End
+	}
+	key := noteKey{startNote, lastBlockOf(log), uint64(s.Time), uint64(s.UntimedFrom)}
+	offset := recallNumber(from, key, func(blocks remote.BlockReader) int64 {
+		return s.search(blocks, log, topic, partition)
+	})
+	return offset, offset < log.End
+}
+
+// search returns the end of the log if the start selects no record.
+func (s Start) search(from remote.BlockReader, log *block.Queue, topic string, partition int) int64 {
 	for i := range log.Blocks {
 		span := &log.Blocks[i]
 		if span.End() <= s.From || span.Bound != 0 && span.Bound <= s.Time && (span.Timed || span.End() <= s.UntimedFrom) {
@@ -32,9 +48,9 @@ func (s Start) Find(from remote.BlockReader, log *block.Queue, topic string, par
 		block.Must(content, withOffsets(err, log, span, topic, partition))
 		for offset := max(span.First, log.First); offset < span.End(); offset++ {
 			if s.Selects(decodeRecord(block.Item(content, span.Count, int(offset-span.First))), offset) {
-				return offset, true
+				return offset
 			}
 		}
 	}
-	return 0, false
+	return log.End
 }

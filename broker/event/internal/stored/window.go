@@ -73,13 +73,13 @@ func Locate(q *block.Queue, number int64, kind ItemKind) *Location {
 
 // Read returns the record. It fails like [block.Must].
 func (l *Location) Read(from remote.BlockReader) Record {
-	item := block.Item(block.Must(from.Get(l.Block)), l.Count, l.Index)
+	read := func(payload int) string { return block.Must(readItem(from, l.Block, l.Count, l.Index, payload)) }
 	switch l.Kind {
 	case NumberedItem:
-		return decodeNumbered(item).Record
+		return decodeNumbered(read(numberBytes + lengthBytes)).Record
 	case DeadLetterItem:
-		failure := decodeDeadLetter(item)
+		failure := decodeDeadLetter(read(0))
 		return RecordOf(&failure.Record)
 	}
-	return decodeRecord(item)
+	return decodeRecord(read(lengthBytes))
 }
