@@ -92,7 +92,9 @@ type replayStart struct {
 type look struct {
 	event.History
 	Removed       int64 // records that were sent, and are not retained
+	Left          int64 // the lag of all groups; the history leaves out at most so many records as unsettled
 	Before, After []int64
+	Next          []int64 // the ends of the partitions after that instant
 }
 
 func newHistoryLedger(base *ledger) *historyLedger {
@@ -243,8 +245,10 @@ func (l *historyLedger) found(now look) {
 	for _, oldest := range now.Oldest {
 		dropped += oldest
 	}
-	least, most := l.bytes(now.Oldest, now.Before), l.bytes(now.Oldest, now.After)
-	if dropped+now.Records != now.Removed || now.Bytes < least || now.Bytes > most {
+	unsettled := now.Removed - dropped - now.Records // in windows (EX-49)
+	least := l.bytes(now.Oldest, now.Before) - unsettled*l.largest(now.Oldest, now.After)
+	most := l.bytes(now.Oldest, now.After)
+	if unsettled < 0 || unsettled > now.Left || now.Bytes < least || now.Bytes > most {
 		l.complain("the history has a gap, or does not count %d to %d bytes: %+v", least, most, now)
 	}
 	// Only a group that is in the history may keep it above its size.
@@ -271,11 +275,23 @@ func (l *historyLedger) explainDrop(last, now look) {
 	case now.MaxBytes > 0 && l.bytes(last.Oldest, now.After) > now.MaxBytes:
 		l.seen[droppedBySize]++
 	case !l.sameLimits:
+	case mayHaveGivenWay(last, now):
 	case now.Duration > 0:
 		l.seen[droppedByTime]++
 	case now.MaxBytes > 0:
 		l.complain("the history has dropped records within its limit: %+v after %+v", now, last)
 	}
+}
+
+// mayHaveGivenWay reports whether a partition can have exceeded its capacity between two looks. The history then drops
+// records to make room for the replay (EX-50).
+func mayHaveGivenWay(last, now look) bool {
+	for i, earliest := range last.Before {
+		if now.Next[i]-earliest > taskCapacity {
+			return true
+		}
+	}
+	return false
 }
 
 // bytes adds up records that are no longer retained, so a reader has reported them.
@@ -286,6 +302,16 @@ func (l *historyLedger) bytes(from, to []int64) (sum int64) {
 		}
 	}
 	return sum
+}
+
+// largest returns the size of the largest record that bytes would add up.
+func (l *historyLedger) largest(from, to []int64) (size int64) {
+	for i := range from {
+		for offset := from[i]; offset < to[i]; offset++ {
+			size = max(size, l.log[event.Position{Partition: i, Offset: offset}].size())
+		}
+	}
+	return size
 }
 
 // missing names a situation that the test has not reached.

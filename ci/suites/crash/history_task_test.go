@@ -206,7 +206,12 @@ func (t task) look(b *event.Broker) {
 	before := describeOffsets(b, "")
 	status := must(b.Inspect(topic))
 	after := describeOffsets(b, "")
-	t.report("found", look{status.History, status.Sent - int64(status.Retained), before.earliest, after.earliest})
+	var left int64
+	for _, g := range status.Groups {
+		left += int64(g.Lag)
+	}
+	removed := status.Sent - int64(status.Retained)
+	t.report("found", look{status.History, removed, left, before.earliest, after.earliest, after.next})
 	records := must(b.Peek(topic, "", rand.N(partitions), 0, 8))
 	for i, r := range records {
 		if r.Offset != records[0].Offset+int64(i) || r.Offset < status.History.Oldest[r.Partition] {

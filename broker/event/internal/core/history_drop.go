@@ -83,7 +83,7 @@ func (p *partition) expiredPieces(now int64) (n int) {
 func (p *partition) isSettled(piece *stored.Piece) bool {
 	for _, g := range p.topic.groups {
 		w := g.window(p.index)
-		if g.committed[p.index] < piece.End || w.holdsHistory && w.mayHaveBefore(piece.End) {
+		if g.committed[p.index] < piece.End || w.holdsHistory && w.firstOffset() < piece.End {
 			return false
 		}
 	}

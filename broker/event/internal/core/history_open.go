@@ -19,7 +19,7 @@ func (p *partition) closeSettled(now int64) {
 	first := p.firstOpen()
 	settled := p.earliest()
 	for _, g := range p.topic.groups {
-		settled = min(settled, g.committed[p.index], p.topic.firstInWindow(g.window(p.index)))
+		settled = min(settled, g.committed[p.index], g.window(p.index).firstOffset())
 	}
 	if settled <= first { // a seek may have moved a group back
 		return

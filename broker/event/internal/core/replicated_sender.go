@@ -125,6 +125,9 @@ func (r *Replicated) LiftLimits() (dropped int64) {
 	b.capacity = math.MaxInt32
 	for _, t := range b.topics.all() {
 		t.capacity = b.capacity
+		if t.delays != nil {
+			t.delays.blocked = 0 // otherwise the next call would publish records, whose blocks may be damaged
+		}
 	}
 	if b.budget != nil {
 		b.budget.max = math.MaxInt64

@@ -45,7 +45,7 @@ type window struct {
 	replays        int64 // the records below this offset have come from the history
 	holdsHistory   bool  // these records keep the history from expiring; that needs a call of replayLevel
 
-	first      int64 // the last result of firstInWindow
+	first      int64 // the last result of firstOffset
 	firstHolds bool  // that record is still in the window
 }
 
@@ -112,8 +112,9 @@ func (w *window) beginAt(p *partition, offset int64) {
 	}
 }
 
-// firstInWindow returns the lowest offset of the window's records, without redeliveries, or [base.Never].
-func (t *topicState) firstInWindow(w *window) int64 {
+// firstOffset returns the lowest offset of the window's records, without redeliveries, or [base.Never]. It reads no
+// block, so that damage in one window holds up no other group.
+func (w *window) firstOffset() int64 {
 	if w.records == 0 {
 		return base.Never
 	}
@@ -122,25 +123,18 @@ func (t *topicState) firstInWindow(w *window) int64 {
 	}
 	w.first = base.Never
 	for _, e := range w.entries {
-		if !e.Letter {
+		switch b := e.backlog; {
+		case !e.Letter:
 			w.first = min(w.first, e.Offset)
-		} else if e.backlog.len() > 0 {
-			w.first = min(w.first, t.heldBackAt(e, 0).Number)
+		case b.len() == 0:
+		case b.onDisk.Len() > 0:
+			w.first = min(w.first, e.HeldFrom)
+		default:
+			w.first = min(w.first, b.log.At(b.log.Base()).Number)
 		}
 	}
 	w.firstHolds = true
 	return w.first
-}
-
-// mayHaveBefore reports false if the window has no record before the offset, without redeliveries. Unlike
-// firstInWindow, it reads no block, so that time can pass in a damaged file.
-func (w *window) mayHaveBefore(offset int64) bool {
-	return slices.ContainsFunc(w.entries, func(e *entry) bool {
-		if e.Letter {
-			return e.backlog.len() > 0
-		}
-		return e.Offset < offset
-	})
 }
 
 // sorted returns the entries in the order in which they came.
@@ -195,32 +189,36 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 		t.dropRedelivery(g.deliveries, partition)
 		g.deliveries.progress[partition].deadLetters++ // it keeps its place among the dead letters
 		w.redeliveries++
-	} else {
-		if w.records == 0 { // commit may ask for it before the record has an entry
-			w.first = e.Offset
-			w.firstHolds = true
-		}
-		w.records++
-		w.bytes += e.Size
-		t.count(e.Size)
-		t.partitions[partition].commit(g)
-		if head := w.heads[e.Key]; head != nil {
-			t.holdBack(head, stored.Numbered{Number: e.Offset, Record: e.record})
-			return e.Size
-		}
+		return t.addEntry(g.keys, &e)
 	}
+	w.records++
+	w.bytes += e.Size
+	t.count(e.Size)
+	if head := w.heads[e.Key]; head != nil {
+		t.holdBack(head, stored.Numbered{Number: e.Offset, Record: e.record})
+		heldBackSize = e.Size
+	} else {
+		t.addEntry(g.keys, &e)
+	}
+	t.partitions[partition].commit(g) // last, because the history must find the record in the window
+	return heldBackSize
+}
+
+// addEntry adds a copy of the entry to its window. Its result is that of admit.
+func (t *topicState) addEntry(k *keyState, e *entry) (heldBackSize int) {
+	w := &k.windows[e.partition]
 	if e.Stored != nil {
 		e.record = stored.Record{} // otherwise it would keep its whole block in memory
 	}
 	w.last++
 	e.Number = w.last
 	t.replicated.estimateNewEntry()
-	added := g.keys.newEntry()
-	*added = e
+	added := k.newEntry()
+	*added = *e
 	if !w.insert(added) {
 		return e.Size
 	}
-	g.keys.enqueue(added)
+	k.enqueue(added)
 	return 0
 }
 
@@ -259,12 +257,14 @@ func (t *topicState) holdBack(head *entry, held stored.Numbered) {
 func (t *topicState) removeHead(g *group, e *entry) bool {
 	k := g.keys
 	w := &k.windows[e.partition]
+	if e.Letter || e.Offset == w.first {
+		w.firstHolds = false
+	}
 	if e.Letter {
 		w.redeliveries--
 		g.deliveries.progress[e.partition].deadLetters--
 		t.countDeadLetters(-e.Size)
 	} else {
-		w.firstHolds = w.firstHolds && e.Offset != w.first
 		w.records--
 		w.bytes -= e.Size
 		t.count(-e.Size)
@@ -286,6 +286,9 @@ func (t *topicState) removeHead(g *group, e *entry) bool {
 	} else {
 		w.heads[e.Key] = next
 		next.backlog = e.backlog
+		if e.backlog.len() > 0 && e.backlog.onDisk.Len() > 0 && t.replicated.hasLevel(replayLevel) {
+			next.HeldFrom = t.heldBackAt(e, 0).Number
+		}
 		k.enqueue(next)
 	}
 	*e = entry{next: k.unused}

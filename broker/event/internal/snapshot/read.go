@@ -69,6 +69,7 @@ func (r *topicReader) wholeGroup(name string) stored.Group {
 			e.Record = r.entryRecord(e)
 			e.Backlog = slices.Collect(r.heldBack(e))
 			e.State.Stored = nil
+			e.State.HeldFrom = 0
 			e.Shelved = nil
 		}
 	}

@@ -112,6 +112,9 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
 	var unsaved []*stored.Entry
 	index := map[int64]int64{} // offset => index in records
 	for _, e := range entries {
+		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil {
+			e.State.HeldFrom = e.Backlog[0].Number
+		}
 		if len(e.Backlog) > 0 || e.Shelved != nil {
 			e.Shelved = new(extend(cmp.Or(e.Shelved, &block.Queue{}), w, e.Backlog))
 		}

@@ -45,6 +45,9 @@ type EntryState struct {
 	Since    int64 // when that delivery began, or 0
 	Claim    DeliveryClaim
 	Stored   *Location // where a file has the record, or nil
+
+	// HeldFrom is for a redelivery whose held-back records begin in a block. None of them has a lower offset.
+	HeldFrom int64 `level:"6"`
 }
 
 // A Location is the place of a record in a block. The block stays as long as an entry refers to it.
