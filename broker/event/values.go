@@ -237,6 +237,8 @@ type GroupDetails = base.GroupDetails
 //	IDs        int64         // number of IDs whose window is not over
 //	IDWindow   time.Duration // see [Broker.SetIDWindow]
 //	History    History
+//
+//	HistoryCutAt time.Time // when a full disk or broker has cut the history short, or zero
 type TopicStatus = base.TopicStatus
 
 // A Retention has the limits of a history; see [Broker.Retain]. A limit of 0 is none, but the zero Retention keeps

@@ -16,7 +16,8 @@ namespace eventbroker {
 class Start {
   public:
     /// Stands for the first record whose time is at least this time, in the history or retained. If there is no such
-    /// record, it stands for the end. The time is from 1970 through 9999. A record from publish() has the time 0.
+    /// record, it stands for the end. The time is from 1970 through 9999. A delayed record counts from when it was
+    /// due. A record from publish() has no time, so it counts from when it was settled, or else from now.
     Start(Time time) noexcept : value_(time.since_1970().count()) {}
 
     template <typename Duration>

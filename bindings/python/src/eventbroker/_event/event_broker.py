@@ -1196,7 +1196,8 @@ class EventBroker(Broker[Payload]):
             group: the consumer group.
             start: "oldest" for the oldest record, also in the history, or "end" for the next record
                 that will be published. A time, in seconds since 1970, stands for the first record
-                of each partition that has at least this time, or else for the end.
+                of each partition that has at least this time, or else for the end. A delayed record
+                counts from when it was due.
 
         Returns:
             The group's lag: how many records it now has to handle.

@@ -615,7 +615,7 @@ public final class EventBroker implements AutoCloseable {
      * Does a {@link #seek} in all partitions at one instant, and returns how many records the group now has to handle.
      *
      * @param start {@link #OLDEST}, {@link #END} or a time. A time stands for the first record of each partition that
-     *     has at least this time, or else for the end.
+     *     has at least this time, or else for the end. A delayed record counts from when it was due.
      * @throws IllegalArgumentException also if the group does not exist. By key, also if the start would skip unsettled
      *     records by accident, because they are older than the oldest record that a seek can reach.
      */
