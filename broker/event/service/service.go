@@ -61,6 +61,7 @@ type Service struct {
 	phase      phase
 	closed     bool
 	gaveUp     bool          // a stop has reached its limit
+	entangled  bool          // a stop from another service has returned early, because it would have waited for itself
 	held       []*Delivery   // at most one record or batch for each thread; faster than a map
 	calls      int           // calls of workers that may still settle or take a record
 	scans      int           // counts the checks for revoked records

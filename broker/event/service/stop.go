@@ -61,6 +61,7 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 	}
 	w := s.newStop(caller)
 	if !waits.begin(w) {
+		s.locked(func() { s.entangled = s.entangled || caller.Service != s })
 		return Stopped{}
 	}
 	defer waits.end(w)

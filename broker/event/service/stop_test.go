@@ -168,3 +168,20 @@ func TestWaitEnd_ReturnsWhenAStopHasGivenUp(t *testing.T) {
 		})
 	}
 }
+
+// The destructor of a C++ service makes the last two calls; it joins the service's threads unless the wait times out.
+func TestWaitEnd_DoesNotLetAHandlerJoinLateCodeThatWaitsForIt(t *testing.T) {
+	withList(t, Options{Workers: 1}, func(t *testing.T, s *Service, m *listMember) {
+		m.add(1)
+		require.NotNil(t, s.Next(1, 0, Forever, Forever).Delivery)
+		require.True(t, s.StopAndWait(expired(), true, Caller{}).GaveUp)
+		other := New(nil, Group{}, Options{Workers: 1})
+		late := &wait{caller: Caller{Service: s, Delivery: 1}, target: other, forEnd: true}
+		require.True(t, waits.begin(late))
+		defer waits.end(late)
+
+		s.StopAndWait(t.Context(), false, Caller{Service: other, Delivery: 1})
+		require.ErrorIs(t, s.WaitEnd(expired(), Caller{}), broker.ErrTimedOut)
+		assert.NoError(t, s.WaitEnd(t.Context(), Caller{}), "a wait with time still returns")
+	})
+}
