@@ -45,7 +45,7 @@ def meet_damage(broker: EventBroker) -> None:
 
 
 def log_threads() -> set[threading.Thread]:
-    return {thread for thread in threading.enumerate() if thread.name == "eventbroker-log"}
+    return {*broker_log._threads.values()}
 
 
 def test_an_entry_needs_no_further_call_and_holds_up_none(
@@ -149,13 +149,29 @@ interpreters.destroy(interpreter)
     assert (done.stdout, done.stderr, done.returncode) == ("ERROR a damaged block\n", "", 0)
 
 
+def test_an_open_file_changes_neither_threads_nor_loggers(
+    path: Path, run_python: RunPython
+) -> None:
+    """Programs join all threads that they find, and dictConfig disables all loggers that exist."""
+    done = run_python(f"""
+import logging.config, threading
+from eventbroker import *
+broker = EventBroker.open({str(path)!r})
+print(threading.active_count(), len(threading.enumerate()))
+logging.config.dictConfig(dict(version=1))
+print(logging.getLogger("eventbroker").disabled)
+""")
+    assert (done.stdout, done.stderr, done.returncode) == ("1 1\nFalse\n", "", 0)
+
+
 @needs_unix("sigwait")
 def test_the_thread_leaves_signals_to_the_program(path: Path, run_python: RunPython) -> None:
     done = run_python(f"""
 import signal, threading
 from eventbroker import *
+from eventbroker._calls import broker_log
 broker = EventBroker.open({str(path)!r})
-[thread] = set(threading.enumerate()) - {{threading.current_thread()}}
+[thread] = broker_log._threads.values()
 signal.pthread_kill(thread.ident, signal.SIGTERM)  # ends the process, unless the thread blocks it
 broker.close()
 print(signal.pthread_sigmask(signal.SIG_BLOCK, ()))

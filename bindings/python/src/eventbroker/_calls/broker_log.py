@@ -6,6 +6,7 @@ import sys
 import threading
 from contextlib import suppress
 from ctypes import byref
+from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING
 
 from eventbroker._native import abi, log
@@ -19,7 +20,7 @@ from .thread import Thread
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_PATIENCE = 5.0  # s: how long close waits for the thread, which may need a lock of the caller
+_PATIENCE = 5.0  # s: how long a call waits for the thread, which may need a lock of the caller
 
 _threads: dict[int, Thread] = {}  # by the handle of their broker, until it is closed
 
@@ -31,12 +32,18 @@ def start(broker: int) -> None:
     """
     if not broker & FILE or sys.is_finalizing() or find_greenlet_package():
         return
-    log.find_logger()
+    # Before the thread starts, as in find_logger. But the logger must not exist yet, because
+    # logging.config would disable it, and so hide the failures of services, too.
+    import logging  # noqa: F401, PLC0415
+
     with suppress(RuntimeError):  # the system or the interpreter refuses the thread
-        thread = Thread(target=_forward, args=(broker, -1), name="eventbroker-log", daemon=True)
+        is_hidden: SimpleQueue[None] = SimpleQueue()
+        thread = Thread(target=_run, args=(broker, is_hidden), name="eventbroker-log", daemon=True)
         _threads[broker] = thread
         system.call_without_signals(thread.start)  # the program may block them later, for sigwait
-        _forward(broker, 0)  # the thread's first call may come after the first entry
+        _forward(broker)  # the thread's first call may come after the first entry
+        with suppress(Empty):
+            is_hidden.get(timeout=_PATIENCE)
 
 
 def close(
@@ -45,17 +52,37 @@ def close(
     """Return function(broker), which closes the broker, after its last entries are logged."""
     thread = _threads.get(broker)
     if thread is None or not thread.is_alive():
-        _forward(broker, 0, warn)  # from this call on, the library keeps the entries
+        _forward(broker, warn)  # from this call on, the library keeps the entries
     status = function(broker)
     if thread and thread.is_alive() and thread.ident != threading.get_ident():
         thread.join(_PATIENCE)
     _threads.pop(broker, None)
-    _forward(broker, 0, warn)
+    _forward(broker, warn)
     return status
 
 
-def _forward(broker: int, timeout: int, warn: Callable[[int, bytes], object] = log.write) -> None:
-    """Log entries until none has come for timeout milliseconds, or none will come."""
+def _run(broker: int, is_hidden: SimpleQueue[None]) -> None:
+    """Log entries until the broker is closed.
+
+    While the thread sleeps, threading does not list it, like the library's own threads. Otherwise a
+    program that joins all threads before it closes the file, or counts them, would wait for ever.
+    """
+    listed = getattr(threading, "_active", {})  # threading has no public way
+    thread = threading.current_thread()
     entry = Log()
-    while abi.next_log(broker, timeout, byref(entry)) == 1:
+    while True:
+        listed.pop(thread.ident, None)
+        try:
+            is_hidden.put(None)
+            if abi.next_log(broker, -1, byref(entry)) != 1:
+                return
+        finally:
+            listed[thread.ident] = thread  # logging and the end of the thread look it up
+        log.write(entry.level, entry.text)
+
+
+def _forward(broker: int, warn: Callable[[int, bytes], object] = log.write) -> None:
+    """Log the entries that wait."""
+    entry = Log()
+    while abi.next_log(broker, 0, byref(entry)) == 1:
         warn(entry.level, entry.text)

@@ -19,12 +19,23 @@ final class BrokerLog {
             return;
         }
         try {
-            Thread thread = Wait.daemon("eventbroker-log").start(() -> Call.run(broker, c -> forward(c, -1)));
+            Thread thread = Wait.daemon("eventbroker-log")
+                    .group(findRootGroup())
+                    .start(() -> Call.run(broker, c -> forward(c, -1)));
             THREADS.put(broker, thread);
             Call.runHere(broker, c -> forward(c, 0)); // the thread's first call may come after the first entry
         } catch (OutOfMemoryError _) {
             // The system has no thread left, but the broker works.
         }
+    }
+
+    /** Returns the group of the JVM's own threads, because programs wait until their own group has no other thread. */
+    private static ThreadGroup findRootGroup() {
+        ThreadGroup group = Thread.currentThread().getThreadGroup();
+        while (group.getParent() != null) {
+            group = group.getParent();
+        }
+        return group;
     }
 
     /** Runs the body, which closes the broker, and logs the last entries. */

@@ -29,7 +29,7 @@ final class Wait {
 
     private Wait() {}
 
-    static Thread.Builder daemon(String name) {
+    static Thread.Builder.OfPlatform daemon(String name) {
         return Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false);
     }
 

@@ -64,6 +64,8 @@ class BrokerLogTest {
             var broker = EventBroker.open(path);
             Set<Thread> started = logThreads();
             started.removeAll(before);
+            ThreadGroup group = started.iterator().next().getThreadGroup();
+            assertFalse(Thread.currentThread().getThreadGroup().parentOf(group), "Thread.activeCount would count it");
             broker.create("t", 1);
             Files.delete(path);
             Thread.currentThread().interrupt();
