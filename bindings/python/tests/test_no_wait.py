@@ -116,7 +116,7 @@ def test_a_send_whose_time_is_over_waits_for_no_more_turns(path: Path) -> None:
         broker.send("t", "a")
         with noting_helpers() as steps, pytest.raises(FullError):
             asyncio.run(main())
-    assert steps.index("-") <= 3
+    assert [*steps, "-"].index("-") <= 3  # until its end, or a helper
 
 
 def test_each_record_has_its_own_task(broker: EventBroker) -> None:

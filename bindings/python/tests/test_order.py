@@ -15,12 +15,20 @@ import pytest
 from handlers import HANG, eventually
 from test_file import BUSY, noting_helpers, running
 
-from eventbroker import EventBroker, FullError, ProducerRecord, StorageError
+from eventbroker import (
+    EventBroker,
+    FullError,
+    ProducerRecord,
+    StorageError,
+    TimedOutError,
+    UnknownOutcomeError,
+)
 from eventbroker._calls.background_call import BackgroundCall
 from eventbroker._calls.outbox import outboxes
 from eventbroker._calls.wait import this_thread
 from eventbroker._event.send import RecordSending
 from eventbroker._event.send_group import SendGroup
+from eventbroker._native.system import monotonic
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable, Iterator
@@ -188,6 +196,22 @@ def check_sends_that_wait(open_broker: Open) -> None:
         assert [i for i in handled if i % 3 == key] == [i for i in published if i % 3 == key]
 
 
+def check_sends_share_a_refusal(open_broker: Open) -> None:
+    """If each needed a call, sends could come faster than a full partition refuses them."""
+    with open_broker(1) as broker:
+        broker.create("t", 2)
+        broker.send("t", "first", partition=0, id="known")
+        full = partial(broker.asend, "t", "x", partition=0)
+        sends = [full(timeout=timeout) for timeout in [0, 1e-6] * 100]
+        others = [full(id="known"), full(delay=DAY), full(partition=1)]
+        with noting_helpers() as calls:
+            *refused, duplicate, delayed, other = begin_all([*sends, *others])
+        assert read_payloads(broker) == ["first"]
+    assert [type(error) for error in refused] == [FullError] * 200
+    assert (duplicate.duplicate, delayed.partition, other) == (True, 0, (1, 0))
+    assert len(calls) < 100
+
+
 def check_aclose(open_broker: Open) -> None:
     broker = open_broker(100)
     broker.create("t", 1)
@@ -221,6 +245,7 @@ IN_EVERY_HOME = [
     check_replace_and_cancel,
     check_a_failure_stays_with_its_send,
     check_sends_that_wait,
+    check_sends_share_a_refusal,
     check_aclose,
     check_two_loops,
     check_max_bytes,
@@ -366,6 +391,31 @@ def test_a_group_shares_an_error_that_no_record_has_caused(
     assert repr(second) == repr(third) == "StorageError('why')"
     assert second is not third
     assert read_payloads(synced) == ["a"]
+
+
+@pytest.mark.parametrize("failure", [TimedOutError, UnknownOutcomeError])
+def test_a_send_does_not_wait_for_the_timeouts_of_all_earlier_calls(
+    synced: EventBroker, monkeypatch: pytest.MonkeyPatch, failure: type[Exception]
+) -> None:
+    """The first call gets no answer. Only the last send has not waited for its timeout by then."""
+
+    def fail(*_: object) -> None:
+        raise failure
+
+    async def main() -> list[Any]:
+        monkeypatch.setattr(RecordSending, "_begin", fail)
+        with gate_before(RecordSending, "_begin") as gate:
+            early = [synced.asend("t", "a"), synced.apublish("t", 0, "b"), synced.asend("t", "c")]
+            tasks: list[asyncio.Future[Any]] = [*map(asyncio.ensure_future, early)]
+            await gate.until_reached()
+            monkeypatch.setattr("eventbroker._calls.outbox.monotonic", lambda: monotonic() + DAY)
+            tasks.append(asyncio.ensure_future(synced.apublish("t", 0, "d")))
+            await asyncio.sleep(0)
+            await this_thread.budget.follow_callers()
+        return await asyncio.gather(*tasks, return_exceptions=True)
+
+    assert [*map(type, asyncio.run(main()))] == [failure, TimedOutError, TimedOutError, int]
+    assert (read_payloads(synced), outboxes) == (["d"], {})
 
 
 def test_cancels_and_sends_of_other_ids_go_together(synced: EventBroker) -> None:

@@ -150,7 +150,7 @@ bindings/python/src/eventbroker/_calls/outbox.py:
      test: tests/test_order.py::test_a_cancelled_send_learns_the_outcome_of_its_group}
   - {what: a cancelled send stays in the outbox, at: 'and «self.places[0].is_gone()»', to: 'False',
      test: tests/test_order.py::test_a_cancelled_send_in_the_outbox_has_no_effect}
-  - {what: the sends of a group share one exception, at: '«copy(error)»', to: error,
+  - {what: the sends of a group share one exception, at: 'append(«copy(error)»', to: error,
      test: tests/test_order.py::test_a_group_shares_an_error_that_no_record_has_caused}
 
 bindings/python/src/eventbroker/_calls/cancellation.py:

@@ -238,6 +238,12 @@ def _encode_options(binary: bool, remaining: dict[str, Any]) -> structs.ConnectO
     return options
 
 
+def find_timeout(broker: int) -> float:
+    """Return the timeout of a connection in seconds, or 0 if another language owns the broker."""
+    owner = open_brokers.get(broker)
+    return 0 if owner is None else owner._timeout
+
+
 def raise_closed() -> NoReturn:
     """Raise the ClosedError of a broker."""
     raise ClosedError("broker is closed")

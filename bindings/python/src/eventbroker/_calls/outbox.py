@@ -12,6 +12,9 @@ An outbox normally has one lane. But each parcel that lacks room needs a call of
 would hold up the other partitions. So the outbox then *splits*, and gives each route a lane. A
 parcel without a route waits until these lanes are empty, and holds up the parcels behind it.
 
+A call that fails also answers for the parcels behind it whose time is over. Otherwise each of them
+would wait for the failures of all before it, and parcels could come faster than they leave.
+
 Only the thread of the event loop uses an outbox, except for _Lane.returned. Between its steps:
 
 - The lanes are either only the lane None, or only lanes of routes.
@@ -30,9 +33,15 @@ from typing import TYPE_CHECKING, TypeAlias
 from weakref import ref
 
 from eventbroker._native.constants import EVENT_MAX_BATCH
-from eventbroker._native.error import DiskFullError, FullError, UnknownOutcomeError
+from eventbroker._native.error import (
+    OUTAGE,
+    DiskFullError,
+    FullError,
+    TimedOutError,
+    UnknownOutcomeError,
+)
 from eventbroker._native.lazy import asyncio, find_running_loop
-from eventbroker._native.system import system
+from eventbroker._native.system import monotonic, system
 
 from .background_call import BackgroundCall, await_briefly
 from .cancellation import create_future, wake
@@ -74,9 +83,10 @@ class Place:
     ) -> None:
         """Put the parcel behind all others. on_cancel is as in create_future."""
         self.parcel = parcel
+        self.began = monotonic()
         self.lane: _Lane | None = None  # while the parcel waits in a lane
         self.is_in_group = False  # while it is on its way together with other parcels
-        self.is_done = False  # whether its call has returned
+        self.is_done = False  # whether it has its outcome
         self._has_left = False
         self._errors: list[BaseException] = []  # at most one
         self._on_cancel = on_cancel
@@ -110,8 +120,9 @@ class Place:
             await await_briefly(self._woken)
 
     def is_gone(self) -> bool:
-        """Return whether the task has left, or is cancelled and will leave at its next step."""
-        return self._has_left or (self._woken is not None and self._woken.cancelled())
+        """Return whether the task has left, or will leave at its next step."""
+        is_cancelled = self._woken is not None and self._woken.cancelled()
+        return self._has_left or self.is_done or is_cancelled
 
     def wake(self) -> None:
         """Resume the task if it sleeps."""
@@ -134,6 +145,7 @@ class _Lane:
         self.route = route
         self.places: deque[Place] = deque()  # of the parcels that are not on their way
         self.calls = 0  # on their way: at most one group, and parcels with only_follows_ids
+        self.called_at = 0.0  # when these calls began
         self.returned: deque[tuple[list[Place], _Outcome]] = deque()  # helpers append their calls
         self.most = EVENT_MAX_BATCH  # parcels in the next group
 
@@ -234,6 +246,7 @@ class Outbox:
         """Start the next calls of a lane that has none on its way."""
         groups = await lane.take(self._helpers)
         lane.calls = len(groups)
+        lane.called_at = monotonic()
         for group in groups:
             self._start(lane, group)
 
@@ -290,11 +303,24 @@ class Outbox:
             _call_in_helper(outcome, partial(self._post, _finish, group))
         else:
             _finish(group, outcome)
+            if isinstance(outcome, OUTAGE):
+                self._share_outage(lane, outcome)
+            elif isinstance(outcome, FullError):
+                _share_refusal(lane, group[0].parcel, outcome)
         if outcome is None and not lacks_room:
             lane.most = min(2 * lane.most, EVENT_MAX_BATCH)
         if lacks_room and not self._is_split:
             self._split(lane)
         self._advance(lane)
+
+    def _share_outage(self, lane: _Lane, error: Exception) -> None:
+        """Fail the parcels that have waited for as long as their own call could have taken."""
+        if isinstance(error, UnknownOutcomeError):  # they have had no effect
+            error = TimedOutError("timed out: an earlier call for the topic has got no answer")
+        now = monotonic()
+        for place in [*lane.places, *self._queue]:
+            if not place.is_gone() and now - place.began >= place.parcel.find_patience():
+                place.finish(copy(error))
 
     def _put_back(self, lane: _Lane, group: list[Place]) -> None:
         lane.places.extendleft(reversed(group))
@@ -339,6 +365,14 @@ class Outbox:
                 lane.places.append(place)
                 place.lane = lane
             self._queue.popleft()
+
+
+def _share_refusal(lane: _Lane, refused: Parcel, error: FullError) -> None:
+    """Fail the parcels that would have got the same refusal in the same call."""
+    if lane.route is not None and refused.needs_room_by(lane.called_at):
+        for place in lane.places:
+            if not place.is_gone() and place.parcel.needs_room_by(lane.called_at):
+                place.finish(copy(error))
 
 
 def _call_in_helper(work: Callable[[], _Outcome], then: Callable[[_Outcome], None]) -> None:

@@ -37,6 +37,14 @@ class Parcel:
         """Return how many bytes a group may have that begins with this parcel."""
         return MAX_GROUP_SIZE
 
+    def find_patience(self) -> float:
+        """Return how many seconds its call may wait for an answer."""
+        raise NotImplementedError
+
+    def needs_room_by(self, time: float) -> bool:  # noqa: ARG002 - for subclasses
+        """Return whether it fails for certain if its route has no room at this time."""
+        return False
+
     def is_waiting(self) -> bool:
         """Return whether its call has left it in the broker's queue for room."""
         return False

@@ -7,6 +7,7 @@ from ctypes import c_int64
 from types import BuiltinMethodType
 from typing import TYPE_CHECKING, Any
 
+from eventbroker._calls.broker import find_timeout
 from eventbroker._calls.outbox import Place, has_outbox
 from eventbroker._calls.parcel import Parcel
 from eventbroker._calls.wait import this_thread
@@ -28,9 +29,13 @@ class _Call(Parcel):
 
     result: Any
 
-    def __init__(self, work: partial[Any]) -> None:
+    def __init__(self, work: partial[Any], broker: EventBroker[Any]) -> None:
         self._work = work
+        self._broker = broker
         self._context = copy_context()
+
+    def find_patience(self) -> float:
+        return find_timeout(self._broker._handle)
 
     def call(self, group: list[Any]) -> None:  # noqa: ARG002 - it goes alone
         self.result = self._context.run(self._work)
@@ -49,8 +54,7 @@ class _Publish(_Call):
     def __init__(
         self, work: partial[Any], broker: EventBroker[Any], topic: bytes, given: dict[str, Any]
     ) -> None:
-        super().__init__(work)
-        self._broker = broker
+        super().__init__(work, broker)
         self._topic = topic
         self._message = (given.get("partition"), payload := given.get("payload"))
         is_usual = bool(given) and type(payload) in (str, bytes) and _is_original(work.func)
@@ -98,7 +102,7 @@ async def publish_many_in_order(broker: EventBroker[Any], work: partial[Any]) ->
     await this_thread.budget.before_call()
     if not broker._may_wait():
         return work()
-    return await _call_in_order(broker, _find_topic(work), _Call(work))
+    return await _call_in_order(broker, _find_topic(work), _Call(work, broker))
 
 
 async def cancel_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
@@ -106,7 +110,7 @@ async def cancel_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
     await this_thread.budget.before_call()
     if not broker._may_wait():
         return work()
-    return await _call_in_order(broker, _find_topic(work), _Cancel(work))
+    return await _call_in_order(broker, _find_topic(work), _Cancel(work, broker))
 
 
 def must_queue(broker: int, topic: object) -> bool:

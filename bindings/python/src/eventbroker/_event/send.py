@@ -71,6 +71,9 @@ class RecordSending(Sending[Position]):
     def find_route(self) -> object:
         return read_route(self._arguments[3], self._arguments[6])
 
+    def needs_room_by(self, time: float) -> bool:
+        return not self._is_delayed and self._deadline < time
+
     def encode_for_group(self) -> bytes:
         partition, data, size, attributes = self._arguments[3:7]
         head = pack_head(partition, size)

@@ -32,11 +32,11 @@ from __future__ import annotations
 from _thread import allocate_lock, start_new_thread
 from ctypes import c_uint64
 from functools import partial
-from math import ceil
+from math import ceil, inf
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
-from eventbroker._calls.broker import open_brokers
+from eventbroker._calls.broker import find_timeout, open_brokers
 from eventbroker._calls.cancellation import Cancellation, acquire
 from eventbroker._calls.outbox import Place, has_outbox
 from eventbroker._calls.parcel import MAX_GROUP_SIZE, Parcel
@@ -104,6 +104,7 @@ class Sending(Parcel, Generic[_T]):
 
     # Only _asend_connected sets these.
     _timeout: float | None
+    _deadline: float  # when the timeout is over
     _helpers: _Helpers
     _may_try_directly: bool  # at its next turn in the outbox
 
@@ -186,6 +187,7 @@ class Sending(Parcel, Generic[_T]):
         if status != WOULD_WAIT and not is_full:
             return self._result(status)
         self._timeout = timeout
+        self._deadline = end
         self._helpers = helpers = _Helpers()
         self._may_try_directly = is_full or not tries
         cancellation = Cancellation()
@@ -222,7 +224,7 @@ class Sending(Parcel, Generic[_T]):
         """Keep apart the sends that wait for a late answer, because their group needs a timeout."""
         if self._timeout == 0 or self._arguments[0] & FILE:
             return _PROMPT
-        limit = self._find_connection_timeout()
+        limit = find_timeout(self._arguments[0])
         if self._timeout is not None and self._timeout <= limit:
             return _PROMPT
         if len(self.find_ids()) < self.count:
@@ -235,10 +237,14 @@ class Sending(Parcel, Generic[_T]):
             return MAX_GROUP_SIZE
         return min(MAX_GROUP_SIZE, owner._max_bytes // _GROUPS_IN_MAX_BYTES)
 
-    def _find_connection_timeout(self) -> float:
-        """Return 0 if another language owns the broker."""
-        owner = open_brokers.get(self._arguments[0])
-        return 0 if owner is None else owner._timeout
+    def find_patience(self) -> float:
+        if self.find_kind() == _PROMPT:
+            return find_timeout(self._arguments[0])
+        return inf if self._timeout is None else self._timeout
+
+    def _find_wait(self) -> float | None:
+        """Return the timeout for its call, which is 0 if the outbox has used up the time."""
+        return 0 if monotonic() > self._deadline else self._timeout
 
     def is_waiting(self) -> bool:
         return bool(self._sender) and not self._is_stopping
@@ -251,18 +257,18 @@ class Sending(Parcel, Generic[_T]):
         if len(group) > 1:
             return SendGroup(broker, topic, group).try_directly()
         status = self._try(broker | NO_WAIT)
-        if status == WOULD_WAIT or self._must_wait(status, self._timeout):
+        if status == WOULD_WAIT or self._must_wait(status, self._find_wait()):
             return False
         self._published = self._result(status)
         return True
 
     def call(self, group: list[Sending[Any]]) -> Callable[[], None] | None:
         if len(group) == 1:
-            self._helpers.step(self._begin, self._timeout)
+            self._helpers.step(self._begin, self._find_wait())
             return None
         together = SendGroup(self._arguments[0], self._arguments[1], group)
         if self.find_kind() != _PROMPT:
-            return together.send_patiently(self._timeout, self._find_connection_timeout())
+            return together.send_patiently(self._timeout, find_timeout(self._arguments[0]))
         together.send()
         return None
 
