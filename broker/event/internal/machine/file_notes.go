@@ -12,6 +12,10 @@ const (
 	bytesPerSearch = 384 // of the saved state
 )
 
+// maxNoteBytes returns the size above which notes are not worth encoding: the journal has no room for them, or a
+// checkpoint is cheaper. A journal's room grows with the saved state.
+func (m *fileMachine) maxNoteBytes() int { return min(max(4*m.loadedSize, 256<<10), 4<<20) }
+
 // openNotebook precedes each change.
 func (m *fileMachine) openNotebook(e *remote.Entry, isReplay bool) {
 	switch {
@@ -28,7 +32,7 @@ func (m *fileMachine) closeNotebook(e *remote.Entry, isReplay bool, unsaved int6
 		m.searches += m.notebook.DelayedSearches()
 		if !isReplay {
 			// A payload that moves from a block into memory must be saved again, so the estimate shows it.
-			notes, isComplete := m.notebook.Encode(m.Unsaved() > unsaved)
+			notes, isComplete := m.notebook.Encode(m.Unsaved() > unsaved, m.maxNoteBytes())
 			out.Notes = notes
 			out.NeedsCheckpoint = !isComplete || m.searches > minSearches+m.loadedSize/bytesPerSearch
 		}

@@ -2,6 +2,7 @@ package stored
 
 import (
 	"encoding/binary"
+	"slices"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
@@ -12,11 +13,8 @@ import (
 // NotesLevel is the level from which a call of a file has notes.
 const NotesLevel codec.Level = 6
 
-// The limits of one call's notes. A call that has read more is cheaper as a checkpoint.
-const (
-	maxNotes     = 8 << 10
-	maxNoteBytes = 4 << 20
-)
+// maxNotes limits the notes of one call. A call that has read more is cheaper as a checkpoint.
+const maxNotes = 8 << 10
 
 // A Notebook is the [remote.BlockReader] of a file's state machine. It notes what a change learns from blocks, and the
 // journal stores these notes with the call. A replay takes the same facts from the notes. So it repeats no search, and
@@ -130,21 +128,22 @@ func (n *Notebook) Close() {
 // IsEmpty reports whether the change has needed no block, or the replay has no notes and has read no block.
 func (n *Notebook) IsEmpty() bool { return len(n.notes) == 0 && !n.hasGap }
 
-// Encode returns the notes since Take, and whether a replay needs no block with them. The next Encode reuses the
-// slice. Without payloads, a replay gets as many zeros, so the change must not have kept any payload in memory.
-func (n *Notebook) Encode(withPayloads bool) (encoded []byte, isComplete bool) {
-	dst := n.buffer[:0]
+// Encode returns the notes since Take, and whether a replay needs no block with them. It returns no notes if their
+// texts have more than maxBytes. The next Encode reuses the slice. Without payloads, a replay gets as many zeros, so
+// the change must not have kept any payload in memory.
+func (n *Notebook) Encode(withPayloads bool, maxBytes int) (encoded []byte, isComplete bool) {
+	size := 0
 	for i := range n.notes {
-		dst = n.notes[i].append(dst, withPayloads)
-		if len(dst) > maxNoteBytes {
-			return nil, false
-		}
+		size += len(n.notes[i].text) - n.notes[i].leftOut(withPayloads)
 	}
-	if n.hasGap { // a newIDsNote would be wrong if an idNote were missing
+	if n.hasGap || size > maxBytes { // no notes at all, because a newIDsNote would be wrong if an idNote were missing
 		return nil, false
 	}
-	n.buffer = dst
-	return dst, true
+	n.buffer = slices.Grow(n.buffer[:0], size+size/8)
+	for i := range n.notes {
+		n.buffer = n.notes[i].append(n.buffer, withPayloads)
+	}
+	return n.buffer, true
 }
 
 // DelayedSearches returns how often the current change or replay has searched a run for a delayed record.
@@ -157,11 +156,16 @@ func (n *Notebook) DelayedSearches() (count int) {
 	return count
 }
 
-func (n *note) append(dst []byte, withPayload bool) []byte {
-	beginning, payload, end := n.text, 0, ""
-	if n.payload > 0 && !withPayload {
-		payload = len(decodeRecord(n.text[n.payload-lengthBytes:]).Payload())
+// leftOut returns how many bytes of the text a frame lacks.
+func (n *note) leftOut(withPayload bool) int {
+	if n.payload == 0 || withPayload {
+		return 0
 	}
+	return len(decodeRecord(n.text[n.payload-lengthBytes:]).Payload())
+}
+
+func (n *note) append(dst []byte, withPayload bool) []byte {
+	beginning, payload, end := n.text, n.leftOut(withPayload), ""
 	if payload > 0 {
 		beginning, end = n.text[:n.payload], n.text[n.payload+payload:]
 	}
