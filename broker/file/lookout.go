@@ -37,6 +37,9 @@ func (l *lookout) look(c *client) error {
 	l.due = remote.Never
 	isTooLarge := false
 	err := c.attempt(func() error {
+		if c.closing.Err() != nil { // Close may have ended the session already
+			return nil
+		}
 		if c.recovering(c.catchUp) != nil || c.isUnchangedBackup() {
 			return nil //nolint:nilerr // the next call reports the fault, unless a checkpoint spares it the replay
 		}

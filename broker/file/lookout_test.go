@@ -68,6 +68,15 @@ func TestLookout_AnOpenFileDropsItsExpiredHistory(t *testing.T) {
 	eventually(t, "the file shrinks", func() bool { return sizeOf(path) < historySize/10 })
 }
 
+// Close ends only a session that has made a change before, so a later change would leave the session in the file.
+func TestLookout_WritesNothingOnceCloseHasBegun(t *testing.T) {
+	_, c := connect(t, leaveHistory(t, shortly), Options{}, manual(&fakeDisk{}))
+	end := c.shared.end.Load()
+	c.beginClose()
+	visit(t, c)
+	assert.Equal(t, end, c.shared.end.Load())
+}
+
 func TestLookout_OnlyOneConnectionWrites(t *testing.T) {
 	path := leaveHistory(t, shortly)
 	tuned := manual(&fakeDisk{})
