@@ -3,6 +3,7 @@ package file
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -64,7 +65,7 @@ func (c *client) withSnapshot(from *store, use func(local *localState, sessions 
 			return err
 		}
 		sessions := len(local.saved.Sessions)
-		local.endSessions(closeFrame)
+		local.endSessions(closeFrame, time.Now())
 		local.dropExpired()
 		return use(local, sessions)
 	})

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A closedFile is open only for reading, and keeps no lock. So it needs no right to write, and leaves nothing behind.
@@ -101,15 +103,39 @@ func readState(s *store, size int64) (*localState, *recovery, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	local, err := localStateAt(s, found.segment, found.at)
-	if err != nil {
-		return nil, nil, err
+	local, err := found.stateWithoutSessions()
+	return local, found, err
+}
+
+// stateWithoutSessions returns the state after the loss of all sessions. A loss needs a block if it makes a dead
+// letter. If that block is damaged, the method begins again with a quarantine, as [client.change] does.
+func (r *recovery) stateWithoutSessions() (*localState, error) {
+	var quarantines [][]byte
+	var damage error
+	for now := time.Now(); ; {
+		local, err := localStateAt(r.store, r.segment, r.at)
+		if err != nil {
+			return nil, err
+		}
+		if e := local.clockEntry(now, 0); e != nil {
+			local.apply(e)
+		}
+		for _, call := range quarantines {
+			e := entry{callFrame, remote.Entry{Time: now, Level: codec.Latest, Call: call}}
+			if local.apply(&e).Effect == remote.Nothing {
+				return nil, damage
+			}
+		}
+		damage = catching(r.store.path, func() error {
+			local.endSessions(lossFrame, now)
+			return nil
+		})
+		call := local.machine.Quarantine()
+		if !errors.Is(damage, broker.ErrDamaged) || call == nil {
+			return local, damage
+		}
+		quarantines = append(quarantines, call)
 	}
-	if e := local.clockEntry(time.Now(), 0); e != nil {
-		local.apply(e)
-	}
-	local.endSessions(lossFrame)
-	return local, found, nil
 }
 
 // errBusy means that a connection has the file open, or has changed it while it was read.

@@ -22,6 +22,8 @@ type salvage struct {
 
 	lastCall time.Time // of the last call that was read; zero if that is unknown
 	inGap    bool      // the last gap has no end yet
+
+	dropsEarly bool // the damaged blocks are removed before the calls of the undone period, because these need one
 }
 
 func (s *salvage) fault(format string, arguments ...any) {
@@ -58,7 +60,7 @@ func (s *salvage) runFor(use func(*Instant) error, info fs.FileInfo) error {
 	if err != nil {
 		return err
 	}
-	local.endSessions(closeFrame)
+	local.endSessions(closeFrame, time.Now())
 	local.machine.DropDamaged(&s.damage)
 	return use(local.instant(info))
 }
@@ -113,7 +115,8 @@ func (s *salvage) ifComplete(c *foundCheckpoint) (*foundCheckpoint, error) {
 const afterPowerLoss = "; that is normal after a loss of power, and opening the file undoes the calls from there on"
 
 // replay applies the calls after the checkpoint. If a call needs a damaged block, it begins again, and treats that
-// call like the first after a gap.
+// call like the first after a gap. If a call after a gap needs one, it begins again, and removes the damaged blocks at
+// the gap. That is the last resort, because the report then also lists records that later calls have cancelled.
 func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 	faults := s.damage.Faults
 	for firstUndone := -1; ; {
@@ -137,11 +140,14 @@ func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 				applied++
 			})
 		})
-		if !errors.Is(err, broker.ErrDamaged) || firstUndone >= 0 {
+		if !errors.Is(err, broker.ErrDamaged) || s.dropsEarly {
 			return local, err
 		}
-		faults = append(faults, "a call since the last checkpoint needs a damaged block")
-		firstUndone = applied
+		s.dropsEarly = firstUndone >= 0 || s.damage.Undone != nil
+		if firstUndone < 0 {
+			faults = append(faults, "a call since the last checkpoint needs a damaged block")
+			firstUndone = applied
+		}
 	}
 }
 
@@ -179,9 +185,15 @@ func (s *salvage) beginGap() {
 }
 
 func (s *salvage) beginUndone(local *localState) {
-	if s.damage.Undone == nil {
-		s.damage.Undone = &remote.Period{From: s.lastCall}
-		s.damage.Dropped = local.machine.BeginAdditions()
+	if s.damage.Undone != nil {
+		return
+	}
+	s.damage.Undone = &remote.Period{From: s.lastCall}
+	s.damage.Dropped = local.machine.BeginAdditions()
+	if s.dropsEarly {
+		local.endSessions(closeFrame, s.lastCall) // not now, because a later call may keep a history from expiring
+		local.machine.DropDamaged(&s.damage)
+		local.machine.BeginAdditions() // because DropDamaged has restored the limits
 	}
 }
 

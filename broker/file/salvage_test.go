@@ -440,3 +440,40 @@ func TestSpare_IsThereAfterClose(t *testing.T) {
 	assert.Less(t, size, event.MaxPartitions*tuned.step/2, "the file does not grow by a step for each block")
 	assert.Empty(t, must(check(path)))
 }
+
+// MV-06. The block of the first three reminders is damaged, and so is a call before the calls that need that block.
+func TestSalvage_AfterAGapGoesOnIfACallNeedsADamagedBlock(t *testing.T) {
+	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
+		remind := func(id, payload string, hours time.Duration) {
+			o := event.SendOptions{ID: id, Replace: true, Delay: hours * time.Hour}
+			must(b.Send(t.Context(), "t", fmt.Sprintf("%-900s", payload), o))
+		}
+		for i, payload := range []string{"first", "needle", "lost", "cancelled", "old", "stays"} {
+			remind(fmt.Sprint(i), payload, time.Duration(1+i))
+		}
+		checkpointNow(t, c)
+		must(b.Publish("t", 0, "needle"))
+		must(b.Publish("t", 0, "after the gap"))
+		require.True(t, must(b.Cancel("t", "1")))
+		require.True(t, must(b.Cancel("t", "3")))
+		remind("0", "new first", 1)
+		remind("4", "new", 5)
+		must(b.Publish("t", 0, "last"))
+		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+	}, "noodle")
+	d, err := salvageTo(path, path+".new")
+	require.NoError(t, err)
+	assert.Equal(t, d, must(check(path)))
+	assert.Len(t, d.Gaps, 1)
+	assert.Zero(t, d.Dropped)
+	require.Len(t, d.Losses, 1)
+	assert.Equal(t, remote.LostDelayed, d.Losses[0].Kind)
+	assert.EqualValues(t, 3, d.Losses[0].Count)
+	assert.Empty(t, must(check(path+".new")))
+	assert.Equal(t, []string{"after the gap", "last"}, payloadsOf(t, path+".new"))
+	var reminders []string
+	for _, r := range must(openQuietly(t, path+".new").Delayed("t", time.Time{}, 0, 10)) {
+		reminders = append(reminders, strings.TrimSpace(r.Record.Payload))
+	}
+	assert.Equal(t, []string{"new first", "new", "stays"}, reminders)
+}
