@@ -35,31 +35,31 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
   - {what: send drops timeout, at: 'replace).send(«timeout»)', to: '0'}
   - {what: send ignores replace without an id, at: 'id is None and «replace is False»', to: 'True'}
-  - {what: async send drops id, after: 'if position :=', at: '«id», replace', to: None, on: python-async}
-  - {what: async send drops replace, after: 'if position :=', at: '«replace»', to: 'False', on: python-async}
+  - {what: async send drops id, after: 'sent := self', at: '«id», replace', to: None, on: python-async}
+  - {what: async send drops replace, after: 'sent := self', at: '«replace»', to: 'False', on: python-async}
   - {what: async send to a file drops id, at: '«id», replace).asend', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
   - {what: async send to a file drops replace, at: '«replace»).asend', to: 'False',
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
   - {what: cancel cuts id, at: 'text, «len(text)») == 1', to: 'min(«», 8)'}
-  - {what: async send drops key, after: 'if position :=', at: '«key»', to: None, on: python-async}
-  - {what: async send drops headers, after: 'if position :=', at: '«headers»', to: None, on: python-async}
-  - {what: async send drops time, after: 'if position :=', at: '«time»', to: None, on: python-async}
-  - {what: async send drops partition, after: 'if position :=', at: '«partition»', to: None, on: python-async}
-  - {what: async send drops delay, after: 'if position :=', at: '«delay»', to: None, on: python-async}
-  - {what: async send drops not_before, after: 'if position :=', at: '«not_before»', to: None, on: python-async}
+  - {what: async send drops key, after: 'sent := self', at: '«key»', to: None, on: python-async}
+  - {what: async send drops headers, after: 'sent := self', at: '«headers»', to: None, on: python-async}
+  - {what: async send drops time, after: 'sent := self', at: '«time»', to: None, on: python-async}
+  - {what: async send drops partition, after: 'sent := self', at: '«partition»', to: None, on: python-async}
+  - {what: async send drops delay, after: 'sent := self', at: '«delay»', to: None, on: python-async}
+  - {what: async send drops not_before, after: 'sent := self', at: '«not_before»', to: None, on: python-async}
   - {what: async send drops timeout, at: 'replace).asend(«timeout»)', to: '0', on: python-async}
-  - {what: async send to a file drops key, after: 'if position :=', at: 'record = (topic, payload, «key»', to: None,
+  - {what: async send to a file drops key, after: 'sent := self', at: 'record = (topic, payload, «key»', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
-  - {what: async send to a file drops headers, after: 'if position :=', at: 'record = (topic, payload, key, «headers»', to: None,
+  - {what: async send to a file drops headers, after: 'sent := self', at: 'record = (topic, payload, key, «headers»', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
-  - {what: async send to a file drops time, after: 'if position :=', at: '«time», partition, delay', to: None,
+  - {what: async send to a file drops time, after: 'sent := self', at: '«time», partition, delay', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
-  - {what: async send to a file drops partition, after: 'if position :=', at: '«partition», delay', to: None,
+  - {what: async send to a file drops partition, after: 'sent := self', at: '«partition», delay', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
-  - {what: async send to a file drops delay, after: 'if position :=', at: 'partition, «delay»', to: None,
+  - {what: async send to a file drops delay, after: 'sent := self', at: 'partition, «delay»', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
-  - {what: async send to a file drops not_before, after: 'if position :=', at: 'partition, delay, «not_before»', to: None,
+  - {what: async send to a file drops not_before, after: 'sent := self', at: 'partition, delay, «not_before»', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
   - {what: send_many drops timeout, at: 'count).send(«timeout»)', to: '0'}
   - {what: async send_many drops timeout, at: 'sending.asend(«timeout»)', to: '0', on: python-async}
