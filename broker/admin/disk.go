@@ -34,7 +34,7 @@ func (f *finder) checkDisk(topics []Topic) {
 	default:
 		return
 	}
-	p.Text += fmt.Sprintf(" The broker uses %s of the disk's %s.", figure.Size(disk.Used), figure.Size(disk.Size))
+	p.Text += fmt.Sprintf(" Its records take %s of the disk's %s.", figure.Size(disk.Used), figure.Size(disk.Size))
 	f.problems = append(f.problems, p)
 }
 

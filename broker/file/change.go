@@ -75,6 +75,9 @@ func (c *client) quarantine(call []byte, cause error) error {
 	return nil
 }
 
+// cutWarningInterval is the least time between two warnings of shedHistory. A full disk may drop records at each call.
+const cutWarningInterval = time.Minute
+
 // shedHistory drops a part of the histories, unless a backup would keep that space in use. It reports whether the
 // state has changed, if only because something has expired.
 func (c *client) shedHistory(now time.Time) (changed bool, err error) {
@@ -87,7 +90,9 @@ func (c *client) shedHistory(now time.Time) (changed bool, err error) {
 		return false, err
 	}
 	var hasDropped bool
-	if e.Level.Decode(result.Value, &hasDropped) == nil && hasDropped {
+	_ = e.Level.Decode(result.Value, &hasDropped)
+	if hasDropped && time.Since(c.warnedOfCut) >= cutWarningInterval {
+		c.warnedOfCut = time.Now()
 		c.options.Logger.Warn("the disk is full, so the oldest records of the history were dropped")
 	}
 	return effect != remote.Nothing, nil

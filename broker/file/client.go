@@ -64,6 +64,8 @@ type client struct {
 	pending  [][]byte // calls that come before all others, although their callers are gone
 	watchers watchers
 	wakeUps  []remote.WakeUp // caused by the changes since the write lock was taken
+
+	warnedOfCut time.Time // when shedHistory has last logged
 }
 
 // A signal wakes a goroutine, now or when it waits the next time.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -35,6 +36,7 @@ func TestFullDisk_TheHistoryGoesFirst(t *testing.T) {
 		_, err := b.Publish("t", 0, fmt.Sprintf("%1000d", offset))
 		return err
 	}
+	began := time.Now()
 	end := int64(0)
 	for ; end < 2*size/1000; end++ {
 		require.NoError(t, publish(end))
@@ -42,7 +44,9 @@ func TestFullDisk_TheHistoryGoesFirst(t *testing.T) {
 	}
 	h := must(b.History("t"))
 	assert.Greater(t, h.Bytes, int64(size/8), "only a part is dropped; how much depends on the gaps in the file")
-	assert.Contains(t, log.String(), "the disk is full, so the oldest records of the history were dropped")
+	warnings := strings.Count(log.String(), "the disk is full, so the oldest records of the history were dropped")
+	assert.Positive(t, warnings)
+	assert.LessOrEqual(t, warnings, 1+int(time.Since(began)/cutWarningInterval))
 
 	needed := h.Oldest[0] + h.Records/2
 	must(b.Seek("t", "g", 0, needed))

@@ -139,9 +139,9 @@ cases:
       - {call: [next_at, t, g, m, [[0, 5, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [3], since: 0}}
 
-  - id: unsettled-records-are-those-of-the-slowest-group
+  - id: unsettled-records-of-all-groups-are-added
     spec: [EX-49, EX-48]
-    why: the windows of two groups are not added
+    why: each group has settled what the other has left, so no record is settled
     needs: [safe_replay]
     new: [9]
     steps:
@@ -155,7 +155,7 @@ cases:
       - {call: [next_at, t, g, m, [[0, 2, ack, 0], [0, 3, ack, 0]], 0, 0], returns: {settled: [1, 1], records: []}}
       - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [0], since: 0}}
       - {call: [next_at, t, h, m, [[0, 4, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0], since: 0}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [0], since: 0}}
       - {call: [next_at, t, h, m, [[0, 5, ack, 0], [0, 6, ack, 0]], 0, 0], returns: {settled: [1, 1], records: []}}
       - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
 

@@ -35,7 +35,7 @@ func TestStatus_AFullDisk(t *testing.T) {
 		assert.Contains(t, r.out, `1 problem:
 
 DISK FULL
-  The disk of the file is full, so senders fail. Workers go on. The broker uses
+  The disk of the file is full, so senders fail. Workers go on. Its records take
   2.5 kB of the disk's 16 MB.
 `)
 	}
