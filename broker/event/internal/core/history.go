@@ -6,12 +6,10 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// replayLevel is the level from which a history waits for the records of windows, makes room for a replay, knows when
-// delayed records were due, and notes that it was cut short.
-const replayLevel codec.Level = 6
+// replayLevel is explained at [stored.ReplayLevel].
+const replayLevel = stored.ReplayLevel
 
 // A history is the state of [stored.History]. This file lets records enter it, and history_drop.go drops them.
 type history struct {

@@ -22,6 +22,7 @@ import (
 // each checkpoint with a machine that never saves.
 type savedFile struct {
 	t            *testing.T
+	level        codec.Level
 	saved, whole remote.FileMachine
 	blocks       *mapBlocks
 	state        []byte // of the last checkpoint
@@ -32,7 +33,11 @@ type savedFile struct {
 }
 
 func newSavedFile(t *testing.T, partitions int, order base.Order) *savedFile {
-	f := &savedFile{t: t, blocks: &mapBlocks{complete: 1 << 20}, now: 1e12}
+	return newSavedFileAt(t, codec.Latest, partitions, order)
+}
+
+func newSavedFileAt(t *testing.T, level codec.Level, partitions int, order base.Order) *savedFile {
+	f := &savedFile{t: t, level: level, blocks: &mapBlocks{complete: 1 << 20}, now: 1e12}
 	f.saved = f.load()
 	f.whole = f.load()
 	f.call(protocol.Call{Op: "create", Count: partitions}, nil)
@@ -42,14 +47,14 @@ func newSavedFile(t *testing.T, partitions int, order base.Order) *savedFile {
 }
 
 func (f *savedFile) load() remote.FileMachine {
-	return block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, f.blocks, codec.Latest, f.state))
+	return block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, f.blocks, f.level, f.state))
 }
 
 // call decodes the result into value, which may be nil.
 func (f *savedFile) call(c protocol.Call, value any) {
 	c.Topic = "t"
-	e := remote.Entry{Session: 1, Time: time.UnixMilli(f.now), Level: codec.Latest, NoRoom: f.diskFull}
-	e.Call = codec.Latest.Append(nil, &c)
+	e := remote.Entry{Session: 1, Time: time.UnixMilli(f.now), Level: f.level, NoRoom: f.diskFull}
+	e.Call = f.level.Append(nil, &c)
 	want := f.whole.Try(e).Result
 	out := f.saved.Try(e)
 	got := out.Result
@@ -59,7 +64,7 @@ func (f *savedFile) call(c protocol.Call, value any) {
 	f.effect = out.Effect
 	f.wakeUps = out.WakeUps
 	if value != nil {
-		require.NoError(f.t, codec.Latest.Decode(got.Value, value))
+		require.NoError(f.t, f.level.Decode(got.Value, value))
 	}
 }
 
@@ -68,7 +73,7 @@ func (f *savedFile) checkpoint() {
 	f.t.Helper()
 	const spanBytes = 100 // for the places of new blocks, which a file reserves itself
 	f.blocks.next = map[int64]string{}
-	state := block.Must(f.saved.Save(codec.Latest, f.blocks))
+	state := block.Must(f.saved.Save(f.level, f.blocks))
 	var all, added int64
 	for offset, data := range f.blocks.next {
 		all += int64(len(data))

@@ -25,7 +25,7 @@ import (
 // scanLog reads the records of a log, and returns their blocks.
 func scanLog(in remote.Input, first int64, count int) block.Queue {
 	start := in.Position()
-	w := &block.Writer{Describe: stored.DescribeRecord, To: blockSink{pieceBytes, func(content []byte) remote.Block {
+	w := &block.Writer{Describe: stored.DescribeRecords(codec.Latest), To: blockSink{pieceBytes, func(content []byte) remote.Block {
 		piece := remote.Block{Offset: start, Size: in.Position() - start, Sum: uint64(crc32.ChecksumIEEE(content))}
 		start += piece.Size
 		return piece

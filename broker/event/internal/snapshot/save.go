@@ -38,11 +38,14 @@ func WriteBlocks(file *stored.File, w *block.Writer, level codec.Level) {
 // writeTopic empties the lists of the topic, and returns its new blocks.
 func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level codec.Level) stored.TopicBlocks {
 	written := old
-	written.Records = writeLogs(t.Partitions, &old, w)
+	written.Records = writeLogs(t.Partitions, &old, w, level)
 	written.Letters = map[string]*stored.DeadLetterBlocks{}
 	groups := slices.Sorted(maps.Keys(t.Groups))
 	for i := range t.Partitions {
-		writeEntries(entriesOf(t, groups, i), written.Log(i), w)
+		writeEntries(entriesOf(t, groups, i), written.Log(i), w, level)
+	}
+	if t.History != nil && level < stored.ReplayLevel { // a copy with other partitions may have opened records
+		t.History.Open = nil
 	}
 	delayed := delayedIDs(t)
 	if t.Delays != nil {
@@ -64,8 +67,8 @@ func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level c
 }
 
 // writeLogs returns the blocks of each partition, or nil if all partitions are empty.
-func writeLogs(partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer) []block.Queue {
-	w.Describe = stored.DescribeRecord
+func writeLogs(partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer, level codec.Level) []block.Queue {
+	w.Describe = stored.DescribeRecords(level)
 	defer func() { w.Describe = nil }()
 	var logs []block.Queue
 	for i, p := range partitions {
@@ -107,12 +110,12 @@ func entriesOf(t stored.Topic, groups []string, partition int) []*stored.Entry {
 
 // writeEntries moves the records of one partition's entries into blocks. log has the new blocks of that
 // partition. Each record is written once, however many groups have it.
-func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
+func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, level codec.Level) {
 	var records []stored.Record
 	var unsaved []*stored.Entry
 	index := map[int64]int64{} // offset => index in records
 	for _, e := range entries {
-		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil {
+		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil && level >= stored.ReplayLevel {
 			e.State.HeldFrom = e.Backlog[0].Number
 		}
 		if len(e.Backlog) > 0 || e.Shelved != nil {

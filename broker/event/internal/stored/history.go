@@ -1,5 +1,11 @@
 package stored
 
+import "github.com/eventbroker/eventbroker/broker/internal/codec"
+
+// ReplayLevel is the level from which a history waits for the records of windows, makes room for a replay, knows when
+// delayed records were due, and notes that it was cut short.
+const ReplayLevel codec.Level = 6
+
 // A History describes the first part of each partition's log: the records that all groups have settled (EX-44). So
 // entering the history, and replaying it, moves no record.
 type History struct {

@@ -7,6 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -33,6 +34,9 @@ const (
 	// MovedItemOverhead is the most bytes that a [Delayed] or [Numbered] record takes in a block beside its text.
 	MovedItemOverhead = RecordItemOverhead + 2*numberBytes
 )
+
+// boundLevel is the level of [block.Span.Bound].
+const boundLevel codec.Level = 5
 
 // RecordOf returns the content of a dead letter.
 func RecordOf(r *base.ConsumerRecord) Record {
@@ -107,13 +111,19 @@ func RecordIn(item []byte) Record {
 	return decodeRecord(unsafe.String(unsafe.SliceData(item), len(item)))
 }
 
-// DescribeRecord is [block.Writer.Describe] for a log.
-func DescribeRecord(s *block.Span, item []byte) {
-	r := RecordIn(item)
-	isFirst := s.Bound == 0
-	s.Timed = (isFirst || s.Timed) && r.Attributes != 0
-	s.Bound = max(s.Bound, r.Arrival()+1)
-	s.Uncounted += r.dueLength()
+// DescribeRecords returns [block.Writer.Describe] for a log. It sets only the fields that the level has, because a
+// backup, a copy or a salvage keeps the level of its file.
+func DescribeRecords(level codec.Level) func(*block.Span, []byte) {
+	if level < boundLevel {
+		return nil
+	}
+	return func(s *block.Span, item []byte) {
+		r := RecordIn(item)
+		isFirst := s.Bound == 0
+		s.Timed = (isFirst || s.Timed) && r.Attributes != 0 && level >= ReplayLevel
+		s.Bound = max(s.Bound, r.Arrival()+1)
+		s.Uncounted += r.dueLength()
+	}
 }
 
 func decodeRecord(item string) Record {
