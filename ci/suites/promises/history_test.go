@@ -190,7 +190,7 @@ func (l *ledger) checkStart(g *group, m move) {
 			l.check(startByTime, slices.Contains(g.owed, r), "%s misses %v of %d", g.name, r, r.available.from)
 		}
 	}
-	for _, r := range without(l.checkNoGap(g), m.delayed...) {
+	for _, r := range without(l.checkNoGap(g, m.owed), m.delayed...) {
 		l.check(futureIsTheEnd, m.start <= m.call.to, "%s begins with %v", g.name, r)
 		l.check(startByTime, r.available.to >= m.start || r.isPublished, "%s begins with the earlier %v", g.name, r)
 	}
@@ -204,18 +204,20 @@ func (l *ledger) checkDefaultStart(g *group) {
 			l.check(defaultStart, slices.Contains(g.owed, r), "%s misses %v", g.name, r)
 		}
 	}
-	for _, r := range l.checkNoGap(g) {
+	for _, r := range l.checkNoGap(g, nil) {
 		isNeeded := len(others) == 0 || isHeld(r, owedTo(others...))
 		l.check(defaultStart, isNeeded, "%s begins with the settled %v", g.name, r)
 	}
 }
 
 // checkNoGap returns the group's first record of each partition. It needs g.owed in the order of the broker's list.
-func (l *ledger) checkNoGap(g *group) (firsts []*record) {
+func (l *ledger) checkNoGap(g *group, owedBefore []*record) (firsts []*record) {
 	firsts = slices.CompactFunc(slices.Clone(g.owed), func(a, b *record) bool { return a.partition == b.partition })
 	for _, first := range firsts {
 		for _, r := range l.entered {
-			if first.precedes(r) {
+			// A seek that keeps the window replays nothing, so a record that was settled and deleted leaves no gap.
+			isDeleted := first.isGone && r.isGone && !slices.Contains(owedBefore, r)
+			if first.precedes(r) && !isDeleted {
 				l.check(replayHasNoGap, slices.Contains(g.owed, r), "%s has %v, but not %v", g.name, first, r)
 			}
 		}
