@@ -81,7 +81,7 @@ func (p *partition) expiredPieces(now int64) (n int) {
 
 // isSettled reports whether every group has settled the piece's records, also a group that replays them.
 func (p *partition) isSettled(piece *stored.Piece) bool {
-	for _, g := range p.topic.groups {
+	for _, g := range p.topic.groupList {
 		w := g.window(p.index)
 		if g.committed[p.index] < piece.End || w.holdsHistory && w.firstOffset() < piece.End {
 			return false

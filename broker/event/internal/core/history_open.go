@@ -18,7 +18,7 @@ func (p *partition) closeSettled(now int64) {
 	}
 	first := p.firstOpen()
 	settled := p.earliest()
-	for _, g := range p.topic.groups {
+	for _, g := range p.topic.groupList {
 		settled = min(settled, g.committed[p.index], g.window(p.index).firstOffset())
 	}
 	if settled <= first { // a seek may have moved a group back
@@ -45,7 +45,7 @@ func (p *partition) settledEnd() int64 {
 		return earliest
 	}
 	var left int64 // it may count a record twice, because comparing the windows would have to read them
-	for _, g := range p.topic.groups {
+	for _, g := range p.topic.groupList {
 		left += int64(g.window(p.index).records) + max(earliest-g.committed[p.index], 0)
 	}
 	return earliest - min(left, p.open)

@@ -91,6 +91,10 @@ func (t *topicState) verify() error {
 			return fmt.Errorf("group %s: %w", name, err)
 		}
 	}
+	isUnknown := func(g *group) bool { return t.groups[g.name] != g }
+	if len(t.groupList) != len(t.groups) || slices.ContainsFunc(t.groupList, isUnknown) {
+		return errors.New("the list of groups differs from their map")
+	}
 	if m := t.lastFound; m != nil && m.group != nil && t.member(m.group.name, m.name) != m {
 		return fmt.Errorf("member %s of group %s is cached but does not exist", m.name, m.group.name)
 	}

@@ -2,6 +2,7 @@ package core
 
 import (
 	"math/bits"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
@@ -40,7 +41,7 @@ func (p *partition) used(relieved uint64) int {
 		return p.retained()
 	}
 	first := p.end()
-	for _, g := range p.topic.groups {
+	for _, g := range p.topic.groupList {
 		if g.replaying&mask == 0 {
 			first = min(first, g.committed[p.index])
 		}
@@ -74,13 +75,28 @@ func (t *topicState) relieved() uint64 {
 
 // replayed returns the partitions that a group replays, and the bytes of their retained records.
 func (t *topicState) replayed() (partitions uint64, bytes int64) {
-	for _, g := range t.groups {
+	for _, g := range t.groupList {
 		partitions |= g.replaying
 	}
 	for set := partitions; set != 0; set &= set - 1 {
 		bytes += t.partitions[bits.TrailingZeros64(set)].retainedBytes
 	}
 	return partitions, bytes
+}
+
+func (t *topicState) isReplayed() bool {
+	return slices.ContainsFunc(t.groupList, func(g *group) bool { return g.replaying != 0 })
+}
+
+// nextDuringReplay is nextSender without batches. It finds the room only once, because that reads all partitions.
+func (t *topicState) nextDuringReplay() (next *Sender) {
+	r := t.freeRoom()
+	for partition, queue := range t.senders {
+		if r.fitsOne(partition) {
+			next = earlier(next, queue.Front().Value.(*Sender))
+		}
+	}
+	return next
 }
 
 // giveWayToReplay precedes each new record of a topic with a history. If the record exceeds the capacity, the history

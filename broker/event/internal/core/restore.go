@@ -131,7 +131,7 @@ func (t *topicState) restore(saved stored.Topic) {
 		for i := range t.partitions {
 			t.partitions[i].addGroup(g)
 		}
-		t.groups[name] = g
+		t.listGroup(g)
 		records, deadLetters := g.budgetSize()
 		t.count(records)
 		t.countDeadLetters(deadLetters)
