@@ -165,3 +165,13 @@ func TestImport_RefusesAMalformedSnapshotOrKeepsTheInvariants(t *testing.T) {
 	_, err := d.machine.Fit(importSettings)
 	require.ErrorContains(t, err, `topic "t" is limited only by time`)
 }
+
+// Otherwise the record would be malformed when it has entered the log with its due time (MV-04).
+func TestImport_RefusesADelayedRecordThatCannotGetADueTime(t *testing.T) {
+	rich := decodeState(richSnapshot(t))
+	later := &rich.Topics["t"].Delays.Partitions[0].Records[0].Record
+	for _, *later = range []stored.Record{later.WithDue(2000), {Text: "no attributes"}} {
+		_, d, _ := connectDirectly(importSettings.Limit, event.Options(importSettings.Limits))
+		require.ErrorIs(t, d.machine.Import(rich), broker.ErrDamaged)
+	}
+}

@@ -161,7 +161,7 @@ func validDelays(d *stored.Delays, partitions int) bool {
 	for i, q := range d.Partitions {
 		for _, r := range q.Records {
 			filled |= base.Bit(i)
-			if isMalformed(r.Record) || !areCounts(r.Time.Due, r.Time.Number) || r.Time.Number > d.Last {
+			if !r.Record.CanBeDelayed() || !areCounts(r.Time.Due, r.Time.Number) || r.Time.Number > d.Last {
 				return false
 			}
 		}

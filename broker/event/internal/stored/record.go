@@ -59,6 +59,9 @@ func (r Record) IsValid() bool {
 	return r.Attributes >= 0 && int(r.Attributes) <= len(r.Text) && hasValidDue && base.ValidAttributes(r.Frame())
 }
 
+// CanBeDelayed is IsValid for a delayed record. [Record.WithDue] needs attributes, and no due time.
+func (r Record) CanBeDelayed() bool { return r.IsValid() && r.Attributes != 0 && r.dueLength() == 0 }
+
 // Size returns the number of bytes that the option MaxBytes counts for the record (OP-03).
 func (r Record) Size() int { return broker.RecordBytes + len(r.Text) - r.dueLength() }
 
