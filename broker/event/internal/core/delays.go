@@ -174,7 +174,7 @@ func (t *topicState) publishFirst(partition int) int {
 	t.noteArrival(partition, first.Time.Due)
 	record := first.Record
 	if t.replicated.hasLevel(replayLevel) {
-		record = record.WithDue(first.Time.Due)
+		record = record.WithDue(t.broker.onSystemClock(first.Time.Due))
 	}
 	offset := t.partitions[partition].append(record)
 	if !first.id.IsZero() {

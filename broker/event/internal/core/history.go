@@ -52,7 +52,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	t.history.firstEnd = 0
 	t.trimHistory(b.callTime())
 	t.closeHistoryIfUnused()
-	if t.replicated.hasLevel(replayLevel) {
+	if t.isReplayed() {
 		t.publishWaiting() // a larger history has more room for a replay
 	}
 	return true, nil

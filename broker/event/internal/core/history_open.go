@@ -25,7 +25,7 @@ func (p *partition) closeSettled(now int64) {
 		return
 	}
 	for i := p.pieceAt(first); i < len(p.pieces) && p.startOf(i) < settled; i++ {
-		p.pieces[i].Entered = now
+		p.pieces[i].Entered = max(p.pieces[i].Entered, now) // otherwise firstEnd might be too late
 	}
 	p.open -= settled - first
 }

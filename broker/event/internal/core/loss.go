@@ -16,9 +16,12 @@ import (
 const reasonLost = "the process was lost"
 
 // SetPresence is a whole call, which says that the presence of the session has changed. The senders of an absent
-// client stay in their queues, because it may come back, but its batches reserve no room.
+// client stay in their queues, because it may come back, but its batches reserve no room. c has the level of the log or
+// the file, because a dead letter may publish due records, and lets records enter a history.
 func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
-	c.Level = handOverLevel // only members of that level can be lost
+	if c.Level < replayLevel { // earlier releases ignore the level, so their logs and files must keep this one
+		c.Level = handOverLevel // only members of that level can be lost
+	}
 	r.Begin(c)
 	r.Expire()                         // because a dead letter may make room
 	topics := r.Broker.topics.sorted() // a dead letter may make room, so the order of topics and groups shows

@@ -25,12 +25,13 @@ type replica struct {
 	*Replicated
 	t        *testing.T
 	now      int64
+	level    codec.Level
 	diskFull bool
 	sessions map[string]remote.Session // by the name of a member
 }
 
 func newEmptyReplica(t *testing.T, capacity int, options broker.Options) *replica {
-	r := &replica{t: t, now: 1000, sessions: map[string]remote.Session{}}
+	r := &replica{t: t, now: 1000, level: codec.Latest, sessions: map[string]remote.Session{}}
 	r.Replicated = block.Must(NewReplicated(capacity, options, nil))
 	return r
 }
@@ -42,7 +43,7 @@ func newReplica(t *testing.T, capacity, partitions int) *replica {
 }
 
 func (r *replica) call(session remote.Session, change func()) {
-	r.Begin(Call{Session: session, Time: time.UnixMilli(r.now), Level: codec.Latest, Topic: "t", DiskFull: r.diskFull})
+	r.Begin(Call{Session: session, Time: time.UnixMilli(r.now), Level: r.level, Topic: "t", DiskFull: r.diskFull})
 	change()
 	r.End()
 	require.NoError(r.t, r.Broker.CheckInvariants())

@@ -136,6 +136,11 @@ func (t *topicState) restore(saved stored.Topic) {
 		t.count(records)
 		t.countDeadLetters(deadLetters)
 	}
+	for i := range t.partitions { // after a salvage, no record may be left whose settlement would close the others
+		if p := &t.partitions[i]; p.open > 0 && p.settledEnd() == p.earliest() {
+			p.open = 0
+		}
+	}
 }
 
 func (t *topicState) restoreIDs(saved *stored.IDs) {

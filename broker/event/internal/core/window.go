@@ -257,7 +257,7 @@ func (t *topicState) holdBack(head *entry, held stored.Numbered) {
 func (t *topicState) removeHead(g *group, e *entry) bool {
 	k := g.keys
 	w := &k.windows[e.partition]
-	if e.Letter || e.Offset == w.first {
+	if e.Letter || e.next != nil || e.Offset == w.first { // a redelivery at the head may know only a bound
 		w.firstHolds = false
 	}
 	if e.Letter {
