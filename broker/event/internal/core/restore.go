@@ -124,6 +124,7 @@ func (t *topicState) restore(saved stored.Topic) {
 			}
 		}
 		t.partitions[i].countRetained()
+		t.wasReplayed = t.wasReplayed || t.partitions[i].retained() > t.capacity // the group may be gone
 	}
 	for name, group := range saved.Groups {
 		g := t.restoreGroup(name, group)
