@@ -238,7 +238,7 @@ func (s *state) setPresence(client uint64, p remote.Presence) {
 		delete(s.Sessions, client)
 	}
 	if m := s.machines[c.System]; m != nil {
-		m.SetPresence(c.ID, p, s.Time)
+		m.SetPresence(c.ID, p, s.Time, s.level)
 	}
 }
 

@@ -61,7 +61,7 @@ func (stateMachine) Watch(codec.Level, []byte) func() int64 {
 	return func() int64 { return remote.Never }
 }
 
-func (stateMachine) SetPresence(remote.Session, remote.Presence, time.Time) {}
+func (stateMachine) SetPresence(remote.Session, remote.Presence, time.Time, codec.Level) {}
 
 func (stateMachine) Pause(time.Duration) {}
 

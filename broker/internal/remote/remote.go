@@ -110,8 +110,8 @@ type Machine interface {
 	// Watch returns a function that tells from when a condition holds if no more calls come, in
 	// milliseconds since 1970: 0, the end of a back-off or another deadline, or [Never]. It changes nothing.
 	Watch(level codec.Level, condition []byte) (due func() int64)
-	// SetPresence tells that the presence of a client has changed, at the log's time.
-	SetPresence(Session, Presence, time.Time)
+	// SetPresence tells that the presence of a client has changed, at the log's time and level.
+	SetPresence(Session, Presence, time.Time, codec.Level)
 	// Pause tells that the cluster has not worked for this long, before the next call.
 	Pause(outage time.Duration)
 	// MoveWaits tells that the log's clock was set by this much, before the next call.

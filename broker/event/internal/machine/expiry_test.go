@@ -56,7 +56,7 @@ func TestExpiry_LeavesOlderLevelsAlone(t *testing.T) {
 
 		m = replicaAfter(level, pairWithin(base.Forever), singleWithin(base.Forever))
 		assert.Equal(t, 1, recordsAt(t, m, 1<<40))
-		m.SetPresence(1, remote.Absent, time.UnixMilli(1<<40))
+		m.SetPresence(1, remote.Absent, time.UnixMilli(1<<40), codec.Latest)
 		assert.Equal(t, records, recordsAt(t, m, 1<<40))
 	}
 }
@@ -195,7 +195,7 @@ func TestExpiry_PublishesExactlyWhatItReports(t *testing.T) {
 				x.stop(r.IntN(len(x.waiting)))
 			case n == 4:
 				presence := oneOf(r, remote.Absent, remote.Present)
-				x.both(func(m remote.Machine) { m.SetPresence(session, presence, x.now) })
+				x.both(func(m remote.Machine) { m.SetPresence(session, presence, x.now, codec.Latest) })
 			case n == 5:
 				step := time.Duration(r.IntN(8)) * -time.Millisecond
 				x.now = x.now.Add(step)

@@ -244,7 +244,7 @@ func idBytes(id string) int {
 func (m *fileMachine) End(e remote.Entry, lost bool) remote.Outcome {
 	out := remote.Outcome{Effect: remote.Changed, WakeUps: rareChange, Interrupts: true}
 	unsaved := m.Unsaved()
-	call := core.Call{Session: e.Session, Time: e.Time, DiskFull: e.NoRoom}
+	call := core.Call{Session: e.Session, Time: e.Time, Level: e.Level, DiskFull: e.NoRoom}
 	isReplay := len(e.Notes) > 0 // without notes, a replay is the same as the first time
 	m.openNotebook(&e, isReplay)
 	if lost {

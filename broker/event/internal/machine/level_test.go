@@ -92,3 +92,30 @@ func TestHistory_KnowsTheFirstRecordBehindARedelivery(t *testing.T) {
 		old.checkpoint() // it fails if HeldFrom is set
 	}
 }
+
+// The dead letter of a lost process makes room for a due record, which must get its due time (EX-47).
+func TestLoss_HasTheLevelOfItsEntry(t *testing.T) {
+	replica := block.Must(machine.New(1, broker.Options{}))
+	file := block.Must(machine.NewFile(1, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
+	e := remote.Entry{Session: 1, Time: time.UnixMilli(1000), Level: codec.Latest}
+	call := func(c protocol.Call) {
+		c.Topic = "t"
+		e.Call = codec.Latest.Append(nil, &c)
+		require.Nil(t, replica.Apply(e.Session, e.Time, e.Level, e.Call).Error)
+		require.Nil(t, file.Try(e).Result.Error)
+	}
+	call(protocol.Call{Op: "create", Count: 1})
+	call(protocol.Call{Op: "publish"})
+	call(protocol.Call{Op: "send", Send: &base.SendOptions{NotBefore: time.UnixMilli(3000)}})
+	e.Time = time.UnixMilli(4000)
+	for e.Session = 1; e.Session <= 2; e.Session++ {
+		member := string(rune('a' + e.Session))
+		call(protocol.Call{Op: "join_with", Group: "g", Member: member, Rules: &base.Rules{MaxAttempts: 1}})
+		call(protocol.Call{Op: "next", Group: "g", Member: member, Count: 1})
+		replica.SetPresence(e.Session, remote.Absent, e.Time, e.Level)
+		file.End(e, true)
+	}
+	for _, m := range []any{replica, file} {
+		assert.EqualValues(t, 3000, stateOf(m).Topics["t"].Partitions[0].Records[0].Arrival())
+	}
+}

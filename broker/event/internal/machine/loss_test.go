@@ -249,7 +249,7 @@ func (x *trial) setPresence(session remote.Session, presence remote.Presence) {
 	}
 	before := x.failures()
 	x.step(func(m remote.Machine) remote.Result {
-		m.SetPresence(session, presence, time.UnixMilli(x.now))
+		m.SetPresence(session, presence, time.UnixMilli(x.now), codec.Latest)
 		return remote.Result{}
 	})
 	for delivery, f := range x.failures() {

@@ -108,8 +108,8 @@ func (*stateMachine) ExpiryCall(level codec.Level) []byte {
 	return level.Append(nil, &protocol.Call{Op: protocol.ExpireSends.Name})
 }
 
-func (m *stateMachine) SetPresence(session remote.Session, presence remote.Presence, now time.Time) {
-	m.core.SetPresence(core.Call{Session: session, Time: now}, presence)
+func (m *stateMachine) SetPresence(session remote.Session, presence remote.Presence, now time.Time, level codec.Level) {
+	m.core.SetPresence(core.Call{Session: session, Time: now, Level: level}, presence)
 }
 
 func (m *stateMachine) Pause(outage time.Duration) { m.core.Pause(outage) }
