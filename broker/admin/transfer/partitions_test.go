@@ -603,3 +603,21 @@ func TestCopy_KeepsDueTimesOpenRecordsAndReplays(t *testing.T) {
 		assert.EqualValues(t, 2+2*capacity+1, must(b.SeekTo("t", "report", event.StartAt(due.Add(time.Second)))), name)
 	}
 }
+
+// MV-03, EX-50
+func TestCopy_OfAFormerReplayKeepsItsCapacity(t *testing.T) {
+	source, b := withTopic(t, file.Options{Capacity: 1}, 1, map[string]event.Order{"g": event.ByPartition})
+	must(b.Retain("t", event.Retention{MaxBytes: 1000}))
+	must(b.Publish("t", 0, "settled"))
+	settleNext(b, "g", event.Ack, 0)
+	must(b.SeekTo("t", "g", event.Oldest))
+	for range 3 {
+		must(b.Send(t.Context(), "t", "waits", event.SendOptions{}))
+	}
+	must(b.Retain("t", event.Retention{}))
+	must(b.DeleteGroup("t", "g"))
+
+	restored := copyTo(t, asArchive(t, source), newFile(t), Changes{})
+	again := copyTo(t, asArchive(t, restored), newFile(t), Changes{})
+	assert.Equal(t, 3, must(open(t, again).Inspect("t")).Retained)
+}

@@ -125,8 +125,6 @@ func (a *app) peekPartition(
 	return nil
 }
 
-
-
 // offsetAt returns the offset of the target's first record from this time on, or an offset after all records.
 func (t *target) offsetAt(partition int, from time.Time) (int64, error) {
 	start := min(max(event.StartAt(from), event.Oldest), event.End)

@@ -103,6 +103,7 @@ func staleTopic(name string) *topicState {
 
 func (t *topicState) restore(saved stored.Topic) {
 	t.turn = saved.Turn
+	t.wasReplayed = saved.Overfull
 	t.diskFullUntil = saved.CrampedUntil
 	t.arrivals = cloneArrivals(saved.Arrivals)
 	if saved.IDs != nil {

@@ -57,6 +57,7 @@ func (t *topicState) snapshot() stored.Topic {
 		History:      t.snapshotHistory(),
 	}
 	for i := range t.partitions {
+		copied.Overfull = copied.Overfull || t.wasReplayed && t.partitions[i].retained() > t.capacity
 		log := &t.partitions[i].log
 		records := make([]stored.Record, log.Len())
 		for k := range records {

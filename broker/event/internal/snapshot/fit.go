@@ -89,7 +89,9 @@ func checkCapacity(topics []*topicReader, capacity int) error {
 			}
 		}
 		for i := range t.topic.Partitions {
-			check(t.used(i), i, "records")
+			if !t.topic.Overfull {
+				check(int(t.end(i)-t.earliest(i)), i, "records")
+			}
 			check(t.delayedCount(i), i, "delayed records")
 		}
 		for _, name := range slices.Sorted(maps.Keys(t.topic.Groups)) {
@@ -103,23 +105,6 @@ func checkCapacity(topics []*topicReader, capacity int) error {
 		}
 	}
 	return err
-}
-
-// used returns the number of the partition's records that need its capacity. A replay needs none (EX-50).
-func (r *topicReader) used(partition int) int {
-	first := r.end(partition)
-	isReplayed := len(r.topic.Groups) == 0 && r.topic.History.HasLimit() // its last group may have replayed it
-	for _, g := range r.topic.Groups {
-		if g.Replaying&base.Bit(partition) != 0 {
-			isReplayed = true
-		} else {
-			first = min(first, g.Places[partition].Committed)
-		}
-	}
-	if !isReplayed || first < r.earliest(partition) {
-		first = r.earliest(partition)
-	}
-	return int(r.end(partition) - first)
 }
 
 // A counter counts and validates the records of one topic.

@@ -153,6 +153,7 @@ func (m *topicMove) run() (stored.Topic, error) {
 	ids := m.source.keptIDs()
 	m.listRecords(ids)
 	t := stored.Topic{Groups: map[string]stored.Group{}, Delays: m.moveDelayed(), IDs: m.source.topic.IDs}
+	t.Overfull = m.source.topic.Overfull
 	if t.IDs != nil {
 		for hash, at := range ids {
 			ids[hash] = m.copies[at]

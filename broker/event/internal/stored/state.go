@@ -32,6 +32,8 @@ type Topic struct {
 	Arrivals [][]Arrival `level:"5"` // by partition, sorted; empty until a delayed record is published
 	IDs      *IDs        `level:"5"` // nil until the topic gets an id or an id window
 	History  *History    `level:"5"` // nil unless it has a limit, or records that a group needs
+
+	Overfull bool `level:"6"` // a replay has made a partition retain more records than the capacity (EX-50)
 }
 
 // A Partition is the part of a partition's log that is not in blocks.
