@@ -134,8 +134,10 @@ func TestHistory_WaitsForARecordInABackOff(t *testing.T) {
 
 // EX-47
 func TestSeekTo_GivesAllThatHasArrivedSince(t *testing.T) {
+	inAnHour := SendOptions{Partition: new(0), Delay: time.Hour}
+	lags := map[time.Duration]int64{-time.Second: 0, time.Hour: 1, 2 * time.Hour: 2, 5 * time.Hour: 4}
 	for name, send := range map[string]func(shop){
-		"delayed":   func(s shop) { must(s.Send(s.t.Context(), "t", "", SendOptions{Partition: new(0), Delay: time.Hour})) },
+		"delayed":   func(s shop) { must(s.Send(s.t.Context(), "t", "", inAnHour)) },
 		"published": func(s shop) { time.AfterFunc(time.Hour, func() { must(s.Publish("t", 0, "")) }) },
 	} {
 		bubble.Test(t, func(t *testing.T) {
@@ -148,7 +150,7 @@ func TestSeekTo_GivesAllThatHasArrivedSince(t *testing.T) {
 				}
 			}
 			must(s.CreateGroupAt("t", "keeps-all", Oldest))
-			for ago, want := range map[time.Duration]int64{-time.Second: 0, time.Hour: 1, 2 * time.Hour: 2, 5 * time.Hour: 4} {
+			for ago, want := range lags {
 				assert.Equal(t, want, must(s.SeekTo("t", "g", StartAt(time.Now().Add(-ago)))), "%s, %v ago", name, ago)
 			}
 		})

@@ -37,7 +37,7 @@ for another attempt. With --json it prints one line for each record.
 	pending := flags.Bool("pending", false, "show the group's records that are in flight or have failed")
 	partition := flags.Int("partition", 0, "show only the partition `P`")
 	offset := flags.Int64("offset", 0, "begin at this `OFFSET`")
-	since := flags.String("since", "", "begin at the first record that was sent, or became due, at this `TIME` or later")
+	since := flags.String("since", "", "begin at the first record that was sent or due at this `TIME` or later")
 	_ = cmd.RegisterFlagCompletionFunc("since", cobra.NoFileCompletions)
 	list := a.newListing(cmd, 5, "show `N` records of each partition, or of each kind with --pending")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

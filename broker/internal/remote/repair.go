@@ -9,8 +9,8 @@ type Repairer interface {
 	PlanSeek(topic, group string, s Seek) (SeekResult, error)
 	// Seek moves the group in all chosen partitions, or in none.
 	Seek(topic, group string, s Seek) (SeekResult, error)
-	// FindStart returns the offset of the partition's first record that the start selects. With a group, only the records
-	// that the group has not settled count. It is for the command peek.
+	// FindStart returns the offset of the partition's first record that the start selects. With a group, only
+	// the records that the group has not settled count. It is for the command peek.
 	FindStart(topic, group string, partition int, start int64) (int64, error)
 	// PlanDelete returns what Delete would destroy, and changes nothing.
 	PlanDelete(topic, group string) (Deletion, error)

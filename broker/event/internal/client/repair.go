@@ -17,7 +17,8 @@ func (n *Connection) Seek(topic, group string, s remote.Seek) (remote.SeekResult
 
 // FindStart implements [remote.Repairer].
 func (n *Connection) FindStart(topic, group string, partition int, start int64) (int64, error) {
-	return Ask[int64](n, protocol.FindStart, protocol.Call{Topic: topic, Group: group, Partition: partition, Offset: start})
+	call := protocol.Call{Topic: topic, Group: group, Partition: partition, Offset: start}
+	return Ask[int64](n, protocol.FindStart, call)
 }
 
 // PlanDelete implements [remote.Repairer].

@@ -18,8 +18,8 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, e
 		return false, err
 	}
 	t.dropExpired()
-	end := t.partitions[partition].end()
-	if err := broker.CheckRange("offset", int(offset), int(t.partitions[partition].oldest()), int(end)); err != nil || g == nil {
+	p := &t.partitions[partition]
+	if err := broker.CheckRange("offset", int(offset), int(p.oldest()), int(p.end())); err != nil || g == nil {
 		return false, err
 	}
 	t.seek(g, base.Position{Partition: partition, Offset: offset})

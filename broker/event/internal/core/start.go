@@ -7,7 +7,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A start is a time, and stands for an offset in each partition (EX-47). 0 is the oldest record, and [base.End] the end.
+// A start is a time, and stands for an offset in each partition (EX-47). 0 is the oldest record, and [base.End] is
+// the end.
 
 // findStart returns the position that the start stands for in each partition.
 func (t *topicState) findStart(start int64) []base.Position {

@@ -246,8 +246,8 @@ func (b *Broker) Progress(topic, group string) (base.Progress, error) {
 	return p, nil
 }
 
-// FindStart returns the offset of the partition's first record that the start selects (EX-47), or its end. With a group,
-// only the records that the group has not settled count.
+// FindStart returns the offset of the partition's first record that the start selects (EX-47), or its end. With a
+// group, only the records that the group has not settled count.
 func (v View) FindStart(group string, partition int, start int64) int64 {
 	p := &v.topic.partitions[partition]
 	g := v.topic.groups[group]

@@ -25,7 +25,8 @@ import (
 // scanLog reads the records of a log, and returns their blocks.
 func scanLog(in remote.Input, first int64, count int) block.Queue {
 	start := in.Position()
-	w := &block.Writer{Describe: stored.DescribeRecords(codec.Latest), To: blockSink{pieceBytes, func(content []byte) remote.Block {
+	describe := stored.DescribeRecords(codec.Latest)
+	w := &block.Writer{Describe: describe, To: blockSink{pieceBytes, func(content []byte) remote.Block {
 		piece := remote.Block{Offset: start, Size: in.Position() - start, Sum: uint64(crc32.ChecksumIEEE(content))}
 		start += piece.Size
 		return piece

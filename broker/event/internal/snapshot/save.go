@@ -67,7 +67,9 @@ func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level c
 }
 
 // writeLogs returns the blocks of each partition, or nil if all partitions are empty.
-func writeLogs(partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer, level codec.Level) []block.Queue {
+func writeLogs(
+	partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer, level codec.Level,
+) []block.Queue {
 	w.Describe = stored.DescribeRecords(level)
 	defer func() { w.Describe = nil }()
 	var logs []block.Queue

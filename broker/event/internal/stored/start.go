@@ -41,7 +41,8 @@ func (s Start) Find(from remote.BlockReader, log *block.Queue, topic string, par
 func (s Start) search(from remote.BlockReader, log *block.Queue, topic string, partition int) int64 {
 	for i := range log.Blocks {
 		span := &log.Blocks[i]
-		if span.End() <= s.From || span.Bound != 0 && span.Bound <= s.Time && (span.Timed || span.End() <= s.UntimedFrom) {
+		isEarlier := span.Bound != 0 && span.Bound <= s.Time && (span.Timed || span.End() <= s.UntimedFrom)
+		if isEarlier || span.End() <= s.From {
 			continue
 		}
 		content, err := remote.ReadOnce(from, span.Block)
