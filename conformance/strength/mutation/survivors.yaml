@@ -73,7 +73,7 @@ broker/event/internal/core:
     topicState.leaveBudget: {survivors: 4, why: "only frees memory; gap: a call that races with the deletion of its topic"}
     group.budgetSize: {survivors: 2, why: "gap: the exact bytes after the deletion of a group that only polls"}
     Replicated.MoveWaits: {survivors: 3, why: any time in the past will do}
-    history.moveWaits: {survivors: 1, why: any time in the past will do}
+    topicState.moveHistory: {survivors: 1, why: any time in the past will do}
     Consumer.MaxRecord: {survivors: 1, why: "gap: the zero Consumer"}
     Consumer.hadRules: {survivors: 1, why: "gap: the text of the error for a member that is gone"}
     collectDeadLetters: {survivors: 1, why: only capacity}
@@ -110,7 +110,7 @@ broker/event/internal/core:
     topicState.publishBlocked: {survivors: 1, why: "gap: the wake-up for the next delayed record"}
     topicState.publishFirst: {survivors: 3, why: only frees memory; a larger estimate is safe; any change of the count will do}
     failAttempt: {survivors: 2, why: "a case would need 2,147,483,646 attempts"}
-    group.leave: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
+    group.leaveByKey: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
     spares.Pop: {survivors: 1, why: only frees memory}
     GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
     keyCursor.Before: {survivors: 1, why: no two records have the same offset}
@@ -131,13 +131,13 @@ broker/event/internal/core:
     Replicated.isolateByKey: {survivors: 1, why: a time that is not in the future holds up nothing}
     member.takeRebalance: {survivors: 1, why: "gap: a member without partitions whose topic or group is deleted"}
     Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
-    topicState.take: {survivors: 5, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
+    topicState.takeByPartition: {survivors: 5, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
     sooner: {survivors: 1, why: "gap: a wait of 1 ms"}
     partition.removeGroup: {survivors: 1, why: the log has no record at its end}
-    topicState.append: {survivors: 1, why: only frees memory}
-    topicState.commit: {survivors: 1, why: only frees memory}
-    topicState.trim: {survivors: 1, why: only frees memory}
-    topicState.trimOnDisk: {survivors: 3, why: "a whole block only saves time; gap: whether records remain on the disk after a seek or the deletion of a group"}
+    partition.append: {survivors: 1, why: only frees memory}
+    partition.commit: {survivors: 1, why: only frees memory}
+    partition.trim: {survivors: 1, why: only frees memory}
+    partition.trimOnDisk: {survivors: 3, why: "a whole block only saves time; gap: whether records remain on the disk after a seek or the deletion of a group"}
     topicState.appendRecords: {survivors: 1, why: only capacity}
     Replicated.Begin: {survivors: 5, why: "any change of the count will do; gap: times out of range, a call without a topic, and a block that an earlier query has read"}
     Replicated.End: {survivors: 2, why: "only saves time; gap: a damaged block that the checkpoint after a call reads"}
@@ -147,7 +147,7 @@ broker/event/internal/core:
     topicState.isAnyQuarantined: {survivors: 2, why: "gap: exactly which blocks a seek passes without reading them"}
     topicState.checkQuarantine: {survivors: 1, why: "gap: a back-off that ends in the same millisecond"}
     topicState.firstRedelivery: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
-    topicState.readFromDisk: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
+    partition.read: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     keyState.moveWaits: {survivors: 3, why: "the order changes only for times before 1970; gap: the turns of a cluster"}
     Replicated.RepairSeek: {survivors: 1, why: a seek without steps changes nothing}
     Replicated.EstimateNames: {survivors: 6, why: "gap: the estimates for names, counters and windows"}
@@ -216,13 +216,13 @@ broker/event/internal/core:
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
     topicState.openHistory: {survivors: 1, why: only the keys of the map count}
     topicState.closeHistoryIfUnused: {survivors: 2, why: no piece has 1 byte; a late timer finds no history}
-    topicState.nextPiece: {survivors: 6, why: "gap: exactly which blocks a seek passes without reading them"}
-    topicState.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
+    partition.nextPiece: {survivors: 6, why: "gap: exactly which blocks a seek passes without reading them"}
+    partition.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
     topicState.enterHistory: {survivors: 2, why: any higher number and any early time will do}
     topicState.trimHistory: {survivors: 1, why: "gap: a piece whose time ends just now"}
     topicState.dropOldPieces: {survivors: 2, why: only saves time}
     topicState.nextToDrop: {survivors: 1, why: either of two pieces of one period will do}
-    topicState.dropPiece: {survivors: 1, why: only frees memory}
+    partition.dropPiece: {survivors: 1, why: only frees memory}
     topicState.scheduleHistoryEnd: {survivors: 3, why: one more timer finds nothing to drop}
     history.stopTimer: {survivors: 1, why: one more timer finds nothing to drop}
     Replicated.expireHistories: {survivors: 1, why: only saves time}
@@ -231,7 +231,7 @@ broker/event/internal/core:
     Replicated.ShedHistory: {survivors: 1, why: no piece has 1 byte}
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
     Broker.RetryNow: {survivors: 2, why: "a needless wake-up changes nothing; gap: a hand-over during the call"}
-    topicState.offsetAt: {survivors: 3, why: only saves time}
+    partition.offsetAt: {survivors: 3, why: only saves time}
     topicState.move: {survivors: 1, why: no record is below the earliest one}
 
 broker/event/internal/inspect:
