@@ -120,7 +120,10 @@ func work(b *event.Broker, seed, phase int) []string {
 func (w *workload) note(results ...any) { w.results = append(w.results, fmt.Sprintf("%+v", results)) }
 
 func (w *workload) describe(group string) {
-	w.note(w.Inspect("t"))
+	status := must(w.Inspect("t"))
+	isCut := !status.HistoryCutAt.IsZero()
+	status.HistoryCutAt = time.Time{} // it comes from the real clock
+	w.note(status, isCut)
 	w.note(w.Pending("t", group, event.MaxPage))
 	failures, _ := w.Failures("t", group)
 	for _, f := range failures {
