@@ -38,7 +38,7 @@ func (l *lookout) look(c *client) error {
 	isTooLarge := false
 	err := c.attempt(func() error {
 		if c.closing.Err() != nil { // Close may have ended the session already
-			return nil
+			return nil //nolint:nilerr // closing is no failure of the lookout
 		}
 		if c.recovering(c.catchUp) != nil || c.isUnchangedBackup() {
 			return nil //nolint:nilerr // the next call reports the fault, unless a checkpoint spares it the replay

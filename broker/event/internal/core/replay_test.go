@@ -28,8 +28,8 @@ func (r *replica) retainBytes(maxBytes int64) {
 	r.call(1, func() { block.Must(r.Broker.Retain("t", base.Retention{MaxBytes: maxBytes})) })
 }
 
-func (r *replica) rewind(group string, start int64) (lag int64) {
-	r.call(1, func() { lag = block.Must(r.Broker.SeekTo("t", group, start)) })
+func (r *replica) rewind(start int64) (lag int64) {
+	r.call(1, func() { lag = block.Must(r.Broker.SeekTo("t", "g", start)) })
 	return lag
 }
 
@@ -41,7 +41,7 @@ func newReplay(t *testing.T, level codec.Level, maxBytes int64) *replica {
 		m := r.join(1, "g", "m", base.Rules{})
 		r.send(0, "past")
 		r.settle(m, r.take(m, 1)[0], base.Ack)
-		r.rewind("g", 0)
+		r.rewind(0)
 		r.send(0, "present")
 	})
 	return r
@@ -103,7 +103,7 @@ func TestStart_KnowsDueTimesOnlyForANewClient(t *testing.T) {
 		r.sendLater(3000)
 		r.now = 4000
 		r.atLevel(level, func() { r.take(m, 1) })
-		assert.Equal(t, lag, r.rewind("g", 2000), "level %d", level)
+		assert.Equal(t, lag, r.rewind(2000), "level %d", level)
 	}
 }
 
@@ -113,7 +113,7 @@ func TestStart_SelectsPublishedRecordsOnlyForANewClient(t *testing.T) {
 		r := newReplica(t, 1, 1)
 		r.join(1, "g", "m", base.Rules{})
 		r.call(1, func() { block.Must(new(block.Must(r.Broker.Topic("t"))).Publish(0, "a")) })
-		r.atLevel(level, func() { assert.Equal(t, lag, r.rewind("g", 500), "level %d", level) })
+		r.atLevel(level, func() { assert.Equal(t, lag, r.rewind(500), "level %d", level) })
 	}
 }
 
@@ -130,7 +130,7 @@ func TestStart_KnowsTheDueTimeOfARecordThatALossHasPublished(t *testing.T) {
 		r.take(m, 1)
 		r.SetPresence(Call{Session: 1, Time: time.UnixMilli(r.now), Level: level}, remote.Absent)
 		require.Nil(t, r.Snapshot().Topics["t"].Delays)
-		assert.Equal(t, lag, r.rewind("g", 2000), "level %d", level)
+		assert.Equal(t, lag, r.rewind(2000), "level %d", level)
 	}
 }
 
