@@ -10,6 +10,9 @@ import (
 // AllPartitions is the set of all partitions.
 const AllPartitions uint64 = math.MaxUint64
 
+// FirstPartitions returns the set of the partitions 0 to n-1.
+func FirstPartitions(n int) uint64 { return AllPartitions >> (MaxPartitions - n) }
+
 // Bit returns the set that contains only this partition.
 func Bit(partition int) uint64 { return 1 << partition }
 

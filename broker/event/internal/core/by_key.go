@@ -34,7 +34,7 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 		m.next = r.Partition + 1
 		return true
 	}
-	set := base.AllPartitions >> (base.MaxPartitions - len(k.windows)) &^ g.quarantined
+	set := base.FirstPartitions(len(k.windows)) &^ g.quarantined
 	if k.hasSuspects() { // a suspect comes alone, so that the next loss of the process shows whether it is the cause
 		othersAt, suspectAt := t.replicated.isolateByKey(m, now)
 		if suspectAt <= now {

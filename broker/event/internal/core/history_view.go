@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // A view changes nothing, and a file or a cluster drops an expired piece only a moment later. So views skip the pieces
@@ -28,7 +29,7 @@ func (v View) History() base.History {
 		first := v.firstShown(p)
 		sum.Oldest = append(sum.Oldest, p.startOf(first))
 		sum.Records += p.settledEnd() - p.startOf(first)
-		sum.Bytes += bytesOf(p.pieces[first:])
+		sum.Bytes += stored.PieceBytes(p.pieces[first:])
 	}
 	return sum
 }

@@ -46,7 +46,7 @@ func (b *Broker) verifyBudget() error {
 	var ids, histories int64
 	for _, t := range b.topics.all() {
 		for _, p := range t.partitions {
-			histories += bytesOf(p.pieces)
+			histories += stored.PieceBytes(p.pieces)
 		}
 		ids += t.ids.count()
 		for i := range t.partitions {

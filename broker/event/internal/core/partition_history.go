@@ -41,7 +41,7 @@ func (p *partition) retainedBytesOf(span *block.Span) int64 {
 	for i := 0; i < len(q.Blocks) && q.Blocks[i].First <= span.First; i++ {
 		bytes += int64(stored.BytesOf(&q.Blocks[i]))
 	}
-	return bytes - bytesOf(p.pieces)
+	return bytes - stored.PieceBytes(p.pieces)
 }
 
 // resetFreed precedes a new history. Without a budget, [block.Queue.Freed] is out of date. nextPiece counts it anew,
@@ -73,14 +73,7 @@ func (p *partition) countRetained() {
 		}
 		bytes -= q.Freed
 	}
-	p.retainedBytes = int64(bytes) - bytesOf(p.pieces)
-}
-
-func bytesOf(pieces []stored.Piece) (bytes int64) {
-	for i := range pieces {
-		bytes += pieces[i].Bytes
-	}
-	return bytes
+	p.retainedBytes = int64(bytes) - stored.PieceBytes(p.pieces)
 }
 
 // pieceAt returns the index of the piece that has the offset. It returns the number of pieces for a later offset.

@@ -67,10 +67,15 @@ func NewReplicated(capacity int, options broker.Options, blocks remote.BlockRead
 	return r, nil
 }
 
+// clampTime returns the nearest time that a call can have, in whole milliseconds.
+func clampTime(t time.Time) time.Time {
+	return time.UnixMilli(min(max(t.UnixMilli(), 0), 1000*base.MaxSeconds))
+}
+
 // Begin begins a call, and gives it the next number. If the disk is full, it also keeps the records of the call's
 // topic from moving for a while, which counts as progress.
 func (r *Replicated) Begin(c Call) {
-	c.Time = time.UnixMilli(min(max(c.Time.UnixMilli(), 0), 1000*base.MaxSeconds))
+	c.Time = clampTime(c.Time)
 	r.call = c
 	r.lastNumber = r.number
 	r.number++

@@ -200,7 +200,7 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 	g.inFlight = saved.InFlight
 	g.quarantined = saved.Quarantined
 	g.pausedSince = saved.PausedSince
-	g.replaying = saved.Replaying & (base.AllPartitions >> (base.MaxPartitions - len(t.partitions)))
+	g.replaying = saved.Replaying & base.FirstPartitions(len(t.partitions))
 	t.wasReplayed = t.wasReplayed || g.replaying != 0
 	g.deliveries = restoreDeliveries(&saved)
 	for member, partitions := range saved.Kept {

@@ -62,7 +62,7 @@ func (m *topicMove) moveGroup(name string) (stored.Group, error) {
 	g.new = stored.Group{Places: make([]stored.Progress, len(m.lists)), Causes: g.old.Causes, Tally: g.old.Tally}
 	g.new.PausedSince = g.old.PausedSince
 	if g.old.Replaying != 0 { // the core ends the replay of a partition that the group has finished
-		g.new.Replaying = base.AllPartitions >> (base.MaxPartitions - len(m.lists))
+		g.new.Replaying = base.FirstPartitions(len(m.lists))
 	}
 	for i, list := range m.lists {
 		end := len(list)

@@ -27,9 +27,15 @@ func (h *History) HasLimit() bool { return h != nil && (h.Duration != 0 || h.Max
 // Size returns the bytes of all pieces.
 func (h *History) Size() (bytes int64) {
 	for _, pieces := range h.Partitions {
-		for i := range pieces {
-			bytes += pieces[i].Bytes
-		}
+		bytes += PieceBytes(pieces)
+	}
+	return bytes
+}
+
+// PieceBytes returns the sum of the pieces' Bytes.
+func PieceBytes(pieces []Piece) (bytes int64) {
+	for i := range pieces {
+		bytes += pieces[i].Bytes
 	}
 	return bytes
 }
