@@ -38,8 +38,8 @@ func (f *finder) checkDisk(topics []Topic) {
 	f.problems = append(f.problems, p)
 }
 
-// A Cut says that a history has dropped records which its limits would still keep. It is no [Problem], because the
-// records are gone for good, and it lasts until the history reaches one of its own limits again.
+// A Cut says that a history has dropped records which its limits would still keep. It is reported until the history
+// reaches one of its own limits again. It is not a [Problem], because no action can bring the records back.
 type Cut struct {
 	Time time.Time `json:"time"` // when records were last dropped early
 	// Text and Advice are sentences.

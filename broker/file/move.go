@@ -43,7 +43,7 @@ func (c *client) claimed() space {
 }
 
 // moveBlocks moves the blocks from this offset on, and the checkpoint, into earlier free space. If ctx ends, it moves
-// those that it has copied. It takes its locks itself.
+// only the blocks that it has already copied. It takes its locks itself.
 func (c *client) moveBlocks(ctx context.Context, from int64) error {
 	step := c.lockedUntil(ctx)
 	blocks, err := c.blocksToMove(from)

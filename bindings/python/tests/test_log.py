@@ -1,4 +1,4 @@
-"""The log entries of the library that belong to no call: those of an open file, and of closing."""
+"""What a broker logs outside any call: warnings about its file, and about closing."""
 
 from __future__ import annotations
 

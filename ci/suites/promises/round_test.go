@@ -33,7 +33,7 @@ type round struct {
 	connections    []*event.Broker // a file has two
 	deliveries     []delivery      // in flight
 	settlements    int             // so far
-	sight          string          // the last one that was logged
+	sight          string          // what the topic had when the round last logged it
 	names          int             // that were given to records and groups
 	times          []int64         // at which the calls began; the last is that of the current call
 }

@@ -124,7 +124,7 @@ func (t *EventTopic) drop(p int) {
 	t.Entered = slices.Delete(t.Entered, i, i+1)
 }
 
-// enteredFirst chooses the record that entered first of those that may be dropped (EX-45).
+// enteredFirst returns the partition of the oldest history record that may be dropped (EX-45).
 func enteredFirst(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool) {
 	for _, p := range topic.Entered {
 		if may(topic, p) {

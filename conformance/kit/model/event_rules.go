@@ -101,12 +101,12 @@ type EventRules struct {
 	StaysOpen func(topic *EventTopic, partition int, offset int64) bool
 	Unsettled func(topic *EventTopic, partition int) int
 
-	// BeginsReplay reports whether a group that comes to the offset replays the partition. HistoryHasRoom reports
-	// whether replayed partitions may exceed their capacity. CrowdsReplay reports whether the history must drop a
-	// record before the partition takes one (EX-50).
-	BeginsReplay   func(e *Event, topic *EventTopic, partition int, offset int64) bool
+	// BeginsReplay reports whether moving a group to the offset begins a replay of the partition (EX-50).
+	BeginsReplay func(e *Event, topic *EventTopic, partition int, offset int64) bool
+	// HistoryHasRoom reports whether replayed partitions may exceed their capacity.
 	HistoryHasRoom func(*EventTopic) bool
-	CrowdsReplay   func(e *Event, topic *EventTopic, partition int) bool
+	// CrowdsReplay reports whether the history must drop a record before the partition takes a new record.
+	CrowdsReplay func(e *Event, topic *EventTopic, partition int) bool
 }
 
 // CorrectEventRules returns the rules of the contract.

@@ -86,8 +86,8 @@ func (t *topicState) settle(m *member, s *base.Settlement, why cause, now int64)
 	return t.settleByPartition(m, s, why, now)
 }
 
-// move sets the group's committed offset for a seek. It ends the partition's deliveries, except those of dead letters,
-// and removes no record.
+// move sets the group's committed offset for a seek. It ends the partition's deliveries, but a dead letter stays in
+// flight. It removes no record.
 func (t *topicState) move(g *group, p *partition, offset int64) {
 	d := g.ensureDeliveries()
 	if g.keys != nil {

@@ -81,7 +81,7 @@ func (t *topicState) appendRecords(dst []base.Record, g *group, chosen uint64) [
 		r.Topic = t.name
 		r.Partition = i
 		r.Offset = g.committed[i]
-		if log := &t.partitions[i].log; log.Has(r.Offset) { // saves the call of t.record, which is not inlined
+		if log := &t.partitions[i].log; log.Has(r.Offset) { // saves the call of record, which is not inlined
 			r.Payload = log.At(r.Offset).content().Payload()
 		} else {
 			r.Payload = t.partitions[i].record(r.Offset).Payload()

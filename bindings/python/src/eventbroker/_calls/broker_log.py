@@ -1,4 +1,4 @@
-"""Logs the entries of a broker that belong to no call: those of an open file, and of closing."""
+"""Logs what a broker reports outside any call: warnings about its file, and about closing."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@ package io.github.eventbroker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Logs the entries of a broker that belong to no call: those of an open file, and of closing. */
+/** Logs what a broker reports outside any call: warnings about its file, and about closing. */
 final class BrokerLog {
     private static final long PATIENCE = 5000; // milliseconds; the thread may need a lock of the one that waits for it
     private static final Map<Long, Thread> THREADS = new ConcurrentHashMap<>(); // by the handle of their broker

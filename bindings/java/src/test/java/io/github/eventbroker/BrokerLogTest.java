@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log entries of the library that belong to no call: those of an open file, and of closing. */
+/** What a broker logs outside any call: warnings about its file, and about closing. */
 class BrokerLogTest {
     private static final String DAMAGE = "a damaged block holds up a partition: error=";
 
