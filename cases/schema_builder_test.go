@@ -225,6 +225,10 @@ var optionOf = map[string]string{
 	"dispatcher":      "synchronous, lanes or pool. Another word if the call must fail.",
 	"workers":         "The number of workers of a pool or a service. 0 for the default.",
 	"max_attempts":    "The maximum number of attempts. 0 for no limit.",
+	"retry_for":       "For how many milliseconds a failing record is retried.",
+	"at":              "Whether, or with which address, the broker comes from at. An empty address means the surface's home.",
+	"partition_count": "The number of partitions of a new topic. Without it, the number is 1.",
+	"groups":          "The groups that are created if they are missing.",
 	"backoff":         "How many milliseconds a partition rests after the first failed attempt.",
 	"max_backoff":     "The longest back-off, in milliseconds. 0 for the default.",
 	"jitter":          "Whether each back-off is shortened by up to a half.",
@@ -418,7 +422,7 @@ func constructorOf(s surface.System) object {
 		elements = append(elements, describe(argument(p.Type), p.Name))
 	}
 	if len(s.Options) > 0 {
-		elements = append(elements, optionsOf(s.Options))
+		elements = append(elements, optionsOf(s.AllOptions()))
 	}
 	return tuple(len(s.New), elements)
 }

@@ -63,18 +63,23 @@ func (r *reader) names(n *yaml.Node, what string) []string {
 	return list
 }
 
+// affectedBy maps the feature of a rule to the features of the calls whose results can depend on that rule.
+var affectedBy = map[string][]string{
+	surface.SafeReplay:    {surface.Retain, surface.CreateGroupAt, surface.SeekTo, surface.Services},
+	surface.RestingFronts: {surface.Order},
+	surface.RetainByTime:  {surface.Retain},
+}
+
 // deriveNeeds adds the features that the case uses. The file need not name them, so it stays
 // valid when a later version has a new feature for something in it. The file may not name others,
-// because surfaces would miss a case that they can run. Only the file can say that a case about a
-// history, a start or a service needs safe_replay.
+// because surfaces would miss a case that they can run. Only the file can say that a case
+// needs the feature of a rule.
 func (r *reader) deriveNeeds(c *Case, needs *yaml.Node) {
-	mayBeCorrected := r.needed[surface.Retain] || r.needed[surface.CreateGroupAt] || r.needed[surface.SeekTo] ||
-		r.needed[surface.Services]
 	for _, feature := range c.Needs {
 		switch {
 		case !slices.Contains(surface.Features, feature):
 			r.fail(needs.Line, "needs: there is no feature %s, but %s", feature, strings.Join(surface.Features, ", "))
-		case feature == surface.SafeReplay && mayBeCorrected:
+		case slices.ContainsFunc(affectedBy[feature], func(used string) bool { return r.needed[used] }):
 		case !r.needed[feature]:
 			r.fail(needs.Line, "needs: nothing in this case needs %s", feature)
 		}

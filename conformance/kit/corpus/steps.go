@@ -32,9 +32,9 @@ func (r *reader) constructor(c *Case, n *yaml.Node, fields map[string]*yaml.Node
 		r.fail(list.Line, "new: list of arguments expected, not %s", describe(list))
 		return
 	}
-	args, options := splitOptions(list.Content, system.New, system.Options)
+	args, options := splitOptions(list.Content, system.New, system.AllOptions())
 	if options != nil {
-		c.Options = r.options(options, "options", system.Options)
+		c.Options = r.options(options, "options", system.AllOptions())
 		r.binary = c.Options[surface.Binary] == true
 	}
 	c.New = r.arguments(list.Line, "new", args, system.New)

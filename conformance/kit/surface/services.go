@@ -13,16 +13,22 @@ const (
 	Prefetch     = "prefetch"      // serve has the option prefetch
 	File         = "file"          // the event broker is in a file, and the steps reopen and backup exist
 	SyncSends    = "sync_sends"    // reopen has the option sync_sends
+	At           = "at"            // the event broker's constructor and reopen have the option at
+	CreateWith   = "create_with"   // the operation create_with exists
+	RetryFor     = "retry_for"     // serve and consume have the option retry_for
+	Run          = "run"           // the operation run exists
 )
 
 // FirstFile is the name of the file in which a case begins.
 const FirstFile = "first"
 
 // UnmodelledFeatures lists these features.
-var UnmodelledFeatures = []string{Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends}
+var UnmodelledFeatures = []string{
+	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, At, CreateWith, RetryFor, Run,
+}
 
-// unmodelledOptions is [optionFeatures] for the options of unmodelled operations.
-var unmodelledOptions = []string{Batches, Prefetch, SyncSends}
+// unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
+var unmodelledOptions = []string{Batches, Prefetch, SyncSends, At, RetryFor}
 
 // Closed is the kind of error after the operation close. The reference model never returns it.
 const Closed = "closed"
@@ -91,7 +97,10 @@ func serviceOperations() []Operation {
 		limit   = Param{"limit", Optional{Time}}
 		count   = Param{"count", Int32}
 		begin   = []Param{label, topic, group, {"rules", List{ServiceRule}}}
-		retries = []Param{member, {"max_attempts", Int32}, {"backoff", Time}, {"max_backoff", Time}, {"jitter", Bool}, {"handler_timeout", Time}, {Order, GroupOrder}}
+		retries = []Param{
+			member, {"max_attempts", Int32}, {RetryFor, Time}, {"backoff", Time}, {"max_backoff", Time}, {"jitter", Bool},
+			{"handler_timeout", Time}, {Order, GroupOrder},
+		}
 		outcome = Param{"outcome", &Choice{"held outcome", []any{"ack", "retry", "reject", "release"}, false}}
 		from    = Param{"from", &Choice{"source of dead letters", []any{"failures", "dead_letters"}, false}}
 		thrown  = Optional{Thrown}
@@ -137,7 +146,14 @@ func serviceOperations() []Operation {
 		Operation{Name: "header", Params: []Param{{"name", String}}, Returns: Text, Feature: WholeRecords},
 		Operation{Name: "fail", Params: []Param{reason}, Returns: Bool, Feature: WholeRecords},
 		Operation{Name: "late_records", Params: []Param{label, {"limit", Time}}, Returns: List{HeldRecord}, Feature: WholeRecords},
+		Operation{Name: Run, Params: []Param{{"names", List{Identifier}}}, Returns: Null, Feature: Run},
 	)
+}
+
+// createWith is unmodelled because its groups get the default order of the connection, which the model lacks.
+var createWith = Operation{
+	Name: CreateWith, Params: []Param{topic}, Returns: Bool, Feature: CreateWith,
+	Options: []Param{{"partition_count", Int32}, {"groups", List{Identifier}}},
 }
 
 func fileOperations() []Operation {
@@ -145,7 +161,7 @@ func fileOperations() []Operation {
 	return withFeature(File, []Operation{
 		{Name: "reopen", Params: []Param{file}, Returns: Null, Options: []Param{
 			{"capacity_per_partition", Int32}, maxPayload, {Binary, Bool}, {KafkaLimits, Bool}, maxBytes, {"create", Bool}, {"sync", Bool},
-			{SyncSends, Bool},
+			{SyncSends, Bool}, {At, Flag},
 		}},
 		{Name: "backup", Params: []Param{file}, Returns: Null},
 	})
@@ -174,6 +190,9 @@ func withFeature(feature string, operations []Operation) []Operation {
 
 // AllOperations returns the operations that a case may call.
 func (s System) AllOperations() []Operation { return slices.Concat(s.Operations, s.Unmodelled) }
+
+// AllOptions returns the options that a case may give to the constructor.
+func (s System) AllOptions() []Param { return slices.Concat(s.Options, s.UnmodelledOptions) }
 
 // FindAny is like [System.Find], but also finds unmodelled operations.
 func (s System) FindAny(name string) (Operation, bool) {

@@ -99,6 +99,9 @@ type System struct {
 
 	// Unmodelled operations exist only in cases without threads: the reference model lacks them, and so do random calls.
 	Unmodelled []Operation
+
+	// UnmodelledOptions are the options of the constructor for which the same holds.
+	UnmodelledOptions []Param
 }
 
 // Kinds of error that a case may expect with `raises`.
@@ -153,10 +156,17 @@ const (
 	SeekTo         = "seek_to"
 )
 
-// SafeReplay says that the broker has arrivals, open records and replays (EX-47, EX-49, EX-50), and that wait
-// returns when stop has given up (SV-10). Without that, the same operations have other results. So the calls of a case
-// do not show that it needs this feature.
-const SafeReplay = "safe_replay"
+// Features of rules. Without one, the same operations have other results. So the calls of a case do not show that it
+// needs the feature.
+const (
+	// SafeReplay says that the broker has arrivals, open records and replays (EX-47, EX-49, EX-50), and that wait
+	// returns when stop has given up (SV-10).
+	SafeReplay = "safe_replay"
+	// RestingFronts says that fronts that rest do not count for the 1,024 fronts of a window (EX-23).
+	RestingFronts = "resting_fronts"
+	// RetainByTime says that a history needs no max_bytes if the broker has that option (EX-46).
+	RetainByTime = "retain_by_time"
+)
 
 // Features of the operations for watching. Each has the name of its operation.
 const (
@@ -181,7 +191,9 @@ var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, R
 
 // OperationFeatures lists the features that modelled operations name. The project's own
 // surfaces have all of them, and their adapters must name them. Some options are features, too.
-var OperationFeatures = slices.Concat(operationFeatures(), optionFeatures, []string{BatchOptions, SafeReplay})
+var OperationFeatures = slices.Concat(
+	operationFeatures(), optionFeatures, []string{BatchOptions, SafeReplay, RestingFronts, RetainByTime},
+)
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be
 // in this list, because released adapters do not know it.
@@ -298,7 +310,8 @@ var Systems = []System{
 			},
 			{Name: "seek_to", Clause: "EX-47", Params: []Param{topic, group, start}, Returns: Int64, Feature: SeekTo},
 		},
-		Unmodelled: slices.Concat(serviceOperations(), fileOperations()),
+		Unmodelled:        slices.Concat(serviceOperations(), fileOperations(), []Operation{createWith}),
+		UnmodelledOptions: []Param{{At, String}},
 	},
 	{
 		Name:    "message",
