@@ -16,6 +16,8 @@ from .wait import find_deadline, this_thread
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Coroutine
 
+    from eventbroker._values.argument import Duration
+
 
 class _Target(Protocol):
     def _may_wait(self) -> bool: ...
@@ -58,7 +60,7 @@ async def acall(
     return work()
 
 
-async def wait_in_slices(wait: Callable[[float], _T], timeout: float | None, longest: int) -> _T:
+async def wait_in_slices(wait: Callable[[float], _T], timeout: Duration | None, longest: int) -> _T:
     """Return wait(timeout), which may raise TimedOutError.
 
     A helper thread waits at most longest ms at a time, so that it ends soon after a cancellation.

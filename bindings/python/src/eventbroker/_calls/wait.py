@@ -23,6 +23,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from types import FrameType
 
+    from eventbroker._values.argument import Duration
+
 _T = TypeVar("_T")
 
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
@@ -46,7 +48,7 @@ class _Thread(threading.local):
 this_thread = _Thread()
 
 
-def find_deadline(timeout: float | None) -> float:
+def find_deadline(timeout: Duration | None) -> float:
     """Return when the timeout is over, on the clock of monotonic.
 
     Raises the same exceptions as check_timeout().
@@ -65,7 +67,7 @@ def find_slice(handle: int) -> int:
     return SLICE if handle < CONNECTED else _FILE_SLICE if handle & FILE else _CLUSTER_SLICE
 
 
-def slices(timeout: float | None, short: int = SLICE) -> Iterator[int]:
+def slices(timeout: Duration | None, short: int = SLICE) -> Iterator[int]:
     """Return how many milliseconds each call of the library may wait, until the time is over.
 
     The main thread gets short times, so that Ctrl-C works. This is no generator, because Python
@@ -98,7 +100,10 @@ def repeat(call: Callable[[int], _T], short: int = SLICE) -> _T:
 
 
 def call_and_wait(
-    call: Callable[..., int], arguments: tuple[object, ...], timeout: float | None, timed_out: int
+    call: Callable[..., int],
+    arguments: tuple[object, ...],
+    timeout: Duration | None,
+    timed_out: int,
 ) -> int:
     """Call the library until its status differs from timed_out, or the timeout is over.
 

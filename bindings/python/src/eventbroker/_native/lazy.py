@@ -6,7 +6,7 @@ import sys
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
-__all__ = ["asyncio", "find_running_loop", "inspect"]
+__all__ = ["asyncio", "find_running_loop", "inspect", "json"]
 
 
 class _Module:
@@ -24,9 +24,11 @@ class _Module:
 if TYPE_CHECKING:
     import asyncio
     import inspect
+    import json
 else:
     asyncio = _Module("asyncio")
     inspect = _Module("inspect")
+    json = _Module("json")
 
 
 def find_running_loop() -> asyncio.AbstractEventLoop | None:

@@ -12,10 +12,18 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Mapping
+from datetime import datetime, timedelta
 from itertools import islice
-from typing import Any, TypeVar
+from typing import Any, TypeAlias, TypeVar
 
 from eventbroker._native.lazy import inspect
+
+from .cure import find_cure
+
+Duration: TypeAlias = float | timedelta
+"""A number is in seconds."""
+Time: TypeAlias = float | datetime
+"""A number is in seconds since 1970. A datetime without a time zone is in local time."""
 
 _T = TypeVar("_T")
 _F = TypeVar("_F", bound=Callable[..., object])
@@ -28,6 +36,7 @@ UINT64_MAX = 2**64 - 1
 
 _MIN_SECONDS = 0.001
 _MAX_SECONDS = 86_400
+MAX_DELAY = 3650 * 86_400  # seconds
 MAX_TIME = 253_402_300_799.999  # the end of the year 9999, in seconds since 1970
 
 _MAX_ITEMS = 10_000_000  # of an iterable in a call that has no limit of its own
@@ -46,7 +55,7 @@ def check_int(name: str, value: int, low: int = INT64_MIN, high: int = INT64_MAX
     """
     if type(value) is not int:
         if type(value) is bool or not _is(value, int):
-            raise TypeError(_message(name, f"must be int, not {_type_name(value)}"))
+            raise _wrong_type(name, value, "int")
         value = int.__index__(value)
     if not low <= value <= high:
         raise ValueError(_message(name, f"{_shorten(value)} is outside {low} through {high}"))
@@ -201,17 +210,45 @@ def to_index(name: str, value: str, options: tuple[str, ...]) -> int:
     return options.index(chosen)
 
 
-def to_milliseconds(
-    name: str, seconds: float, low: float = _MIN_SECONDS, high: float = _MAX_SECONDS
-) -> int:
-    """Return 0, or a time from low through high, in milliseconds, rounded.
+def to_seconds(name: str, duration: Duration) -> float:
+    """Return a duration in seconds, without checking its range.
 
     Raises:
-        TypeError: seconds is neither an int nor a float.
-        ValueError: seconds is None, NaN or out of range.
+        TypeError: duration is not an int, a float or a timedelta.
+        ValueError: duration is None.
     """
-    if type(seconds) is bool or not _is(seconds, (int, float)):
-        raise type_error(name, seconds, "float")
+    if _is_number(duration):
+        return duration  # type: ignore[return-value]
+    if not _is(duration, timedelta):
+        raise type_error(name, duration, "float or timedelta")
+    return timedelta.total_seconds(duration)  # type: ignore[arg-type]
+
+
+def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> float:
+    """Return a time in seconds since 1970, without checking its range.
+
+    Raises:
+        TypeError: time is not an int, a float or a datetime.
+        ValueError: time is None, or the system cannot convert it from local time.
+    """
+    if _is_number(time):
+        return time  # type: ignore[return-value]
+    if not _is(time, datetime):
+        raise type_error(name, time, wanted)
+    try:
+        return time.timestamp()  # type: ignore[union-attr]
+    except (OSError, OverflowError, ValueError):
+        raise value_error(name, f"{time} is outside the range of local time") from None
+
+
+def to_milliseconds(
+    name: str, duration: Duration, low: float = _MIN_SECONDS, high: float = _MAX_SECONDS
+) -> int:
+    """Return 0, or a duration from low through high seconds, in milliseconds, rounded.
+
+    Raises like to_seconds(), and ValueError if duration is NaN or out of range.
+    """
+    seconds = to_seconds(name, duration)
     if seconds != 0 and not low <= seconds <= high:
         shown = _shorten(seconds) if isinstance(seconds, int) else float.__repr__(seconds)
         zero = ", and is not 0" if low else ""
@@ -219,15 +256,31 @@ def to_milliseconds(
     return round(float(seconds) * 1000)
 
 
-def check_timeout(timeout: float | None) -> float | None:
-    """Return a time to wait as a plain float, or None, which means without limit.
+def round_up(name: str, duration: Duration, high: float = MAX_DELAY) -> int:
+    """Do the same as to_milliseconds(), but round up, so that nothing happens early."""
+    seconds = to_seconds(name, duration)
+    milliseconds = to_milliseconds(name, seconds, 0, high)
+    return milliseconds + (milliseconds / 1000 < seconds)
+
+
+def encode_time(name: str, time: Time) -> int:
+    """Return a time in milliseconds since 1970, rounded.
+
+    Raises like to_timestamp(), and ValueError if time is NaN, before 1970 or after 9999.
+    """
+    return to_milliseconds(name, to_timestamp(name, time), 0, MAX_TIME)
+
+
+def check_timeout(timeout: Duration | None) -> float | None:
+    """Return a time to wait in seconds as a plain float, or None, which means without limit.
 
     Raises the same exceptions as to_milliseconds().
     """
     if timeout is None:
         return None
-    to_milliseconds("timeout", timeout, 0)
-    return float(timeout)
+    seconds = to_seconds("timeout", timeout)
+    to_milliseconds("timeout", seconds, 0)
+    return float(seconds)
 
 
 def value_error(name: str, reason: str) -> ValueError:
@@ -235,11 +288,24 @@ def value_error(name: str, reason: str) -> ValueError:
     return ValueError(_message(name, reason))
 
 
-def type_error(name: str, value: object, wanted: str) -> Exception:
-    """Return the error for an argument of a wrong type: a ValueError for None, or a TypeError."""
+def type_error(name: str, value: object, wanted: str, cure: str = "") -> Exception:
+    """Return the error for an argument of a wrong type: a ValueError for None, or a TypeError.
+
+    The message ends with the cure. Without one, it ends with the usual cure for such a value.
+    """
     if value is None:
         return value_error(name, "is null")
-    return TypeError(_message(name, f"must be {wanted}, not {_type_name(value)}"))
+    return _wrong_type(name, value, wanted, cure)
+
+
+def _wrong_type(name: str, value: object, wanted: str, cure: str = "") -> TypeError:
+    reason = f"must be {wanted}, not {type(value).__qualname__}"
+    cure = cure or find_cure(name, type(value), wanted)
+    return TypeError(_message(name, f"{reason}; {cure}" if cure else reason))
+
+
+def _is_number(value: object) -> bool:
+    return type(value) is not bool and issubclass(type(value), (int, float))
 
 
 def _is(value: object, kind: type | tuple[type, ...]) -> bool:
@@ -266,7 +332,3 @@ def _shorten(value: int) -> str:
     if value.bit_length() <= _READABLE_BITS:
         return str(value)
     return f"an integer of more than {_READABLE_BITS} bits"
-
-
-def _type_name(value: object) -> str:
-    return type(value).__qualname__

@@ -1,0 +1,70 @@
+"""Converts between payloads and the values of send(json=...) and record.json()."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._native.lazy import json
+
+from .argument import encode, value_error
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+NO_PAYLOAD = "invalid argument: payload: is missing; pass a payload or json="
+
+
+def write_json(payload: object, value: object, binary: bool) -> Any:
+    """Return the payload for the argument json: compact JSON, as bytes if the broker is binary.
+
+    Raises:
+        TypeError: the caller has also passed a payload, or JSON has no form for a part of value.
+        ValueError: value has NaN, an infinity or a lone surrogate, or contains itself.
+    """
+    if payload is not ...:
+        raise TypeError("invalid argument: json: pass a payload or json=, but not both")
+    try:
+        text = _get_encoder()(value)
+    except TypeError as error:
+        cure = "convert it to a dict, list, str or number"
+        raise TypeError(f"invalid argument: json: {error}; {cure}") from None
+    except (ValueError, RecursionError) as error:
+        raise value_error("json", str(error)) from None
+    if binary or not text.isascii():
+        data = encode("json", text)  # so that the error for a surrogate names this argument
+        return data if binary else text
+    return text
+
+
+@cache
+def _get_encoder() -> Callable[[object], str]:
+    """Return a shared encoder, because json.dumps with options makes one for each call."""
+    return json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
+
+
+def read_json(record: Any) -> Any:
+    """Return the value in the payload of a record of any type.
+
+    Raises:
+        json.JSONDecodeError: the payload is not JSON. The message says which record it is.
+    """
+    try:
+        return json.loads(record.payload)
+    except json.JSONDecodeError as error:
+        found = (error.msg, error.doc, error.pos)
+    except (ValueError, RecursionError) as error:  # bytes that are no text, or a limit of Python
+        found = (str(error), "", 0)
+    raise json.JSONDecodeError(f"{_describe(record)} is not JSON: {found[0]}", *found[1:])
+
+
+def _describe(record: Any) -> str:
+    if not hasattr(record, "topic"):  # a ProducerRecord
+        return "the payload"
+    if not hasattr(record, "partition"):
+        return f"the message at offset {record.offset} of topic {record.topic}"
+    if record.offset < 0:
+        name = "" if record.id is None else f" {record.id!r}"
+        return f"the delayed record{name} of topic {record.topic}"
+    place = f"offset {record.offset} of partition {record.partition}"
+    return f"the record at {place} of topic {record.topic}"
