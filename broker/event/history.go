@@ -37,7 +37,8 @@ func StartAt(t time.Time) Start {
 // all. But a history never takes a record from a group that has not settled it, and never makes a partition full.
 //
 // Retain fails with [broker.ErrInvalidArgument] if the topic does not exist, a limit is out of range, or a Duration
-// comes without MaxBytes and the broker is not in a file. It fails with [broker.ErrClosed] after [Broker.Close].
+// comes without MaxBytes in a broker that is neither in a file nor has MaxBytes itself. It fails with
+// [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Retain(topic string, r Retention) (changed bool, err error) {
 	if b.remote != nil {
 		return client.Ask[bool](b.remote, protocol.Retain, protocol.Call{Topic: topic, Retention: new(r)})
@@ -56,15 +57,13 @@ func (b *Broker) History(topic string) (History, error) {
 // CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start. A group that exists stays where it is, so
 // a program can call it each time it starts. It also fails with [broker.ErrInvalidArgument] if start is out of range.
 func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order) (bool, error) {
-	wanted, err := b.chooseOrder(order)
-	if err != nil {
-		return false, err
-	}
-	if b.remote != nil {
-		call := protocol.Call{Topic: topic, Group: group, Offset: int64(start), Order: wanted}
-		return client.Ask[bool](b.remote, protocol.CreateGroupAt, call)
-	}
-	return b.local.CreateGroupAt(topic, group, int64(start), wanted)
+	return b.createGroup(order, func(wanted Order) (bool, error) {
+		if b.remote != nil {
+			call := protocol.Call{Topic: topic, Group: group, Offset: int64(start), Order: wanted}
+			return client.Ask[bool](b.remote, protocol.CreateGroupAt, call)
+		}
+		return b.local.CreateGroupAt(topic, group, int64(start), wanted)
+	})
 }
 
 // SeekTo is [Broker.Seek] to the start, in all partitions at one instant. It returns the number of records that the

@@ -82,7 +82,7 @@ type Rules struct {
 	// HandOver is how long after its beginning a delivery may hold up the new owner of its partition.
 	// 0 means five minutes.
 	HandOver time.Duration
-	// Order must be that of the group. A new group gets this order. The default is [ByPartition].
+	// Order must be the group's order, and a new group gets it. [Order] has the default.
 	Order Order
 }
 
@@ -94,15 +94,39 @@ type Rules struct {
 // It fails like Join, and with [broker.ErrInvalidArgument] if a rule is out of range, or the group
 // has another order or already has a member of this name.
 func (b *Broker) JoinWith(topic, group, member string, rules Rules) ([]int, error) {
-	_, added, err := b.joinWith(context.Background(), topic, group, member, (*base.Rules)(&rules))
+	_, added, err := b.joinWith(context.Background(), topic, group, member, &base.Rules{
+		MaxAttempts: rules.MaxAttempts,
+		Backoff:     rules.Backoff,
+		MaxBackoff:  rules.MaxBackoff,
+		Jitter:      rules.Jitter,
+		HandOver:    rules.HandOver,
+		Order:       rules.Order,
+	})
 	if err != nil {
 		return nil, err
 	}
 	return base.Partitions(added.Owned), nil
 }
 
-// joinWith adds a new member, which keeps the rules. The consumer that it returns keeps the given names.
+// joinWith adds a new member, which keeps the rules. If it succeeds, the rules have the group's order. The consumer
+// that it returns keeps the given names.
 func (b *Broker) joinWith(
+	ctx context.Context, topic, group, member string, rules *base.Rules,
+) (c *Consumer, added base.Added, err error) {
+	given := rules.Order
+	rules.Order = b.orderOfNewGroup(given)
+	c, added, err = b.joinInOrder(ctx, topic, group, member, rules)
+	if b.takesOrderOfGroup(given) && hasOtherOrder(err) { // the refused call has changed nothing
+		rules.Order = ByPartition
+		c, added, err = b.joinInOrder(ctx, topic, group, member, rules)
+	}
+	if err != nil {
+		rules.Order = given // a service may try again
+	}
+	return c, added, err
+}
+
+func (b *Broker) joinInOrder(
 	ctx context.Context, topic, group, member string, rules *base.Rules,
 ) (c *Consumer, added base.Added, err error) {
 	c = &Consumer{}

@@ -131,7 +131,7 @@ func (set *waitSet) isBlocked(w *wait, backlog Backlog) bool {
 	defer set.mu.Unlock()
 	for i, p := range backlog.Partitions {
 		offset, full := w.full[i]
-		if w.target.options.isByKey() {
+		if w.target.isByKey() {
 			full = p.Refused
 		} else {
 			full = full && offset == p.Committed

@@ -83,18 +83,24 @@ func (s *Service) cancelIfBlocked(ctx context.Context, cancel context.CancelFunc
 	}
 }
 
-// awaitIdle waits until the group is idle. It logs once that it waits for delayed records, and once for a pause.
+// awaitIdle waits until the group is idle. It logs each kind of holdup once.
 func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
-	unlogged := Holdups{Delayed: true, Paused: true}
+	unlogged := Holdups{Delayed: true, Paused: true, Backoff: s.options.RetryFor != 0}
 	for ctx.Err() == nil {
+		unsettled := backlog.count(Partition.unsettled)
 		if unlogged.Delayed && backlog.Delayed > 0 {
 			unlogged.Delayed = false
 			s.notify(s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
 				slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339))))
 		}
-		if left := backlog.count(Partition.unsettled) + backlog.Delayed; unlogged.Paused && backlog.Paused && left > 0 {
+		if left := unsettled + backlog.Delayed; unlogged.Paused && backlog.Paused && left > 0 {
 			unlogged.Paused = false
 			s.notify(s.warning("drain waits for a paused group", slog.Int("records", left)))
+		}
+		if unlogged.Backoff && backlog.BacksOff {
+			unlogged.Backoff = false
+			s.notify(s.warning("drain waits for retries", slog.Int("records", unsettled),
+				slog.Duration("retry_for", s.options.RetryFor)))
 		}
 		if isHeldUp, err := s.waitIdleUnless(ctx, unlogged); !isHeldUp {
 			return err

@@ -120,12 +120,14 @@ type Backlog struct {
 	Delayed    int       // the number of delayed records of the topic
 	NextDue    time.Time // when the first delayed record is due
 	Paused     bool
+	BacksOff   bool // a record is in a back-off
 }
 
 // Holdups are the causes for which a wait for an idle group can be long, although its workers are well.
 type Holdups struct {
 	Delayed bool // the topic has a delayed record
 	Paused  bool // the group is paused
+	Backoff bool // a record is in a back-off
 }
 
 // A Partition is the state of a group in one partition.

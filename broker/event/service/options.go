@@ -23,7 +23,7 @@ type Options struct {
 	MaxBackoff     time.Duration // 0 means the default
 	Jitter         bool
 	HandlerTimeout time.Duration // 0 means none
-	Order          string        // an event.Order
+	Order          string        // an event.Order; empty means omitted
 
 	Loop      bool // the user's threads take the records, and only Close leaves the group
 	Callbacks bool // a thread calls NextCallback until it returns End
@@ -42,9 +42,12 @@ type Options struct {
 	NewDelivery func() *Delivery
 
 	Prefetch int // the most records that are taken ahead (SV-23); it needs a [PrefetchingMember]
-}
 
-func (o *Options) isByKey() bool { return o.Order == "key" }
+	// With these, package event chooses the defaults of the broker.
+	RetryFor         time.Duration // 0 means omitted
+	OmitsMaxAttempts bool          // the value of MaxAttempts does not count
+	NoJitter         bool          // Jitter is false, and not just omitted
+}
 
 // A Handler is a binding's call of a handler.
 type Handler interface {
@@ -57,6 +60,7 @@ type Handler interface {
 // SetDefaults replaces each number that is 0 by its default.
 func (o *Options) SetDefaults() {
 	o.Workers = cmp.Or(o.Workers, 1)
+	o.OmitsMaxAttempts = o.OmitsMaxAttempts || o.MaxAttempts == 0
 	o.MaxAttempts = cmp.Or(o.MaxAttempts, 3)
 	o.Backoff = cmp.Or(o.Backoff, 100*time.Millisecond)
 }

@@ -148,11 +148,19 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 		return nil, nil
 	}
 	go s.watch()
-	if s.options.Workers <= partitions || s.options.isByKey() {
+	if s.options.Workers <= partitions || s.isByKey() {
 		return nil, nil
 	}
 	return s.warning("more workers than partitions", slog.Int("workers", s.options.Workers),
 		slog.Int("partitions", partitions)), nil
+}
+
+// isByKey reports whether the group is ordered by key. Only a member that has joined knows an omitted order.
+func (s *Service) isByKey() bool {
+	if m, knows := s.member.(interface{ Order() string }); knows {
+		return m.Order() == "key"
+	}
+	return s.options.Order == "key"
 }
 
 // Running reports whether the service takes records.

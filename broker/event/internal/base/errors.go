@@ -26,6 +26,7 @@ func InvalidItem(err error, argument, item string, index int) error {
 type Holdups struct {
 	Delayed bool // the topic has a delayed record
 	Paused  bool // the group is paused
+	Backoff bool // a record is in a back-off
 }
 
 // ErrHeldUp ends a wait for an idle group that must end at a holdup. Clients of a release compare its text.

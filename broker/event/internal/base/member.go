@@ -25,7 +25,7 @@ func CheckOrder(o Order) error {
 	return Invalid("order", "%.64q is not partition or key", string(o))
 }
 
-// Rules has the fields of event.Rules, where they are explained. The two types convert to each other.
+// Rules has the fields of event.Rules, where they are explained, and the RetryFor of a service.
 type Rules struct {
 	MaxAttempts int
 	Backoff     time.Duration
@@ -33,6 +33,7 @@ type Rules struct {
 	Jitter      bool          `level:"3"`
 	HandOver    time.Duration `level:"3"`
 	Order       Order         `level:"4"`
+	RetryFor    time.Duration `level:"6"`
 }
 
 // Check validates the rules.
@@ -43,6 +44,7 @@ func (r *Rules) Check() error {
 		CheckWait("max_backoff", r.MaxBackoff),
 		CheckWait("hand_over", r.HandOver),
 		CheckOrder(r.Order),
+		CheckDelay("retry_for", r.RetryFor),
 	)
 	if err == nil && r.MaxBackoff != 0 && r.MaxBackoff < r.Backoff {
 		return Invalid("max_backoff", "%v is less than the backoff, %v", r.MaxBackoff, r.Backoff)

@@ -120,6 +120,7 @@ func (n *Connection) checkLengths(c *protocol.Call) error {
 		remote.CheckLength(l, "member", c.Member),
 		l.CheckPayload(c.Payload),
 		base.CheckID(c.ID),
+		base.CheckGroups(l, c.Groups),
 		broker.CheckCount("settlements", len(c.Settlements), base.MaxBatch),
 		broker.CheckCount("deliveries", len(c.Deliveries), base.MaxDeadLetters),
 	)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // A group ordered by key reads records from the log into its windows, and delivers the heads from there; see [window].
@@ -49,8 +50,11 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 	from := m.next
 	for set != 0 && want.limit > 0 {
 		i := firstFrom(set, from)
-		if q := t.nextQueue(g, i, &heldBack[i], now); q == nil || !takeFirst(q) {
+		w := &k.windows[i]
+		if q := t.nextQueue(m, i, &heldBack[i], now); q == nil || !takeFirst(q) {
 			set &^= base.Bit(i)
+		} else if m.retriesByTime() {
+			w.retriedLast = q == &w.backingOff
 		}
 		from = i + 1
 	}
@@ -69,14 +73,22 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 
 // nextQueue returns the queue whose first entry the partition delivers next, or nil. It may move records into the
 // window, and counts those that it holds back.
-func (t *topicState) nextQueue(g *group, partition int, heldBack *moveCount, now int64) *entryQueue {
+//
+// A retry that is due comes first. But long retries of many records can keep all workers busy, so a member with the
+// rule RetryFor takes turns between them and the other records.
+func (t *topicState) nextQueue(m *member, partition int, heldBack *moveCount, now int64) *entryQueue {
+	g := m.group
 	w := &g.keys.windows[partition]
+	var due *entryQueue
 	if len(w.backingOff) > 0 && w.backingOff[0].Rests <= now {
-		return &w.backingOff
+		due = &w.backingOff
+		if !w.retriedLast || !m.retriesByTime() {
+			return due
+		}
 	}
 	for len(w.ready) == 0 {
 		if heldBack.isEnough() || t.opensAt(g, partition) > t.replicated.time() {
-			return nil
+			return due
 		}
 		if size := t.admit(g, partition); size > 0 {
 			heldBack.add(size)
@@ -123,7 +135,8 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 	if s.Outcome == base.Keep {
 		return base.Settled
 	}
-	outcome, backoff, result := t.decideOutcome(m, s, why, e.Failures+1, e.Letter)
+	ended := e.attempt()
+	outcome, backoff, result := t.decideOutcome(m, s, why, &ended, now)
 	g.countOutcome(outcome, why.reason, now)
 	if outcome == base.Reject {
 		t.addDeadLetter(m, t.readEntry(e), why.reason, now)
@@ -148,6 +161,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 	e.Refused = result == base.NoRoom
 	if backoff > 0 {
 		e.Rests = now + backoff
+		g.noteBackoff()
 	}
 	g.keys.enqueue(e)
 	g.wake(s.Partition)
@@ -197,6 +211,7 @@ func (g *group) restartWindow(partition int) {
 		if !e.Letter {
 			k.endDelivery(e)
 			e.Failures = 0
+			e.Retries = stored.Retries{}
 			e.Rests = 0
 			e.Suspect = false
 			e.Refused = false

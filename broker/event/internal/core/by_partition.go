@@ -131,7 +131,8 @@ func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause,
 		return base.Settled
 	}
 	isRedelivery := d.redelivering&mask != 0
-	outcome, backoff, result := t.decideOutcome(m, s, why, *p.failuresOf(isRedelivery)+1, isRedelivery)
+	ended := d.attempt(s.Partition)
+	outcome, backoff, result := t.decideOutcome(m, s, why, &ended, now)
 	g.countOutcome(outcome, why.reason, now)
 	g.inFlight &^= mask
 	d.redelivering &^= mask
@@ -154,15 +155,17 @@ func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause,
 		t.partitions[s.Partition].commit(g)
 	}
 	d.setBackoff(s.Partition, now, backoff)
+	if backoff > 0 {
+		g.noteBackoff()
+	}
 	g.wake(s.Partition) // also after a back-off has begun, because the waiter must know when it ends
 	return result
 }
 
 // seekByPartition forgets the attempts and the back-off, because they belong to the record that the group leaves.
 func (d *deliveryState) seekByPartition(partition int) {
-	d.progress[partition].failures = 0
+	d.forgetAttempts(partition)
 	d.backingOff &^= base.Bit(partition)
-	d.suspects &^= base.Bit(partition)
 }
 
 func (t *topicState) endBackoffsByPartition(g *group, only *base.Position) int {

@@ -36,6 +36,8 @@ type partitionProgress struct {
 	deadLetters  int                   // number of dead letters, including the redeliveries
 	redeliveries []base.ConsumerRecord // in their order; their Attempt is the number of failed attempts
 	holder       *member               // that hands over the delivery, or nil
+
+	retries, redeliveryRetries stored.Retries // of the record at the committed offset, and of the first redelivery
 }
 
 // ensureDeliveries returns the group's delivery state, which it creates if necessary.
@@ -60,8 +62,19 @@ func failAttempt(failures *int) {
 }
 
 // attempt returns the attempt of the partition's record in flight.
-func (d *deliveryState) attempt(partition int) int {
-	return *d.progress[partition].failuresOf(d.redelivering&base.Bit(partition) != 0) + 1
+func (d *deliveryState) attempt(partition int) attempt {
+	p := &d.progress[partition]
+	if d.redelivering&base.Bit(partition) != 0 {
+		return attempt{p.redeliveries[0].Attempt + 1, p.since, true, &p.redeliveryRetries}
+	}
+	return attempt{p.failures + 1, p.since, false, &p.retries}
+}
+
+// forgetAttempts follows a move of the committed offset.
+func (d *deliveryState) forgetAttempts(partition int) {
+	d.progress[partition].failures = 0
+	d.progress[partition].retries = stored.Retries{}
+	d.suspects &^= base.Bit(partition)
 }
 
 // setBackoff starts a back-off of this many milliseconds, or ends the back-off if that is 0.
@@ -94,6 +107,7 @@ func (t *topicState) dropRedelivery(d *deliveryState, partition int) int {
 		p.redeliveries = p.redeliveries[1:]
 	}
 	p.deadLetters--
+	p.redeliveryRetries = stored.Retries{}
 	d.suspectRedeliveries &^= base.Bit(partition)
 	if len(p.redeliveries) == 0 {
 		d.toRedeliver &^= base.Bit(partition)

@@ -35,6 +35,11 @@ func (v GroupView) Records(partition int) int {
 	return int(v.topic.partitions[partition].end()-v.group.committed[partition]) + v.group.window(partition).records
 }
 
+// HasFullWindow reports whether records of the partition wait because the group's window has no room.
+func (v GroupView) HasFullWindow(partition int) bool {
+	return v.topic.hasFullWindow(v.group, partition)
+}
+
 // Replays reports whether the group's first record of the partition has come from the history. committed is the offset
 // that [View.Describe] has returned.
 func (v GroupView) Replays(partition int, committed int64) bool {

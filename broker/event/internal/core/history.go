@@ -65,10 +65,15 @@ func (b *Broker) checkRetention(r base.Retention) error {
 	switch {
 	case r.MaxBytes < 0:
 		return base.Invalid("max_bytes", "%d is negative", r.MaxBytes)
-	case r.MaxBytes == 0 && r.Duration != 0 && !b.replicated.isFile():
+	case r.MaxBytes == 0 && r.Duration != 0 && !b.boundsHistories():
 		return base.Invalid("max_bytes", "is missing; the history is in memory unless the broker is in a file")
 	}
 	return nil
+}
+
+// boundsHistories reports whether a full disk or the option max_bytes makes histories give way (EX-45, FI-12).
+func (b *Broker) boundsHistories() bool {
+	return b.replicated.isFile() || b.budget != nil && b.replicated.hasLevel(retriesLevel)
 }
 
 // retention returns the limits. h may be nil.

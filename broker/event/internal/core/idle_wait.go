@@ -3,6 +3,7 @@ package core
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -29,6 +30,7 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.
 			return base.ErrHeldUp
 		}
 		wait := t.watchIdle(g)
+		wait.untilBackoff = wait.untilBackoff || unless.Backoff
 		t.mu.Unlock()
 		select {
 		case <-wait.over:
@@ -51,6 +53,8 @@ func unknownGroup(group string) error {
 type idleWait struct {
 	over   chan struct{} // closed at the end
 	repeat bool          // the calls must check again, for example because the group is deleted; set before the end
+
+	untilBackoff bool // a call must check again when a back-off begins
 }
 
 // isIdle reports whether the group has settled every record. The group must have its deliveries.
@@ -61,7 +65,23 @@ func (t *topicState) isIdle(g *group) bool {
 // isHeldUp reports whether the group is not idle, and has one of these holdups.
 func (t *topicState) isHeldUp(g *group, by base.Holdups) bool {
 	g.ensureDeliveries()
-	return by.Delayed && t.delays != nil || by.Paused && g.isPaused() && !t.isIdle(g)
+	return by.Delayed && t.delays != nil || by.Paused && g.isPaused() && !t.isIdle(g) || by.Backoff && g.backsOff()
+}
+
+// backsOff reports whether a record of the group waits for the end of a back-off, or would if it were not over.
+func (g *group) backsOff() bool {
+	if d := g.deliveries; g.keys == nil {
+		return d != nil && d.backingOff&(g.ready|d.toRedeliver) != 0
+	}
+	return slices.ContainsFunc(g.keys.windows, func(w window) bool { return len(w.backingOff) > 0 }) ||
+		slices.ContainsFunc(g.keys.suspects, func(e *entry) bool { return e.Rests != 0 })
+}
+
+// noteBackoff follows the beginning of a back-off.
+func (g *group) noteBackoff() {
+	if g.idle != nil && g.idle.untilBackoff {
+		g.endIdleWait(true)
+	}
 }
 
 // watchIdle returns a wait that ends when the group is idle, perhaps at once.

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -18,6 +19,10 @@ type keyState struct {
 	watchers         []*member // whose calls wait for a record
 	turns            turns
 	unused           *entry // a list for the next records that enter a window, or nil
+
+	// isWidened says that entries in a back-off do not count for [base.MaxEntries]. It holds from the first join of
+	// retriesLevel on, and not by the level of each call, because a watch must agree with the call that follows it.
+	isWidened bool
 }
 
 // allWindows returns the windows, or nil if k is nil.
@@ -31,6 +36,14 @@ func (k *keyState) allWindows() []window {
 // hasRecords reports whether a window has a record. k may be nil.
 func (k *keyState) hasRecords() bool {
 	return slices.ContainsFunc(k.allWindows(), func(w window) bool { return len(w.entries) > 0 })
+}
+
+// isCrowded reports whether the window has as many entries as it may have.
+func (k *keyState) isCrowded(w *window) bool {
+	if k.isWidened {
+		return len(w.entries)-len(w.backingOff) >= base.MaxEntries
+	}
+	return len(w.entries) >= base.MaxEntries
 }
 
 func (k *keyState) hasSuspects() bool { return len(k.suspects) > 0 || k.suspectsInFlight > 0 }

@@ -2,6 +2,7 @@ package core
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -11,7 +12,8 @@ import (
 
 // A lost process fails the attempts of all records that it has, although a single record may have
 // killed it. So if any of these records is about to run out of attempts, they all become suspects. A connection
-// has one suspect at a time, and only the loss of a suspect makes a dead letter (CL-05).
+// has one suspect at a time, and only the loss of a suspect makes a dead letter (CL-05). With the rule RetryFor, a
+// record has few attempts that may be lost, because it would otherwise kill workers for all that time.
 
 const reasonLost = "the process was lost"
 
@@ -86,16 +88,35 @@ func (g *group) suspected() uint64 {
 	return d.suspects&^atRedelivery | d.suspectRedeliveries&atRedelivery
 }
 
+// attemptsAfterLoss returns how many more attempts the member's rules give a record if this attempt is lost, and all
+// further attempts are lost, too. The result may be negative.
+func (m *member) attemptsAfterLoss(lost attempt) int {
+	left := math.MaxInt32
+	if m.rules.MaxAttempts != 0 {
+		left = m.rules.MaxAttempts - lost.number
+	}
+	if m.retriesByTime() {
+		left = min(left, maxLosses-lost.retries.Losses-1)
+	}
+	return left
+}
+
+func (m *member) countLoss(lost attempt) {
+	if m.retriesByTime() {
+		lost.retries.Losses = min(lost.retries.Losses+1, maxLosses)
+	}
+}
+
 // makesSuspects reports whether the loss of the session leaves a record at most one more attempt.
 func (r *Replicated) makesSuspects(session remote.Session) bool {
 	for g := range r.allGroups {
 		for _, e := range g.keys.takenBy(session) {
-			if e.holder.isLastAttempt(e.Failures + 2) {
+			if e.holder.attemptsAfterLoss(e.attempt()) <= 1 {
 				return true
 			}
 		}
 		for _, i := range g.takenBy(session, base.AllPartitions) {
-			if g.holder(i).isLastAttempt(g.deliveries.attempt(i) + 1) {
+			if g.holder(i).attemptsAfterLoss(g.deliveries.attempt(i)) <= 1 {
 				return true
 			}
 		}
@@ -109,17 +130,19 @@ func (t *topicState) failLost(g *group, session remote.Session, now int64, makes
 	suspected := g.suspected()
 	for _, i := range g.takenBy(session, base.AllPartitions) {
 		mask := base.Bit(i)
-		if m := g.holder(i); suspected&mask != 0 && m.isLastAttempt(d.attempt(i)) {
+		m := g.holder(i)
+		lost := d.attempt(i)
+		if suspected&mask != 0 && m.attemptsAfterLoss(lost) <= 0 {
 			t.rejectLost(m, i, d.progress[i].delivery, now)
 			continue
 		}
-		isRedelivery := d.redelivering&mask != 0
-		failAttempt(d.progress[i].failuresOf(isRedelivery))
+		m.countLoss(lost)
+		failAttempt(d.progress[i].failuresOf(lost.isRedelivery))
 		g.countFailure(reasonLost, now)
 		g.endDeliveries(mask)
 		switch {
 		case !makesSuspects:
-		case isRedelivery:
+		case lost.isRedelivery:
 			d.suspectRedeliveries |= mask
 		default:
 			d.suspects |= mask
@@ -130,10 +153,11 @@ func (t *topicState) failLost(g *group, session remote.Session, now int64, makes
 // failLostByKey is failLost for the windows of a group.
 func (t *topicState) failLostByKey(g *group, session remote.Session, now int64, makesSuspects bool) {
 	for _, e := range g.keys.takenBy(session) {
-		if e.Suspect && e.holder.isLastAttempt(e.Failures+1) {
+		if e.Suspect && e.holder.attemptsAfterLoss(e.attempt()) <= 0 {
 			t.rejectLost(e.holder, e.partition, e.Delivery, now)
 			continue
 		}
+		e.holder.countLoss(e.attempt())
 		g.keys.endDelivery(e)
 		failAttempt(&e.Failures)
 		g.countFailure(reasonLost, now)

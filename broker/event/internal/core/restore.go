@@ -186,6 +186,9 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 		order = base.ByKey
 	}
 	g := t.newGroup(name, order)
+	if order == base.ByKey {
+		g.keys.isWidened = saved.Widened
+	}
 	g.claims = new(saved.Claims)
 	if saved.Tally != nil {
 		g.counters = *saved.Tally
@@ -223,6 +226,7 @@ func restoreDeliveries(saved *stored.Group) *deliveryState {
 		progress = append(progress, partitionProgress{
 			p.Failures, p.Delivery, p.Since, p.Rests, p.Letters, p.Offered,
 			nil, // beginHandOver sets holder
+			p.Retries, p.LetterRetries,
 		})
 	}
 	var dead deadLetterList
@@ -252,6 +256,7 @@ func (g *group) restoreWindow(partition int, saved *stored.Window, members []str
 	w.last = saved.Last
 	w.replays = saved.Replays
 	w.holdsHistory = saved.HoldsHistory
+	w.retriedLast = saved.RetriedLast
 	for i := range saved.Slots {
 		e := restoreEntry(partition, &saved.Slots[i])
 		if e.Letter {

@@ -5,9 +5,18 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
+// retriesLevel is the level of the rule RetryFor, of windows that do not count back-offs, and of histories that only
+// the broker's max_bytes bounds.
+const retriesLevel codec.Level = 6
+
 const (
+	// maxLosses is how many attempts of a record may end with their process, if the member has the rule RetryFor.
+	maxLosses = 3
+
 	defaultMaxBackoff = 10 * time.Second
 	// noRoomBackoff is the shortest back-off of a record that has found no room among the dead letters (EX-07), or on
 	// the disk (FI-06), in milliseconds.
@@ -20,28 +29,58 @@ type cause struct {
 	failedBatch bool   // a batch has failed, so no record is known to be at fault (SV-21)
 }
 
-// decideOutcome returns what a settlement does in this attempt: the outcome, the back-off in milliseconds, and the
-// result (EX-07, EX-19).
+// An attempt is the delivery that a settlement ends.
+type attempt struct {
+	number       int
+	since        int64
+	isRedelivery bool
+	retries      *stored.Retries // of its record
+}
+
+// retryTime returns for how long the record has been retried if the attempt fails now. It is a sum, and not the time
+// since the first failure, so that a pause, a stopped worker or an old backup makes no dead letter.
+func (a *attempt) retryTime(now int64) int64 {
+	if a.number == 1 {
+		return 0
+	}
+	return a.retries.Time + max(now-a.since, 0)
+}
+
+// decideOutcome returns what a settlement does: the outcome, the back-off in milliseconds, and the result (EX-07,
+// EX-19). If the record is retried, it adds to its retry time.
 func (t *topicState) decideOutcome(
-	m *member, s *base.Settlement, why cause, attempt int, isRedelivery bool,
+	m *member, s *base.Settlement, why cause, a *attempt, now int64,
 ) (outcome base.Outcome, backoff int64, result int) {
 	outcome = s.Outcome
 	backoff = base.Milliseconds(s.Rest)
 	result = base.Settled
 	switch {
 	case m.rules == nil || outcome != base.Fail && outcome != base.Retry:
-	case m.isLastAttempt(attempt) && !why.failedBatch:
+	case (m.isLastAttempt(a.number) || m.isOutOfTime(a.retryTime(now))) && !why.failedBatch:
 		outcome = base.Reject
 		backoff = 0
 		result = base.DeadLettered
 	case outcome == base.Fail:
 		outcome = base.Retry
-		backoff = BackoffAfter(m.rules, attempt, s.Delivery)
+		backoff = BackoffAfter(m.rules, a.number, s.Delivery)
 	}
-	if outcome == base.Reject && !t.hasRoomForDeadLetter(m.group, s.Partition, isRedelivery) {
-		return base.Retry, max(backoff, noRoomBackoff), base.NoRoom
+	if outcome == base.Reject && !t.hasRoomForDeadLetter(m.group, s.Partition, a.isRedelivery) {
+		outcome = base.Retry
+		backoff = max(backoff, noRoomBackoff)
+		result = base.NoRoom
+	}
+	if outcome == base.Retry && m.retriesByTime() {
+		a.retries.Time = min(a.retryTime(now)+backoff, base.MaxDelay.Milliseconds())
 	}
 	return outcome, backoff, result
+}
+
+// retriesByTime reports whether the member has the rule RetryFor.
+func (m *member) retriesByTime() bool { return m.rules != nil && m.rules.RetryFor != 0 }
+
+// isOutOfTime reports whether the member's rules allow no attempt after this retry time.
+func (m *member) isOutOfTime(retryTime int64) bool {
+	return m.retriesByTime() && retryTime >= base.Milliseconds(m.rules.RetryFor)
 }
 
 // isLastAttempt reports whether the member's rules allow no attempt after this attempt.

@@ -132,6 +132,7 @@ func (g *group) snapshot() stored.Group {
 		Quarantined:    g.quarantined,
 		PausedSince:    g.pausedSince,
 		Replaying:      g.replaying,
+		Widened:        g.keys != nil && g.keys.isWidened,
 	}
 	copied.Claims.Members = maps.Clone(g.claims.Members)
 	copied.Claims.Partitions = slices.Clone(g.claims.Partitions)
@@ -158,6 +159,9 @@ func (g *group) snapshot() stored.Group {
 			Failures:  p.failures,
 			Letters:   p.deadLetters,
 			Offered:   slices.Clone(p.redeliveries),
+
+			Retries:       p.retries,
+			LetterRetries: p.redeliveryRetries,
 		})
 	}
 	members := slices.Sorted(maps.Keys(g.byName))
@@ -171,6 +175,7 @@ func (g *group) snapshot() stored.Group {
 func (w *window) snapshot(members []string) stored.Window {
 	copied := stored.Window{Records: w.records, Bytes: w.bytes, Last: w.last, Replays: w.replays}
 	copied.HoldsHistory = w.holdsHistory
+	copied.RetriedLast = w.retriedLast
 	for _, e := range w.sorted() {
 		copied.Slots = append(copied.Slots, e.snapshot(members))
 	}

@@ -227,6 +227,7 @@ func (b *Broker) Progress(topic, group string) (base.Progress, error) {
 		Delayed:  t.delays.len(),
 		NextDue:  t.delays.firstDue(),
 		Paused:   g.isPaused(),
+		BacksOff: g.backsOff(),
 	}
 	for _, i := range base.Partitions(g.inFlight) {
 		p.InFlight[i] = 1

@@ -44,6 +44,7 @@ type window struct {
 	last           int64 // number of the last entry
 	replays        int64 // the records below this offset have come from the history
 	holdsHistory   bool  // these records keep the history from expiring; that needs a call of replayLevel
+	retriedLast    bool  // the last record that a member with the rule RetryFor has taken came from backingOff
 
 	first      int64 // the last result of firstOffset
 	firstHolds bool  // that record is still in the window
@@ -72,6 +73,9 @@ func (e *entry) Before(other *entry) bool {
 		cmp.Compare(e.partition, other.partition),
 	) < 0
 }
+
+// attempt returns the attempt of an entry in flight.
+func (e *entry) attempt() attempt { return attempt{e.Failures + 1, e.Since, e.Letter, &e.Retries} }
 
 // A backlog has the records that are held back behind a head, with their offsets, and without the redeliveries.
 type backlog struct {
@@ -171,12 +175,21 @@ func (t *topicState) opensAt(g *group, partition int) int64 {
 	mask := base.Bit(partition)
 	hasNext := g.deliveries.toRedeliver&mask != 0 || g.ready&mask != 0 && w.records < t.capacity
 	switch {
-	case !hasNext || len(w.entries) >= base.MaxEntries:
+	case !hasNext || g.keys.isCrowded(w):
 		return base.Never
 	case len(w.entries) > 0:
 		return t.diskFullUntil
 	}
 	return 0
+}
+
+// hasFullWindow reports whether the limits of the window keep a record from workers that have nothing else to take.
+func (t *topicState) hasFullWindow(g *group, partition int) bool {
+	w := g.window(partition)
+	if g.keys == nil || g.ready&base.Bit(partition) == 0 || len(w.ready) > 0 {
+		return false
+	}
+	return w.records >= t.capacity || g.keys.isCrowded(w) && len(w.backingOff) > 0
 }
 
 // admit moves the partition's next record into the window. It returns the size of the record if the record is held

@@ -108,6 +108,9 @@ func groupStatus(
 		s.Redeliveries += p.Lag - g.Records(i)
 		s.DeadLetters += p.DeadLetters
 		s.Replaying = s.Replaying || g.Replays(i, p.Committed)
+		if g.HasFullWindow(i) {
+			s.FullWindows++
+		}
 		first, isReadable := firstTime(g, i, p.Committed)
 		if !isReadable || g.Quarantined()&base.Bit(i) != 0 {
 			s.Damaged++

@@ -20,6 +20,10 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.Create:
 		isNew, err := b.Create(c.Topic, c.Count)
 		return protocol.Created{IsNew: isNew, Partitions: r.Partitions(c.Topic)}, err
+	case protocol.CreateWith:
+		isNew, newGroups, err := b.CreateWith(c.Topic, c.Count, c.Groups, c.Order)
+		topic := protocol.Created{IsNew: isNew, Partitions: r.Partitions(c.Topic)}
+		return protocol.CreatedWith{Topic: topic, NewGroups: newGroups}, err
 	case protocol.DeleteTopic:
 		return b.DeleteTopic(c.Topic)
 	case protocol.CreateGroup:

@@ -204,8 +204,11 @@ func mayAddDeadLetter(s base.Settlement) bool {
 
 // estimateAdded adds the call's topic, group, member, records or waiting sender to the estimate.
 func (m *fileMachine) estimateAdded(op *protocol.Operation, c *protocol.Call, result any) {
-	if op == protocol.Create || c.Group != "" {
+	if op == protocol.Create || op == protocol.CreateWith || c.Group != "" {
 		m.core.EstimateNames(c.NamedMember())
+		for _, group := range c.Groups {
+			m.core.EstimateNames(base.Member{Topic: c.Topic, Group: group})
+		}
 		return
 	}
 	bytes := recordBytes(c)

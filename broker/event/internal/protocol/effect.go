@@ -37,6 +37,11 @@ func createEffect(_ *Call, result any) remote.Effect {
 	return effectIf(result.(Created).IsNew, remote.Added)
 }
 
+func createWithEffect(c *Call, result any) remote.Effect {
+	created := result.(CreatedWith)
+	return max(createEffect(c, created.Topic), effectIf(created.NewGroups > 0, remote.Joined))
+}
+
 func repairSeekEffect(_ *Call, result any) remote.Effect {
 	return effectIf(len(result.(remote.SeekResult).Steps) > 0, remote.Changed)
 }

@@ -9,6 +9,7 @@ import (
 // its effect on a file. A new operation needs a level that has no samples yet; see [codec.Level].
 var (
 	Create      = define(1, "create", Changes, createEffect)
+	CreateWith  = define(6, "create_with", Changes, createWithEffect)
 	DeleteTopic = define(1, "delete_topic", Changes, ifTrue(remote.Changed))
 	CreateGroup = define(3, "create_group", Changes, ifTrue(remote.Joined))
 	DeleteGroup = define(1, "delete_group", Changes, ifTrue(remote.Changed))

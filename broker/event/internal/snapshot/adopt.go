@@ -218,14 +218,19 @@ func adoptProgress(g *stored.Group, partition int, s scope) error {
 		}
 	}
 	inRange := areCounts(p.Committed, p.Delivery, p.Since, p.Rests) && p.Delivery <= s.lastDelivery
-	if !inRange || !isFailureCount(p.Failures) {
+	if !inRange || !isFailureCount(p.Failures) || !validRetries(p.Retries) || !validRetries(p.LetterRetries) {
 		return malformed("delivery")
 	}
 	if len(g.Windows) == 0 {
 		return nil
 	}
+	if !g.Widened && len(g.Windows[partition].Slots) > base.MaxEntries {
+		return malformed("number of records in its window")
+	}
 	return adoptWindow(&g.Windows[partition], p)
 }
+
+func validRetries(r stored.Retries) bool { return areCounts(r.Time) && isFailureCount(r.Losses) }
 
 // allows reports whether the record can be a dead letter of the topic.
 func (s scope) allows(r base.ConsumerRecord) bool {
@@ -270,7 +275,7 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 			w.Bytes += h.Record.Size()
 		}
 	}
-	if len(w.Slots) > base.MaxEntries || last > w.Last || !areCounts(w.Last, w.Replays) {
+	if last > w.Last || !areCounts(w.Last, w.Replays) {
 		return malformed("number of records in its window")
 	}
 	return nil
@@ -279,7 +284,8 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 func validEntry(e *stored.Entry) bool {
 	s := &e.State
 	inBlocks := s.Stored != nil || e.Shelved != nil
-	return !isMalformed(e.Record) && !inBlocks && areCounts(s.Offset, s.Rests) && isFailureCount(s.Failures)
+	inRange := areCounts(s.Offset, s.Rests) && isFailureCount(s.Failures) && validRetries(s.Retries)
+	return !isMalformed(e.Record) && !inBlocks && inRange
 }
 
 // resetEntry ends the delivery of the entry, and derives its key and size anew.

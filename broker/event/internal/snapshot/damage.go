@@ -232,6 +232,7 @@ func (s *salvager) moveGroup(name string, partition int, move offsetMove) (ahead
 	_, ahead = splitRanges(move.lost, p.Committed)
 	if len(ahead) > 0 && ahead[0].First == p.Committed {
 		p.Failures = 0
+		p.Retries = stored.Retries{}
 		g.Suspects &^= base.Bit(partition)
 		g.Resting &^= base.Bit(partition)
 	}

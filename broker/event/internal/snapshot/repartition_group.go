@@ -60,6 +60,7 @@ type groupMove struct {
 func (m *topicMove) moveGroup(name string) (stored.Group, error) {
 	g := &groupMove{topicMove: m, name: name, old: m.source.topic.Groups[name]}
 	g.new = stored.Group{Places: make([]stored.Progress, len(m.lists)), Causes: g.old.Causes, Tally: g.old.Tally}
+	g.new.Widened = g.old.Widened
 	g.new.PausedSince = g.old.PausedSince
 	if g.old.Replaying != 0 { // the core ends the replay of a partition that the group has finished
 		g.new.Replaying = base.FirstPartitions(len(m.lists))
@@ -153,6 +154,7 @@ func (g *groupMove) moveAttempts(first position) int {
 	failures := g.old.Places[first.partition].Failures
 	if g.lists[to][len(g.beforeCommitted(to))].from == first {
 		g.new.Places[to].Failures = failures
+		g.new.Places[to].Retries = g.old.Places[first.partition].Retries
 		g.new.Suspects |= (g.old.Suspects >> first.partition & 1) << to
 	} else if failures > 0 {
 		g.Report.Restarted++
@@ -225,7 +227,7 @@ func (g *groupMove) moveWindows() error {
 		windows[to.partition].add(r.Entry, to.offset)
 	}
 	for _, w := range windows {
-		if len(w.Slots) > base.MaxEntries {
+		if !g.old.Widened && len(w.Slots) > base.MaxEntries {
 			return g.refuse(fmt.Sprintf("a window of group %q would need %d keys, but holds %d; "+
 				"let that group catch up", g.name, len(w.Slots), base.MaxEntries))
 		}

@@ -68,6 +68,7 @@ type Group struct {
 	PausedSince int64  `level:"5"` // in milliseconds since 1970, or 0
 
 	Replaying uint64 `level:"6"` // set of the partitions that the group replays (EX-50)
+	Widened   bool   `level:"6"` // entries in a back-off do not count for the limit of its windows (EX-23)
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.
@@ -79,6 +80,15 @@ type Progress struct {
 	Failures  int                   // failed attempts of the record at the committed offset
 	Letters   int                   // number of dead letters, including the redeliveries
 	Offered   []base.ConsumerRecord // the redeliveries; their Attempt is the number of failed attempts
+
+	Retries       Retries `level:"6"` // of the record at the committed offset
+	LetterRetries Retries `level:"6"` // of the first redelivery
+}
+
+// Retries are what a record has used up beside its attempts. Only members with the rule RetryFor count them.
+type Retries struct {
+	Time   int64 // milliseconds of its back-offs, and of its failed attempts after the first
+	Losses int   // attempts that have ended with their process
 }
 
 // Counters count the settlements of a group (EX-29).

@@ -14,6 +14,7 @@ type Window struct {
 	Replays int64 `level:"5"` // its records below this offset have come from the history
 
 	HoldsHistory bool `level:"6"` // these records keep the history from expiring
+	RetriedLast  bool `level:"6"` // the last record that a member with RetryFor has taken came from a back-off
 }
 
 // An Entry is an entry of a window, with the records of its key that are held back behind it.
@@ -47,7 +48,8 @@ type EntryState struct {
 	Stored   *Location // where a file has the record, or nil
 
 	// HeldFrom is for a redelivery whose held-back records begin in a block. None of them has a lower offset.
-	HeldFrom int64 `level:"6"`
+	HeldFrom int64   `level:"6"`
+	Retries  Retries `level:"6"`
 }
 
 // A Location is the place of a record in a block. The block stays as long as an entry refers to it.

@@ -1,0 +1,52 @@
+package event
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/service"
+)
+
+// This file says what an omitted option means, for every language. A broker from eventbroker.At has the defaults that
+// suit production. The other constructors keep those of their first release.
+
+const (
+	defaultMaxAttempts = 3
+	advisedRetryFor    = time.Hour
+	advisedMaxBackoff  = time.Minute
+)
+
+// fillRetries sets the options about retries that the caller has omitted.
+func (b *Broker) fillRetries(o *service.Options) {
+	if o.OmitsMaxAttempts {
+		o.MaxAttempts = 0
+		if b.advised {
+			o.RetryFor = cmp.Or(o.RetryFor, advisedRetryFor)
+		} else if o.RetryFor == 0 {
+			o.MaxAttempts = defaultMaxAttempts
+		}
+	}
+	if b.advised {
+		o.MaxBackoff = cmp.Or(o.MaxBackoff, max(advisedMaxBackoff, o.Backoff))
+		o.Jitter = o.Jitter || !o.NoJitter
+	}
+}
+
+// takesOrderOfGroup reports whether a call with this order accepts a group of either order.
+func (b *Broker) takesOrderOfGroup(given Order) bool { return b.advised && given == "" }
+
+// orderOfNewGroup returns the order with which a call creates a group. The empty order means [ByPartition].
+func (b *Broker) orderOfNewGroup(given Order) Order {
+	if b.takesOrderOfGroup(given) {
+		return ByKey
+	}
+	return given
+}
+
+// hasOtherOrder reports whether a call with a valid order has failed because the group has the other order.
+func hasOtherOrder(err error) bool {
+	wrong, isWrong := errors.AsType[*broker.ArgumentError](err)
+	return isWrong && wrong.Argument == "order"
+}
