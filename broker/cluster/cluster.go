@@ -33,7 +33,6 @@ package cluster
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"io"
 	"log/slog"
 	"time"
@@ -155,8 +154,7 @@ func connect(ctx context.Context, t Transport, system string, limit *int, o Opti
 		h.Settings = settings{*limit, limits}
 		_, err = systems[system].newMachine(*limit, o.Options)
 	}
-	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour),
-		checkDuration("lease", lease, 2*maxStep, time.Hour))
+	err = cmp.Or(err, remote.CheckTimeout(timeout), remote.CheckLease(lease))
 	sender := &requestSender{transport: t, level: clientLevel, hello: h}
 	if err == nil {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
@@ -168,13 +166,6 @@ func connect(ctx context.Context, t Transport, system string, limit *int, o Opti
 		return nil, err
 	}
 	return startClient(sender, timeout, cmp.Or(o.Logger, slog.Default())), nil
-}
-
-func checkDuration(argument string, d, low, high time.Duration) error {
-	if low <= d && d <= high {
-		return nil
-	}
-	return &broker.ArgumentError{Argument: argument, Reason: fmt.Sprintf("%v is outside %v through %v", d, low, high)}
 }
 
 // Reset deletes both brokers of a cluster with all their records, and closes the transport. Use it

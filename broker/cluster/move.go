@@ -33,7 +33,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 	if timeout == 0 {
 		timeout = defaultTimeout
 	}
-	if err := checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour); err != nil {
+	if err := remote.CheckTimeout(timeout); err != nil {
 		return err
 	}
 	sender := &requestSender{transport: t, level: clientLevel, hello: hello{Lease: copyLease}}

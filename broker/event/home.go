@@ -29,6 +29,14 @@ func (b *Broker) Backup(path string) error {
 	return b.remote.Backup(path)
 }
 
+// Home returns where the broker is: "memory", "file" or "cluster".
+func (b *Broker) Home() string {
+	if b.remote == nil {
+		return "memory"
+	}
+	return b.remote.Home()
+}
+
 // WithoutWaiting returns a context for the calls of an event loop, such as [Broker.Send], [Broker.SendMany] and
 // [Consumer.AppendNext]. Such a call to a file fails with [broker.ErrWouldWait] in place of waiting for a lock, a sync,
 // a checkpoint, a disk that has lately been slow, or room. It has then changed nothing, so repeat it with another
@@ -48,6 +56,7 @@ func NewRemote(to remote.Client, limits broker.Limits) *Broker {
 func init() {
 	remote.RepairerOf = func(b any) remote.Repairer { return b.(*Broker).remote }
 	remote.DiskOf = func(b any) (remote.Disk, error) { return b.(*Broker).remote.Disk() }
+	remote.Advise = func(b any) { b.(*Broker).advised = true }
 }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].

@@ -12,6 +12,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A subject is the end of a NATS subject. Clients need permissions only for the first three.
@@ -94,12 +95,10 @@ func (s Security) apply(o *nats.Options) error {
 			return invalid("ca", "%v", err)
 		}
 	}
-	switch {
-	case s.Certificate == "" && s.Key != "":
-		return invalid("certificate", "is missing, but a key is given")
-	case s.Certificate != "" && s.Key == "":
-		return invalid("key", "is missing, but a certificate is given")
-	case s.Certificate != "":
+	if err := remote.CheckKeyPair(s.Certificate, s.Key); err != nil {
+		return err
+	}
+	if s.Certificate != "" {
 		if err := nats.ClientCert(s.Certificate, s.Key)(o); err != nil {
 			return invalid("certificate", "%v", err)
 		}

@@ -9,6 +9,7 @@ package natscluster
 // For people who change this package:
 //
 //	address.go     reads the URLs
+//	driver.go      lets At of package eventbroker connect
 //	connection.go  connects to the servers; lists the subjects
 //	transport.go   the client's requests
 //	inbox.go       tells the answers of replicas from other replies

@@ -18,6 +18,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 )
 
 const (
@@ -105,7 +106,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	case isClosedPipe(err) && errors.Is(err, out.err):
 		return exitClosedPipe
 	}
-	message := withoutPasswords(err.Error(), args)
+	message := address.WithoutPasswords(err.Error(), args)
 	message = strings.ReplaceAll(message, "\t", "  ") // cobra indents with tabs
 	message = printableLines(message)
 	if ctx.Err() != nil {

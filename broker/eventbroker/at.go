@@ -1,0 +1,67 @@
+// Package eventbroker opens an event broker in memory, in a file or on a cluster. Start here:
+//
+//	b, err := eventbroker.At(ctx, "orders.db", eventbroker.Options{})
+//
+// Package event describes the calls of the broker. A program links NATS only if it asks for clusters, with this import:
+//
+//	import _ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+package eventbroker
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	addresses "github.com/eventbroker/eventbroker/broker/internal/address"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// At returns the broker at the address, and creates it if it is missing:
+//
+//	memory:                  a new broker in this process; also :memory:
+//	orders.db                a file, which the processes of one machine share
+//	nats://HOST:4222/orders  the cluster with the name orders; also tls://, ws:// and wss://
+//	nats:///orders           the same, with the servers and their password in $NATS_URL
+//
+// A new broker has the same limits in every home; see [Options]. On the result, a new group is ordered by key, and
+// services retry a failing record for an hour. [event.Broker.Backup] works in every home. ctx only limits the wait for
+// a cluster.
+//
+// At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from that of an existing broker,
+// or if the address looks mistyped, such as "memory" or "host:4222". For a file with such a name, write "./memory".
+// It also fails like [file.Open], or like Connect of package natscluster.
+func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
+	a, err := addresses.ParseStrictly(address)
+	if err != nil {
+		return nil, err
+	}
+	if err := o.check(); err != nil {
+		return nil, err
+	}
+	var b *event.Broker
+	switch {
+	case a.Path != "":
+		b, err = file.Open(a.Path, o.forFile())
+	case a.Servers != "":
+		b, err = connect(ctx, a, &o)
+	default:
+		b, err = event.New(o.newSettings())
+	}
+	if err != nil {
+		return nil, blameAddress(err)
+	}
+	remote.Advise(b)
+	return b, nil
+}
+
+// blameAddress renames an invalid argument that the caller has given as a part of the address.
+func blameAddress(err error) error {
+	invalid, ok := errors.AsType[*broker.ArgumentError](err)
+	if ok && slices.Contains([]string{"path", "url"}, invalid.Argument) {
+		return &broker.ArgumentError{Argument: "address", Reason: invalid.Reason}
+	}
+	return err
+}

@@ -1,0 +1,117 @@
+// Package address reads the text that says where a broker is, for the command eventbroker and for At of package
+// eventbroker.
+package address
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+)
+
+// An Address names a file or a cluster. The zero value stands for memory.
+type Address struct {
+	Path    string // empty for a cluster
+	Servers string // may contain passwords, so never print it
+	Name    string // the name of the cluster
+	Shown   string // the text without its passwords
+}
+
+var schemePattern = regexp.MustCompile(`^([A-Za-z][A-Za-z0-9+]*)://`)
+
+// Parse reads a path, or the URL of a cluster. Its errors call the text by the name subject. They may quote the text,
+// so pass them through [WithoutPasswords].
+func Parse(text, subject string) (Address, error) {
+	if !isPath(text) {
+		return parseCluster(text, subject)
+	}
+	if meaning := misread(text, misreadings); meaning != "" {
+		return Address{}, fmt.Errorf("%q looks like %s.\n%s", text, meaning, useDotSlash)
+	}
+	return Address{Path: text, Shown: text}, nil
+}
+
+func isPath(text string) bool {
+	return !schemePattern.MatchString(strings.TrimSpace(text)) || hasDrive(text)
+}
+
+func parseCluster(text, subject string) (Address, error) {
+	text = strings.TrimSpace(text)
+	scheme := schemePattern.FindString(text)
+	if !slices.Contains([]string{"nats://", "tls://", "ws://", "wss://"}, strings.ToLower(scheme)) {
+		return Address{}, fmt.Errorf("%s is not supported; give a local path, or nats:// or tls:// for a cluster",
+			scheme)
+	}
+	if strings.Contains(text, "://***@") { // pasted from our own output
+		return Address{},
+			errors.New(subject + " has *** for the login; put the login back, or set NATS_URL and write nats:///NAME")
+	}
+	text = strings.TrimSuffix(text, "/")
+	slash := strings.LastIndex(text, "/")
+	a := Address{Servers: text[:slash], Name: text[slash+1:]}
+	if a.Name == "" || len(a.Servers) < len(scheme) || strings.Contains(a.Name, "@") {
+		return Address{}, errors.New(subject +
+			" lacks the name of the cluster, as in nats://HOST:PORT/NAME; NAME is the --name of its replicas")
+	}
+	a.Shown = scheme + withoutLogins(a.Servers[len(scheme):]) + "/" + a.Name
+	if a.Servers == scheme {
+		a.Servers = os.Getenv("NATS_URL")
+		if a.Servers == "" {
+			return Address{}, errors.New(subject + " has no server, and NATS_URL is not set")
+		}
+	}
+	return a, nil
+}
+
+// A misreading has a pattern for texts that are probably not local files, and says what they look like instead.
+type misreading struct {
+	pattern *regexp.Regexp
+	meaning string
+}
+
+var misreadings = []misreading{
+	{memoryPattern, "a broker in memory, which only its own process can reach. Give a path, or nats://HOST:PORT/NAME"},
+	{regexp.MustCompile(`(?i)^(nats|tls|ws|wss):|^[^/]+:\d+/|^([^/]+[@,])?(\[[^/]+]|[^/:]*):\d{4,5}(,|$)`),
+		likeCluster},
+	{regexp.MustCompile(`^[\w.-]+@([A-Za-z][\w.-]*|\d+(\.\d+){3}):`), "a file on another machine"},
+	{regexp.MustCompile(`^\s|^[^/]*\s$`), "a name with stray white space"},
+	{windowsPath, "a path of Windows"},
+}
+
+const (
+	likeCluster = "an address. For a cluster, write nats://HOST:PORT/NAME"
+	useDotSlash = "For a file of that name, put ./ before it."
+)
+
+var (
+	memoryPattern = regexp.MustCompile(`^:?memory:$`)
+	windowsPath   = regexp.MustCompile(`^[A-Za-z]:/|^[^/]*\\`)
+)
+
+// misread returns the meaning of the first misreading that matches the path. It returns "" if none matches, or if the
+// first part of the path exists.
+func misread(path string, list []misreading) string {
+	if first, _, _ := strings.Cut(path, "/"); exists(first) {
+		return ""
+	}
+	for _, m := range list {
+		if m.pattern.MatchString(path) && (m.pattern != windowsPath || runtime.GOOS != "windows") {
+			return m.meaning
+		}
+	}
+	return ""
+}
+
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
+}
+
+// hasDrive reports whether the text is a path of Windows with its drive, such as C:\data or c://data.
+func hasDrive(text string) bool {
+	return filepath.VolumeName(text) != "" && filepath.IsAbs(text)
+}

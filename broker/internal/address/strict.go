@@ -1,0 +1,81 @@
+package address
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+const forms = "write a path, memory: or nats://HOST:PORT/NAME"
+
+// ParseStrictly is [Parse] for a caller that creates a missing file, and that also has brokers in memory. Its text
+// often comes from a setting, so it refuses more typos. It fails with an invalid argument named address, whose
+// message has no password.
+func ParseStrictly(text string) (Address, error) {
+	switch {
+	case memoryPattern.MatchString(text):
+		return Address{}, nil
+	case strings.TrimSpace(text) == "":
+		return Address{}, invalid("is empty; " + forms)
+	case strings.HasPrefix(strings.ToLower(text), "memory://"):
+		return Address{}, invalid(quote(text) + " looks like " + likeMemory)
+	case isPath(text):
+		return Address{Path: text, Shown: text}, checkNewPath(text)
+	}
+	a, err := parseCluster(text, "address")
+	if err != nil {
+		return Address{}, invalid(strings.TrimPrefix(err.Error(), "address "))
+	}
+	if new(broker.Limits).CheckName("name", a.Name) != nil { // it may be a query with a password, so do not show it
+		return Address{}, invalid("must end with the name of the cluster: 1 to 64 characters out of A-Z a-z 0-9 _ -")
+	}
+	return a, nil
+}
+
+const likeMemory = "a broker in memory. For that, write exactly memory:"
+
+// typos are the misreadings of the beginning of a path.
+var typos = slices.Concat([]misreading{
+	{regexp.MustCompile(`(?i)^:*(in[-_ ]?)?mem(ory)?([:;].*)?$`), likeMemory},
+	{regexp.MustCompile(`(?i)^(none|null|nil|<nil>|undefined|true|false|-)$`), "a setting without a value; " + forms},
+	{regexp.MustCompile("^[\"'`“”‘’<]"), "a text with stray quotes"},
+	{regexp.MustCompile(`^~`), "a path that only a shell expands. Write the full path of the home folder"},
+	{regexp.MustCompile(`^[\w.]+=`), "a setting with its name; " + forms},
+	{regexp.MustCompile(`(?i)^(nats|tls|wss?|localhost|\d+(\.\d+){3})([/;]|$)`), likeCluster},
+}, misreadings, []misreading{
+	{regexp.MustCompile(`^(:|[A-Za-z][\w+]+:|\w+//|[^/]*:[^/]*@)`), "a mistyped URL; " + forms},
+})
+
+// leftovers are what a file of settings or a template leaves anywhere in a path.
+var leftovers = []misreading{
+	{regexp.MustCompile(`\s$|[\x00-\x1f\x{feff}]`), "a name with stray white space"},
+	{regexp.MustCompile("[\"'`“”‘’]$"), "a text with stray quotes"},
+	{regexp.MustCompile(`\$[{(A-Za-z_]|%[A-Za-z_]\w+%|\{\{`), "a text with a variable that was not expanded"},
+}
+
+// checkNewPath refuses a path that is probably mistyped. It accepts every path that exists.
+func checkNewPath(path string) error {
+	if exists(path) {
+		return nil
+	}
+	if meaning := misread(path, typos); meaning != "" {
+		return invalid(quote(path) + " looks like " + meaning + "\n" + useDotSlash)
+	}
+	missing := path
+	if exists(filepath.Dir(path)) {
+		missing = filepath.Base(path)
+	}
+	for _, m := range leftovers {
+		// These typos also happen in a path that begins with ./, so that cannot be the way to insist.
+		if m.pattern.MatchString(missing) {
+			return invalid(quote(path) + " looks like " + m.meaning +
+				"\nFor a file of that name, first create it as an empty file.")
+		}
+	}
+	return nil
+}
+
+func invalid(reason string) error { return &broker.ArgumentError{Argument: "address", Reason: reason} }
