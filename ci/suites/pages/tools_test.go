@@ -5,9 +5,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -131,11 +134,30 @@ func (o *output) Write(data []byte) (int, error) {
 		return len(data), nil
 	}
 	o.stopped = true
+	awaitHandler(o.call.Process.Pid)
 	return len(data), o.call.Process.Signal(syscall.SIGTERM)
 }
 
+var caughtSignals = regexp.MustCompile(`SigCgt:\s*(\w+)`)
+
+// awaitHandler waits until the process catches SIGTERM, because a service may print before its program has called run.
+// It gives up if the process has ended, or after a minute.
+func awaitHandler(pid int) {
+	for end := time.Now().Add(time.Minute); time.Now().Before(end); time.Sleep(time.Millisecond) {
+		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+		found := caughtSignals.FindSubmatch(status)
+		if found == nil {
+			return
+		}
+		if mask, _ := strconv.ParseUint(string(found[1]), 16, 64); mask&(1<<(syscall.SIGTERM-1)) != 0 {
+			return
+		}
+	}
+}
+
+// The script sets its handler only after it has printed the text.
 func TestCall_Stop(t *testing.T) {
-	c := command(t, "bash", "-c", `trap 'echo stopped; exit' TERM; echo ready; while :; do sleep 0.01; done`)
+	c := command(t, "bash", "-c", `echo ready; sleep 0.1; trap 'echo stopped; exit' TERM; while :; do sleep 0.01; done`)
 	c.stop = "ready\n"
 	require.Equal(t, "ready\nstopped\n", c.prints(t))
 }
