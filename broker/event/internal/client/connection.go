@@ -92,7 +92,7 @@ func (n *Connection) PublishMany(dst []int64, topic string, messages []base.Mess
 // group has one of these holdups.
 func (n *Connection) WaitIdle(ctx context.Context, topic, group string, unless base.Holdups) error {
 	c := protocol.Call{Topic: topic, Group: group, UntilDelayed: unless.Delayed, UntilPaused: unless.Paused}
-	call.UntilBackoff = unless.Backoff
+	c.UntilBackoff = unless.Backoff
 	for {
 		ended := ctx.Err()
 		backlog, err := AskUntil[string](ctx, n, protocol.Backlog, c)

@@ -50,6 +50,7 @@ func (s *salvager) salvageDeadLetters(name string, g *stored.Group) (hasLost boo
 		}
 		p := &g.Places[i]
 		p.Offered[0].Attempt = 0 // the placeholder stands for another redelivery now
+		p.LetterRetries = stored.Retries{}
 		g.SuspectLetters &^= base.Bit(i)
 		if q.Len() == 0 {
 			p.Offered = p.Offered[1:]

@@ -106,6 +106,7 @@ func (g *groupMove) moveRedeliveries(from int) {
 		p := &g.new.Places[r.Partition]
 		if i == 0 && r.Attempt > 0 && (len(p.Offered) == 0 || p.Offered[0].Attempt == 0) {
 			p.Offered = slices.Insert(p.Offered, 0, r)
+			p.LetterRetries = g.old.Places[from].LetterRetries
 			g.new.SuspectLetters |= (g.old.SuspectLetters >> from & 1) << r.Partition
 			continue
 		}
