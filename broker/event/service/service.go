@@ -68,6 +68,7 @@ type Service struct {
 	failing    int           // failures that a worker is still reporting
 	failure    *Failure      // the first failure since the last ClearFailure, or nil
 	reason     error         // why the service has failed
+	failedAs   uint64        // the value of failedServices when reason was set
 	unlogged   *notice.Entry // the log entry for reason, until a worker takes it
 	leaveError error         // the error of a leave that a cluster has not answered, or nil
 	callback   callbacks
@@ -265,6 +266,7 @@ func (s *Service) setReason(err error) *notice.Entry {
 		return nil
 	}
 	s.reason = err
+	s.failedAs = failedServices.Add(1)
 	e := s.warning("service ended", slog.Any("error", err))
 	e.Level = slog.LevelError
 	return e
