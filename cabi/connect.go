@@ -71,21 +71,16 @@ func connect[Broker any](
 ) (result C.int64_t) {
 	defer recoverPanic(&result)
 	common, err := readOptions(o.max_payload, o.binary, o.kafka_limits, o.max_bytes)
-	keep := func(argument, text string) string { // the connection needs its strings again when it reconnects
-		if len(text) > broker.MaxMaxPayload {
-			err = cmp.Or[error](err, &broker.ArgumentError{Argument: argument, Reason: "is too long"})
-		}
-		return copyString(text)
-	}
-	url = keep("url", url)
-	name = keep("name", name)
+	var kept keptStrings
+	url = kept.add("url", url)
+	name = kept.add("name", name)
 	security := natscluster.Security{
-		Credentials: keep("credentials", optionalString(o.credentials, o.credentials_len)),
-		CA:          keep("ca", optionalString(o.ca, o.ca_len)),
-		Certificate: keep("certificate", optionalString(o.certificate, o.certificate_len)),
-		Key:         keep("key", optionalString(o.key, o.key_len)),
+		Credentials: kept.add("credentials", optionalString(o.credentials, o.credentials_len)),
+		CA:          kept.add("ca", optionalString(o.ca, o.ca_len)),
+		Certificate: kept.add("certificate", optionalString(o.certificate, o.certificate_len)),
+		Key:         kept.add("key", optionalString(o.key, o.key_len)),
 	}
-	if err != nil {
+	if err := cmp.Or(err, kept.err); err != nil {
 		return report(err)
 	}
 	var warnings connectionLog
@@ -107,6 +102,18 @@ func connect[Broker any](
 	opened = handles.addMarked(b, connected)
 	*handle = C.uint64_t(opened)
 	return C.EB_OK
+}
+
+// keptStrings copies the strings of a connection, which needs them again when it reconnects.
+type keptStrings struct {
+	err error // about the first string that is too long
+}
+
+func (k *keptStrings) add(argument, text string) string {
+	if len(text) > broker.MaxMaxPayload && k.err == nil {
+		k.err = &broker.ArgumentError{Argument: argument, Reason: "is too long"}
+	}
+	return copyString(text)
 }
 
 // optionalString borrows a string of the caller. It returns "" for NULL.

@@ -37,7 +37,7 @@ func shim_go_event_service(
 	handle C.uint64_t, topic, group string, given C.eb_event_service_options, out *C.uint64_t,
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		if err := broker.CheckRange("flags", int(given.flags), 0, 2*C.EB_EVENT_DRAIN_FAILS-1); err != nil {
+		if err := checkServiceFlags(&given); err != nil {
 			return 0, err
 		}
 		s, maxRecord, err := b.NewService(topic, group, readServiceOptions(&given))
@@ -51,6 +51,22 @@ func shim_go_event_service(
 		}
 		return int64(maxRecord), err
 	})
+}
+
+// serviceFlags has the bits of enum eb_event_service_flag.
+const serviceFlags = 2*C.EB_EVENT_DRAIN_FAILS - 1 | C.EB_EVENT_DEFAULT_ATTEMPTS | C.EB_EVENT_NO_JITTER
+
+func checkServiceFlags(given *C.eb_event_service_options) error {
+	var reason string
+	switch {
+	case given.flags&^serviceFlags != 0:
+		reason = strconv.Itoa(int(given.flags)) + " is not a sum of enum eb_event_service_flag"
+	case given.flags&C.EB_EVENT_DEFAULT_ATTEMPTS != 0 && given.max_attempts != 0:
+		reason = "has EB_EVENT_DEFAULT_ATTEMPTS, but max_attempts is not 0"
+	default:
+		return nil
+	}
+	return &broker.ArgumentError{Argument: "flags", Reason: reason}
 }
 
 func readServiceOptions(given *C.eb_event_service_options) service.Options {
@@ -72,12 +88,19 @@ func readServiceOptions(given *C.eb_event_service_options) service.Options {
 		BlockThread:    true,
 		Order:          string(readOrder(given.order)),
 		Prefetch:       int(given.prefetch),
+		RetryFor:       duration(given.retry_for_ms),
+		NoJitter:       has(C.EB_EVENT_NO_JITTER),
+
+		OmitsMaxAttempts: has(C.EB_EVENT_DEFAULT_ATTEMPTS),
 	}
 	if given.member != nil {
 		o.Member = new(optionalString(given.member, given.member_len))
 	}
 	if !has(C.EB_EVENT_NO_DEFAULTS) {
 		o.SetDefaults()
+		if given.order == 0 {
+			o.Order = ""
+		}
 	}
 	return o
 }

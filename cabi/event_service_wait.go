@@ -15,17 +15,20 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
-// A serviceWait is a call that stops a service or waits for it.
+// A serviceWait is a call that stops a service or waits for it, or that waits for a run.
 type serviceWait struct {
 	service *eventService
 	until   C.int64_t
 	caller  service.Caller
 	limit   time.Time // when the wait ends; zero without a timeout
 
+	ofRun *service.Run // if it is set, the fields above are not
+
 	done     chan struct{} // closed when the results below are set
 	stopped  service.Stopped
 	failure  *service.Failure
 	err      error
+	failed   int         // the index of the run's service that has the reason err, or -1
 	reported atomic.Bool // whether the caller has got the result
 }
 
@@ -35,20 +38,25 @@ func newServiceWait(
 	w := &serviceWait{
 		service: s,
 		until:   until,
-		caller:  service.Caller{Thread: service.Thread(thread)},
+		caller:  readCaller(thread, caller, delivery),
 		done:    make(chan struct{}),
 	}
 	if timeout != -1 {
 		w.limit = time.Now().Add(duration(timeout))
 	}
-	if e := handles.get(uint64(caller)); e != nil { // nothing waits for the handlers of a closed service
-		if calling, ok := e.value.(*eventService); ok {
-			w.caller.Service = calling.Service
-			w.caller.Delivery = int64(delivery)
-		}
-	}
 	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_CALLBACK),
 		checkLimit("timeout", timeout), s.CheckWait())
+}
+
+func readCaller(thread, handle C.uint64_t, delivery C.int64_t) service.Caller {
+	caller := service.Caller{Thread: service.Thread(thread)}
+	if e := handles.get(uint64(handle)); e != nil { // nothing waits for the handlers of a closed service
+		if calling, ok := e.value.(*eventService); ok {
+			caller.Service = calling.Service
+			caller.Delivery = int64(delivery)
+		}
+	}
+	return caller
 }
 
 // run waits. ctx ends when the wait is abandoned, and when the service's handle is closed, because its

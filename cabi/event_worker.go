@@ -244,6 +244,9 @@ var orders = []event.Order{C.EB_EVENT_BY_PARTITION: event.ByPartition, C.EB_EVEN
 
 // readOrder converts an unknown number to its digits, which the broker refuses.
 func readOrder(order C.int64_t) event.Order {
+	if order == C.EB_EVENT_DEFAULT_ORDER {
+		return ""
+	}
 	if order < 0 || int(order) >= len(orders) {
 		return event.Order(strconv.Itoa(int(order)))
 	}

@@ -700,6 +700,24 @@ int64_t eb_event_waiter_late(uint64_t waiter, void *buf, int64_t cap) {
 
 int64_t eb_event_waiter_close(uint64_t waiter) { return shim_enter() ? shim_go_event_waiter_close(waiter) : EB_OK; }
 
+int64_t eb_event_run_waiter(const uint64_t *services, int64_t count, uint64_t caller, int64_t caller_delivery, uint64_t *waiter) {
+    SHIM_ENTER();
+    SHIM_CHECK_ARGUMENT("services", shim_check_pointer(services, 8));
+    SHIM_CHECK_ARGUMENT("count", shim_check_size(count));
+    SHIM_CHECK_ARGUMENT("waiter", shim_check_pointer(waiter, 8));
+    return shim_go_event_run_waiter((uint64_t *)services, count, caller, caller_delivery, (uint64_t *)waiter);
+}
+
+int64_t eb_event_waiter_stop(uint64_t waiter) {
+    SHIM_ENTER();
+    return shim_go_event_waiter_stop(waiter);
+}
+
+int64_t eb_event_waiter_failed(uint64_t waiter) {
+    SHIM_ENTER();
+    return shim_go_event_waiter_failed(waiter);
+}
+
 int64_t eb_event_service_close(uint64_t service) { return shim_enter() ? shim_go_event_service_close(service) : EB_OK; }
 
 int64_t eb_event_create_with_log(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count, eb_log *log) {

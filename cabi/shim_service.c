@@ -7,6 +7,16 @@
 #define CHECK_STRING(s) CHECK(#s, shim_check_string(s, s##_len))
 #define CHECK_OPTIONS(options) CHECK(#options, options == NULL ? NULL : shim_check_options(options, sizeof *options))
 
+int64_t eb_event_create_with(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count,
+                             const void *groups, int64_t groups_len, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    CHECK_STRING(topic);
+    CHECK("groups", groups == NULL && groups_len == 0 ? NULL : shim_check_string(groups, groups_len));
+    CHECK("log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_create_with(broker, SHIM_STRING(topic), partition_count, SHIM_STRING(groups), log);
+}
+
 int64_t eb_event_join_with(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len,
                            const char *member, int64_t member_len, const eb_event_rules *rules, uint64_t *partitions) {
     SHIM_ENTER();
@@ -44,9 +54,25 @@ int64_t eb_event_service(uint64_t broker, const char *topic, int64_t topic_len, 
                                           SHIM_OPTION(options, jitter),
                                           SHIM_OPTION(options, handler_timeout_ms),
                                           SHIM_OPTION(options, order),
-                                          SHIM_OPTION(options, prefetch)};
+                                          SHIM_OPTION(options, prefetch),
+                                          SHIM_OPTION(options, retry_for_ms)};
     CHECK("member", all.member == NULL ? NULL : shim_check_string(all.member, all.member_len));
     return shim_go_event_service(broker, SHIM_STRING(topic), SHIM_STRING(group), all, service);
+}
+
+int64_t eb_event_run(const uint64_t *services, int64_t count, uint64_t caller, int64_t caller_delivery,
+                     int64_t *failed) {
+    int64_t unused;
+    if (failed == NULL)
+        failed = &unused;
+    const char *misaligned = shim_check_pointer(failed, 8);
+    if (misaligned == NULL)
+        *failed = -1;
+    SHIM_ENTER();
+    SHIM_CHECK_ARGUMENT("services", shim_check_pointer(services, 8));
+    SHIM_CHECK_ARGUMENT("count", shim_check_size(count));
+    SHIM_CHECK_ARGUMENT("failed", misaligned);
+    return shim_go_event_run((uint64_t *)services, count, caller, caller_delivery, failed);
 }
 
 int64_t eb_report_unhandled(uint64_t broker, eb_log *log) {

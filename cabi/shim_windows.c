@@ -120,6 +120,34 @@ int shim_sleep(int64_t nanoseconds) {
     return 0;
 }
 
+/* ---- the signals of eb_event_run ----------------------------------------- */
+
+static volatile LONG catching;
+static HANDLE signal_pipe;
+
+static BOOL WINAPI catch_first(DWORD event) {
+    DWORD written;
+    if (event == CTRL_LOGOFF_EVENT || InterlockedExchange(&catching, 0) == 0)
+        return FALSE;
+    WriteFile(signal_pipe, "", 1, &written, NULL);
+    if (event == CTRL_CLOSE_EVENT || event == CTRL_SHUTDOWN_EVENT)
+        Sleep(INFINITE); /* Windows ends the process when this handler returns, or after a few seconds */
+    return TRUE;
+}
+
+/* Makes the handler the newest, because Windows calls that one first. */
+void shim_catch_signals(uintptr_t writer) {
+    if (catching)
+        return;
+    signal_pipe = (HANDLE)writer;
+    SetConsoleCtrlHandler(catch_first, FALSE);
+    InterlockedExchange(&catching, 1);
+    SetConsoleCtrlHandler(catch_first, TRUE);
+}
+
+/* The handler stays, because removing it would wait for a running handler, which may wait for this thread. */
+void shim_release_signals(void) { InterlockedExchange(&catching, 0); }
+
 /* ---- the warning about unhandled records --------------------------------- */
 
 static DWORD WINAPI report(void *unused) {

@@ -5,7 +5,7 @@
 
 /* These may be NULL. */
 static bool is_optional(const Function &f, const Parameter &p) {
-    return p.name == "options" || p.name == "rules" || p.name == "log" || p.name == "adopted" ||
+    return p.name == "options" || p.name == "rules" || p.name == "log" || p.name == "adopted" || p.name == "failed" ||
            (f.name == "eb_pubsub_subscribe" && p.name == "worker");
 }
 

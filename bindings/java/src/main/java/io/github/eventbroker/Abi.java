@@ -50,6 +50,7 @@ abstract class Abi {
     static final int SYNC_SENDS = 2;
     static final int EVENT_BY_PARTITION = 0;
     static final int EVENT_BY_KEY = 1;
+    static final int EVENT_DEFAULT_ORDER = 255;
     static final int EVENT_MIN_ATTRIBUTES = 24;
     static final int EVENT_DELAYED = -2;
     static final int EVENT_MAX_ID = 256;
@@ -77,6 +78,8 @@ abstract class Abi {
     static final int EVENT_FORGET_LATE = 32;
     static final int EVENT_SUPERVISED = 64;
     static final int EVENT_DRAIN_FAILS = 128;
+    static final int EVENT_DEFAULT_ATTEMPTS = 512;
+    static final int EVENT_NO_JITTER = 1024;
     static final int EVENT_END = 0;
     static final int EVENT_RECORD = 1;
     static final int EVENT_AGAIN = 2;
@@ -153,6 +156,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_at = Library.function("eb_event_at");
+    final long eventAt(String address, long options, long adopted, long broker) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_at, copy("address", address), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_backup = Library.function("eb_event_backup");
     final long eventBackup(String path) throws Throwable {
         long result;
@@ -173,6 +184,14 @@ abstract class Abi {
     final long eventCreate(String topic, long partitionCount) throws Throwable {
         long result;
         do result = Libc.call(eb_event_create, handle(), copy("topic", topic), copiedLength(), partitionCount, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_create_with = Library.function("eb_event_create_with");
+    final long eventCreateWith(String topic, long partitionCount, byte[] groups, long log) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_create_with, handle(), copy("topic", topic), copiedLength(), partitionCount, copy(groups), copiedLength(), log, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -965,6 +984,38 @@ abstract class Abi {
     final long eventWaiterClose() throws Throwable {
         long result;
         do result = Libc.call(eb_event_waiter_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_run = Library.function("eb_event_run");
+    final long eventRun(long services, long count, long caller, long callerDelivery, long failed) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_run, services, count, caller, callerDelivery, failed, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_run_waiter = Library.function("eb_event_run_waiter");
+    final long eventRunWaiter(long services, long count, long caller, long callerDelivery, long waiter) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_run_waiter, services, count, caller, callerDelivery, waiter, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_waiter_stop = Library.function("eb_event_waiter_stop");
+    final long eventWaiterStop() throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_waiter_stop, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_waiter_failed = Library.function("eb_event_waiter_failed");
+    final long eventWaiterFailed() throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_waiter_failed, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }

@@ -1,0 +1,54 @@
+package main
+
+// #include "shim.h"
+import "C"
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
+)
+
+// marksOfHome has the bits that the handles of each home have.
+var marksOfHome = map[string]uint64{"memory": 0, "file": connected | inFile, "cluster": connected}
+
+//export shim_go_event_at
+func shim_go_event_at(
+	address string, o C.eb_at_options, adopted *C.eb_event_options, handle *C.uint64_t,
+) (result C.int64_t) {
+	defer recoverPanic(&result)
+	var warnings connectionLog
+	var kept keptStrings
+	address = kept.add("address", address)
+	binary, wrongBinary := readSwitch("binary", o.binary)
+	options := eventbroker.Options{
+		Capacity:    int(o.capacity_per_partition),
+		MaxPayload:  int(o.max_payload),
+		Binary:      binary,
+		MaxBytes:    int64(o.max_bytes),
+		Sync:        o.sync == 1,
+		SyncSends:   o.sync == C.EB_SYNC_SENDS,
+		Timeout:     duration(o.timeout),
+		Lease:       duration(o.lease),
+		Credentials: kept.add("credentials", optionalString(o.credentials, o.credentials_len)),
+		CA:          kept.add("ca", optionalString(o.ca, o.ca_len)),
+		Certificate: kept.add("certificate", optionalString(o.certificate, o.certificate_len)),
+		Key:         kept.add("key", optionalString(o.key, o.key_len)),
+		Logger:      warnings.logger(),
+	}
+	if err := cmp.Or(kept.err, wrongBinary, broker.CheckRange("sync", int(o.sync), 0, C.EB_SYNC_SENDS)); err != nil {
+		return report(err)
+	}
+	var opened uint64
+	defer func() { warnings.endOpening(opened, o.log) }()
+	b, err := eventbroker.At(context.Background(), address, options)
+	if err != nil {
+		return report(err)
+	}
+	putOptions(adopted, b.Options())
+	opened = handles.addMarked(b, marksOfHome[b.Home()])
+	*handle = C.uint64_t(opened)
+	return C.EB_OK
+}
