@@ -4,7 +4,7 @@
 #include "accel.h"
 
 #define MAX_TIME 253402300799.999 /* seconds, as in _values/argument.py */
-#define MAX_DELAY 315360000       /* seconds, as in _event/send.py */
+#define MAX_DELAY 315360000       /* seconds, as in _values/argument.py */
 
 static int is_absent(PyObject *argument) { return argument == NULL || argument == Py_None; }
 
@@ -57,7 +57,7 @@ static int64_t to_milliseconds(double seconds) {
     return (int64_t)(exact + 0x1p52) - (INT64_C(1) << 52);
 }
 
-/* Reads delay or not_before like round_up in _event/send.py. */
+/* Reads delay or not_before like round_up in _values/argument.py. */
 static int get_due(PyObject *object, double limit, int64_t *milliseconds) {
     double seconds;
     *milliseconds = 0;

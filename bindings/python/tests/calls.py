@@ -52,7 +52,7 @@ _NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
 def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
     """Return the arguments of each public method that is not async, without options.
 
-    A Consumer has all of them, so that next does not wait, and retain has a limit.
+    A Consumer has all of them, so that next does not wait. retain has a limit, send a payload.
     """
     methods = inspect.getmembers(kind, inspect.isroutine)
     return {
@@ -60,7 +60,7 @@ def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
             p.name: "joined" if p.name == "group" and name in _NEED_A_GROUP else GOOD[p.name]
             for p in inspect.signature(method).parameters.values()
             if (p.name != "self" and (p.default is p.empty or kind is Consumer))
-            or (name, p.name) == ("retain", "max_bytes")
+            or (name, p.name) in (("retain", "max_bytes"), ("send", "payload"))
         }
         for name, method in methods
         if name[0] != "_" and name not in _NOT_CALLED and not inspect.iscoroutinefunction(method)

@@ -14,6 +14,7 @@ from functools import partial
 from itertools import repeat
 from typing import TYPE_CHECKING, Any, NamedTuple
 from unittest.mock import Mock
+from uuid import UUID
 
 import pytest
 from calls import CALLS, make
@@ -86,7 +87,7 @@ def test_wrong_type_names_the_argument(
 
 
 def test_not_a_str(broker: EventBroker) -> None:
-    values: list[Any] = [bytearray(b"t"), 1, 1.0, True, ["t"], object(), Mock(spec=str)]
+    values: list[Any] = [1, 1.0, True, ("t",), object(), Mock(spec=str)]
     for value in values:
         with pytest.raises(TypeError) as raised:
             broker.publish("t", 0, value)
@@ -95,11 +96,32 @@ def test_not_a_str(broker: EventBroker) -> None:
 
 
 def test_not_an_int(broker: EventBroker) -> None:
-    values: list[Any] = [True, False, 0.0, "0", b"0", None, 1j, Index(), Mock(spec=int)]
+    values: list[Any] = [True, False, 0.0, b"0", None, 1j, Index(), Mock(spec=int)]
     for value in values:
         said = f"^invalid argument: partition: must be int, not {type(value).__name__}$"
         with pytest.raises(TypeError, match=said):
             broker.publish("t", value, "x")
+
+
+CURES: list[tuple[bool, str, dict[str, Any], str]] = [
+    (False, "send", {"payload": b"x"}, "not bytes; convert it with decode()"),
+    (False, "send", {"key": bytearray(1)}, "not bytearray; convert it with decode()"),
+    (False, "send", {"key": 7}, "not int; convert it with str()"),
+    (False, "send", {"headers": {"a": 7}}, "not int; convert it with str()"),
+    (False, "send", {"id": UUID(int=7)}, "not UUID; convert it with str()"),
+    (False, "send", {"partition": "0"}, "not str; convert it with int()"),
+    (False, "publish", {"payload": {}}, "not dict; convert it with json.dumps()"),
+    (True, "send", {"key": 7}, "not int; convert it with str(), and then with encode()"),
+    (True, "publish", {"payload": []}, "with json.dumps(), and then with encode()"),
+]
+
+
+@pytest.mark.parametrize(("binary", "method", "wrong", "said"), CURES)
+def test_a_wrong_type_names_the_cure(binary: Any, method: str, wrong: Any, said: str) -> None:
+    good = {"topic": "t", "partition": 0, "payload": b"x" if binary else "x"}
+    with EventBroker(1, binary=binary) as broker, pytest.raises(TypeError) as raised:
+        getattr(broker, method)(**good | wrong)
+    assert str(raised.value).endswith(said)
 
 
 @pytest.mark.parametrize("value", [2**64, Liar(2**64), 10**5000], ids=["int", "liar", "long"])
@@ -167,7 +189,7 @@ class Three(list[Any]):
 
 
 BATCHES: list[tuple[Any, type[Exception], str]] = [
-    ("ab", TypeError, "{0}s: must be a list or another iterable, not str"),
+    ("ab", TypeError, "{0}s: must be a list or another iterable, not str; put it into a list"),
     ({0: "x"}, TypeError, "{0}s: must be a list or another iterable, not dict"),
     (None, ValueError, "{0}s: is null"),
     ([None], ValueError, "{0}s: {0} 0: is null"),

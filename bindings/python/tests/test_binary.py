@@ -34,7 +34,7 @@ else:
 
 
 RAW = b"\xff\x00"
-NOT_BYTES = r"(payload|key|header|message) ?\d?: must be bytes, not str$"
+NOT_BYTES = r"(payload|key|header|message) ?\d?: must be bytes, not str; .*encode\(\)$"
 
 
 def test_an_event_broker() -> None:

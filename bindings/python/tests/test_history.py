@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta, timezone
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -26,9 +26,6 @@ def test_retain_without_a_limit_changes_nothing(broker: EventBroker) -> None:
 
 
 def test_a_wrong_limit_says_what_to_pass(broker: EventBroker) -> None:
-    week: Any = timedelta(days=7)
-    with pytest.raises(TypeError, match=r"duration: .*\.total_seconds\(\).*, not timedelta"):
-        broker.retain("t", seconds=week, max_bytes=100)
     with pytest.raises(ValueError, match=r"max_bytes: \d+ is outside 0 through"):
         broker.retain("t", max_bytes=2**63)
 
@@ -57,10 +54,9 @@ def test_the_time_0_is_the_oldest_start(broker: EventBroker) -> None:
 @pytest.mark.parametrize(
     ("start", "error", "said"),
     [
-        ("latest", ValueError, "'latest' is not oldest, end or a time in seconds"),
-        (True, TypeError, 'must be "oldest", "end" or seconds since 1970, .*, not bool'),
-        (datetime.now(timezone.utc), TypeError, r".*\.timestamp\(\).*, not datetime"),
-        (timedelta(hours=1), TypeError, r".*\.total_seconds\(\), not timedelta"),
+        ("latest", ValueError, "'latest' is not oldest, end or a time"),
+        (True, TypeError, 'must be "oldest", "end", float or datetime, not bool'),
+        (timedelta(hours=1), TypeError, r".*, not timedelta; subtract it from datetime\.now\(\)"),
         (float("inf"), ValueError, "inf is outside 0 through"),
     ],
 )

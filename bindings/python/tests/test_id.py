@@ -110,7 +110,7 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str, str]] = [
     ({"id": b"a"}, TypeError, "id", "must be str, not bytes"),
     ({"id": "\ud83d"}, ValueError, "id", "has a lone surrogate"),
     ({"id": "é" * 129}, ValueError, "id", ""),
-    ({"id": "a", "delay": "1"}, TypeError, "delay", "must be float, not str"),
+    ({"id": "a", "delay": "1"}, TypeError, "delay", "must be float or timedelta, not str"),
     ({"id": "a", "delay": 1, "replace": 1}, TypeError, "replace", "must be bool, not int"),
     ({"replace": True}, ValueError, "replace", ""),
     ({"replace": 0}, TypeError, "replace", "must be bool, not int"),

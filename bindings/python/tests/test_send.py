@@ -96,16 +96,16 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str]] = [
         "headers: value of header 0: must be str (bytes with binary=True), not int",
     ),
     ({"headers": [("a", "b"), (1, "b")]}, TypeError, "headers: name of header 1: must be str"),
-    ({"time": "1"}, TypeError, "time: must be float, not str"),
+    ({"time": "1"}, TypeError, "time: must be float or datetime, not str"),
     ({"time": -1}, ValueError, "time: -1 is outside 0 through"),
     ({"time": 2**60}, ValueError, "time: 1152921504606846976 is outside"),
-    ({"delay": "1"}, TypeError, "delay: must be float, not str"),
-    ({"not_before": True}, TypeError, "not_before: must be float, not bool"),
+    ({"delay": "1"}, TypeError, "delay: must be float or timedelta, not str"),
+    ({"not_before": True}, TypeError, "not_before: must be float or datetime, not bool"),
     ({"partition": -1}, ValueError, "partition: -1 is negative"),
     ({"partition": 2}, ValueError, "partition: 2 is outside 0 through 1"),
     ({"partition": True}, TypeError, "partition: must be int, not bool"),
     ({"timeout": -1}, ValueError, "timeout: -1 is outside 0 through"),
-    ({"timeout": "1"}, TypeError, "timeout: must be float, not str"),
+    ({"timeout": "1"}, TypeError, "timeout: must be float or timedelta, not str"),
 ]
 
 

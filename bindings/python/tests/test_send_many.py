@@ -66,6 +66,7 @@ WRONG: list[tuple[Any, type[Exception], str]] = [
     (["x", None], ValueError, "payload of record 1: is null"),
     (["x", b"x"], TypeError, "payload of record 1: must be str (bytes with binary=True), not"),
     (["x", (0, "x")], TypeError, "payload of record 1: must be str or ProducerRecord, not tuple"),
+    ([{}], TypeError, "payload of record 0: must be str or ProducerRecord, not dict; pass"),
     (["x", "\ud83d"], ValueError, "payload of record 1: has a lone surrogate"),
     (["x" * (1 << 24)] * 1024, ValueError, "payload of record 0: "),  # not 16 GiB of copies
     ([ProducerRecord("x", "k" * (1 << 24))] * 1024, ValueError, "key of record 0: "),

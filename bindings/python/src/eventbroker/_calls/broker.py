@@ -14,6 +14,7 @@ from eventbroker._native.owner import Owner
 from eventbroker._native.structs import EventOptions, Log
 from eventbroker._values.argument import (
     UINT64_MAX,
+    Duration,
     check_bool,
     check_int,
     encode,
@@ -44,8 +45,8 @@ class ConnectOptions(TypedDict, total=False):
     max_payload: int
     kafka_limits: bool
     max_bytes: int | None
-    timeout: float
-    lease: float
+    timeout: Duration
+    lease: Duration
     credentials: str | PathLike[str] | None
     ca: str | PathLike[str] | None
     certificate: str | PathLike[str] | None

@@ -43,14 +43,16 @@ from eventbroker._service.member import Member, to_flags
 from eventbroker._service.records import Records
 from eventbroker._service.service import Service
 from eventbroker._values.argument import (
-    MAX_TIME,
+    Duration,
+    Time,
     check_int,
     check_timeout,
     encode,
     encode_reason,
+    encode_time,
     is_async,
+    round_up,
     to_milliseconds,
-    type_error,
 )
 from eventbroker._values.batch import (
     encode_after,
@@ -63,6 +65,7 @@ from eventbroker._values.description import read_description, read_names
 from eventbroker._values.details import read_details
 from eventbroker._values.file import encode_file_options, encode_file_path
 from eventbroker._values.history import encode_start, read_history
+from eventbroker._values.json_payload import write_json
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
@@ -72,7 +75,7 @@ from eventbroker._values.topic_status import read_topic_status
 
 from .ordered_call import cancel_in_order, must_queue, publish_in_order, publish_many_in_order
 from .producer_record import ProducerRecord
-from .send import MAX_DELAY, RecordSending, round_up
+from .send import RecordSending
 from .send_id import IdBatchSending, IdSending
 from .send_many import BatchSending, encode_records
 from .sending import wait_for_room
@@ -80,6 +83,7 @@ from .topic import Topic, give_back
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
+    from types import EllipsisType
 
     from typing_extensions import Unpack
 
@@ -253,7 +257,7 @@ class EventBroker(Broker[Payload]):
         max_bytes: int | None = None,
         create: bool = True,
         sync: Sync = False,
-        timeout: float = 30,
+        timeout: Duration = 30,
     ) -> EventBroker[Any]:
         """Open the broker in a file. If the file is missing or empty, create the broker.
 
@@ -549,10 +553,10 @@ class EventBroker(Broker[Payload]):
         member: str,
         *,
         max_attempts: int = 0,
-        backoff: float = 0,
-        max_backoff: float = 0,
+        backoff: Duration = 0,
+        max_backoff: Duration = 0,
         jitter: bool = False,
-        hand_over: float = 0,
+        hand_over: Duration = 0,
         order: Order = "partition",
     ) -> list[int]:
         """Do the same as join for a new member, with the rules that ConsumerRecord.fail follows.
@@ -648,15 +652,16 @@ class EventBroker(Broker[Payload]):
     def send(
         self,
         topic: str,
-        payload: Payload,
+        payload: Payload | EllipsisType = ...,
         *,
+        json: Any = ...,
         key: Payload | None = None,
         headers: Headers[Payload] = None,
-        time: float | None = None,
+        time: Time | None = None,
         partition: int | None = None,
-        timeout: float | None = 0,
-        delay: float | None = None,
-        not_before: float | None = None,
+        timeout: Duration | None = 0,
+        delay: Duration | None = None,
+        not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
     ) -> Position:
@@ -687,19 +692,20 @@ class EventBroker(Broker[Payload]):
 
         Args:
             topic: name of the topic.
-            payload: the payload.
+            payload: the payload. Pass either this or json.
+            json: a value to send as JSON, which record.json() returns. None is sent as null.
             key: what the record is about. Records with the same key are in the same partition:
                 the partition that Kafka's Java producer chooses. Without a key, the partitions
                 take turns. An empty key is the same as None.
             headers: pairs of name and value, or a mapping. A name may come more than once.
-            time: the time of the record, in seconds since 1970. The default is time.time().
+            time: the time of the record. The default is now.
             partition: the partition, if the key should not decide.
             timeout: how many seconds to wait for room if the partition is full, up to 86,400.
                 None means without limit. A delayed record never waits for room.
             delay: deliver the record only after this many seconds, up to 3,650 days. Until then it
                 holds back no other record, and has no offset: the position has the offset DELAYED.
                 None or 0 means no delay.
-            not_before: the same with a time, in seconds since 1970. Pass at most one of the two.
+            not_before: the same with a time. Pass at most one of the two.
             id: up to 256 bytes of text that identify the record. If the topic remembers this id,
                 the call needs no room, publishes nothing, and returns the first position, whose
                 property duplicate is True; see set_id_window. An empty id is the same as None. On a
@@ -710,23 +716,31 @@ class EventBroker(Broker[Payload]):
         Raises:
             FullError: there is no room. The message says which group is behind.
             ValueError: the topic or the partition does not exist, or an argument is too long
-                or out of range.
+                or out of range; or json has NaN or an infinity.
+            TypeError: both or neither of payload and json are given, or JSON has no form for a
+                part of the value.
         """
+        if json is not ...:
+            payload = write_json(payload, json, self._binary)
+            options = (key, headers, time, partition, timeout, delay, not_before, id, replace)
+            if sent := self._try_send(topic, payload, *options):
+                return sent
         record = (topic, payload, key, headers, time, partition, delay, not_before)
         return self._sending(record, id, replace).send(timeout)
 
     async def asend(
         self,
         topic: str,
-        payload: Payload,
+        payload: Payload | EllipsisType = ...,
         *,
+        json: Any = ...,
         key: Payload | None = None,
         headers: Headers[Payload] = None,
-        time: float | None = None,
+        time: Time | None = None,
         partition: int | None = None,
-        timeout: float | None = 0,
-        delay: float | None = None,
-        not_before: float | None = None,
+        timeout: Duration | None = 0,
+        delay: Duration | None = None,
+        not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
     ) -> Position:
@@ -748,6 +762,8 @@ class EventBroker(Broker[Payload]):
         - In Python 3.10, asend is not the whole task, as it is in wait_for, and the cancellation
           does not come from anyio.
         """
+        if json is not ...:
+            payload = write_json(payload, json, self._binary)
         budget = this_thread.budget
         if monotonic() > budget.end or budget.callers:
             await budget.before_call()
@@ -783,7 +799,7 @@ class EventBroker(Broker[Payload]):
         return IdSending(handle, self._binary, *record, id, replace)  # type: ignore[call-arg]
 
     def send_many(
-        self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: Duration | None = 0
     ) -> list[Position]:
         """Publish up to 1,024 records, all or none, and return their positions.
 
@@ -817,7 +833,7 @@ class EventBroker(Broker[Payload]):
         return kind(self._handle or raise_closed(), topic, frame, count).send(timeout)
 
     async def asend_many(
-        self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: Duration | None = 0
     ) -> list[Position]:
         """Do the same as send_many for asyncio: other tasks run while this one waits for room.
 
@@ -855,7 +871,7 @@ class EventBroker(Broker[Payload]):
         text = encode("id", id)
         return call(abi.event_cancel, *names, text, len(text)) == 1
 
-    def set_id_window(self, topic: str, window: float) -> float:
+    def set_id_window(self, topic: str, window: Duration) -> float:
         """Set how long a topic remembers an id after publishing its record. The default is an hour.
 
         A topic also remembers an id while the record is delayed, or is kept for a group.
@@ -872,7 +888,7 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic does not exist, or window is out of range.
         """
         names = self._encode(topic)
-        return call(abi.event_set_id_window, *names, round_up("window", window, MAX_DELAY)) / 1000
+        return call(abi.event_set_id_window, *names, round_up("window", window)) / 1000
 
     def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
         """Publish up to 1,024 payloads atomically.
@@ -1020,7 +1036,7 @@ class EventBroker(Broker[Payload]):
         member: str,
         settlement: Settlement | ConsumerRecord[Payload],
         reason: str,
-        now: float | None = None,
+        now: Time | None = None,
     ) -> int:
         """Settle one delivery like Consumer.next, with a reason that a dead letter keeps.
 
@@ -1042,11 +1058,11 @@ class EventBroker(Broker[Payload]):
         names = self._encode(topic, group, member)
         fields = (c_int64 * 5)(*encode_settlement(settlement))
         text = encode_reason(reason)
-        at = -1 if now is None else to_milliseconds("now", now, 0, MAX_TIME)
+        at = -1 if now is None else encode_time("now", now)
         call(abi.event_settle_with, *names, fields, text, len(text), at)
         return int(fields[-1])
 
-    def wait_idle(self, topic: str, group: str, timeout: float | None = 10.0) -> None:
+    def wait_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
         """Wait until a group has settled every record: each is acknowledged or a dead letter.
 
         Use it in tests, after you have published something and before you check what your
@@ -1063,7 +1079,7 @@ class EventBroker(Broker[Payload]):
         """
         check(call_and_wait(abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
 
-    async def await_idle(self, topic: str, group: str, timeout: float | None = 10.0) -> None:
+    async def await_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
         """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
         longest = find_slice(self._handle)
         await wait_in_slices(partial(self.wait_idle, topic, group), timeout, longest)
@@ -1195,9 +1211,9 @@ class EventBroker(Broker[Payload]):
             topic: the topic.
             group: the consumer group.
             start: "oldest" for the oldest record, also in the history, or "end" for the next record
-                that will be published. A time, in seconds since 1970, stands for the first record
-                of each partition that has at least this time, or else for the end. A delayed record
-                counts from when it was due.
+                that will be published. A time stands for the first record of each partition that
+                has at least this time, or else for the end. A delayed record counts from when it
+                was due.
 
         Returns:
             The group's lag: how many records it now has to handle.
@@ -1210,7 +1226,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_seek_to, *self._encode(topic, group), encode_start(start))
 
     def retain(
-        self, topic: str, *, seconds: float | None = None, max_bytes: int | None = None
+        self, topic: str, *, seconds: Duration | None = None, max_bytes: int | None = None
     ) -> bool:
         """Keep the records that all groups have settled, so that a group can read them again.
 
@@ -1249,11 +1265,7 @@ class EventBroker(Broker[Payload]):
         names = self._encode(topic)
         if seconds is None and max_bytes is None:
             raise TypeError("retain needs seconds or max_bytes; pass seconds=0 to drop the history")
-        try:
-            duration = 0 if seconds is None else round_up("duration", seconds, MAX_DELAY)
-        except TypeError:
-            wanted = "float, such as the .total_seconds() of a timedelta"
-            raise type_error("duration", seconds, wanted) from None
+        duration = 0 if seconds is None else round_up("duration", seconds)
         size = 0 if max_bytes is None else check_int("max_bytes", max_bytes, 0)
         return call(abi.event_retain, *names, duration, size) == 1
 
@@ -1311,11 +1323,11 @@ class EventBroker(Broker[Payload]):
         *,
         member: str | None = None,
         max_attempts: int = 3,
-        backoff: float = 0.1,
-        timeout: float | None = None,
-        max_backoff: float = 0,
+        backoff: Duration = 0.1,
+        timeout: Duration | None = None,
+        max_backoff: Duration = 0,
         jitter: bool = False,
-        handler_timeout: float | None = None,
+        handler_timeout: Duration | None = None,
         order: Order = "partition",
     ) -> Records[Payload]:
         """Return a loop over the records of a topic, which waits for new ones.
@@ -1390,13 +1402,13 @@ class EventBroker(Broker[Payload]):
         workers: int = 1,
         member: str | None = None,
         max_attempts: int = 3,
-        backoff: float = 0.1,
+        backoff: Duration = 0.1,
         on_assigned: OnPartitions | None = None,
         on_revoked: OnPartitions | None = None,
         on_error: OnError[Payload] | None = None,
-        max_backoff: float = 0,
+        max_backoff: Duration = 0,
         jitter: bool = False,
-        handler_timeout: float | None = None,
+        handler_timeout: Duration | None = None,
         order: Order = "partition",
         prefetch: int = 0,
     ) -> Service[Payload]:
@@ -1465,13 +1477,13 @@ class EventBroker(Broker[Payload]):
         workers: int = 1,
         member: str | None = None,
         max_attempts: int = 3,
-        backoff: float = 0.1,
+        backoff: Duration = 0.1,
         on_assigned: OnPartitions | None = None,
         on_revoked: OnPartitions | None = None,
         on_error: OnError[Payload] | None = None,
-        max_backoff: float = 0,
+        max_backoff: Duration = 0,
         jitter: bool = False,
-        handler_timeout: float | None = None,
+        handler_timeout: Duration | None = None,
         order: Order = "partition",
         prefetch: int = 0,
     ) -> AsyncService[Payload]:
@@ -1639,7 +1651,7 @@ class EventBroker(Broker[Payload]):
     def delayed(
         self,
         topic: str,
-        after: DelayedRecord[Payload] | tuple[float, int] | None = None,
+        after: DelayedRecord[Payload] | tuple[Time, int] | None = None,
         max_records: int = 100,
     ) -> list[DelayedRecord[Payload]]:
         """Return one page of the delayed records, in the order in which they are due.

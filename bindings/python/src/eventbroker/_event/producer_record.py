@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from functools import cached_property
 from operator import is_not
+from types import EllipsisType  # noqa: TC003 - for typing.get_type_hints
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from eventbroker._values.argument import Duration, Time, unwrap_duration, unwrap_time
+from eventbroker._values.json_payload import NO_PAYLOAD, read_json, write_json
 from eventbroker._values.payload import Generic, NamedTuple, Payload
 from eventbroker._values.record import format_record
 
@@ -40,28 +43,49 @@ class ProducerRecord(_Fields[Payload]):
 
     >>> ProducerRecord("remind", id="order 7", delay=60)._replace(delay=90).id
     'order 7'
+
+    json becomes the payload, which a binary broker sends as bytes. A timedelta or a datetime
+    becomes seconds.
+
+    >>> ProducerRecord(json={"total": 12}).payload
+    '{"total":12}'
     """
 
     _options = NO_OPTIONS  # in the order of _DEFAULTS; the accelerator reads them
+    _is_json = False  # whether the payload is a str from the argument json
 
     def __new__(
         cls,
-        payload: Payload,
+        payload: Payload | EllipsisType = ...,
         key: Payload | None = None,
         headers: Headers[Payload] = None,
-        time: float | None = None,
+        time: Time | None = None,
         partition: int | None = None,
         *,
+        json: Any = ...,
         id: str | None = None,
-        delay: float | None = None,
-        not_before: float | None = None,
+        delay: Duration | None = None,
+        not_before: Time | None = None,
         replace: bool = False,
     ) -> Self:
-        """Return a record. send_many checks the arguments."""
+        """Return a record. json is encoded at once; send_many checks the other arguments."""
+        if json is not ...:
+            payload = write_json(payload, json, binary=False)
+        elif payload is ...:
+            raise TypeError(NO_PAYLOAD)
+        if time is not None:
+            time = unwrap_time("time", time)
         record: Self = _new_tuple(cls, (payload, key, headers, time, partition))
+        if json is not ...:
+            record.__dict__["_is_json"] = True
         if id is not None or delay is not None or not_before is not None or replace is not False:
-            record.__dict__["_options"] = (id, delay, not_before, replace)
+            due = (unwrap_duration(delay), unwrap_time("not_before", not_before))
+            record.__dict__["_options"] = (id, *due, replace)
         return record
+
+    def json(self) -> Any:
+        """Return the value in the payload, or raise json.JSONDecodeError, which is a ValueError."""
+        return read_json(self)
 
     # Unlike a property, these give way to an attribute that a subclass sets.
     @cached_property
@@ -94,7 +118,13 @@ class ProducerRecord(_Fields[Payload]):
 
     def _replace(self, **changes: Any) -> Self:
         options = tuple(map(changes.pop, _DEFAULTS, self._options))
+        is_json = "json" in changes or (self._is_json and "payload" not in changes)
+        if "json" in changes:
+            payload = changes.get("payload", ...)
+            changes["payload"] = write_json(payload, changes.pop("json"), binary=False)
         changed = super()._replace(**changes)
+        if is_json:
+            changed.__dict__["_is_json"] = True
         if any(map(is_not, options, NO_OPTIONS)):
             changed.__dict__["_options"] = options
         return changed

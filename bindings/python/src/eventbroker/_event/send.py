@@ -11,13 +11,19 @@ from eventbroker._native.constants import EVENT_MAX_PAYLOAD, EVENT_NOW
 from eventbroker._native.ffi import check
 from eventbroker._values.argument import (
     MAX_TIME,
+    Duration,
+    Time,
     check_int,
     check_iterable,
     encode,
-    to_milliseconds,
+    encode_time,
+    round_up,
+    to_timestamp,
+    type_error,
     value_error,
 )
 from eventbroker._values.batch import copy_pair
+from eventbroker._values.json_payload import NO_PAYLOAD
 from eventbroker._values.position import Position
 from eventbroker._values.words import WordWriter
 
@@ -33,7 +39,6 @@ Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | No
 
 ANY_PARTITION = -1
 NO_ATTRIBUTES = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
-MAX_DELAY = 3650 * 86_400  # seconds
 _HEADER = 16  # bytes that a header counts besides its name and value
 
 
@@ -48,15 +53,15 @@ class RecordSending(Sending[Position]):
         payload: Payload,
         key: Payload | None,
         headers: Headers[Payload],
-        at: float | None,
+        at: Time | None,
         partition: int | None,
-        delay: float | None,
-        not_before: float | None,
+        delay: Duration | None,
+        not_before: Time | None,
     ) -> None:
         """Publish nothing yet."""
         t = encode("topic", topic)
         number = encode_partition(partition)
-        data = encode("payload", payload, binary)
+        data = encode_payload(payload, binary)
         attributes = encode_attributes(binary, key, headers, at)
         self._due = encode_due(delay, not_before)
         self._is_delayed = any(self._due)
@@ -90,18 +95,25 @@ class RecordSending(Sending[Position]):
         return Position(check(status), self._offset.value)
 
 
-def round_up(name: str, seconds: float, high: float) -> int:
-    """Return milliseconds, rounded up, so that nothing happens early."""
-    milliseconds = to_milliseconds(name, seconds, 0, high)
-    return milliseconds + (milliseconds / 1000 < seconds)
+def encode_payload(payload: Payload, binary: bool) -> bytes:
+    """Do the same as encode() for the payload of a call that also takes json."""
+    try:
+        return encode("payload", payload, binary)
+    except TypeError:
+        if payload is ...:  # type: ignore[comparison-overlap]
+            raise TypeError(NO_PAYLOAD) from None
+        if isinstance(payload, (dict, list, int, float)):
+            wanted = "bytes" if binary else "str"
+            raise type_error("payload", payload, wanted, "pass it as json=") from None
+        raise
 
 
-def encode_due(delay: float | None, not_before: float | None) -> tuple[int, int]:
+def encode_due(delay: Duration | None, not_before: Time | None) -> tuple[int, int]:
     """Return the arguments delay_ms and not_before_ms of the library."""
-    return (
-        0 if delay is None else round_up("delay", delay, MAX_DELAY),
-        0 if not_before is None else round_up("not_before", not_before, MAX_TIME),
-    )
+    delay_ms = 0 if delay is None else round_up("delay", delay)
+    if not_before is None:
+        return delay_ms, 0
+    return delay_ms, round_up("not_before", to_timestamp("not_before", not_before), MAX_TIME)
 
 
 def encode_partition(partition: int | None) -> int:
@@ -114,13 +126,13 @@ def encode_partition(partition: int | None) -> int:
 
 
 def encode_attributes(
-    binary: bool, key: Payload | None, headers: Headers[Payload], at: float | None
+    binary: bool, key: Payload | None, headers: Headers[Payload], at: Time | None
 ) -> bytes:
     """Return the frame "attributes" of eventbroker.h."""
     if key is None and headers is None and at is None:
         return NO_ATTRIBUTES
     words = WordWriter("headers")
-    words.count(EVENT_NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
+    words.count(EVENT_NOW if at is None else encode_time("time", at))
     words.octets(b"" if key is None else encode("key", key, binary))
     given = headers.items() if isinstance(headers, Mapping) else headers
     texts = []

@@ -11,11 +11,11 @@ from typing import Any, TypeVar
 from eventbroker._native import abi
 from eventbroker._native.constants import FILE
 from eventbroker._native.ffi import check
-from eventbroker._values.argument import check_bool, encode
+from eventbroker._values.argument import Duration, Time, check_bool, encode
 from eventbroker._values.position import Position
 
 from .frame import PADDING, pack_end, pack_head, pack_length, read_ids, read_route
-from .send import encode_attributes, encode_due, encode_partition
+from .send import encode_attributes, encode_due, encode_partition, encode_payload
 from .send_group import read_receipts
 from .sending import Sending
 
@@ -77,17 +77,17 @@ class IdSending(_ReceiptSending[Position]):
         payload: Any,
         key: Any,
         headers: Any,
-        at: float | None,
+        at: Time | None,
         partition: int | None,
-        delay: float | None,
-        not_before: float | None,
+        delay: Duration | None,
+        not_before: Time | None,
         id: str | None,
         replace: bool,
     ) -> None:
         """Publish nothing yet."""
         t = encode("topic", topic)
         number = encode_partition(partition)
-        data = encode("payload", payload, binary)
+        data = encode_payload(payload, binary)
         attributes = encode_attributes(binary, key, headers, at)
         tail = attributes + encode_options(id, delay, not_before, replace)
         frame = b"".join((pack_head(number, len(data)), data, PADDING[len(data) % 8], tail))
@@ -109,7 +109,7 @@ class IdSending(_ReceiptSending[Position]):
 
 
 def encode_options(
-    id: str | None, delay: float | None, not_before: float | None, replace: bool
+    id: str | None, delay: Duration | None, not_before: Time | None, replace: bool
 ) -> bytes:
     """Return the fields of a record that follow its headers."""
     text = b"" if id is None else encode("id", id)

@@ -15,7 +15,7 @@ from eventbroker._values.position import Position
 
 from .frame import NO_OPTIONS_FRAME, PADDING, add_options, pack_head
 from .producer_record import NO_OPTIONS, ProducerRecord
-from .send import ANY_PARTITION, NO_ATTRIBUTES, encode_attributes, encode_partition
+from .send import ANY_PARTITION, NO_ATTRIBUTES, encode_attributes, encode_partition, encode_payload
 from .send_id import encode_options
 from .sending import Sending
 
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 _ATTRIBUTES_OVERHEAD = len(NO_ATTRIBUTES)  # bytes that do not count for max_payload
 _MAX_OPTIONS = len(NO_OPTIONS_FRAME) + EVENT_MAX_ID  # bytes
+_CONTAINERS = (tuple, dict, list)
 _to_position = partial(tuple.__new__, Position)
 
 
@@ -90,14 +91,18 @@ def encode_records(
 
 
 def _encode_record(record: Any, binary: bool) -> tuple[int, bytes, bytes, bytes | None]:
-    if type(record) is (bytes if binary else str) or not issubclass(type(record), tuple):
+    if type(record) is (bytes if binary else str) or not issubclass(type(record), _CONTAINERS):
         return ANY_PARTITION, encode("payload", record, binary), NO_ATTRIBUTES, None
     if not issubclass(type(record), ProducerRecord):
-        raise type_error("payload", record, f"{'bytes' if binary else 'str'} or ProducerRecord")
+        wanted = f"{'bytes' if binary else 'str'} or ProducerRecord"
+        cure = "" if isinstance(record, tuple) else "pass ProducerRecord(json=...)"
+        raise type_error("payload", record, wanted, cure)
     payload, key, headers, at, partition = record
+    if binary and record._is_json:
+        payload = payload.encode()
     return (
         encode_partition(partition),
-        encode("payload", payload, binary),
+        encode_payload(payload, binary),
         encode_attributes(binary, key, headers, at),
         None if record._options is NO_OPTIONS else encode_options(*record._options),
     )

@@ -42,12 +42,12 @@ from eventbroker._calls.outbox import Place, has_outbox
 from eventbroker._calls.parcel import MAX_GROUP_SIZE, Parcel
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.shield import shield_after
-from eventbroker._calls.wait import call_and_wait, find_deadline
+from eventbroker._calls.wait import call_and_wait
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, FILE, FULL, NO_WAIT, WOULD_WAIT
 from eventbroker._native.lazy import asyncio
 from eventbroker._native.system import monotonic
-from eventbroker._values.argument import check_timeout
+from eventbroker._values.argument import Duration, check_timeout
 
 from .send_group import SendGroup
 
@@ -116,9 +116,9 @@ class Sending(Parcel, Generic[_T]):
         self._sender = c_uint64()
         self._stop = partial(stop, self._sender, *output)  # a C function, unlike a method
 
-    def send(self, timeout: float | None) -> _T:
+    def send(self, timeout: Duration | None) -> _T:
         """Publish the record, and wait for room if there is none."""
-        check_timeout(timeout)
+        timeout = check_timeout(timeout)
         broker = self._arguments[0]
         is_direct = broker < CONNECTED or not needs_helper(broker)
         stop = self._stop if is_direct else partial(start_new_thread, self._stop, ())
@@ -148,10 +148,11 @@ class Sending(Parcel, Generic[_T]):
             raise
         return run(self._end)
 
-    def asend(self, timeout: float | None) -> Awaitable[_T]:
+    def asend(self, timeout: Duration | None) -> Awaitable[_T]:
         """Do the same as send for asyncio. A published record postpones a cancellation."""
         way = self._asend_in_memory if self._arguments[0] < CONNECTED else self._asend_connected
-        return way(timeout, find_deadline(timeout))
+        seconds = check_timeout(timeout)
+        return way(seconds, inf if seconds is None else monotonic() + seconds)
 
     async def _asend_in_memory(self, timeout: float | None, end: float) -> _T:
         if not self._must_wait(status := self._try(self._arguments[0]), timeout):

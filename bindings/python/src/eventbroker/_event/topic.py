@@ -35,15 +35,17 @@ from eventbroker._native.lazy import asyncio
 from eventbroker._native.owner import Owner
 from eventbroker._native.system import monotonic
 from eventbroker._values.argument import (
-    MAX_TIME,
+    Duration,
+    Time,
     check_int,
     check_timeout,
     encode,
+    encode_time,
     take_items,
-    to_milliseconds,
 )
 from eventbroker._values.batch import encode_settlements
 from eventbroker._values.consumer_record import ConsumerRecord, Rebalance, Taken
+from eventbroker._values.json_payload import write_json
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.position import Duplicate, Position
@@ -54,6 +56,7 @@ from .ordered_call import publish_to_topic_in_order
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
+    from types import EllipsisType
 
     from typing_extensions import Self
 
@@ -150,15 +153,16 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
 
     def send(
         self,
-        payload: Payload,
+        payload: Payload | EllipsisType = ...,
         *,
+        json: Any = ...,
         key: Payload | None = None,
         headers: Headers[Payload] = None,
-        time: float | None = None,
+        time: Time | None = None,
         partition: int | None = None,
-        timeout: float | None = 0,
-        delay: float | None = None,
-        not_before: float | None = None,
+        timeout: Duration | None = 0,
+        delay: Duration | None = None,
+        not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
     ) -> Position:
@@ -168,26 +172,34 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         """
         if not self._handle:
             self._raise_closed()
+        if json is not ...:
+            payload = write_json(payload, json, self._binary)
+            options = (key, headers, time, partition, timeout, delay, not_before, id, replace)
+            if sent := self._broker._try_send(self._name, payload, *options):
+                return sent
         record = (self._name, payload, key, headers, time, partition, delay, not_before)
         return self._broker._sending(record, id, replace).send(timeout)
 
     async def asend(
         self,
-        payload: Payload,
+        payload: Payload | EllipsisType = ...,
         *,
+        json: Any = ...,
         key: Payload | None = None,
         headers: Headers[Payload] = None,
-        time: float | None = None,
+        time: Time | None = None,
         partition: int | None = None,
-        timeout: float | None = 0,
-        delay: float | None = None,
-        not_before: float | None = None,
+        timeout: Duration | None = 0,
+        delay: Duration | None = None,
+        not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
     ) -> Position:
         """Do the same as send for asyncio. See EventBroker.asend."""
         if not self._handle:
             self._raise_closed()
+        if json is not ...:
+            payload = write_json(payload, json, self._binary)
         asend: Callable[..., Awaitable[Position]] = self._broker.asend
         if id is not None or replace is not False:  # an override in a subclass may lack them
             asend = partial(asend, id=id, replace=replace)
@@ -204,7 +216,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         )
 
     def send_many(
-        self, records: ProducerRecords[Payload], *, timeout: float | None = 0
+        self, records: ProducerRecords[Payload], *, timeout: Duration | None = 0
     ) -> list[Position]:
         """Publish all records or none, and return their positions. See EventBroker.send_many."""
         if not self._handle:
@@ -212,7 +224,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         return self._broker.send_many(self._name, records, timeout=timeout)
 
     async def asend_many(
-        self, records: ProducerRecords[Payload], *, timeout: float | None = 0
+        self, records: ProducerRecords[Payload], *, timeout: Duration | None = 0
     ) -> list[Position]:
         """Do the same as send_many for asyncio. See EventBroker.asend_many."""
         if not self._handle:
@@ -335,7 +347,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         self,
         settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
         max_records: int = 1,
-        timeout: float | None = None,
+        timeout: Duration | None = None,
     ) -> Taken[Payload]:
         """Settle the records that were handled, and take the next ones; wait if there are none.
 
@@ -372,7 +384,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         self,
         settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
         max_records: int = 1,
-        timeout: float | None = None,
+        timeout: Duration | None = None,
     ) -> Taken[Payload]:
         """Do the same as next for asyncio: other tasks run while this one waits.
 
@@ -409,7 +421,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
                 taken = await arun(more, self._get_clone()._release) if connected else more()
         return taken
 
-    def next_rebalance(self, timeout: float | None = None) -> Rebalance:
+    def next_rebalance(self, timeout: Duration | None = None) -> Rebalance:
         """Wait until the partitions of the member change, and return the changes.
 
         These are all changes since the last call. The first call returns the partitions that
@@ -438,7 +450,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         call_and_wait(wait, (), timeout, 0)
         return Rebalance(to_partitions(revoked.value), to_partitions(assigned.value))
 
-    async def anext_rebalance(self, timeout: float | None = None) -> Rebalance:
+    async def anext_rebalance(self, timeout: Duration | None = None) -> Rebalance:
         """Do the same as next_rebalance for asyncio.
 
         If you cancel it, the next call of anext_rebalance returns the changes that it has missed.
@@ -464,7 +476,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
     async def anext_at(
         self,
-        now: float,
+        now: Time,
         settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
         max_records: int = 1,
     ) -> Taken[Payload]:
@@ -474,19 +486,19 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
     def next_at(
         self,
-        now: float,
+        now: Time,
         settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
         max_records: int = 1,
     ) -> Taken[Payload]:
         """Do the same as next, but without waiting, and at the given time.
 
-        Use it in tests, or to replay calls. now is in seconds since 1970, like time.time().
+        Use it in tests, or to replay calls. now is a datetime, or seconds since 1970.
         """
         if not self._handle:
             self._raise_closed()
         settled = encode_settlements(settlements)
         limit = check_int("max_records", max_records)
-        milliseconds = to_milliseconds("now", now, 0, MAX_TIME)
+        milliseconds = encode_time("now", now)
         return self._take(abi.event_consumer_next_at, settled, limit, milliseconds)
 
     def _wait(self, limit: int, timeout: float | None, settled: list[int]) -> Taken[Payload]:

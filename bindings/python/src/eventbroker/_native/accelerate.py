@@ -88,7 +88,8 @@ def _doc(method: FunctionType) -> str:
     names = code.co_varnames[: positional + code.co_kwonlyargcount]
     defaults = dict(zip(names[:positional][::-1], (method.__defaults__ or ())[::-1], strict=False))
     defaults |= method.__kwdefaults__ or {}
-    parts = [f"{name}={defaults[name]!r}" if name in defaults else name for name in names]
+    shown = {name: "..." if value is ... else repr(value) for name, value in defaults.items()}
+    parts = [f"{name}={shown[name]}" if name in shown else name for name in names]
     if code.co_kwonlyargcount:
         parts.insert(positional, "*")
     if code.co_posonlyargcount:

@@ -14,6 +14,7 @@ from eventbroker._calls.result import describe_error, warn_about
 from eventbroker._native.constants import PUBSUB_CONFIRMED, PUBSUB_FAILED, PUBSUB_FILTERED
 from eventbroker._native.lazy import inspect
 from eventbroker._native.system import system
+from eventbroker._values.json_payload import read_json
 from eventbroker._values.payload import Generic, NamedTuple, Payload
 from eventbroker._values.record import format_record
 
@@ -41,6 +42,10 @@ class Message(NamedTuple, Generic[Payload]):
     payload: Payload
     attempt: int
     """How often the message was offered, including this time."""
+
+    def json(self) -> Any:
+        """Return the value in the payload, or raise json.JSONDecodeError, which is a ValueError."""
+        return read_json(self)
 
     def __repr__(self) -> str:
         return format_record(self)

@@ -30,6 +30,7 @@ from eventbroker._native.ffi import check
 from eventbroker._native.owner import Owner
 from eventbroker._native.structs import PubsubOptions, PubsubSubscription
 from eventbroker._values.argument import (
+    Duration,
     check_bool,
     check_function,
     check_handler,
@@ -149,9 +150,9 @@ class PubSub(Broker[Payload]):
         *,
         dispatcher: Dispatcher = "synchronous",
         workers: int | None = None,
-        handler_timeout: float | None = None,
+        handler_timeout: Duration | None = None,
         max_attempts: int = 3,
-        block_timeout: float = 1.0,
+        block_timeout: Duration = 1.0,
         max_payload: int = PUBSUB_DEFAULT_PAYLOAD,
         path: str | os.PathLike[str] | None = None,
         sync: bool = False,
@@ -164,9 +165,9 @@ class PubSub(Broker[Payload]):
         *,
         dispatcher: Dispatcher = "synchronous",
         workers: int | None = None,
-        handler_timeout: float | None = None,
+        handler_timeout: Duration | None = None,
         max_attempts: int = 3,
-        block_timeout: float = 1.0,
+        block_timeout: Duration = 1.0,
         max_payload: int = PUBSUB_DEFAULT_PAYLOAD,
         path: str | os.PathLike[str] | None = None,
         sync: bool = False,
@@ -178,9 +179,9 @@ class PubSub(Broker[Payload]):
         *,
         dispatcher: Dispatcher = "synchronous",
         workers: int | None = None,
-        handler_timeout: float | None = None,
+        handler_timeout: Duration | None = None,
         max_attempts: int = 3,
-        block_timeout: float = 1.0,
+        block_timeout: Duration = 1.0,
         max_payload: int = PUBSUB_DEFAULT_PAYLOAD,
         path: str | os.PathLike[str] | None = None,
         sync: bool = False,
@@ -514,7 +515,7 @@ class PubSub(Broker[Payload]):
                 finally:
                     handlers.receiving.discard(receiver)
 
-    def wait_idle(self, timeout: float | None = 10.0) -> None:
+    def wait_idle(self, timeout: Duration | None = 10.0) -> None:
         """Wait until no subscription has a message left.
 
         Each message was then confirmed, was skipped by a filter, or is a dead letter. With
@@ -646,7 +647,7 @@ class PubSub(Broker[Payload]):
             return self.drain()
         return await arun(partial(copy_for_thread().run, self.drain))
 
-    async def await_idle(self, timeout: float | None = 10.0) -> None:
+    async def await_idle(self, timeout: Duration | None = 10.0) -> None:
         """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
         if pubsub_thread.is_in_handler():
             return self.wait_idle(timeout)

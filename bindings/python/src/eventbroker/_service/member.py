@@ -44,7 +44,7 @@ from eventbroker._native.lazy import find_running_loop
 from eventbroker._native.owner import Owner
 from eventbroker._native.structs import EVENT_CONSUMER_RECORD_LAYOUT, EventServiceOptions
 from eventbroker._native.system import monotonic
-from eventbroker._values.argument import check_int, encode, to_milliseconds
+from eventbroker._values.argument import Duration, check_int, encode, to_milliseconds
 from eventbroker._values.rules import Order, encode_rules
 
 from .held_record import HeldRecord
@@ -67,8 +67,8 @@ class Member(Owner):
         topic: str,
         group: str,
         name: str | None,
-        rules: tuple[int, float, float, bool, Order],
-        handler_timeout: float | None,
+        rules: tuple[int, Duration, Duration, bool, Order],
+        handler_timeout: Duration | None,
         workers: int = 1,
         flags: int = EVENT_LOOP,
         prefetch: int = 0,

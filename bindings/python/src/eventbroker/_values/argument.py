@@ -241,6 +241,16 @@ def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> fl
         raise value_error(name, f"{time} is outside the range of local time") from None
 
 
+def unwrap_duration(value: Any) -> Any:
+    """Return a timedelta in seconds, and any other value as it is, because a call will check it."""
+    return timedelta.total_seconds(value) if _is(value, timedelta) else value
+
+
+def unwrap_time(name: str, value: Any) -> Any:
+    """Do the same as unwrap_duration() for a datetime."""
+    return to_timestamp(name, value) if _is(value, datetime) else value
+
+
 def to_milliseconds(
     name: str, duration: Duration, low: float = _MIN_SECONDS, high: float = _MAX_SECONDS
 ) -> int:

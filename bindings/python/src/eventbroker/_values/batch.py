@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from eventbroker._native.constants import EVENT_MAX_BATCH, OUTCOME_NAMES
 
 from .argument import (
-    MAX_TIME,
+    Time,
     check_int,
     encode,
+    encode_time,
     take_items,
     to_index,
     to_milliseconds,
@@ -101,7 +102,7 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
     return (c_int64 * len(numbers))(*numbers)
 
 
-def encode_after(after: DelayedRecord[Any] | tuple[float, int] | None) -> tuple[int, int]:
+def encode_after(after: DelayedRecord[Any] | tuple[Time, int] | None) -> tuple[int, int]:
     """Return the arguments after_due_ms and after_sequence of eb_event_delayed."""
     if after is None:
         return 0, 0
@@ -109,7 +110,7 @@ def encode_after(after: DelayedRecord[Any] | tuple[float, int] | None) -> tuple[
     if not isinstance(place, (tuple, list)) or len(place) != 2:  # noqa: PLR2004 - a pair has two
         raise type_error("after", after, "DelayedRecord or a pair of its due and sequence")
     due, sequence = place
-    return to_milliseconds("after_due", due, 0, MAX_TIME), check_int("after_sequence", sequence)
+    return encode_time("after_due", due), check_int("after_sequence", sequence)
 
 
 def _copy_pairs(name: str, element: str, value: Iterable[Any]) -> list[tuple[Any, ...]]:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from .argument import Duration, unwrap_duration
 from .attributes import read_headers, read_id, read_key, read_time
+from .json_payload import read_json
 from .payload import Generic, NamedTuple, Payload
 from .record import format_record
 
@@ -77,6 +79,10 @@ class ConsumerRecord(_Fields[Payload]):
         """When the record was sent, like time.time(). None for a record from publish."""
         return read_time(self._attributes)
 
+    def json(self) -> Any:
+        """Return the value in the payload, or raise json.JSONDecodeError, which is a ValueError."""
+        return read_json(self)
+
     def _is_binary(self) -> bool:
         return isinstance(self.payload, bytes) if self._binary is None else self._binary
 
@@ -97,17 +103,17 @@ class ConsumerRecord(_Fields[Payload]):
         """The record is done: the group continues with the next one."""
         return Settlement(self.partition, self.delivery)
 
-    def retry(self, rest: float = 0) -> Settlement:
-        """The attempt has failed: deliver the record again, after rest seconds."""
-        return Settlement(self.partition, self.delivery, "retry", rest)
+    def retry(self, rest: Duration = 0) -> Settlement:
+        """The attempt has failed: deliver the record again, after the rest."""
+        return Settlement(self.partition, self.delivery, "retry", unwrap_duration(rest))
 
-    def reject(self, rest: float = 0) -> Settlement:
+    def reject(self, rest: Duration = 0) -> Settlement:
         """The attempt has failed: keep the record as a dead letter, and continue."""
-        return Settlement(self.partition, self.delivery, "reject", rest)
+        return Settlement(self.partition, self.delivery, "reject", unwrap_duration(rest))
 
-    def release(self, rest: float = 0) -> Settlement:
+    def release(self, rest: Duration = 0) -> Settlement:
         """There was no attempt: deliver the record again, with the same attempt."""
-        return Settlement(self.partition, self.delivery, "release", rest)
+        return Settlement(self.partition, self.delivery, "release", unwrap_duration(rest))
 
     def keep(self) -> Settlement:
         """The worker goes on: nothing changes, and the result says if the record is still yours."""

@@ -9,7 +9,7 @@ from eventbroker._native import structs
 from eventbroker._native.constants import OFF, SYNC_SENDS
 from eventbroker._native.system import system
 
-from .argument import check_bool, check_int, to_milliseconds, type_error, value_error
+from .argument import Duration, check_bool, check_int, to_milliseconds, type_error, value_error
 
 if TYPE_CHECKING:
     import os
@@ -26,7 +26,7 @@ class FileOptions(TypedDict, total=False):
     max_bytes: int | None
     create: bool
     sync: Sync
-    timeout: float
+    timeout: Duration
 
 
 def encode_file_path(path: FilePath) -> bytes:
@@ -47,7 +47,7 @@ def encode_file_options(
     max_bytes: int | None,
     create: bool,
     sync: Sync,
-    timeout: float,
+    timeout: Duration,
 ) -> structs.FileOptions:
     """Return the options for the library, where 0 means that an option is not set."""
     options = structs.FileOptions(
@@ -61,8 +61,9 @@ def encode_file_options(
         sync=_encode_sync(sync),
         timeout=to_milliseconds("timeout", timeout),
     )
-    if capacity == 0 or timeout == 0:  # the library would take the default
-        raise value_error("capacity_per_partition" if timeout else "timeout", "must be more than 0")
+    if capacity == 0 or options.timeout == 0:  # the library would take the default
+        name = "capacity_per_partition" if options.timeout else "timeout"
+        raise value_error(name, "must be more than 0")
     return options
 
 

@@ -6,16 +6,12 @@ from typing import Literal, NamedTuple, TypeAlias
 
 from eventbroker._native.constants import EVENT_START_END, EVENT_START_OLDEST
 
-from .argument import MAX_TIME, encode, to_milliseconds, type_error, value_error
+from .argument import Time, encode, encode_time, to_timestamp, value_error
 from .words import WordReader
 
-Start: TypeAlias = Literal["oldest", "end"] | float
+Start: TypeAlias = Literal["oldest", "end"] | Time
 
 _NAMED_STARTS = {"oldest": EVENT_START_OLDEST, "end": EVENT_START_END}
-_STARTS = (
-    '"oldest", "end" or seconds since 1970, '
-    "such as when.timestamp() or time.time() - ago.total_seconds()"
-)
 
 
 class TopicHistory(NamedTuple):
@@ -56,10 +52,8 @@ def encode_start(start: Start) -> int:
     if isinstance(start, str):
         name = encode("start", start).decode()
         if name not in _NAMED_STARTS:
-            raise value_error("start", f"{name[:64]!a} is not oldest, end or a time in seconds")
+            raise value_error("start", f"{name[:64]!a} is not oldest, end or a time")
         return _NAMED_STARTS[name]
-    try:
-        milliseconds = to_milliseconds("start", start, 0, MAX_TIME)
-    except TypeError:
-        raise type_error("start", start, _STARTS) from None
-    return milliseconds - (milliseconds / 1000 > start)
+    seconds = to_timestamp("start", start, '"oldest", "end", float or datetime')
+    milliseconds = encode_time("start", seconds)
+    return milliseconds - (milliseconds / 1000 > seconds)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from .json_payload import read_json
 from .payload import Generic, NamedTuple, Payload
 
 _SHOWN = 100  # characters or bytes of a payload
@@ -22,6 +23,10 @@ class BrokerRecord(NamedTuple, Generic[Payload]):
     partition: int
     offset: int
     payload: Payload
+
+    def json(self) -> Any:
+        """Return the value in the payload, or raise json.JSONDecodeError, which is a ValueError."""
+        return read_json(self)
 
     def __repr__(self) -> str:
         return format_record(self)
@@ -44,6 +49,10 @@ class DeadLetter(NamedTuple, Generic[Payload]):
 
     It is empty for a MessageBroker, because nack takes no reason.
     """
+
+    def json(self) -> Any:
+        """Return the value in the payload, or raise json.JSONDecodeError, which is a ValueError."""
+        return read_json(self)
 
     def __repr__(self) -> str:
         return format_record(self)

@@ -6,13 +6,13 @@ from typing import Literal, TypeAlias
 
 from eventbroker._native.constants import ORDER_NAMES
 
-from .argument import check_bool, check_int, encode, to_index, to_milliseconds
+from .argument import Duration, check_bool, check_int, encode, to_index, to_milliseconds
 
 Order: TypeAlias = Literal["partition", "key"]
 
 
 def encode_rules(
-    max_attempts: int, backoff: float, max_backoff: float, jitter: bool, order: Order
+    max_attempts: int, backoff: Duration, max_backoff: Duration, jitter: bool, order: Order
 ) -> dict[str, int]:
     """Return the fields that EventRules and EventServiceOptions share."""
     return {

@@ -1,0 +1,122 @@
+"""The argument json of a send, and the method json of a record."""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+import json
+import math
+import pickle
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+import pytest
+
+from eventbroker import (
+    BrokerRecord,
+    ConsumerRecord,
+    DeadLetter,
+    Delivery,
+    EventBroker,
+    FullError,
+    Message,
+    ProducerRecord,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+
+def find_forms(broker: EventBroker[Any]) -> list[Callable[..., object]]:
+    """Return the ways to send one record to the topic t."""
+    topic = broker.topic("t")
+    return [
+        lambda **given: broker.send("t", **given),
+        topic.send,
+        lambda **given: asyncio.run(broker.asend("t", **given)),
+        lambda **given: asyncio.run(topic.asend(**given)),
+        lambda **given: broker.send_many("t", [ProducerRecord(**given)]),
+    ]
+
+
+@pytest.mark.parametrize("binary", [False, True])
+@pytest.mark.parametrize(
+    ("value", "text"), [({"é": [1, 0.5]}, '{"é":[1,0.5]}'), (None, "null"), ("\0", '"\\u0000"')]
+)
+def test_every_form_sends_json(binary: Any, value: object, text: str) -> None:
+    key = b"k" if binary else "k"
+    with EventBroker(5, binary=binary) as broker:
+        broker.create("t", 1)
+        for i, send in enumerate(find_forms(broker)):
+            send(json=value, key=key, time=7, id=str(i))
+        records = broker.peek("t", "", 0)
+        payload = text.encode() if binary else text
+        found = [(r.payload, r.json(), r.key, r.time, r.id) for r in records]
+        assert found == [(payload, value, key, 7, str(i)) for i in range(5)]
+        for send in find_forms(broker):
+            with pytest.raises(FullError):
+                send(json=value)
+
+
+def make_cycle() -> list[Any]:
+    cycle: list[Any] = []
+    cycle.append(cycle)
+    return cycle
+
+
+@pytest.mark.parametrize(
+    ("given", "error", "said"),
+    [
+        ({}, TypeError, "payload: is missing; pass a payload or json="),
+        ({"payload": "x", "json": None}, TypeError, "json: pass a payload or json=, but not both"),
+        ({"payload": {"a": 1}}, TypeError, "payload.*: must be str, not dict; pass it as json="),
+        ({"payload": [1], "id": "a"}, TypeError, "payload.*, not list; pass it as json="),
+        ({"json": [date.max]}, TypeError, "json: .* date .*; convert it to a dict, list, str or"),
+        ({"json": [math.nan]}, ValueError, "json: Out of range float"),
+        ({"json": -math.inf}, ValueError, "json: Out of range float"),
+        ({"json": "\ud83d"}, ValueError, "json: has a lone surrogate"),
+        ({"json": make_cycle()}, ValueError, "json: Circular reference"),
+    ],
+)
+def test_a_wrong_call_sends_nothing(given: Any, error: type[Exception], said: str) -> None:
+    with EventBroker(1) as broker:
+        broker.create("t", 1)
+        for send in find_forms(broker):
+            with pytest.raises(error, match=f"^invalid argument: (records: )?{said}"):
+                send(**given)
+        assert broker.peek("t", "", 0) == []
+
+
+def test_copies_of_a_producer_record_remain_json() -> None:
+    record: Any = ProducerRecord(json=[1])
+    assert record == ("[1]", None, None, None, None)
+    copies = [pickle.loads(pickle.dumps(record)), copy.copy(record), record._replace(key=b"k")]
+    with EventBroker(5, binary=True) as broker:
+        broker.create("t", 1)
+        broker.send_many("t", [*copies, record._replace(payload=b"x")._replace(json=2)])
+        assert [one.payload for one in broker.peek("t", "", 0)] == [b"[1]"] * 3 + [b"2"]
+        with pytest.raises(TypeError, match="must be bytes, not str"):
+            broker.send_many("t", [record._replace(payload="x")])
+
+
+MESSAGE = "the message at offset 2 of topic t"
+RECORD = "the record at offset 2 of partition 1 of topic t"
+
+
+@pytest.mark.parametrize(
+    ("record", "name"),
+    [
+        (BrokerRecord("t", 1, 2, ""), RECORD),
+        (ConsumerRecord("t", 1, 2, "", 1, 1), RECORD),
+        (ConsumerRecord("t", 1, -2, "", 0, 0), "the delayed record of topic t"),
+        (Delivery("t", 2, "", 1), MESSAGE),
+        (Message("t", 2, "", 1), MESSAGE),
+        (DeadLetter("t", 2, "", 1), MESSAGE),
+        (ProducerRecord(""), "the payload"),
+    ],
+)
+def test_the_error_says_which_record_is_not_json(record: Any, name: str) -> None:
+    assert record._replace(payload='{"a": null}').json() == {"a": None}
+    for payload in ("", "{", b"\xff"):
+        with pytest.raises(json.JSONDecodeError, match=f"^{name} is not JSON: "):
+            record._replace(payload=payload).json()

@@ -1,0 +1,150 @@
+"""A timedelta is the same as its seconds, and a datetime is the same as its timestamp."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from datetime import date, datetime, timedelta, timezone
+from typing import TYPE_CHECKING, Any
+
+import pytest
+from handlers import HANG
+from intercept import intercept
+
+from eventbroker import EventBroker, FullError, ProducerRecord, PubSub, Settlement, TimedOutError
+
+if TYPE_CHECKING:
+    import subprocess
+    from collections.abc import Callable
+    from pathlib import Path
+
+SHORT = timedelta(milliseconds=1)
+LONG = timedelta(seconds=2.5)
+WHEN = datetime(2100, 1, 1, 2, 0, 0, 1000, timezone(timedelta(hours=2)))
+STAMP = 4_102_444_800.001
+
+
+def test_the_times_of_a_record(broker: EventBroker) -> None:
+    times: dict[str, Any] = {"time": WHEN, "not_before": WHEN}
+    broker.send("t", "x", **times)
+    broker.topic("t").send("x", id="a", **times)
+    asyncio.run(broker.asend("t", "x", **times))
+    broker.send_many("t", [ProducerRecord("x", **times), ProducerRecord("x")._replace(**times)])
+    delayed = broker.delayed("t")
+    assert [(one.record.time, one.due) for one in delayed] == [(STAMP, STAMP)] * 5
+    assert broker.delayed("t", (WHEN, delayed[3].sequence)) == delayed[4:]
+
+
+def test_a_delay_is_rounded_up(broker: EventBroker) -> None:
+    with intercept("event_send_later") as call:
+        broker.send("t", "x", delay=timedelta(days=3, microseconds=1))
+    assert call[9:11] == [3 * 86_400_000 + 1, 0]
+
+
+def test_records_and_settlements_keep_seconds(broker: EventBroker) -> None:
+    record = ProducerRecord("x", time=WHEN, delay=LONG, not_before=WHEN)
+    assert (record.time, record.delay, record.not_before) == (STAMP, 2.5, STAMP)
+    broker.send("t", "x")
+    [taken], _ = broker.topic("t").join("g", "m").next_at(WHEN)
+    assert broker.pending("t", "g")[0].since == STAMP
+    assert {settle(LONG).rest for settle in (taken.retry, taken.reject, taken.release)} == {2.5}
+    rest: Any = LONG
+    broker.settle_with("t", "g", "m", Settlement(0, taken.delivery, "retry", rest), "", WHEN)
+    assert broker.pending("t", "g")[0].rests_until == pytest.approx(STAMP + 2.5, abs=1e-4)
+
+
+def test_a_history_and_its_starts(broker: EventBroker) -> None:
+    broker.retain("t", seconds=timedelta(days=7), max_bytes=1000)
+    assert broker.history("t").seconds == 7 * 86_400
+    broker.set_id_window("t", LONG)
+    assert broker.set_id_window("t", 0) == 2.5
+    for seconds in (1, 2, 3):
+        broker.send("t", "x", time=seconds, partition=0)
+    broker.create_group("t", "first")
+    broker.create_group("t", "g", start=datetime.fromtimestamp(2, timezone.utc))
+    assert [group.lag for group in broker.inspect("t").groups] == [3, 2]
+    assert broker.seek_to("t", "g", datetime.fromtimestamp(2.0004, timezone.utc)) == 2
+
+
+def test_every_wait_ends(broker: EventBroker) -> None:
+    consumer = broker.topic("t").join("g", "m")
+    assert consumer.next(timeout=SHORT).records == []
+    assert asyncio.run(consumer.anext(timeout=SHORT)).records == []
+    assert consumer.next_rebalance(timedelta(seconds=HANG)).assigned == [0, 1]
+    assert asyncio.run(consumer.anext_rebalance(SHORT)) == ([], [])
+    with broker.consume("t", "loop", timeout=SHORT) as records:
+        assert [*records] == []
+    broker.send_many("t", ["x"] * 5 + [ProducerRecord("x")] * 5)
+    waits: list[tuple[type[Exception], Callable[[], object]]] = [
+        (FullError, lambda: broker.send("t", "x", timeout=SHORT)),
+        (FullError, lambda: broker.send_many("t", ["x"], timeout=SHORT)),
+        (FullError, lambda: asyncio.run(broker.asend("t", "x", timeout=SHORT))),
+        (FullError, lambda: asyncio.run(broker.asend_many("t", ["x"], timeout=SHORT))),
+        (TimedOutError, lambda: broker.wait_idle("t", "g", SHORT)),
+        (TimedOutError, lambda: asyncio.run(broker.await_idle("t", "g", SHORT))),
+    ]
+    for error, wait in waits:
+        with pytest.raises(error):
+            wait()
+
+
+def test_an_awaited_send_waits_for_room_in_a_file(path: Path) -> None:
+    with EventBroker.open(path, 1) as broker:
+        broker.create("t", 1)
+        broker.send("t", "x")
+        with pytest.raises(FullError):
+            asyncio.run(broker.asend("t", "x", timeout=SHORT))
+
+
+def test_options(broker: EventBroker, path: Path) -> None:
+    rules: dict[str, Any] = {"backoff": LONG, "max_backoff": 2 * LONG}
+    with intercept("event_service") as call:
+        broker.serve("t", "g", id, handler_timeout=3 * LONG, **rules)
+    assert (call[6].backoff_ms, call[6].max_backoff_ms) == (2500, 5000)
+    assert call[6].handler_timeout_ms == 7500
+    with intercept("event_join_with") as call:
+        broker.join_with("t", "g", "m", hand_over=LONG)
+    assert call[8].hand_over_ms == 2500
+    with intercept("event_connect_existing") as call:
+        EventBroker.connect("url", name="shop", timeout=LONG, lease=2 * LONG)
+    assert (call[5].timeout, call[5].lease) == (2500, 5000)
+    with intercept("pubsub_new") as call:
+        PubSub(handler_timeout=LONG, block_timeout=2 * LONG)
+    assert (call[1].handler_timeout, call[1].block_timeout) == (2500, 5000)
+    with pytest.raises(ValueError, match="timeout: must be more than 0"):
+        EventBroker.open(path, timeout=timedelta())
+
+
+LOCAL = """
+from datetime import datetime
+from eventbroker import ProducerRecord
+print(ProducerRecord("x", time=datetime(1970, 1, 2, 2)).time)
+"""
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="TZ does not set the time zone")
+def test_a_naive_datetime_is_local(
+    run_python: Callable[..., subprocess.CompletedProcess[str]],
+) -> None:
+    assert run_python(LOCAL, TZ="EET-2").stdout == "86400.0\n"
+
+
+@pytest.mark.parametrize(
+    ("wrong", "error", "said"),
+    [
+        ({"delay": WHEN}, TypeError, "not datetime; pass a time as not_before"),
+        ({"timeout": WHEN}, TypeError, "not datetime; subtract datetime.now() from it"),
+        ({"not_before": LONG}, TypeError, "not timedelta; pass a duration as delay"),
+        ({"time": LONG}, TypeError, "not timedelta; add it to a datetime"),
+        ({"time": date(2100, 1, 1)}, TypeError, "add a time of day with datetime.combine()"),
+        ({"time": "2100-01-01"}, TypeError, "not str; convert it with datetime.fromisoformat()"),
+        ({"delay": "1"}, TypeError, "not str; convert it with float()"),
+        ({"delay": -LONG}, ValueError, "-2.5 is outside 0 through 315360000 seconds"),
+        ({"time": datetime.min}, ValueError, "is outside the range of local time"),
+    ],
+)
+def test_a_wrong_time_says_what_to_pass(wrong: Any, error: type[Exception], said: str) -> None:
+    with EventBroker(1) as broker, pytest.raises(error) as raised:
+        broker.send("t", "x", **wrong)
+    assert str(raised.value).startswith(f"invalid argument: {next(iter(wrong))}: ")
+    assert str(raised.value).endswith(said)
