@@ -39,20 +39,21 @@ GOOD: dict[str, Any] = {
     "path": str(Path(_folder.name, "backup")),
 }
 _NOT_CALLED = (
-    *("close", "connect", "from_handle", "subscriber"),  # they do not use the library at once
+    *("at", "close", "connect", "from_handle", "subscriber"),  # they use no broker at once
     *("consume", "serve", "aserve", "wait_idle"),  # what they do goes on, and needs a group
 )
 _NEED_A_GROUP = (
     *("settle_with", "seek_to", "pause", "resume", "is_paused"),
     *("retry_now", "retry_record_now"),
 )
+_WANTED = (("retain", "max_bytes"), ("send", "payload"), ("create", "partition_count"))  # optional
 _NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
 
 
 def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
     """Return the arguments of each public method that is not async, without options.
 
-    A Consumer has all of them, so that next does not wait. retain has a limit, send a payload.
+    A Consumer has all of them, so that next does not wait.
     """
     methods = inspect.getmembers(kind, inspect.isroutine)
     return {
@@ -60,7 +61,7 @@ def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
             p.name: "joined" if p.name == "group" and name in _NEED_A_GROUP else GOOD[p.name]
             for p in inspect.signature(method).parameters.values()
             if (p.name != "self" and (p.default is p.empty or kind is Consumer))
-            or (name, p.name) in (("retain", "max_bytes"), ("send", "payload"))
+            or (name, p.name) in _WANTED
         }
         for name, method in methods
         if name[0] != "_" and name not in _NOT_CALLED and not inspect.iscoroutinefunction(method)

@@ -54,10 +54,17 @@ async def acall(
 ) -> _T:
     """Return work(). If the task is cancelled, undo gives back the records that it has taken."""
     if target._may_wait():
-        in_context: Callable[[], _T] = partial(copy_context().run, work)
-        return await arun(in_context, undo, Poller.of_running_loop().calls)
+        return await acall_in_helper(target, work, undo)
     await this_thread.budget.before_call()
     return work()
+
+
+async def acall_in_helper(
+    _: _Target, work: Callable[[], _T], undo: Callable[[_T], object] | None = None
+) -> _T:
+    """Do the same as acall for work that waits even if the broker is in memory."""
+    in_context: Callable[[], _T] = partial(copy_context().run, work)
+    return await arun(in_context, undo, Poller.of_running_loop().calls)
 
 
 async def wait_in_slices(wait: Callable[[float], _T], timeout: Duration | None, longest: int) -> _T:

@@ -117,10 +117,10 @@ class Broker(Owner, Generic[Payload]):
         close: Callable[[int], int],
         new: Callable[..., int],
         arguments: tuple[object, ...],
-        options: structs.ConnectOptions | structs.FileOptions,
+        options: structs.AtOptions | structs.ConnectOptions | structs.FileOptions,
         limits: EventOptions,
     ) -> Self:
-        """Return the broker in a cluster or a file that new(*arguments) opens, and log warnings.
+        """Return the broker that new(*arguments) opens, and log warnings.
 
         The arguments refer to the options. limits has the broker's options after the call.
         """

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, overload
 from weakref import WeakValueDictionary
 
 from eventbroker._calls import coroutines
-from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
+from eventbroker._calls.awaitable import acall, acall_in_helper, awaitable, wait_in_slices
 from eventbroker._calls.background_call import arun, call, needs_helper, run
 from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import (
@@ -42,6 +42,7 @@ from eventbroker._service.async_service import AsyncService
 from eventbroker._service.member import Member, to_flags
 from eventbroker._service.records import Records
 from eventbroker._service.service import Service
+from eventbroker._values.address import encode_address, encode_at_options
 from eventbroker._values.argument import (
     Duration,
     Time,
@@ -57,6 +58,7 @@ from eventbroker._values.argument import (
 from eventbroker._values.batch import (
     encode_after,
     encode_deliveries,
+    encode_groups,
     encode_messages,
     encode_positions,
     encode_settlement,
@@ -70,7 +72,13 @@ from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
-from eventbroker._values.rules import encode_order, encode_rules
+from eventbroker._values.rules import (
+    OMITTED_ATTEMPTS,
+    OMITTED_JITTER,
+    OMITTED_ORDER,
+    encode_order,
+    encode_rules,
+)
 from eventbroker._values.topic_status import read_topic_status
 
 from .ordered_call import cancel_in_order, must_queue, publish_in_order, publish_many_in_order
@@ -89,6 +97,7 @@ if TYPE_CHECKING:
 
     from eventbroker._calls.broker import ConnectOptions
     from eventbroker._service.base_service import OnError, OnPartitions, RecordHandler
+    from eventbroker._values.address import AtOptions, OptionalPath
     from eventbroker._values.batch import Deliveries
     from eventbroker._values.consumer_record import (
         ConsumerRecord,
@@ -117,33 +126,51 @@ _FOREIGN_LOOP = (
 
 @accelerate(BrokerRecord, Position, Duplicate, ProducerRecord)
 class EventBroker(Broker[Payload]):
-    """An event broker in this process. For a broker that processes share, see open and connect.
+    """Topics of records that groups of workers handle: in memory, in a file or on a cluster.
 
-    A topic consists of partitions, which are bounded logs. The members of a
-    consumer group divide the partitions among them, poll records in order, and
-    acknowledge them or have them delivered again. A group keeps its progress when
-    members join or leave.
+    >>> with EventBroker.at("memory:") as broker:  # or "orders.db", or "nats://HOST/NAME"
+    ...     broker.create("orders", groups=["billing"])
+    ...     position = broker.send("orders", json={"total": 12}, key="ann")
+    ...     with broker.serve("orders", "billing", lambda order: print(order.json())) as service:
+    ...         service.wait_idle()  # in a test; a worker calls eventbroker.run(service)
+    True
+    {'total': 12}
 
-    To handle records, pass a function to serve, or loop over consume. Both wait for
-    records, retry those that fail, and give up after some attempts.
+    The everyday calls:
 
-    Any number of threads may use the same broker. Each call is atomic. Only wait_idle,
-    the loops over consume, the calls of Consumer that begin with next, and send and send_many
-    with a timeout wait. Close the broker when you are done, or use it as a context manager;
-    otherwise it is closed when it is garbage-collected or when the interpreter exits.
+        at                opens a broker by its address
+        create            adds a topic and its groups; each group gets every record
+        send              publishes a record, now or later
+        send_many         publishes several records, all or none
+        cancel            removes a delayed record
+        serve             calls a handler with each record, and retries those that fail
+        consume           does the same as a loop
+        eventbroker.run   runs services until Ctrl-C, SIGTERM or a failure
+        retain            keeps records after they were handled, to read them again
+        inspect           returns the totals of a topic and its groups
+        failures          returns the records that a group has given up, with the reasons
+        redeliver         tries those records again
+        backup            writes the broker to a file
+        close             closes the broker; so does the end of a `with`
+
+    All other methods are marked "For operators" or "Low-level".
 
     In asyncio, use aserve and `async for`. Each method that can wait has a form with an a in front
-    that you await, such as acreate and await_idle. In a file or on a cluster, all can wait.
+    that you await, such as aat and asend. In a file or on a cluster, all can wait.
 
-    If you use the same names many times, look them up once with topic(). The
-    methods of Topic and Consumer do the same as those of EventBroker, in less
-    time. send_many, publish_many and ack_many handle many records in one call.
+    A duration is a timedelta, or a number of seconds. A time is a datetime, or a number of seconds
+    since 1970; a datetime without a time zone is in local time. Results are always numbers.
+
+    Any number of threads may use the same broker. Each call is atomic. In memory, only backup,
+    wait_idle, the loops over consume, the calls of Consumer that begin with next, and send and
+    send_many with a timeout wait. A broker that you do not close is closed when it is
+    garbage-collected or when the interpreter exits.
 
     With ctypes, each call releases the GIL. The accelerator does so only for calls to a file or
     with much data, because other calls take less time than releasing it.
 
-    The names of topics, groups and members have 1 to 64 characters: letters A-Z
-    and a-z, digits, _ and -. The option kafka_limits allows more.
+    The names of topics, groups and members have letters A-Z and a-z, digits, _ and -. A broker that
+    at has created, or that has kafka_limits, allows dots and 249 characters; others allow 64.
 
     A call that fails has changed nothing. Besides the errors that it names, every method raises:
 
@@ -155,15 +182,103 @@ class EventBroker(Broker[Payload]):
         ClosedError: the broker is closed.
         ForkedError: this process is a forked child of a process that has used the library.
         InternalError: the library has a bug.
-
-    >>> with EventBroker(1, max_payload=4096) as broker:
-    ...     broker.create("orders", 1)
-    ...     broker.publish("orders", 0, "a")
-    ...     broker.publish("orders", 0, "b")
-    True
-    0
-    -1
     """
+
+    @overload
+    @classmethod
+    def at(
+        cls, address: FilePath, *, binary: Literal[False], **options: Unpack[AtOptions]
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    def at(
+        cls, address: FilePath, *, binary: Literal[True], **options: Unpack[AtOptions]
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    def at(
+        cls, address: FilePath, *, binary: bool | None = None, **options: Unpack[AtOptions]
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    def at(
+        cls,
+        address: FilePath,
+        *,
+        capacity: int | None = None,
+        max_payload: int | None = None,
+        binary: bool | None = None,
+        max_bytes: int | None = None,
+        sync: Sync = False,
+        timeout: Duration = 30,
+        lease: Duration = 10,
+        credentials: OptionalPath = None,
+        ca: OptionalPath = None,
+        certificate: OptionalPath = None,
+        key: OptionalPath = None,
+    ) -> EventBroker[Any]:
+        """Open the broker at an address. If there is none yet, create it.
+
+            "memory:" or ":memory:"   a new broker in the memory of this process
+            "orders.db", a Path       a file that the processes of this machine share; see open
+            "nats://HOST/NAME"        a broker in a cluster; see connect. The scheme may also be
+                                      tls, ws or wss. "nats:///NAME" reads the variable NATS_URL.
+
+        With the result, a new group is ordered by key, and a record that fails is retried for an
+        hour; see consume. Names may have 249 characters, also dots.
+
+        The broker keeps capacity, max_payload, binary and max_bytes. If it exists, those that you
+        pass must match. The other options are harmless where they have no meaning.
+
+        Args:
+            address: where the broker is. A PathLike is always a file.
+            capacity: how many records a partition can hold. A new broker has 1,000,000.
+            max_payload: maximum length of a record in bytes. A new broker has 1,048,576.
+            binary: whether payloads, keys and the values of headers are bytes instead of str. A
+                new broker has False.
+            max_bytes: how many bytes of records make the broker full. A new broker has 256 MiB,
+                but in a file no limit.
+            sync: whether calls to a file wait for the disk; see open.
+            timeout: how many seconds a call waits for the lock of a file, or for a cluster.
+            lease: how many seconds a cluster keeps the members of a process that has died.
+            credentials: path of a NATS credentials file.
+            ca: path of the certificates that TLS trusts.
+            certificate: path of this client's TLS certificate.
+            key: path of the certificate's private key.
+
+        Raises:
+            ValueError: the address is mistyped, or an option is out of range or differs from the
+                broker's. A file or a cluster also has the errors of open or connect.
+        """
+        data = encode_address(address)
+        limits = EventOptions(sizeof(EventOptions))
+        paths = {"credentials": credentials, "ca": ca, "certificate": certificate, "key": key}
+        stored = (capacity, max_payload, binary, max_bytes)
+        options = encode_at_options(stored, sync, timeout, lease, **paths)
+        arguments = (data, len(data), byref(options), byref(limits))
+        work = partial(cls._attach, abi.event_close, abi.event_at, arguments, options, limits)
+        return run(work, cls.close) if b"://" in data else work()  # Ctrl-C needs a helper for a URL
+
+    @overload
+    @classmethod
+    async def aat(
+        cls, address: FilePath, *, binary: Literal[False], **options: Unpack[AtOptions]
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    async def aat(
+        cls, address: FilePath, *, binary: Literal[True], **options: Unpack[AtOptions]
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    async def aat(
+        cls, address: FilePath, *, binary: bool | None = None, **options: Unpack[AtOptions]
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    async def aat(
+        cls, address: FilePath, *, binary: bool | None = None, **options: Unpack[AtOptions]
+    ) -> EventBroker[Any]:
+        """Do the same as at for asyncio: `async with await EventBroker.aat(...)`."""
+        return await arun(partial(cls.at, address, **options, binary=binary), cls.close)
 
     @overload
     def __init__(
@@ -471,19 +586,30 @@ class EventBroker(Broker[Payload]):
         given = {"name": name, "capacity": capacity, "binary": binary, **options}
         return await arun(partial(connect, url, **given), cls.close)
 
-    def create(self, topic: str, partition_count: int) -> bool:
-        """Add a topic with partition_count empty partitions, from 1 through 64.
+    def create(
+        self, topic: str, partition_count: int | None = None, *, groups: Iterable[str] = ()
+    ) -> bool:
+        """Add a topic and its groups, unless they exist. Every process may call it when it starts.
+
+        Args:
+            topic: the name of the topic.
+            partition_count: from 1 through 64. None means 1 for a new topic. If a topic in a file
+                or a cluster has another number than this, the log gets a warning, once.
+            groups: up to 1,024 names of consumer groups. The topic keeps each record until all its
+                groups have handled it. Missing groups are created as by create_group.
 
         Returns:
-            True, or False if the topic exists; then nothing changes. If a topic in a file or a
-            cluster has another number of partitions, the log gets a warning, once.
+            True, or False if the topic exists.
 
         Raises:
-            ValueError: the name is malformed, or partition_count is out of range.
+            ValueError: a name is malformed, or a number is out of range.
         """
         names = self._encode(topic)
-        count = check_int("partition_count", partition_count)
-        return log.call(call, abi.event_create_with_log, *names, count) == 1
+        count = 0 if partition_count is None else check_int("partition_count", partition_count)
+        frame = encode_groups(groups)
+        if partition_count is not None and not (count and frame):  # create_with would accept 0
+            return log.call(call, abi.event_create_with_log, *names, count) == 1
+        return log.call(call, abi.event_create_with, *names, count, frame, len(frame)) == 1
 
     def topic(self, name: str) -> Topic[Payload]:
         """Look up a topic once, for many calls.
@@ -496,7 +622,7 @@ class EventBroker(Broker[Payload]):
         return Topic._of(self, t.decode(), abi.event_topic, handle, t, len(t))
 
     def create_group(
-        self, topic: str, group: str, order: Order = "partition", *, start: Start | None = None
+        self, topic: str, group: str, order: Order = OMITTED_ORDER, *, start: Start | None = None
     ) -> bool:
         """Create a consumer group without members, so that the topic keeps its records for it.
 
@@ -509,7 +635,8 @@ class EventBroker(Broker[Payload]):
             order: which records the group handles one after the other: those of a "partition", or
                 only those with the same "key". By key, a record that is slow or fails holds back
                 only its key, and any member takes any record; poll then returns nothing. The call
-                that creates a group fixes its order, and each new member must name the same.
+                that creates a group fixes its order. If you omit it, a broker from at takes the
+                order of the group, and "key" for a new group. Other brokers take "partition".
             start: where a new group begins: "oldest", "end" or a time; see seek_to. None means at
                 the earliest record that is not in the history.
 
@@ -557,7 +684,7 @@ class EventBroker(Broker[Payload]):
         max_backoff: Duration = 0,
         jitter: bool = False,
         hand_over: Duration = 0,
-        order: Order = "partition",
+        order: Order = OMITTED_ORDER,
     ) -> list[int]:
         """Do the same as join for a new member, with the rules that ConsumerRecord.fail follows.
 
@@ -570,8 +697,8 @@ class EventBroker(Broker[Payload]):
             member: the name of the new member.
             max_attempts: see consume. A retry in the last attempt also makes a dead letter.
             backoff: see consume.
-            max_backoff: see consume.
-            jitter: see consume.
+            max_backoff: where the doubling ends. 0 means 10 seconds, or backoff if that is longer.
+            jitter: whether each back-off is shortened by up to a half.
             hand_over: for how many seconds after its beginning a delivery may hold up a new owner,
                 up to 86,400. 0 means 300.
             order: see create_group. By key, partitions have no owners, so the result is empty.
@@ -1252,7 +1379,8 @@ class EventBroker(Broker[Payload]):
         Args:
             topic: the topic.
             seconds: how long to keep a record after it was settled, up to 3,650 days. None or 0
-                means no limit. Except in a file, it needs max_bytes. Errors call it "duration".
+                means no limit. It needs max_bytes, unless the broker is in a file or has max_bytes,
+                like every broker that at creates. Errors call it "duration".
             max_bytes: how many bytes of records to keep. None or 0 means no limit.
 
         Returns:
@@ -1322,13 +1450,14 @@ class EventBroker(Broker[Payload]):
         group: str,
         *,
         member: str | None = None,
-        max_attempts: int = 3,
+        retry_for: Duration | None = None,
+        max_attempts: int = OMITTED_ATTEMPTS,
         backoff: Duration = 0.1,
         timeout: Duration | None = None,
         max_backoff: Duration = 0,
-        jitter: bool = False,
+        jitter: bool = OMITTED_JITTER,
         handler_timeout: Duration | None = None,
-        order: Order = "partition",
+        order: Order = OMITTED_ORDER,
     ) -> Records[Payload]:
         """Return a loop over the records of a topic, which waits for new ones.
 
@@ -1372,25 +1501,31 @@ class EventBroker(Broker[Payload]):
                 record.
             member: name of the member, which must be new in the group. The default has the
                 name of the host, the process id and a random part.
+            retry_for: how long a record is retried before it becomes a dead letter, up to 3,650
+                days. Its back-offs count, and its failed attempts after the first. If you omit this
+                and max_attempts, a broker from at retries for an hour. With a limit of time, the
+                third process that dies with a record makes it a dead letter, too.
             max_attempts: how many attempts may fail before the record becomes a dead letter.
-                0 means no limit.
+                0 means no limit. If you omit it, there is no limit with retry_for or with a broker
+                from at, and otherwise it is 3. The first limit that a record reaches counts.
             backoff: how many seconds a record rests after the first failed attempt. The time
-                doubles with each failure, up to max_backoff. Other partitions go on.
+                doubles with each failure, up to max_backoff. Other keys or partitions go on.
             timeout: end the loop if no record comes for this many seconds. None means never.
-            max_backoff: where the doubling ends, from backoff through 86,400 seconds. 0 means 10,
-                or backoff if that is longer.
+            max_backoff: where the doubling ends, from backoff through 86,400 seconds. 0 means 60
+                with a broker from at and otherwise 10, or backoff if that is longer.
             jitter: whether each back-off is shortened by up to a half, which spreads the retries.
+                If you omit it, it is on with a broker from at, and otherwise off.
             handler_timeout: how many seconds the body may take for a record, from 0.001 through
                 86,400. After that, the attempt has failed and the record is revoked, but the body
                 is neither interrupted nor cancelled. None or 0 means no limit.
-            order: "partition" or "key"; see create_group.
+            order: "partition" or "key"; see create_group. With a broker from at, omit it.
 
         Raises:
             ValueError: the topic does not exist, a name is malformed, an option is out of range, or
                 the group has another order.
         """
         rules = (max_attempts, backoff, max_backoff, jitter, order)
-        joining = Member(self, topic, group, member, rules, handler_timeout)
+        joining = Member(self, topic, group, member, rules, retry_for, handler_timeout)
         return Records(joining, check_timeout(timeout))
 
     def serve(
@@ -1401,15 +1536,16 @@ class EventBroker(Broker[Payload]):
         *,
         workers: int = 1,
         member: str | None = None,
-        max_attempts: int = 3,
+        retry_for: Duration | None = None,
+        max_attempts: int = OMITTED_ATTEMPTS,
         backoff: Duration = 0.1,
         on_assigned: OnPartitions | None = None,
         on_revoked: OnPartitions | None = None,
         on_error: OnError[Payload] | None = None,
         max_backoff: Duration = 0,
-        jitter: bool = False,
+        jitter: bool = OMITTED_JITTER,
         handler_timeout: Duration | None = None,
-        order: Order = "partition",
+        order: Order = OMITTED_ORDER,
         prefetch: int = 0,
     ) -> Service[Payload]:
         """Call a handler with each record of a topic, on background threads.
@@ -1420,9 +1556,11 @@ class EventBroker(Broker[Payload]):
         the exception is logged as a warning of the logger "eventbroker". Each call begins with the
         context variables that the caller of serve had.
 
-        The workers share the partitions of the member. A partition delivers one record at a
-        time, so create more partitions than workers, or pass order="key". When a partition moves to
-        another service or loop, the running handler finishes, and the new owner waits for it.
+        In a group that is ordered by key, as a broker from at makes it, the workers handle
+        different keys at the same time. Otherwise they share the partitions of the member, each of
+        which delivers one record at a time, so create more partitions than workers. When a
+        partition moves to another service or loop, the running handler finishes, and the new owner
+        waits for it.
 
         Args:
             topic: name of the topic.
@@ -1433,10 +1571,12 @@ class EventBroker(Broker[Payload]):
                 loop. An attempt that is overdue before the package's loop runs it never starts.
             workers: how many records to handle at the same time, from 1 through 1,024.
             member: see consume.
+            retry_for: see consume.
             max_attempts: see consume.
             backoff: see consume.
             on_assigned: function that is called with a list of partitions when the member has
-                got them, on a thread of the service. Not with order="key".
+                got them, on a thread of the service. It needs the order "partition", which a broker
+                from at then gives to a new group.
             on_revoked: the same when it has lost them, also at the end of the service.
             on_error: function that gets the record and the BaseException of a failed handler, in
                 place of the log. It may settle the record, which otherwise counts a failed attempt.
@@ -1446,7 +1586,7 @@ class EventBroker(Broker[Payload]):
                 that, the attempt has failed, and another worker takes its place. An async handler
                 is cancelled; any other runs on, and can ask record.revoked. The service fails if
                 workers + 64 such handlers are still running. None or 0 means no limit.
-            order: "partition" or "key"; see create_group.
+            order: see consume.
             prefetch: how many records the service may take before a worker is free, from 0 through
                 1,024. It then also sends its acknowledgements together. That is faster in a file
                 and on a cluster, but more records come again after a crash. No effect in memory.
@@ -1464,7 +1604,7 @@ class EventBroker(Broker[Payload]):
         )
         rules = (max_attempts, backoff, max_backoff, jitter, order)
         joining = Member(
-            self, topic, group, member, rules, handler_timeout, workers, flags, prefetch
+            self, topic, group, member, rules, retry_for, handler_timeout, workers, flags, prefetch
         )
         return Service(joining, handler, workers, on_assigned, on_revoked, on_error)
 
@@ -1476,15 +1616,16 @@ class EventBroker(Broker[Payload]):
         *,
         workers: int = 1,
         member: str | None = None,
-        max_attempts: int = 3,
+        retry_for: Duration | None = None,
+        max_attempts: int = OMITTED_ATTEMPTS,
         backoff: Duration = 0.1,
         on_assigned: OnPartitions | None = None,
         on_revoked: OnPartitions | None = None,
         on_error: OnError[Payload] | None = None,
         max_backoff: Duration = 0,
-        jitter: bool = False,
+        jitter: bool = OMITTED_JITTER,
         handler_timeout: Duration | None = None,
-        order: Order = "partition",
+        order: Order = OMITTED_ORDER,
         prefetch: int = 0,
     ) -> AsyncService[Payload]:
         """Call an async handler with each record of a topic, in tasks of the running event loop.
@@ -1522,13 +1663,13 @@ class EventBroker(Broker[Payload]):
         cancelled call may still take effect, and calls of different tasks can overtake each other,
         except for sends; see asend. An event loop has at most 64 such calls on their way, not
         counting services and loops, and normally one send for each topic. Further calls wait, and
-        the timeout of the connection begins when they start. In memory, only anext_rebalance,
-        await_idle of a broker, loops with handler_timeout and PubSub use a helper.
+        the timeout of the connection begins when they start. In memory, only aat, abackup,
+        anext_rebalance, await_idle of a broker, loops with handler_timeout and PubSub use a helper.
         """
         flags = to_flags(on_assigned, on_revoked, on_error)
         rules = (max_attempts, backoff, max_backoff, jitter, order)
         joining = Member(
-            self, topic, group, member, rules, handler_timeout, workers, flags, prefetch
+            self, topic, group, member, rules, retry_for, handler_timeout, workers, flags, prefetch
         )
         return AsyncService(joining, handler, workers, on_assigned, on_revoked, on_error)
 
@@ -1678,15 +1819,15 @@ class EventBroker(Broker[Payload]):
         return call_with_buffer(abi.event_delayed, arguments, read_delayed, name, self._binary)
 
     def backup(self, path: FilePath) -> None:
-        """Write the state of a broker in a file to another file, which open can open.
+        """Write the state of the broker to a file, which at and open can open.
 
         Other threads and processes may use the broker meanwhile. The backup has the state of one
         instant, without members and deliveries in flight. An earlier backup at path is replaced
         when the new one is complete and on the disk.
 
         Raises:
-            ValueError: the broker is not in a file, no file can be created at path, or the file
-                there is no unchanged backup.
+            ValueError: the broker is neither from at nor from open, no file can be created at path,
+                or the file there is no unchanged backup.
             InUseError: the file at path is open.
             DiskFullError, StorageError: the file cannot be written. An earlier backup remains.
         """
@@ -1743,7 +1884,7 @@ class EventBroker(Broker[Payload]):
     apending = awaitable(pending)
     apeek = awaitable(peek)
     adelayed = awaitable(delayed)
-    abackup = awaitable(backup)
+    abackup = awaitable(backup, acall_in_helper)
 
     def _children(self) -> WeakValueDictionary[int, Child[Any]]:
         """Return the open Topic and Consumer objects by their handles."""

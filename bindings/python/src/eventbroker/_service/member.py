@@ -45,7 +45,7 @@ from eventbroker._native.owner import Owner
 from eventbroker._native.structs import EVENT_CONSUMER_RECORD_LAYOUT, EventServiceOptions
 from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration, check_int, encode, to_milliseconds
-from eventbroker._values.rules import Order, encode_rules
+from eventbroker._values.rules import Rules, encode_service_rules
 
 from .held_record import HeldRecord
 
@@ -67,7 +67,8 @@ class Member(Owner):
         topic: str,
         group: str,
         name: str | None,
-        rules: tuple[int, Duration, Duration, bool, Order],
+        rules: Rules,
+        retry_for: Duration | None,
         handler_timeout: Duration | None,
         workers: int = 1,
         flags: int = EVENT_LOOP,
@@ -81,9 +82,8 @@ class Member(Owner):
         options = EventServiceOptions(
             size=sizeof(EventServiceOptions),
             workers=check_int("workers", workers),
-            **encode_rules(*rules),
+            **encode_service_rules(rules, retry_for, flags | EVENT_NO_DEFAULTS),
             handler_timeout_ms=to_milliseconds("handler_timeout", limit),
-            flags=flags | EVENT_NO_DEFAULTS,
             member=m,
             member_len=len(m or b""),
             prefetch=check_int("prefetch", prefetch),

@@ -1,4 +1,4 @@
-"""Encodes lists of messages, positions, settlements and deliveries, and where a page begins."""
+"""Encodes the arguments that are lists, and where a page begins."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from eventbroker._native.constants import EVENT_MAX_BATCH, OUTCOME_NAMES
 from .argument import (
     Time,
     check_int,
+    copy_items,
     encode,
     encode_time,
     take_items,
@@ -21,6 +22,7 @@ from .argument import (
     value_error,
 )
 from .consumer_record import ConsumerRecord, DelayedRecord, Failure, Settlement
+from .words import WordWriter
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -100,6 +102,16 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
         number = record.delivery if isinstance(record, ConsumerRecord) else record
         numbers.append(check_int(f"deliveries: delivery {i}:", number))
     return (c_int64 * len(numbers))(*numbers)
+
+
+def encode_groups(groups: Iterable[str]) -> bytes:
+    """Return the frame "names" of eventbroker.h, or nothing for no groups."""
+    names = copy_items("groups", groups)
+    words = WordWriter("groups")
+    words.count(len(names))
+    for i, name in enumerate(names):
+        words.text(f"group {i}:", name)
+    return words.frame() if names else b""
 
 
 def encode_after(after: DelayedRecord[Any] | tuple[Time, int] | None) -> tuple[int, int]:

@@ -29,14 +29,14 @@ class FileOptions(TypedDict, total=False):
     timeout: Duration
 
 
-def encode_file_path(path: FilePath) -> bytes:
+def encode_file_path(path: FilePath, name: str = "path") -> bytes:
     """Return a path as the library takes it."""
     try:
         return system.encode_path(path)
     except TypeError:
-        raise type_error("path", path, "str, bytes or PathLike") from None
+        raise type_error(name, path, "str, bytes or PathLike") from None
     except (UnicodeEncodeError, UnicodeDecodeError) as error:
-        raise value_error("path", f"cannot be encoded at index {error.start}") from None
+        raise value_error(name, f"cannot be encoded at index {error.start}") from None
 
 
 def encode_file_options(
@@ -52,13 +52,13 @@ def encode_file_options(
     """Return the options for the library, where 0 means that an option is not set."""
     options = structs.FileOptions(
         size=sizeof(structs.FileOptions),
-        capacity_per_partition=_encode_number("capacity_per_partition", capacity),
-        max_payload=_encode_number("max_payload", max_payload),
-        binary=_encode_switch("binary", binary),
-        kafka_limits=_encode_switch("kafka_limits", kafka_limits),
-        max_bytes=_encode_number("max_bytes", max_bytes),
+        capacity_per_partition=encode_number("capacity_per_partition", capacity),
+        max_payload=encode_number("max_payload", max_payload),
+        binary=encode_switch("binary", binary),
+        kafka_limits=encode_switch("kafka_limits", kafka_limits),
+        max_bytes=encode_number("max_bytes", max_bytes),
         no_create=not check_bool("create", create),
-        sync=_encode_sync(sync),
+        sync=encode_sync(sync),
         timeout=to_milliseconds("timeout", timeout),
     )
     if capacity == 0 or options.timeout == 0:  # the library would take the default
@@ -67,7 +67,8 @@ def encode_file_options(
     return options
 
 
-def _encode_sync(value: Sync) -> int:
+def encode_sync(value: Sync) -> int:
+    """Return the option sync for the library."""
     if type(value) is bool:
         return value
     if not issubclass(type(value), str):
@@ -77,9 +78,11 @@ def _encode_sync(value: Sync) -> int:
     return SYNC_SENDS
 
 
-def _encode_number(name: str, value: int | None) -> int:
+def encode_number(name: str, value: int | None) -> int:
+    """Return an optional number for the library."""
     return 0 if value is None else check_int(name, value)
 
 
-def _encode_switch(name: str, value: bool | None) -> int:
+def encode_switch(name: str, value: bool | None) -> int:
+    """Return an optional bool for the library."""
     return 0 if value is None else check_bool(name, value) or OFF

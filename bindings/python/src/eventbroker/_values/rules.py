@@ -2,13 +2,49 @@
 
 from __future__ import annotations
 
-from typing import Literal, TypeAlias
+from typing import Any, Literal, TypeAlias
 
-from eventbroker._native.constants import ORDER_NAMES
+from eventbroker._native.constants import (
+    EVENT_DEFAULT_ATTEMPTS,
+    EVENT_DEFAULT_ORDER,
+    EVENT_NO_JITTER,
+    ORDER_NAMES,
+)
 
-from .argument import Duration, check_bool, check_int, encode, to_index, to_milliseconds
+from .argument import (
+    Duration,
+    check_bool,
+    check_int,
+    encode,
+    round_up,
+    to_index,
+    to_milliseconds,
+    value_error,
+)
 
 Order: TypeAlias = Literal["partition", "key"]
+Rules: TypeAlias = tuple[int, Duration, Duration, bool, Order]  # the arguments of encode_rules
+
+
+class _OmittedStr(str):
+    __slots__ = ()
+
+
+class _OmittedInt(int):
+    pass
+
+
+class _OmittedBool(int):  # bool can have no subclass
+    def __repr__(self) -> str:
+        return repr(bool(self))
+
+
+# The defaults that depend on the broker. Their types tell them from the caller's values, so that
+# the library can choose. Their values are what it chooses for a broker that is not from at, because
+# signatures show them, and programs may read them there.
+OMITTED_ORDER: Any = _OmittedStr("partition")
+OMITTED_ATTEMPTS: Any = _OmittedInt(3)
+OMITTED_JITTER: Any = _OmittedBool(0)
 
 
 def encode_rules(
@@ -19,11 +55,37 @@ def encode_rules(
         "max_attempts": check_int("max_attempts", max_attempts),
         "backoff_ms": to_milliseconds("backoff", backoff),
         "max_backoff_ms": to_milliseconds("max_backoff", max_backoff),
-        "jitter": check_bool("jitter", jitter),
+        "jitter": 0 if _is_omitted(jitter) else check_bool("jitter", jitter),
         "order": encode_order(order),
     }
 
 
+def encode_service_rules(rules: Rules, retry_for: Duration | None, flags: int) -> dict[str, int]:
+    """Return these fields of EventServiceOptions, with the flags that say what is omitted."""
+    max_attempts, _, _, jitter, _ = rules
+    fields = encode_rules(*rules)
+    if _is_omitted(max_attempts):
+        fields["max_attempts"] = 0
+        flags |= EVENT_DEFAULT_ATTEMPTS
+    if jitter is False:
+        flags |= EVENT_NO_JITTER
+    return fields | {"retry_for_ms": _encode_retry_for(retry_for), "flags": flags}
+
+
 def encode_order(order: Order) -> int:
-    """Return the number of an order in enum eb_event_order. An empty order is the default."""
-    return to_index("order", order, ORDER_NAMES) if encode("order", order) else 0
+    """Return the number of an order for the library. An empty order counts as omitted."""
+    if _is_omitted(order) or not encode("order", order):
+        return EVENT_DEFAULT_ORDER
+    return to_index("order", order, ORDER_NAMES)
+
+
+def _encode_retry_for(retry_for: Duration | None) -> int:
+    if retry_for is None:
+        return 0
+    if (milliseconds := round_up("retry_for", retry_for)) == 0:  # the library would take a default
+        raise value_error("retry_for", "must be more than 0; for no retries, pass max_attempts=1")
+    return milliseconds
+
+
+def _is_omitted(value: object) -> bool:
+    return type(value) in (_OmittedStr, _OmittedInt, _OmittedBool)
