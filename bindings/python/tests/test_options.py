@@ -50,6 +50,23 @@ CONNECT = [
 ]
 
 
+AT = [
+    ({}, {"capacity_per_partition": 0, "binary": 0, "sync": 0, "timeout": 30_000, "lease": 10_000}),
+    ({"binary": False, "sync": "sends"}, {"binary": constants.OFF, "sync": constants.SYNC_SENDS}),
+    *CONNECT[2:],
+]
+
+
+@pytest.mark.parametrize(("options", "expected"), AT)
+def test_at(options: Any, expected: Any) -> None:
+    with intercept("event_at") as call:
+        EventBroker.at("memory:", **options)
+    assert_fields(call[3], expected)
+    with intercept("event_at") as call:
+        asyncio.run(EventBroker.aat("memory:", **options))
+    assert_fields(call[3], expected)
+
+
 @pytest.mark.parametrize(("options", "expected"), CONNECT)
 @pytest.mark.parametrize("is_async", [False, True])
 @pytest.mark.parametrize(

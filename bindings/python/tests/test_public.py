@@ -5,6 +5,7 @@ from __future__ import annotations
 import copy
 import inspect
 import pickle
+import re
 from typing import Any
 
 import pytest
@@ -16,6 +17,7 @@ from eventbroker import (
     DeadLetter,
     DelayedRecord,
     Delivery,
+    EventBroker,
     Failure,
     HeldRecord,
     Message,
@@ -60,6 +62,19 @@ def test_a_public_name_is_documented_and_names_its_module(module: Any, name: str
     assert public.__doc__
     for method, function in inspect.getmembers(public, callable):
         assert method.startswith("_") or inspect.getdoc(function), method
+
+
+def test_help_lists_the_everyday_calls_and_marks_the_others() -> None:
+    table = str(inspect.getdoc(EventBroker)).split("The everyday calls:")[1].split("\n\n")[1]
+    everyday = set(re.findall(r"^ +(\S+)", table, re.MULTILINE))
+    assert len(everyday) <= 15
+    unmarked = {
+        name
+        for name, member in inspect.getmembers(EventBroker)
+        if name[0] != "_" and not str(member.__doc__).startswith(("Low-level:", "For operators:"))
+    }
+    methods = everyday - {"eventbroker.run"}
+    assert unmarked == methods | {f"a{name}" for name in methods - {"consume"}}
 
 
 @pytest.mark.parametrize(("unit", "name"), [("é", "characters"), (b"\xff", "bytes")])

@@ -97,11 +97,11 @@ def test_an_awaited_send_waits_for_room_in_a_file(path: Path) -> None:
 
 
 def test_options(broker: EventBroker, path: Path) -> None:
-    rules: dict[str, Any] = {"backoff": LONG, "max_backoff": 2 * LONG}
+    rules: dict[str, Any] = {"backoff": LONG, "max_backoff": 2 * LONG, "retry_for": 4 * LONG}
     with intercept("event_service") as call:
         broker.serve("t", "g", id, handler_timeout=3 * LONG, **rules)
     assert (call[6].backoff_ms, call[6].max_backoff_ms) == (2500, 5000)
-    assert call[6].handler_timeout_ms == 7500
+    assert (call[6].handler_timeout_ms, call[6].retry_for_ms) == (7500, 10_000)
     with intercept("event_join_with") as call:
         broker.join_with("t", "g", "m", hand_over=LONG)
     assert call[8].hand_over_ms == 2500

@@ -15,6 +15,7 @@ import payload
 from forms import ASYNC, AsyncFunction, result_of
 from threads import attempt
 
+import eventbroker
 from eventbroker import Batch, EventBroker, HeldRecord, Records
 from eventbroker._calls.worker import threads as worker_threads
 
@@ -136,6 +137,9 @@ class Steps:
 
     async def service_wait(self, name: str, limit: int | None) -> None:
         await self._wait(name, "wait", limit)
+
+    async def run(self, names: list[str]) -> None:
+        await forms.invoke(eventbroker, "run", *[await self._service(name) for name in names])
 
     async def running(self, name: str) -> Any:
         return (await self._service(name)).running
@@ -299,7 +303,7 @@ async def require(holds: Callable[[], object]) -> None:
 
 def to_options(given: Any) -> dict[str, Any]:
     """Return a copy of the options with times in seconds."""
-    times = ("backoff", "max_backoff", "hand_over", "timeout", "handler_timeout")
+    times = ("backoff", "max_backoff", "hand_over", "timeout", "handler_timeout", "retry_for")
     return {name: to_seconds(one) if name in times else one for name, one in dict(given).items()}
 
 

@@ -27,6 +27,8 @@ _Self = TypeVar("_Self", bound=_Target)
 _T = TypeVar("_T")
 _P = ParamSpec("_P")
 
+_MARKS = ("Low-level", "For operators")  # begin the docstrings of methods that few programs need
+
 
 def awaitable(
     method: Callable[Concatenate[_Self, _P], _T],
@@ -45,7 +47,9 @@ def awaitable(
 
     call.__name__ = f"a{name}"
     call.__qualname__ = f"{method.__qualname__.removesuffix(name)}a{name}"
-    call.__doc__ = f"Do the same as {name} for asyncio: other tasks run while this one waits."
+    mark = (method.__doc__ or "").partition(":")[0]
+    verb = f"{mark}: do" if mark in _MARKS else "Do"
+    call.__doc__ = f"{verb} the same as {name} for asyncio: other tasks run while this one waits."
     return call
 
 

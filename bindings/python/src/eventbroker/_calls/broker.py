@@ -142,7 +142,7 @@ class Broker(Owner, Generic[Payload]):
 
     @classmethod
     def from_handle(cls, handle: int, *, binary: bool = False) -> Self:
-        """Return an object for a broker that is already open in this process.
+        """Low-level: return an object for a broker that is already open in this process.
 
         The handle is the value of the handle property, or comes from another
         language in the same process. The new object borrows the broker: closing
@@ -169,7 +169,7 @@ class Broker(Owner, Generic[Payload]):
 
     @property
     def handle(self) -> int:
-        """The number that identifies the broker in every language of this process."""
+        """Low-level: the number that identifies the broker in every language of this process."""
         return self._handle or raise_closed()
 
     async def aclose(self) -> None:

@@ -309,7 +309,7 @@ class EventBroker(Broker[Payload]):
         kafka_limits: bool = False,
         max_bytes: int | None = 0,
     ) -> None:
-        """Create a broker without topics.
+        """Low-level: create a broker in memory, with small limits and without the defaults of at.
 
         Args:
             capacity_per_partition: how many records a partition can hold, from 1
@@ -374,11 +374,12 @@ class EventBroker(Broker[Payload]):
         sync: Sync = False,
         timeout: Duration = 30,
     ) -> EventBroker[Any]:
-        """Open the broker in a file. If the file is missing or empty, create the broker.
+        """Low-level: open the broker in a file, without the defaults of at.
 
-        Any number of processes of this machine can open the same file, in any language, and share
-        its topics and groups. A call that has returned survives the death of any process. close
-        makes the members of this connection leave, and so does the death of this process.
+        If the file is missing or empty, open creates the broker. Any number of processes of this
+        machine can open the same file, in any language, and share its topics and groups. A call
+        that has returned survives the death of any process. close makes the members of this
+        connection leave, and so does the death of this process.
 
         The file keeps the options from capacity_per_partition through max_bytes, which
         EventBroker() describes. An option that is None is taken from the file, and so is a
@@ -460,7 +461,7 @@ class EventBroker(Broker[Payload]):
         binary: bool | None = None,
         **options: Unpack[FileOptions],
     ) -> EventBroker[Any]:
-        """Do the same as open for asyncio: `async with await EventBroker.aopen(...)`."""
+        """Low-level: do the same as open for asyncio."""
         work = partial(cls.open, path, capacity_per_partition, binary=binary, **options)
         return await arun(work, cls.close)
 
@@ -501,7 +502,7 @@ class EventBroker(Broker[Payload]):
         binary: bool = False,
         **options: Unpack[ConnectOptions],
     ) -> EventBroker[Any]:
-        """Connect to the broker with this name in a cluster.
+        """Low-level: connect to a broker in a cluster, without the defaults of at.
 
         The first client creates the broker; later ones must give the same capacity, max_payload,
         binary, kafka_limits and max_bytes. All methods work, but each call waits for the cluster.
@@ -581,7 +582,7 @@ class EventBroker(Broker[Payload]):
         binary: bool = False,
         **options: Unpack[ConnectOptions],
     ) -> EventBroker[Any]:
-        """Do the same as connect for asyncio: `async with await EventBroker.aconnect(...)`."""
+        """Low-level: do the same as connect for asyncio."""
         connect: Callable[..., EventBroker[Any]] = cls.connect
         given = {"name": name, "capacity": capacity, "binary": binary, **options}
         return await arun(partial(connect, url, **given), cls.close)
@@ -612,7 +613,9 @@ class EventBroker(Broker[Payload]):
         return log.call(call, abi.event_create_with, *names, count, frame, len(frame)) == 1
 
     def topic(self, name: str) -> Topic[Payload]:
-        """Look up a topic once, for many calls.
+        """Low-level: look up a topic once, for many calls.
+
+        The methods of Topic and Consumer do the same as those of EventBroker, in less time.
 
         Raises:
             ValueError: the topic does not exist.
@@ -624,10 +627,11 @@ class EventBroker(Broker[Payload]):
     def create_group(
         self, topic: str, group: str, order: Order = OMITTED_ORDER, *, start: Start | None = None
     ) -> bool:
-        """Create a consumer group without members, so that the topic keeps its records for it.
+        """Low-level: create a consumer group with an order or a start. Otherwise create is enough.
 
-        Call it before you send. A group that starts later misses the records that all other groups
-        have acknowledged, unless it has a start and the topic keeps them; see retain.
+        The topic keeps its records for the group, so call it before you send. A group that starts
+        later misses the records that all other groups have acknowledged, unless it has a start and
+        the topic keeps them; see retain.
 
         Args:
             topic: the name of the topic.
@@ -654,7 +658,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_create_group_at, *names, at, encode_order(order)) == 1
 
     def join(self, topic: str, group: str, member: str) -> list[int]:
-        """Add a member to a consumer group and return the partitions that it now owns.
+        """Low-level: add a member to a consumer group and return the partitions that it now owns.
 
         If the group does not exist, join creates it, and it starts at the earliest
         record of each partition.
@@ -686,7 +690,7 @@ class EventBroker(Broker[Payload]):
         hand_over: Duration = 0,
         order: Order = OMITTED_ORDER,
     ) -> list[int]:
-        """Do the same as join for a new member, with the rules that ConsumerRecord.fail follows.
+        """Low-level: join as a new member, with the rules that ConsumerRecord.fail follows.
 
         If a partition moves to another member with rules, the delivery of a record that
         Consumer.next has returned goes on, and the new owner waits for it.
@@ -716,7 +720,7 @@ class EventBroker(Broker[Payload]):
         return to_partitions(owned.value)
 
     def leave(self, topic: str, group: str, member: str) -> bool:
-        """Remove a member from a consumer group.
+        """Low-level: remove a member from a consumer group.
 
         The partitions are divided among the remaining members, as join does. The
         group keeps its progress, even without members.
@@ -730,7 +734,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_leave, *self._encode(topic, group, member)) == 1
 
     def delete_group(self, topic: str, group: str) -> bool:
-        """Delete a consumer group with its members and its progress.
+        """For operators: delete a consumer group with its members and its progress.
 
         Records that all other groups have acknowledged are removed at once, so a
         group that is not used any more stops keeping partitions full. If no other
@@ -745,7 +749,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_delete_group, *self._encode(topic, group)) == 1
 
     def delete_topic(self, topic: str) -> bool:
-        """Delete a topic with its records and groups.
+        """For operators: delete a topic with its records and groups.
 
         Topic and Consumer objects stand for the names, so they work again when a topic
         with the same name is created.
@@ -759,7 +763,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_delete_topic, *self._encode(topic)) == 1
 
     def publish(self, topic: str, partition: int, payload: Payload) -> int:
-        """Append a payload to a partition and return its offset.
+        """Low-level: append a payload to a partition and return its offset.
 
         Returns:
             The offset, counted from 0 in each partition, or -1 if the partition is
@@ -999,9 +1003,10 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_cancel, *names, text, len(text)) == 1
 
     def set_id_window(self, topic: str, window: Duration) -> float:
-        """Set how long a topic remembers an id after publishing its record. The default is an hour.
+        """For operators: set how long a topic remembers an id after publishing its record.
 
-        A topic also remembers an id while the record is delayed, or is kept for a group.
+        The default is an hour. A topic also remembers an id while the record is delayed, or is kept
+        for a group.
 
         Args:
             topic: the topic.
@@ -1018,7 +1023,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_set_id_window, *names, round_up("window", window)) / 1000
 
     def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
-        """Publish up to 1,024 payloads atomically.
+        """Low-level: publish up to 1,024 payloads atomically.
 
         Args:
             topic: the topic of all messages.
@@ -1045,7 +1050,7 @@ class EventBroker(Broker[Payload]):
     def poll(
         self, topic: str, group: str, member: str, max_records: int
     ) -> list[BrokerRecord[Payload]]:
-        """Return the next records for a member of a consumer group.
+        """Low-level: return the next records for a member of a consumer group.
 
         These are at most one record from each partition that the member owns, and at
         most max_records, from 1 through 64. Each record is then in flight: its
@@ -1077,12 +1082,12 @@ class EventBroker(Broker[Payload]):
     async def apoll(
         self, topic: str, group: str, member: str, max_records: int
     ) -> list[BrokerRecord[Payload]]:
-        """Do the same as poll for asyncio. If you cancel it, its records are retried."""
+        """Low-level: do the same as poll for asyncio. If you cancel it, its records are retried."""
         undo = partial(give_back, partial(self.retry, topic, group, member))
         return await acall(self, partial(self.poll, topic, group, member, max_records), undo)
 
     def ack(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
-        """Acknowledge a record that poll returned to the member.
+        """Low-level: acknowledge a record that poll returned to the member.
 
         The group continues with the next record of the partition. A record that every
         group has acknowledged is deleted, or enters the history; see retain.
@@ -1100,7 +1105,7 @@ class EventBroker(Broker[Payload]):
     def ack_many(
         self, topic: str, group: str, member: str, positions: Iterable[tuple[int, int]]
     ) -> list[bool]:
-        """Acknowledge up to 1,024 records atomically.
+        """Low-level: acknowledge up to 1,024 records atomically.
 
         Args:
             topic: the topic of all records.
@@ -1127,7 +1132,7 @@ class EventBroker(Broker[Payload]):
         return [one == 1 for one in acked]
 
     def retry(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
-        """Give back a record that poll returned to the member; the next poll delivers it again.
+        """Low-level: give back a record that poll returned; the next poll delivers it again.
 
         Returns:
             True, or False if the record is not in flight or the member does not own
@@ -1165,7 +1170,7 @@ class EventBroker(Broker[Payload]):
         reason: str,
         now: Time | None = None,
     ) -> int:
-        """Settle one delivery like Consumer.next, with a reason that a dead letter keeps.
+        """Low-level: settle one delivery like Consumer.next, with a reason for a dead letter.
 
         Args:
             topic: the topic.
@@ -1190,10 +1195,10 @@ class EventBroker(Broker[Payload]):
         return int(fields[-1])
 
     def wait_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
-        """Wait until a group has settled every record: each is acknowledged or a dead letter.
+        """Low-level: wait until each record of a group is acknowledged or a dead letter.
 
         Use it in tests, after you have published something and before you check what your
-        workers did with it.
+        workers did with it. Prefer Service.wait_idle, which also raises the failure of a handler.
 
         Args:
             topic: the topic.
@@ -1207,12 +1212,12 @@ class EventBroker(Broker[Payload]):
         check(call_and_wait(abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
 
     async def await_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
-        """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
+        """Low-level: do the same as wait_idle for asyncio: other tasks run while this one waits."""
         longest = find_slice(self._handle)
         await wait_in_slices(partial(self.wait_idle, topic, group), timeout, longest)
 
     def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
-        """Return the records that the group has rejected, in the order of the rejections.
+        """For operators: return the records that the group has rejected, in that order.
 
         Returns:
             Each record as Consumer.next returned it the last time. The list is empty if
@@ -1243,7 +1248,7 @@ class EventBroker(Broker[Payload]):
     def failures_after(
         self, topic: str, group: str, after: int = 0, max_records: int = 100
     ) -> list[Failure[Payload]]:
-        """Return one page of failures, in the order of their delivery numbers.
+        """For operators: return one page of failures, in the order of their delivery numbers.
 
             after = 0
             while page := broker.failures_after("orders", "billing", after):
@@ -1296,7 +1301,7 @@ class EventBroker(Broker[Payload]):
         return self._call_with_deliveries(abi.event_redeliver, topic, group, deliveries)
 
     def discard(self, topic: str, group: str, deliveries: Deliveries) -> int:
-        """Delete dead letters, and return how many it has found. See redeliver."""
+        """For operators: delete dead letters, and return how many it has found. See redeliver."""
         return self._call_with_deliveries(abi.event_discard, topic, group, deliveries)
 
     def _call_with_deliveries(
@@ -1307,7 +1312,7 @@ class EventBroker(Broker[Payload]):
         return call(function, *names, numbers, len(numbers))
 
     def seek(self, topic: str, group: str, partition: int, offset: int) -> bool:
-        """Make a group continue at an offset of a partition.
+        """For operators: make a group continue at an offset of a partition.
 
         If the group's current record is in flight, its delivery ends. Records that
         every group has passed are deleted, or enter the history; see retain.
@@ -1332,7 +1337,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_seek, *names, p, o) == 1
 
     def seek_to(self, topic: str, group: str, start: Start) -> int:
-        """Do a seek in all partitions at one instant, to repeat records or to skip them.
+        """For operators: do a seek in all partitions at one instant, to repeat or skip records.
 
         Args:
             topic: the topic.
@@ -1398,14 +1403,15 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_retain, *names, duration, size) == 1
 
     def history(self, topic: str) -> TopicHistory:
-        """Return the limits that retain has set, and what the history has. Raises like groups()."""
+        """For operators: return the limits of retain, and what it keeps. Raises like groups()."""
         return read_history(call_with_buffer(abi.event_history, self._encode(topic), read_bytes))
 
     def pause(self, topic: str, group: str) -> bool:
-        """Deliver no more records to a group until resume, for example while a database is down.
+        """For operators: deliver no more records to a group until resume.
 
-        Running handlers finish, their results count, and members stay. In a file or on a cluster,
-        the pause holds for all processes, and after a restart. drain and wait_idle go on waiting.
+        Use it, for example, while a database is down. Running handlers finish, their results count,
+        and members stay. In a file or on a cluster, the pause holds for all processes, and after a
+        restart. drain and wait_idle go on waiting.
 
         Returns:
             True, or False if the group is paused already.
@@ -1416,15 +1422,17 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_pause, *self._encode(topic, group)) == 1
 
     def resume(self, topic: str, group: str) -> bool:
-        """End the pause of a group. Return False if it was not paused. Raises like pause."""
+        """For operators: end a pause, or return False if there is none. Raises like pause."""
         return call(abi.event_resume, *self._encode(topic, group)) == 1
 
     def is_paused(self, topic: str, group: str) -> bool:
-        """Return whether a group is paused. Raises like pause."""
+        """For operators: return whether a group is paused. Raises like pause."""
         return call(abi.event_is_paused, *self._encode(topic, group)) == 1
 
     def retry_now(self, topic: str, group: str) -> int:
-        """End all back-offs of a group, and return their number. Failed attempts still count.
+        """For operators: end all back-offs of a group, and return their number.
+
+        Failed attempts still count, and the whole back-off counts for retry_for.
 
         Raises:
             ValueError: the topic or the group does not exist.
@@ -1432,7 +1440,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_retry_now, *self._encode(topic, group))
 
     def retry_record_now(self, topic: str, group: str, partition: int, offset: int) -> bool:
-        """End the back-off of one record, for example of a record that pending has returned.
+        """For operators: end the back-off of one record, for example of a result of pending.
 
         Returns:
             True, or False if the record is not in a back-off.
@@ -1674,12 +1682,12 @@ class EventBroker(Broker[Payload]):
         return AsyncService(joining, handler, workers, on_assigned, on_revoked, on_error)
 
     def topics(self) -> list[str]:
-        """Return the names of all topics, sorted."""
+        """For operators: return the names of all topics, sorted."""
         handle = self._handle or raise_closed()
         return read_names(call_with_buffer(abi.event_topics, (handle,), read_bytes))
 
     def groups(self, topic: str) -> list[str]:
-        """Return the names of the topic's consumer groups, sorted.
+        """For operators: return the names of the topic's consumer groups, sorted.
 
         Raises:
             ValueError: the topic does not exist.
@@ -1687,12 +1695,12 @@ class EventBroker(Broker[Payload]):
         return read_names(call_with_buffer(abi.event_groups, self._encode(topic), read_bytes))
 
     def describe(self, topic: str) -> TopicDescription:
-        """Return the state of a topic and its groups at one instant. Raises like groups()."""
+        """For operators: return a topic and its groups at one instant. Raises like groups()."""
         frame = call_with_buffer(abi.event_describe, self._encode(topic), read_bytes)
         return read_description(frame)
 
     def details(self, topic: str) -> TopicDetails:
-        """Return what describe does not show, at one instant. Raises like groups().
+        """For operators: return what describe does not show, at one instant. Raises like groups().
 
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
@@ -1732,7 +1740,7 @@ class EventBroker(Broker[Payload]):
     def pending(
         self, topic: str, group: str, max_records: int = 100
     ) -> list[PendingRecord[Payload]]:
-        """Return the records that a group is working on, for example to find a handler that hangs.
+        """For operators: return the records that a group works on, to find a handler that hangs.
 
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
@@ -1763,7 +1771,9 @@ class EventBroker(Broker[Payload]):
     def peek(
         self, topic: str, group: str, partition: int, offset: int = 0, max_records: int = 100
     ) -> list[ConsumerRecord[Payload]]:
-        """Return records of a partition without taking them. Their attempt and delivery are 0.
+        """For operators: return records of a partition without taking them.
+
+        Their attempt and delivery are 0.
 
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
@@ -1795,7 +1805,7 @@ class EventBroker(Broker[Payload]):
         after: DelayedRecord[Payload] | tuple[Time, int] | None = None,
         max_records: int = 100,
     ) -> list[DelayedRecord[Payload]]:
-        """Return one page of the delayed records, in the order in which they are due.
+        """For operators: return one page of the delayed records, sorted by when they are due.
 
         >>> with EventBroker(10) as broker:
         ...     broker.create("mails", 1)

@@ -110,7 +110,7 @@ class Child(Owner, Generic[Payload]):
 
 @accelerate(BrokerRecord, Position, Duplicate)
 class Topic(Child[Payload], DeprecatedTopic[Payload]):
-    """A handle to a topic, returned by EventBroker.topic.
+    """Low-level: a handle to a topic, returned by EventBroker.topic.
 
     Its methods do the same as those of EventBroker and raise the same errors, but
     do not look up the topic again. They also raise ClosedError if this handle is closed.
@@ -261,7 +261,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
 
 @accelerate(BrokerRecord, ConsumerRecord, Taken)
 class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
-    """A handle to a member of a consumer group, returned by Topic.join and Topic.consumer.
+    """Low-level: a handle to a member of a consumer group, from Topic.join or Topic.consumer.
 
     Its methods do the same as those of EventBroker and raise the same errors, but
     do not look up the names again. They also raise ClosedError if this handle is closed.

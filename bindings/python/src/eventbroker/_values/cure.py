@@ -14,7 +14,7 @@ def find_cure(name: str, kind: type, wanted: str) -> str:
     name and wanted are the arguments of type_error.
     """
     if wanted.startswith(("str", "bytes")):
-        return _cure_text(name, kind, is_binary=wanted.startswith("bytes"))
+        return _cure_text(name, kind, wanted)
     if wanted == "float or timedelta" and issubclass(kind, date):
         return "pass a time as not_before" if name == "delay" else "subtract datetime.now() from it"
     if wanted.endswith("float or datetime"):
@@ -28,15 +28,21 @@ def find_cure(name: str, kind: type, wanted: str) -> str:
     return ""
 
 
-def _cure_text(name: str, kind: type, is_binary: bool) -> str:
+def _cure_text(name: str, kind: type, wanted: str) -> str:
+    is_binary = wanted.startswith("bytes")
     then = ", and then with encode()" if is_binary else ""
     if issubclass(kind, str if is_binary else _BYTES):
         return f"convert it with {'encode' if is_binary else 'decode'}()"
     if "payload" in name and issubclass(kind, (dict, list)):
         return f"convert it with json.dumps(){then}"
-    if name.partition(":")[0] in _TEXTS and (issubclass(kind, int) or kind.__name__ == "UUID"):
+    is_of_record = name == "id" or wanted != "str"  # the path of a TLS key is also named key
+    if is_of_record and name.partition(":")[0] in _TEXTS and _is_identifier(kind):
         return f"convert it with str(){then}"
     return ""
+
+
+def _is_identifier(kind: type) -> bool:
+    return issubclass(kind, int) or kind.__name__ == "UUID"  # importing uuid takes long
 
 
 def _cure_time(name: str, kind: type) -> str:

@@ -1,0 +1,146 @@
+"""What Python adds to at, create and retry_for. The cases test their rules and defaults."""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+import inspect
+import sys
+import threading
+from datetime import timedelta
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pytest
+from handlers import HANG
+from intercept import InterceptedError
+
+from eventbroker import EventBroker
+from eventbroker._native import abi
+
+if TYPE_CHECKING:
+    import subprocess
+    from collections.abc import Callable
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="the name of a file cannot have a colon")
+@pytest.mark.parametrize("name", ["memory:", "nats:4222", "orders.db"])
+def test_a_path_is_always_a_file(
+    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    with EventBroker.at(Path(name)) as broker:
+        broker.create("t")
+    with EventBroker.at(tmp_path / name) as broker:
+        assert broker.topics() == ["t"]
+
+
+@pytest.mark.parametrize(
+    ("wrong", "error", "said"),
+    [
+        ({"address": 5}, TypeError, "address: must be str, bytes or PathLike, not int"),
+        ({"address": None}, ValueError, "address: is null"),
+        ({"capacity": 0}, ValueError, "capacity: must be more than 0"),
+        ({"timeout": timedelta()}, ValueError, "timeout: must be more than 0"),
+        ({"lease": 0}, ValueError, "lease: must be more than 0"),
+        ({"key": 5}, TypeError, "key: must be str, not int$"),
+    ],
+)
+def test_a_wrong_argument_makes_no_file(
+    wrong: Any, error: type[Exception], said: str, path: Path
+) -> None:
+    with pytest.raises(error, match=f"^invalid argument: {said}"):
+        EventBroker.at(**{"address": path} | wrong)
+    assert not path.exists()
+
+
+def test_a_binary_file_returns_bytes_without_the_option(path: Path) -> None:
+    with EventBroker.at(path, binary=True) as first, EventBroker.at(path) as second:
+        first.create("t")
+        first.send("t", b"\xff")
+        assert second.peek("t", "", 0)[0].payload == b"\xff"
+
+
+@pytest.mark.parametrize(
+    ("address", "has_helper"), [("memory:", False), ("orders.db", False), ("nats:///shop", True)]
+)
+def test_only_a_cluster_needs_a_helper_for_ctrl_c(
+    address: str, has_helper: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def report(*_: object) -> int:
+        raise InterceptedError(threading.current_thread() is not threading.main_thread())
+
+    monkeypatch.setattr(abi, "event_at", report)
+    with pytest.raises(InterceptedError) as raised:
+        EventBroker.at(address)
+    assert raised.value.args == (has_helper,)
+
+
+FORGOTTEN = """
+import logging, os
+from eventbroker import EventBroker
+from eventbroker._calls import broker_log
+logging.basicConfig(format="logged: %(message)s")
+memory, file = EventBroker.at("memory:"), EventBroker.at(os.environ["FILE"])
+print([*broker_log._threads] == [file.handle])
+memory.create("t")
+memory.send("t", "x")
+with memory.consume("t", "g"):
+    pass
+"""
+
+
+def test_a_file_has_a_log_thread_and_the_exit_closes_a_broker(
+    run_python: Callable[..., subprocess.CompletedProcess[str]], path: Path
+) -> None:
+    done = run_python(FORGOTTEN, FILE=str(path))
+    assert (done.stdout, done.returncode) == ("True\n", 0)
+    assert done.stderr.startswith("logged: records were not handled: records=1")
+
+
+def test_tasks_run_during_a_backup_of_memory(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def wait_and_write(*arguments: object) -> int:
+        assert threading.current_thread() is not threading.main_thread()
+        assert has_run.wait(HANG)
+        return int(write(*arguments))
+
+    async def main() -> None:
+        async with await EventBroker.aat("memory:") as broker:
+            await broker.acreate("t", groups=["g"])
+            asyncio.get_running_loop().call_soon(has_run.set)
+            await broker.abackup(path)
+
+    has_run = threading.Event()
+    write = abi.event_backup
+    monkeypatch.setattr(abi, "event_backup", wait_and_write)
+    asyncio.run(main())
+    with EventBroker.at(path) as restored:
+        assert restored.groups("t") == ["g"]
+
+
+def test_groups_are_any_iterable_of_names() -> None:
+    with EventBroker.at("memory:") as broker:
+        with pytest.raises(TypeError, match=r"groups: must be a list .*; put it into a list$"):
+            broker.create("t", groups="billing")
+        with pytest.raises(TypeError, match=r"groups: group 1: must be str, not int$"):
+            broker.create("t", groups=["a", 1])  # type: ignore[list-item]
+        with pytest.raises(ValueError, match="partition_count: 0 is outside"):
+            broker.create("t", 0, groups=["a"])
+        assert broker.create("t", groups=iter("ab"))
+        assert broker.groups("t") == ["a", "b"]
+
+
+def test_no_time_for_retries_names_the_cure(broker: EventBroker) -> None:
+    with pytest.raises(ValueError, match=r"retry_for: .* pass max_attempts=1$"):
+        broker.consume("t", "g", retry_for=timedelta())
+
+
+def test_the_defaults_in_the_signature_count_as_omitted() -> None:
+    with EventBroker.at("memory:") as broker:
+        broker.create("t")
+        bound = inspect.signature(broker.consume).bind("t", "g")
+        bound.apply_defaults()
+        released = [bound.kwargs[name] for name in ("max_attempts", "jitter", "order")]
+        assert released == [3, False, "partition"]
+        with broker.consume(*bound.args, **copy.deepcopy(bound.kwargs)):
+            assert broker.details("t").groups[0].order == "key"
