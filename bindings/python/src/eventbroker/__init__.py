@@ -95,7 +95,9 @@ __all__ = [
     "UnknownOutcomeError",
     "UnreachableError",
     "accelerated",
+    "arun",
     "assign",
+    "run",
 ]
 __version__ = "0.3.0"
 
@@ -103,15 +105,15 @@ DELAYED = _EVENT_DELAYED
 """The offset that EventBroker.send returns for a delayed record."""
 
 
-def _name_classes(names: dict[str, object]) -> None:
+def _set_modules(names: dict[str, object]) -> None:
     """Let tracebacks, pickles and help() show the names that users import."""
     for name in __all__:
-        if isinstance(kind := names.get(name), type):
-            kind.__module__ = __name__
+        if callable(public := names.get(name)):
+            public.__module__ = __name__
 
 
 def _import(name: str) -> object:
-    """Import assign or the classes at their first use, so that importing the package is fast."""
+    """Import assign or _classes at their first use, so that importing the package is fast."""
     if name not in __all__ and name != "Payload":
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     with _loading:
@@ -121,7 +123,7 @@ def _import(name: str) -> object:
             return eventbroker.assign
         from . import _classes  # noqa: PLC0415
 
-        _name_classes(vars(_classes))
+        _set_modules(vars(_classes))
         for known in _classes.__all__:
             globals().setdefault(known, getattr(_classes, known))  # a test may have replaced it
     return globals()[name]
@@ -131,6 +133,6 @@ def __dir__() -> list[str]:
     return sorted({*globals(), *__all__})
 
 
-_name_classes(globals())
+_set_modules(globals())
 if not TYPE_CHECKING:  # otherwise type checkers would accept every name
     __getattr__ = _import

@@ -1,4 +1,4 @@
-"""The classes of the package. The first use of a class imports this module."""
+"""The classes and functions of the package. The first use of one imports this module."""
 
 from . import _exit  # noqa: F401 - importing _exit registers it
 from ._event.deprecated import Letter
@@ -12,6 +12,7 @@ from ._service.async_service import AsyncService
 from ._service.batches import Batch
 from ._service.held_record import HeldRecord
 from ._service.records import Batches, Records
+from ._service.run import arun, run
 from ._service.service import Service
 from ._values.consumer_record import (
     ConsumerRecord,
@@ -72,4 +73,6 @@ __all__ = [
     "TopicDetails",
     "TopicHistory",
     "TopicStatus",
+    "arun",
+    "run",
 ]

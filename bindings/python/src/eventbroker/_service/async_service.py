@@ -30,9 +30,10 @@ if TYPE_CHECKING:
 class AsyncService(TaskService[Payload]):
     """Tasks that call a handler with the records of a topic, returned by EventBroker.aserve.
 
-    Start it with `async with`, or await it. It runs until you stop it, or close the broker. The
-    end of the `async with` stops it, when all running handlers have finished. If that block is
-    cancelled, so are the handlers; their records are given back, and no failed attempt counts.
+    Pass it to eventbroker.arun, start it with `async with`, or await it. It runs until you stop
+    it, or close the broker. The end of the `async with` stops it, when all running handlers have
+    finished. If that block is cancelled, so are the handlers; their records are given back, and no
+    failed attempt counts.
 
     >>> import asyncio
     >>> from eventbroker import EventBroker
@@ -136,17 +137,23 @@ class AsyncService(TaskService[Payload]):
             warnings.warn(text, RuntimeWarning, stacklevel=2)
 
     async def _wait(self, until: int, timeout: float | None) -> list[HeldRecord[Payload]]:
-        if self._supervisor is None:
-            raise RuntimeError("the service was not started: use `async with`, or await it")
-        if self._loop.is_closed() and until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_ENDED):
+        is_end = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_ENDED)
+        if is_end and self._supervisor is not None and self._loop.is_closed():
             self._shut_down()
-        elif not self._loop.is_running():
-            raise RuntimeError(
-                "the service belongs to another event loop, which is not running: start it in this "
-                "loop; in pytest, give the fixture and the test the same loop scope"
-            )
+        else:
+            self._check_loop()
         caller = find_caller(until)
         late = await self._await(until, timeout, caller)
         if until != EVENT_UNTIL_IDLE and caller == (0, 0) and not late:
             await self._join_tasks(timeout)
         return late
+
+    def _check_loop(self) -> None:
+        """Raise RuntimeError if the service has no tasks that can run."""
+        if self._supervisor is None:
+            raise RuntimeError("the service was not started: use `async with`, or await it")
+        if not self._loop.is_running():
+            raise RuntimeError(
+                "the service belongs to another event loop, which is not running: start it in this "
+                "loop; in pytest, give the fixture and the test the same loop scope"
+            )
