@@ -42,6 +42,7 @@ set(threads
     id_test.cpp
     records_test.cpp
     service_test.cpp
+    run_test.cpp
     churn_test.cpp
     thread_test.cpp
     pubsub_thread_test.cpp)

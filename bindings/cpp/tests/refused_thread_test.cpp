@@ -146,6 +146,7 @@ TEST(RefusedThread, ServiceFailsIfAnOverdueWorkerCannotBeReplaced) {
     EXPECT_EQ(broker.publish("t", 0, "x"), 0);
     EXPECT_THROW(service.wait(hang_limit), std::system_error);
     allowance = -1;
+    EXPECT_THROW(eventbroker::run(broker.serve("t", "healthy", [](const auto &) {}), service), std::system_error);
 }
 
 TEST(RefusedThread, WorkerThatCannotBeReplacedLosesNoRecord) {

@@ -19,6 +19,16 @@ static_assert(
 static_assert(
     std::is_same_v<decltype(&MessageBroker::connect), MessageBroker (*)(Text, Text, Integer, const ConnectOptions &)>);
 
+static_assert(std::is_same_v<decltype(&EventBroker::create), bool (EventBroker::*)(Text, Integer)>);
+
+// A program's own function run is preferred to ours.
+namespace own {
+[[maybe_unused]] int run(const Service &) { return 0; }
+[[maybe_unused]] int run(const std::vector<Service> &) { return 0; }
+static_assert(std::is_same_v<decltype(run(std::declval<Service &>())), int>);
+static_assert(std::is_same_v<decltype(run(std::declval<std::vector<Service> &>())), int>);
+} // namespace own
+
 // 0 is no duration, and must not pass as a null reason.
 template <typename Record, typename = void>
 struct RetriesWithZero : std::false_type {};

@@ -20,7 +20,7 @@ using std::chrono::system_clock;
 
 std::string noted;      // what the last stub has got
 int64_t answer = EB_OK; // what the stubs return
-int64_t prefetch = -1;  // of the last service
+eb_event_service_options last_service{};
 
 template <typename... Parts>
 int64_t note(const Parts &...parts) {
@@ -48,6 +48,15 @@ int64_t eb_last_cause() { return EB_CAUSE_DENIED; }
 
 int64_t eb_event_open(const char *path, int64_t path_len, const eb_file_options *o, eb_event_options *, uint64_t *) {
     return note(view(path, path_len), " sync=", o->sync, " timeout=", o->timeout, " log=", o->log != nullptr);
+}
+
+int64_t eb_event_at(const char *address, int64_t address_len, const eb_at_options *o, eb_event_options *adopted,
+                    uint64_t *) {
+    adopted->max_payload = 2000;
+    return note(view(address, address_len), " sync=", o->sync, " timeout=", o->timeout, " lease=", o->lease,
+                " credentials=", view(o->credentials, o->credentials_len), " ca=", view(o->ca, o->ca_len),
+                " certificate=", view(o->certificate, o->certificate_len), " key=", view(o->key, o->key_len),
+                " log=", o->log != nullptr);
 }
 
 int64_t eb_event_connect(const char *url, int64_t url_len, const char *name, int64_t name_len, int64_t capacity,
@@ -137,7 +146,7 @@ int64_t eb_event_wait_idle(uint64_t, const char *, int64_t, const char *, int64_
 /// Also creates a real service.
 int64_t eb_event_service(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len,
                          const eb_event_service_options *options, uint64_t *service) {
-    prefetch = options->prefetch;
+    last_service = *options;
     const auto real = reinterpret_cast<decltype(&eb_event_service)>(library_function("eb_event_service"));
     return real(broker, topic, topic_len, group, group_len, options, service);
 }
@@ -217,6 +226,13 @@ TEST_F(Stub, ErrorNamesTheArgument) {
               "invalid argument: max_records: 65 is outside 1 through 64");
 }
 
+TEST_F(Stub, At) {
+    EXPECT_NOTED(
+        EventBroker::at("path", {{}, {}, {}, {}, true, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "my-key.pem"}),
+        "path sync=1 timeout=7000 lease=8000 credentials=a.creds ca=ca.pem certificate=cert.pem key=my-key.pem log=1");
+    EXPECT_NOTED(EventBroker::at("path"), "path sync=0 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
+}
+
 TEST_F(Stub, Open) {
     FileOptions options;
     options.sync = true;
@@ -235,7 +251,30 @@ TEST_F(Stub, SyncSends) {
 
 TEST_F(Stub, NoPrefetchByDefault) {
     const Service service = broker.serve("t", "g", [](const HeldRecord &) {});
-    EXPECT_EQ(prefetch, 0);
+    EXPECT_EQ(last_service.prefetch, 0);
+}
+
+/// Returns which of max_attempts, jitter and order the last service has left to the library.
+std::string omitted() {
+    const eb_event_service_options &o = last_service;
+    return std::string((o.flags & EB_EVENT_DEFAULT_ATTEMPTS) != 0 ? "max_attempts " : "") +
+           (o.jitter == 0 && (o.flags & EB_EVENT_NO_JITTER) == 0 ? "jitter " : "") +
+           (o.order == EB_EVENT_DEFAULT_ORDER ? "order " : "");
+}
+
+// The adapter sets the flag of each option that a case gives, but programs need no flag for other values.
+TEST_F(Stub, OmittedAndGiven) {
+    ConsumeOptions options;
+    EXPECT_EQ(((void)broker.consume("t", "g", options), omitted()), "max_attempts jitter order ");
+    options.given = {true, true, true};
+    EXPECT_EQ(((void)broker.consume("t", "g", options), omitted()), "");
+    EXPECT_EQ(last_service.max_attempts, 3);
+
+    options = {4};
+    options.jitter = true;
+    options.order = Order::key;
+    EXPECT_EQ(((void)broker.consume("t", "by-key", options), omitted()), "");
+    EXPECT_EQ(last_service.max_attempts, 4);
 }
 
 TEST_F(Stub, Connect) {
@@ -263,6 +302,9 @@ TEST_F(Stub, ConnectExisting) {
 }
 
 TEST_F(Stub, ZeroIsNotTheDefault) {
+    EXPECT_TRUE(refuses("capacity", [] { (void)EventBroker::at("path", {0}); }));
+    EXPECT_TRUE(refuses("timeout", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, 0s}); }));
+    EXPECT_TRUE(refuses("lease", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, 7s, 0s}); }));
     FileOptions impatient;
     impatient.timeout = 0s;
     EXPECT_TRUE(refuses("timeout", [&] { (void)EventBroker::open("path", impatient); }));
@@ -291,6 +333,7 @@ TEST_F(Stub, PayloadLimit) {
     const std::vector<BrokerMessage> messages{{0, payload}, {0, payload}};
     EXPECT_NOTED(EventBroker::connect("url", "name", 1, {{2000}}).publish_many("t", messages), "count=2");
     EXPECT_NOTED(EventBroker::connect_existing("url", "name").publish_many("t", messages), "count=2");
+    EXPECT_NOTED(EventBroker::at("path").publish_many("t", messages), "count=2");
     EXPECT_EQ(broker.topic("t").publish_many(messages), (std::vector<int64_t>{0, 1}));
 }
 

@@ -23,6 +23,7 @@ struct EventSystem {
     template <typename Error>
     static void expect_every_call_to_throw(Broker &broker) {
         EXPECT_NE(thrown<Error>([&] { broker.create("t", 1); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.create_with("t", {"g"}); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.create_group("t", "g"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.join("t", "g", "m"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.leave("t", "g", "m"); }), "");

@@ -34,14 +34,23 @@ bindings/cpp/include/eventbroker/handle.hpp:
   - {what: publish_many lacks max_payload of connect, at: 'Owner(handle, «given»)', to: ConnectOptions(), test: Stub.PayloadLimit}
   - {what: connect_existing demands the default max_payload, at: 'options.max_payload = «0»;', to: options.max_payload, test: Stub.ConnectExisting}
   - {what: publish_many lacks max_payload of connect_existing, after: Options adopted, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
+  - {what: at drops capacity, at: '«wanted.capacity»', to: 'std::optional<std::int64_t>()'}
+  - {what: at drops max_payload, at: '«wanted.max_payload.value_or(0)»', to: '0'}
+  - {what: at drops binary, at: '«to_switch(wanted.binary)»', to: '0'}
+  - {what: at drops max_bytes, at: '«wanted.max_bytes.value_or(0)»', to: '0'}
+  - {what: at drops sync, at: '«wanted.sync»', to: 'false', test: Stub.At}
+  - {what: at takes timeout for lease, at: '«wanted.lease»', to: wanted.timeout, test: Stub.At}
+  - {what: at takes 0 for the default, at: '«option == Value{}»', to: 'false', test: Stub.ZeroIsNotTheDefault}
+  - {what: publish_many lacks max_payload of at, after: eb_event_at(, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
   - {what: from_handle closes the broker of a service, at: 'Owner(handle, «false»)', to: 'true'}
 
 bindings/cpp/include/eventbroker/options.hpp:
   - {what: default max_payload is too large, at: '= «EB_EVENT_DEFAULT_PAYLOAD»', to: EB_EVENT_MAX_PAYLOAD}
   - {what: open does not create by default, at: 'create = «true»', to: 'false', on: cpp-file}
-  - {what: open syncs by default, at: 'sync = «false»', to: 'true', test: Stub.Open}
+  - {what: at syncs by default, after: struct AtOptions, at: 'sync = «false»', to: 'true', test: Stub.At}
+  - {what: open syncs by default, after: struct FileOptions, at: 'sync = «false»', to: 'true', test: Stub.Open}
   - {what: open has sync_sends by default, at: 'sync_sends = «false»', to: 'true', test: Stub.Open}
-  - {what: default timeout of open is too short, after: 'bool sync =', at: 'seconds(«30»)', to: '3', test: Stub.Open}
+  - {what: default timeout of open is too short, after: struct FileOptions, at: 'seconds(«30»)', to: '3', test: Stub.Open}
   - {what: default timeout of connect is too short, after: 'struct ConnectOptions', at: 'seconds(«30»)', to: '3', test: Stub.Connect}
   - {what: default lease is too short, at: 'seconds(«10»)', to: '2', test: Stub.Connect}
   - {what: join_with limits max_attempts by default, at: 'max_attempts = «0»', to: '3'}
@@ -70,6 +79,8 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
   - {what: connect sets max_bytes, at: 'capacity_per_partition, options, «0»)', to: '1', test: Stub.Connect}
   - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
+  - {what: create_with drops partition_count, at: '«count», names.data()', to: '0'}
+  - {what: create_with takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false'}
   - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key'}
   - {what: create_group_at orders by key by default, at: 'start, Order order = «Order::partition»', to: 'Order::key'}
   - {what: join cuts member short, after: eb_event_join(, at: '«member.size()»', to: 'std::min<std::int64_t>(«», 1)'}
@@ -223,7 +234,16 @@ bindings/cpp/include/eventbroker/member.hpp:
   - {what: serve drops max_backoff, at: '«given.max_backoff.count()»', to: '0'}
   - {what: serve drops jitter, at: '«given.jitter»', to: 'false'}
   - {what: serve handler_timeout is too short, at: '«given.handler_timeout.count()»', to: «» / 1000}
-  - {what: serve drops order, at: '«given.order»', to: 'Order::partition'}
+  - {what: serve drops order, at: '«order_of(given)»', to: 'std::int64_t{EB_EVENT_DEFAULT_ORDER}'}
+  - {what: serve drops retry_for, at: '«given.retry_for->count()»', to: '0'}
+  - {what: serve takes a retry_for of 0 for the default, at: '«given.retry_for == std::chrono::milliseconds(0)»', to: 'false'}
+
+bindings/cpp/include/eventbroker/given.hpp:
+  - {what: max_attempts is never omitted, at: '«options.max_attempts == 3»', to: 'false', test: Stub.OmittedAndGiven}
+  - {what: a given max_attempts of 3 is omitted, at: '!«options.given.max_attempts»', to: 'false', test: Stub.OmittedAndGiven}
+  - {what: jitter is never off, at: '«options.given.jitter»', to: 'false', test: Stub.OmittedAndGiven}
+  - {what: order is never omitted, at: '«options.order == Order::partition»', to: 'false', test: Stub.OmittedAndGiven}
+  - {what: a given order by partition is omitted, at: '!«options.given.order»', to: 'false', test: Stub.OmittedAndGiven}
 
 bindings/cpp/include/eventbroker/serve_options.hpp:
   - {what: default workers of serve is off by one, at: 'workers = «1»', to: '2'}

@@ -1,12 +1,9 @@
 /// event.hpp - EventBroker: topics with partitions, which the members of a consumer group divide among them.
 ///
-///     eventbroker::EventBroker broker(1000); // records per partition
-///     broker.create("orders", 4);
-///     std::int64_t offset = broker.publish("orders", 0, "a");
-///     broker.join("orders", "billing", "m1");
-///     for (const eventbroker::BrokerRecord &record : broker.poll("orders", "billing", "m1", 64)) {
-///         broker.ack(record.topic, "billing", "m1", record.partition, record.offset);
-///     }
+///     auto broker = eventbroker::EventBroker::at("shop.db");
+///     broker.create_with("orders", {"billing"});
+///     broker.send("orders", "a book", {"customer-7"});
+///     eventbroker::run(broker.serve("orders", "billing", bill, {10})); // 10 workers, until Ctrl-C or SIGTERM
 ///
 /// Needs C++17. Link with libeventbroker and threads.
 #pragma once
@@ -21,6 +18,7 @@
 #include <eventbroker/error.hpp>
 #include <eventbroker/failure.hpp>
 #include <eventbroker/frame.hpp>
+#include <eventbroker/given.hpp>
 #include <eventbroker/handle.hpp>
 #include <eventbroker/history.hpp>
 #include <eventbroker/log.hpp>
@@ -31,6 +29,7 @@
 #include <eventbroker/receipt.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/records.hpp>
+#include <eventbroker/run.hpp>
 #include <eventbroker/send_options.hpp>
 #include <eventbroker/send_records.hpp>
 #include <eventbroker/sender.hpp>
@@ -57,9 +56,25 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 }
 } // namespace detail
 
-/// An event broker in memory, in a file or on a cluster. A topic consists of partitions, which are bounded logs. The
-/// members of a consumer group divide the partitions among them, poll records in order, and acknowledge them or have
-/// them delivered again. A group keeps its progress when members join or leave.
+/// An event broker in memory, in a file or on a cluster. A topic consists of partitions, which are bounded logs. Each
+/// consumer group gets every record of its topic, and its members divide the work among them. A group keeps its
+/// progress when members join or leave.
+///
+/// The everyday calls:
+///
+///     at                    opens the broker at an address
+///     create_with           declares a topic with its groups
+///     send, send_many       send records, now or later
+///     cancel                removes a delayed record
+///     serve, consume        handle records, with threads or in a loop
+///     eventbroker::run      keeps services running until Ctrl-C or SIGTERM
+///     retain                keeps a history
+///     inspect               returns the totals of a topic and its groups
+///     failures, redeliver   list dead letters, and deliver them again
+///     backup, close
+///
+/// For operators: pause, resume, retry_now, seek_to, discard, the calls that delete, and those that list or describe.
+/// The others are low-level, such as the constructors, open, connect, publish, join, poll, ack and topic.
 ///
 /// Every call can throw these errors, and has then changed nothing:
 ///
@@ -71,22 +86,35 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 /// - std::bad_alloc
 ///
 /// The names of topics, groups and members have 1 to 64 characters: letters A-Z and a-z, digits, _ and -.
-/// BrokerOptions::kafka_limits allows more.
+/// A broker that at() has created, or that has BrokerOptions::kafka_limits, allows more.
 ///
 /// Any number of threads may use the same object. Each call is atomic, and only wait_idle(), the calls that begin with
 /// send, and those of Consumer that begin with next wait. But do not move or destroy the object during another call.
 ///
-/// Workers that wait for records, retry them and give up use consume() or serve(). If you use the same names many
-/// times, look them up once with topic() and Topic::consumer().
-///
 /// If a group with a service or a loop has not handled all records, close(), the destructor or the end of the process
-/// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A broker from open() or
-/// connect() keeps its records.
+/// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A broker in a file or on a
+/// cluster keeps its records.
 class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker> {
   public:
     using Options = BrokerOptions;
 
-    /// Creates a broker without topics. Each partition will hold at most capacity_per_partition records, from 1
+    /// Opens the broker at the address, and creates it if it is missing:
+    ///
+    ///     memory: or :memory:   a new broker in the memory of this process
+    ///     a path                a file that the processes of one machine share; see open() for its errors
+    ///     nats://HOST/NAME      a broker in a cluster, also with tls://, ws:// or wss://; see connect() for its errors
+    ///     nats:///NAME          the same, with the servers in the environment variable NATS_URL
+    ///
+    /// A new broker has the same limits in every home; see AtOptions. The returned object has its own defaults, also
+    /// for a broker that exists: create_with(), serve() and consume() order a new group by key, and a failing record is
+    /// retried for an hour; see ServeOptions::given.
+    ///
+    /// Throws std::invalid_argument if the address is mistyped, or if an option differs from the broker's.
+    [[nodiscard]] static EventBroker at(Text address, const AtOptions &options = {}) {
+        return open_address(address, options);
+    }
+
+    /// Creates a broker in memory. Each partition will hold at most capacity_per_partition records, from 1
     /// through 1,000, or more with BrokerOptions::kafka_limits. While the records and dead letters of all topics take
     /// at least max_bytes, the broker is full; 0 means no limit.
     explicit EventBroker(Integer capacity_per_partition) : EventBroker(capacity_per_partition, Options{}) {}
@@ -137,6 +165,24 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
         return open_existing(eb_event_connect_existing, url, name, options);
     }
 
+    /// Adds the topic if it is missing, and each missing group, at one instant. Returns whether the topic is new.
+    ///
+    ///     broker.create_with("orders", {"billing", "mail"});
+    ///
+    /// There may be up to 1,024 groups. A new group gets default_order, and a group that exists stays as it is. A new
+    /// topic gets partition_count partitions, from 1 through 64, or by default 1.
+    bool create_with(Text topic, const std::vector<Text> &groups = {},
+                     std::optional<Integer> partition_count = std::nullopt) {
+        const std::int64_t count = partition_count ? partition_count->value("partition_count") : 0;
+        if (partition_count && count == 0) { // eb_event_create_with would take the default, but create() refuses it
+            return create(topic, count);
+        }
+        detail::WordWriter names;
+        names.list(groups, [&](Text name) { names.text(name); });
+        return detail::check(eb_event_create_with(handle(), topic.data(), topic.size(), count, names.data(),
+                                                  names.size(), detail::Log().entry())) == 1;
+    }
+
     /// Adds a topic with partition_count empty partitions, from 1 through 64, and returns true. If the topic
     /// exists, it returns false and changes nothing.
     bool create(Text topic, Integer partition_count) {
@@ -146,7 +192,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Adds a group without members and returns true. The topic keeps its records for the group from now on, so call
     /// it before you send. If the group exists, it returns false and changes nothing; if its order differs, it
-    /// throws std::invalid_argument.
+    /// throws std::invalid_argument. The order is Order::partition by default, also in a broker from at(); to leave it
+    /// to the broker, pass default_order.
     bool create_group(Text topic, Text group, Order order = Order::partition) {
         return call(eb_event_create_group, topic, group, static_cast<std::int64_t>(order)) == 1;
     }
@@ -178,13 +225,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     std::vector<std::int32_t> join_with(Text topic, Text group, Text member, const JoinOptions &options = {}) {
         std::vector<std::int32_t> partitions;
         partitions.reserve(EB_EVENT_MAX_PARTITIONS); // otherwise std::bad_alloc could hide that the member has joined
-        const eb_event_rules rules{sizeof rules,
-                                   options.max_attempts,
-                                   options.backoff.count(),
-                                   options.max_backoff.count(),
-                                   options.jitter,
-                                   options.hand_over.count(),
-                                   static_cast<std::int64_t>(options.order)};
+        const eb_event_rules rules{
+            sizeof rules,   options.max_attempts,      options.backoff.count(),  options.max_backoff.count(),
+            options.jitter, options.hand_over.count(), detail::order_of(options)};
         std::uint64_t set = 0;
         detail::check(eb_event_join_with(handle(), topic.data(), topic.size(), group.data(), group.size(),
                                          member.data(), member.size(), &rules, &set));
@@ -227,8 +270,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Makes the topic keep the records that all groups have settled, in its history, and returns whether a limit has
     /// changed. It keeps each for the duration, up to 3,650 days, and drops the oldest while the history has more than
-    /// max_bytes. 0 means no limit, but if both are 0, as for a new topic, the history keeps nothing. Except in a file,
-    /// a duration needs max_bytes.
+    /// max_bytes. 0 means no limit, but if both are 0, as for a new topic, the history keeps nothing. A duration alone
+    /// needs a file, or a broker that has max_bytes itself, which at() gives by default.
     ///
     /// The history never makes a partition full, and gives way if the broker or the disk is short of room. It drops no
     /// record that a group still has to read.
@@ -578,13 +621,13 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Joins the group as a new member, and starts threads that call the handler with the records of the topic:
     ///
-    ///     // 3 workers, 5 attempts, a back-off of 100 ms
-    ///     eventbroker::Service billing = broker.serve("orders", "billing", bill, {3, 5, 100ms});
+    ///     eventbroker::Service billing = broker.serve("orders", "billing", bill, {10}); // 10 workers
+    ///     eventbroker::run(billing);
     ///
     /// If the handler returns, the record is acknowledged. If it throws or ends its thread, the attempt has failed: the
-    /// record is delivered again after the back-off, and becomes a dead letter after the last attempt. Other partitions
-    /// go on meanwhile. Each partition delivers one record at a time, so create more partitions than workers, or
-    /// use Order::key.
+    /// record is delivered again after the back-off, and becomes a dead letter after ServeOptions::retry_for or
+    /// max_attempts. Other keys go on meanwhile. With Order::partition, only other partitions do, and each delivers one
+    /// record at a time, so create more partitions than workers.
     ///
     /// Throws std::system_error if the system has no thread left.
     [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler, ServeOptions options = {}) {
@@ -592,11 +635,11 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
             std::make_shared<detail::Workers>(handle(), topic, group, std::move(handler), std::move(options)));
     }
 
-    /// Writes the state of a broker from open() to another file, while the broker is in use. The backup has the state
-    /// of one instant, without members and deliveries in flight, and open() opens it. An earlier backup at path is
+    /// Writes the state of a broker from at() or open() to a file, while the broker is in use. The backup has the state
+    /// of one instant, without members and deliveries in flight, and at() opens it. An earlier backup at path is
     /// replaced when the new backup is complete.
     ///
-    /// Throws std::invalid_argument if the broker is not in a file, if no file can be created at path, or if the file
+    /// Throws std::invalid_argument for any other broker, if no file can be created at path, or if the file
     /// there is no unchanged backup. Throws in_use_error if the file at path is open.
     void backup(Text path) { detail::check(eb_event_backup(handle(), path.data(), path.size())); }
 

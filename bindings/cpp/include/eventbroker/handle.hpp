@@ -110,7 +110,6 @@ class Owner : public Handle<Close> {
         if (timeout == 0 || given.capacity_per_partition == 0) { // the library would take the default
             refuse(timeout == 0 ? "timeout" : "capacity_per_partition", "must be more than 0");
         }
-        const auto to_switch = [](std::optional<bool> on) { return !on ? 0 : *on ? EB_ON : EB_OFF; };
         const std::int64_t sync = given.sync ? 1 : given.sync_sends ? EB_SYNC_SENDS : 0;
         Log log;
         const eb_file_options options{sizeof options,
@@ -130,8 +129,47 @@ class Owner : public Handle<Close> {
         return Broker(Owner(handle, BrokerOptions{adopted.max_payload}));
     }
 
+    /// Opens the event broker at an address, and adopts its options.
+    static Broker open_address(Text address, const AtOptions &wanted) {
+        require_abi(eb_abi_version());
+        Log log;
+        const eb_at_options options{sizeof options,
+                                    zero_if_omitted("capacity", wanted.capacity),
+                                    wanted.max_payload.value_or(0),
+                                    to_switch(wanted.binary),
+                                    wanted.max_bytes.value_or(0),
+                                    wanted.sync,
+                                    zero_if_omitted("timeout", wanted.timeout).count(),
+                                    zero_if_omitted("lease", wanted.lease).count(),
+                                    wanted.credentials.data(),
+                                    Text(wanted.credentials).size(),
+                                    wanted.ca.data(),
+                                    Text(wanted.ca).size(),
+                                    wanted.certificate.data(),
+                                    Text(wanted.certificate).size(),
+                                    wanted.key.data(),
+                                    Text(wanted.key).size(),
+                                    log.entry()};
+        eb_event_options adopted{};
+        adopted.size = sizeof adopted;
+        std::uint64_t handle = 0;
+        check(eb_event_at(address.data(), address.size(), &options, &adopted, &handle));
+        return Broker(Owner(handle, BrokerOptions{adopted.max_payload}));
+    }
+
   private:
     using Handle<Close>::Handle;
+
+    static std::int64_t to_switch(std::optional<bool> on) { return !on ? 0 : *on ? EB_ON : EB_OFF; }
+
+    /// Refuses a value of 0, because the library would take the default.
+    template <typename Value>
+    static Value zero_if_omitted(const char *name, std::optional<Value> option) {
+        if (option == Value{}) {
+            refuse(name, "must be more than 0");
+        }
+        return option.value_or(Value{});
+    }
 
     /// Returns options that point into given and log.
     static eb_connect_options to_options(const ConnectOptions &given, Integer max_bytes, Log &log) {

@@ -4,9 +4,11 @@
 #include <eventbroker.h>
 #include <eventbroker/argument.hpp>
 #include <eventbroker/error.hpp>
+#include <eventbroker/given.hpp>
 #include <eventbroker/log.hpp>
 #include <eventbroker/threads.hpp>
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 
@@ -20,9 +22,15 @@ struct Member {
            std::int64_t prefetch, std::int64_t flags)
         : topic(topic_name.data() == nullptr ? "" : topic_name.string()) {
         const Text name = given.member ? Text(*given.member) : Text(nullptr);
+        if (given.retry_for == std::chrono::milliseconds(0)) { // the library would take the default
+            refuse("retry_for", "must be at least 1 ms; for no retries, use max_attempts=1");
+        }
+        const bool default_attempts = omits_max_attempts(given);
+        flags |= default_attempts ? EB_EVENT_DEFAULT_ATTEMPTS : 0;
+        flags |= forbids_jitter(given) ? EB_EVENT_NO_JITTER : 0;
         const eb_event_service_options options{sizeof options,
                                                workers,
-                                               given.max_attempts,
+                                               default_attempts ? 0 : given.max_attempts,
                                                given.backoff.count(),
                                                flags | EB_EVENT_NO_DEFAULTS,
                                                name.data(),
@@ -30,8 +38,9 @@ struct Member {
                                                given.max_backoff.count(),
                                                given.jitter,
                                                given.handler_timeout.count(),
-                                               static_cast<std::int64_t>(given.order),
-                                               prefetch};
+                                               order_of(given),
+                                               prefetch,
+                                               given.retry_for ? given.retry_for->count() : 0};
         buffer_size = check(eb_event_service(broker, topic_name.data(), topic_name.size(), group.data(), group.size(),
                                              &options, &handle));
     }

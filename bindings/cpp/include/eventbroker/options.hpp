@@ -2,6 +2,7 @@
 #pragma once
 
 #include <eventbroker.h>
+#include <eventbroker/given.hpp>
 #include <eventbroker/order.hpp>
 
 #include <chrono>
@@ -10,6 +11,33 @@
 #include <string>
 
 namespace eventbroker {
+
+/// Options of EventBroker::at. The broker keeps the first four. Those that are not set are taken from the broker, or
+/// get their default if it is new; the others must match. An option that a home lacks is validated, and has no effect.
+struct AtOptions {
+    std::optional<std::int64_t> capacity{};    ///< records of a partition; the default is 1,000,000
+    std::optional<std::int64_t> max_payload{}; ///< bytes of a payload; 0 means not set; the default is 1,048,576
+    std::optional<bool> binary{};              ///< allows payloads of any bytes; the default is false
+
+    /// The stored bytes at which the broker is full; 0 means not set. The default is 256 MiB, and no limit in a file.
+    std::optional<std::int64_t> max_bytes{};
+
+    /// In a file: makes the calls of this connection wait for the disk, so that they survive a loss of power. By
+    /// default the disk gets them about a second later.
+    bool sync = false;
+
+    /// How long a call waits for the lock of a file or for a cluster, from 1 ms through 24 h. The default is 30 s.
+    std::optional<std::chrono::milliseconds> timeout{};
+
+    /// On a cluster: how long the members of this connection stay in their groups after the process has died, from 2 s
+    /// through 1 h. The default is 10 s.
+    std::optional<std::chrono::milliseconds> lease{};
+
+    std::string credentials{}; ///< path of a NATS credentials file
+    std::string ca{};          ///< path of the certificates that TLS trusts
+    std::string certificate{}; ///< path of this client's TLS certificate
+    std::string key{};         ///< path of the certificate's private key
+};
 
 /// Options of an EventBroker and of a MessageBroker. max_bytes is a separate argument, because a new field would shift
 /// the fields of ConnectOptions in lists in braces.
@@ -86,7 +114,11 @@ struct JoinOptions {
     /// means five minutes.
     std::chrono::milliseconds hand_over{0};
 
-    Order order = Order::partition; ///< must be that of the group, if the group exists
+    /// Must be the order of the group, if the group exists. Order::partition counts as default_order, unless
+    /// given.order is true.
+    Order order = Order::partition;
+
+    detail::Given given{}; ///< see order
 };
 
 } // namespace eventbroker

@@ -18,9 +18,13 @@ enum class Order {
     key = EB_EVENT_BY_KEY
 };
 
-/// Prints partition or key.
+/// Leaves the order to the broker. In a broker from EventBroker::at, it means the order of the group, or Order::key for
+/// a new group. In other brokers it means Order::partition. It is no enumerator, because no group has this order.
+inline constexpr Order default_order = static_cast<Order>(EB_EVENT_DEFAULT_ORDER);
+
+/// Prints partition, key or default.
 inline std::ostream &operator<<(std::ostream &out, Order order) {
-    return out << (order == Order::key ? "key" : "partition");
+    return out << (order == Order::key ? "key" : order == default_order ? "default" : "partition");
 }
 
 } // namespace eventbroker

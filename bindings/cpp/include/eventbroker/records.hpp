@@ -9,6 +9,7 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/batches.hpp>
 #include <eventbroker/error.hpp>
+#include <eventbroker/given.hpp>
 #include <eventbroker/held_record.hpp>
 #include <eventbroker/member.hpp>
 #include <eventbroker/order.hpp>
@@ -26,7 +27,7 @@ class EventBroker;
 
 /// Options of EventBroker::consume.
 struct ConsumeOptions {
-    /// How often a record may fail before it becomes a dead letter. 0 means no limit.
+    /// How often a record may fail before it becomes a dead letter. 0 means no limit. For 3, see `given`.
     std::int64_t max_attempts = 3;
 
     /// The back-off after the first failed attempt, up to 24 h. It doubles with each further one, up to
@@ -44,12 +45,22 @@ struct ConsumeOptions {
     /// goes on when the body has finished. The default, 0, means no limit.
     std::chrono::milliseconds handler_timeout{0};
 
-    /// The longest back-off, from backoff through 24 h. The default, 0, means ten seconds or backoff, if that is
-    /// longer.
+    /// The longest back-off, from backoff through 24 h. The default, 0, means a minute in a broker from
+    /// EventBroker::at, and otherwise ten seconds; or backoff, if that is longer.
     std::chrono::milliseconds max_backoff{0};
+
     /// Shortens each back-off by up to a half, so that records that have failed together return at different times.
+    /// For false, see `given`.
     bool jitter = false;
-    Order order = Order::partition; ///< must be that of the group, if the group exists
+
+    /// Must be the order of the group, if the group exists. For Order::partition, see `given`.
+    Order order = Order::partition;
+
+    /// How long a failing record is retried before it becomes a dead letter; see ServeOptions::retry_for.
+    std::optional<std::chrono::milliseconds> retry_for = std::nullopt;
+
+    /// Makes max_attempts, jitter or order count although it has its initial value; see ServeOptions::given.
+    detail::Given given{};
 };
 
 /// The records of a topic for a new member of a group, returned by EventBroker::consume. Use it as the range of a `for`

@@ -1,6 +1,7 @@
 /// serve_options.hpp - the handler and the options of a Service.
 #pragma once
 
+#include <eventbroker/given.hpp>
 #include <eventbroker/held_record.hpp>
 #include <eventbroker/order.hpp>
 
@@ -24,7 +25,7 @@ struct ServeOptions {
     /// no use, except with Order::key.
     std::int64_t workers = 1;
 
-    /// How often a record may fail before it becomes a dead letter. 0 means no limit.
+    /// How often a record may fail before it becomes a dead letter. 0 means no limit. For 3, see `given`.
     std::int64_t max_attempts = 3;
 
     /// The back-off after the first failed attempt, up to 24 h. It doubles with each further one, up to
@@ -49,16 +50,36 @@ struct ServeOptions {
     /// waits for it, so it must own what it uses. The default, 0, means no limit.
     std::chrono::milliseconds handler_timeout{0};
 
-    /// The longest back-off, from backoff through 24 h. The default, 0, means ten seconds or backoff, if that is
-    /// longer.
+    /// The longest back-off, from backoff through 24 h. The default, 0, means a minute in a broker from
+    /// EventBroker::at, and otherwise ten seconds; or backoff, if that is longer.
     std::chrono::milliseconds max_backoff{0};
+
     /// Shortens each back-off by up to a half, so that records that have failed together return at different times.
+    /// For false, see `given`.
     bool jitter = false;
-    Order order = Order::partition; ///< must be that of the group, if the group exists
+
+    /// Must be the order of the group, if the group exists. For Order::partition, see `given`.
+    Order order = Order::partition;
 
     /// In a file or on a cluster: how many records the service may take before a worker is free, up to 1,024. Their
     /// acknowledgements go out together, so more records come again after a crash. The default, 0, takes none ahead.
     std::int64_t prefetch = 0;
+
+    /// How long a failing record is retried before it becomes a dead letter, from 1 ms through 3,650 days. Its
+    /// back-offs count, and its failed attempts after the first. With max_attempts, the first limit reached wins. The
+    /// default is an hour in a broker from EventBroker::at if max_attempts is omitted, and otherwise no limit.
+    std::optional<std::chrono::milliseconds> retry_for = std::nullopt;
+
+    /// Three options count as omitted while they have their initial value, even if you have written that value. To
+    /// demand the value, set the flag of the option, for example `options.given.max_attempts = true`.
+    ///
+    ///     value                      in a broker from at()    in other brokers
+    ///     max_attempts = 3           no limit of attempts     3, or no limit with retry_for
+    ///     jitter = false             true                     false
+    ///     order = Order::partition   see default_order        Order::partition
+    ///
+    /// With on_assigned or on_revoked, an omitted order is always Order::partition.
+    detail::Given given{};
 };
 
 } // namespace eventbroker

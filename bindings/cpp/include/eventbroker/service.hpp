@@ -1,8 +1,7 @@
 /// service.hpp - Service: threads that call your handler with the records of a topic.
 ///
-///     // 3 workers, 5 attempts, a back-off of 100 ms
-///     eventbroker::Service billing = broker.serve("orders", "billing", bill, {3, 5, 100ms});
-///     std::vector<eventbroker::HeldRecord> late = billing.stop(10s);
+///     eventbroker::Service billing = broker.serve("orders", "billing", bill, {10}); // 10 workers
+///     eventbroker::run(billing);
 #pragma once
 
 #include <eventbroker.h>
@@ -27,6 +26,11 @@
 namespace eventbroker {
 
 class EventBroker;
+class Service;
+
+namespace detail {
+inline std::shared_ptr<Workers> workers_of(const Service &service);
+} // namespace detail
 
 /// Threads that call a handler with the records of a topic, returned by EventBroker::serve. They share one member of
 /// the group. The destructor calls close(), so what the handler refers to must live at least as long as the Service.
@@ -95,9 +99,7 @@ class Service {
     /// test fails early; for an overdue handler it throws timed_out_error. If the service has failed, it throws the
     /// reason, like wait().
     void wait_idle(std::chrono::milliseconds timeout = std::chrono::seconds(10)) {
-        if (!workers_) {
-            throw closed_error("the service was moved");
-        }
+        require_workers();
         wait_until(EB_EVENT_UNTIL_IDLE, timeout);
     }
 
@@ -108,8 +110,15 @@ class Service {
 
   private:
     friend EventBroker;
+    friend std::shared_ptr<detail::Workers> detail::workers_of(const Service &service);
 
     explicit Service(std::shared_ptr<detail::Workers> &&workers) : workers_(std::move(workers)) { workers_->start(); }
+
+    void require_workers() const {
+        if (!workers_) {
+            throw closed_error("the service was moved");
+        }
+    }
 
     std::vector<HeldRecord> wait_until(eb_event_until until, std::optional<std::chrono::milliseconds> timeout) {
         const std::int64_t limit = detail::check_timeout(timeout);
@@ -126,5 +135,11 @@ class Service {
 
     std::shared_ptr<detail::Workers> workers_; // null after a move
 };
+
+/// Shares the workers, because a handler may destroy the Service during run().
+inline std::shared_ptr<detail::Workers> detail::workers_of(const Service &service) {
+    service.require_workers();
+    return service.workers_;
+}
 
 } // namespace eventbroker

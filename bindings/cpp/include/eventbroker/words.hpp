@@ -1,6 +1,8 @@
 /// words.hpp - writes and reads frames of 8-byte words, which eventbroker.h describes.
 #pragma once
 
+#include <eventbroker/argument.hpp>
+
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -28,6 +30,14 @@ class WordWriter {
     void nullable_string(const std::optional<std::string> &value) {
         if (value) {
             string(*value);
+        } else {
+            number(null);
+        }
+    }
+
+    void text(Text value) {
+        if (value.data() != nullptr) {
+            string({value.data(), static_cast<std::size_t>(value.size())});
         } else {
             number(null);
         }

@@ -90,6 +90,22 @@ class Workers : public std::enable_shared_from_this<Workers> {
             });
     }
 
+    /// Runs the services like eb_event_run, and throws the first failure.
+    static void run(const std::vector<std::shared_ptr<Workers>> &services) {
+        std::vector<std::uint64_t> handles;
+        for (const std::shared_ptr<Workers> &service : services) {
+            handles.push_back(service->handle());
+        }
+        std::int64_t failed = -1;
+        const std::int64_t result = eb_event_run(handles.data(), static_cast<std::int64_t>(handles.size()),
+                                                 current_service, current_delivery, &failed);
+        if (check(result) == EB_EVENT_CRASHED) {
+            Workers &crashed = *services.at(static_cast<std::size_t>(failed));
+            const std::lock_guard guard(crashed.mutex_);
+            std::rethrow_exception(crashed.crash_);
+        }
+    }
+
     void close() const noexcept { wait_as(current_service, current_delivery, EB_EVENT_UNTIL_STOPPED, -1); }
 
     /// Closes the service and joins its threads, for the destructor of Service. Threads that wait for the caller, and

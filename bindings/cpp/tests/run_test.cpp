@@ -1,0 +1,75 @@
+// eventbroker::run: signals, and the forms of its arguments. The corpus has the rules of all languages.
+#include "seen.hpp"
+#include "throws.hpp"
+
+#include <eventbroker/event.hpp>
+
+#include <atomic>
+#include <csignal>
+#include <cstdlib>
+#include <iostream>
+#include <vector>
+
+namespace {
+
+using eventbroker::EventBroker;
+using eventbroker::HeldRecord;
+using eventbroker::Service;
+
+class Run : public testing::Test {
+  protected:
+    Run() { broker.create_with("t", {"a", "b"}); }
+
+    Service serve(const char *group) {
+        return broker.serve("t", group, [](const HeldRecord &) {});
+    }
+
+    EventBroker broker = EventBroker::at("memory:");
+};
+
+TEST_F(Run, StopsNoServiceIfOneWasMoved) {
+    std::vector<Service> services;
+    services.push_back(serve("a"));
+    services.push_back(serve("b"));
+    const Service taken = std::move(services[1]);
+    EXPECT_THROW(eventbroker::run(services), eventbroker::closed_error);
+    EXPECT_TRUE(services[0].running());
+}
+
+#ifndef _WIN32 // where a process cannot send Ctrl-C to itself alone
+std::atomic<int> own_signals{0};
+
+void count_signal(int) { ++own_signals; }
+
+bool has_own_handler(int signal) {
+    struct sigaction action {};
+    sigaction(signal, nullptr, &action);
+    return action.sa_handler == count_signal;
+}
+
+/// Sends the signal to run() from a handler, and ends the process.
+[[noreturn]] void signal_during_a_handler(EventBroker &broker, const Service &other, int signal) {
+    std::signal(signal, count_signal);
+    const auto handler = [&](const HeldRecord &) {
+        EXPECT_TRUE(eventually([&] { return !has_own_handler(signal); }));
+        std::raise(signal);
+        EXPECT_TRUE(eventually([&] { return !other.running(); }));
+    };
+    broker.send("t", "x");
+    eventbroker::run(other, broker.serve("t", "a", handler));
+    const eventbroker::GroupStatus group = broker.inspect("t").groups.at(0);
+    std::cerr << "acknowledged=" << group.acknowledged << " members=" << group.members.size()
+              << " own_signals=" << own_signals << " restored=" << has_own_handler(signal);
+    std::_Exit(testing::Test::HasFailure() ? 1 : 0);
+}
+
+TEST_F(Run, ReturnsAfterASignalAndRestoresTheHandler) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
+    for (const int signal : {SIGINT, SIGTERM}) {
+        EXPECT_EXIT(signal_during_a_handler(broker, serve("b"), signal), testing::ExitedWithCode(0),
+                    "^acknowledged=1 members=0 own_signals=0 restored=1$");
+    }
+}
+#endif
+
+} // namespace
