@@ -25,31 +25,53 @@ std::int64_t create_or_connect(std::int64_t capacity, const eb_event_options *gi
     return eb_event_connect(url.data(), url.size(), name.data(), name.size(), capacity, &options, broker);
 }
 
+std::int64_t on_or_off(const json &given, const char *name) {
+    return !given.contains(name) ? 0 : given[name].get<bool>() ? EB_ON : EB_OFF;
+}
+
+std::int64_t read_sync(const json &given) {
+    return given.value("sync", false) ? 1 : given.value("sync_sends", false) ? EB_SYNC_SENDS : 0;
+}
+
+/// Takes a capacity, or 0, and options with an address.
+std::uint64_t open_address(const json &arguments) {
+    const json &given = arguments.at(1);
+    const String where(address(given));
+    eb_at_options options{};
+    options.size = sizeof options;
+    options.capacity_per_partition = integer(arguments.at(0));
+    options.max_payload = given.value("max_payload", std::int64_t{0});
+    options.binary = on_or_off(given, "binary");
+    options.max_bytes = given.value("max_bytes", std::int64_t{0});
+    options.sync = read_sync(given);
+    options.lease = 3600000;
+    std::uint64_t broker = 0;
+    check(eb_event_at(where.data(), where.size(), &options, nullptr, &broker));
+    return broker;
+}
+
 /// Takes a path and the options of the step reopen.
 std::uint64_t open_file(const json &arguments) {
     const String path(arguments.at(0));
     const json &given = arguments.at(1);
-    const auto on_or_off = [&](const char *name) -> std::int64_t {
-        return !given.contains(name) ? 0 : given[name].get<bool>() ? EB_ON : EB_OFF;
-    };
     eb_file_options options{};
     options.size = sizeof options;
-    if (given.contains("capacity_per_partition")) {
-        const std::int64_t capacity = integer(given["capacity_per_partition"]);
-        options.capacity_per_partition = capacity == 0 ? -1 : capacity; // in C, 0 means that it is not set
-    }
+    options.capacity_per_partition = zero_if_omitted(given, "capacity_per_partition");
     options.max_payload = given.value("max_payload", std::int64_t{0});
-    options.binary = on_or_off("binary");
-    options.kafka_limits = on_or_off("kafka_limits");
+    options.binary = on_or_off(given, "binary");
+    options.kafka_limits = on_or_off(given, "kafka_limits");
     options.max_bytes = given.value("max_bytes", std::int64_t{0});
     options.no_create = !given.value("create", true);
-    options.sync = given.value("sync", false) ? 1 : given.value("sync_sends", false) ? EB_SYNC_SENDS : 0;
+    options.sync = read_sync(given);
     std::uint64_t broker = 0;
     check(eb_event_open(path.data(), path.size(), &options, nullptr, &broker));
     return broker;
 }
 
 std::uint64_t open_broker(const json &arguments) {
+    if (has_address(arguments)) {
+        return open_address(arguments);
+    }
     return in_file() ? open_file(arguments) : create_broker<eb_event_options, create_or_connect>(arguments);
 }
 
@@ -175,6 +197,23 @@ void add_text(std::string &frame, const json &value) {
     add(frame, {text.null() ? -1 : text.size()});
     frame += text.bytes();
     frame.resize((frame.size() + 7) / 8 * 8);
+}
+
+json create_with(Broker &broker, const json &call, Span &span) {
+    const String topic(call.at(1));
+    const json given = call.size() > 2 ? call[2] : json::object();
+    std::string groups;
+    if (given.contains("groups")) {
+        add(groups, {static_cast<std::int64_t>(given["groups"].size())});
+        for (const json &group : given["groups"]) {
+            add_text(groups, group);
+        }
+    }
+    const std::int64_t count = zero_if_omitted(given, "partition_count");
+    return 1 == check(span.measure([&] {
+               return eb_event_create_with(broker.handle, topic.data(), topic.size(), count, groups.data(),
+                                           static_cast<std::int64_t>(groups.size()), Logged().entry());
+           }));
 }
 
 bool is_delayed(const json &fields) { return fields.contains("delay") || fields.contains("not_before"); }
@@ -426,6 +465,7 @@ const ordered_json status = ordered_json::parse(R"({
 
 const Operations<Broker> operations = {
     {"create", function(eb_event_create, truth)},
+    {"create_with", create_with},
     {"create_group", create_group},
     {"create_group_at", create_group_at},
     {"join", function(eb_event_join, partitions)},

@@ -54,9 +54,11 @@ struct Member : Owned<eb_event_service_close> {
     Member(std::uint64_t broker, const Job &job, std::int64_t flags)
         : topic_name(job.topic), workers(job.options.value("workers", std::int64_t{1})) {
         const String topic(job.topic), group(job.group), member(job.options.value("member", json()));
+        flags |= job.options.contains("max_attempts") ? 0 : EB_EVENT_DEFAULT_ATTEMPTS;
+        flags |= job.options.value("jitter", true) ? 0 : EB_EVENT_NO_JITTER;
         const eb_event_service_options options{sizeof options,
                                                workers,
-                                               job.options.value("max_attempts", std::int64_t{3}),
+                                               job.options.value("max_attempts", std::int64_t{0}),
                                                job.options.value("backoff", std::int64_t{100}),
                                                flags | EB_EVENT_NO_DEFAULTS | EB_EVENT_SUPERVISED,
                                                member.data(),
@@ -65,7 +67,8 @@ struct Member : Owned<eb_event_service_close> {
                                                job.options.value("jitter", false),
                                                job.options.value("handler_timeout", std::int64_t{0}),
                                                order(job.options.value("order", json(""))),
-                                               job.options.value("prefetch", std::int64_t{0})};
+                                               job.options.value("prefetch", std::int64_t{0}),
+                                               zero_if_omitted(job.options, "retry_for")};
         size =
             check(eb_event_service(broker, topic.data(), topic.size(), group.data(), group.size(), &options, &handle));
     }
@@ -169,6 +172,8 @@ class CService : public Started {
     void close() override { wait_at_once(EB_EVENT_UNTIL_STOPPED, std::nullopt); }
     bool running() override { return check(eb_event_service_running(member_.handle)) == 1; }
 
+    [[nodiscard]] std::uint64_t handle() const { return member_.handle; }
+
   private:
     [[nodiscard]] bool has_callbacks() const { return job_.on_assigned || job_.on_revoked; }
 
@@ -257,6 +262,14 @@ struct Loop : Member {
 } // namespace
 
 std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) { return std::make_shared<CService>(broker, job); }
+
+void run_services(const std::vector<std::shared_ptr<Started>> &services) {
+    std::vector<std::uint64_t> handles;
+    for (const std::shared_ptr<Started> &service : services) {
+        handles.push_back(static_cast<const CService &>(*service).handle());
+    }
+    check(eb_event_run(handles.data(), static_cast<std::int64_t>(handles.size()), caller, caller_delivery, nullptr));
+}
 
 void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
     const Loop member(broker, job);

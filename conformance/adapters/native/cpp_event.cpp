@@ -267,20 +267,37 @@ static std::optional<milliseconds> read(const json &value, As<std::optional<mill
 
 namespace {
 
+template <typename Value>
+void read_option(const json &given, const char *name, std::optional<Value> &option) {
+    if (given.contains(name)) {
+        given[name].get_to(option.emplace());
+    }
+}
+
+/// Takes a capacity, or 0, and options with an address.
+EventBroker open_at(const json &arguments) {
+    const json &given = arguments.at(1);
+    AtOptions options;
+    if (arguments.at(0) != 0) {
+        options.capacity = integer(arguments[0]);
+    }
+    read_option(given, "max_payload", options.max_payload);
+    read_option(given, "binary", options.binary);
+    read_option(given, "max_bytes", options.max_bytes);
+    options.sync = given.value("sync", options.sync);
+    options.lease = std::chrono::hours(1);
+    return EventBroker::at(TextArgument(address(given)), options);
+}
+
 /// Takes a path and the options of the step reopen.
 EventBroker open_file(const json &arguments) {
     const json &given = arguments.at(1);
-    const auto read_option = [&](const char *name, auto &option) {
-        if (given.contains(name)) {
-            given[name].get_to(option.emplace());
-        }
-    };
     FileOptions options;
-    read_option("capacity_per_partition", options.capacity_per_partition);
-    read_option("max_payload", options.max_payload);
-    read_option("binary", options.binary);
-    read_option("kafka_limits", options.kafka_limits);
-    read_option("max_bytes", options.max_bytes);
+    read_option(given, "capacity_per_partition", options.capacity_per_partition);
+    read_option(given, "max_payload", options.max_payload);
+    read_option(given, "binary", options.binary);
+    read_option(given, "kafka_limits", options.kafka_limits);
+    read_option(given, "max_bytes", options.max_bytes);
     options.create = given.value("create", options.create);
     options.sync = given.value("sync", options.sync);
     options.sync_sends = given.value("sync_sends", options.sync_sends);
@@ -289,6 +306,9 @@ EventBroker open_file(const json &arguments) {
 
 /// Creates a broker, or opens it or connects to it if the adapter runs on a file or a cluster.
 EventBroker open_broker(const json &arguments) {
+    if (has_address(arguments)) {
+        return open_at(arguments);
+    }
     if (in_file()) {
         return open_file(arguments);
     }
@@ -303,7 +323,9 @@ EventBroker open_broker(const json &arguments) {
 /// Creates a Topic and a Consumer for all names when they are first used, and keeps them.
 class Broker : public EventBroker {
   public:
-    explicit Broker(const json &arguments) : EventBroker(open_broker(arguments)) {}
+    explicit Broker(const json &arguments) : EventBroker(open_broker(arguments)), is_from_at(has_address(arguments)) {}
+
+    const bool is_from_at;
 
     [[nodiscard]] std::uint64_t id() const { return handle(); }
 
@@ -385,20 +407,43 @@ class Broker : public EventBroker {
     std::map<std::vector<std::string>, Consumer> consumers_;
 };
 
+json create_with(Broker &broker, const json &call, Span &span) {
+    const TextArgument topic(call.at(1));
+    const json given = call.size() > 2 ? call[2] : json::object();
+    std::deque<TextArgument> names; // groups has views of them
+    std::vector<Text> groups;
+    for (const json &name : given.value("groups", json::array())) {
+        groups.push_back(names.emplace_back(name));
+    }
+    return span.measure([&] {
+        return given.contains("partition_count") ? broker.create_with(topic, groups, integer(given["partition_count"]))
+                                                 : broker.create_with(topic, groups);
+    });
+}
+
+/// Returns the last argument of create_group or create_group_at, if the adapter must pass it. The default of these
+/// methods is Order::partition, so in a broker from at, C++ spells an omitted order as default_order.
+std::optional<Order> order_argument(const Broker &broker, const json &call, std::size_t index) {
+    if (call.size() > index) {
+        return static_cast<Order>(order(call[index]));
+    }
+    return broker.is_from_at ? std::optional(default_order) : std::nullopt;
+}
+
 json create_group(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), group(call.at(2));
-    return span.measure([&] {
-        return call.size() > 3 ? broker.create_group(topic, group, static_cast<Order>(order(call[3])))
-                               : broker.create_group(topic, group);
-    });
+    const std::optional<Order> given = order_argument(broker, call, 3);
+    return span.measure(
+        [&] { return given ? broker.create_group(topic, group, *given) : broker.create_group(topic, group); });
 }
 
 json create_group_at(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), group(call.at(2));
     const Start start = read(call.at(3), As<Start>());
+    const std::optional<Order> given = order_argument(broker, call, 4);
     return span.measure([&] {
-        return call.size() > 4 ? broker.create_group_at(topic, group, start, static_cast<Order>(order(call[4])))
-                               : broker.create_group_at(topic, group, start);
+        return given ? broker.create_group_at(topic, group, start, *given)
+                     : broker.create_group_at(topic, group, start);
     });
 }
 
@@ -411,7 +456,7 @@ json join_with(Broker &broker, const json &call, Span &span) {
     options.max_backoff = milliseconds(given.value("max_backoff", options.max_backoff.count()));
     options.jitter = given.value("jitter", options.jitter);
     options.hand_over = milliseconds(given.value("hand_over", options.hand_over.count()));
-    options.order = static_cast<Order>(order(given.value("order", json(""))));
+    read_order(given, options);
     return span.measure([&] { return broker.join_with(topic, group, member, options); });
 }
 
@@ -428,6 +473,7 @@ using WithNumbers = std::int64_t (EventBroker::*)(Text, Text, std::vector<std::i
 
 const Operations<Broker> operations = {
     {"create", method(&EventBroker::create)},
+    {"create_with", create_with},
     {"create_group", create_group},
     {"create_group_at", create_group_at},
     {"join", method(&EventBroker::join)},

@@ -6,6 +6,7 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/attributes.hpp>
 #include <eventbroker/dead_letter.hpp>
+#include <eventbroker/order.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -88,6 +89,15 @@ auto method(Result (Owner::*method)(Parameters...), std::index_sequence<I...>) {
 template <typename Owner, typename Result, typename... Parameters>
 auto method(Result (Owner::*method)(Parameters...)) {
     return adapter::method(method, std::index_sequence_for<Parameters...>());
+}
+
+/// Reads the option order of a member, a service or a loop.
+template <typename Options>
+void read_order(const json &given, Options &options) {
+    if (given.contains("order")) {
+        options.order = static_cast<eventbroker::Order>(order(given["order"]));
+        options.given.order = true;
+    }
 }
 
 /// Reads the options that all brokers have.

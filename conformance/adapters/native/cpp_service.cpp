@@ -52,7 +52,12 @@ Options read_options(const json &given) {
     options.max_backoff = milliseconds(given.value("max_backoff", options.max_backoff.count()));
     options.jitter = given.value("jitter", options.jitter);
     options.handler_timeout = milliseconds(given.value("handler_timeout", options.handler_timeout.count()));
-    options.order = static_cast<Order>(order(given.value("order", json(""))));
+    options.given.max_attempts = given.contains("max_attempts");
+    options.given.jitter = given.contains("jitter");
+    read_order(given, options);
+    if (given.contains("retry_for")) {
+        options.retry_for = milliseconds(integer(given["retry_for"]));
+    }
     if (given.contains("member")) {
         options.member = String(given["member"]).bytes();
     }
@@ -76,6 +81,8 @@ class CppService : public Started {
     void wait(Limit limit) override { service_.wait(timeout(limit)); }
     void close() override { service_.close(); }
     bool running() override { return service_.running(); }
+
+    [[nodiscard]] const Service &service() const { return service_; }
 
   private:
     static std::optional<milliseconds> timeout(Limit limit) {
@@ -115,6 +122,14 @@ std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) {
     const auto handler = [follow = job.handler, promise](const HeldRecord &record) { follow(convert(record)); };
     return std::make_shared<CppService>(EventBroker::from_handle(broker).serve(job.topic, job.group, handler, options),
                                         promise->get_future());
+}
+
+void run_services(const std::vector<std::shared_ptr<Started>> &services) {
+    std::vector<std::reference_wrapper<const Service>> all;
+    for (const std::shared_ptr<Started> &service : services) {
+        all.emplace_back(static_cast<const CppService &>(*service).service());
+    }
+    all.size() == 2 ? run(all[0], all[1]) : run(all); // so that cases reach both forms
 }
 
 void consume(std::uint64_t broker, const Job &job, const Announce &announce) {

@@ -24,6 +24,17 @@ std::vector<std::string> log_entries; // of the current case
 
 using Systems = std::map<std::string, Construct>;
 
+// clang-format off
+const char *const features[] = {
+    "null_strings", "long_integers", "raw_bytes", "send", "delete_group", "batch", "next", "wait_idle", "seek",
+    "delete_topic", "describe", "redeliver", "status", "binary", "kafka_limits", "block_timeout", "join_with",
+    "services", "close_warning", "create_group", "failures", "settle_with", "max_bytes", "order", "delay", "not_before",
+    "details", "inspect", "pending", "peek", "failures_after", "batches", "send_many", "whole_records", "id", "replace",
+    "batch_options", "cancel", "set_id_window", "delayed", "pause", "resume", "is_paused", "retry_now",
+    "retry_record_now", "retain", "history", "create_group_at", "seek_to", "prefetch", "safe_replay", "resting_fronts",
+    "retain_by_time", "at", "create_with", "retry_for", "run"};
+// clang-format on
+
 json hello(const std::string &surface, const Systems &systems) {
     json names = json::array();
     for (const auto &[name, construct] : systems) {
@@ -36,17 +47,7 @@ json hello(const std::string &surface, const Systems &systems) {
              "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
             {"runtime", std::string("C++17, compiler ") + compiler},
             {"systems", names},
-            {"features", {"null_strings",   "long_integers", "raw_bytes",       "send",          "delete_group",
-                          "batch",          "next",          "wait_idle",       "seek",          "delete_topic",
-                          "describe",       "redeliver",     "status",          "binary",        "kafka_limits",
-                          "block_timeout",  "join_with",     "services",        "close_warning", "create_group",
-                          "failures",       "settle_with",   "max_bytes",       "order",         "delay",
-                          "not_before",     "details",       "inspect",         "pending",       "peek",
-                          "failures_after", "batches",       "send_many",       "whole_records", "id",
-                          "replace",        "batch_options", "cancel",          "set_id_window", "delayed",
-                          "pause",          "resume",        "is_paused",       "retry_now",     "retry_record_now",
-                          "retain",         "history",       "create_group_at", "seek_to",       "prefetch",
-                          "safe_replay"}},
+            {"features", features},
             {"errors", error_names}};
 }
 

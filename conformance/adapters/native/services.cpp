@@ -197,6 +197,15 @@ class Services {
         return nullptr;
     }
 
+    json run(const json &call) {
+        std::vector<std::shared_ptr<Started>> services;
+        for (const json &name : call.at(1)) {
+            services.push_back(service(json::array({call[0], name})));
+        }
+        run_services(services);
+        return nullptr;
+    }
+
     json progress(const json &call) {
         Span span(true);
         const json description = system_({"describe", call.at(1)}, span);
@@ -321,6 +330,7 @@ class Services {
 const std::map<std::string, Services::Operation> Services::operations = {
     {"serve", [](Services &s, const json &call) { return s.serve(call); }},
     {"consume", [](Services &s, const json &call) { return s.consume(call); }},
+    {"run", [](Services &s, const json &call) { return s.run(call); }},
     {"stop_loop", [](Services &s, const json &call) { return s.find(s.loops_, call)(), json(); }},
     {"stop", [](Services &s, const json &call) { return positions(s.service(call)->stop(limit(call))); }},
     {"late_records", [](Services &s, const json &call) { return s.service(call)->stop(limit(call)); }},

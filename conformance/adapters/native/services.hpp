@@ -69,9 +69,10 @@ class Started {
 /// Gets the function that stops a loop, before the first record. The function remains valid after the loop.
 using Announce = std::function<void(std::function<void()> stop)>;
 
-// c_service.cpp and cpp_service.cpp define these two functions.
+// c_service.cpp and cpp_service.cpp define these three functions.
 std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job);
 void consume(std::uint64_t broker, const Job &job, const Announce &announce);
+void run_services(const std::vector<std::shared_ptr<Started>> &services);
 
 /// Adds the operations of services and loops to the system of an event broker.
 System with_services(System system, std::uint64_t broker);

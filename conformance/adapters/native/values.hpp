@@ -3,6 +3,8 @@
 
 #include "adapter.hpp"
 
+#include <eventbroker.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <string>
@@ -52,8 +54,16 @@ inline std::int64_t outcome(const json &name) {
     return choose(name, {"ack", "retry", "reject", "release", "keep", "fail"});
 }
 
-/// Returns the value of eb_event_order.
-inline std::int64_t order(const json &name) { return name == "" ? 0 : choose(name, {"partition", "key"}); }
+/// Returns the value of eb_event_order. The empty name means that the order is omitted.
+inline std::int64_t order(const json &name) {
+    return name == "" ? EB_EVENT_DEFAULT_ORDER : choose(name, {"partition", "key"});
+}
+
+/// Reports whether the arguments of the event broker's constructor have the option at.
+inline bool has_address(const json &arguments) { return arguments.size() > 1 && arguments[1].contains("at"); }
+
+/// Returns that option. Only in memory can it be empty, because the adapters of files and clusters fill it in.
+inline json address(const json &options) { return options.at("at") == "" ? "memory:" : options["at"]; }
 
 /// Reports whether the options of send, or a record of send_many, have a field that only ids need.
 inline bool uses_ids(const json &fields) { return fields.contains("id") || fields.contains("replace"); }
