@@ -29,6 +29,7 @@ cpp:
 
 java:
   Consumer.nextRebalance(: aConsumerKnowsItsPartitions
+  EventBroker.at(String): openAndAtWarnOfUndoneCalls
   EventBroker.delayed(String, int): timesAreRoundedUp
   EventBroker.publishBytes(: everyBrokerCarriesBytes
   EventBroker.send(String, String): anInterruptedLoopTakesNoLaterRecord
