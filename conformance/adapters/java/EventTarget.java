@@ -1,5 +1,6 @@
 package adapter;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.github.eventbroker.Consumer;
@@ -37,6 +38,23 @@ final class EventTarget extends ServiceTarget {
             return Reflection.call(topic(arguments.getFirst()), operation, arguments.subList(1, count));
         }
         return super.call(operation, arguments);
+    }
+
+    public boolean create(String topic, int partitionCount) {
+        return broker.create(topic, partitionCount);
+    }
+
+    public boolean createWith(String topic) {
+        return broker.create(topic);
+    }
+
+    public boolean createWith(String topic, JsonObject options) {
+        List<String> groups = options.get("groups") instanceof JsonArray names
+                ? names.asList().stream().map(Arguments::string).toList()
+                : List.of();
+        return options.has("partition_count")
+                ? broker.create(topic, options.get("partition_count").getAsInt(), groups)
+                : broker.create(topic, groups);
     }
 
     /** Asks for a receipt only if the record has an id, so that the cases reach both kinds of methods. */

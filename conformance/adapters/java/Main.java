@@ -7,6 +7,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.github.eventbroker.BrokerOptions;
 import io.github.eventbroker.ConnectOptions;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.FullException;
@@ -37,7 +38,8 @@ record Main(boolean handles, boolean virtual) {
                             + "order delay not_before details batches inspect pending peek failures_after send_many "
                             + "id replace batch_options cancel set_id_window delayed "
                             + "pause resume is_paused retry_now retry_record_now "
-                            + "retain history create_group_at seek_to prefetch safe_replay")
+                            + "retain history create_group_at seek_to prefetch safe_replay "
+                            + "at create_with retry_for run resting_fronts retain_by_time")
                     .split(" "));
 
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();
@@ -123,6 +125,9 @@ record Main(boolean handles, boolean virtual) {
 
     /** Creates the broker in memory, or opens the file or connects to the cluster that the kit names. */
     private static EventBroker openEventBroker(List<JsonElement> arguments) throws Exception {
+        if (arguments.getLast() instanceof JsonObject fields && fields.has("at")) {
+            return openAt(arguments.getFirst().getAsInt(), fields);
+        }
         if (System.getenv("CONFORM_FILE") != null) {
             return (EventBroker) Reflection.callStatic(EventBroker.class, "open", arguments);
         }
@@ -135,5 +140,20 @@ record Main(boolean handles, boolean virtual) {
             Reflection.call(options, "limits", arguments.subList(1, 2));
         }
         return EventBroker.connect(url, "corpus", arguments.getFirst().getAsInt(), options);
+    }
+
+    /** Calls at with only the options that the case has. */
+    private static EventBroker openAt(int capacity, JsonObject fields) throws Exception {
+        String address = Arguments.string(fields.remove("at"));
+        var options = new ConnectOptions().lease(Duration.ofHours(1));
+        var limits = new BrokerOptions();
+        if (capacity != 0) {
+            options.capacityPerPartition(capacity);
+        }
+        for (String name : fields.keySet()) {
+            Object receiver = Reflection.has(BrokerOptions.class, name, 1) ? limits : options;
+            Reflection.call(receiver, name, List.of(fields.get(name)));
+        }
+        return EventBroker.at("".equals(address) ? "memory:" : address, options.limits(limits));
     }
 }

@@ -174,6 +174,10 @@ abstract class ServiceTarget extends Target {
         }
     }
 
+    public void run(List<String> names) throws InterruptedException {
+        EventBroker.run(names.stream().map(name -> find(services, name)).toArray(Service[]::new));
+    }
+
     public boolean running(String name) {
         return find(services, name).isRunning();
     }

@@ -40,6 +40,8 @@ bindings/java/src/main/java/io/github/eventbroker/Log.java:
 bindings/java/src/main/java/io/github/eventbroker/BrokerOptions.java:
   - {what: new takes binary false for true, at: '«binary» ? 1 : 0', to: 'true'}
   - {what: new takes kafka_limits false for true, at: '«kafkaLimits» ? 1 : 0', to: 'true'}
+  - {what: at drops binary false, at: 'binary ? Abi.ON : «Abi.OFF»', to: '0', on: java-file}
+  - {what: at takes an omitted binary for false, at: '«binaryIfSet == 0»', to: 'false', on: java-file}
   - {what: publish_many and send_many ignore max_payload, at: '«maxPayload == 0» ?', to: 'true'}
   - {what: connect limits drop max_bytes, at: '.maxBytes(«maxBytes»)', to: 0L, test: OptionsTest#connect}
 bindings/java/src/main/java/io/github/eventbroker/FileOptions.java:
@@ -58,22 +60,31 @@ bindings/java/src/main/java/io/github/eventbroker/FileOptions.java:
   - {what: reopen does not create by default, at: 'boolean create = «true»', to: 'false', test: OptionsTest#fileDefaults}
   - {what: reopen syncs by default, at: '«sync» ? 1 :', to: 'true', test: OptionsTest#fileDefaults}
   - {what: reopen timeout is too short by default, after: 'c.options(', at: '«timeout»', to: '«» == 0 ? 3000 : «»', test: OptionsTest#fileDefaults}
-  - {what: reopen drops log, at: '«c.log(null)»', to: 0L, test: FileTest#openWarnsOfUndoneCalls}
+  - {what: reopen drops log, at: '«c.log(null)»', to: 0L, test: FileTest#openAndAtWarnOfUndoneCalls}
 bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
-  - {what: connect drops max_payload, at: '«limits.maxPayload»', to: '0', test: OptionsTest#connect}
-  - {what: connect takes kafka_limits for binary, at: '«limits.binary»', to: limits.kafkaLimits, test: OptionsTest#connect}
+  - {what: connect drops max_payload, after: 'long write(', at: '«limits.maxPayload»', to: '0', test: OptionsTest#connect}
+  - {what: connect takes kafka_limits for binary, at: '«limits.binary»,', to: limits.kafkaLimits, test: OptionsTest#connect}
   - {what: connect drops kafka_limits, at: '«limits.kafkaLimits»', to: 0L, test: OptionsTest#connect}
-  - {what: connect drops max_bytes, at: '«limits.maxBytes»', to: 0L, test: OptionsTest#connect}
-  - {what: connect timeout is too short, after: 'c.options(', at: '«timeout»', to: timeout / 1000, test: OptionsTest#connect}
-  - {what: connect takes timeout for lease, after: 'c.options(', at: '«lease»', to: timeout, test: OptionsTest#connect}
-  - {what: connect timeout is too short by default, after: 'c.options(', at: '«timeout»', to: '«» == 0 ? 3000 : «»', test: OptionsTest#connectDefaults}
-  - {what: connect lease is too short by default, after: 'c.options(', at: '«lease»', to: '«» == 0 ? 2000 : «»', test: OptionsTest#connectDefaults}
+  - {what: connect drops max_bytes, after: 'long write(', at: '«limits.maxBytes»', to: 0L, test: OptionsTest#connect}
+  - {what: connect timeout is too short, after: 'long write(', at: '«timeout»', to: timeout / 1000, test: OptionsTest#connect}
+  - {what: connect takes timeout for lease, after: 'long write(', at: '«lease»', to: timeout, test: OptionsTest#connect}
+  - {what: connect timeout is too short by default, after: 'long write(', at: '«timeout»', to: '«» == 0 ? 3000 : «»', test: OptionsTest#connectDefaults}
+  - {what: connect lease is too short by default, after: 'long write(', at: '«lease»', to: '«» == 0 ? 2000 : «»', test: OptionsTest#connectDefaults}
   - {what: connect has kafka_limits by default, at: 'limits = «new BrokerOptions()»', to: «».kafkaLimits(true), test: OptionsTest#connectDefaults}
-  - {what: connect drops credentials, at: 'c.copy("credentials", «credentials»)', to: 'null', test: OptionsTest#connect}
-  - {what: connect drops ca, at: 'c.copy("ca", «ca»)', to: 'null', test: OptionsTest#connect}
-  - {what: connect takes key for certificate, at: 'c.copy("certificate", «certificate»)', to: key, test: OptionsTest#connect}
-  - {what: connect takes certificate for key, at: 'c.copy("key", «key»)', to: certificate, test: OptionsTest#connect}
-  - {what: connect drops log, at: '«c.log(null)»', to: 0L, test: ConnectTest#aWarningIsLogged}
+  - {what: connect drops credentials, after: 'long write(', at: 'c.copy("credentials", «credentials»)', to: 'null', test: OptionsTest#connect}
+  - {what: connect drops ca, after: 'long write(', at: 'c.copy("ca", «ca»)', to: 'null', test: OptionsTest#connect}
+  - {what: connect takes key for certificate, after: 'long write(', at: 'c.copy("certificate", «certificate»)', to: key, test: OptionsTest#connect}
+  - {what: connect takes certificate for key, after: 'long write(', at: 'c.copy("key", «key»)', to: certificate, test: OptionsTest#connect}
+  - {what: connect drops log, after: 'long write(', at: '«c.log(null)»', to: 0L, test: ConnectTest#aWarningIsLogged}
+  - {what: connect ignores the option capacity, at: '«capacityPerPartition != 0»', to: 'false', test: ConnectTest#onlyAtTakesTheCapacityAsAnOption}
+  - {what: at drops capacity, after: 'long writeForAt(', at: '«capacityPerPartition»', to: '0'}
+  - {what: at drops max_payload, after: 'long writeForAt(', at: '«limits.maxPayload»', to: '0'}
+  - {what: at drops binary, at: '«limits.binaryIfSet»', to: '0'}
+  - {what: at drops max_bytes, after: 'long writeForAt(', at: '«limits.maxBytes»', to: 0L}
+  - {what: at drops sync, at: '«sync» ? 1 :', to: 'false', test: OptionsTest#at}
+  - {what: at syncs by default, at: '«syncSends» ?', to: 'true', test: OptionsTest#atDefaults}
+  - {what: at takes timeout for lease, after: 'long writeForAt(', at: '«lease»', to: timeout, test: OptionsTest#at}
+  - {what: at drops log, after: 'long writeForAt(', at: '«c.log(null)»', to: 0L, test: FileTest#openAndAtWarnOfUndoneCalls}
 
 # The event broker
 bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
@@ -88,8 +99,14 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: from_handle ignores max_payload, at: '«Abi.EVENT_MAX_PAYLOAD»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: ApiTest#aBorrowedBrokerHasTheLimitOfItsOwner}
   - {what: topic ignores max_payload in send_many, at: 'handle.root(), «maxPayload»', to: Abi.EVENT_DEFAULT_PAYLOAD, on: java-handles}
   - {what: create drops log, at: 'partitionCount, «c.log(null)»', to: 0L, test: StoredTopicTest#createLogsOtherPartitions}
-  - {what: create_group has order key by default, at: 'group, «Order.PARTITION»)', to: Order.KEY}
-  - {what: create_group_at has order key by default, at: 'start, «Order.PARTITION»)', to: Order.KEY, test: HistoryTest#aStartIncludesTheRecordOfItsTime}
+  - {what: create_with drops log, at: 'names, «c.log(null)»', to: 0L, test: StoredTopicTest#createLogsOtherPartitions}
+  - {what: create_with has two partitions by default, at: 'createWith(topic, «0», groups)', to: '2'}
+  - {what: create_with drops partition_count, at: 'return createWith(topic, «partitionCount»', to: '0'}
+  - {what: create_with takes 0 partitions for the default, at: '«partitionCount == 0»', to: 'false', test: FileTest#zeroAndNullAreNotTheDefault}
+  - {what: create_group has order key by default, at: 'group, «Abi.EVENT_DEFAULT_ORDER»)', to: '1'}
+  - {what: create_group from at has order partition by default, at: 'group, «Abi.EVENT_DEFAULT_ORDER»)', to: '0'}
+  - {what: create_group_at has order key by default, at: '(start), «Abi.EVENT_DEFAULT_ORDER»)', to: '1', test: HistoryTest#aStartIncludesTheRecordOfItsTime}
+  - {what: create_group_at from at has order partition by default, at: '(start), «Abi.EVENT_DEFAULT_ORDER»)', to: '0'}
   - {what: join takes group for member, at: 'c.eventJoin(topic, group, «member»', to: group}
   - {what: join_with drops partitions from 32, at: 'c.read().bytes(«8»)', to: '4'}
   - {what: poll trims payload, at: '«payloads.text(headers.int32())»', to: «».trim()}
@@ -204,22 +221,27 @@ bindings/java/src/main/java/io/github/eventbroker/FrameReader.java:
 # Services and loops
 bindings/java/src/main/java/io/github/eventbroker/ServeOptions.java:
   - {what: serve has two workers by default, at: 'int workers = «1»', to: '2'}
-  - {what: serve has max_attempts 4 by default, at: 'maxAttempts = «3»', to: '4'}
+  - {what: serve has no max_attempts by default, at: '«Abi.EVENT_DEFAULT_ATTEMPTS»', to: '0'}
+  - {what: serve from at has order partition by default, at: '«Abi.EVENT_DEFAULT_ORDER»', to: '0'}
   - {what: serve has backoff 10 by default, at: 'backoff = «100»', to: '10'}
   - {what: serve hides workers from the library, at: 'c.options( «workers»', to: '1'}
-  - {what: serve drops max_attempts, after: 'c.options(', at: '«maxAttempts»', to: '3'}
+  - {what: serve drops max_attempts, at: '? 0 : «maxAttempts»', to: '3'}
   - {what: serve backoff is too short, after: 'c.options(', at: '«backoff»', to: «» / 1000}
   - {what: serve takes max_attempts 0 and backoff 0 for defaults, at: '«Abi.EVENT_NO_DEFAULTS»', to: '0', test: WorkerTest#zeroMeansNoLimitAndNoBackoff}
   - {what: serve drops member, at: 'c.copy("member", «member»)', to: 'null'}
   - {what: serve drops max_backoff, after: 'c.options(', at: '«maxBackoff»', to: 0L}
-  - {what: serve drops jitter, at: '«jitter» ? 1 : 0', to: 'false'}
+  - {what: serve drops jitter, at: '«Boolean.TRUE.equals(jitter)»', to: 'false'}
+  - {what: serve from at drops jitter false, at: '«Boolean.FALSE.equals(jitter)»', to: 'false'}
+  - {what: serve from at has no jitter by default, at: '«Boolean.FALSE.equals(jitter)»', to: '!Boolean.TRUE.equals(jitter)'}
+  - {what: serve drops retry_for, after: 'c.options(', at: '«retryFor»', to: 0L}
   - {what: serve handler_timeout is too short, after: 'c.options(', at: '«handlerTimeout»', to: 'Math.ceilDiv(«», 1000)'}
-  - {what: serve drops order, at: '«order.ordinal()»', to: '0'}
+  - {what: serve drops order, after: 'c.options(', at: '«order»', to: '0'}
   - {what: serve drops prefetch, after: 'c.options(', at: '«prefetch»', to: '0'}
   - {what: serve has prefetch by default, after: 'c.options(', at: '«prefetch»', to: '«» == 0 ? 1 : «»', test: OptionsTest#noPrefetchByDefault}
 bindings/java/src/main/java/io/github/eventbroker/ConsumeOptions.java:
   - {what: consume drops order, at: 'service.order(«order»)', to: 'order == null ? null : EventBroker.Order.PARTITION'}
   - {what: consume drops max_attempts, at: 'service.maxAttempts(«maxAttempts»)', to: 'maxAttempts < 0 ? maxAttempts : 3'}
+  - {what: consume retry_for is too long, at: 'service.retryFor(«retryFor»)', to: «».multipliedBy(1000)}
   - {what: consume backoff is too short, at: 'service.backoff(«backoff»)', to: «».dividedBy(1000)}
   - {what: consume max_backoff is too long, at: 'service.maxBackoff(«maxBackoff»)', to: «».multipliedBy(1000)}
   - {what: consume drops jitter, at: 'service.jitter(«jitter»)', to: 'false'}
@@ -257,6 +279,10 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: service_wait drops limit, at: 'ENDED, «Check.millis("timeout", timeout)»', to: «» * 0, test: TimeoutTest#stopping}
   - {what: service_wait limit is too short, at: 'ENDED, «Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#stopping}
   - {what: close_service does not wait, at: 'long timeout = «Deadline.NO_LIMIT»', to: 0L}
+  - {what: run drops its last service, at: 'c.eventRun(c.words(handles), «handles.length»', to: 'Math.min(«», 1)'}
+  - {what: run stops one service after an interrupt, at: 'Waiter(c.words(handles), «handles.length»', to: '1', test: RunTest#anInterruptStopsAllServicesAndWaitsForTheirHandlers}
+bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
+  - {what: join_with from at has order partition by default, at: '«Abi.EVENT_DEFAULT_ORDER»', to: '0'}
 bindings/java/src/main/java/io/github/eventbroker/Records.java:
   - {what: consume does not watch handler_timeout, at: 'if («supervised»)', to: 'false'}
   - {what: consume drops timeout, at: 'timeout = «options.timeout»', to: 'Math.min(«», 0)', test: TimeoutTest#taking}

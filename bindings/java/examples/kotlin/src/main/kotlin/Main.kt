@@ -1,17 +1,18 @@
 import io.github.eventbroker.EventBroker
+import kotlin.concurrent.thread
 
-fun main() {
-    EventBroker(100).use { broker ->
-        broker.create("orders", 1)
-        broker.create("invoices", 1)
-        broker.createGroup("invoices", "printer")
-        broker.serve("orders", "billing") { order -> broker.send("invoices", order.payload()) }
+fun main(args: Array<String>) {
+    EventBroker.at(args.firstOrNull() ?: "memory:").use { broker ->
+        broker.create("orders", listOf("billing"))
+        broker.create("invoices", listOf("printer"))
         broker.send("orders", "book")
-        broker.consume("invoices", "printer").use { invoices ->
-            for (invoice in invoices) {
-                println("billed ${invoice.payload()}")
-                invoices.stop()
-            }
+        val billing = broker.serve("orders", "billing") { order -> broker.send("invoices", order.payload()) }
+        val printer = broker.serve("invoices", "printer") { invoice -> println("billed ${invoice.payload()}") }
+        // Without this thread, the program would wait for more orders until Ctrl-C or SIGTERM.
+        thread {
+            billing.drain()
+            printer.drain()
         }
+        EventBroker.run(billing, printer)
     }
 }

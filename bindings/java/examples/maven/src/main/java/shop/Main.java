@@ -1,15 +1,18 @@
 package shop;
 
 import io.github.eventbroker.EventBroker;
-import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 
 public class Main {
     public static void main(String[] args) throws InterruptedException {
-        try (var broker = new EventBroker(100)) {
-            broker.create("orders", 1);
-            var billing = broker.serve("orders", "billing", order -> System.out.println("billed " + order.payload()));
+        try (var broker = EventBroker.at(args.length > 0 ? args[0] : "memory:")) {
+            broker.create("orders", List.of("billing"));
             broker.send("orders", "book");
-            billing.drain(Duration.ofMinutes(1));
+            var billing = broker.serve("orders", "billing", order -> System.out.println("billed " + order.payload()));
+            // Without this line, the program would wait for more orders until Ctrl-C or SIGTERM.
+            ForkJoinPool.commonPool().submit(() -> billing.drain());
+            EventBroker.run(billing);
         }
     }
 }

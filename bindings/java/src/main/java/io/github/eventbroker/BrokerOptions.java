@@ -1,9 +1,13 @@
 package io.github.eventbroker;
 
-/** The limits of a broker, for example {@code new BrokerOptions().maxPayload(100_000).binary(true)}. */
+/**
+ * The limits of a broker, for example {@code new BrokerOptions().maxPayload(100_000).binary(true)}. {@link
+ * EventBroker#at} has other defaults; see {@link ConnectOptions#limits}.
+ */
 public final class BrokerOptions {
     int maxPayload;
     long binary;
+    int binaryIfSet; // Abi.ON, Abi.OFF, or 0 if it is not set
     long kafkaLimits;
     long maxBytes;
 
@@ -19,6 +23,7 @@ public final class BrokerOptions {
     /** Allows payloads of any bytes, and not only text; see {@link Bytes}. */
     public BrokerOptions binary(boolean binary) {
         this.binary = binary ? 1 : 0;
+        binaryIfSet = binary ? Abi.ON : Abi.OFF;
         return this;
     }
 
@@ -45,11 +50,11 @@ public final class BrokerOptions {
     }
 
     BrokerOptions copy() {
-        return new BrokerOptions()
+        var copy = new BrokerOptions()
                 .maxPayload(maxPayload)
-                .binary(binary == 1)
                 .kafkaLimits(kafkaLimits == 1)
                 .maxBytes(maxBytes);
+        return binaryIfSet == 0 ? copy : copy.binary(binary == 1);
     }
 
     /** Writes eb_event_options or eb_message_options. */

@@ -57,8 +57,12 @@ final class Call extends Abi {
         return (handle & CONNECTED) != 0;
     }
 
+    static boolean isFile(long handle) {
+        return (handle & FILE) != 0;
+    }
+
     static boolean isCluster(long handle) {
-        return isConnected(handle) && (handle & FILE) == 0;
+        return isConnected(handle) && !isFile(handle);
     }
 
     /** Runs the body. The handle is 0 for functions that take none. */

@@ -34,6 +34,14 @@ final class Check {
         return value;
     }
 
+    /** Refuses 0, which the library would take for "not set". */
+    static int notZero(String argument, int value) {
+        if (value == 0) {
+            throw invalid(argument, "is 0");
+        }
+        return value;
+    }
+
     /** Returns an unmodifiable copy. */
     static <T> List<T> list(String argument, List<T> list) {
         notNull(argument, list);
@@ -57,7 +65,7 @@ final class Check {
         return millis(argument, duration, LONGEST, "24 hours");
     }
 
-    /** Returns a delay, an id window or the duration of a history in milliseconds, rounded up. */
+    /** Returns a duration that may last years, such as a delay, in milliseconds, rounded up. */
     static long delayMillis(String argument, Duration delay) {
         return millis(argument, delay, LONGEST_DELAY, "3650 days");
     }

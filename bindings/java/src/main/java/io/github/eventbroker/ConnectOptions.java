@@ -3,9 +3,16 @@ package io.github.eventbroker;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Options of {@link EventBroker#connect} and {@link MessageBroker#connect}. */
+/**
+ * Options of {@link EventBroker#at}, {@link EventBroker#connect} and {@link MessageBroker#connect}, for example {@code
+ * new ConnectOptions().sync(true)}. Options for a file or for a cluster have no effect elsewhere, so the same options
+ * suit every address.
+ */
 public final class ConnectOptions {
     BrokerOptions limits = new BrokerOptions();
+    private int capacityPerPartition;
+    private boolean sync;
+    private boolean syncSends;
     private long timeout;
     private long lease;
     private String credentials;
@@ -16,20 +23,50 @@ public final class ConnectOptions {
     /** Creates the default options. */
     public ConnectOptions() {}
 
-    /** Sets the limits of the broker. All clients must give the same limits, except with {@code connectExisting}. */
+    /**
+     * Sets how many records a partition can hold. The default is the capacity of the broker, or 1,000,000 for a new
+     * broker. Only {@link EventBroker#at} takes this option, because {@code connect} has an argument for it.
+     */
+    public ConnectOptions capacityPerPartition(int capacityPerPartition) {
+        this.capacityPerPartition = Check.notZero("capacity_per_partition", capacityPerPartition);
+        return this;
+    }
+
+    /**
+     * Sets the limits that the broker keeps.
+     *
+     * <p>With {@link EventBroker#at}, the limits that you set must match a broker that exists. A new broker has these
+     * defaults: payloads of text with up to 1 MiB, and 256 MiB in all, but no such limit in a file. {@link
+     * BrokerOptions#kafkaLimits} has no effect, because a new broker always has them.
+     *
+     * <p>With {@code connect}, all clients must give the same limits.
+     */
     public ConnectOptions limits(BrokerOptions limits) {
         this.limits = Check.notNull("limits", limits).copy();
         return this;
     }
 
-    /** Sets how long a call waits for the cluster. The default is 30 seconds. */
+    /** Makes the calls wait for the disk of a file, like {@link FileOptions#sync}. */
+    public ConnectOptions sync(boolean sync) {
+        this.sync = sync;
+        return this;
+    }
+
+    /** Works like {@link #sync}, but calls that only take or settle records do not wait. */
+    public ConnectOptions syncSends(boolean syncSends) {
+        this.syncSends = syncSends;
+        return this;
+    }
+
+    /** Sets how long a call waits for a cluster, or for the lock of a file. The default is 30 seconds. */
     public ConnectOptions timeout(Duration timeout) {
         this.timeout = Check.positiveMillis("timeout", timeout);
         return this;
     }
 
     /**
-     * Sets how long members stay after their process has died, from 2 seconds to an hour. The default is 10 seconds.
+     * Sets how long a cluster keeps the members of a process that has died, from 2 seconds to an hour. The default is
+     * 10 seconds.
      */
     public ConnectOptions lease(Duration lease) {
         this.lease = Check.positiveMillis("lease", lease);
@@ -56,8 +93,32 @@ public final class ConnectOptions {
         return this;
     }
 
+    /** Writes eb_at_options. */
+    long writeForAt(Call c) throws Throwable {
+        return c.options(
+                capacityPerPartition,
+                limits.maxPayload,
+                limits.binaryIfSet,
+                limits.maxBytes,
+                sync ? 1 : syncSends ? Abi.SYNC_SENDS : 0,
+                timeout,
+                lease,
+                c.copy("credentials", credentials),
+                c.copiedLength(),
+                c.copy("ca", ca),
+                c.copiedLength(),
+                c.copy("certificate", certificate),
+                c.copiedLength(),
+                c.copy("key", key),
+                c.copiedLength(),
+                c.log(null));
+    }
+
     /** Writes eb_connect_options. */
     long write(Call c) throws Throwable {
+        if (capacityPerPartition != 0) {
+            throw Check.invalid("options", "only EventBroker.at takes the option capacityPerPartition");
+        }
         return c.options(
                 limits.maxPayload,
                 limits.binary,

@@ -2,7 +2,10 @@ package io.github.eventbroker;
 
 import java.time.Duration;
 
-/** Options of {@link EventBroker#consume}, for example {@code new ConsumeOptions().timeout(Duration.ofSeconds(1))}. */
+/**
+ * Options of {@link EventBroker#consume}, for example {@code new ConsumeOptions().timeout(Duration.ofSeconds(1))}.
+ * {@link ServeOptions} lists the defaults of the order and the retries.
+ */
 public final class ConsumeOptions {
     final ServeOptions service = new ServeOptions(); // for the library, a loop is a service
     long timeout = Deadline.NO_LIMIT;
@@ -19,6 +22,12 @@ public final class ConsumeOptions {
     /** Sets the order, like {@link ServeOptions#order}. */
     public ConsumeOptions order(EventBroker.Order order) {
         service.order(order);
+        return this;
+    }
+
+    /** Sets how long a failing record is retried, like {@link ServeOptions#retryFor}. */
+    public ConsumeOptions retryFor(Duration retryFor) {
+        service.retryFor(retryFor);
         return this;
     }
 

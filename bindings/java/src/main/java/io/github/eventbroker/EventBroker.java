@@ -14,15 +14,27 @@ import java.util.function.BiConsumer;
  * partitions among them. A record is deleted when every group has acknowledged it, unless you call {@link #retain}.
  *
  * {@snippet :
- * try (var broker = new EventBroker(1000)) {
- *     broker.create("orders", 6);
- *     Service billing = broker.serve("orders", "billing", order -> bill(order.payload()));
+ * try (var broker = EventBroker.at("orders.db")) {
+ *     broker.create("orders", List.of("billing"));
  *     broker.send("orders", "a book");
- *     billing.drain(Duration.ofSeconds(10));
+ *     EventBroker.run(broker.serve("orders", "billing", order -> bill(order.payload())));
  * }
  * }
  *
- * A topic that does not exist is an invalid argument, except in {@link #create} and {@link #deleteTopic}. The
+ * Most programs need only these calls:
+ *
+ * <ul>
+ *   <li>to begin and end: {@link #at at}, {@link #create(String, List) create}, {@link #close close}
+ *   <li>to send records: {@link #send send}, {@link #sendMany sendMany}, {@link #cancel cancel}
+ *   <li>to handle records: {@link #serve serve}, {@link #consume consume}, {@link #run run}
+ *   <li>to watch and repair: {@link #inspect inspect}, {@link #failures failures}, {@link #redeliver(String, String,
+ *       List) redeliver}
+ *   <li>to keep records: {@link #retain retain}, {@link #backup backup}
+ * </ul>
+ *
+ * The other calls are variants of these, or are marked as <i>for operators</i> or <i>low-level</i>.
+ *
+ * <p>A topic that does not exist is an invalid argument, except in {@link #create} and {@link #deleteTopic}. The
  * {@linkplain io.github.eventbroker package} describes errors, limits and threads.
  */
 public final class EventBroker implements AutoCloseable {
@@ -121,114 +133,50 @@ public final class EventBroker implements AutoCloseable {
     final Handle handle;
     private final int maxPayload; // the option; for a borrowed broker, its highest value
 
-    /** Creates a broker without topics. Each partition will hold at most this many records, from 1 through 1,000. */
-    public EventBroker(int capacityPerPartition) {
-        this(capacityPerPartition, new BrokerOptions());
+    // Everyday calls
+
+    /**
+     * Opens the broker at the address, or creates it.
+     *
+     * <ul>
+     *   <li>{@code memory:} or {@code :memory:} is a new broker in the memory of this process.
+     *   <li>A path is a file that the processes of this machine share. {@link #open} describes its errors.
+     *   <li>{@code nats://HOST/NAME}, also with {@code tls}, {@code ws} or {@code wss}, is a broker in a cluster.
+     *       {@code nats:///NAME} takes the servers from the variable NATS_URL. {@link #connect} describes its errors.
+     * </ul>
+     *
+     * A new broker has the same limits at every address: 1,000,000 records in a partition, 1 MiB in a record, and the
+     * names that Kafka allows. In memory and in a cluster, it is full at 256 MiB. An existing broker keeps its limits.
+     *
+     * <p>With the returned object, new groups are ordered by key, and a failing record is retried for an hour; see
+     * {@link ServeOptions}.
+     *
+     * @throws IllegalArgumentException also if the address is mistyped; then no file is created
+     */
+    public static EventBroker at(String address) {
+        return at(address, new ConnectOptions());
     }
 
-    /** Creates a broker with other limits. */
-    public EventBroker(int capacityPerPartition, BrokerOptions options) {
+    /** Opens the broker at the address, with options. */
+    public static EventBroker at(String address, ConnectOptions options) {
         Check.notNull("options", options);
-        handle = Handle.open(
-                c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), EventBroker::closeAndLog);
-        maxPayload = options.payloadLimit();
+        return adopt((c, adopted) -> c.eventAt(address, options.writeForAt(c), adopted, c.output()));
     }
 
-    private EventBroker(Handle handle, int maxPayload) {
-        this.handle = handle;
-        this.maxPayload = maxPayload;
+    /** Adds a topic with one partition. Returns false, and changes nothing, if the topic exists. */
+    public boolean create(String topic) {
+        return create(topic, List.of());
     }
 
     /**
-     * Opens the broker in the file, and creates it if the file is missing or empty. Any number of processes of this
-     * machine may open the same file, and share its topics and groups. A call that has returned survives the death of
-     * any process. It also creates {@code PATH-lock}, which holds no data.
+     * Adds the topic, with one partition, and up to 1,024 groups, all at one instant. The topic keeps its records for
+     * these groups from now on, so call it before you send. A topic or group that exists stays as it is. New groups get
+     * the order of {@link #createGroup(String, String)}.
      *
-     * <p>This method and every call can throw a {@link StorageException}. If a stopped process holds the lock of the
-     * file, a call waits, by default at most 30 seconds, also after an interrupt. It then throws {@link
-     * TimedOutException}, or {@link UnknownOutcomeException} if it is carried out later.
-     *
-     * @throws IllegalArgumentException also if no file can be opened at the path, if the file is on a network file
-     *     system, or if a newer version has written it
+     * @return whether the topic is new
      */
-    public static EventBroker open(Path path) {
-        return open(path, new FileOptions());
-    }
-
-    /** Opens the broker in a file, with options. */
-    public static EventBroker open(Path path, FileOptions options) {
-        String name = Check.path("path", path);
-        Check.notNull("options", options);
-        EventBroker broker = adopt((c, adopted) -> c.eventOpen(name, options.write(c), adopted, c.output()));
-        BrokerLog.start(broker.handle.number);
-        return broker;
-    }
-
-    /**
-     * Connects to the broker with this name in a cluster. The first client creates the broker, and later clients must
-     * give the same capacity.
-     *
-     * <p>Each call then waits for the cluster's answer, by default at most 30 seconds, also after an interrupt. Without
-     * an answer it throws {@link UnreachableException} or {@link TimedOutException} if nothing has changed, and {@link
-     * UnknownOutcomeException} if it may still take effect. If the cluster's log was replaced or has lost its end, all
-     * calls throw {@link DamagedException}, and services and loops end.
-     *
-     * @param url a NATS server, for example {@code nats://localhost:4222}, or several with commas
-     */
-    public static EventBroker connect(String url, String name, int capacityPerPartition) {
-        return connect(url, name, capacityPerPartition, new ConnectOptions());
-    }
-
-    /** Connects to a broker in a cluster, with options. */
-    public static EventBroker connect(String url, String name, int capacityPerPartition, ConnectOptions options) {
-        Check.notNull("options", options);
-        Call.Body<?> connect = c -> c.eventConnect(url, name, capacityPerPartition, options.write(c), c.output());
-        return new EventBroker(
-                Wait.offCarrier(() -> Handle.open(connect, EventBroker::closeAndLog)), options.limits.payloadLimit());
-    }
-
-    /**
-     * Does the same as {@link #connect(String, String, int)}, but takes the capacity and the limits from the cluster.
-     *
-     * @throws IllegalArgumentException also if no client has created the broker yet
-     */
-    public static EventBroker connectExisting(String url, String name) {
-        return connectExisting(url, name, new ConnectOptions());
-    }
-
-    /** Connects to an existing broker, with options. Only limits that are neither 0 nor false must match. */
-    public static EventBroker connectExisting(String url, String name, ConnectOptions options) {
-        Check.notNull("options", options);
-        return adopt((c, adopted) -> c.eventConnectExisting(url, name, options.write(c), adopted, c.output()));
-    }
-
-    /** A call that writes a broker's handle to the output, and its eb_event_options to the address adopted. */
-    private interface Opener {
-        void open(Call c, long adopted) throws Throwable;
-    }
-
-    private static EventBroker adopt(Opener opener) {
-        return Wait.offCarrier(() -> Call.run(0, c -> {
-            long adopted = new BrokerOptions().write(c);
-            opener.open(c, adopted);
-            long maxPayload = new FrameReader(adopted).skip(8).int64();
-            return new EventBroker(new Handle(c.read().int64(), null, EventBroker::closeAndLog), (int) maxPayload);
-        }));
-    }
-
-    /**
-     * Returns an object for a broker that another language or class loader has created in this process. Closing the
-     * object leaves the broker, its topics, its loops and its services open. If the handle is wrong, calls throw {@link
-     * IllegalStateException}.
-     */
-    public static EventBroker fromHandle(long handle) {
-        return new EventBroker(Handle.borrow(handle), Abi.EVENT_MAX_PAYLOAD);
-    }
-
-    /** Returns the number with which other code in this process can use the broker. Keep this object meanwhile. */
-    public long handle() {
-        handle.checkOpen();
-        return handle.number;
+    public boolean create(String topic, List<String> groups) {
+        return createWith(topic, 0, groups);
     }
 
     /**
@@ -239,164 +187,22 @@ public final class EventBroker implements AutoCloseable {
         return handle.call(c -> c.eventCreateWithLog(topic, partitionCount, c.log(null)) == 1);
     }
 
-    /**
-     * Adds a group without members. The topic keeps its records for the group from now on, so call it before you send.
-     * Returns false, and changes nothing, if the group exists. The order is {@link Order#PARTITION}.
-     */
-    public boolean createGroup(String topic, String group) {
-        return createGroup(topic, group, Order.PARTITION);
-    }
-
-    /**
-     * Adds a group with this order. Its services and loops must have the same order.
-     *
-     * @throws IllegalArgumentException also if the group exists with another order
-     */
-    public boolean createGroup(String topic, String group, Order order) {
-        return handle.call(c ->
-                c.eventCreateGroup(topic, group, Check.notNull("order", order).ordinal()) == 1);
-    }
-
-    /**
-     * Does the same as {@link #createGroup(String, String)} for a group that begins at the start; see {@link #seekTo}.
-     * A group that exists stays where it is.
-     */
-    public boolean createGroupAt(String topic, String group, Instant start) {
-        return createGroupAt(topic, group, start, Order.PARTITION);
-    }
-
-    /** Does the same as {@link #createGroup(String, String, Order)} for a group that begins at the start. */
-    public boolean createGroupAt(String topic, String group, Instant start, Order order) {
-        return handle.call(c -> {
-            long millis = Check.startMillis(start);
-            int ordinal = Check.notNull("order", order).ordinal();
-            return c.eventCreateGroupAt(topic, group, millis, ordinal) == 1;
-        });
-    }
-
-    /**
-     * Adds the member to the group, and returns its partitions in ascending order. A new group starts at the earliest
-     * records. With n members sorted by name, partition p belongs to member p mod n. If a partition changes its owner,
-     * its record in flight is delivered again. Joining again changes nothing.
-     */
-    public int[] join(String topic, String group, String member) {
-        return handle.call(c -> {
-            long count = c.eventJoin(topic, group, member, c.output(), Abi.EVENT_MAX_PARTITIONS);
-            return c.read().int32s(count);
-        });
-    }
-
-    /**
-     * Adds a new member like {@link #join}, with rules; its name must not be in the group yet. If a partition
-     * moves between two members with rules, a delivery from {@link Consumer#next} goes on, and the new owner waits for
-     * it.
-     */
-    public int[] joinWith(String topic, String group, String member, JoinRules rules) {
-        return handle.call(c -> {
-            c.eventJoinWith(topic, group, member, Check.notNull("rules", rules).write(c), c.output());
-            return BitSet.valueOf(c.read().bytes(8)).stream().toArray();
-        });
-    }
-
-    /** Removes the member, or returns false if it is not in the group. A group keeps its progress without members. */
-    public boolean leave(String topic, String group, String member) {
-        return handle.call(c -> c.eventLeave(topic, group, member) == 1);
-    }
-
-    /** Appends the payload to the partition and returns its offset, or -1 if the partition is full. */
-    public long publish(String topic, int partition, String payload) {
-        return handle.call(c -> c.eventPublish(topic, partition, payload));
-    }
-
-    /**
-     * Returns the next records for the member, without waiting: at most one from each of its partitions, and at most
-     * {@code maxRecords}, from 1 through 64. Each record is then in flight: its partition delivers nothing more to the
-     * group until {@link #ack} or {@link #retry}. The list is empty if the member is not in the group.
-     */
-    public List<BrokerRecord> poll(String topic, String group, String member, int maxRecords) {
-        return handle.call(c -> {
-            long count = c.eventPoll(topic, group, member, maxRecords);
-            return BrokerRecord.read(topic, count, c, (p, offset) -> retry(topic, group, member, p, offset));
-        });
-    }
-
-    /** Acknowledges a record from {@link #poll}. Returns false if the record is not in flight for this member. */
-    public boolean ack(String topic, String group, String member, int partition, long offset) {
-        return handle.call(c -> c.eventAck(topic, group, member, partition, offset) == 1);
-    }
-
-    /** Gives back a record for the next {@link #poll}. Returns false if the record is not in flight for this member. */
-    public boolean retry(String topic, String group, String member, int partition, long offset) {
-        return handle.call(c -> c.eventRetry(topic, group, member, partition, offset) == 1);
-    }
-
-    /**
-     * Ends a delivery from {@link Consumer#next}. If the record becomes a dead letter, it keeps the reason; see {@link
-     * #failures}.
-     *
-     * @return the same as an element of {@link Consumer.Taken#settled}
-     */
-    public int settleWith(String topic, String group, String member, Consumer.Settlement settlement, String reason) {
-        return settle(topic, group, member, settlement, reason, Consumer.NOW);
-    }
-
-    /** Ends a delivery with a reason, and reads no clock, like {@link Consumer#nextAt}. */
-    public int settleWith(
-            String topic, String group, String member, Consumer.Settlement settlement, String reason, Instant now) {
+    /** Does the same as {@link #create(String, List)}, with the partitions of {@link #create(String, int)}. */
+    public boolean create(String topic, int partitionCount, List<String> groups) {
         handle.checkOpen();
-        return settle(topic, group, member, settlement, reason, Check.millis("now", now));
-    }
-
-    private int settle(
-            String topic, String group, String member, Consumer.Settlement settlement, String reason, long now) {
-        return handle.call(c -> {
-            long address = c.words(Consumer.toWords(List.of(Check.notNull("settlement", settlement))));
-            c.eventSettleWith(topic, group, member, address, Check.reason(reason), now);
-            return (int) new FrameReader(address).skip(32).int64();
-        });
-    }
-
-    /**
-     * Publishes up to 1,024 messages. The batch is validated as a whole, and then published atomically. Returns the
-     * offset of each message, or -1 if its partition was full.
-     */
-    public long[] publishMany(String topic, List<Message> messages) {
-        handle.checkOpen();
-        List<Message> batch = Check.batch("messages", messages, Abi.EVENT_MAX_BATCH);
-        var frame = new FrameWriter();
-        List<byte[]> payloads = new ArrayList<>(batch.size());
-        for (Message message : batch) {
-            payloads.add(message.payload == null ? new byte[0] : Bytes.encode("messages", message.payload));
-            frame.number(message.partition).number(message.payload == null ? -1 : payloads.getLast().length);
-            if (payloads.getLast().length > maxPayload) {
-                break; // the library refuses the batch, so it needs no copy of the rest
-            }
+        if (Check.notNull("groups", groups).isEmpty() || partitionCount == 0) { // createWith takes 0 for "not set"
+            return create(topic, partitionCount);
         }
-        payloads.forEach(frame::raw);
-        return handle.call(c -> {
-            c.eventPublishMany(topic, frame.toBytes(), payloads.size(), c.output());
-            FrameReader in = c.read();
-            long[] offsets = new long[payloads.size()];
-            Arrays.setAll(offsets, _ -> in.int64());
-            return offsets;
-        });
+        return createWith(topic, partitionCount, groups);
     }
 
-    /** Acknowledges up to 1,024 records atomically, and returns the result of {@link #ack} for each record. */
-    public boolean[] ackMany(String topic, String group, String member, List<Position> positions) {
-        handle.checkOpen();
-        List<Position> batch = Check.batch("positions", positions, Abi.EVENT_MAX_BATCH);
-        var frame = new FrameWriter();
-        batch.forEach(position -> frame.number(position.partition).number(position.offset));
-        byte[] results = handle.call(c -> {
-            c.eventAckMany(topic, group, member, c.copy(frame.toBytes()), batch.size(), c.output());
-            return c.read().bytes(batch.size());
+    private boolean createWith(String topic, int partitionCount, List<String> groups) {
+        return handle.call(c -> {
+            byte[] names = new FrameWriter()
+                    .strings("groups", Check.list("groups", groups))
+                    .toBytes();
+            return c.eventCreateWith(topic, partitionCount, names, c.log(null)) == 1;
         });
-        boolean[] acked = new boolean[results.length];
-        for (int i = 0; i < acked.length; i++) {
-            acked[i] = results[i] == 1;
-        }
-        return acked;
     }
 
     /**
@@ -431,17 +237,6 @@ public final class EventBroker implements AutoCloseable {
         return Sending.POSITION.send(handle, topic, payload, options, timeout);
     }
 
-    /** Does the same as {@link #send(String, String, SendOptions)}, and also reports a duplicate of an id. */
-    public Receipt sendWithReceipt(String topic, String payload, SendOptions options) {
-        return Sending.RECEIPT.send(handle, topic, payload, options);
-    }
-
-    /** Does the same as {@link #send(String, String, SendOptions, Duration)}, and also reports a duplicate of an id. */
-    public Receipt sendWithReceipt(String topic, String payload, SendOptions options, Duration timeout)
-            throws InterruptedException {
-        return Sending.RECEIPT.send(handle, topic, payload, options, timeout);
-    }
-
     /**
      * Publishes up to 1,024 records, all or none, and returns their positions. A record is also a duplicate if an
      * earlier record of the batch has its id.
@@ -466,41 +261,9 @@ public final class EventBroker implements AutoCloseable {
         return Sending.POSITION.sendMany(handle, topic, encode(records), timeout);
     }
 
-    /** Does the same as {@link #sendMany(String, List)}, and also reports duplicates. */
-    public List<Receipt> sendManyWithReceipts(String topic, List<ProducerRecord> records) {
-        return Sending.RECEIPT.sendMany(handle, topic, encode(records));
-    }
-
-    /** Does the same as {@link #sendMany(String, List, Duration)}, and also reports duplicates. */
-    public List<Receipt> sendManyWithReceipts(String topic, List<ProducerRecord> records, Duration timeout)
-            throws InterruptedException {
-        return Sending.RECEIPT.sendMany(handle, topic, encode(records), timeout);
-    }
-
     private ProducerRecord.Frame encode(List<ProducerRecord> records) {
         handle.checkOpen();
         return ProducerRecord.Frame.of(records, maxPayload);
-    }
-
-    /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
-    public long publishBytes(String topic, int partition, byte[] payload) {
-        return publish(topic, partition, Bytes.payload(payload));
-    }
-
-    /** Does the same as {@link #send(String, String)}, with bytes. */
-    public Position sendBytes(String topic, byte[] payload) {
-        return send(topic, Bytes.payload(payload));
-    }
-
-    /** Does the same as {@link #send(String, String, SendOptions)}, with bytes. */
-    public Position sendBytes(String topic, byte[] payload, SendOptions options) {
-        return send(topic, Bytes.payload(payload), options);
-    }
-
-    /** Does the same as {@link #send(String, String, SendOptions, Duration)}, with bytes. */
-    public Position sendBytes(String topic, byte[] payload, SendOptions options, Duration timeout)
-            throws InterruptedException {
-        return send(topic, Bytes.payload(payload), options, timeout);
     }
 
     /**
@@ -511,12 +274,15 @@ public final class EventBroker implements AutoCloseable {
         return handle.call(c -> c.eventCancel(topic, id) == 1);
     }
 
-    /**
-     * Sets how long the topic remembers an id after its record is published, from 0 through 3,650 days, and returns the
-     * earlier window. The default is one hour. The new window also holds for the ids whose window is not over.
-     */
-    public Duration setIdWindow(String topic, Duration window) {
-        return Duration.ofMillis(handle.call(c -> c.eventSetIdWindow(topic, Check.delayMillis("window", window))));
+    /** Adds a new member to the group, and starts a thread that calls the handler with its records. */
+    public Service serve(String topic, String group, Service.Handler handler) {
+        return serve(topic, group, new ServeOptions(), handler);
+    }
+
+    /** Starts a service with options, for example with several workers. */
+    public Service serve(String topic, String group, ServeOptions options, Service.Handler handler) {
+        handle.checkOpen();
+        return new Service(handle, topic, group, Check.notNull("options", options), Check.notNull("handler", handler));
     }
 
     /** Adds a new member to the group, and returns its records for a {@code for} loop; see {@link Records}. */
@@ -531,37 +297,53 @@ public final class EventBroker implements AutoCloseable {
         return new Records(handle, topic, group, options);
     }
 
-    /** Adds a new member to the group, and starts a thread that calls the handler with its records. */
-    public Service serve(String topic, String group, Service.Handler handler) {
-        return serve(topic, group, new ServeOptions(), handler);
-    }
-
-    /** Starts a service with options, for example with several workers. */
-    public Service serve(String topic, String group, ServeOptions options, Service.Handler handler) {
-        handle.checkOpen();
-        return new Service(handle, topic, group, Check.notNull("options", options), Check.notNull("handler", handler));
-    }
-
     /**
-     * Waits until the group has settled every record of the topic: each is acknowledged or a dead letter.
+     * Waits for Ctrl-C or SIGTERM, until one of the services fails, or until all have ended. Then all services stop
+     * taking records at once. The method waits for their handlers, and the services leave their groups. They may belong
+     * to several brokers.
      *
-     * @throws TimedOutException after the timeout; the message says how many records are left
+     * <p>The first signal only makes this method return, so your program goes on and can close its broker. A second
+     * signal ends the JVM as usual, and runs its shutdown hooks.
+     *
+     * @throws InterruptedException if the thread is interrupted. That stops the services like a signal, and the method
+     *     waits for their handlers first.
+     * @throws RuntimeException what {@link Service#await(Duration)} throws for the service that has failed first. An
+     *     exception of a handler is no such failure, because its record is retried.
+     * @throws TimedOutException also at once if a handler or listener of one of the services calls this method
+     * @throws IllegalArgumentException also if there is no service
      */
-    public void waitIdle(String topic, String group, Duration timeout) throws InterruptedException {
-        handle.checkOpen();
-        Wait.inSlices(
-                handle,
-                Deadline.after(Check.millis("timeout", timeout)),
-                slice -> handle.call(c -> c.eventWaitIdle(topic, group, slice)));
+    public static void run(Service... services) throws InterruptedException {
+        Service.run(Check.list("services", Arrays.asList(Check.notNull("services", services))));
     }
 
     /**
-     * Returns the records that the group has given up, in the order in which they were rejected. For each partition, a
-     * group keeps at most {@code capacityPerPartition} dead letters. After that, a failing record comes again and
-     * again, and blocks its partition until you call {@link #discard} or {@link #redeliver}.
+     * Keeps the records that all groups have settled, so that {@link #seekTo} and {@link #createGroupAt} can reach
+     * them. These records are the topic's history. It drops its oldest records first, and never makes a partition full.
+     * A limit of zero is no limit. But if both are zero, as for a new topic, the history keeps nothing.
+     *
+     * @param duration how long to keep a record after it was settled, up to 3,650 days
+     * @param maxBytes how many bytes of records to keep
+     * @return false if the topic has these limits already
+     * @throws IllegalArgumentException also for a duration without maxBytes, unless the broker is in a file or has
+     *     {@link BrokerOptions#maxBytes}. A broker that {@link #at} has created always takes it.
      */
-    public List<ConsumerRecord> deadLetters(String topic, String group) {
-        return handle.call(c -> ConsumerRecord.read(topic, c.eventDeadLetters(topic, group), c));
+    public boolean retain(String topic, Duration duration, long maxBytes) {
+        return handle.call(c -> c.eventRetain(topic, Check.delayMillis("duration", duration), maxBytes) == 1);
+    }
+
+    /**
+     * Returns the totals of the topic and of each group.
+     *
+     * <p>This method, {@link #pending}, {@link #peek}, {@link #delayed}, {@link #failuresAfter}, {@link #history} and
+     * {@link #isPaused} change nothing and add no group. On a cluster they may miss the latest calls of other
+     * connections. {@code maxRecords} is from 1 through 1,000. A list also ends when its records reach 4 MiB. A group
+     * that does not exist has no records.
+     */
+    public TopicStatus inspect(String topic) {
+        return handle.call(c -> {
+            c.eventInspect(topic);
+            return Watching.readTopic(c.read());
+        });
     }
 
     /** Returns the same records as {@link #deadLetters}, each with its reason, its member and its time. */
@@ -585,17 +367,6 @@ public final class EventBroker implements AutoCloseable {
         return redeliver(topic, group, numbers(deliveries));
     }
 
-    /** Deletes dead letters. The arguments and the result are the same as for {@link #redeliver}. */
-    public int discard(String topic, String group, long[] deliveries) {
-        return handle.call(c -> (int)
-                c.eventDiscard(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
-    }
-
-    /** Deletes these results of {@link #deadLetters} or {@link #failures}. */
-    public int discard(String topic, String group, List<? extends Delivered> deliveries) {
-        return discard(topic, group, numbers(deliveries));
-    }
-
     private long[] numbers(List<? extends Delivered> deliveries) {
         handle.checkOpen();
         return Check.batch("deliveries", deliveries, MAX_DELIVERIES).stream()
@@ -604,202 +375,16 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * Makes the group continue at a record of the partition, also in the history, or at its end. A delivery in flight
-     * ends. Returns false if the group does not exist.
-     */
-    public boolean seek(String topic, String group, int partition, long offset) {
-        return handle.call(c -> c.eventSeek(topic, group, partition, offset) == 1);
-    }
-
-    /**
-     * Does a {@link #seek} in all partitions at one instant, and returns how many records the group now has to handle.
+     * Writes the state of the broker to a file, while the broker is in use. The backup has the state of one instant,
+     * without members and deliveries in flight, and {@link #at} opens it. An earlier backup is replaced when the new
+     * backup is complete.
      *
-     * @param start {@link #OLDEST}, {@link #END} or a time. A time stands for the first record of each partition that
-     *     has at least this time, or else for the end. A delayed record counts from when it was due.
-     * @throws IllegalArgumentException also if the group does not exist. By key, also if the start would skip unsettled
-     *     records by accident, because they are older than the oldest record that a seek can reach.
-     */
-    public long seekTo(String topic, String group, Instant start) {
-        return handle.call(c -> c.eventSeekTo(topic, group, Check.startMillis(start)));
-    }
-
-    /**
-     * Keeps the records that all groups have settled, so that {@link #seekTo} and {@link #createGroupAt} can reach
-     * them. These records are the topic's history. It drops its oldest records first, and never makes a partition full.
-     * A limit of zero is no limit. But if both are zero, as for a new topic, the history keeps nothing.
-     *
-     * @param duration how long to keep a record after it was settled, up to 3,650 days
-     * @param maxBytes how many bytes of records to keep
-     * @return false if the topic has these limits already
-     * @throws IllegalArgumentException also for a duration without maxBytes, unless the broker is in a file
-     */
-    public boolean retain(String topic, Duration duration, long maxBytes) {
-        return handle.call(c -> c.eventRetain(topic, Check.delayMillis("duration", duration), maxBytes) == 1);
-    }
-
-    /** Returns the limits that {@link #retain} has set, and the size of the history. */
-    public TopicHistory history(String topic) {
-        return handle.call(c -> {
-            c.eventHistory(topic);
-            return TopicHistory.read(c.read());
-        });
-    }
-
-    /**
-     * Delivers no more records to the group until {@link #resume}. Running handlers finish, their results count, and
-     * members stay. In a file or on a cluster, the pause holds for all processes, and after a restart. Returns false if
-     * the group is paused already.
-     *
-     * @throws IllegalArgumentException also if the group does not exist. So do {@link #resume}, {@link #isPaused},
-     *     {@link #retryNow} and {@link #retryRecordNow}.
-     */
-    public boolean pause(String topic, String group) {
-        return handle.call(c -> c.eventPause(topic, group) == 1);
-    }
-
-    /** Ends the pause of the group. Returns false if the group was not paused. */
-    public boolean resume(String topic, String group) {
-        return handle.call(c -> c.eventResume(topic, group) == 1);
-    }
-
-    /** Returns whether the group is paused. */
-    public boolean isPaused(String topic, String group) {
-        return handle.call(c -> c.eventIsPaused(topic, group) == 1);
-    }
-
-    /** Ends all back-offs of the group, and returns their number. Failed attempts still count. */
-    public long retryNow(String topic, String group) {
-        return handle.call(c -> c.eventRetryNow(topic, group));
-    }
-
-    /** Ends the back-off of one record, for example from {@link #pending}. Returns false if the record has none. */
-    public boolean retryRecordNow(String topic, String group, int partition, long offset) {
-        return handle.call(c -> c.eventRetryRecordNow(topic, group, partition, offset) == 1);
-    }
-
-    /** Deletes the group with its members and its progress. Returns false if the group does not exist. */
-    public boolean deleteGroup(String topic, String group) {
-        return handle.call(c -> c.eventDeleteGroup(topic, group) == 1);
-    }
-
-    /** Deletes the topic with its records and groups. Returns false if the topic does not exist. */
-    public boolean deleteTopic(String topic) {
-        return handle.call(c -> c.eventDeleteTopic(topic) == 1);
-    }
-
-    /** Returns the sorted names of all topics. */
-    public List<String> topics() {
-        return handle.call(c -> {
-            c.eventTopics();
-            return c.read().strings();
-        });
-    }
-
-    /** Returns the sorted names of the topic's groups. */
-    public List<String> groups(String topic) {
-        return handle.call(c -> {
-            c.eventGroups(topic);
-            return c.read().strings();
-        });
-    }
-
-    /** Returns the offsets of the topic, and the members and the lag of each group. */
-    public TopicDescription describe(String topic) {
-        return handle.call(c -> {
-            c.eventDescribe(topic);
-            return TopicDescription.read(c.read());
-        });
-    }
-
-    /** Returns the number of delayed records, and the order and the unfinished records of each group. */
-    public TopicDetails details(String topic) {
-        return handle.call(c -> {
-            c.eventDetails(topic);
-            return TopicDetails.read(c.read());
-        });
-    }
-
-    /**
-     * Returns the totals of the topic and of each group.
-     *
-     * <p>This method, {@link #pending}, {@link #peek}, {@link #delayed}, {@link #failuresAfter}, {@link #history} and
-     * {@link #isPaused} change nothing and add no group. On a cluster they may miss the latest calls of other
-     * connections. {@code maxRecords} is from 1 through 1,000. A list also ends when its records reach 4 MiB. A group
-     * that does not exist has no records.
-     */
-    public TopicStatus inspect(String topic) {
-        return handle.call(c -> {
-            c.eventInspect(topic);
-            return Watching.readTopic(c.read());
-        });
-    }
-
-    /**
-     * Returns the records that the group is working on. First come the {@code maxRecords} records that have been in
-     * flight longest. Then come, of all other unsettled records that have a failed attempt, the {@code maxRecords} with
-     * the highest attempt. See {@link #inspect} for the limits.
-     */
-    public List<PendingRecord> pending(String topic, String group, int maxRecords) {
-        return handle.call(c -> Watching.readPending(topic, c.eventPending(topic, group, maxRecords), c));
-    }
-
-    /**
-     * Returns the partition's records from the offset on, without taking them. Their attempt and delivery are 0. See
-     * {@link #inspect} for the limits.
-     *
-     * @param group selects the records that this group has not settled, without dead letters; "" selects all records,
-     *     also of the history
-     */
-    public List<ConsumerRecord> peek(String topic, String group, int partition, long offset, int maxRecords) {
-        return handle.call(
-                c -> ConsumerRecord.read(topic, c.eventPeek(topic, group, partition, offset, maxRecords), c));
-    }
-
-    /** Returns the first page of the delayed records, by the time at which they are due. */
-    public List<DelayedRecord> delayed(String topic, int maxRecords) {
-        return delayed(topic, Instant.EPOCH, 0, maxRecords);
-    }
-
-    /**
-     * Returns the page of delayed records after the record with this {@link DelayedRecord#due} and {@link
-     * DelayedRecord#sequence}. An empty page is the end. See {@link #inspect} for the limits.
-     */
-    public List<DelayedRecord> delayed(String topic, Instant afterDue, long afterSequence, int maxRecords) {
-        return handle.call(c -> {
-            long count = c.eventDelayed(topic, Check.millis("after_due", afterDue), afterSequence, maxRecords);
-            return Watching.readDelayed(topic, count, c);
-        });
-    }
-
-    /**
-     * Returns one page of {@link #failures}, in the order of the delivery numbers. An empty page is the end. See
-     * {@link #inspect} for the limits.
-     *
-     * @param after 0 for the first page, and then the {@link Failure#delivery} of the last failure
-     */
-    public List<Failure> failuresAfter(String topic, String group, long after, int maxRecords) {
-        return handle.call(c -> Failure.read(topic, c.eventFailuresAfter(topic, group, after, maxRecords), c));
-    }
-
-    /**
-     * Writes the state of a broker from {@link #open} to another file, while the broker is in use. The backup has the
-     * state of one instant, without members and deliveries in flight, and {@link #open} opens it. An earlier backup is
-     * replaced when the new backup is complete.
-     *
-     * @throws IllegalArgumentException also if the broker is not in a file, if no file can be created at the path, or
-     *     if the file there is no unchanged backup
+     * @throws IllegalArgumentException also if the broker is neither from {@link #at} nor from {@link #open}, if no
+     *     file can be created at the path, or if the file there is no unchanged backup
      * @throws InUseException if the file at the path is open
      */
     public void backup(Path path) {
-        handle.call(c -> c.eventBackup(Check.path("path", path)));
-    }
-
-    /** Looks up a topic once, for faster calls. */
-    public Topic topic(String topic) {
-        return new Topic(
-                new EventBroker(handle.root(), maxPayload),
-                topic,
-                handle.derive(c -> c.eventTopic(topic, c.output()), Call::eventTopicClose));
+        Wait.offCarrier(() -> handle.call(c -> c.eventBackup(Check.path("path", path)))); // waits for the disk
     }
 
     /**
@@ -814,5 +399,553 @@ public final class EventBroker implements AutoCloseable {
 
     private static Void closeAndLog(Call c) throws Throwable {
         return BrokerLog.close(c, Call::eventClose);
+    }
+
+    // Variants of send
+
+    /** Does the same as {@link #send(String, String, SendOptions)}, and also reports a duplicate of an id. */
+    public Receipt sendWithReceipt(String topic, String payload, SendOptions options) {
+        return Sending.RECEIPT.send(handle, topic, payload, options);
+    }
+
+    /** Does the same as {@link #send(String, String, SendOptions, Duration)}, and also reports a duplicate of an id. */
+    public Receipt sendWithReceipt(String topic, String payload, SendOptions options, Duration timeout)
+            throws InterruptedException {
+        return Sending.RECEIPT.send(handle, topic, payload, options, timeout);
+    }
+
+    /** Does the same as {@link #sendMany(String, List)}, and also reports duplicates. */
+    public List<Receipt> sendManyWithReceipts(String topic, List<ProducerRecord> records) {
+        return Sending.RECEIPT.sendMany(handle, topic, encode(records));
+    }
+
+    /** Does the same as {@link #sendMany(String, List, Duration)}, and also reports duplicates. */
+    public List<Receipt> sendManyWithReceipts(String topic, List<ProducerRecord> records, Duration timeout)
+            throws InterruptedException {
+        return Sending.RECEIPT.sendMany(handle, topic, encode(records), timeout);
+    }
+
+    /** Does the same as {@link #send(String, String)}, with bytes. */
+    public Position sendBytes(String topic, byte[] payload) {
+        return send(topic, Bytes.payload(payload));
+    }
+
+    /** Does the same as {@link #send(String, String, SendOptions)}, with bytes. */
+    public Position sendBytes(String topic, byte[] payload, SendOptions options) {
+        return send(topic, Bytes.payload(payload), options);
+    }
+
+    /** Does the same as {@link #send(String, String, SendOptions, Duration)}, with bytes. */
+    public Position sendBytes(String topic, byte[] payload, SendOptions options, Duration timeout)
+            throws InterruptedException {
+        return send(topic, Bytes.payload(payload), options, timeout);
+    }
+
+    // For operators
+
+    /**
+     * For operators: adds a group without members. The topic keeps its records for the group from now on, so call it
+     * before you send. Returns false, and changes nothing, if the group exists. A new group has the order {@link
+     * Order#KEY} if the broker is from {@link #at}, and otherwise {@link Order#PARTITION}.
+     */
+    public boolean createGroup(String topic, String group) {
+        return handle.call(c -> c.eventCreateGroup(topic, group, Abi.EVENT_DEFAULT_ORDER) == 1);
+    }
+
+    /**
+     * For operators: adds a group with this order. Its services and loops must have the same order.
+     *
+     * @throws IllegalArgumentException also if the group exists with another order
+     */
+    public boolean createGroup(String topic, String group, Order order) {
+        return handle.call(c ->
+                c.eventCreateGroup(topic, group, Check.notNull("order", order).ordinal()) == 1);
+    }
+
+    /**
+     * For operators: does the same as {@link #createGroup(String, String)} for a group that begins at the start; see
+     * {@link #seekTo}. A group that exists stays where it is.
+     */
+    public boolean createGroupAt(String topic, String group, Instant start) {
+        return handle.call(
+                c -> c.eventCreateGroupAt(topic, group, Check.startMillis(start), Abi.EVENT_DEFAULT_ORDER) == 1);
+    }
+
+    /**
+     * For operators: does the same as {@link #createGroup(String, String, Order)} for a group that begins at the start.
+     */
+    public boolean createGroupAt(String topic, String group, Instant start, Order order) {
+        return handle.call(c -> {
+            long millis = Check.startMillis(start);
+            int ordinal = Check.notNull("order", order).ordinal();
+            return c.eventCreateGroupAt(topic, group, millis, ordinal) == 1;
+        });
+    }
+
+    /**
+     * For operators: sets how long the topic remembers an id after its record is published, from 0 through 3,650 days,
+     * and returns the earlier window. The default is one hour. The new window also holds for the ids whose window is
+     * not over.
+     */
+    public Duration setIdWindow(String topic, Duration window) {
+        return Duration.ofMillis(handle.call(c -> c.eventSetIdWindow(topic, Check.delayMillis("window", window))));
+    }
+
+    /**
+     * For operators: returns the records that the group has given up, in the order in which they were rejected. For
+     * each partition, a group keeps at most {@code capacityPerPartition} dead letters. After that, a failing record
+     * comes again and again, and blocks its partition until you call {@link #discard} or {@link #redeliver}.
+     */
+    public List<ConsumerRecord> deadLetters(String topic, String group) {
+        return handle.call(c -> ConsumerRecord.read(topic, c.eventDeadLetters(topic, group), c));
+    }
+
+    /** For operators: deletes dead letters. The arguments and the result are the same as for {@link #redeliver}. */
+    public int discard(String topic, String group, long[] deliveries) {
+        return handle.call(c -> (int)
+                c.eventDiscard(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
+    }
+
+    /** For operators: deletes these results of {@link #deadLetters} or {@link #failures}. */
+    public int discard(String topic, String group, List<? extends Delivered> deliveries) {
+        return discard(topic, group, numbers(deliveries));
+    }
+
+    /**
+     * For operators: makes the group continue at a record of the partition, also in the history, or at its end. A
+     * delivery in flight ends. Returns false if the group does not exist.
+     */
+    public boolean seek(String topic, String group, int partition, long offset) {
+        return handle.call(c -> c.eventSeek(topic, group, partition, offset) == 1);
+    }
+
+    /**
+     * For operators: does a {@link #seek} in all partitions at one instant, and returns how many records the group now
+     * has to handle.
+     *
+     * @param start {@link #OLDEST}, {@link #END} or a time. A time stands for the first record of each partition that
+     *     has at least this time, or else for the end. A delayed record counts from when it was due.
+     * @throws IllegalArgumentException also if the group does not exist. By key, also if the start would skip unsettled
+     *     records by accident, because they are older than the oldest record that a seek can reach.
+     */
+    public long seekTo(String topic, String group, Instant start) {
+        return handle.call(c -> c.eventSeekTo(topic, group, Check.startMillis(start)));
+    }
+
+    /** For operators: returns the limits that {@link #retain} has set, and the size of the history. */
+    public TopicHistory history(String topic) {
+        return handle.call(c -> {
+            c.eventHistory(topic);
+            return TopicHistory.read(c.read());
+        });
+    }
+
+    /**
+     * For operators: delivers no more records to the group until {@link #resume}. Running handlers finish, their
+     * results count, and members stay. In a file or on a cluster, the pause holds for all processes, and after a
+     * restart. Returns false if the group is paused already.
+     *
+     * @throws IllegalArgumentException also if the group does not exist. So do {@link #resume}, {@link #isPaused},
+     *     {@link #retryNow} and {@link #retryRecordNow}.
+     */
+    public boolean pause(String topic, String group) {
+        return handle.call(c -> c.eventPause(topic, group) == 1);
+    }
+
+    /** For operators: ends the pause of the group. Returns false if the group was not paused. */
+    public boolean resume(String topic, String group) {
+        return handle.call(c -> c.eventResume(topic, group) == 1);
+    }
+
+    /** For operators: returns whether the group is paused. */
+    public boolean isPaused(String topic, String group) {
+        return handle.call(c -> c.eventIsPaused(topic, group) == 1);
+    }
+
+    /** For operators: ends all back-offs of the group, and returns their number. Failed attempts still count. */
+    public long retryNow(String topic, String group) {
+        return handle.call(c -> c.eventRetryNow(topic, group));
+    }
+
+    /**
+     * For operators: ends the back-off of one record, for example from {@link #pending}. Returns false if the record
+     * has none.
+     */
+    public boolean retryRecordNow(String topic, String group, int partition, long offset) {
+        return handle.call(c -> c.eventRetryRecordNow(topic, group, partition, offset) == 1);
+    }
+
+    /**
+     * For operators: deletes the group with its members and its progress. Returns false if the group does not exist.
+     */
+    public boolean deleteGroup(String topic, String group) {
+        return handle.call(c -> c.eventDeleteGroup(topic, group) == 1);
+    }
+
+    /** For operators: deletes the topic with its records and groups. Returns false if the topic does not exist. */
+    public boolean deleteTopic(String topic) {
+        return handle.call(c -> c.eventDeleteTopic(topic) == 1);
+    }
+
+    /** For operators: returns the sorted names of all topics. */
+    public List<String> topics() {
+        return handle.call(c -> {
+            c.eventTopics();
+            return c.read().strings();
+        });
+    }
+
+    /** For operators: returns the sorted names of the topic's groups. */
+    public List<String> groups(String topic) {
+        return handle.call(c -> {
+            c.eventGroups(topic);
+            return c.read().strings();
+        });
+    }
+
+    /** For operators: returns the offsets of the topic, and the members and the lag of each group. */
+    public TopicDescription describe(String topic) {
+        return handle.call(c -> {
+            c.eventDescribe(topic);
+            return TopicDescription.read(c.read());
+        });
+    }
+
+    /** For operators: returns the number of delayed records, and the order and the unfinished records of each group. */
+    public TopicDetails details(String topic) {
+        return handle.call(c -> {
+            c.eventDetails(topic);
+            return TopicDetails.read(c.read());
+        });
+    }
+
+    /**
+     * For operators: returns the records that the group is working on. First come the {@code maxRecords} records that
+     * have been in flight longest. Then come, of all other unsettled records that have a failed attempt, the {@code
+     * maxRecords} with the highest attempt. See {@link #inspect} for the limits.
+     */
+    public List<PendingRecord> pending(String topic, String group, int maxRecords) {
+        return handle.call(c -> Watching.readPending(topic, c.eventPending(topic, group, maxRecords), c));
+    }
+
+    /**
+     * For operators: returns the partition's records from the offset on, without taking them. Their attempt and
+     * delivery are 0. See {@link #inspect} for the limits.
+     *
+     * @param group selects the records that this group has not settled, without dead letters; "" selects all records,
+     *     also of the history
+     */
+    public List<ConsumerRecord> peek(String topic, String group, int partition, long offset, int maxRecords) {
+        return handle.call(
+                c -> ConsumerRecord.read(topic, c.eventPeek(topic, group, partition, offset, maxRecords), c));
+    }
+
+    /** For operators: returns the first page of the delayed records, by the time at which they are due. */
+    public List<DelayedRecord> delayed(String topic, int maxRecords) {
+        return delayed(topic, Instant.EPOCH, 0, maxRecords);
+    }
+
+    /**
+     * For operators: returns the page of delayed records after the record with this {@link DelayedRecord#due} and
+     * {@link DelayedRecord#sequence}. An empty page is the end. See {@link #inspect} for the limits.
+     */
+    public List<DelayedRecord> delayed(String topic, Instant afterDue, long afterSequence, int maxRecords) {
+        return handle.call(c -> {
+            long count = c.eventDelayed(topic, Check.millis("after_due", afterDue), afterSequence, maxRecords);
+            return Watching.readDelayed(topic, count, c);
+        });
+    }
+
+    /**
+     * For operators: returns one page of {@link #failures}, in the order of the delivery numbers. An empty page is the
+     * end. See {@link #inspect} for the limits.
+     *
+     * @param after 0 for the first page, and then the {@link Failure#delivery} of the last failure
+     */
+    public List<Failure> failuresAfter(String topic, String group, long after, int maxRecords) {
+        return handle.call(c -> Failure.read(topic, c.eventFailuresAfter(topic, group, after, maxRecords), c));
+    }
+
+    // Low-level calls
+
+    /**
+     * Low-level: creates a broker without topics. Each partition will hold at most this many records, from 1 through
+     * 1,000.
+     */
+    public EventBroker(int capacityPerPartition) {
+        this(capacityPerPartition, new BrokerOptions());
+    }
+
+    /** Low-level: creates a broker with other limits. */
+    public EventBroker(int capacityPerPartition, BrokerOptions options) {
+        Check.notNull("options", options);
+        handle = Handle.open(
+                c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), EventBroker::closeAndLog);
+        maxPayload = options.payloadLimit();
+    }
+
+    private EventBroker(Handle handle, int maxPayload) {
+        this.handle = handle;
+        this.maxPayload = maxPayload;
+    }
+
+    /**
+     * Low-level: opens the broker in the file, and creates it if the file is missing or empty. Any number of processes
+     * of this machine may open the same file, and share its topics and groups. A call that has returned survives the
+     * death of any process. It also creates {@code PATH-lock}, which holds no data.
+     *
+     * <p>This method and every call can throw a {@link StorageException}. If a stopped process holds the lock of the
+     * file, a call waits, by default at most 30 seconds, also after an interrupt. It then throws {@link
+     * TimedOutException}, or {@link UnknownOutcomeException} if it is carried out later.
+     *
+     * @throws IllegalArgumentException also if no file can be opened at the path, if the file is on a network file
+     *     system, or if a newer version has written it
+     */
+    public static EventBroker open(Path path) {
+        return open(path, new FileOptions());
+    }
+
+    /** Low-level: opens the broker in a file, with options. */
+    public static EventBroker open(Path path, FileOptions options) {
+        String name = Check.path("path", path);
+        Check.notNull("options", options);
+        return adopt((c, adopted) -> c.eventOpen(name, options.write(c), adopted, c.output()));
+    }
+
+    /**
+     * Low-level: connects to the broker with this name in a cluster. The first client creates the broker, and later
+     * clients must give the same capacity.
+     *
+     * <p>Each call then waits for the cluster's answer, by default at most 30 seconds, also after an interrupt. Without
+     * an answer it throws {@link UnreachableException} or {@link TimedOutException} if nothing has changed, and {@link
+     * UnknownOutcomeException} if it may still take effect. If the cluster's log was replaced or has lost its end, all
+     * calls throw {@link DamagedException}, and services and loops end.
+     *
+     * @param url a NATS server, for example {@code nats://localhost:4222}, or several with commas
+     */
+    public static EventBroker connect(String url, String name, int capacityPerPartition) {
+        return connect(url, name, capacityPerPartition, new ConnectOptions());
+    }
+
+    /** Low-level: connects to a broker in a cluster, with options. */
+    public static EventBroker connect(String url, String name, int capacityPerPartition, ConnectOptions options) {
+        Check.notNull("options", options);
+        Call.Body<?> connect = c -> c.eventConnect(url, name, capacityPerPartition, options.write(c), c.output());
+        return new EventBroker(
+                Wait.offCarrier(() -> Handle.open(connect, EventBroker::closeAndLog)), options.limits.payloadLimit());
+    }
+
+    /**
+     * Low-level: does the same as {@link #connect(String, String, int)}, but takes the capacity and the limits from the
+     * cluster.
+     *
+     * @throws IllegalArgumentException also if no client has created the broker yet
+     */
+    public static EventBroker connectExisting(String url, String name) {
+        return connectExisting(url, name, new ConnectOptions());
+    }
+
+    /** Low-level: connects to an existing broker, with options. Only limits that are neither 0 nor false must match. */
+    public static EventBroker connectExisting(String url, String name, ConnectOptions options) {
+        Check.notNull("options", options);
+        return adopt((c, adopted) -> c.eventConnectExisting(url, name, options.write(c), adopted, c.output()));
+    }
+
+    /** A call that writes a broker's handle to the output, and its eb_event_options to the address adopted. */
+    private interface Opener {
+        void open(Call c, long adopted) throws Throwable;
+    }
+
+    private static EventBroker adopt(Opener opener) {
+        EventBroker broker = Wait.offCarrier(() -> Call.run(0, c -> {
+            long adopted = new BrokerOptions().write(c);
+            opener.open(c, adopted);
+            long maxPayload = new FrameReader(adopted).skip(8).int64();
+            return new EventBroker(new Handle(c.read().int64(), null, EventBroker::closeAndLog), (int) maxPayload);
+        }));
+        if (Call.isFile(broker.handle.number)) {
+            BrokerLog.start(broker.handle.number);
+        }
+        return broker;
+    }
+
+    /**
+     * Low-level: returns an object for a broker that another language or class loader has created in this process.
+     * Closing the object leaves the broker, its topics, its loops and its services open. If the handle is wrong, calls
+     * throw {@link IllegalStateException}.
+     */
+    public static EventBroker fromHandle(long handle) {
+        return new EventBroker(Handle.borrow(handle), Abi.EVENT_MAX_PAYLOAD);
+    }
+
+    /**
+     * Low-level: returns the number with which other code in this process can use the broker. Keep this object
+     * meanwhile.
+     */
+    public long handle() {
+        handle.checkOpen();
+        return handle.number;
+    }
+
+    /**
+     * Low-level: adds the member to the group, and returns its partitions in ascending order. A new group starts at the
+     * earliest records. With n members sorted by name, partition p belongs to member p mod n. If a partition changes
+     * its owner, its record in flight is delivered again. Joining again changes nothing.
+     */
+    public int[] join(String topic, String group, String member) {
+        return handle.call(c -> {
+            long count = c.eventJoin(topic, group, member, c.output(), Abi.EVENT_MAX_PARTITIONS);
+            return c.read().int32s(count);
+        });
+    }
+
+    /**
+     * Low-level: adds a new member like {@link #join}, with rules; its name must not be in the group yet. If a
+     * partition moves between two members with rules, a delivery from {@link Consumer#next} goes on, and the new owner
+     * waits for it.
+     */
+    public int[] joinWith(String topic, String group, String member, JoinRules rules) {
+        return handle.call(c -> {
+            c.eventJoinWith(topic, group, member, Check.notNull("rules", rules).write(c), c.output());
+            return BitSet.valueOf(c.read().bytes(8)).stream().toArray();
+        });
+    }
+
+    /**
+     * Low-level: removes the member, or returns false if it is not in the group. A group keeps its progress without
+     * members.
+     */
+    public boolean leave(String topic, String group, String member) {
+        return handle.call(c -> c.eventLeave(topic, group, member) == 1);
+    }
+
+    /** Low-level: appends the payload to the partition and returns its offset, or -1 if the partition is full. */
+    public long publish(String topic, int partition, String payload) {
+        return handle.call(c -> c.eventPublish(topic, partition, payload));
+    }
+
+    /** Low-level: does the same as {@link #publish}, with bytes; see {@link Bytes}. */
+    public long publishBytes(String topic, int partition, byte[] payload) {
+        return publish(topic, partition, Bytes.payload(payload));
+    }
+
+    /**
+     * Low-level: returns the next records for the member, without waiting: at most one from each of its partitions, and
+     * at most {@code maxRecords}, from 1 through 64. Each record is then in flight: its partition delivers nothing more
+     * to the group until {@link #ack} or {@link #retry}. The list is empty if the member is not in the group.
+     */
+    public List<BrokerRecord> poll(String topic, String group, String member, int maxRecords) {
+        return handle.call(c -> {
+            long count = c.eventPoll(topic, group, member, maxRecords);
+            return BrokerRecord.read(topic, count, c, (p, offset) -> retry(topic, group, member, p, offset));
+        });
+    }
+
+    /**
+     * Low-level: acknowledges a record from {@link #poll}. Returns false if the record is not in flight for this
+     * member.
+     */
+    public boolean ack(String topic, String group, String member, int partition, long offset) {
+        return handle.call(c -> c.eventAck(topic, group, member, partition, offset) == 1);
+    }
+
+    /**
+     * Low-level: gives back a record for the next {@link #poll}. Returns false if the record is not in flight for this
+     * member.
+     */
+    public boolean retry(String topic, String group, String member, int partition, long offset) {
+        return handle.call(c -> c.eventRetry(topic, group, member, partition, offset) == 1);
+    }
+
+    /**
+     * Low-level: ends a delivery from {@link Consumer#next}. If the record becomes a dead letter, it keeps the reason;
+     * see {@link #failures}.
+     *
+     * @return the same as an element of {@link Consumer.Taken#settled}
+     */
+    public int settleWith(String topic, String group, String member, Consumer.Settlement settlement, String reason) {
+        return settle(topic, group, member, settlement, reason, Consumer.NOW);
+    }
+
+    /** Low-level: ends a delivery with a reason, and reads no clock, like {@link Consumer#nextAt}. */
+    public int settleWith(
+            String topic, String group, String member, Consumer.Settlement settlement, String reason, Instant now) {
+        handle.checkOpen();
+        return settle(topic, group, member, settlement, reason, Check.millis("now", now));
+    }
+
+    private int settle(
+            String topic, String group, String member, Consumer.Settlement settlement, String reason, long now) {
+        return handle.call(c -> {
+            long address = c.words(Consumer.toWords(List.of(Check.notNull("settlement", settlement))));
+            c.eventSettleWith(topic, group, member, address, Check.reason(reason), now);
+            return (int) new FrameReader(address).skip(32).int64();
+        });
+    }
+
+    /**
+     * Low-level: publishes up to 1,024 messages. The batch is validated as a whole, and then published atomically.
+     * Returns the offset of each message, or -1 if its partition was full.
+     */
+    public long[] publishMany(String topic, List<Message> messages) {
+        handle.checkOpen();
+        List<Message> batch = Check.batch("messages", messages, Abi.EVENT_MAX_BATCH);
+        var frame = new FrameWriter();
+        List<byte[]> payloads = new ArrayList<>(batch.size());
+        for (Message message : batch) {
+            payloads.add(message.payload == null ? new byte[0] : Bytes.encode("messages", message.payload));
+            frame.number(message.partition).number(message.payload == null ? -1 : payloads.getLast().length);
+            if (payloads.getLast().length > maxPayload) {
+                break; // the library refuses the batch, so it needs no copy of the rest
+            }
+        }
+        payloads.forEach(frame::raw);
+        return handle.call(c -> {
+            c.eventPublishMany(topic, frame.toBytes(), payloads.size(), c.output());
+            FrameReader in = c.read();
+            long[] offsets = new long[payloads.size()];
+            Arrays.setAll(offsets, _ -> in.int64());
+            return offsets;
+        });
+    }
+
+    /**
+     * Low-level: acknowledges up to 1,024 records atomically, and returns the result of {@link #ack} for each record.
+     */
+    public boolean[] ackMany(String topic, String group, String member, List<Position> positions) {
+        handle.checkOpen();
+        List<Position> batch = Check.batch("positions", positions, Abi.EVENT_MAX_BATCH);
+        var frame = new FrameWriter();
+        batch.forEach(position -> frame.number(position.partition).number(position.offset));
+        byte[] results = handle.call(c -> {
+            c.eventAckMany(topic, group, member, c.copy(frame.toBytes()), batch.size(), c.output());
+            return c.read().bytes(batch.size());
+        });
+        boolean[] acked = new boolean[results.length];
+        for (int i = 0; i < acked.length; i++) {
+            acked[i] = results[i] == 1;
+        }
+        return acked;
+    }
+
+    /**
+     * Low-level: waits until the group has settled every record of the topic: each is acknowledged or a dead letter.
+     *
+     * @throws TimedOutException after the timeout; the message says how many records are left
+     */
+    public void waitIdle(String topic, String group, Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        Wait.inSlices(
+                handle,
+                Deadline.after(Check.millis("timeout", timeout)),
+                slice -> handle.call(c -> c.eventWaitIdle(topic, group, slice)));
+    }
+
+    /** Low-level: looks up a topic once, for faster calls. */
+    public Topic topic(String topic) {
+        return new Topic(
+                new EventBroker(handle.root(), maxPayload),
+                topic,
+                handle.derive(c -> c.eventTopic(topic, c.output()), Call::eventTopicClose));
     }
 }

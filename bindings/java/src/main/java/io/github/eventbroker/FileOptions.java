@@ -24,10 +24,7 @@ public final class FileOptions {
 
     /** Sets how many records a partition can hold. The default is 1,000,000, or 1,000 without {@link #kafkaLimits}. */
     public FileOptions capacityPerPartition(int capacityPerPartition) {
-        if (capacityPerPartition == 0) { // the library would take it for "not set"
-            throw Check.invalid("capacity_per_partition", "is 0");
-        }
-        this.capacityPerPartition = capacityPerPartition;
+        this.capacityPerPartition = Check.notZero("capacity_per_partition", capacityPerPartition);
         return this;
     }
 

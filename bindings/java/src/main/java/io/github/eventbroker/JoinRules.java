@@ -9,7 +9,7 @@ public final class JoinRules {
     private long maxBackoff;
     private boolean jitter;
     private long handOver;
-    private EventBroker.Order order = EventBroker.Order.PARTITION;
+    private int order = Abi.EVENT_DEFAULT_ORDER;
 
     /** Creates rules without a limit of attempts, and without a back-off. */
     public JoinRules() {}
@@ -28,13 +28,13 @@ public final class JoinRules {
         return this;
     }
 
-    /** Sets the longest back-off, like {@link ServeOptions#maxBackoff}. */
+    /** Sets the longest back-off. Zero selects the default: ten seconds, or the first back-off if that is longer. */
     public JoinRules maxBackoff(Duration maxBackoff) {
         this.maxBackoff = Check.millis("max_backoff", maxBackoff);
         return this;
     }
 
-    /** Spreads the back-offs, like {@link ServeOptions#jitter}. */
+    /** Spreads the back-offs, like {@link ServeOptions#jitter}. The default is false. */
     public JoinRules jitter(boolean jitter) {
         this.jitter = jitter;
         return this;
@@ -51,12 +51,12 @@ public final class JoinRules {
 
     /** Sets the order, like {@link ServeOptions#order}. A member of a group ordered by key gets no partitions. */
     public JoinRules order(EventBroker.Order order) {
-        this.order = Check.notNull("order", order);
+        this.order = Check.notNull("order", order).ordinal();
         return this;
     }
 
     /** Writes eb_event_rules. */
     long write(Call c) throws Throwable {
-        return c.options(maxAttempts, backoff, maxBackoff, jitter ? 1 : 0, handOver, order.ordinal());
+        return c.options(maxAttempts, backoff, maxBackoff, jitter ? 1 : 0, handOver, order);
     }
 }

@@ -3,15 +3,29 @@ package io.github.eventbroker;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 
-/** Options of {@link EventBroker#serve}, for example {@code new ServeOptions().workers(3).maxAttempts(5)}. */
+/**
+ * Options of {@link EventBroker#serve}, for example {@code new ServeOptions().workers(3)}. Some defaults depend on the
+ * call that has returned the broker:
+ *
+ * <table class="striped">
+ *   <caption>Defaults</caption>
+ *   <tr><th>option<th>{@link EventBroker#at}<th>a constructor, {@code open} or {@code connect}
+ *   <tr><td>{@link #order}<td>the group's order; {@code KEY} for a new group<td>{@code PARTITION}
+ *   <tr><td>{@link #retryFor}<td>an hour; no limit with {@code maxAttempts}<td>no limit
+ *   <tr><td>{@link #maxAttempts}<td>no limit<td>3; no limit with {@code retryFor}
+ *   <tr><td>{@link #maxBackoff}<td>a minute<td>ten seconds
+ *   <tr><td>{@link #jitter}<td>true<td>false
+ * </table>
+ */
 public final class ServeOptions {
     int workers = 1;
-    private int maxAttempts = 3;
+    private Integer maxAttempts; // null if it is not set
+    private long retryFor;
     private long backoff = 100;
     private long maxBackoff;
-    private boolean jitter;
+    private Boolean jitter; // null if it is not set
     long handlerTimeout;
-    private EventBroker.Order order = EventBroker.Order.PARTITION;
+    private int order = Abi.EVENT_DEFAULT_ORDER;
     private int prefetch;
     private String member;
     BiConsumer<HeldRecord, Throwable> onError;
@@ -31,15 +45,29 @@ public final class ServeOptions {
     }
 
     /**
-     * Sets the order, which an existing group must have too. The default is {@code PARTITION}. With {@code KEY},
-     * partitions have no owners, so {@link #onAssigned} and {@link #onRevoked} are invalid arguments.
+     * Sets the order, which an existing group must have too. With {@code KEY}, partitions have no owners, so {@link
+     * #onAssigned} and {@link #onRevoked} are invalid arguments. With these listeners, the default is always {@code
+     * PARTITION}.
      */
     public ServeOptions order(EventBroker.Order order) {
-        this.order = Check.notNull("order", order);
+        this.order = Check.notNull("order", order).ordinal();
         return this;
     }
 
-    /** Sets how often a record may fail before it becomes a dead letter. The default is 3, and 0 means no limit. */
+    /**
+     * Sets how long a failing record is retried before it becomes a dead letter, up to 3,650 days. The record's
+     * back-offs count, and its failed attempts after the first. The time that it waits for a worker does not count.
+     * With {@link #maxAttempts}, the first limit that is reached holds.
+     */
+    public ServeOptions retryFor(Duration retryFor) {
+        if (Check.notNull("retry_for", retryFor).isZero()) { // the library would take it for "not set"
+            throw Check.invalid("retry_for", "is 0; for no retries, use maxAttempts(1)");
+        }
+        this.retryFor = Check.delayMillis("retry_for", retryFor);
+        return this;
+    }
+
+    /** Sets how often a record may fail before it becomes a dead letter; 0 means no limit. */
     public ServeOptions maxAttempts(int maxAttempts) {
         this.maxAttempts = Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE);
         return this;
@@ -55,8 +83,8 @@ public final class ServeOptions {
     }
 
     /**
-     * Sets the longest back-off, which must be at least {@link #backoff}. Zero selects the default: ten seconds, or the
-     * first back-off if that is longer.
+     * Sets the longest back-off, which must be at least {@link #backoff}. Zero selects the default, or the first
+     * back-off if that is longer.
      */
     public ServeOptions maxBackoff(Duration maxBackoff) {
         this.maxBackoff = Check.millis("max_backoff", maxBackoff);
@@ -119,18 +147,21 @@ public final class ServeOptions {
 
     /** Writes eb_event_service_options. */
     long write(Call c, long flags) throws Throwable {
+        long attemptsFlag = maxAttempts == null ? Abi.EVENT_DEFAULT_ATTEMPTS : 0;
+        long jitterFlag = Boolean.FALSE.equals(jitter) ? Abi.EVENT_NO_JITTER : 0;
         long name = c.copy("member", member);
         return c.options(
                 workers,
-                maxAttempts,
+                maxAttempts == null ? 0 : maxAttempts,
                 backoff,
-                flags | Abi.EVENT_NO_DEFAULTS,
+                flags | Abi.EVENT_NO_DEFAULTS | attemptsFlag | jitterFlag,
                 name,
                 c.copiedLength(),
                 maxBackoff,
-                jitter ? 1 : 0,
+                Boolean.TRUE.equals(jitter) ? 1 : 0,
                 handlerTimeout,
-                order.ordinal(),
-                prefetch);
+                order,
+                prefetch,
+                retryFor);
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
  * member of the group, and keep the JVM alive until you stop the service or close the broker. A service also ends, and
  * logs why, if its member is removed, its topic is deleted, too many handlers hang, or the heap is exhausted outside
  * the handler. Neither its methods nor the JVM wait for a handler that has exceeded {@link
- * ServeOptions#handlerTimeout}.
+ * ServeOptions#handlerTimeout}. {@link EventBroker#run} runs services until the program is told to end.
  *
  * <p>Handlers and listeners may stop their own service. Then {@link #stop}, {@link #drain} and {@link #close} do not
  * wait, and the service leaves the group when its handlers have finished. Handlers of two services that stop
@@ -105,7 +105,8 @@ public final class Service implements AutoCloseable {
      * publish, because waiting records would be lost with the process. In a file or a cluster they remain, so use
      * {@link #stop}. It also ends if the service has stopped, or if full dead letters block all remaining records. If
      * the service has failed, it returns false, and {@link #await} throws the reason. If the group is paused, it logs a
-     * warning, and waits for {@link EventBroker#resume}.
+     * warning, and waits for {@link EventBroker#resume}. It also waits for retries, which can take an hour; in tests,
+     * use {@link #waitIdle}.
      *
      * @return whether all records were settled and all handlers finished in time; a warning counts unsettled records
      */
@@ -161,6 +162,44 @@ public final class Service implements AutoCloseable {
         }
     }
 
+    /**
+     * Does the work of {@link EventBroker#run}. The library watches the signals, because Java's own ways fall short. A
+     * shutdown hook cannot let the caller go on, and sun.misc.Signal installs its handlers without SA_ONSTACK.
+     */
+    static void run(List<Service> services) throws InterruptedException {
+        long[] handles =
+                services.stream().mapToLong(s -> s.member.handle.number).toArray();
+        Worker caller = CALLER.get();
+        long service = caller == null ? 0 : caller.member.handle.number;
+        long delivery = caller == null ? 0 : caller.delivery;
+        Call.Body<Void> run = c -> {
+            if (c.eventRun(c.words(handles), handles.length, service, delivery, c.output()) == Abi.EVENT_CRASHED) {
+                Service failed = services.get((int) c.read().int64());
+                throw failed.wrap(failed.crash);
+            }
+            return null;
+        };
+        Wait.onHelper(() -> Call.run(0, run), () -> stopTogether(handles)); // this thread must notice an interrupt
+        Wait.checkInterrupt();
+    }
+
+    /** Makes the services take no more records, all at once, and does not wait. */
+    private static void stopTogether(long[] handles) {
+        Handle waiter = Handle.open(
+                c -> c.eventRunWaiter(c.words(handles), handles.length, 0, 0, c.output()), Call::eventWaiterClose);
+        try {
+            waiter.call(Call::eventWaiterStop);
+        } finally {
+            waiter.close();
+        }
+    }
+
+    /** Returns the exception that reports the failure of a worker to a thread that waits. */
+    private CompletionException wrap(Throwable cause) {
+        String message = "a worker of group " + member.group + " of " + member.topic + " has failed";
+        return new CompletionException(message, cause);
+    }
+
     /** Waits for an eb_event_until. With the timeout 0, it ignores interrupts. */
     private Waited waitUntil(long until, long timeout) throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
@@ -180,8 +219,7 @@ public final class Service implements AutoCloseable {
                 flags = waiter.call(result);
             }
             if ((flags & (Abi.EVENT_FAILED | Abi.EVENT_CRASHED)) != 0) {
-                String message = "a worker of group " + member.group + " of " + member.topic + " has failed";
-                throw new CompletionException(message, (flags & Abi.EVENT_FAILED) != 0 ? failure : crash);
+                throw wrap((flags & Abi.EVENT_FAILED) != 0 ? failure : crash);
             }
             if ((flags & Abi.EVENT_GAVE_UP) != 0) {
                 workers.forEach(worker -> worker.interrupt(deadline));

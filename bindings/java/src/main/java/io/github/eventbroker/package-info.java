@@ -1,6 +1,6 @@
 /**
  * Message brokers that behave the same in Go, C, Python, C++ and Java. An event broker keeps its records in memory, in
- * a file or on a cluster.
+ * a file or on a cluster. Start with {@link EventBroker#at}.
  *
  * <ul>
  *   <li>{@link EventBroker}: topics with bounded partitions, which the members of a consumer group divide among them
@@ -16,9 +16,10 @@
  * and {@link PubSub#close} do their work before they throw a {@link StorageException}.
  *
  * <p><b>Values.</b> Names of topics, groups, members and subscriptions have 1 to 64 characters: letters A-Z and a-z,
- * digits, _ and -. Payloads have up to 1,024 bytes in UTF-8. {@link BrokerOptions} lift these limits. Durations are
- * rounded up to milliseconds, and may be up to 24 hours. Results are immutable, or copies. A method reads its options
- * when you call it, so you can change them afterwards.
+ * digits, _ and -. Payloads have up to 1,024 bytes in UTF-8. {@link BrokerOptions} lift these limits, and a broker
+ * from {@link EventBroker#at} takes Kafka's names and 1 MiB by default. Durations are rounded up to milliseconds, and
+ * may be up to 24 hours. Results are immutable, or copies. A method reads its options when you call it, so you can
+ * change them afterwards.
  *
  * <p><b>Threads.</b> Any number of platform threads and virtual threads may use the same broker. Each call is atomic.
  */

@@ -44,6 +44,12 @@ class ConnectTest {
     }
 
     @Test
+    void onlyAtTakesTheCapacityAsAnOption() {
+        var options = new ConnectOptions().capacityPerPartition(5);
+        assertRefuses("options: only EventBroker.at .*", () -> EventBroker.connect(url, "n", 1, options));
+    }
+
+    @Test
     void anErrorHasItsCause() {
         Throwable failure =
                 start(true, () -> EventBroker.connectExisting(url, "n")).failure();

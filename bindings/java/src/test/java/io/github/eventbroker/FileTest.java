@@ -45,9 +45,14 @@ class FileTest {
     @Test
     void zeroAndNullAreNotTheDefault() {
         refuses("capacity_per_partition", () -> new FileOptions().capacityPerPartition(0));
+        refuses("capacity_per_partition", () -> new ConnectOptions().capacityPerPartition(0));
+        refuses("retry_for", () -> new ServeOptions().retryFor(Duration.ZERO));
         refuses("timeout", () -> new FileOptions().timeout(Duration.ZERO));
         refuses("path", () -> EventBroker.open(null));
         refuses("options", () -> EventBroker.open(path, null));
+        try (var broker = EventBroker.open(path)) {
+            refuses("partition_count", () -> broker.create("t", 0, List.of("g")));
+        }
     }
 
     @Test
@@ -81,7 +86,7 @@ class FileTest {
     }
 
     @Test
-    void openWarnsOfUndoneCalls() throws Exception {
+    void openAndAtWarnOfUndoneCalls() throws Exception {
         try (var broker = EventBroker.open(path);
                 var warnings = new Warnings()) {
             broker.create("t", 1);
@@ -89,6 +94,10 @@ class FileTest {
             String torn = Files.readString(path, ISO_8859_1).replace("the last call", "The last call");
             EventBroker.open(Files.writeString(copy, torn, ISO_8859_1)).close();
             assertEquals(1, warnings.with("incomplete").size());
+            EventBroker.at(Files.writeString(path.resolveSibling("other"), torn, ISO_8859_1)
+                            .toString())
+                    .close();
+            assertEquals(2, warnings.with("incomplete").size());
         }
     }
 }

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LibraryTest {
+    static final int SIGTERM = 15;
+
     /** The program of a child process with a small heap. It ends with an open broker and a running poller. */
     public static void main(String[] arguments) throws Exception {
         var broker = new EventBroker(1, new BrokerOptions().maxPayload(1 << 20));
@@ -77,6 +79,10 @@ class LibraryTest {
                     assertThrows(CompletionException.class, service::await).getCause();
             assertEquals(OutOfMemoryError.class, reason.getClass());
             assertEquals(List.of(), broker.describe("t").groups().getFirst().members());
+            broker.create("empty", 1);
+            Service healthy = broker.serve("empty", "g", _ -> {});
+            Throwable thrown = assertThrows(CompletionException.class, () -> EventBroker.run(healthy, service));
+            assertEquals(reason, thrown.getCause());
         }
     }
 
@@ -214,6 +220,15 @@ class LibraryTest {
         assertTrue(task.get());
     }
 
+    /** Sends SIGTERM, or on Windows Ctrl-C. */
+    static void signalThisProcess() throws Throwable {
+        if (WINDOWS.isCurrentOs()) {
+            WindowsTest.pressControlC();
+        } else {
+            Libc.call(Libc.function("kill"), ProcessHandle.current().pid(), SIGTERM, 0);
+        }
+    }
+
     /** A program that is told to end, while a loop and the poller wait in the library. Its hook drains a service. */
     public static final class Stopped {
         public static void main(String[] arguments) throws Throwable {
@@ -230,11 +245,7 @@ class LibraryTest {
                 service.drain(Threads.HANG_LIMIT);
                 return null;
             })));
-            if (WINDOWS.isCurrentOs()) {
-                WindowsTest.pressControlC();
-            } else {
-                Libc.call(Libc.function("kill"), ProcessHandle.current().pid(), 15, 0); // SIGTERM
-            }
+            signalThisProcess();
         }
     }
 

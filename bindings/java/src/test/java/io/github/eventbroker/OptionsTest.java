@@ -36,6 +36,41 @@ class OptionsTest {
     }
 
     @Test
+    void at() {
+        var options = new ConnectOptions()
+                .syncSends(true)
+                .timeout(Duration.ofSeconds(3))
+                .lease(Duration.ofSeconds(4))
+                .credentials(Path.of("/user.creds"))
+                .ca(Path.of("/ca.pem"))
+                .certificate(Path.of("/client.pem"), Path.of("/client.key"));
+        for (boolean sync : new boolean[] {false, true}) {
+            Call.run(
+                    0,
+                    c -> new Struct(options.sync(sync).writeForAt(c))
+                            .skip(4)
+                            .has("sync", sync ? 1 : Abi.SYNC_SENDS)
+                            .has("timeout", 3000)
+                            .has("lease", 4000)
+                            .has("credentials", Path.of("/user.creds"))
+                            .has("ca", Path.of("/ca.pem"))
+                            .has("certificate", Path.of("/client.pem"))
+                            .has("key", Path.of("/client.key")));
+        }
+    }
+
+    @Test
+    void atDefaults() {
+        Call.run(
+                0,
+                c -> new Struct(new ConnectOptions().writeForAt(c))
+                        .skip(4)
+                        .has("sync", 0)
+                        .has("timeout", 0)
+                        .has("lease", 0));
+    }
+
+    @Test
     void file() {
         var options = new FileOptions()
                 .capacityPerPartition(7)

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,9 @@ class StoredTopicTest {
             assertFalse(broker.create("t", 12));
             assertFalse(broker.create("t", 12));
             assertEquals(1, warnings.with("topic=t partitions=2 wanted=12 ").size());
+            broker.create("u");
+            assertFalse(broker.create("u", 12, List.of("g")));
+            assertEquals(1, warnings.with("topic=u partitions=1 wanted=12 ").size());
         }
     }
 

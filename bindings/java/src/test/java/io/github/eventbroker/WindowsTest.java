@@ -48,6 +48,13 @@ class WindowsTest {
         Libc.call(kernel.find("GenerateConsoleCtrlEvent").orElseThrow(), 0, 0, 0);
     }
 
+    /** Adds or removes a handler that hides Ctrl-C from the JVM, but not from handlers that are added later. */
+    static void swallowControlC(boolean swallows) throws Throwable {
+        var kernel = SymbolLookup.libraryLookup("kernel32.dll", Arena.global());
+        long handler = kernel.find("GetCurrentProcessId").orElseThrow().address(); // only returns a true value
+        Libc.call(kernel.find("SetConsoleCtrlHandler").orElseThrow(), handler, swallows ? 1 : 0, 0);
+    }
+
     Path onlyCopy() throws Exception {
         try (var files = Files.walk(folder)) {
             List<Path> copies =
