@@ -5,14 +5,16 @@ bindings/cpp/README.md:
     skip: ci/lib/readme_test.sh runs it
 
 bindings/java/README.md:
+  - starts: try (var broker
+    wrap: worker.java
+    prints: |-
+      billed a book
+      stopped
   - starts: try (var orders
     wrap: loop.java
     prints: |-
       3 books
       gave up many after 3 attempts
-  - starts: Runtime.getRuntime
-    wrap: hook.java
-    prints: billed a book
 
 cabi/README.md:
   - starts: struct {

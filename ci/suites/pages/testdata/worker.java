@@ -1,0 +1,20 @@
+import io.github.eventbroker.*;
+import java.util.List;
+
+// An interrupt stands in for SIGTERM, because no other process can see when a JVM has reached run.
+public class Main {
+    static final Thread MAIN = Thread.currentThread();
+
+    static void bill(HeldRecord order) {
+        System.out.println("billed " + order.payload());
+        MAIN.interrupt();
+    }
+
+    public static void main(String[] args) {
+        try {
+            // BLOCK
+        } catch (InterruptedException e) {
+            System.out.println("stopped");
+        }
+    }
+}
