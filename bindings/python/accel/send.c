@@ -2,7 +2,9 @@
 #include "accel.h"
 
 static const char *const option_names[] = {"key",   "headers",    "time", "partition", "timeout",
-                                           "delay", "not_before", "id",   "replace"};
+                                           "delay", "not_before", "id",   "replace",   "json"};
+
+enum { JSON = OPTIONS }; /* stands for the payload, so it is no option of a record */
 
 typedef struct {
     Text topic;    /* without data if a Topic sends the record */
@@ -89,15 +91,13 @@ static PyObject *wait_for_room(PyObject *self, const Send *send, PyObject *timeo
     return make_position(self, &receipt);
 }
 
-/* Does the work of send. names is the number of arguments before the payload: 1 for the topic, or 0. */
-PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names) {
-    const Call options = {call->args + call->count, 0, call->keywords};
-    PyObject *given[OPTIONS];
+/* Sends the payload with the given options. The topic is NULL if a Topic sends it. */
+static PyObject *send_payload(PyObject *self, const Call *call, PyObject *topic, PyObject *payload,
+                              PyObject *const *given) {
     PyObject *result;
     Send send;
     eb_event_receipt receipt;
-    if (call->count != names + 1 || !get_arguments(&options, OPTIONS, option_names, given) ||
-        !get_send(self, names ? call->args[0] : NULL, call->args[names], given, &send))
+    if (!get_send(self, topic, payload, given, &send))
         return call_python(self, call, "send");
     int64_t status = send_now(NO_WAIT(self), &send, &receipt);
     if (status == EB_WOULD_WAIT)
@@ -109,6 +109,23 @@ PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names) {
     else
         result = fall_back(self, call, "send", status);
     free_send(&send);
+    return result;
+}
+
+/* Does the work of send. names is the number of arguments before the payload: 1 for the topic, or 0. */
+PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names) {
+    const Call options = {call->args + call->count, 0, call->keywords};
+    PyObject *given[JSON + 1];
+    if (!get_arguments(&options, JSON + 1, option_names, given) || given[JSON] == Py_Ellipsis ||
+        call->count != names + (given[JSON] == NULL))
+        return call_python(self, call, "send");
+    PyObject *topic = names ? call->args[0] : NULL;
+    if (given[JSON] == NULL)
+        return send_payload(self, call, topic, call->args[names], given);
+    PyObject *binary = ((Owner *)self)->binary ? Py_True : Py_False;
+    PyObject *payload = PyObject_CallMethod(self, "_write_json", "OOO", Py_Ellipsis, given[JSON], binary);
+    PyObject *result = payload == NULL ? NULL : send_payload(self, call, topic, payload, given);
+    Py_XDECREF(payload);
     return result;
 }
 

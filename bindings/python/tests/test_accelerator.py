@@ -138,6 +138,7 @@ def test_reference_counts_stay_the_same() -> None:
             topic.publish(0, "y")
             broker.publish_many(name, [(0, "y")])
             assert broker.send(name, "y", key=name, headers={name: name}).partition == 0
+            assert topic.send(json=name).partition == 0
             assert messages.poll(name, "g") is None
             offset = messages.publish(name, "x")
             assert messages.poll(name, "g") == (name, offset, "x", 1)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+import time
 from datetime import date, datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any
 
@@ -11,7 +12,16 @@ import pytest
 from handlers import HANG
 from intercept import intercept
 
-from eventbroker import EventBroker, FullError, ProducerRecord, PubSub, Settlement, TimedOutError
+from eventbroker import (
+    EventBroker,
+    FullError,
+    ProducerRecord,
+    PubSub,
+    Settlement,
+    TimedOutError,
+    accelerated,
+)
+from eventbroker._native import abi
 
 if TYPE_CHECKING:
     import subprocess
@@ -36,9 +46,26 @@ def test_the_times_of_a_record(broker: EventBroker) -> None:
 
 
 def test_a_delay_is_rounded_up(broker: EventBroker) -> None:
-    with intercept("event_send_later") as call:
-        broker.send("t", "x", delay=timedelta(days=3, microseconds=1))
+    delay = timedelta(days=3, microseconds=1)
+    with intercept("event_send_later") as call:  # the accelerator leaves a wrong topic to Python
+        broker.send("missing", "x", delay=delay)
     assert call[9:11] == [3 * 86_400_000 + 1, 0]
+
+
+@pytest.mark.skipif(not accelerated, reason="the accelerator is not in use")
+@pytest.mark.parametrize("given", [{"json": 1}, {"payload": "1", "timeout": LONG}])
+def test_the_accelerator_sends_what_python_has_converted(
+    given: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(abi, "event_send_later", None)
+    with EventBroker(5) as broker:
+        broker.create("t", 1)
+        assert broker.send("t", **given) == (0, 0)
+        assert broker.topic("t").send(**given) == (0, 1)
+        assert asyncio.run(broker.asend("t", **given)) == (0, 2)
+        before = time.time()
+        broker.send("t", **given, delay=timedelta(days=3))
+        assert before - 1 < broker.delayed("t")[0].due - 3 * 86_400 < time.time() + 1
 
 
 def test_records_and_settlements_keep_seconds(broker: EventBroker) -> None:

@@ -24,7 +24,7 @@ from eventbroker._calls.buffer import (
 from eventbroker._calls.outbox import outboxes
 from eventbroker._calls.wait import call_and_wait, find_slice, this_thread
 from eventbroker._native import abi, log
-from eventbroker._native.accelerate import accelerate
+from eventbroker._native.accelerate import accelerate, accelerated
 from eventbroker._native.constants import (
     CONNECTED,
     EVENT_DEFAULT_PAYLOAD,
@@ -83,7 +83,7 @@ from eventbroker._values.topic_status import read_topic_status
 
 from .ordered_call import cancel_in_order, must_queue, publish_in_order, publish_many_in_order
 from .producer_record import ProducerRecord
-from .send import RecordSending
+from .send import RecordSending, try_converted
 from .send_id import IdBatchSending, IdSending
 from .send_many import BatchSending, encode_records
 from .sending import wait_for_room
@@ -853,10 +853,9 @@ class EventBroker(Broker[Payload]):
         """
         if json is not ...:
             payload = write_json(payload, json, self._binary)
-            options = (key, headers, time, partition, timeout, delay, not_before, id, replace)
-            if sent := self._try_send(topic, payload, *options):
-                return sent
         record = (topic, payload, key, headers, time, partition, delay, not_before)
+        if accelerated and (sent := try_converted(self, record, timeout, id, replace)):
+            return sent
         return self._sending(record, id, replace).send(timeout)
 
     async def asend(
@@ -898,7 +897,8 @@ class EventBroker(Broker[Payload]):
         budget = this_thread.budget
         if monotonic() > budget.end or budget.callers:
             await budget.before_call()
-        if not (outboxes and must_queue(self._handle, topic)) and (
+        is_queued = outboxes and must_queue(self._handle, topic)
+        if not is_queued and (
             sent := self._try_send(
                 topic,
                 payload,
@@ -915,13 +915,21 @@ class EventBroker(Broker[Payload]):
         ):
             return sent
         record = (topic, payload, key, headers, time, partition, delay, not_before)
+        if (
+            accelerated
+            and not is_queued
+            and (sent := try_converted(self, record, timeout, id, replace))
+        ):
+            return sent
         return await self._sending(record, id, replace).asend(timeout)
 
     def _try_send(self, *_: object) -> Position | None:
         """Publish a usual record without any wait, or return None. Only the accelerator does it."""
         return None
 
-    _wait_for_room = staticmethod(wait_for_room)  # for the accelerator
+    # For the accelerator.
+    _wait_for_room = staticmethod(wait_for_room)
+    _write_json = staticmethod(write_json)
 
     def _sending(self, record: tuple[Any, ...], id: str | None, replace: bool) -> Sending[Position]:
         handle = self._handle or raise_closed()

@@ -21,7 +21,7 @@ from eventbroker._calls.buffer import (
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.wait import call_and_wait, find_deadline, find_slice, slices, this_thread
 from eventbroker._native import abi
-from eventbroker._native.accelerate import accelerate
+from eventbroker._native.accelerate import accelerate, accelerated
 from eventbroker._native.constants import (
     BUFFER_TOO_SMALL,
     CONNECTED,
@@ -53,6 +53,7 @@ from eventbroker._values.record import BrokerRecord
 
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
 from .ordered_call import publish_to_topic_in_order
+from .send import try_converted
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
@@ -135,6 +136,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
     """
 
     _free = staticmethod(abi.event_topic_close)
+    _write_json = staticmethod(write_json)  # for the accelerator
 
     @property
     def name(self) -> str:
@@ -174,10 +176,9 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             self._raise_closed()
         if json is not ...:
             payload = write_json(payload, json, self._binary)
-            options = (key, headers, time, partition, timeout, delay, not_before, id, replace)
-            if sent := self._broker._try_send(self._name, payload, *options):
-                return sent
         record = (self._name, payload, key, headers, time, partition, delay, not_before)
+        if accelerated and (sent := try_converted(self._broker, record, timeout, id, replace)):
+            return sent
         return self._broker._sending(record, id, replace).send(timeout)
 
     async def asend(
