@@ -2,7 +2,18 @@
 # Forms for asyncio are called "async", and the methods of the accelerator "fast".
 
 bindings/python/src/eventbroker/_event/event_broker.py:
-  # The constructor, open and connect
+  # at, the constructor, open and connect
+  - {what: at drops capacity, at: 'stored = («capacity»', to: None}
+  - {what: at drops max_payload, after: 'stored = (', at: '«max_payload»', to: None}
+  - {what: at drops binary, after: 'stored = (', at: '«binary»', to: None}
+  - {what: at drops max_bytes, after: 'stored = (', at: '«max_bytes»', to: None}
+  - {what: at has sync by default, at: 'None, sync: Sync = «False»', to: 'True', test: tests/test_options.py::test_at}
+  - {what: at has a short timeout by default, at: 'Duration = «30», lease', to: '3', test: tests/test_options.py::test_at}
+  - {what: at has a short lease by default, at: 'lease: Duration = «10»', to: '3', test: tests/test_options.py::test_at}
+  - {what: at has no helper for a cluster, at: '«b"://" in data»', to: 'False', test: tests/test_at.py::test_only_a_cluster_needs_a_helper_for_ctrl_c}
+  - {what: async at drops binary, at: '**options, binary=«binary»', to: None, test: tests/test_options.py::test_at}
+  - {what: async at drops options, at: '**«options», binary=binary', to: '{}', test: tests/test_options.py::test_at}
+  - {what: async backup blocks the loop, at: 'backup, «acall_in_helper»)', to: None, test: tests/test_at.py::test_tasks_run_during_a_backup_of_memory}
   - {what: reopen drops capacity_per_partition, at: 'kept = («capacity_per_partition»,', to: None, on: python-file}
   - {what: reopen drops max_payload, after: 'kept = (', at: '«max_payload»', to: None, on: python-file}
   - {what: reopen drops binary, after: 'kept = (', at: '«binary»', to: None, on: python-file}
@@ -11,10 +22,10 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: reopen drops create, at: '*kept, «create»', to: 'True', on: python-file}
   - {what: reopen creates no file by default, at: 'create: bool = «True»', to: 'False', on: python-file}
   - {what: reopen drops sync, at: '*kept, create, «sync»', to: 'False', test: tests/test_options.py::test_open}
-  - {what: reopen has sync by default, at: 'sync: Sync = «False»', to: 'True', test: tests/test_options.py::test_open}
+  - {what: reopen has sync by default, at: 'True, sync: Sync = «False»', to: 'True', test: tests/test_options.py::test_open}
   - {what: serve drops prefetch, after: 'def serve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
   - {what: async serve drops prefetch, after: 'def aserve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
-  - {what: reopen has a short timeout by default, at: 'timeout: float = «30»', to: '3', test: tests/test_options.py::test_open}
+  - {what: reopen has a short timeout by default, at: 'timeout: Duration = «30», ) ->', to: '3', test: tests/test_options.py::test_open}
   - {what: async reopen drops capacity_per_partition, at: 'cls.open, path, «capacity_per_partition»', to: None, on: python-async-file}
   - {what: async reopen drops binary, at: 'binary=«binary», **options)', to: None, on: python-async-file}
   - {what: async reopen drops options, at: 'binary=binary, **«options»)', to: '{}', on: python-async-file}
@@ -26,7 +37,11 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async connect drops binary, at: '"binary": «binary»', to: 'False', test: tests/test_options.py::test_connect}
   - {what: async connect drops options, at: '"binary": binary, **«options»', to: '{}', test: tests/test_options.py::test_connect}
   # Topics, groups and members
-  - {what: create_group order is key by default, at: 'group: str, order: Order = «"partition"»', to: '"key"'}
+  - {what: create_group order is key by default, at: 'group: str, order: Order = «OMITTED_ORDER»', to: '"key"'}
+  - {what: create_group from at is by partition by default, after: 'def create_group(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: join_with from at is by partition by default, after: 'def join_with(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: create_with drops groups, at: '«encode_groups(groups)»', to: 'b""'}
+  - {what: create_with drops partition_count, at: '*names, «count», frame', to: '0'}
   - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
   - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
@@ -91,11 +106,11 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: consume drops max_backoff, after: 'def consume(', at: 'backoff, «max_backoff», jitter, order)', to: '0'}
   - {what: consume drops jitter, after: 'def consume(', at: '«jitter», order)', to: 'False'}
   - {what: consume drops order, after: 'def consume(', at: 'jitter, «order»)', to: '"partition"'}
-  - {what: consume drops handler_timeout, at: 'rules, «handler_timeout»)', to: None}
+  - {what: consume drops handler_timeout, at: 'retry_for, «handler_timeout»)', to: None}
   - {what: consume timeout is too short, at: '«check_timeout(timeout)»', to: «» and «» / 1000}
-  - {what: consume has other max_attempts by default, after: 'def consume(', at: 'max_attempts: int = «3»', to: '4'}
-  - {what: consume has no backoff by default, after: 'def consume(', at: 'backoff: float = «0.1»', to: '0'}
-  - {what: consume has jitter by default, after: 'def consume(', at: 'jitter: bool = «False»', to: 'True'}
+  - {what: consume has other max_attempts by default, after: 'def consume(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4'}
+  - {what: consume has no backoff by default, after: 'def consume(', at: 'backoff: Duration = «0.1»', to: '0'}
+  - {what: consume has jitter by default, after: 'def consume(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True'}
   - {what: serve drops member, after: 'def serve(', at: 'group, «member», rules', to: None}
   - {what: serve drops workers, after: 'return Service(', at: '«workers»', to: '1'}
   - {what: serve drops max_attempts, after: 'def serve(', at: 'rules = («max_attempts»', to: '3'}
@@ -103,14 +118,14 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: serve drops max_backoff, after: 'def serve(', at: 'backoff, «max_backoff», jitter, order)', to: '0'}
   - {what: serve drops jitter, after: 'def serve(', at: '«jitter», order)', to: 'False'}
   - {what: serve drops order, after: 'def serve(', at: 'jitter, «order»)', to: '"partition"'}
-  - {what: serve drops handler_timeout, after: 'def serve(', at: 'rules, «handler_timeout»', to: None}
+  - {what: serve drops handler_timeout, after: 'def serve(', at: 'retry_for, «handler_timeout»', to: None}
   - {what: serve drops on_assigned, after: 'return Service(', at: '«on_assigned»', to: None}
   - {what: serve drops on_revoked, after: 'return Service(', at: '«on_revoked»', to: None}
   - {what: serve drops on_error, after: 'return Service(', at: '«on_error»', to: None}
   - {what: serve has two workers by default, after: 'def serve(', at: 'workers: int = «1»', to: '2'}
-  - {what: serve has other max_attempts by default, after: 'def serve(', at: 'max_attempts: int = «3»', to: '4'}
-  - {what: serve has no backoff by default, after: 'def serve(', at: 'backoff: float = «0.1»', to: '0'}
-  - {what: serve has jitter by default, after: 'def serve(', at: 'jitter: bool = «False»', to: 'True'}
+  - {what: serve has other max_attempts by default, after: 'def serve(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4'}
+  - {what: serve has no backoff by default, after: 'def serve(', at: 'backoff: Duration = «0.1»', to: '0'}
+  - {what: serve has jitter by default, after: 'def serve(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True'}
   - {what: async serve drops member, after: 'def aserve(', at: 'group, «member», rules', to: None, on: python-async}
   - {what: async serve drops workers, after: 'return AsyncService(', at: '«workers»', to: '1', on: python-async}
   - {what: async serve drops max_attempts, after: 'def aserve(', at: 'rules = («max_attempts»', to: '3', on: python-async}
@@ -118,17 +133,28 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async serve drops max_backoff, after: 'def aserve(', at: 'backoff, «max_backoff», jitter, order)', to: '0', on: python-async}
   - {what: async serve drops jitter, after: 'def aserve(', at: '«jitter», order)', to: 'False', on: python-async}
   - {what: async serve drops order, after: 'def aserve(', at: 'jitter, «order»)', to: '"partition"', on: python-async}
-  - {what: async serve drops handler_timeout, after: 'def aserve(', at: 'rules, «handler_timeout»', to: None, on: python-async}
+  - {what: async serve drops handler_timeout, after: 'def aserve(', at: 'retry_for, «handler_timeout»', to: None, on: python-async}
   - {what: async serve drops on_assigned, after: 'return AsyncService(', at: '«on_assigned»', to: None, on: python-async}
   - {what: async serve drops on_revoked, after: 'return AsyncService(', at: '«on_revoked»', to: None, on: python-async}
   - {what: async serve drops on_error, after: 'return AsyncService(', at: '«on_error»', to: None, on: python-async}
   - {what: async serve has two workers by default, after: 'def aserve(', at: 'workers: int = «1»', to: '2', on: python-async}
-  - {what: async serve has other max_attempts by default, after: 'def aserve(', at: 'max_attempts: int = «3»', to: '4', on: python-async}
-  - {what: async serve has no backoff by default, after: 'def aserve(', at: 'backoff: float = «0.1»', to: '0', on: python-async}
-  - {what: async serve has jitter by default, after: 'def aserve(', at: 'jitter: bool = «False»', to: 'True', on: python-async}
+  - {what: async serve has other max_attempts by default, after: 'def aserve(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4', on: python-async}
+  - {what: async serve has no backoff by default, after: 'def aserve(', at: 'backoff: Duration = «0.1»', to: '0', on: python-async}
+  - {what: async serve has jitter by default, after: 'def aserve(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True', on: python-async}
+  - {what: consume drops retry_for, after: 'def consume(', at: 'rules, «retry_for»', to: None}
+  - {what: consume from at has 3 attempts by default, after: 'def consume(', at: '«OMITTED_ATTEMPTS»', to: '3'}
+  - {what: consume from at has no jitter by default, after: 'def consume(', at: '«OMITTED_JITTER»', to: 'False'}
+  - {what: consume from at is by partition by default, after: 'def consume(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: serve drops retry_for, after: 'def serve(', at: 'rules, «retry_for»', to: None}
+  - {what: serve from at has 3 attempts by default, after: 'def serve(', at: '«OMITTED_ATTEMPTS»', to: '3'}
+  - {what: serve from at has no jitter by default, after: 'def serve(', at: '«OMITTED_JITTER»', to: 'False'}
+  - {what: serve from at is by partition by default, after: 'def serve(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: async serve drops retry_for, after: 'def aserve(', at: 'rules, «retry_for»', to: None, on: python-async}
+  - {what: async serve from at has 3 attempts by default, after: 'def aserve(', at: '«OMITTED_ATTEMPTS»', to: '3', on: python-async}
+  - {what: async serve from at has no jitter by default, after: 'def aserve(', at: '«OMITTED_JITTER»', to: 'False', on: python-async}
+  - {what: async serve from at is by partition by default, after: 'def aserve(', at: '«OMITTED_ORDER»', to: '"partition"', on: python-async}
 
 bindings/python/src/eventbroker/_event/send.py:
-  - {what: send rounds not_before down, at: '(«milliseconds / 1000 < seconds»)', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
   - {what: send time is 0 by default, at: 'words.count(«EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}
   - {what: send partition is 0 by default, at: 'return «ANY_PARTITION»', to: '0'}
   - {what: send keeps one of the headers with a name, at: '«check_iterable("headers", given)»', to: dict(«»).items()}
@@ -182,7 +208,7 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: send by handle drops partition, after: 'record = (self._name,', at: '«partition»', to: None, on: python-handles}
   - {what: send by handle drops delay, after: 'record = (self._name,', at: '«delay»', to: None, on: python-handles}
   - {what: send by handle drops not_before, after: 'record = (self._name,', at: '«not_before»', to: None, on: python-handles}
-  - {what: send by handle drops timeout, after: 'record = (self._name,', at: '«timeout»', to: '0', on: python-handles}
+  - {what: send by handle drops timeout, at: 'replace).send(«timeout»)', to: '0', on: python-handles}
   - {what: send by handle drops id, at: '(record, «id»', to: None, on: python-handles}
   - {what: send by handle drops replace, at: 'id, «replace»).send', to: 'False', on: python-handles}
   - {what: async send by handle drops id, at: 'id=«id»', to: None, on: python-async-handles}
@@ -244,9 +270,12 @@ bindings/python/src/eventbroker/_event/deprecated.py:
 bindings/python/src/eventbroker/_values/argument.py:
   - {what: null raises another error, at: '«value_error(name, "is null")»', to: TypeError(name)}
   - {what: an integer wraps around, after: 'def check_int(', at: '«low <= value <= high»', to: 'True'}
+  - {what: send rounds not_before down, at: '(«milliseconds / 1000 < seconds»)', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
+  - {what: a timedelta loses its days, at: 'return «timedelta.total_seconds(duration)»', to: '«» % 86_400', test: tests/test_time.py::test_a_history_and_its_starts}
+  - {what: a datetime loses its time zone, at: 'return «time».timestamp()', to: 'time.replace(tzinfo=None)', test: tests/test_time.py::test_the_times_of_a_record}
   - {what: a time loses its milliseconds, at: 'round(«float(seconds)» * 1000)', to: int(«»)}
   - {what: an unknown name is the first choice, at: '«encode(name, value).decode()»', to: '«» if «» in options else options[0]'}
-  - {what: a wrong type raises another error, at: 'return «TypeError»(_message(name, f"must be {wanted}', to: ValueError,
+  - {what: a wrong type raises another error, at: 'return «TypeError»(_message(name, f"{reason}', to: ValueError,
      test: tests/test_argument.py::test_not_a_str}
 
 bindings/python/src/eventbroker/_values/attributes.py:
@@ -265,12 +294,12 @@ bindings/python/src/eventbroker/_values/consumer_record.py:
   - {what: a record's header is the last with its name, at: 'in «self.headers» if', to: '«»[::-1]', test: tests/test_values.py::test_headers}
   - {what: a settlement is a retry by default, at: 'outcome: str = «"ack"»', to: '"retry"', test: tests/test_values.py::test_settlements}
   - {what: a settlement rests by default, after: 'outcome: str = "ack"', at: 'rest: float = «0»', to: '1', test: tests/test_values.py::test_settlements}
-  - {what: a record's retry releases, at: '«"retry"», rest)', to: '"release"', test: tests/test_values.py::test_settlements}
-  - {what: a record's retry drops rest, at: '"retry", «rest»)', to: '0', test: tests/test_values.py::test_settlements}
-  - {what: a record's reject fails, at: '«"reject"», rest)', to: '"fail"', test: tests/test_values.py::test_settlements}
-  - {what: a record's reject drops rest, at: '"reject", «rest»)', to: '0', test: tests/test_values.py::test_settlements}
-  - {what: a record's release retries, at: '«"release"», rest)', to: '"retry"', test: tests/test_values.py::test_settlements}
-  - {what: a record's release drops rest, at: '"release", «rest»)', to: '0', test: tests/test_values.py::test_settlements}
+  - {what: a record's retry releases, at: '«"retry"», unwrap_duration', to: '"release"', test: tests/test_values.py::test_settlements}
+  - {what: a record's retry drops rest, at: '"retry", «unwrap_duration(rest)»)', to: '0', test: tests/test_values.py::test_settlements}
+  - {what: a record's reject fails, at: '«"reject"», unwrap_duration', to: '"fail"', test: tests/test_values.py::test_settlements}
+  - {what: a record's reject drops rest, at: '"reject", «unwrap_duration(rest)»)', to: '0', test: tests/test_values.py::test_settlements}
+  - {what: a record's release retries, at: '«"release"», unwrap_duration', to: '"retry"', test: tests/test_values.py::test_settlements}
+  - {what: a record's release drops rest, at: '"release", «unwrap_duration(rest)»)', to: '0', test: tests/test_values.py::test_settlements}
   - {what: a record's keep acknowledges, at: 'delivery, «"keep"»)', to: '"ack"', test: tests/test_values.py::test_settlements}
   - {what: a record's fail retries, at: 'delivery, «"fail"»)', to: '"retry"', test: tests/test_values.py::test_settlements}
 
@@ -282,13 +311,22 @@ bindings/python/src/eventbroker/_values/history.py:
   - {what: the start oldest is a time, at: '"oldest": «EVENT_START_OLDEST»', to: '1'}
   - {what: the start end is the oldest, at: '"end": «EVENT_START_END»', to: '0'}
   - {what: a start is a millisecond late, at: 'return «milliseconds» -', to: «» + 1}
-  - {what: a start is not rounded down, at: '«(milliseconds / 1000 > start)»', to: '-(milliseconds / 1000 < start)', test: tests/test_history.py::test_a_start_includes_the_record_of_its_time}
+  - {what: a start is not rounded down, at: '«(milliseconds / 1000 > seconds)»', to: '-(milliseconds / 1000 < seconds)', test: tests/test_history.py::test_a_start_includes_the_record_of_its_time}
 
 bindings/python/src/eventbroker/_values/file.py:
   - {what: reopen takes false for a missing option, at: 'or «OFF»', to: '0', on: python-file}
   - {what: reopen timeout is too short, at: '«to_milliseconds("timeout", timeout)»', to: «» // 1000, test: tests/test_options.py::test_open}
 
+bindings/python/src/eventbroker/_values/json_payload.py:
+  - {what: json allows NaN, at: 'allow_nan=«False»', to: 'True', test: tests/test_json.py::test_a_wrong_call_sends_nothing}
+  - {what: json is text for a binary broker, at: 'data if «binary» else', to: 'False', test: tests/test_json.py::test_every_form_sends_json}
+
+bindings/python/src/eventbroker/_values/address.py:
+  - {what: at reads a Path as an address, at: '«isinstance(address, os.PathLike)»', to: 'False', test: tests/test_at.py::test_a_path_is_always_a_file}
+
 bindings/python/src/eventbroker/_values/rules.py:
+  - {what: serve from at cannot switch jitter off, at: '«jitter is False»', to: 'False'}
+  - {what: serve retry_for is too short, at: '«round_up("retry_for", retry_for)»', to: '-(-«» // 1000)'}
   - {what: join_with max_backoff is twice as long, at: '«to_milliseconds("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
 
 bindings/python/src/eventbroker/_calls/buffer.py:
@@ -457,7 +495,7 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: pubsub has other max_attempts by default, after: 'binary: Literal[True],', at: 'max_attempts: int = «3»', to: '4'}
   - {what: pubsub block_timeout is too short, at: '«to_milliseconds("block_timeout", block_timeout)»', to: '-(-«» // 1000)',
      test: tests/test_options.py::test_pubsub}
-  - {what: pubsub has a short block_timeout by default, after: 'binary: Literal[True],', at: 'block_timeout: float = «1.0»', to: '0.1',
+  - {what: pubsub has a short block_timeout by default, after: 'binary: Literal[True],', at: 'block_timeout: Duration = «1.0»', to: '0.1',
      test: tests/test_options.py::test_pubsub}
   - {what: pubsub drops path, at: 'None if «path is None»', to: 'True', test: tests/test_options.py::test_pubsub}
   - {what: pubsub drops sync, at: '«check_bool("sync", sync)»', to: '0', test: tests/test_options.py::test_pubsub}
