@@ -8,6 +8,7 @@ import (
 	"hash/crc32"
 	"io"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -34,6 +35,15 @@ func (m *Move) Download(ctx context.Context, begin func() (io.Writer, error)) (c
 			return clients, err
 		}
 	}
+}
+
+// Download implements [remote.Downloader].
+func (c *client) Download(begin func() (io.Writer, error)) error {
+	_, err := (&Move{c.sender, c.timeout}).Download(c.open, begin)
+	if err != nil && c.open.Err() != nil {
+		return broker.ErrClosed
+	}
+	return err
 }
 
 // snapshotToArchive converts a stored snapshot, and returns its number of clients. The bytes of the brokers are the

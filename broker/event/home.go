@@ -12,21 +12,29 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Backup writes the state of a broker of package file to another file, while the broker is in use. The
-// backup has the state of one instant, without members and deliveries in flight. When Backup returns nil, the
-// backup is on the disk. If path names an earlier backup, the new one replaces it when it is complete.
+// Backup writes the state of the broker to a file, while the broker is in use. The backup has the state of one instant,
+// without members and deliveries in flight, and opens like any broker in a file. When Backup returns nil, the backup is
+// on the disk. If path names an earlier backup, the new one replaces it when it is complete. For a cluster, the disk
+// needs room for a download beside the backup.
 //
-// It fails with [broker.ErrInvalidArgument] if the broker is not in a file, if no file can be created at
-// path, or if the file there is no unchanged backup; with [broker.ErrInUse] if the file at path
-// is open; and like the other calls of package file.
+// It fails with [broker.ErrInvalidArgument] if the broker is neither from At of package eventbroker nor in a file, if
+// no file can be created at path, or if the file there is no unchanged backup; with [broker.ErrInUse] if the file at
+// path is open; and like the other calls of package file and of the broker's home.
 func (b *Broker) Backup(path string) error {
 	if err := b.checkOpen(); err != nil {
 		return err
 	}
-	if b.remote == nil || b.remote.Home() != "file" {
+	switch {
+	case b.Home() == "file":
+		return b.remote.Backup(path)
+	case b.backups == nil:
 		return base.Invalid("broker", "is not in a file, so it has no backup")
+	case b.remote != nil:
+		return b.backups.WriteDownload(path, b.remote.Downloader())
 	}
-	return b.remote.Backup(path)
+	return b.backups.WriteSnapshot(path, func() (remote.Settings, remote.Streamed, error) {
+		return machine.Export(&b.local)
+	})
 }
 
 // Home returns where the broker is: "memory", "file" or "cluster".
@@ -56,7 +64,10 @@ func NewRemote(to remote.Client, limits broker.Limits) *Broker {
 func init() {
 	remote.RepairerOf = func(b any) remote.Repairer { return b.(*Broker).remote }
 	remote.DiskOf = func(b any) (remote.Disk, error) { return b.(*Broker).remote.Disk() }
-	remote.Advise = func(b any) { b.(*Broker).advised = true }
+	remote.Advise = func(b any, backups remote.BackupWriter) {
+		b.(*Broker).advised = true
+		b.(*Broker).backups = backups
+	}
 }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].

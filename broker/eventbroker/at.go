@@ -53,7 +53,7 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 	if err != nil {
 		return nil, blameAddress(err)
 	}
-	remote.Advise(b)
+	remote.Advise(b, &backupWriter{})
 	return b, nil
 }
 

@@ -11,9 +11,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// defaultMaxBytes makes a broker in memory or on a cluster full before its process runs out of memory.
-const defaultMaxBytes = 256 << 20
-
 // Options are the options of [At]. The zero value has the defaults. An option has no effect in a home where it has no
 // meaning, but its range is validated in every home.
 //
@@ -68,7 +65,7 @@ func (o *Options) newSettings() (capacity int, limits broker.Options) {
 		MaxPayload:  cmp.Or(o.MaxPayload, broker.MaxMaxPayload),
 		Binary:      o.Binary != nil && *o.Binary,
 		KafkaLimits: true,
-		MaxBytes:    cmp.Or(o.MaxBytes, defaultMaxBytes),
+		MaxBytes:    cmp.Or(o.MaxBytes, remote.AdvisedMaxBytes),
 	}
 }
 

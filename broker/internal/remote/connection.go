@@ -7,10 +7,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// Advise gives a new *event.Broker the defaults of a broker from At. Package event sets it, because a function there
-// would be public.
-var Advise func(eventBroker any)
-
 // CheckTimeout validates the timeout of a connection to a cluster.
 func CheckTimeout(timeout time.Duration) error {
 	return checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour)

@@ -17,6 +17,9 @@ func (n *Connection) Home() string {
 // Backup writes a backup of the broker. Its home must be a file.
 func (n *Connection) Backup(path string) error { return n.file.Backup(path) }
 
+// Downloader returns the client. Its home must be a cluster.
+func (n *Connection) Downloader() remote.Downloader { return n.client.(remote.Downloader) }
+
 // Interruptions returns a number that has risen when a call returns that may have revoked a delivery, changed the
 // members of a group, or paused it. On a cluster, only the calls of this connection count. It makes no call.
 func (n *Connection) Interruptions() uint64 {

@@ -116,10 +116,9 @@ func (d *delays) snapshot() *stored.Delays {
 }
 
 func (g *group) snapshot() stored.Group {
-	d := g.deliveries
+	d := g.ensureDeliveries() // in memory, a group may have none yet
 	copied := stored.Group{
 		Members:        map[string]int{},
-		Claims:         *g.claims,
 		InFlight:       g.inFlight,
 		Numbered:       d.numbered,
 		Redelivered:    d.redelivering,
@@ -134,8 +133,11 @@ func (g *group) snapshot() stored.Group {
 		Replaying:      g.replaying,
 		Widened:        g.keys != nil && g.keys.isWidened,
 	}
-	copied.Claims.Members = maps.Clone(g.claims.Members)
-	copied.Claims.Partitions = slices.Clone(g.claims.Partitions)
+	if g.claims != nil {
+		copied.Claims = *g.claims
+		copied.Claims.Members = maps.Clone(g.claims.Members)
+		copied.Claims.Partitions = slices.Clone(g.claims.Partitions)
+	}
 	if g.hasCounters {
 		copied.Tally = new(g.counters)
 	}

@@ -1,0 +1,27 @@
+package remote
+
+import "io"
+
+// AdvisedMaxBytes is the option MaxBytes of a broker that At creates in memory or on a cluster. It makes the broker
+// full before its process runs out of memory.
+const AdvisedMaxBytes = 256 << 20
+
+// Advise makes a new *event.Broker a broker from At: it gets the advised defaults, and a backup in every home. Package
+// event sets it, because a function there would be public.
+var Advise func(eventBroker any, backups BackupWriter)
+
+// A BackupWriter writes the backups of one broker that is not in a file. Package event cannot, because package file
+// imports it.
+type BackupWriter interface {
+	// WriteSnapshot writes the state that take returns.
+	WriteSnapshot(path string, take func() (Settings, Streamed, error)) error
+	// WriteDownload writes the event broker of a cluster.
+	WriteDownload(path string, from Downloader) error
+}
+
+// A Downloader is the [Client] of a cluster.
+type Downloader interface {
+	// Download writes an archive with the brokers at one instant, after the client's earlier calls. It calls begin for
+	// an empty destination, and again if the replica is lost.
+	Download(begin func() (io.Writer, error)) error
+}
