@@ -162,7 +162,7 @@ func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 // fit gives a broker its new partitions, checks that it fits the wanted settings, and adds it to the summary.
 func (j *job) fit(name string, m remote.Copyable, had, wanted remote.Settings) (err error) {
 	if f, ok := m.(remote.ClusterFitter); ok && j.to.URL != "" {
-		if err := f.FitCluster(); err != nil {
+		if err := f.FitCluster(wanted); err != nil {
 			return ofTarget(err)
 		}
 	}

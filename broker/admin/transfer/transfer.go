@@ -137,8 +137,9 @@ func Backup(ctx context.Context, from Home, path string, o Options) (Summary, er
 //
 // Beside the errors of the connections and of ctx, it fails with
 //   - [broker.ErrInvalidArgument] if the target has topics, if it has an empty broker with other settings, if the data
-//     does not fit the settings, if a file would have to hold messages, or a cluster a history without a size, or if
-//     new partitions cannot keep the progress of every group, which a multiple of the old number always can;
+//     does not fit the settings, if a file would have to hold messages, or a cluster without MaxBytes a history
+//     without a size, or if new partitions cannot keep the progress of every group, which a multiple of the old number
+//     always can;
 //   - [broker.ErrInUse] if the target is a file that is open;
 //   - [broker.ErrDiskFull] if the copy exceeds the target's disk, or a quota that its NATS servers report;
 //   - [broker.ErrDamaged] if the source is damaged.

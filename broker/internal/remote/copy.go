@@ -77,8 +77,9 @@ func CatchBlockError(err *error) {
 
 // A ClusterFitter is a [FileMachine] that is being copied.
 type ClusterFitter interface {
-	// FitCluster fails with [broker.ErrInvalidArgument] if the state has something that only a file can hold.
-	FitCluster() error
+	// FitCluster fails with [broker.ErrInvalidArgument] if the state has a history that a cluster with these
+	// settings would not bound.
+	FitCluster(Settings) error
 }
 
 // A Repartitioner is a [FileMachine] that is being copied.

@@ -29,7 +29,9 @@ func (m *fileMachine) Import(from any) error {
 }
 
 // FitCluster implements [remote.ClusterFitter].
-func (m *fileMachine) FitCluster() error { return snapshot.FitCluster(m.core.Snapshot()) }
+func (m *fileMachine) FitCluster(wanted remote.Settings) error {
+	return snapshot.FitCluster(m.core.Snapshot(), wanted)
+}
 
 // Repartition implements [remote.Repartitioner]. The other topics stay in their blocks.
 func (m *fileMachine) Repartition(partitions map[string]int, wanted remote.Settings) (remote.Repartitioned, error) {

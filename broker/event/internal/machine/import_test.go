@@ -163,6 +163,10 @@ func TestImport_RefusesAMalformedSnapshotOrKeepsTheInvariants(t *testing.T) {
 	_, d, _ := connectDirectly(importSettings.Limit, event.Options(importSettings.Limits))
 	require.NoError(t, d.machine.Import(&rich))
 	_, err := d.machine.Fit(importSettings)
+	require.NoError(t, err)
+	unbounded := importSettings
+	unbounded.Limits.MaxBytes = 0
+	_, err = d.machine.Fit(unbounded)
 	require.ErrorContains(t, err, `topic "t" is limited only by time`)
 }
 

@@ -141,7 +141,7 @@ func (m *stateMachine) Import(from any) error {
 
 func (m *stateMachine) Fit(wanted remote.Settings) (remote.Counts, error) {
 	file := m.core.SnapshotFile()
-	if err := snapshot.FitCluster(file.Image); err != nil {
+	if err := snapshot.FitCluster(file.Image, wanted); err != nil {
 		return remote.Counts{}, err
 	}
 	return snapshot.Fit(file, nil, wanted, false)

@@ -49,13 +49,17 @@ func Fit(
 	return counts, nil
 }
 
-// FitCluster fails if the state has something that only a file can hold (EX-46). It reads no record.
-func FitCluster(state *stored.State) error {
+// FitCluster fails if nothing would bound a history of the state on a cluster with these settings (EX-46). It reads no
+// record.
+func FitCluster(state *stored.State, wanted remote.Settings) error {
+	if wanted.Limits.MaxBytes != 0 {
+		return nil
+	}
 	for _, name := range slices.Sorted(maps.Keys(state.Topics)) {
 		if h := state.Topics[name].History; h != nil && h.Duration != 0 && h.MaxBytes == 0 {
 			return base.Invalid("target", "is a cluster, whose replicas hold a history in memory, but the history of "+
-				"topic %q is limited only by time; first give it a size with retain, in the source or in a file "+
-				"that you restore from it", name)
+				"topic %q is limited only by time; give the copy max_bytes, or give the history a size with retain, in "+
+				"the source or in a file that you restore from it", name)
 		}
 	}
 	return nil
