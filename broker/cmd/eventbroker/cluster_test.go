@@ -12,6 +12,14 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
+func TestCluster_CreateLikeAt(t *testing.T) {
+	server := natstest.New(t, 1, natstest.Options{}).URL()
+	replica, err := natscluster.StartReplica(t.Context(), server, "shop", natscluster.ReplicaOptions{})
+	require.NoError(t, err)
+	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
+	checkCreateLikeAt(t, server+"/shop", 256<<20)
+}
+
 func TestCluster_Commands(t *testing.T) {
 	server := natstest.New(t, 1, natstest.Options{}).URL()
 	replica, err := natscluster.StartReplica(t.Context(), server, "shop", natscluster.ReplicaOptions{})

@@ -18,11 +18,13 @@ import (
 
 // createFlags are the flags of create.
 type createFlags struct {
+	address    string // BROKER as it was typed; it may contain passwords
 	partitions int
 	order      string
 	idWindow   time.Duration
 	retention  retentionFlags
 	start      string
+	likeAt     bool
 	newBroker  bool
 	capacity   int
 	limits     broker.Options
@@ -36,7 +38,7 @@ type createPlan struct {
 	status    event.TopicStatus // empty if the topic is missing
 	retention event.Retention
 	groups    []string
-	order     event.Order
+	order     event.Order  // empty with --like-at and without --order
 	start     *event.Start // nil without --start
 }
 
@@ -58,53 +60,62 @@ func (a *app) createCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "create BROKER TOPIC [GROUP...]",
 		Short: "create a topic or groups",
-		Long: `create adds groups to a topic. With --partitions it also creates the topic, and with
---new-broker the file or the cluster's broker. What exists already stays as it is,
-except that --id-window, --retain and --retain-bytes also change an existing topic.
-It asks before the topic forgets ids or drops records.
+		Long: `create adds groups to a topic. With --like-at it creates all that is missing, as a
+program does with "at" and "create": the broker, the topic, and groups ordered by key.
+What exists already stays as it is, except that --id-window, --retain and
+--retain-bytes also change an existing topic. It asks before the topic forgets ids or
+drops records.
+
+Without --like-at, a new topic needs --partitions, a new broker needs --new-broker, and
+groups are ordered by partition. That suits programs that use "open" or "connect".
 
 Without a history, a topic deletes a record when all its groups have acknowledged it,
 so create every group before you send. A new group begins at the first record that
-another group has not acknowledged, unless --start says otherwise. Programs that
-connect to a cluster must ask for the same settings as the new broker has.
+another group has not acknowledged, unless --start says otherwise.
 
 ` + timeHelp,
-		Example: `  eventbroker create orders.db orders billing shipping --partitions 8 --new-broker
-  eventbroker create orders.db orders mail --order key
+		Example: `  eventbroker create orders.db orders billing shipping --like-at
+  eventbroker create orders.db audit archive --like-at --order partition --partitions 8
   eventbroker create orders.db orders --id-window 24h --retain 7d --retain-bytes 10GB
-  eventbroker create orders.db orders report --order key --start yesterday`,
+  eventbroker create orders.db orders report --like-at --start yesterday`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			h, err := parseHome(args[0])
 			settings.VisitAll(func(flag *pflag.Flag) {
-				if flag.Changed && !f.newBroker {
-					err = usagef("--%s needs --new-broker; to change the settings of a broker, see eventbroker copy",
-						flag.Name)
+				if flag.Changed && !f.newBroker && !f.likeAt {
+					err = usagef("--%s needs --new-broker or --like-at; "+
+						"to change the settings of a broker, see eventbroker copy", flag.Name)
 				}
 			})
 			if err != nil {
 				return err
 			}
+			f.address = args[0]
 			return a.create(cmd.Context(), h, &f, args[1], args[2:])
 		},
 	}
 	flags := cmd.Flags()
 	f.given = flags.Changed
-	flags.IntVar(&f.partitions, "partitions", 0, "create the topic with `N` partitions, from 1 through 64")
+	flags.BoolVar(&f.likeAt, "like-at", false, `create all that is missing, with the defaults of "at"`)
+	flags.IntVar(&f.partitions, "partitions", 0,
+		"create the topic with `N` partitions, from 1 through 64 (--like-at: 1)")
 	flags.StringVar(&f.order, "order", string(event.ByPartition),
-		"the `ORDER` of the groups' records: partition or key")
+		"the `ORDER` of the groups' records: partition or key (--like-at: key)")
 	flags.DurationVar(&f.idWindow, "id-window", 0, "remember the id of each record for this `TIME` (new topic: 1h)")
 	f.retention.add(flags, "retain", "retain-bytes")
 	flags.StringVar(&f.start, "start", "", "the `PLACE` at which new groups begin: oldest, end or a time")
 	flags.BoolVar(&f.newBroker, "new-broker", false, "create the broker if it is missing, with the next settings")
-	settings.IntVar(&f.capacity, "capacity", 0, "`N` records in a partition (file: 1,000,000; cluster: required)")
-	settings.IntVar(&f.limits.MaxPayload, "max-payload", 0, "`BYTES` of a record (file: 1,048,576; cluster: 1,024)")
-	settings.Int64Var(&f.limits.MaxBytes, "max-bytes", 0, "`BYTES` of all records (default: no limit)")
+	settings.IntVar(&f.capacity, "capacity", 0,
+		"`N` records in a partition (file or --like-at: 1,000,000; otherwise required)")
+	settings.IntVar(&f.limits.MaxPayload, "max-payload", 0,
+		"`BYTES` of a record (file or --like-at: 1,048,576; otherwise 1,024)")
+	settings.Int64Var(&f.limits.MaxBytes, "max-bytes", 0,
+		"`BYTES` of all records (cluster with --like-at: 256MiB; otherwise no limit)")
 	settings.BoolVar(&f.limits.Binary, "binary", false, "allow payloads that are not UTF-8")
 	settings.BoolVar(&f.limits.KafkaLimits, "kafka-limits", false,
-		"allow dots, longer names and a capacity above 1,000 (file: on)")
+		"allow dots, longer names and a capacity above 1,000 (file or --like-at: on)")
 	flags.SortFlags = false
 	settings.SortFlags = false
 	flags.AddFlagSet(settings)
@@ -118,6 +129,12 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	order := event.Order(strings.ToLower(strings.TrimSpace(f.order)))
 	if order != event.ByPartition && order != event.ByKey {
 		return usagef("--order must be partition or key")
+	}
+	if f.likeAt && !f.given("order") {
+		order = ""
+	}
+	if f.likeAt && !f.given("partitions") {
+		f.partitions = 1
 	}
 	if err := checkLongDuration("id-window", f.idWindow); err != nil {
 		return err
@@ -144,12 +161,12 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	t, err := findTarget(b, h, []string{topic})
 	missing := errors.As(err, new(*nameError))
 	switch {
-	case missing && !f.given("partitions"):
+	case missing && !f.given("partitions") && !f.likeAt:
 		what := "the topic " + topic
 		if len(groups) > 0 {
 			what += " with the groups " + strings.Join(groups, ", ")
 		}
-		return fmt.Errorf("%w\nTo create %s, add --partitions N", err, what)
+		return fmt.Errorf("%w\nTo create %s, add --partitions N or --like-at", err, what)
 	case missing:
 	case err != nil:
 		return err
@@ -164,7 +181,7 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if !missing {
 		plan.status = t.status
 	}
-	if err := a.confirmCreate(ctx, h, f, &plan); err != nil {
+	if err := a.confirmCreate(ctx, h, b.Options(), f, &plan); err != nil {
 		return err
 	}
 	if !missing && plan.start != nil {
@@ -174,7 +191,9 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 }
 
 // confirmCreate completes the plan with the retention, and asks once if the topic would lose ids or records.
-func (a *app) confirmCreate(ctx context.Context, h home, f *createFlags, plan *createPlan) (err error) {
+func (a *app) confirmCreate(
+	ctx context.Context, h home, limits broker.Options, f *createFlags, plan *createPlan,
+) (err error) {
 	var losses []string
 	if s := plan.status; f.given("id-window") && f.idWindow < s.IDWindow && s.IDs > 0 {
 		losses = append(losses, fmt.Sprintf("This shortens the id window of %s from %s to %s, so the topic forgets "+
@@ -182,7 +201,7 @@ func (a *app) confirmCreate(ctx context.Context, h home, f *createFlags, plan *c
 			f.idWindow, figure.Count(s.IDs, "id")))
 	}
 	if f.retention.isGiven() {
-		if plan.retention, err = f.retention.apply(h, plan.status.History); err != nil {
+		if plan.retention, err = f.retention.apply(h, limits, plan.status.History); err != nil {
 			return err
 		}
 		if loss := describeDrop(plan.topic, plan.status, plan.retention); loss != "" {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,37 +9,50 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// openForCreate opens the broker. With --new-broker it creates one, but only if the topic and the groups will fit in.
+// openForCreate opens the broker. With --new-broker or --like-at it creates one, but only if the topic and the groups
+// will fit in.
 func (a *app) openForCreate(
 	ctx context.Context, h home, f *createFlags, topic string, groups []string,
 ) (*event.Broker, error) {
-	if !f.newBroker {
+	if !f.newBroker && !f.likeAt {
 		b, err := a.open(ctx, h)
 		if errors.Is(err, errNoBroker) || errors.Is(err, broker.ErrInvalidArgument) && h.isMissing() {
-			err = fmt.Errorf("%w\nTo create a broker, add --new-broker", err)
+			err = fmt.Errorf("%w\nTo create a broker, add --like-at, or add --new-broker for the old defaults", err)
 		}
 		return b, err
 	}
 	switch {
+	case f.likeAt && f.given("kafka-limits") && !f.limits.KafkaLimits:
+		return nil, usagef("--like-at excludes --kafka-limits=false")
+	case f.likeAt:
 	case !f.given("partitions"):
-		return nil, usagef("--new-broker needs --partitions")
+		return nil, usagef("--new-broker needs --partitions; or use --like-at")
 	case h.isCluster() && !f.given("capacity"):
 		return nil, usagef("--new-broker needs --capacity for a cluster: the capacity that your programs ask for")
 	}
+	limits := f.limits
+	limits.KafkaLimits = limits.KafkaLimits || f.likeAt || !h.isCluster() && !f.given("kafka-limits")
+	if f.likeAt {
+		limits.MaxBytes = cmp.Or(limits.MaxBytes, remote.AdvisedMaxBytes)
+	}
 	if f.retention.isGiven() {
-		if _, err := f.retention.apply(h, event.History{}); err != nil {
+		if _, err := f.retention.apply(h, limits, event.History{}); err != nil {
 			return nil, err
 		}
 	}
-	limits := broker.Limits{KafkaLimits: f.limits.KafkaLimits || !h.isCluster() && !f.given("kafka-limits")}
 	if err := broker.CheckRange("partitions", f.partitions, 1, event.MaxPartitions); err != nil {
 		return nil, err
 	}
-	if err := checkNames(limits, topic, groups); err != nil {
+	if err := checkNames(broker.Limits(limits), topic, groups); err != nil {
 		return nil, err
+	}
+	if f.likeAt {
+		return a.openLikeAt(ctx, h, f)
 	}
 	if h.isCluster() {
 		o := a.clusterOptions()
@@ -61,4 +75,28 @@ func (a *app) openForCreate(
 		o.KafkaLimits = &f.limits.KafkaLimits
 	}
 	return file.Open(h.path, o)
+}
+
+// openLikeAt opens or creates the broker with [eventbroker.At].
+func (a *app) openLikeAt(ctx context.Context, h home, f *createFlags) (*event.Broker, error) {
+	o := eventbroker.Options{
+		Capacity:    f.capacity,
+		MaxPayload:  f.limits.MaxPayload,
+		MaxBytes:    f.limits.MaxBytes,
+		Timeout:     a.timeout,
+		Credentials: a.security.Credentials,
+		CA:          a.security.CA,
+		Certificate: a.security.Certificate,
+		Key:         a.security.Key,
+		Logger:      a.logger(),
+	}
+	if f.given("binary") {
+		o.Binary = &f.limits.Binary
+	}
+	b, err := eventbroker.At(ctx, cmp.Or(h.path, f.address), o)
+	if err == nil && b.Home() == "memory" { // parseHome accepts that name if such a file exists
+		_ = b.Close() // always nil
+		return nil, usagef("%s is a broker in memory for --like-at; for the file, put ./ before it", h)
+	}
+	return b, h.explain(err)
 }

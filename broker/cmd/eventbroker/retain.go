@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
@@ -37,7 +38,8 @@ func (a *app) retainCommand() *cobra.Command {
 		Long: `retain gives a topic a history: it keeps the records that all groups have settled,
 for a time, up to a size, or both. seek and create --start reach into the history.
 It never makes a partition full, because it gives way when room or disk is short.
-On a cluster it needs --max-bytes, because the replicas hold it in memory.
+On a cluster it needs --max-bytes, unless the broker itself has a limit of bytes,
+because the replicas hold it in memory.
 
 A limit that you do not name stays as it is, and 0 removes it. retain asks before a
 change that may drop records at once. Without flags, it shows the history.`,
@@ -73,7 +75,7 @@ change that may drop records at once. Without flags, it shows the history.`,
 func (a *app) retain(ctx context.Context, t *target, f *retentionFlags) (err error) {
 	var limits event.Retention
 	if f.isGiven() {
-		if limits, err = f.apply(t.home, t.status.History); err != nil {
+		if limits, err = f.apply(t.home, t.Options(), t.status.History); err != nil {
 			return err
 		}
 	}
@@ -137,7 +139,7 @@ func checkLongDuration(flag string, d time.Duration) error {
 }
 
 // apply returns the new limits of the history. A limit without a flag keeps its current value.
-func (f *retentionFlags) apply(h home, current event.History) (event.Retention, error) {
+func (f *retentionFlags) apply(h home, limits broker.Options, current event.History) (event.Retention, error) {
 	r := f.limits
 	if !f.duration.Changed {
 		r.Duration = current.Duration
@@ -149,7 +151,7 @@ func (f *retentionFlags) apply(h home, current event.History) (event.Retention, 
 	case r == event.Retention{}:
 		return r, usagef("a history needs --%s or --%s above 0; to keep none, use eventbroker retain --off",
 			f.duration.Name, f.maxBytes.Name)
-	case r.MaxBytes == 0 && h.isCluster():
+	case r.MaxBytes == 0 && h.isCluster() && limits.MaxBytes == 0:
 		return r, usagef("a history on a cluster needs --%s, because the replicas hold it in memory", f.maxBytes.Name)
 	}
 	return r, nil
