@@ -162,7 +162,7 @@ func (d *dialer) noServer(reason error) error {
 func (d *dialer) noReplica() error {
 	return &broker.UnreachableError{
 		Cause: broker.NoReplica,
-		Err: fmt.Errorf("no replica is ready; check the name, and start `eventbroker-replica --name %s`; "+
+		Err: fmt.Errorf("no replica is ready; check the name, and start `eventbroker replica --name %s`; "+
 			"if it runs, read its output and check that most servers run", d.name),
 	}
 }

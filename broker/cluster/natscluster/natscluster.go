@@ -1,5 +1,6 @@
 // Package natscluster lets many processes share one event broker or message broker through NATS
-// JetStream. Start a NATS server and the program eventbroker-replica, and call [Connect].
+// JetStream. Start a NATS server and `eventbroker replica`, and call [Connect]. An import of this package also lets
+// At of package eventbroker connect to clusters.
 //
 // In all functions, url is the address of a server, such as "nats://127.0.0.1:4222", or several with
 // commas between them. The name tells apart the clusters on the same servers; it has 1 to 64

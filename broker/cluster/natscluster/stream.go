@@ -47,7 +47,7 @@ func (o *opener) openStream(
 	default:
 		return nil, unsuitable(
 			"stream %s: it does not exist; check the name, the address, the account and the servers' folders, "+
-				"restore a backup, or for a new name, run eventbroker-replica --create once", name)
+				"restore a backup, or for a new name, run eventbroker replica --create once", name)
 	}
 	if errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
 		return nil, unsuitable("account: JetStream is off for it")

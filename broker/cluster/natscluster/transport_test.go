@@ -33,7 +33,7 @@ func TestTransport_IsUnreachableOnlyIfNothingWasSent(t *testing.T) {
 			return errors.Is(err, broker.ErrUnreachable) && strings.Contains(err.Error(), reason)
 		}
 	}
-	eventually(t, unreachable("start `eventbroker-replica --name orders`"))
+	eventually(t, unreachable("start `eventbroker replica --name orders`"))
 	conn, err := client.connection(t.Context())
 	require.NoError(t, err)
 	conn.Close() // as nats.go does after an unknown error

@@ -1,4 +1,4 @@
-// Command eventbroker shows and repairs an event broker in a file or a cluster. See --help.
+// Command eventbroker shows and repairs an event broker in a file or a cluster, and runs replicas. See --help.
 package main
 
 import (
@@ -19,6 +19,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/address"
+	"github.com/eventbroker/eventbroker/broker/internal/replica"
 )
 
 const (
@@ -30,6 +31,9 @@ const (
 )
 
 func main() {
+	if len(os.Args) > 1 && os.Args[1] == "replica" {
+		os.Exit(replica.Main(replicaProgram, os.Args[2:]))
+	}
 	// On Windows, Go reports Ctrl-Break as an interrupt, too, and a closed console or a shutdown as SIGTERM.
 	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
 	if !signal.Ignored(syscall.SIGHUP) { // nohup ignores it

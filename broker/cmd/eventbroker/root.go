@@ -21,6 +21,7 @@ const (
 	groupInspect = "inspect"
 	groupRepair  = "repair"
 	groupMove    = "move"
+	groupCluster = "cluster"
 )
 
 // otherNames maps a command to its names in other tools.
@@ -83,6 +84,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 		&cobra.Group{ID: groupInspect, Title: "Inspect (changes nothing):"},
 		&cobra.Group{ID: groupRepair, Title: "Repair:"},
 		&cobra.Group{ID: groupMove, Title: "Keep and move:"},
+		&cobra.Group{ID: groupCluster, Title: "Run a cluster:"},
 	)
 	root.AddCommand(a.statusCommand(), a.peekCommand(), a.delayedCommand(), a.deadLettersCommand(), a.checkCommand(),
 		a.metricsCommand())
@@ -92,7 +94,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 
 	root.AddCommand(a.retainCommand(), a.backupCommand(), a.restoreCommand(), a.copyCommand())
 
-	root.AddCommand(a.webCommand())
+	root.AddCommand(a.webCommand(), replicaCommand())
 
 	cmdline.UseReaders(flags)
 	for _, cmd := range root.Commands() {

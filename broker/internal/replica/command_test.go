@@ -1,4 +1,4 @@
-package main
+package replica
 
 import (
 	"io"
@@ -14,6 +14,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
+
+const program = "eventbroker-replica"
 
 func TestWrongArguments(t *testing.T) {
 	for arguments, want := range map[string]string{
@@ -32,7 +34,7 @@ func TestWrongArguments(t *testing.T) {
 		"--name a --status --ca missing":            "--ca: ",
 		"--name a --certificate no --key a":         "--certificate: nats: error loading",
 	} {
-		err := run(t.Context(), strings.Fields(arguments), io.Discard)
+		err := Run(t.Context(), program, strings.Fields(arguments), io.Discard)
 		require.ErrorContains(t, err, want)
 		assert.NotContains(t, err.Error(), "secret")
 		assert.Equal(t, 2, exitStatus(err))
@@ -42,7 +44,7 @@ func TestWrongArguments(t *testing.T) {
 func TestHelp(t *testing.T) {
 	t.Setenv("NATS_URL", "nats://secret@host")
 	var out strings.Builder
-	require.NoError(t, run(t.Context(), []string{"--help"}, &out))
+	require.NoError(t, Run(t.Context(), program, []string{"--help"}, &out))
 	assert.Contains(t, out.String(), "--server URL")
 	assert.Contains(t, out.String(), "--version")
 	assert.NotContains(t, out.String(), "secret")
@@ -51,7 +53,7 @@ func TestHelp(t *testing.T) {
 func TestVersion(t *testing.T) {
 	for _, option := range []string{"--version", "-v"} {
 		var out strings.Builder
-		require.NoError(t, run(t.Context(), []string{option}, &out))
+		require.NoError(t, Run(t.Context(), program, []string{option}, &out))
 		assert.Equal(t, "eventbroker-replica version "+version.Number+"\n", out.String())
 	}
 }
@@ -59,7 +61,9 @@ func TestVersion(t *testing.T) {
 func TestRunsUntilSIGTERM(t *testing.T) {
 	t.Setenv("NATS_URL", natstest.New(t, 1, natstest.Options{}).URL())
 	var out strings.Builder
-	exit := func(option string) int { return exitStatus(run(t.Context(), []string{"--name=orders", option}, &out)) }
+	exit := func(option string) int {
+		return exitStatus(Run(t.Context(), program, []string{"--name=orders", option}, &out))
+	}
 	assert.Equal(t, 1, exit("--status"))
 	assert.Equal(t, 3, exit("--copies=3"))
 

@@ -1,4 +1,4 @@
-package main
+package replica
 
 import (
 	"context"
@@ -25,7 +25,7 @@ func TestListen_AnAddressInUse(t *testing.T) {
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer func() { _ = taken.Close() }()
-	err = run(t.Context(), []string{"--name=a", "--server=nats://" + taken.Addr().String(),
+	err = Run(t.Context(), program, []string{"--name=a", "--server=nats://" + taken.Addr().String(),
 		"--listen=" + taken.Addr().String()}, io.Discard)
 	require.ErrorContains(t, err, "--listen: listen tcp "+taken.Addr().String())
 	assert.Equal(t, 1, exitStatus(err))

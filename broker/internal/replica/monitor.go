@@ -1,4 +1,4 @@
-package main
+package replica
 
 import (
 	"errors"
@@ -28,8 +28,7 @@ type monitor struct {
 // listen serves in the background until stop is called.
 func (m *monitor) listen(address string) (stop func(), err error) {
 	if _, err := net.ResolveTCPAddr("tcp", address); err != nil { // the text could be a misplaced URL with a password
-		return nil, fmt.Errorf("--listen: must be an address of this machine, such as 127.0.0.1:9464 or :9464; %w",
-			errUsage)
+		return nil, usagef("--listen: must be an address of this machine, such as 127.0.0.1:9464 or :9464")
 	}
 	listener, err := net.Listen("tcp", address)
 	if err != nil {

@@ -1,0 +1,188 @@
+// Package replica is the command line of a replica, for `eventbroker replica` and the program eventbroker-replica.
+package replica
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+	"text/tabwriter"
+
+	"github.com/spf13/pflag"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
+	"github.com/eventbroker/eventbroker/broker/internal/version"
+)
+
+const help = `Holds the brokers of a cluster in memory, and answers their clients.
+
+  %[1]s --name orders              run until SIGTERM or Ctrl-C
+  %[1]s --name orders --status     list the replicas that run
+
+In production, create the log once, so that a lost log is never replaced:
+
+  %[1]s --name orders --create
+  %[1]s --name orders --no-create
+
+Run two or three with the same name: one answers, and the others stand by. All
+data is in NATS JetStream, so you may kill a replica at any time. A replica waits
+for servers that are starting or down. To keep a password out of the list of
+processes, set NATS_URL=tls://user:password@host:4222.
+
+Options:
+%[2]s
+Exit status:
+  0  stopped by a signal; with --status, a replica is healthy; with --create,
+     the log exists
+  1  the servers refuse the replica, or it cannot listen; with --status, no
+     replica is healthy
+  2  wrong arguments
+  3  restarting does not help: a server or stream is unsuitable, or the log is
+     missing, damaged, of a newer format, or differs from another replica's
+`
+
+// A usageError means that the command line is wrong.
+type usageError struct{ error }
+
+func usagef(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
+
+// Main runs the command line until a signal comes, and returns the exit status. program is what the user has typed
+// before the arguments.
+func Main(program string, arguments []string) int {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, stop) // a second signal kills
+	err := Run(ctx, program, arguments, os.Stdout)
+	if errors.As(err, new(usageError)) {
+		fmt.Fprintf(os.Stderr, "%s: %v; see %[1]s --help\n", program, err)
+	} else if err != nil {
+		fmt.Fprintf(os.Stderr, "%s: %v\n", program, err)
+	}
+	return exitStatus(err)
+}
+
+func exitStatus(err error) int {
+	switch {
+	case err == nil:
+		return 0
+	case errors.As(err, new(usageError)):
+		return 2
+	case errors.Is(err, natscluster.ErrUnsuitable), errors.Is(err, broker.ErrDamaged),
+		errors.Is(err, cluster.ErrFormat):
+		return 3
+	}
+	return 1
+}
+
+// Run is [Main] without the signals and the message. It ends with ctx.
+func Run(ctx context.Context, program string, arguments []string, out io.Writer) error {
+	var o natscluster.ReplicaOptions
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	flags.SortFlags = false
+	name := flags.String("name", "", "the `NAME` that clients connect to (required)")
+	server := flags.String("server", "",
+		"`URL` of a NATS server, or several with commas (default $NATS_URL, or nats://127.0.0.1:4222)")
+	status := flags.Bool("status", false, "list the replicas and exit")
+	create := flags.Bool("create", false, "create the log if it is missing, and exit")
+	flags.BoolVar(&o.NoCreate, "no-create", false, "fail if the log is missing, instead of creating an empty one")
+	listen := flags.String("listen", "", "serve /metrics and /healthz on `HOST:PORT`, without authentication")
+	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
+	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0,
+		"save a snapshot after this many `BYTES` of log (default 16777216)")
+	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
+	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
+	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
+	flags.StringVar(&o.Security.Key, "key", "", "PEM `FILE` with the key of that certificate")
+	printVersion := flags.BoolP("version", "v", false, "print the version and exit")
+	flags.Usage = func() { fmt.Fprintf(out, help, program, flags.FlagUsagesWrapped(84)) }
+	cmdline.UseReaders(flags)
+	err := cmdline.Explain(flags.Parse(arguments))
+	url := cmp.Or(*server, os.Getenv("NATS_URL"), "nats://127.0.0.1:4222")
+	switch {
+	case errors.Is(err, pflag.ErrHelp):
+		return nil
+	case err != nil:
+		option, _, _ := strings.Cut(err.Error(), "=") // the value may be a password
+		return usagef("%s", option)
+	case *printVersion:
+		_, err = fmt.Fprintln(out, program, "version", version.Number)
+	case flags.NArg() > 0:
+		return usagef("every argument must belong to an option, such as --name")
+	case *name == "":
+		return usagef("--name is required")
+	case *create && (o.NoCreate || *status):
+		return usagef("--create excludes --no-create and --status")
+	case *listen != "" && (*create || *status):
+		return usagef("--listen excludes --create and --status")
+	case *create:
+		err = natscluster.Create(ctx, url, *name, o)
+		if err != nil && ctx.Err() != nil {
+			return errors.New("interrupted; run --create again")
+		}
+	case *status:
+		err = printStatus(ctx, url, *name, o.Security, out)
+	default:
+		err = serve(ctx, url, *name, *listen, o)
+	}
+	if wrong := new(broker.ArgumentError); errors.As(err, &wrong) {
+		if wrong.Argument == "url" && *server == "" {
+			return usagef("NATS_URL: %s", wrong.Reason)
+		}
+		option := strings.NewReplacer("url", "server", "_", "-").Replace(wrong.Argument)
+		return usagef("--%s: %s", option, wrong.Reason)
+	}
+	return err
+}
+
+func serve(ctx context.Context, url, name, address string, o natscluster.ReplicaOptions) error {
+	var m monitor
+	if address != "" {
+		stop, err := m.listen(address)
+		if err != nil {
+			return err
+		}
+		defer stop()
+	}
+	replica, err := natscluster.StartReplica(ctx, url, name, o)
+	if errors.Is(err, context.Canceled) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	m.replica.Store(replica)
+	slog.Info("ready", "name", name)
+	context.AfterFunc(ctx, func() { _ = replica.Close() }) // Wait returns the same error
+	return replica.Wait()
+}
+
+func printStatus(ctx context.Context, url, name string, s natscluster.Security, out io.Writer) error {
+	replicas, err := natscluster.Status(ctx, url, name, s)
+	if err != nil {
+		return err
+	}
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "ID\tHOST\tVERSION\tSTATE\tCLIENTS\tPOSITION\tDIGEST")
+	err = errors.New("no replica is healthy; read their output, and check that most servers run")
+	for _, r := range replicas {
+		state := "unhealthy"
+		if r.Healthy {
+			err = nil
+			state = "standby"
+			if r.Serving {
+				state = "serving"
+			}
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d\t%d\t%.12s\n", r.ID, r.Host, r.Version, state, r.Clients,
+			r.Position, r.Digest)
+	}
+	return cmp.Or(table.Flush(), err)
+}
