@@ -1,5 +1,6 @@
-/* Ctrl-C ends the main thread's wait for a stopped process that has the lock of the file. */
+/* Ctrl-C ends the main thread's wait for a stopped process that has the lock of the file, and eb_event_run. */
 #include "../file.h"
+#include "../run.h"
 
 #include <pthread.h>
 #include <wchar.h>
@@ -93,6 +94,25 @@ static void wait_while_a_handler_waits_for_this_thread(uint64_t impatient) {
     holding = 0;
 }
 
+/* Repeats Ctrl-C while it reaches the program's handler, because the run may not have begun. The next one reaches that
+ * handler again. */
+static void end_a_run(void) {
+    struct run run = busy_service();
+    begin_run(&run);
+    LONG before;
+    do {
+        before = handled;
+        CHECK(GenerateConsoleCtrlEvent(CTRL_C_EVENT, 0));
+        while (handled == before && eb_event_service_running(run.service) == 1)
+            Sleep(5);
+    } while (eb_event_service_running(run.service) == 1);
+    CHECK_EQ(handled, before);
+    CHECK(GenerateConsoleCtrlEvent(CTRL_C_EVENT, 0));
+    while (handled == before)
+        Sleep(5);
+    end_run(&run);
+}
+
 /* The role "waiter". */
 static void be_waiter(void) {
     uint64_t impatient = open_with((eb_file_options){.timeout = BRIEF});
@@ -110,6 +130,8 @@ static void be_waiter(void) {
     CHECK_EQ(pthread_join(other, NULL), 0);
     pressing = 0;
     CHECK_EQ(pthread_join(presser, NULL), 0);
+    end_a_run();
+    end_a_run();
     wait_while_a_handler_waits_for_this_thread(impatient);
 
     CHECK(TerminateProcess(holder, 1));
