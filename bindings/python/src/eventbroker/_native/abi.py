@@ -10,11 +10,11 @@ from ctypes import c_void_p as pointer
 from .ffi import function
 
 needed = function("eb_needed")
+event_at = function("eb_event_at", string, int64, pointer, pointer, pointer)
 event_new = function("eb_event_new", int64, pointer, pointer)
 event_connect = function("eb_event_connect", string, int64, string, int64, int64, pointer, pointer)
 event_connect_existing = function("eb_event_connect_existing", string, int64, string, int64, pointer, pointer, pointer)
 event_open = function("eb_event_open", string, int64, pointer, pointer, pointer)
-event_at = function("eb_event_at", string, int64, pointer, pointer, pointer)
 event_backup = function("eb_event_backup", handle, string, int64)
 event_close = function("eb_event_close", handle)
 event_create = function("eb_event_create", handle, string, int64, int64)

@@ -62,6 +62,30 @@ class EventOptions(Structure):
     )
 
 
+class AtOptions(Structure):
+    """struct eb_at_options."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("capacity_per_partition", c_int64),
+        ("max_payload", c_int64),
+        ("binary", c_int64),
+        ("max_bytes", c_int64),
+        ("sync", c_int64),
+        ("timeout", c_int64),
+        ("lease", c_int64),
+        ("credentials", c_char_p),
+        ("credentials_len", c_int64),
+        ("ca", c_char_p),
+        ("ca_len", c_int64),
+        ("certificate", c_char_p),
+        ("certificate_len", c_int64),
+        ("key", c_char_p),
+        ("key_len", c_int64),
+        ("log", c_void_p),
+    )
+
+
 class ConnectOptions(Structure):
     """struct eb_connect_options."""
 
@@ -98,30 +122,6 @@ class FileOptions(Structure):
         ("no_create", c_int64),
         ("sync", c_int64),
         ("timeout", c_int64),
-        ("log", c_void_p),
-    )
-
-
-class AtOptions(Structure):
-    """struct eb_at_options."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("capacity_per_partition", c_int64),
-        ("max_payload", c_int64),
-        ("binary", c_int64),
-        ("max_bytes", c_int64),
-        ("sync", c_int64),
-        ("timeout", c_int64),
-        ("lease", c_int64),
-        ("credentials", c_char_p),
-        ("credentials_len", c_int64),
-        ("ca", c_char_p),
-        ("ca_len", c_int64),
-        ("certificate", c_char_p),
-        ("certificate_len", c_int64),
-        ("key", c_char_p),
-        ("key_len", c_int64),
         ("log", c_void_p),
     )
 

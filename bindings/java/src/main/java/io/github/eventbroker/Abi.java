@@ -124,6 +124,14 @@ abstract class Abi {
     static final int PUBSUB_FAILED = 1;
     static final int PUBSUB_FILTERED = 2;
 
+    private static final MemorySegment eb_event_at = Library.function("eb_event_at");
+    final long eventAt(String address, long options, long adopted, long broker) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_at, copy("address", address), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_new = Library.function("eb_event_new");
     final long eventNew(long capacityPerPartition, long options, long broker) throws Throwable {
         long result;
@@ -152,14 +160,6 @@ abstract class Abi {
     final long eventOpen(String path, long options, long adopted, long broker) throws Throwable {
         long result;
         do result = Libc.call(eb_event_open, copy("path", path), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
-    private static final MemorySegment eb_event_at = Library.function("eb_event_at");
-    final long eventAt(String address, long options, long adopted, long broker) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_at, copy("address", address), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
