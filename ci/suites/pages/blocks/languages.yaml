@@ -17,6 +17,8 @@ bindings/java/README.md:
       gave up many after 3 attempts
 
 cabi/README.md:
+  - starts: "#include <inttypes.h>"
+    stop: attempt 2
   - starts: struct {
     wrap: pubsub.c
     prints: 7 a book
