@@ -28,7 +28,7 @@ struct Parameter {
 /* For all parameters that a function writes to. */
 inline int64_t buffer[1024];
 
-/* A batch with one empty message, or with one position. */
+/* A batch with one empty message, or with one position. Its first word is a frame without names. */
 inline const int64_t batch[2] = {0, 0};
 
 /* A frame with one empty record for partition 0. eb_event_send_many takes its first five words. */
@@ -76,6 +76,7 @@ struct Function {
                                   : parameter == "url"                                      ? "%"
                                   : parameter == "adopted"                                  ? nullptr
                                   : parameter == "messages" || parameter == "positions"     ? (const void *)batch
+                                  : parameter == "groups"                                   ? (const void *)batch
                                   : parameter == "records" || parameter == "record"         ? (const void *)empty_record
                                   : has_length(i)                                           ? "x"
                                                                                             : (const void *)buffer;
@@ -88,6 +89,7 @@ struct Function {
                    : parameter == "messages_len"   ? sizeof batch
                    : parameter == "records_len"    ? (name.find("_many") == name.npos ? sizeof empty_record : 5 * 8)
                    : parameter == "record_len"     ? sizeof empty_record
+                   : parameter == "groups_len"     ? 8
                    : parameter == "attributes_len" ? 0
                                                    : 1;
             if (parameters[i].is_pointer())

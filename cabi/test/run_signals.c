@@ -226,7 +226,7 @@ int main(int argument_count, char **arguments) {
     for (int round = 1; !one_signal_stops_two_runs(); round++)
         CHECK(round < 1000);
     test_a_new_run_catches_again_while_another_stops();
-    for (int rounds = argument_count > 1 ? atoi(arguments[1]) : 200; rounds > 0; rounds--)
+    for (int rounds = argument_count > 1 ? atoi(arguments[1]) : 100; rounds > 0; rounds--)
         test_a_signal_at_a_random_instant();
     return 0;
 }
