@@ -90,6 +90,7 @@ type Group struct {
 	WaitingSince *time.Time `json:"waiting_since"`
 	PausedSince  *time.Time `json:"paused_since,omitempty"`
 	Replaying    bool       `json:"replaying,omitempty"` // whether the group gets records of the history
+	FullWindows  int        `json:"full_windows,omitempty"`
 }
 
 // Look returns the overview of the broker. It changes nothing, and its time does not depend on the number of records.
@@ -187,6 +188,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 			WaitingSince: optional(since),
 			PausedSince:  optional(g.PausedSince),
 			Replaying:    g.Replaying,
+			FullWindows:  g.FullWindows,
 		})
 	}
 	return t

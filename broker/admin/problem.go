@@ -35,6 +35,7 @@ const (
 	Damaged        Kind = "damaged"          // a damaged block of a file holds up a group
 	DiskFull       Kind = "disk_full"        // the disk of a file may refuse a record
 	Stuck          Kind = "stuck"            // a record has been in flight for 10 seconds
+	WindowFull     Kind = "window_full"      // failing or stuck records hold up the records of other keys
 	Failing        Kind = "failing"          // a record has failed twice, or its back-off lasts 5 more seconds
 	NoMembers      Kind = "no_members"       // records wait or are overdue, and the group has no members
 	Full           Kind = "full"             // a partition refuses records
@@ -44,7 +45,9 @@ const (
 	NoGroups       Kind = "no_groups"        // a topic has records but no group
 )
 
-var kinds = []Kind{Damaged, DiskFull, Stuck, Failing, NoMembers, Full, DiskNearlyFull, DeadLetters, Behind, NoGroups}
+var kinds = []Kind{
+	Damaged, DiskFull, Stuck, WindowFull, Failing, NoMembers, Full, DiskNearlyFull, DeadLetters, Behind, NoGroups,
+}
 
 const (
 	stuckAfter   = 10 * time.Second
@@ -133,7 +136,21 @@ func (f *finder) checkPending(t *Topic, g *Group) (found []Problem) {
 	if p, fails := f.failing(t, g, pending); fails {
 		found = append(found, p)
 	}
+	if g.FullWindows > 0 && (stuck || g.Retrying > 0) { // otherwise a busy key has filled it, and it drains by itself
+		found = append(found, windowFull(t, g))
+	}
 	return found
+}
+
+func windowFull(t *Topic, g *Group) Problem {
+	return Problem{
+		Kind: WindowFull,
+		Text: fmt.Sprintf("Records of all keys wait in %s, because too many earlier records are not settled. "+
+			"The group is retrying %s.", figure.Count(g.FullWindows, "partition"), figure.Count(g.Retrying, "record")),
+		Reason: g.Reason,
+		Advice: fmt.Sprintf("A group works on at most %s of a partition. Mend the cause; the command retry "+
+			"then ends the back-offs. A shorter retry_for gives records up sooner.", figure.Count(t.Capacity, "record")),
+	}
 }
 
 // checkWaiting returns the problem of the records that wait for the group, and whether there is one. hasCause says
@@ -189,7 +206,7 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 		Kind:   Failing,
 		Reason: g.Reason,
 		Advice: "Mend the cause; the reason is that of the group's last failed attempt. " +
-			"With the option max_attempts, such a record becomes a dead letter.",
+			"With the option retry_for or max_attempts, such a record becomes a dead letter.",
 	}
 	if g.DeadLetters >= t.Capacity {
 		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. " +

@@ -116,6 +116,21 @@ func TestLook_FindsALongBackoff(t *testing.T) {
 	})
 }
 
+func TestLook_FindsAFullWindow(t *testing.T) {
+	s := newShop(t, 2)
+	must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour}))
+	s.send("yacht", "castle")
+	s.settle("g", event.Fail, "busy")
+	s.settle("g", event.Fail, "busy")
+	assert.Len(t, s.problems(), 1, "no other record waits")
+	s.send("book")
+	assert.Equal(t, "window_full g: Records of all keys wait in 1 partition, because too many earlier records are "+
+		"not settled. The group is retrying 2 records.", s.problems()[0])
+	must(s.RetryNow("t", "g"))
+	s.settle("g", event.Ack, "")
+	assert.Empty(t, s.problems())
+}
+
 func TestLook_FindsRecordsWithoutAReader(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newShop(t, 2)

@@ -31,11 +31,15 @@ func (w *world) crash(rules event.Rules, topics ...string) (taken []event.Consum
 }
 
 // serveUntilKilled is a process with two services in the group of the topic t, and one in that of u.
-// It returns false if the groups become idle before it gets a killer.
+// It returns false if the groups become idle before it gets a killer. With maxAttempts 0, the services retry by time.
 func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan error) bool {
 	b, c := w.connect(Options{})
 	alive, die := context.WithCancel(w.t.Context())
 	defer die()
+	o := event.ServeOptions{Workers: 8, MaxAttempts: maxAttempts, Order: order}
+	if maxAttempts == 0 {
+		o.RetryFor = time.Hour
+	}
 	for _, topic := range []string{"t", "t", "u"} {
 		w.serve(b, topic, func(_ context.Context, r *event.HeldRecord) error {
 			sleep(alive, 50*time.Millisecond)
@@ -45,7 +49,7 @@ func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan e
 			}
 			sleep(alive, 50*time.Millisecond)
 			return nil
-		}, event.ServeOptions{Workers: 8, MaxAttempts: maxAttempts, Order: order})
+		}, o)
 	}
 	select {
 	case err := <-idle:
@@ -69,6 +73,8 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 		{event.ByPartition, []int{3}, 2, 2},
 		{event.ByPartition, []int{3}, 1, 2},
 		{event.ByPartition, []int{0, 3, 4}, 3, 5},
+		{event.ByPartition, []int{3}, 0, 3},
+		{event.ByKey, []int{3}, 0, 3},
 		{event.ByKey, []int{3}, 3, 3},
 		{event.ByKey, []int{3}, 2, 2},
 		{event.ByKey, []int{3}, 1, 2},
@@ -105,6 +111,42 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 			assert.Equal(t,
 				slices.Repeat([]string{"killer: the process was lost"}, len(test.killers)), dead, "%+v", test)
 			assert.Equal(t, test.crashes, crashes, "%+v", test)
+		})
+	}
+}
+
+// The retry time also survives the snapshots: it is 9 seconds before the losses, and one back-off is left after them.
+func TestLoss_WithRetryForOnlyLossesCountAsLosses(t *testing.T) {
+	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
+		inWorld(t, func(t *testing.T, w *world) {
+			b, _ := w.connect(Options{})
+			must(b.Publish("t", 0, "x"))
+			o := event.ServeOptions{
+				Order: order, RetryFor: 10 * time.Second, Backoff: time.Second, MaxBackoff: time.Second,
+				OnError: func(*event.HeldRecord, error) {},
+			}
+			for range 3 {
+				process, c := w.connect(Options{})
+				killed := make(chan struct{})
+				w.serve(process, "t", func(ctx context.Context, r *event.HeldRecord) error {
+					if r.Attempt == 10 || r.Attempt == 11 {
+						close(killed)
+						<-ctx.Done()
+					}
+					return assert.AnError
+				}, o)
+				select {
+				case <-killed:
+					lose(c)
+				case <-time.After(20 * time.Second): // of the fake clock
+				}
+				require.NoError(t, process.Close())
+				require.NoError(t, w.reload())
+			}
+			failures := must(b.Failures("t", "g"))
+			require.Len(t, failures, 1)
+			assert.Equal(t, 13, failures[0].Record.Attempt)
+			assert.Equal(t, assert.AnError.Error(), failures[0].Reason)
 		})
 	}
 }

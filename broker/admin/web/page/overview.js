@@ -8,6 +8,7 @@ const KINDS = {
   damaged: { word: "Damaged", tone: "bad" },
   disk_full: { word: "Disk full", tone: "bad" },
   stuck: { word: "Stuck", tone: "bad", tab: "pending" },
+  window_full: { word: "Window full", tone: "bad", tab: "pending" },
   failing: { word: "Failing", tone: "bad", tab: "pending" },
   no_members: { word: "No worker", tone: "bad", tab: "waiting" },
   full: { word: "Full", tone: "bad", tab: "waiting" },

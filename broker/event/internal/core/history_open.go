@@ -17,9 +17,9 @@ func (p *partition) closeSettled(now int64) {
 		return
 	}
 	first := p.firstOpen()
-	settled := p.earliest()
+	settled := min(p.earliest(), p.firstInWindows())
 	for _, g := range p.topic.groupList {
-		settled = min(settled, g.committed[p.index], g.window(p.index).firstOffset())
+		settled = min(settled, g.committed[p.index])
 	}
 	if settled <= first { // a seek may have moved a group back
 		return

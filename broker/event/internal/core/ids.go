@@ -111,7 +111,7 @@ func (t *topicState) isKept(partition int, offset int64) bool {
 	}
 	for g := range groups {
 		w := g.window(partition)
-		if offset < w.replays {
+		if offset < max(w.replays, w.firstOffset()) {
 			continue
 		}
 		for _, e := range w.entries {
@@ -141,34 +141,58 @@ func (t *topicState) newIDFilter() idFilter {
 	if t.replicated.isFile() {
 		return keepAll
 	}
-	var firstKept [base.MaxPartitions]int64
-	var known uint64 // set of the partitions that firstKept has
+	inWindows := map[int32][]int64{} // partition => the result of keptInWindows
 	return func(place stored.IDPlace) bool {
 		if place.Number > t.ids.Ended || place.Gone {
 			return place.Number > t.ids.Ended
 		}
-		i := int(place.Partition)
-		if known&base.Bit(i) == 0 {
-			known |= base.Bit(i)
-			firstKept[i] = t.firstKept(i)
+		p := &t.partitions[place.Partition]
+		if place.Offset >= p.earliest() {
+			return true
 		}
-		return place.Offset >= firstKept[i] && t.isKept(i, place.Offset) // most ids need no search of the windows
+		if place.Offset < p.firstInWindows() { // most ids need no search
+			return false
+		}
+		kept, isKnown := inWindows[place.Partition]
+		if !isKnown {
+			kept = t.keptInWindows(p.index)
+			inWindows[place.Partition] = kept
+		}
+		_, isKept := slices.BinarySearch(kept, place.Offset)
+		return isKept
 	}
 }
 
-// firstKept returns an offset below which isKept is false.
-func (t *topicState) firstKept(partition int) int64 {
-	first := t.partitions[partition].earliest()
-	for _, g := range t.groups {
-		for _, e := range g.window(partition).entries {
+// firstInWindows returns the lowest offset that a window has, without redeliveries, or [base.Never].
+func (p *partition) firstInWindows() int64 {
+	first := int64(base.Never)
+	for _, g := range p.topic.groupList {
+		first = min(first, g.window(p.index).firstOffset())
+	}
+	return first
+}
+
+// keptInWindows returns the sorted offsets for which isKept finds a record in a window. A search of the windows for
+// each id would take minutes after an outage.
+func (t *topicState) keptInWindows(partition int) (offsets []int64) {
+	for _, g := range t.groupList {
+		w := g.window(partition)
+		keep := func(offset int64) {
+			if offset >= w.replays {
+				offsets = append(offsets, offset)
+			}
+		}
+		for _, e := range w.entries {
 			if !e.Letter {
-				first = min(first, e.Offset)
-			} else if e.backlog.len() > 0 {
-				first = min(first, t.heldBackAt(e, 0).Number)
+				keep(e.Offset)
+			}
+			for i := range e.backlog.len() {
+				keep(t.heldBackAt(e, i).Number)
 			}
 		}
 	}
-	return first
+	slices.Sort(offsets)
+	return offsets
 }
 
 // IDs returns the number of the ids whose window is not over, and the id window.

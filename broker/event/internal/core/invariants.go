@@ -245,6 +245,9 @@ func (t *topicState) verifyWindows(g *group) error {
 			if w.isHead(e) != (places == 1) || places > 1 {
 				return fmt.Errorf("partition %d: offset %d is in %d places", i, e.Offset, places)
 			}
+			if w.entries[e.index] != e || e.lowest != e.lowestOffset() || w.entries.Less(e.index, (e.index-1)/2) {
+				return fmt.Errorf("partition %d: offset %d is at a wrong place among the entries", i, e.Offset)
+			}
 			if !e.Letter {
 				records++
 				bytes += e.Size

@@ -33,7 +33,7 @@ func (c *moveCount) isEnough() bool { return c.records >= maxMovedRecords || c.b
 //
 // The first record of each key is its head, and so is every record without a key. Only heads are delivered.
 type window struct {
-	entries []*entry          // the heads, and the redeliveries behind them, in no order
+	entries entryHeap         // the heads, and the redeliveries behind them
 	heads   map[uint64]*entry // hash of a key => its head
 
 	// Each head that is not in flight is in one of these two queues, or in keyState.suspects.
@@ -45,9 +45,6 @@ type window struct {
 	replays        int64 // the records below this offset have come from the history
 	holdsHistory   bool  // these records keep the history from expiring; that needs a call of replayLevel
 	retriedLast    bool  // the last record that a member with the rule RetryFor has taken came from backingOff
-
-	first      int64 // the last result of firstOffset
-	firstHolds bool  // that record is still in the window
 }
 
 // An entry is a head, or a redelivery that waits behind a head. Of the stored names, Letter says that it is a
@@ -56,6 +53,7 @@ type entry struct {
 	stored.EntryState
 	partition int
 	index     int           // in window.entries
+	lowest    int64         // the result of lowestOffset, by which window.entries is ordered
 	record    stored.Record // empty if EntryState.Stored says where it is
 	holder    *member       // nil unless it is in flight
 	next      *entry        // the redelivery of the same key that follows, or nil
@@ -116,29 +114,12 @@ func (w *window) beginAt(p *partition, offset int64) {
 	}
 }
 
-// firstOffset returns the lowest offset of the window's records, without redeliveries, or [base.Never]. It reads no
-// block, so that damage in one window holds up no other group.
+// firstOffset returns the lowest offset of the window's records, without redeliveries, or [base.Never].
 func (w *window) firstOffset() int64 {
-	if w.records == 0 {
+	if len(w.entries) == 0 {
 		return base.Never
 	}
-	if w.firstHolds {
-		return w.first
-	}
-	w.first = base.Never
-	for _, e := range w.entries {
-		switch b := e.backlog; {
-		case !e.Letter:
-			w.first = min(w.first, e.Offset)
-		case b.len() == 0:
-		case b.onDisk.Len() > 0:
-			w.first = min(w.first, e.HeldFrom)
-		default:
-			w.first = min(w.first, b.log.At(b.log.Base()).Number)
-		}
-	}
-	w.firstHolds = true
-	return w.first
+	return w.entries[0].lowest
 }
 
 // sorted returns the entries in the order in which they came.
@@ -153,8 +134,7 @@ func (w *window) insert(e *entry) bool {
 	if w.heads == nil {
 		w.heads = map[uint64]*entry{}
 	}
-	e.index = len(w.entries)
-	w.entries = append(w.entries, e)
+	w.entries.add(e)
 	last := w.heads[e.Key]
 	if last == nil {
 		if e.Key != 0 {
@@ -209,6 +189,9 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 	t.count(e.Size)
 	if head := w.heads[e.Key]; head != nil {
 		t.holdBack(head, stored.Numbered{Number: e.Offset, Record: e.record})
+		if head.Letter {
+			w.entries.fix(head)
+		}
 		heldBackSize = e.Size
 	} else {
 		t.addEntry(g.keys, &e)
@@ -270,9 +253,6 @@ func (t *topicState) holdBack(head *entry, held stored.Numbered) {
 func (t *topicState) removeHead(g *group, e *entry) bool {
 	k := g.keys
 	w := &k.windows[e.partition]
-	if e.Letter || e.next != nil || e.Offset == w.first { // a redelivery at the head may know only a bound
-		w.firstHolds = false
-	}
 	if e.Letter {
 		w.redeliveries--
 		g.deliveries.progress[e.partition].deadLetters--
@@ -285,13 +265,11 @@ func (t *topicState) removeHead(g *group, e *entry) bool {
 	if e.next == nil && e.backlog.len() > 0 { // the entry goes on with the next record of its key
 		e.EntryState = stored.EntryState{Number: e.Number, Key: e.Key}
 		t.popBacklog(e)
+		w.entries.fix(e)
 		k.enqueue(e)
 		return true
 	}
-	last := len(w.entries) - 1
-	w.entries[last].index = e.index
-	w.entries[e.index] = w.entries[last]
-	w.entries = slices.Delete(w.entries, last, last+1)
+	w.entries.remove(e)
 	t.replicated.estimateFreeEntry()
 	next := e.next
 	if next == nil {
@@ -302,6 +280,7 @@ func (t *topicState) removeHead(g *group, e *entry) bool {
 		if e.backlog.len() > 0 && e.backlog.onDisk.Len() > 0 && t.replicated.hasLevel(replayLevel) {
 			next.HeldFrom = t.heldBackAt(e, 0).Number
 		}
+		w.entries.fix(next)
 		k.enqueue(next)
 	}
 	*e = entry{next: k.unused}

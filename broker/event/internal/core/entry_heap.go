@@ -1,0 +1,74 @@
+package core
+
+import (
+	"container/heap"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// An entryHeap has the entries of a window, and first the entry with the lowest offset. A history asks for that offset
+// after each settlement, and in an outage a window may have as many entries as the capacity.
+type entryHeap []*entry
+
+// lowestOffset returns the lowest offset of the entry and its backlog, without a redelivery, or [base.Never]. It reads
+// no block, so that damage in one window holds up no other group.
+func (e *entry) lowestOffset() int64 {
+	switch b := e.backlog; {
+	case !e.Letter:
+		return e.Offset
+	case b.len() == 0:
+		return base.Never
+	case b.onDisk.Len() > 0:
+		return e.HeldFrom
+	default:
+		return b.log.At(b.log.Base()).Number
+	}
+}
+
+func (h *entryHeap) add(e *entry) {
+	h.Push(e)
+	h.fix(e)
+}
+
+// fix follows a change of the entry's record or backlog.
+func (h *entryHeap) fix(e *entry) {
+	e.lowest = e.lowestOffset()
+	if len(*h) > 1 { // a single worker that keeps up has one entry, and need not pay for the heap
+		heap.Fix(h, e.index)
+	}
+}
+
+func (h *entryHeap) remove(e *entry) {
+	if e.index == len(*h)-1 {
+		h.Pop()
+	} else {
+		heap.Remove(h, e.index)
+	}
+}
+
+// The other methods are those of [heap.Interface].
+
+func (h *entryHeap) Len() int { return len(*h) }
+
+func (h *entryHeap) Less(i, j int) bool { return (*h)[i].lowest < (*h)[j].lowest }
+
+func (h *entryHeap) Swap(i, j int) {
+	entries := *h
+	entries[i], entries[j] = entries[j], entries[i]
+	entries[i].index = i
+	entries[j].index = j
+}
+
+func (h *entryHeap) Push(element any) {
+	e := element.(*entry)
+	e.index = len(*h)
+	*h = append(*h, e)
+}
+
+func (h *entryHeap) Pop() any {
+	last := len(*h) - 1
+	e := (*h)[last]
+	(*h)[last] = nil
+	*h = (*h)[:last]
+	return e
+}
