@@ -126,3 +126,33 @@ cases:
       - {call: [publish, t, 0, b], returns: -1}
       - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [publish, t, 0, b], returns: 1}
+
+  - id: history-by-time-is-bounded-by-the-broker
+    spec: [EX-45, EX-46]
+    why: the history needs no max_bytes of its own, because it gives way
+    needs: [retain_by_time]
+    new: [9, {max_bytes: 99}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 600000, 0], returns: true}
+      - {call: [publish_many, t, [[0, a], [0, b], [0, c]]], returns: [0, 1, 2]}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [history, t], returns: {duration: 600000, max_bytes: 0, records: 3, bytes: 99, oldest: [0], since: 0}}
+      - {call: [publish, t, 0, d], returns: 3}
+      - {call: [history, t], returns: {duration: 600000, max_bytes: 0, records: 2, bytes: 66, oldest: [1], since: 0}}
+      - {call: [retain, t, 0, 0], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [3], since: 0}}
+
+  - id: history-by-time-has-room-for-a-replay
+    spec: [EX-46, EX-50, OP-03]
+    why: the replayed partition exceeds its capacity, until the broker is full
+    needs: [retain_by_time, safe_replay]
+    new: [1, {max_bytes: 99}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 600000, 0], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [seek, t, g, 0, 1], returns: true}
+      - {call: [seek_to, t, g, 0], returns: 1}
+      - {call: [publish_many, t, [[0, b], [0, c], [0, d], [0, e]]], returns: [1, 2, 3, -1]}

@@ -616,3 +616,27 @@ cases:
       - {call: [describe, t], returns: {partitions: [{earliest: 3, next: 3, retained: 0}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 1, lag: 3, attempts: 0, dead_letters: 0, in_flight: true, since: 1}]}]}}
       - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 0, 1], returns: {settled: [1], records: []}}
       - {call: [describe, t], returns: {partitions: [{earliest: 3, next: 3, retained: 0}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 1, lag: 2, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
+
+  - id: window-counts-only-fronts-without-a-rest
+    spec: [EX-23]
+    why: records in a back-off do not keep the others out, and they come again although the window is full
+    needs: [resting_fronts]
+    new: [2000, {kafka_limits: true}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish_many, t, [{for: i, from: 0, to: 1023, each: [[0, x]]}]], returns: [{for: i, from: 0, to: 1023, each: [$(i)]}]}
+      - {call: [publish_many, t, [[0, a], [0, b]]], returns: [1024, 1025]}
+      - for: j
+        from: 0
+        to: 15
+        each:
+          - call: [next_at, t, g, m, [], 64, 5]
+            returns:
+              settled: []
+              records: [{for: i, from: $(64*j), to: $(64*j+63), each: [{topic: t, partition: 0, offset: $(i), payload: x, attempt: 1, delivery: $(i+1)}]}]
+      - {call: [next_at, t, g, m, [], 64, 5], returns: {settled: [], records: []}}
+      - {call: [next_at, t, g, m, [[0, 1, retry, 1000]], 64, 5], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1024, payload: a, attempt: 1, delivery: 1025}]}}
+      - {call: [next_at, t, g, m, [], 64, 1005], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 2, delivery: 1026}]}}
+      - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 64, 1005], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [[0, 3, release, 1000]], 64, 1005], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1025, payload: b, attempt: 1, delivery: 1027}]}}

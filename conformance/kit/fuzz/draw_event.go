@@ -192,7 +192,7 @@ func drawEvent(d drawer, e *model.Event, op string) arguments {
 	d.drawOrder(args, e, p)
 	d.drawPage(args, e, op)
 	d.drawIDArguments(args, e.Topics[p.topic])
-	d.drawHistoryArguments(args, e.Topics[p.topic])
+	d.drawHistoryArguments(args, e, e.Topics[p.topic])
 	return args
 }
 

@@ -17,7 +17,7 @@ const longDuration int64 = 600_000
 // usesHistory reports whether a topic has a limit for its history, or records in it.
 func usesHistory(e *model.Event) bool {
 	return anyTopic(e, func(t *model.EventTopic) bool {
-		return t.Retention.MaxBytes > 0 || len(t.Entered) > 0
+		return t.Retention.IsOn() || len(t.Entered) > 0
 	})
 }
 
@@ -84,7 +84,7 @@ func historyOp(d drawer, e *model.Event) string {
 
 // drawHistoryArguments draws a max_bytes that a few records reach, often to the byte, and a start among the times
 // of the records.
-func (d drawer) drawHistoryArguments(args arguments, topic *model.EventTopic) {
+func (d drawer) drawHistoryArguments(args arguments, e *model.Event, topic *model.EventTopic) {
 	maxBytes := pick(d, 0, math.MaxInt64, 2000, 33*(1+d.Int64N(8))-d.Int64N(2), 1+d.Int64N(600), 1+d.Int64N(600))
 	if topic != nil && len(topic.Entered) > 0 && !d.oneIn(4) {
 		maxBytes = pick(d, 0, 0, topic.HistoryBytes()/2, topic.HistoryBytes()-1, topic.HistoryBytes())
@@ -93,7 +93,7 @@ func (d drawer) drawHistoryArguments(args arguments, topic *model.EventTopic) {
 		maxBytes = topic.NeededBytes() + topic.ReplayedBytes() + pick[int64](d, 0, 1, 100, 300, 2000)
 	}
 	args["max_bytes"], args["duration"] = maxBytes, int64(0)
-	if maxBytes > 0 {
+	if maxBytes > 0 || e.MaxBytes > 0 {
 		args["duration"] = pick(d, 0, 0, longDuration, 315_360_000_000)
 	}
 	args["start"] = pick(d, 0, 0, 0, 1+d.Int64N(4), 1+d.Int64N(4), model.End-1, model.End, model.End, model.End)
@@ -131,12 +131,21 @@ func startOf(call corpus.Call) int64 {
 
 // dependsOnTimeOrHome reports whether the call is a retain whose duration could end during the trace, or that only
 // a file accepts (EX-46). A start near the current time depends on the clock, too (EX-47).
-func dependsOnTimeOrHome(call corpus.Call) bool {
+func dependsOnTimeOrHome(m model.System, call corpus.Call) bool {
 	if call.Op != "retain" {
 		return past < startOf(call) && startOf(call) < future
 	}
 	duration, _ := call.Args[1].(int64)
-	return duration > 0 && (duration < longDuration || call.Args[2] == int64(0))
+	return 0 < duration && duration < longDuration || retainsByTime(call) && m.(*model.Event).MaxBytes == 0
+}
+
+// retainsByTime reports whether the call is a retain with a duration, and without max_bytes.
+func retainsByTime(call corpus.Call) bool {
+	if call.Op != "retain" {
+		return false
+	}
+	duration, _ := call.Args[1].(int64)
+	return duration > 0 && call.Args[2] == int64(0)
 }
 
 func mayHavePieces(m model.System) bool {

@@ -46,6 +46,9 @@ func needCall(needed map[string]bool, system surface.System, call corpus.Call) {
 	if mayNeedSafeReplay(call) {
 		needed[surface.SafeReplay] = true
 	}
+	if retainsByTime(call) {
+		needed[surface.RetainByTime] = true
+	}
 	args, options := splitOptions(op, call.Args)
 	needAll(needed, op.Params, args)
 	needOptions(needed, op.Options, options)
@@ -56,7 +59,7 @@ func needCall(needed map[string]bool, system surface.System, call corpus.Call) {
 func mayNeedSafeReplay(call corpus.Call) bool {
 	if call.Op == "retain" {
 		maxBytes, _ := call.Args[2].(int64)
-		return maxBytes > 0
+		return maxBytes > 0 || retainsByTime(call)
 	}
 	start := startOf(call)
 	return 0 < start && start < model.End

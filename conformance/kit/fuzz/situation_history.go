@@ -50,8 +50,8 @@ func historySituationsOf(e *model.Event, was, is *model.EventTopic, call corpus.
 	shrunk, publishes := bytes < was.HistoryBytes(), call.Op == "publish" || call.Op == "send"
 	reached := map[string]bool{
 		entered: bytes > was.HistoryBytes(), dropped: shrunk && !publishes, gaveWay: shrunk && publishes,
-		overLimit: limit > 0 && e.SettledBytes(is) > limit, turnedOff: limit == 0 && bytes > 0,
-		open: hasOpenRecords(is), unsettled: e.SettledBytes(is) <= limit && bytes > limit,
+		overLimit: limit > 0 && e.SettledBytes(is) > limit, turnedOff: !is.Retention.IsOn() && bytes > 0,
+		open: hasOpenRecords(is), unsettled: limit > 0 && e.SettledBytes(is) <= limit && bytes > limit,
 		beganAtOpen: hasOpenRecords(was) && len(is.Groups) > len(was.Groups) && call.Op != "create_group_at",
 		usedUp:      isUsedUp(is),
 	}

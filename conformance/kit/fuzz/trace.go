@@ -100,7 +100,7 @@ func newTeller(c *corpus.Case, reached *Reached) *teller {
 // ask adds a step, and reports whether the call succeeded. It leaves out a call if the contract allows several
 // results for it or for later calls.
 func (t *teller) ask(call corpus.Call) bool {
-	if dependsOnTimeOrHome(call) || mayHavePieces(t.model) {
+	if dependsOnTimeOrHome(t.model, call) || mayHavePieces(t.model) {
 		return false
 	}
 	countSituations, countHistory := t.reached.watch(t.model, call), t.reached.watchHistory(t.model, call)

@@ -121,6 +121,24 @@ func TestRetell_LeavesOutWhatDependsOnSafeReplayOrTheClock(t *testing.T) {
 	assert.Equal(t, whole.Steps[:3], less.Steps)
 }
 
+// Without the broker's max_bytes, a file accepts a history with only a duration, and other homes refuse it.
+func TestRetell_RetainsByTimeOnlyIfAllHomesAgree(t *testing.T) {
+	c := corpus.Case{System: "event", New: []any{int64(1)}, Steps: []corpus.Step{
+		{Call: corpus.Call{Op: "create", Args: []any{"t", int64(1)}}},
+		{Call: corpus.Call{Op: "retain", Args: []any{"t", int64(600_000), int64(0)}}},
+	}}
+	unbounded, _ := fuzz.Retell(c, surface.Features)
+	assert.Len(t, unbounded.Steps, 1)
+
+	c.Options = map[string]any{surface.MaxBytes: int64(100)}
+	bounded, _ := fuzz.Retell(c, surface.Features)
+	require.Len(t, bounded.Steps, 2)
+	assert.Equal(t, true, bounded.Steps[1].Returns)
+
+	released, _ := fuzz.Retell(c, []string{surface.Retain, surface.MaxBytes, surface.SafeReplay})
+	assert.Len(t, released.Steps, 1)
+}
+
 func TestRetell_NoCaseIsLeft(t *testing.T) {
 	refused := corpus.Call{Op: "poll", Args: []any{"t", "g", "m", int64(1)}}
 	_, is := fuzz.Retell(corpus.Case{System: "event", New: []any{int64(1)}, Steps: []corpus.Step{{Call: refused}}}, nil)

@@ -159,7 +159,7 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 	case "duration":
 		c.retention.Duration, err = integer(name, value, e.Rules.HistoryDuration)
 	case "max_bytes":
-		c.retention.MaxBytes, err = judgeHistoryBytes(value, c.retention.Duration)
+		c.retention.MaxBytes, err = e.judgeHistoryBytes(value, c.retention.Duration)
 	case "start":
 		c.start, err = integer(name, value, Range{0, End})
 	case "offset":

@@ -10,13 +10,21 @@ import (
 const exactHistory = 16_384
 
 // An EventRetention has the limits of a history (EX-44). No time passes in the model, so Duration drops no record.
-// Duration needs MaxBytes, so the history has a limit exactly if MaxBytes is not 0.
 type EventRetention struct{ Duration, MaxBytes int64 }
 
+// IsOn reports whether the history has a limit. Without one, it keeps nothing.
+func (r EventRetention) IsOn() bool { return r != EventRetention{} }
+
+// isExceededBy reports whether the history has max_bytes, and this size is larger.
+func (r EventRetention) isExceededBy(bytes int64) bool { return r.MaxBytes > 0 && bytes > r.MaxBytes }
+
+// isUnbounded reports whether the broker lacks the option max_bytes, to which histories give way (EX-45).
+func isUnbounded(e *Event) bool { return e.MaxBytes == 0 }
+
 // judgeHistoryBytes validates max_bytes of retain like a broker that is not in a file (EX-46).
-func judgeHistoryBytes(value any, duration int64) (int64, error) {
+func (e *Event) judgeHistoryBytes(value any, duration int64) (int64, error) {
 	maxBytes, err := integer("max_bytes", value, Range{0, math.MaxInt64})
-	if err == nil && maxBytes == 0 && duration > 0 {
+	if err == nil && maxBytes == 0 && duration > 0 && e.Rules.NeedsSize(e) {
 		err = &InvalidArgument{"max_bytes", "is missing beside a duration"}
 	}
 	return maxBytes, err
@@ -72,14 +80,14 @@ func (e *Event) enterHistory(topic *EventTopic, p int, record EventRecord) {
 
 // trim drops settled records while they exceed max_bytes. Without a limit, it drops all that it can (EX-45).
 func (e *Event) trim(topic *EventTopic) {
-	limit := topic.Retention.MaxBytes
-	if limit > 0 && topic.HistoryBytes() > exactHistory {
+	isOn := topic.Retention.IsOn()
+	if isOn && topic.HistoryBytes() > exactHistory {
 		e.MayHavePieces = true
 	}
 	may := func(topic *EventTopic, p int) bool {
-		return topic.CanDrop(p) && (limit == 0 || len(e.settledHistory(topic, p)) > 0)
+		return topic.CanDrop(p) && (!isOn || len(e.settledHistory(topic, p)) > 0)
 	}
-	for limit == 0 || e.SettledBytes(topic) > limit {
+	for !isOn || topic.Retention.isExceededBy(e.SettledBytes(topic)) {
 		p, can := e.Rules.Droppable(topic, may)
 		if !can {
 			return

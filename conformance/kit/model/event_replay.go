@@ -6,7 +6,7 @@ package model
 // isInThePast reports whether a group that begins at the offset, or is moved there, replays the partition.
 func isInThePast(e *Event, topic *EventTopic, p int, offset int64) bool {
 	log := topic.Partitions[p]
-	return topic.Retention.MaxBytes > 0 && (offset < earliestRetained(log) || log.Next-offset > e.Capacity)
+	return topic.Retention.IsOn() && (offset < earliestRetained(log) || log.Next-offset > e.Capacity)
 }
 
 // endReplays ends the replays of the groups that have acknowledged all records of the partition.
@@ -52,6 +52,9 @@ func (t *EventTopic) NeededBytes() (bytes int64) {
 
 // isBelowItsSize reports whether the history has room.
 func isBelowItsSize(topic *EventTopic) bool {
+	if topic.Retention.MaxBytes == 0 {
+		return topic.Retention.IsOn()
+	}
 	return topic.NeededBytes()+topic.ReplayedBytes() < topic.Retention.MaxBytes
 }
 

@@ -89,6 +89,11 @@ type EventRules struct {
 	// Reason returns what a dead letter keeps of a reason (EX-21).
 	Reason func(reason string) string
 
+	// Fronts returns how many records of a window count for its 1,024 fronts (EX-23).
+	Fronts func(EventWindow) int64
+
+	// NeedsSize reports whether a history with a duration must also have max_bytes (EX-46).
+	NeedsSize func(*Event) bool
 	// Droppable returns the partition whose first record the history drops next, of those that may lose it (EX-45).
 	Droppable func(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool)
 	// StartOffset returns the offset that a start stands for (EX-47).
@@ -157,8 +162,10 @@ func CorrectEventRules() EventRules {
 		GoesOn:         bothHaveRules,
 		Deadline:       endOfHandOver,
 		Reason:         wholeCharacters,
+		Fronts:         frontsWithoutARest,
 
 		HistoryDuration: Range{0, 315_360_000_000},
+		NeedsSize:       isUnbounded,
 		Droppable:       enteredFirst,
 		StartOffset:     firstSince,
 		AsksFor:         arrivedSince,

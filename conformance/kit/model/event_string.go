@@ -24,7 +24,7 @@ func (t *EventTopic) String() string {
 	if t.IDWindow != defaultIDWindow || len(t.RecentIDs) > 0 {
 		fmt.Fprintf(&b, "  id window %d ms, with the ids %.20q\n", t.IDWindow, slices.Sorted(maps.Keys(t.RecentIDs)))
 	}
-	if t.Retention != (EventRetention{}) || len(t.Entered) > 0 {
+	if t.Retention.IsOn() || len(t.Entered) > 0 {
 		fmt.Fprintf(&b, "  history %+v: %d bytes, from partitions %d\n", t.Retention, t.HistoryBytes(), t.Entered)
 	}
 	for p, partition := range t.Partitions {

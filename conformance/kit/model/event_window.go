@@ -60,6 +60,9 @@ func (w EventWindow) Count(is func(EventEntry) bool) (n int64) {
 // InFlight reports whether a member has the record.
 func (e EventEntry) InFlight() bool { return e.Holder != "" }
 
+// Rests reports whether the record has a rest, even if its time has passed.
+func (e EventEntry) Rests() bool { return e.Rest != 0 }
+
 func (e EventEntry) isLetter() bool { return e.Again }
 
 func (e EventEntry) hasFailed() bool { return e.Attempts > 0 }
@@ -112,7 +115,7 @@ func (w EventWindow) readyFront(now int64) int {
 
 // enterFront lets records enter the window until one is a front. It returns its index, or -1.
 func (e *Event) enterFront(topic *EventTopic, group *EventGroup, p int, heldBack *work) int {
-	for !heldBack.isEnough() && group.Windows[p].frontsAndLetters() < mostFronts {
+	for !heldBack.isEnough() && e.Rules.Fronts(group.Windows[p]) < mostFronts {
 		entry, found := e.nextToEnter(topic, group, p)
 		if !found {
 			break
@@ -137,9 +140,10 @@ func (e *Event) enterFront(topic *EventTopic, group *EventGroup, p int, heldBack
 	return -1
 }
 
-// frontsAndLetters counts a dead letter as a front even while it is held back (EX-24).
-func (w EventWindow) frontsAndLetters() int64 {
-	return w.Count(EventEntry.isLetter) + int64(len(slices.DeleteFunc(w.Fronts(), func(i int) bool { return w[i].Again })))
+// frontsWithoutARest counts a dead letter as a front even while it is held back (EX-24). Only fronts have rests.
+func frontsWithoutARest(w EventWindow) int64 {
+	fromLog := slices.DeleteFunc(w.Fronts(), func(i int) bool { return w[i].Again })
+	return int64(len(fromLog)) + w.Count(EventEntry.isLetter) - w.Count(EventEntry.Rests)
 }
 
 // nextToEnter takes a dead letter that is offered again, or else the next record of the log if the

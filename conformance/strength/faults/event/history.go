@@ -12,6 +12,14 @@ var histories = []fault{
 		What:  "The duration of a history may be a millisecond too long.",
 		Rules: func(r *rules) { r.HistoryDuration.Max++ },
 	}, {
+		What:  "A history needs max_bytes although the broker has that option.",
+		Rules: func(r *rules) { r.NeedsSize = func(*model.Event) bool { return true } },
+	}, {
+		What: "A history with only a duration has no room for a replay.",
+		Rules: func(r *rules) {
+			r.HistoryHasRoom = func(t *topic) bool { return t.Retention.MaxBytes > 0 && correct.HistoryHasRoom(t) }
+		},
+	}, {
 		What: "The history counts for the capacity.",
 		Rules: func(r *rules) {
 			r.IsFull = func(e *model.Event, t *topic, p int) bool {

@@ -27,6 +27,14 @@ var workers = []fault{
 			}
 		},
 	}, {
+		What: "Fronts that rest count for the limit of a window.",
+		Rules: func(r *rules) {
+			r.Fronts = func(w model.EventWindow) int64 { return correct.Fronts(w) + w.Count(model.EventEntry.Rests) }
+		},
+	}, {
+		What:  "A window has one front too many.",
+		Rules: func(r *rules) { r.Fronts = func(w model.EventWindow) int64 { return correct.Fronts(w) - 1 } },
+	}, {
 		What: "Dead letters that are offered again need no room.",
 		Rules: func(r *rules) {
 			r.HasRoom = func(e *model.Event, g *group, partition int) bool {
