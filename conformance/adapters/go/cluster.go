@@ -37,46 +37,48 @@ func run() error {
 	offered := offer{fmt.Sprint("cluster-r", *count), unmodelled(), map[string]any{
 		"event":   connector(servers.URL(), natscluster.Connect, eventSystem),
 		"message": connector(servers.URL(), natscluster.ConnectMessage, func(b *message.Broker) system { return system{operations: messageOperations(b)} }),
-	}}
-	return errors.Join(serve(os.Stdin, os.Stdout, offered.answer), replica.Close())
+	}, fromAt(eventSystem)}
+	return errors.Join(serve(os.Stdin, os.Stdout, inCluster(servers.URL(), offered.answer)), replica.Close())
 }
 
-// proxy runs the adapter of another language, which connects to the url, and passes requests and answers
-// on. It deletes the broker before each case.
+// proxy runs the adapter of another language, which connects to the url, and passes requests and answers on.
 func proxy(url string, command []string) error {
 	other, err := startChild(command, "CONFORM_CLUSTER_URL="+url)
 	if err != nil {
 		return err
 	}
-	err = serve(os.Stdin, os.Stdout, func(request object) (object, error) {
+	err = serve(os.Stdin, os.Stdout, inCluster(url, func(request object) (object, error) {
 		if _, ok := request["hello"]; ok {
 			return other.helloIn("cluster", request)
 		}
-		if err := reset(url); err != nil {
-			return nil, err
-		}
 		return other.ask(request)
-	})
+	}))
 	return errors.Join(err, other.close())
 }
 
-// connector returns a constructor that deletes the broker of the previous case and connects.
+// inCluster returns a function that prepares each case before it asks for the answer. It deletes the broker of the
+// previous case, and gives the option at the address of the cluster.
+func inCluster(url string, answer func(request object) (object, error)) func(object) (object, error) {
+	return func(request object) (object, error) {
+		if arguments, isCase := request["new"].([]any); isCase {
+			if err := natscluster.Reset(context.Background(), url, clusterName, natscluster.Security{}); err != nil {
+				return nil, err
+			}
+			setHome(arguments, url+"/"+clusterName)
+		}
+		return answer(request)
+	}
+}
+
+// connector returns a constructor that connects to the url.
 func connector[B interface{ Close() error }](
 	url string,
 	connect func(context.Context, string, string, int, natscluster.Options) (B, error),
 	systemOf func(B) system,
 ) func(int, broker.Options) (system, error) {
 	return func(limit int, o broker.Options) (system, error) {
-		if err := reset(url); err != nil {
-			return system{}, err
-		}
 		b, err := connect(context.Background(), url, clusterName, limit,
 			natscluster.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits, MaxBytes: o.MaxBytes, Lease: time.Hour})
-		s := systemOf(b)
-		return system{operations: s.operations, close: func() error { return errors.Join(s.end(), b.Close()) }}, err
+		return closing(systemOf(b), b), err
 	}
-}
-
-func reset(url string) error {
-	return natscluster.Reset(context.Background(), url, clusterName, natscluster.Security{})
 }

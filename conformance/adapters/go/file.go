@@ -35,8 +35,8 @@ func runOnFile(command []string) error {
 		return other.helloIn("file", request, surface.File, surface.SyncSends)
 	}
 	f.ask = func(request object) (object, error) {
-		if alwaysSyncSends {
-			request["new"].([]any)[1].(object)[surface.SyncSends] = true
+		if arguments := request["new"].([]any); alwaysSyncSends && !hasAt(arguments) {
+			arguments[1].(object)[surface.SyncSends] = true
 		}
 		return other.ask(request)
 	}
@@ -51,8 +51,8 @@ func makeFolder() (string, error) {
 	return os.MkdirTemp("", "conform-file-")
 }
 
-// fileCases translates cases for an adapter whose constructor is open(path, options). It turns each step
-// reopen into a new request, so that adapter needs no step of its own except backup.
+// fileCases translates cases for an adapter whose constructor is open(path, options), unless it has the option at. It
+// turns each step reopen into a new request, so that adapter needs no step of its own except backup.
 type fileCases struct {
 	parent     string // has a folder for each case
 	folder     string // of the current case
@@ -69,7 +69,11 @@ func (f *fileCases) answer(request object) (object, error) {
 	if f.folder, err = os.MkdirTemp(f.parent, "case"); err != nil {
 		return nil, err
 	}
-	request["new"] = []any{f.path(surface.FirstFile), likeMemory(request["new"].([]any))}
+	if arguments := request["new"].([]any); hasAt(arguments) {
+		setHome(arguments, f.path(surface.FirstFile))
+	} else {
+		request["new"] = []any{f.path(surface.FirstFile), likeMemory(arguments)}
+	}
 	threads := request["threads"].([]any)
 	if len(threads) != 1 || request["record"] == true {
 		return f.ask(request)
@@ -110,7 +114,7 @@ func (f *fileCases) split(calls []any) []part {
 		call, last := c.([]any), &parts[len(parts)-1]
 		switch call[0] {
 		case "reopen":
-			parts = append(parts, part{[]any{f.path(call[1]), append(call, object{})[2]}, []any{}})
+			parts = append(parts, part{reopening(f.path(call[1]), append(call, object{})[2].(object)), []any{}})
 		case "backup":
 			last.calls = append(last.calls, []any{"backup", f.path(call[1])})
 		default:
@@ -118,6 +122,18 @@ func (f *fileCases) split(calls []any) []part {
 		}
 	}
 	return parts
+}
+
+// reopening returns the arguments of the constructor for a step reopen. It changes the options.
+func reopening(path string, options object) []any {
+	if options[surface.At] != true {
+		delete(options, surface.At)
+		return []any{path, options}
+	}
+	capacity, _ := options["capacity_per_partition"].(int64)
+	delete(options, "capacity_per_partition")
+	options[surface.At] = path
+	return []any{capacity, options}
 }
 
 // likeMemory returns the options with which a new file has the limits of the constructor with these

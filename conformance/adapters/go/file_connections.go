@@ -44,8 +44,14 @@ var (
 	environment sync.Mutex // guards testVariable
 )
 
-// openFile opens connection number n of a case. Odd numbers write a checkpoint after every few calls.
+// openFile opens connection number n of a case.
 func openFile(path string, n int, options file.Options) (*event.Broker, error) {
+	options.SyncSends = options.SyncSends || alwaysSyncSends
+	return inTestMode(n, func() (*event.Broker, error) { return file.Open(path, options) })
+}
+
+// inTestMode calls open for connection number n of a case. Odd numbers write a checkpoint after every few calls.
+func inTestMode(n int, open func() (*event.Broker, error)) (*event.Broker, error) {
 	environment.Lock()
 	defer environment.Unlock()
 	modes := testModes
@@ -55,15 +61,14 @@ func openFile(path string, n int, options file.Options) (*event.Broker, error) {
 	if err := os.Setenv(testVariable, modes); err != nil {
 		return nil, err
 	}
-	options.SyncSends = options.SyncSends || alwaysSyncSends
-	return file.Open(path, options)
+	return open()
 }
 
 // connections spreads the calls of a case over several connections to one file. Only the first
 // connection gets the options, so the others must take them from the file.
 type connections struct {
-	path    string
-	methods sync.Map // *event.Broker => its fileMethods
+	another func(n int) (*event.Broker, error) // opens connection number n
+	methods sync.Map                           // *event.Broker => its fileMethods
 
 	mu      sync.Mutex // guards everything below
 	lasting [3]*event.Broker
@@ -76,15 +81,16 @@ var ownerless = []string{
 	"create", "publish", "publish_many", "create_group", "delete_group", "delete_topic", "seek", "redeliver", "discard",
 	"topics", "groups", "describe", "dead_letters", "failures", "inspect", "pending", "peek", "failures_after", "backup",
 	"cancel", "set_id_window", "delayed", "pause", "resume", "is_paused", "retry_now", "retry_record_now", "retain",
-	"history", "create_group_at", "seek_to",
+	"history", "create_group_at", "seek_to", "create_with",
 }
 
 // oneVisitIn says how rarely an ownerless call gets a connection of its own.
 const oneVisitIn = 5
 
-// answer answers a request whose constructor is open(path, options).
+// answer answers a request whose constructor is open(path, options), or has the option at.
 func (p *processes) answer(request object) (object, error) {
-	return offer{"file", unmodelled(surface.File, surface.SyncSends), object{"event": p.openSystem}}.answer(request)
+	features := unmodelled(surface.File, surface.SyncSends)
+	return offer{"file", features, object{"event": p.openSystem}, openSystemAt}.answer(request)
 }
 
 func (p *processes) openSystem(path string, options openOptions) (system, error) {
@@ -92,18 +98,35 @@ func (p *processes) openSystem(path string, options openOptions) (system, error)
 	if err != nil {
 		return system{}, err
 	}
-	c := &connections{path: path, lasting: [3]*event.Broker{first}, random: rand.New(rand.NewPCG(1, 1))}
+	s := spread(first, func(n int) (*event.Broker, error) { return openFile(path, n, file.Options{NoCreate: true}) })
+	s.elsewhere = func(threads []any) ([]any, int64, error) { return p.atOnce(path, threads) }
+	return s, nil
+}
+
+// openSystemAt opens all connections with at, because the defaults belong to each connection.
+func openSystemAt(capacity int, o atOptions) (system, error) {
+	first, err := inTestMode(0, func() (*event.Broker, error) { return openAt(capacity, o) })
+	if err != nil {
+		return system{}, err
+	}
+	if first.Home() != "file" { // the case has an address of its own
+		return closing(eventSystem(first), first), nil
+	}
+	return spread(first, func(n int) (*event.Broker, error) {
+		return inTestMode(n, func() (*event.Broker, error) { return openAt(0, atOptions{At: o.At}) })
+	}), nil
+}
+
+// spread returns a system that makes its calls on the first connection, and on others.
+func spread(first *event.Broker, another func(n int) (*event.Broker, error)) system {
+	c := &connections{another: another, lasting: [3]*event.Broker{first}, random: rand.New(rand.NewPCG(1, 1))}
 	operations := map[string]any{}
 	for name, method := range fileMethods(first) {
 		operations[name] = reflect.MakeFunc(reflect.TypeOf(method), func(in []reflect.Value) []reflect.Value { return c.call(name, in) }).Interface()
 	}
 	operations["close"] = c.close
 	s := withServices(c.pick, operations)
-	return system{
-		operations: s.operations,
-		close:      func() error { return errors.Join(s.end(), c.close()) },
-		elsewhere:  func(threads []any) ([]any, int64, error) { return p.atOnce(path, threads) },
-	}, nil
+	return system{operations: s.operations, close: func() error { return errors.Join(s.end(), c.close()) }}
 }
 
 func fileMethods(b *event.Broker) map[string]any {
@@ -156,7 +179,7 @@ func (c *connections) pick() *event.Broker {
 }
 
 func (c *connections) open(n int) *event.Broker {
-	b, err := openFile(c.path, n, file.Options{NoCreate: true})
+	b, err := c.another(n)
 	must(err)
 	return b
 }

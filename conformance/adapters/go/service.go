@@ -32,7 +32,8 @@ type serveOptions struct {
 	Workers, MaxAttempts, Prefetch      int
 	Member                              string
 	Backoff, MaxBackoff, HandlerTimeout time.Duration
-	Jitter                              bool
+	Jitter                              *bool
+	RetryFor                            time.Duration
 	Order                               event.Order
 	OnAssigned, OnRevoked, OnError      *rule
 }
@@ -41,10 +42,14 @@ type consumeOptions struct {
 	Member                                       string
 	MaxAttempts                                  int
 	Backoff, MaxBackoff, HandlerTimeout, Timeout time.Duration
-	Jitter                                       bool
+	Jitter                                       *bool
+	RetryFor                                     time.Duration
 	Order                                        event.Order
 	Batches                                      *event.BatchOptions
 }
+
+// isSetTo reports whether the option is given, and has this value.
+func isSetTo(option *bool, value bool) bool { return option != nil && *option == value }
 
 // heldRecord has the public fields of an event.HeldRecord.
 type heldRecord struct {
@@ -90,6 +95,7 @@ func (s *stage) serviceOperations(in scope) map[string]any {
 		"service_wait": limited(s, in, func(service *event.Service, ctx context.Context) (nothing, error) {
 			return nil, service.Wait(ctx)
 		}),
+		"run": func(names []string) error { return s.run(in.ctx, names) },
 		"running": func(name string) (bool, error) {
 			service, err := named(s, s.services, name)
 			return err == nil && service.Running(), err
@@ -203,7 +209,8 @@ func (s *stage) serve(name, topic, group string, rules []rule, options ...serveO
 	o := append(options, serveOptions{})[0]
 	native := event.ServeOptions{
 		Workers: o.Workers, Member: o.Member, MaxAttempts: o.MaxAttempts, Order: o.Order, Prefetch: o.Prefetch,
-		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout,
+		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, RetryFor: o.RetryFor, HandlerTimeout: o.HandlerTimeout,
+		Jitter: isSetTo(o.Jitter, true), NoJitter: isSetTo(o.Jitter, false),
 	}
 	if o.OnAssigned != nil {
 		native.OnAssigned = func(partitions []int) { s.callBack("on_assigned", *o.OnAssigned, nil, partitions) }
@@ -235,6 +242,18 @@ func (s *stage) serve(name, topic, group string, rules []rule, options ...serveO
 		s.services[name] = service
 	}
 	return err
+}
+
+func (s *stage) run(ctx context.Context, names []string) error {
+	var services []*event.Service
+	for _, name := range names {
+		service, err := named(s, s.services, name)
+		if err != nil {
+			return err
+		}
+		services = append(services, service)
+	}
+	return event.Run(ctx, services...)
 }
 
 func (s *stage) consume(name, topic, group string, rules []rule, options ...consumeOptions) (text *thrown, _ error) {
@@ -269,7 +288,8 @@ func (s *stage) consume(name, topic, group string, rules []rule, options ...cons
 func (s *stage) loop(ctx context.Context, topic, group string, o consumeOptions) iter.Seq2[event.Batch, error] {
 	native := event.ConsumeOptions{
 		Member: o.Member, MaxAttempts: o.MaxAttempts, Order: o.Order, Timeout: o.Timeout,
-		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout,
+		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, RetryFor: o.RetryFor, HandlerTimeout: o.HandlerTimeout,
+		Jitter: isSetTo(o.Jitter, true), NoJitter: isSetTo(o.Jitter, false),
 	}
 	if o.Batches != nil {
 		return s.broker().ConsumeBatches(ctx, topic, group, native, *o.Batches)
