@@ -1,4 +1,4 @@
-"""Programs that send signals to run and arun. test_run.py starts each in a process of its own."""
+"""Programs that send signals to run and arun. test_run.py starts them in other processes."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from eventbroker._service import run as module
 from eventbroker._service import signals
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Sequence
     from types import FrameType
 
 NUMBERS = [signal.SIGTERM, *KEYS.values()]
@@ -68,18 +68,19 @@ def each_signal_ends_an_idle_run() -> None:
         eventually(lambda: handlers() != before and is_asleep(threading.main_thread()))
         send()
 
+    longest = module._LONGEST_SLEEP
     module._LONGEST_SLEEP = inf  # so the signal itself must wake the event loop
     loops = [new_loop() for new_loop in LOOPS]
     sends = [partial(press, key) for key in KEYS] + [partial(send_signal, signal.SIGTERM)]
-    for run, send in itertools.product(
-        [run_threads, *(partial(run_tasks, x) for x in loops)], sends
-    ):
+    runs: list[Any] = [run_threads, *(partial(run_tasks, loop) for loop in loops)]
+    for run, send in itertools.product(runs, sends):
         before = handlers()
         in_thread(partial(send_when_asleep, send, before))
         run(id)
         assert (handlers(), members()) == (before, [])
     for loop in loops:
         loop.close()
+    module._LONGEST_SLEEP = longest
 
 
 def a_signal_lets_the_handler_finish() -> None:
@@ -88,16 +89,12 @@ def a_signal_lets_the_handler_finish() -> None:
         send_signal(signal.SIGTERM)
         eventually(lambda: not service.running)
 
-    async def main() -> None:
-        nonlocal service
-        service = broker.aserve("t", "g", lambda record: asyncio.to_thread(handle, record))
-        await eventbroker.arun(service)
-
     before = handlers()
     service: Any = broker.serve("t", "g", handle)
     broker.send_many("t", ["a", "b", "c"])
     eventbroker.run(service)
-    asyncio.run(main())
+    service = broker.aserve("t", "g", lambda record: asyncio.to_thread(handle, record))
+    asyncio.run(eventbroker.arun(service))
     with broker.consume("t", "g", timeout=0) as records:
         assert [(record.payload, record.attempt) for record in records] == [("c", 1)]
 
@@ -134,14 +131,14 @@ def a_second_ctrl_c_cancels_arun() -> None:
         finally:
             steps.append("cleaned up")
 
-    async def main() -> None:
+    async def wait() -> None:
         send_twice(signal.SIGINT, lambda: steps)  # here, because asyncio.run has its own handler
         await eventbroker.arun(broker.aserve("t", "g", hang))
 
     steps: list[str] = []
     broker.send("t", "a")
     try:
-        asyncio.run(main())
+        asyncio.run(wait())
     except KeyboardInterrupt:
         steps.append("interrupted")
     assert steps == ["began", "cleaned up", "interrupted"]
@@ -162,7 +159,7 @@ def a_second_sigterm_ends_a_blocked_loop() -> None:
 
 
 def one_signal_ends_all_calls_of_arun() -> None:
-    async def main() -> None:
+    async def wait() -> None:
         before = handlers()
         services = [broker.aserve("t", "g", id) for _ in range(3)]
         first, *others = [asyncio.create_task(eventbroker.arun(one)) for one in services]
@@ -173,7 +170,7 @@ def one_signal_ends_all_calls_of_arun() -> None:
         await asyncio.gather(*others)
         assert handlers() == before
 
-    asyncio.run(main())
+    asyncio.run(wait())
 
 
 def the_programs_own_settings_remain() -> None:
@@ -220,7 +217,7 @@ def raise_earlier(*_: object) -> NoReturn:
     raise EarlierError
 
 
-def signal_at(line: int, numbers: list[int], call: Callable[[], object]) -> int:
+def signal_at(line: int, numbers: Sequence[int], call: Callable[[], object]) -> int:
     """Send the signals when the call has run this many lines. Return how many it has run."""
     count = 0
 
@@ -253,12 +250,25 @@ def signals_come_at_every_line() -> None:
         lines = signal_at(0, [], partial(run, ended))
         assert lines > 0
         for line in range(1, lines + 1):
-            for numbers in ([signal.SIGINT], [signal.SIGTERM], [signal.SIGTERM, signal.SIGINT]):
-                signal_at(line, [*numbers], partial(run, ended))
+            for numbers in (NUMBERS[:1], NUMBERS[:2]):
+                signal_at(line, numbers, partial(run, ended))
                 assert (handlers(), signals._listeners) == (before, set()), line
             with broker.serve("t", "g", id) as running:  # it hangs if the signal is lost
                 signal_at(line, [NUMBERS[line % 2]], partial(run, running))
     loop.close()
+
+
+def main() -> None:
+    """Run the programs that can share a process, because its start costs more than they do."""
+    each_signal_ends_an_idle_run()
+    a_signal_lets_the_handler_finish()
+    a_second_ctrl_c_interrupts_run()
+    a_second_ctrl_c_cancels_arun()
+    one_signal_ends_all_calls_of_arun()
+    if hasattr(os, "fork"):
+        a_forked_child_has_the_earlier_handlers()
+    the_programs_own_settings_remain()  # the last two replace the handlers
+    signals_come_at_every_line()
 
 
 def storm(form: str, rounds: int) -> None:

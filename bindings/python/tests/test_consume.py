@@ -8,10 +8,12 @@ import time
 from asyncio import CancelledError
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import suppress
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG, eventually
+from intercept import intercept
 
 from eventbroker import EventBroker, HeldRecord, Records
 
@@ -260,6 +262,23 @@ def test_a_reason_may_have_any_text(broker: EventBroker) -> None:
                 record.reject(ValueError())  # type: ignore[arg-type]
             record.retry(reason="\udc80\0é")
     assert [failure.reason for failure in broker.failures("t", "g")] == ["?\0é", "ValueError: ?"]
+
+
+def test_retry_takes_a_reason_or_a_timedelta() -> None:
+    with EventBroker.at("memory:") as broker:
+        broker.create("t", groups=["g"])
+        broker.send("t", json={"a": [1]})
+        with broker.consume("t", "g", max_attempts=1) as records:
+            record = next(iter(records))
+            assert record.json() == {"a": [1]}
+            with pytest.raises(TypeError, match=r"rest: .* not str; write retry\(rest, reason\)$"):
+                record.retry("why", 30)  # type: ignore[arg-type]
+            for settle in (record.retry, record.release):
+                with intercept("event_service_settle") as call:
+                    settle(timedelta(minutes=1))
+                assert call[4] == 60_000
+            assert record.retry("why")
+        assert [failure.reason for failure in broker.failures("t", "g")] == ["why"]
 
 
 def test_a_held_record(broker: EventBroker) -> None:

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG, eventually, waits
-from marks import needs_fork
 from systems import OWN_CONSOLE
 
 from eventbroker import EventBroker, TimedOutError, arun, run
@@ -42,21 +41,8 @@ def broker() -> Iterator[EventBroker]:
         yield broker
 
 
-@pytest.mark.parametrize(
-    "program",
-    [
-        "each_signal_ends_an_idle_run",
-        "a_signal_lets_the_handler_finish",
-        "a_second_ctrl_c_interrupts_run",
-        "a_second_ctrl_c_cancels_arun",
-        "one_signal_ends_all_calls_of_arun",
-        "the_programs_own_settings_remain",
-        "signals_come_at_every_line",
-        pytest.param("a_forked_child_has_the_earlier_handlers", marks=needs_fork),
-    ],
-)
-def test_signals(run_python: RunPython, program: str) -> None:
-    assert start(run_python, f"{program}()") == ("", "", 0)
+def test_signals(run_python: RunPython) -> None:
+    assert start(run_python, "main()") == ("", "", 0)
 
 
 def test_a_second_sigterm_ends_a_blocked_loop(run_python: RunPython) -> None:

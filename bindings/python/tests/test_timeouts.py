@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -74,6 +75,7 @@ SERVICE = [
     ("wait_idle", [], [constants.EVENT_UNTIL_IDLE, 10_000]),
     ("await_idle", [], [constants.EVENT_UNTIL_IDLE, 10_000]),
     ("await_idle", [2.5], [constants.EVENT_UNTIL_IDLE, 2500]),
+    ("wait", [timedelta(minutes=1)], [constants.EVENT_UNTIL_ENDED, 60_000]),
     ("astop", [2.5], [constants.EVENT_UNTIL_STOPPED, 2500]),
     ("adrain", [2.5], [constants.EVENT_UNTIL_DRAINED, 2500]),
     ("await_end", [2.5], [constants.EVENT_UNTIL_ENDED, 2500]),
@@ -92,6 +94,7 @@ def test_async_service(broker: EventBroker) -> None:
         async with broker.aserve("t", "g", id) as service:
             with intercept("event_service_waiter") as call:
                 await service.wait_idle()
+            await service.stop(timedelta(seconds=LONG))  # asyncio itself takes no timedelta
         assert call[3:5] == [constants.EVENT_UNTIL_IDLE, 10_000]
 
     asyncio.run(main())

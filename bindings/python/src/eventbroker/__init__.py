@@ -1,26 +1,41 @@
-"""Message brokers in memory, in a file or on a cluster.
-
-    EventBroker: bounded partitions that consumer groups read.
-    MessageBroker: each group acknowledges the messages of a topic one by one.
-    PubSub: calls your handlers with the messages of a topic.
-    assign: Kafka's range assignment.
-
-The brokers are in a library written in Go. Importing this package finds and
-checks the library; if that fails, ImportError says why. The first call loads
-it. A process can fork until then, and each child can create its own brokers.
+"""Consumer groups, retries and dead letters: in memory, in a file or on a cluster.
 
 >>> from eventbroker import EventBroker
->>> with EventBroker(2) as broker:
-...     broker.create("orders", 1)
-...     broker.publish("orders", 0, "a")
-...     broker.join("orders", "billing", "m1")
-...     broker.poll("orders", "billing", "m1", 1)
-...     broker.ack("orders", "billing", "m1", 0, 0)
+>>> with EventBroker.at("memory:") as broker:  # or "orders.db", or "nats://HOST/NAME"
+...     broker.create("orders", groups=["billing"])
+...     position = broker.send("orders", json={"item": "book"}, key="ada")
+...     with broker.serve("orders", "billing", lambda order: print(order.json())) as billing:
+...         billing.wait_idle()  # in a test; a worker calls eventbroker.run(billing)
 True
-0
-[0]
-[BrokerRecord(topic='orders', partition=0, offset=0, payload='a')]
-True
+{'item': 'book'}
+
+The everyday calls; help(EventBroker.send) and so on describe them:
+
+    EventBroker.at      opens a broker, or creates it
+    broker.create       declares a topic with its groups
+    broker.send         sends a record, now or later; send_many sends several at once
+    broker.cancel       withdraws a record that is not due yet
+    broker.serve        calls your handler with each record, and retries it after an exception
+    broker.consume      does the same for the body of your own loop
+    eventbroker.run     waits for Ctrl-C or SIGTERM, and then stops the services cleanly
+    broker.retain       keeps the settled records of a topic as a history
+    broker.inspect      shows how far the groups are
+    broker.failures     returns the dead letters with their reasons; redeliver sends them again
+    broker.backup       writes a copy to a file
+    broker.close        closes the broker, as the end of `with` does
+
+For asyncio, put an a in front: aat, asend, aserve, arun. A duration is a timedelta or a number of
+seconds, and a time is a datetime or a number like time.time().
+
+The other calls of EventBroker are for operators, or low-level. The package also has:
+
+    MessageBroker       each group acknowledges the messages of a topic one by one
+    PubSub              calls your handlers with the messages of a topic
+    assign              Kafka's range assignment
+
+The brokers are in a library written in Go. Importing this package finds and checks the library;
+if that fails, ImportError says why. The first call loads it. A process can fork until then, and
+each child can create its own brokers.
 """
 
 from ._native.accelerate import accelerated

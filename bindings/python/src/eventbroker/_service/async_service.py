@@ -14,6 +14,7 @@ from eventbroker._native.constants import (
     EVENT_UNTIL_STOPPED,
 )
 from eventbroker._native.lazy import asyncio
+from eventbroker._values.argument import Duration, check_timeout
 from eventbroker._values.payload import Payload
 
 from .base_service import find_caller
@@ -40,8 +41,8 @@ class AsyncService(TaskService[Payload]):
     >>> async def bill(record):
     ...     print(record.payload)
     >>> async def main():
-    ...     async with EventBroker(10) as broker:
-    ...         broker.create("orders", 1)
+    ...     async with await EventBroker.aat("memory:") as broker:
+    ...         await broker.acreate("orders")
     ...         async with broker.aserve("orders", "billing", bill) as service:
     ...             await broker.asend("orders", "a")
     ...             await service.wait_idle()
@@ -49,7 +50,7 @@ class AsyncService(TaskService[Payload]):
     a
     """
 
-    async def stop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+    async def stop(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Take no more records, let the running handlers finish, and leave the group.
 
         The records that wait remain in the group; see drain. You can call it more than once. In a
@@ -57,9 +58,9 @@ class AsyncService(TaskService[Payload]):
         has finished. If you cancel it, the service still stops.
 
         Args:
-            timeout: how many seconds to wait for the handlers, and for a cluster that does not
-                answer, up to 86,400. None means without limit for the handlers, and a few
-                seconds for the cluster.
+            timeout: how long to wait for the handlers, and for a cluster that does not answer, up
+                to a day. None means without limit for the handlers, and a few seconds for the
+                cluster.
 
         Returns:
             The records whose handlers did not finish in time. These handlers are cancelled. Other
@@ -67,12 +68,12 @@ class AsyncService(TaskService[Payload]):
 
         Raises:
             ValueError: timeout is out of range.
-            TypeError: timeout is not a float.
+            TypeError: timeout is neither a number of seconds nor a timedelta.
             RuntimeError: the service was not started, or its event loop is not running.
         """
         return await self._wait(EVENT_UNTIL_STOPPED, timeout)
 
-    async def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+    async def drain(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Wait until the group has settled every record, and then stop. See Service.drain."""
         return await self._wait(EVENT_UNTIL_DRAINED, timeout)
 
@@ -80,11 +81,11 @@ class AsyncService(TaskService[Payload]):
         """Stop without a time limit."""
         await self.stop()
 
-    async def wait(self, timeout: float | None = None) -> None:
+    async def wait(self, timeout: Duration | None = None) -> None:
         """Wait until the service has ended, and its handlers have finished. See Service.wait."""
         await self._wait(EVENT_UNTIL_ENDED, timeout)
 
-    async def wait_idle(self, timeout: float | None = 10.0) -> None:
+    async def wait_idle(self, timeout: Duration | None = 10.0) -> None:
         """Wait until the group has settled every record, or raise the first failure of a handler.
 
         See Service.wait_idle.
@@ -136,7 +137,7 @@ class AsyncService(TaskService[Payload]):
             text = f"{self!r} was never started: use `async with`, or await it"
             warnings.warn(text, RuntimeWarning, stacklevel=2)
 
-    async def _wait(self, until: int, timeout: float | None) -> list[HeldRecord[Payload]]:
+    async def _wait(self, until: int, timeout: Duration | None) -> list[HeldRecord[Payload]]:
         is_end = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_ENDED)
         if is_end and self._supervisor is not None and self._loop.is_closed():
             self._shut_down()
@@ -145,7 +146,7 @@ class AsyncService(TaskService[Payload]):
         caller = find_caller(until)
         late = await self._await(until, timeout, caller)
         if until != EVENT_UNTIL_IDLE and caller == (0, 0) and not late:
-            await self._join_tasks(timeout)
+            await self._join_tasks(check_timeout(timeout))
         return late
 
     def _check_loop(self) -> None:

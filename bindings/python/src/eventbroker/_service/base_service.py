@@ -27,7 +27,7 @@ from eventbroker._native.constants import (
 )
 from eventbroker._native.error import ClosedError, ForkedError
 from eventbroker._native.ffi import check
-from eventbroker._values.argument import check_handler, to_milliseconds
+from eventbroker._values.argument import Duration, check_handler, to_milliseconds
 from eventbroker._values.payload import Generic, Payload
 
 from .held_record import HeldRecord
@@ -88,7 +88,7 @@ class BaseService(Generic[Payload]):
 
     @contextmanager
     def _waiter(
-        self, until: int, timeout: float | None, caller: tuple[int, int], late: list[Any]
+        self, until: int, timeout: Duration | None, caller: tuple[int, int], late: list[Any]
     ) -> Iterator[int]:
         """Begin what eb_event_service_wait does. At the end, add the late records to late."""
         waiter = c_uint64()
@@ -105,7 +105,7 @@ class BaseService(Generic[Payload]):
                 abi.event_waiter_close(waiter)
 
     async def _await(
-        self, until: int, timeout: float | None, caller: tuple[int, int] = (0, 0)
+        self, until: int, timeout: Duration | None, caller: tuple[int, int] = (0, 0)
     ) -> list[HeldRecord[Payload]]:
         """Do what eb_event_service_wait does in an event loop, and return the late records."""
         late: list[HeldRecord[Payload]] = []

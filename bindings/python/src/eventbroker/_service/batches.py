@@ -16,7 +16,7 @@ from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_END, EVENT_RECORD, OUTCOME_NAMES
 from eventbroker._native.error import ClosedError
 from eventbroker._native.system import monotonic
-from eventbroker._values.argument import check_int, encode_reason, to_milliseconds
+from eventbroker._values.argument import Duration, check_int, encode_reason, to_milliseconds
 from eventbroker._values.payload import Generic, Payload
 
 from .held_record import HeldRecord
@@ -87,7 +87,7 @@ class Batch(Sequence[HeldRecord[Payload]], Generic[Payload]):
 class BatchTaker:
     """Takes batches for a member, as its methods take and atake do with records."""
 
-    def __init__(self, member: Member, size: int, wait: float) -> None:
+    def __init__(self, member: Member, size: int, wait: Duration) -> None:
         """Convert the arguments of Records.batches."""
         self._member = member
         self._limits = (check_int("size", size), to_milliseconds("wait", wait, 0))

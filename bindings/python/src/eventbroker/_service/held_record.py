@@ -8,9 +8,10 @@ from eventbroker._calls.awaitable import awaitable
 from eventbroker._native import abi
 from eventbroker._native.accelerate import replace
 from eventbroker._native.constants import OUTCOME_NAMES
-from eventbroker._values.argument import encode_reason, to_milliseconds
+from eventbroker._values.argument import Duration, encode_reason, to_milliseconds, type_error
 from eventbroker._values.attributes import read_headers, read_id, read_key, read_time
 from eventbroker._values.consumer_record import ConsumerRecord
+from eventbroker._values.json_payload import read_json
 from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.record import format_record
 
@@ -54,16 +55,15 @@ class HeldRecord(Held, Generic[Payload]):
     await aack, aretry, areject, arelease or arevoked().
 
     >>> from eventbroker import EventBroker
-    >>> with EventBroker(10) as broker:
-    ...     broker.create("orders", 1)
-    ...     broker.publish("orders", 0, "a")
+    >>> with EventBroker.at("memory:") as broker:
+    ...     broker.create("orders", groups=["billing"])
+    ...     position = broker.send("orders", "a")
     ...     with broker.consume("orders", "billing") as records:
     ...         for record in records:
     ...             print(record)
     ...             record.ack()  # because break gives the record back
     ...             break
     True
-    0
     HeldRecord(topic='orders', partition=0, offset=0, payload='a', attempt=1)
     True
     """
@@ -98,6 +98,10 @@ class HeldRecord(Held, Generic[Payload]):
     def payload(self) -> Payload:
         """What was published."""
         return self._payload
+
+    def json(self) -> Any:
+        """Return the value in the payload, or raise json.JSONDecodeError, which is a ValueError."""
+        return read_json(self)
 
     @property
     def key(self) -> Payload | None:
@@ -142,19 +146,27 @@ class HeldRecord(Held, Generic[Payload]):
         """Acknowledge the record: it is done."""
         return self._settle("ack")
 
-    def retry(self, rest: float | None = None, reason: str = "") -> bool:
+    def retry(self, rest: Duration | str | None = None, reason: str = "") -> bool:
         """Count a failed attempt: deliver the record again, or keep it as a dead letter.
 
+            record.retry("no stock")
+            record.retry(timedelta(minutes=5), "no stock")
+
+        The record becomes a dead letter if it has reached retry_for or max_attempts.
+
         Args:
-            rest: after how many seconds to deliver it again, up to 86,400. None means the
-                back-off of the loop or service. The record becomes a dead letter if this was
-                the last of max_attempts.
+            rest: when to deliver it again, in seconds or as a timedelta, up to a day. None means
+                the back-off of the loop or service. A str alone is the reason.
             reason: see reject. Only a dead letter keeps it.
 
         Raises:
             ValueError: rest is out of range.
-            TypeError: rest is not a float, or reason is not a str.
+            TypeError: an argument has the wrong type.
         """
+        if isinstance(rest, str):
+            if reason != "":
+                raise type_error("rest", rest, "float or timedelta", "write retry(rest, reason)")
+            return self._settle("fail", 0, rest)
         if rest is None:
             return self._settle("fail", 0, reason)
         return self._settle("retry", rest, reason)
@@ -166,8 +178,8 @@ class HeldRecord(Held, Generic[Payload]):
         """
         return self._settle("reject", 0, reason)
 
-    def release(self, rest: float = 0) -> bool:
-        """Give the record back without counting an attempt. See retry for rest."""
+    def release(self, rest: Duration = 0) -> bool:
+        """Give the record back without counting an attempt. It comes again after the rest."""
         return self._settle("release", rest)
 
     aack = awaitable(ack)
@@ -189,7 +201,7 @@ class HeldRecord(Held, Generic[Payload]):
         record.__dict__["_attributes"] = self._attributes
         return HeldRecord, (record, self._member)
 
-    def _settle(self, outcome: str, rest: float = 0, reason: str = "") -> bool:
+    def _settle(self, outcome: str, rest: Duration = 0, reason: str = "") -> bool:
         text = encode_reason(reason)
         settlement = (
             OUTCOME_NAMES.index(outcome),

@@ -17,6 +17,7 @@ from eventbroker._native import abi
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio, find_running_loop
 from eventbroker._native.system import monotonic
+from eventbroker._values.argument import Duration  # noqa: TC001 - for typing.get_type_hints
 from eventbroker._values.payload import Generic, Payload
 
 from .batches import BatchTaker
@@ -57,30 +58,29 @@ class Records(Generic[Payload]):
         """
         abi.event_service_stop(self._member._handle)
 
-    def batches(self, size: int, wait: float = 0) -> Batches[Payload]:
+    def batches(self, size: int, wait: Duration = 0) -> Batches[Payload]:
         """Return the records in batches, for `for` and `async for`.
 
         >>> from eventbroker import EventBroker
-        >>> with EventBroker(10) as broker:
-        ...     broker.create("orders", 1)
-        ...     broker.publish_many("orders", [(0, "a"), (0, "b"), (0, "c")])
-        ...     with broker.consume("orders", "billing", order="key", timeout=0) as records:
+        >>> with EventBroker.at("memory:") as broker:
+        ...     broker.create("orders", groups=["billing"])
+        ...     positions = broker.send_many("orders", ["a", "b", "c"])
+        ...     with broker.consume("orders", "billing", timeout=0) as records:
         ...         for batch in records.batches(2):
         ...             print([record.payload for record in batch])
         True
-        [0, 1, 2]
         ['a', 'b']
         ['c']
 
-        A batch has at most one record of each partition, or with order="key" of each key. The end
-        of the body, `break`, an exception and handler_timeout do to its unsettled records what they
-        do to a single record. But if a batch of several records fails, none becomes a dead letter:
-        each comes again in a batch of its own.
+        A batch has at most one record of each key, or of each partition if that is the group's
+        order. The end of the body, `break`, an exception and handler_timeout do to its unsettled
+        records what they do to a single record. But if a batch of several records fails, none
+        becomes a dead letter: each comes again in a batch of its own.
 
         Args:
             size: the maximum number of records, from 1 through 64.
-            wait: how many seconds a batch may wait for more records after its first, up to 86,400.
-                The timeout of consume also ends this wait.
+            wait: how long a batch may wait for more records after its first, in seconds or as a
+                timedelta, up to a day. The timeout of consume also ends this wait.
 
         Raises:
             ValueError: an argument is out of range. For size, the loop raises it.

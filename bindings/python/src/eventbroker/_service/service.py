@@ -29,6 +29,7 @@ from eventbroker._native.constants import (
 )
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.owner import Owner
+from eventbroker._values.argument import Duration  # noqa: TC001 - for typing.get_type_hints
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
@@ -52,17 +53,17 @@ if TYPE_CHECKING:
 class Service(BaseService[Payload], Owner):
     """Threads that call a handler with the records of a topic, returned by EventBroker.serve.
 
-    The service runs until you call stop, or close the broker. As a context manager it stops at
-    the end of the `with`, when all running handlers have finished. In asyncio, use `async with`,
-    astop, adrain, await_end and await_idle.
+    The service runs until you call stop, or close the broker. eventbroker.run stops it at Ctrl-C
+    or SIGTERM. As a context manager it stops at the end of the `with`, when all running handlers
+    have finished. In asyncio, use `async with`, astop, adrain, await_end and await_idle.
 
-    A method with a timeout raises TypeError if the timeout is not a float.
+    A timeout is a number of seconds or a timedelta. Another type raises TypeError.
 
     >>> from eventbroker import EventBroker
-    >>> with EventBroker(10) as broker:
-    ...     broker.create("orders", 1)
+    >>> with EventBroker.at("memory:") as broker:
+    ...     broker.create("orders")
     ...     with broker.serve("orders", "billing", lambda record: print(record.payload)) as service:
-    ...         offset = broker.publish("orders", 0, "a")
+    ...         position = broker.send("orders", "a")
     ...         service.wait_idle()
     True
     a
@@ -92,21 +93,23 @@ class Service(BaseService[Payload], Owner):
             member.close()  # ends the threads that have started
             raise
 
-    def stop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+    def stop(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Take no more records, let the running handlers finish, and leave the group.
 
         The records that wait remain in the group; see drain. It does not wait for handlers that
         have exceeded handler_timeout.
 
-        You can call it from any thread, from a signal handler, and more than once. In a handler
-        it does not wait for that handler, and in one that is `async def` it does not wait at
-        all; then the service leaves the group when its last handler has finished. In a forked
-        child it does nothing.
+        You can call it from any thread, and more than once. In a handler it does not wait for
+        that handler, and in one that is `async def` it does not wait at all; then the service
+        leaves the group when its last handler has finished. In a forked child it does nothing.
+
+        For signals, use eventbroker.run. In a signal handler, stop hangs if the interrupted code
+        holds a lock that a handler needs.
 
         Args:
-            timeout: how many seconds to wait for the handlers, and for a cluster that does not
-                answer, up to 86,400. None means without limit for the handlers, and a few
-                seconds for the cluster.
+            timeout: how long to wait for the handlers, and for a cluster that does not answer, up
+                to a day. None means without limit for the handlers, and a few seconds for the
+                cluster.
 
         Returns:
             The records whose handlers did not finish in time. Other members of the group get
@@ -117,7 +120,7 @@ class Service(BaseService[Payload], Owner):
         """
         return self._wait(EVENT_UNTIL_STOPPED, timeout, at_once=coroutines.inside.get())
 
-    def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+    def drain(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Wait until the group has settled every record of the topic, and then stop.
 
         Use it at the end of a program, because the records that still wait would be lost with
@@ -139,7 +142,7 @@ class Service(BaseService[Payload], Owner):
         """Stop without a time limit."""
         self.stop()
 
-    def wait(self, timeout: float | None = None) -> None:
+    def wait(self, timeout: Duration | None = None) -> None:
         """Wait until the service has ended, for example by stop, and its handlers have finished.
 
         If stop or drain has given up on handlers, it waits for them at most a second, and does not
@@ -147,7 +150,7 @@ class Service(BaseService[Payload], Owner):
         an async one, it times out at once.
 
         Args:
-            timeout: how many seconds to wait, up to 86,400. None means without limit.
+            timeout: how long to wait, up to a day. None means without limit.
 
         Raises:
             TimedOutError: the time is over, or the service has ended because too many handlers
@@ -156,14 +159,14 @@ class Service(BaseService[Payload], Owner):
         """
         self._wait(EVENT_UNTIL_ENDED, timeout, at_once=coroutines.inside.get())
 
-    def wait_idle(self, timeout: float | None = 10.0) -> None:
+    def wait_idle(self, timeout: Duration | None = 10.0) -> None:
         """Wait until the group has settled every record of the topic.
 
         If a handler, on_assigned or on_revoked has failed since the last call, this raises its
         exception at once. So a test that waits for its handlers fails early.
 
         Args:
-            timeout: how many seconds to wait, up to 86,400. None means without limit.
+            timeout: how long to wait, up to a day. None means without limit.
 
         Raises:
             TimedOutError: the time is over, and the message says what is left; or a handler has
@@ -173,19 +176,19 @@ class Service(BaseService[Payload], Owner):
         """
         self._wait(EVENT_UNTIL_IDLE, timeout, at_once=False)
 
-    async def astop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+    async def astop(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Do the same as stop for asyncio: other tasks run while this one waits."""
         return await self._await(EVENT_UNTIL_STOPPED, timeout, find_caller(EVENT_UNTIL_STOPPED))
 
-    async def adrain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+    async def adrain(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Do the same as drain for asyncio: other tasks run while this one waits."""
         return await self._await(EVENT_UNTIL_DRAINED, timeout, find_caller(EVENT_UNTIL_DRAINED))
 
-    async def await_end(self, timeout: float | None = None) -> None:
+    async def await_end(self, timeout: Duration | None = None) -> None:
         """Do the same as wait for asyncio: other tasks run while this one waits."""
         await self._await(EVENT_UNTIL_ENDED, timeout, find_caller(EVENT_UNTIL_ENDED))
 
-    async def await_idle(self, timeout: float | None = 10.0) -> None:
+    async def await_idle(self, timeout: Duration | None = 10.0) -> None:
         """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
         await self._await(EVENT_UNTIL_IDLE, timeout, find_caller(EVENT_UNTIL_IDLE))
 
@@ -199,7 +202,9 @@ class Service(BaseService[Payload], Owner):
     def _list_workers(self) -> Iterable[Worker]:
         return self._workers.copy()
 
-    def _wait(self, until: int, timeout: float | None, at_once: bool) -> list[HeldRecord[Payload]]:
+    def _wait(
+        self, until: int, timeout: Duration | None, at_once: bool
+    ) -> list[HeldRecord[Payload]]:
         """Do what eb_event_service_wait does, in slices, and return the late records."""
         late: list[HeldRecord[Payload]] = []
         caller = (self._handle, 0) if at_once else find_caller(until)
