@@ -409,8 +409,9 @@ bindings/python/src/eventbroker/_service/held_record.py:
   - {what: settle retry releases, at: '_settle(«"retry"»,', to: '"release"'}
   - {what: settle retry drops rest, at: '"retry", «rest»,', to: '0'}
   - {what: settle retry drops reason, at: '"retry", rest, «reason»', to: '""'}
-  - {what: settle retry without a rest has no backoff, at: '_settle(«"fail"»,', to: '"retry"'}
+  - {what: settle retry without a rest has no backoff, at: '_settle(«"fail"», 0, reason)', to: '"retry"'}
   - {what: settle retry without a rest drops reason, at: '"fail", 0, «reason»', to: '""'}
+  - {what: settle retry drops a reason that comes first, at: '"fail", 0, «rest»', to: '""', test: tests/test_consume.py::test_retry_takes_a_reason_or_a_timedelta}
   - {what: settle reject fails, at: '_settle(«"reject"»,', to: '"fail"'}
   - {what: settle reject drops reason, at: '"reject", 0, «reason»', to: '""'}
   - {what: settle release retries, at: '_settle(«"release"»,', to: '"retry"'}
@@ -429,7 +430,7 @@ bindings/python/src/eventbroker/_service/batches.py:
   - {what: settle_batch drops reason, at: '«encode_reason(reason)»', to: 'b""'}
 
 bindings/python/src/eventbroker/_service/records.py:
-  - {what: batches wait by default, at: 'wait: float = «0»)', to: '1', test: tests/test_options.py::test_batches}
+  - {what: batches wait by default, at: 'wait: Duration = «0»)', to: '1', test: tests/test_options.py::test_batches}
   - {what: consume takes break for a throw, at: 'failed=«bool(reason)»', to: 'True'}
   - {what: consume takes a throw for break, at: 'failed=«bool(reason)»', to: 'False'}
 
@@ -468,6 +469,11 @@ bindings/python/src/eventbroker/_service/async_service.py:
   - {what: async service_wait drops limit, at: '_wait(EVENT_UNTIL_ENDED, «timeout»)', to: '0', on: python-async}
   - {what: async service_idle drops limit, at: '_wait(EVENT_UNTIL_IDLE, «timeout»)', to: '0', on: python-async}
   - {what: async service_idle has a short limit by default, at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_service}
+
+bindings/python/src/eventbroker/_service/run.py:
+  - {what: run takes only its first service, at: 'handles, «len(handles)»,', to: 'min(«», 1)'}
+  - {what: run drops the failure, at: 'self._failure = «error»', to: None}
+  - {what: run drops the exception of a worker, at: '_raise_failure(«result»)', to: '0', test: tests/test_run.py::test_the_exception_of_a_crashed_worker_is_raised}
 
 bindings/python/src/eventbroker/_service/task_service.py:
   - {what: async serve workers is one more, at: 'self._limit = «workers»', to: «» + 1, on: python-async}
