@@ -3,6 +3,7 @@
 import json
 import os
 import random
+import shutil
 import signal
 import socket
 import subprocess
@@ -25,11 +26,9 @@ from eventbroker import EventBroker
 
 HERE = Path(__file__).parent
 HANG = 120  # seconds after which the test stops waiting
-ROUNDS = 8  # fewer than the example's max_attempts, because each kill can count as an attempt
+ROUNDS = 8
 CLIENTS = 8
 WEB_WORKERS = 4
-IN_MEMORY = "broker = EventBroker(1000)"
-IN_FILE = 'broker = await EventBroker.aopen("orders.db")'
 
 
 class Payments(ThreadingHTTPServer):
@@ -67,13 +66,11 @@ class Payment(BaseHTTPRequestHandler):
 
 
 class Shop:
-    """The example with one changed line, and a worker in Go."""
+    """The example, and a worker in Go."""
 
     def __init__(self, folder: Path, listener: socket.socket, payments: Payments) -> None:
         """Prepare the programs in the folder."""
-        source = (HERE / "fastapi" / "main.py").read_text("utf-8")
-        assert source.count(IN_MEMORY) == 1
-        (folder / "main.py").write_text(source.replace(IN_MEMORY, IN_FILE), "utf-8")
+        shutil.copy(HERE / "fastapi" / "main.py", folder)
         subprocess.run(["go", "build", "-o", folder, "testdata/worker.go"], cwd=HERE, check=True)
         self.folder = folder
         self.listener = listener
@@ -92,6 +89,7 @@ class Shop:
             **os.environ,
             "PYTHONPATH": str(Path(eventbroker.__file__).parents[1]),
             "PAYMENTS": f"http://127.0.0.1:{self.payments.server_port}",
+            "BROKER": str(self.file),
             "HOME": str(self.folder),
             "no_proxy": "*",
         }
@@ -122,10 +120,16 @@ class Shop:
             workers = Counter(language for language, _ in self.payments.paid[paid:])
             return min(len(self.accepted) - accepted, workers["Go"], workers["python"]) >= 50
 
+        def have_recovered() -> bool:
+            # Otherwise three kills could hit the same order, and make it a dead letter.
+            with EventBroker.open(self.file, create=False) as broker:
+                return broker.inspect("orders").groups[0].retrying == 0
+
         expected = len(self.members) + WEB_WORKERS + 1
         eventually(have_joined)
         accepted = len(self.accepted)
         paid = len(self.payments.paid)
+        eventually(have_recovered)
         eventually(are_busy)
 
     def keep_ordering(self, number: int, end: threading.Event) -> None:

@@ -18,6 +18,7 @@ from uuid import uuid4
 import pytest
 
 import eventbroker
+from eventbroker import EventBroker
 
 HANG = 120  # seconds after which a test stops waiting
 CLIENTS = 4
@@ -59,8 +60,9 @@ class Payment(BaseHTTPRequestHandler):
 class Shop:
     """The example in uvicorn, with connections to it."""
 
-    def __init__(self, stack: ExitStack, payments: Payments) -> None:
+    def __init__(self, stack: ExitStack, payments: Payments, file: Path) -> None:
         """Connect first: the connections wait in the socket until uvicorn has started."""
+        self.file = file
         with socket.create_server(("127.0.0.1", 0)) as listener:
             listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # not set for --fd
             host, port = listener.getsockname()
@@ -75,6 +77,7 @@ class Shop:
                 env={
                     **os.environ,
                     "PYTHONPATH": str(Path(eventbroker.__file__).parents[1]),
+                    "BROKER": str(file),
                     "PAYMENTS": f"http://127.0.0.1:{payments.server_port}",
                     "no_proxy": "*",
                 },
@@ -113,9 +116,9 @@ def payments() -> Iterator[Payments]:
 
 
 @pytest.fixture
-def shop(payments: Payments) -> Iterator[Shop]:
+def shop(payments: Payments, tmp_path: Path) -> Iterator[Shop]:
     with ExitStack() as stack:
-        yield Shop(stack, payments)
+        yield Shop(stack, payments, tmp_path / "orders.db")
 
 
 def place_order(client: HTTPConnection) -> str:
@@ -163,4 +166,9 @@ def test_sigterm_under_load_loses_no_order(shop: Shop, payments: Payments) -> No
         payments.open.set()  # only now, so that the shutdown begins with every order unpaid
         list(load)
     assert shop.wait() == []
-    assert sorted(payments.paid) == sorted(accepted)
+    with (
+        EventBroker.at(shop.file) as broker,
+        broker.consume("orders", "billing", timeout=0) as left,
+    ):
+        waiting = [record.json()["id"] for record in left]
+    assert sorted(payments.paid + waiting) == sorted(accepted)

@@ -19,25 +19,23 @@ class Order(BaseModel):
 
 
 async def pay(record: HeldRecord) -> None:
-    order = Order.model_validate_json(record.payload)
-    response = await app.state.payments.put(f"/{order.id}", json=order.model_dump(mode="json"))
+    response = await app.state.payments.put(f"/{record.id}", json=record.json())
     if response.status_code == httpx.codes.PAYMENT_REQUIRED:
         await record.areject(response.text)  # a dead letter at once
     else:
-        response.raise_for_status()  # an exception is retried; after 10 attempts, a dead letter
+        response.raise_for_status()  # an exception is retried; after an hour, a dead letter
 
 
 @asynccontextmanager
 async def lifespan(app: FastAPI) -> AsyncIterator[None]:
-    broker = EventBroker(1000)  # or, to keep the orders: await EventBroker.aopen("orders.db")
+    broker = await EventBroker.aat(os.environ.get("BROKER", "orders.db"))
     async with broker, httpx.AsyncClient(base_url=os.environ["PAYMENTS"], timeout=20) as payments:
         app.state.broker = broker
         app.state.payments = payments
-        await broker.acreate("orders", 64)  # partitions, each with room for 1000 orders
-        async with broker.aserve("orders", "billing", pay, workers=20, max_attempts=10) as billing:
+        await broker.acreate("orders", groups=["billing"])
+        async with broker.aserve("orders", "billing", pay, workers=20) as billing:
             app.state.billing = billing
-            yield
-            await billing.drain(timeout=25)
+            yield  # the server takes the signals, so there is no arun
 
 
 app = FastAPI(lifespan=lifespan)
@@ -45,7 +43,12 @@ app = FastAPI(lifespan=lifespan)
 
 @app.post("/orders", status_code=202)
 async def place_order(order: Order) -> None:
-    try:  # the key keeps the orders of a customer in sequence
-        await app.state.broker.asend("orders", order.model_dump_json(), key=order.customer)
+    try:
+        await app.state.broker.asend(
+            "orders",
+            json=order.model_dump(mode="json"),
+            key=order.customer,  # keeps the orders of a customer in sequence
+            id=str(order.id),  # a repeated request sends nothing
+        )
     except FullError:
         raise HTTPException(503, "too many orders wait", {"Retry-After": "1"}) from None

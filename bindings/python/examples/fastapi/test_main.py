@@ -3,11 +3,13 @@
 from collections.abc import AsyncIterator
 from functools import partial
 from unittest.mock import AsyncMock
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import httpx
 import pytest
 from main import Order, app, lifespan
+
+from eventbroker import EventBroker
 
 pytestmark = pytest.mark.anyio
 
@@ -31,13 +33,14 @@ async def shop(
     client = httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://shop.test")
     mocked = partial(httpx.AsyncClient, transport=httpx.MockTransport(payments))
     monkeypatch.setattr(httpx, "AsyncClient", mocked)
+    monkeypatch.setenv("BROKER", "memory:")
     monkeypatch.setenv("PAYMENTS", "http://payments.test")
     async with lifespan(app), client:
         yield client
 
 
-async def order(shop: httpx.AsyncClient, cents: int = 100) -> int:
-    body = {"id": str(uuid4()), "customer": "ada", "cents": cents}
+async def order(shop: httpx.AsyncClient, cents: int = 100, id: UUID | None = None) -> int:
+    body = {"id": str(id or uuid4()), "customer": "ada", "cents": cents}
     return (await shop.post("/orders", json=body)).status_code
 
 
@@ -46,10 +49,13 @@ def charged(payments: AsyncMock) -> list[int]:
     return [Order.model_validate_json(request.content).cents for request in requests]
 
 
-async def test_an_order_is_paid(shop: httpx.AsyncClient, payments: AsyncMock) -> None:
-    assert await order(shop, 250) == 202
+async def test_an_order_is_paid_once(shop: httpx.AsyncClient, payments: AsyncMock) -> None:
+    same = uuid4()
+    assert await order(shop, 250, same) == 202
+    assert await order(shop, 250, same) == 202
     await app.state.billing.wait_idle()
     assert charged(payments) == [250]
+    assert payments.call_args.args[0].url == f"http://payments.test/{same}"
 
 
 async def test_an_invalid_order_is_refused(shop: httpx.AsyncClient) -> None:
@@ -79,7 +85,8 @@ async def test_a_declined_order_is_a_dead_letter(
 
 
 async def test_a_full_broker_answers_503(shop: httpx.AsyncClient) -> None:
-    await app.state.billing.stop()
-    for _ in range(1000):
+    with EventBroker.at("memory:", capacity=1) as small:
+        small.create("orders", groups=["billing"])
+        app.state.broker = small
         assert await order(shop) == 202
-    assert await order(shop) == 503
+        assert await order(shop) == 503

@@ -1,9 +1,8 @@
-// Command worker pays the orders of the FastAPI example, as a further member of its group in orders.db.
+// Command worker pays the orders of the FastAPI example, as a further member of its group.
 package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"log"
 	"net/http"
@@ -11,15 +10,11 @@ import (
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 func pay(ctx context.Context, record *event.HeldRecord) error {
-	var order struct{ ID string }
-	if err := json.Unmarshal([]byte(record.Payload), &order); err != nil {
-		return err
-	}
-	url := os.Getenv("PAYMENTS") + "/" + order.ID
+	url := os.Getenv("PAYMENTS") + "/" + record.ID()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPut, url, strings.NewReader(record.Payload))
 	if err != nil {
 		return err
@@ -36,16 +31,17 @@ func pay(ctx context.Context, record *event.HeldRecord) error {
 }
 
 func main() {
-	b, err := file.Open("orders.db", file.Options{})
+	ctx := context.Background()
+	b, err := eventbroker.At(ctx, os.Getenv("BROKER"), eventbroker.Options{})
 	if err != nil {
 		log.Fatal(err)
 	}
-	if _, err := b.Create("orders", 64); err != nil {
+	if _, err := b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}); err != nil {
 		log.Fatal(err)
 	}
-	service, err := b.Serve("orders", "billing", pay, event.ServeOptions{Workers: 20, MaxAttempts: 10})
+	service, err := b.Serve("orders", "billing", pay, event.ServeOptions{Workers: 20})
 	if err != nil {
 		log.Fatal(err)
 	}
-	log.Fatal(service.Wait(context.Background()))
+	log.Fatal(service.Wait(ctx))
 }
