@@ -4,6 +4,12 @@ bindings/cpp/README.md:
   - starts: '#include <eventbroker/event.hpp>'
     skip: ci/lib/readme_test.sh runs it
 
+bindings/python/README.md:
+  - starts: from datetime
+    stop: a book
+  - starts: import asyncio
+    stop: a book
+
 bindings/java/README.md:
   - starts: try (var broker
     wrap: worker.java
