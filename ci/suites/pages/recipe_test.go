@@ -57,11 +57,11 @@ func (r recipe) killAfter(text string) {
 func (r recipe) evaluate(file, expression string) string {
 	_, err := os.Stat(filepath.Join(r.folder, file))
 	require.NoError(r.t, err)
-	text := "import eventbroker\nb = eventbroker.EventBroker.open('" + file + "')\nprint(" + expression + ")"
+	text := "import eventbroker\nb = eventbroker.EventBroker.at('" + file + "')\nprint(" + expression + ")"
 	return strings.TrimSpace(r.python(text).prints(r.t))
 }
 
-const waitingOrders = "[o.payload for p in range(6) for o in b.peek('orders', '', p)]"
+const waitingOrders = "[o.payload for o in b.peek('orders', 'billing', 0)]"
 
 func TestRecipes_OutboxSendsOnceAfterAKill(t *testing.T) {
 	t.Parallel()
@@ -96,7 +96,7 @@ func TestRecipes_PipelineSendsEachResultOnce(t *testing.T) {
 	many := findRecipe(t, "invoices").with(`broker.send("orders", "a book", id="order-17")`,
 		`[broker.send("orders", "a book", id=str(i)) for i in range(12)]`)
 	many.run()
-	assert.Equal(t, "12", many.evaluate("pipeline.db", invoices), "two records of each partition")
+	assert.Equal(t, "12", many.evaluate("pipeline.db", invoices), "each record has its own id")
 
 	withoutID := findRecipe(t, "invoices").with(", id=order.id", "")
 	withoutID.killAfter("sent =")
@@ -143,11 +143,13 @@ func TestRecipes_PeriodicJobOutlivesASlowClock(t *testing.T) {
 
 // signalledWorker returns the worker with two orders. Its handler sends SIGTERM, and then runs the code.
 func signalledWorker(t *testing.T, code string) recipe {
-	r := findRecipe(t, "SIGTERM")
+	r := findRecipe(t, "handler_timeout")
 	r = r.with("lambda order: print(order.payload)", "bill")
-	r = r.with(`print("ready")`, `broker.publish_many("orders", [(0, "a book"), (0, "a pen")])`)
-	r.text = `import os, time
+	r = r.with(`print("ready")`, `broker.send_many("orders", ["a book", "a pen"])`)
+	r.text = `import os, signal, time
 def bill(order):
+    while signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:  # until run begins
+        time.sleep(0.001)
     os.kill(os.getpid(), signal.SIGTERM)
     while billing.running:
         time.sleep(0.001)

@@ -2,14 +2,13 @@
 
 broker/README.md:
   - starts: package main
-    skip: ci/lib/readme_test.sh runs it
-  - starts: b, err := event.New
-    wrap: basic.go
-    prints: true 0 [0 1] [{orders 0 0 a book}] true <nil>
+    stop: billed book
+    prints: billed book
 
 broker/docs/workers.md:
-  - starts: import signal
-    stop: attempt 2
+  - starts: from eventbroker import EventBroker, run
+    stop: a book
+    prints: a book
 
 broker/docs/assign.md:
   - starts: $ go run ./broker/assign/cmd/rangeassign

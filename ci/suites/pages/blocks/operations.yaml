@@ -6,7 +6,7 @@ broker/docs/page.md:
     prints: 200 text/html; charset=utf-8
 
 broker/docs/cluster.md:
-  - starts: b, err := natscluster
+  - starts: // needs
     wrap: connect.go
     prints: true <nil>
   - starts: auto b
@@ -21,7 +21,7 @@ broker/docs/cluster-operations.md:
     skip: it needs three servers with certificates
 
 broker/docs/file.md:
-  - starts: b, err := file.Open
+  - starts: b, err := eventbroker.At
     wrap: open.go
     prints: true <nil>
   - starts: auto b

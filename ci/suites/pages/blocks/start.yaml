@@ -1,8 +1,12 @@
 # How to test the blocks of the README and the recipes. ../entry_test.go explains the keys.
 
 README.md:
-  - starts: import sys
-    skip: ci/lib/readme_test.sh runs it
+  - starts: import os
+    stop: billed book
+    prints: billed book
+  - starts: from datetime
+    wrap: testing.py
+    prints: ann
 
 # ../recipe_test.go also runs the recipes under the faults that they must survive.
 broker/docs/recipes.md:
@@ -17,13 +21,14 @@ broker/docs/recipes.md:
     prints: a new code
   - starts: import time
     prints: "True"
-  - starts: from eventbroker
+  - starts: from contextlib
+    stop: a newsletter
     prints: |
       a password
       a newsletter
+  - starts: import time
+    prints: billed in attempt 1
   - starts: from eventbroker
-    prints: last attempt after 91 minutes
-  - starts: import signal
     stop: ready
     prints: ready
   - starts: "[Service]"

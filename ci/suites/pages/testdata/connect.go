@@ -4,7 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	_ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 func main() {

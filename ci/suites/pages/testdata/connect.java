@@ -1,5 +1,4 @@
 import io.github.eventbroker.*;
-import java.nio.file.Path;
 
 public class Main {
     public static void main(String[] args) {

@@ -1,12 +1,14 @@
 package main
 
 import (
+	"context"
 	"fmt"
 
-	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 func main() {
+	ctx := context.Background()
 	// BLOCK
 	if err != nil {
 		panic(err)

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 func main() {
