@@ -3,10 +3,10 @@
 # this tree, as a new user does. A copy of the tree stands in for GitHub.
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-# runs COMMAND: runs the command with two orders for the worker.
+# runs COMMAND: runs the command, and stops the worker that it may start.
 runs() {
     echo "$1"
-    bash -euc "$1" <<<$'book\nyacht' | tee -a "$work/out"
+    "$root/ci/lib/until_billed.sh" bash -euc "$1" | tee -a "$work/out"
 }
 
 # says PAGE TEXT: fails unless the page contains this code.
@@ -18,12 +18,9 @@ tries() {
     runs "$2"
 }
 
-# worked TIMES: fails unless this number of workers has handled the orders.
+# worked TIMES: fails unless this number of workers has billed the book.
 worked() {
-    local line
-    for line in 'billed book' 'gave up 1'; do
-        [[ $(grep -cx "$line" "$work/out") -eq $1 ]] || die "\"$line\" was not printed $1 times"
-    done
+    [[ $(grep -cx 'billed book' "$work/out") -eq $1 ]] || die "\"billed book\" was not printed $1 times"
     rm "$work/out"
 }
 

@@ -15,24 +15,19 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 README = Path(__file__).resolve().parents[3] / "README.md"
+PRESS_CTRL_C = Path(__file__).resolve().with_name("press_ctrl_c.py")
 
 
-def run(*command: str | Path, folder: Path | None = None, typed: str = "") -> str:
+def run(*command: str | Path, folder: Path | None = None) -> str:
     """Return what the command prints. End this program if it fails."""
     done = subprocess.run(
-        command, cwd=folder, input=typed, stdout=subprocess.PIPE, text=True, check=False
+        command, cwd=folder, input="", stdout=subprocess.PIPE, text=True, check=False
     )
     sys.stdout.write(done.stdout)
     sys.stdout.flush()
     if done.returncode != 0:
         sys.exit(f"{command} ended with {done.returncode}")
     return done.stdout
-
-
-def worker_on_a_file() -> str:
-    worker = re.findall(r"(?s)```python\n(.*?)```", README.read_text("utf-8"))[0]
-    assert "EventBroker(1000)" in worker
-    return str(worker).replace("EventBroker(1000)", 'EventBroker.open("orders.db")')
 
 
 def try_out(folder: Path, install: list[str]) -> None:
@@ -48,9 +43,9 @@ def try_out(folder: Path, install: list[str]) -> None:
     is_pure = os.environ.get("EVENTBROKER_PURE") == "1"
     assert run(python, "-I", "-c", shown).strip() == str(has_gil and not is_pure)
 
-    (folder / "worker.py").write_text(worker_on_a_file(), "utf-8")
-    printed = run(python, "-I", "worker.py", folder=folder, typed="book for ann\nyacht for bob\n")
-    assert printed.splitlines() == ["billed book", "gave up 1"]
+    worker = re.findall(r"(?s)```python\n(.*?)```", README.read_text("utf-8"))[0]
+    (folder / "worker.py").write_text(worker, "utf-8")
+    assert run(python, "-I", PRESS_CTRL_C, "worker.py", folder=folder) == "billed book\n"
 
     commands: list[list[str | Path]] = [[scripts / "eventbroker"], [python, "-m", "eventbroker"]]
     for command in commands:
