@@ -150,7 +150,8 @@ func signalledWorker(t *testing.T, code string) recipe {
 def bill(order):
     while signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:  # until run begins
         time.sleep(0.001)
-    os.kill(os.getpid(), signal.SIGTERM)
+    if (order.offset, order.attempt) == (0, 1):  # a second signal would kill the process
+        os.kill(os.getpid(), signal.SIGTERM)
     while billing.running:
         time.sleep(0.001)
     ` + code + "\n" + r.text
@@ -166,7 +167,7 @@ func TestRecipes_WorkerFinishesItsRecord(t *testing.T) {
 
 func TestRecipes_WorkerLeavesAHungHandler(t *testing.T) {
 	t.Parallel()
-	r := signalledWorker(t, "print('late', time.sleep(60))").with("timeout=20", "timeout=0")
+	r := signalledWorker(t, "print('late', time.sleep(60))").with("timeout=20", "timeout=0.5")
 	assert.Empty(t, r.run())
 	assert.Equal(t, "['a book', 'a pen']", r.evaluate("orders.db", waitingOrders))
 }

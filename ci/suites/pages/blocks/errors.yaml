@@ -231,11 +231,14 @@ broker/docs/troubleshooting.md:
     - |
       py - <<'END'
       from eventbroker import EventBroker
-      with EventBroker(1) as broker:
-          broker.create("orders", 1)
-          broker.create_group("orders", "billing", order="key")
-          broker.serve("orders", "billing", print)
+      with EventBroker.at("memory:") as broker:
+          broker.create("orders", groups=["billing"])
+          broker.join("orders", "billing", "m1")
       END
+    - |
+      py 'from eventbroker import EventBroker; EventBroker.at("memory")'
+    - |
+      py 'from eventbroker import EventBroker; EventBroker.at("memory:").serve("t", "g", print, retry_for=0)'
   - starts: 'eventbroker.ClosedError: broker is closed'
     fails: |
       py - <<'END'
@@ -297,7 +300,7 @@ broker/docs/troubleshooting.md:
     source: broker/file/open.go broker/internal/osfile/path.go broker/file/closed_file.go broker/file/lock_file.go broker/file/errors.go
   - starts: 'ValueError: invalid argument: capacity_per_partition'
     fails: |
-      py 'from eventbroker import EventBroker as B; B.open("orders.db").close(); B.open("orders.db", 1000)'
+      py 'from eventbroker import EventBroker as B; B.at("orders.db").close(); B.at("orders.db", capacity=1000)'
     also:
     - |
       echo text >notes.txt
