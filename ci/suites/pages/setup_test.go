@@ -35,9 +35,8 @@ func checkSetup(t *testing.T) {
 	s, clients, routes := &setup{t: t, dir: t.TempDir()}, reservePort(t), reservePort(t)
 	s.local = strings.NewReplacer("10.0.0.", "127.1.0.", ":4222", clients, ":6222", routes, "/var/lib/nats", "data")
 	s.prelude = fmt.Sprintf("set -eu\ncd %q\n", s.dir)
-	for name, variable := range map[string]string{"nats-server": "NATS_SERVER", "eventbroker-replica": "EVENTBROKER_REPLICA"} {
-		require.NoError(t, os.Symlink(os.Getenv(variable), filepath.Join(s.dir, name)))
-	}
+	require.NoError(t, os.Symlink(os.Getenv("NATS_SERVER"), filepath.Join(s.dir, "nats-server")))
+	require.NoError(t, command(t, "go", "build", "-o", s.dir, "./broker/cmd/eventbroker").quietly())
 	s.prelude += "PATH=$PWD:$PATH\n"
 
 	s.run(s.block("umask"))
