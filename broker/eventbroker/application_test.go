@@ -2,12 +2,10 @@ package eventbroker_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -143,24 +141,16 @@ func checkOneInstant(t *testing.T, address string) {
 	}
 	must(b.Join("a", "g", "m"))
 	require.Len(t, must(b.Poll("a", "g", "m", 1)), 1)
-	var isDone atomic.Bool
-	sent := make(chan error)
-	go func() {
-		var err error
-		for i := 0; err == nil && !isDone.Load() && i < 100_000; i++ {
-			_, err = b.Publish(topics[i%len(topics)], 0, "next")
+	sent := 0
+	for range 3 {
+		path := filepath.Join(t.TempDir(), "backup")
+		done := make(chan error, 1)
+		go func() { done <- b.Backup(path) }()
+		for limit := sent + 30_000; len(done) == 0 && sent < limit; sent++ {
+			must(b.Publish(topics[sent%len(topics)], 0, "next"))
 		}
-		sent <- err
-	}()
-	folder := t.TempDir()
-	var err error
-	for i := range 3 {
-		err = errors.Join(err, b.Backup(filepath.Join(folder, fmt.Sprint(i))))
-	}
-	isDone.Store(true)
-	require.NoError(t, errors.Join(err, <-sent))
-	for i := range 3 {
-		restored := open(t, filepath.Join(folder, fmt.Sprint(i)), eventbroker.Options{})
+		require.NoError(t, <-done)
+		restored := open(t, path, eventbroker.Options{})
 		status := must(restored.InspectAll())
 		for k := 1; k < len(topics); k++ {
 			assert.LessOrEqual(t, status[topics[k]].Retained, status[topics[k-1]].Retained)
