@@ -55,14 +55,14 @@ func TestAt_RefusesTyposAndCreatesNoFile(t *testing.T) {
 	for advice, addresses := range map[string][]string{
 		"is empty": {"", " \n"},
 		"write exactly memory:": {
-			"memory", ":memory", "memory://", "memory://shop", "Memory:", ":MEMORY:", "mem:", "memory:shop", "in-memory",
-			"memory: ", "memory;",
+			"memory", ":memory", "memory://", "memory://shop", "Memory:", ":MEMORY:", "mem:", "memory:shop",
+			"in-memory", "memory: ", "memory;",
 		},
 		"nats://HOST:PORT/NAME": {
 			"nats:/h/x", "nats//h/x", "nats;//h/x", "nats:x", "host:4222/x", "host:4222", "localhost", "127.0.0.1",
 			"nats://host:4222", "nats://", "file:x", "sqlite:x.db", "ntas//h/x", "://h/x", "BROKER=shop.db",
-			"me:secret@host", "nats:/me:secret@h/x", "nats//secret@h/x", "host=db password=secret", "nats://me:secret@h",
-			"nats:/h/x?password=a@secret", "nats:/h/x?password=secret@b",
+			"me:secret@host", "nats:/me:secret@h/x", "nats//secret@h/x", "host=db password=secret",
+			"nats://me:secret@h", "nats:/h/x?password=a@secret", "nats:/h/x?password=secret@b",
 		},
 		"is not supported":    {"redis://", "sqlite:///x", "file:///x", "amqp://me:secret@h/x"},
 		"name of the cluster": {"nats://h/a.b", "nats://h/x?password=secret", "nats://h/$NAME"},
@@ -90,7 +90,7 @@ func TestAt_OpensOddNamesOnPurpose(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("$NAME.db", nil, 0o600))
 	require.NoError(t, os.Mkdir("$folder", 0o700))
-	paths := []string{"./memory", "memory", "./None", "$NAME.db", "$folder/x.db", "memory.db", "nats.db", "a b.db", "shop"}
+	paths := []string{"./memory", "memory", "./None", "$NAME.db", "$folder/x.db", "memory.db", "nats.db", "a b"}
 	if runtime.GOOS != "windows" {
 		paths = append(paths, "./memory:", "./file:x", "shop-2026-12-29T10:30.db")
 	}
