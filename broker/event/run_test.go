@@ -36,7 +36,7 @@ func TestRun_StopsAllServicesAtTheEndOfTheContext(t *testing.T) {
 		for _, b := range []*Broker{slowBroker, quickBroker} {
 			status, err := b.Inspect("t")
 			require.NoError(t, err)
-			assert.EqualValues(t, 2, status.Groups[0].Lag)
+			assert.Equal(t, 2, status.Groups[0].Lag)
 			assert.Empty(t, status.Groups[0].Members)
 		}
 	})
