@@ -30,6 +30,10 @@
 //   - If you run a copy of that release's cases, replace it. Seven of them demand the wrong results; kitReleases lists
 //     them. The kit also computes the results of concurrent cases and of wrong arguments by today's clauses.
 //
+// Two more rules have changed, but no case of a release demands their old results. Fronts that rest no longer count for
+// the limit of a window (EX-23), and a broker with max_bytes accepts a history with only a duration (EX-46). Add
+// resting_fronts and retain_by_time to the hello of an adapter when its broker follows these clauses.
+//
 // # Two releases with the version 0.1.0
 //
 // The commits cb97c13 and 377815b both call themselves 0.1.0. Where they contradict each other, 377815b holds.
