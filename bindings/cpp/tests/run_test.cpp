@@ -27,6 +27,11 @@ class Run : public testing::Test {
     EventBroker broker = EventBroker::at("memory:");
 };
 
+TEST_F(Run, SaysThatTheListIsEmpty) {
+    const std::string message = thrown<std::invalid_argument>([] { eventbroker::run(std::vector<Service>()); });
+    EXPECT_EQ(message.find("null"), std::string::npos) << message;
+}
+
 TEST_F(Run, StopsNoServiceIfOneWasMoved) {
     std::vector<Service> services;
     services.push_back(serve("a"));
@@ -56,7 +61,8 @@ bool has_own_handler(int signal) {
         EXPECT_TRUE(eventually([&] { return !other.running(); }));
     };
     broker.send("t", "x");
-    eventbroker::run(other, broker.serve("t", "a", handler));
+    const Service busy = broker.serve("t", "a", handler);
+    eventbroker::run(other, busy);
     const eventbroker::GroupStatus group = broker.inspect("t").groups.at(0);
     std::cerr << "acknowledged=" << group.acknowledged << " members=" << group.members.size()
               << " own_signals=" << own_signals << " restored=" << has_own_handler(signal);

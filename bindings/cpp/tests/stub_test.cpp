@@ -305,6 +305,10 @@ TEST_F(Stub, ZeroIsNotTheDefault) {
     EXPECT_TRUE(refuses("capacity", [] { (void)EventBroker::at("path", {0}); }));
     EXPECT_TRUE(refuses("timeout", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, 0s}); }));
     EXPECT_TRUE(refuses("lease", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, 7s, 0s}); }));
+    EXPECT_TRUE(refuses("partition_count", [&] { broker.create_with("u", {"g"}, 0); }));
+    ConsumeOptions no_time;
+    no_time.retry_for = 0s;
+    EXPECT_TRUE(refuses("retry_for", [&] { (void)broker.consume("t", "g", no_time); }));
     FileOptions impatient;
     impatient.timeout = 0s;
     EXPECT_TRUE(refuses("timeout", [&] { (void)EventBroker::open("path", impatient); }));

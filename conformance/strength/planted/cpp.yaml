@@ -80,7 +80,7 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: connect sets max_bytes, at: 'capacity_per_partition, options, «0»)', to: '1', test: Stub.Connect}
   - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
   - {what: create_with drops partition_count, at: '«count», names.data()', to: '0'}
-  - {what: create_with takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false'}
+  - {what: create_with takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key'}
   - {what: create_group_at orders by key by default, at: 'start, Order order = «Order::partition»', to: 'Order::key'}
   - {what: join cuts member short, after: eb_event_join(, at: '«member.size()»', to: 'std::min<std::int64_t>(«», 1)'}
@@ -236,7 +236,7 @@ bindings/cpp/include/eventbroker/member.hpp:
   - {what: serve handler_timeout is too short, at: '«given.handler_timeout.count()»', to: «» / 1000}
   - {what: serve drops order, at: '«order_of(given)»', to: 'std::int64_t{EB_EVENT_DEFAULT_ORDER}'}
   - {what: serve drops retry_for, at: '«given.retry_for->count()»', to: '0'}
-  - {what: serve takes a retry_for of 0 for the default, at: '«given.retry_for == std::chrono::milliseconds(0)»', to: 'false'}
+  - {what: serve takes a retry_for of 0 for the default, at: '«given.retry_for == std::chrono::milliseconds(0)»', to: 'false', test: Stub.ZeroIsNotTheDefault}
 
 bindings/cpp/include/eventbroker/given.hpp:
   - {what: max_attempts is never omitted, at: '«options.max_attempts == 3»', to: 'false', test: Stub.OmittedAndGiven}
@@ -247,7 +247,7 @@ bindings/cpp/include/eventbroker/given.hpp:
 
 bindings/cpp/include/eventbroker/serve_options.hpp:
   - {what: default workers of serve is off by one, at: 'workers = «1»', to: '2'}
-  - {what: default max_attempts of serve is off by one, at: 'max_attempts = «3»', to: '4'}
+  - {what: default max_attempts of serve is off by one, at: 'std::int64_t max_attempts = «3»', to: '4'}
   - {what: default backoff of serve is too short, at: 'backoff{«100»}', to: '0'}
   - {what: serve has prefetch by default, at: 'prefetch = «0»', to: '1', test: Stub.NoPrefetchByDefault}
 

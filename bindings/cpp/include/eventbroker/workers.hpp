@@ -2,6 +2,7 @@
 #pragma once
 
 #include <eventbroker.h>
+#include <eventbroker/batch.hpp>
 #include <eventbroker/consumer_record.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/frame.hpp>
@@ -97,7 +98,7 @@ class Workers : public std::enable_shared_from_this<Workers> {
             handles.push_back(service->handle());
         }
         std::int64_t failed = -1;
-        const std::int64_t result = eb_event_run(handles.data(), static_cast<std::int64_t>(handles.size()),
+        const std::int64_t result = eb_event_run(data_of(handles), static_cast<std::int64_t>(handles.size()),
                                                  current_service, current_delivery, &failed);
         if (check(result) == EB_EVENT_CRASHED) {
             Workers &crashed = *services.at(static_cast<std::size_t>(failed));
