@@ -27,3 +27,5 @@ conformance/PROTOCOL.md:
     wrap: steps.yaml
   - starts: '→ {"id": 19'
     reads: protocol
+  - starts: '→ {"id": 20'
+    reads: protocol
