@@ -23,16 +23,14 @@
 //
 // In that release, a start by time skipped delayed records and those of publish (EX-47), a history dropped records
 // before they were settled (EX-49), a replay stopped the senders (EX-50), and wait went on after stop had given up
-// (SV-10). The kit's users need these steps:
+// (SV-10). Records in a back-off kept other keys out of a window (EX-23), and a broker with max_bytes refused a history
+// with only a duration (EX-46). The kit's users need these steps:
 //
-//   - An adapter needs no change. Add safe_replay to its hello when its broker follows these clauses. Until then, the
-//     cases with the corrected results do not run, and random calls give no history a limit and have no time as a start.
-//   - If you run a copy of that release's cases, replace it. Seven of them demand the wrong results; kitReleases lists
+//   - An adapter needs no change. Add safe_replay to its hello when its broker follows the first four clauses,
+//     resting_fronts for EX-23, and retain_by_time for EX-46. Until then, the cases with the corrected results do not
+//     run, and random calls avoid these results.
+//   - If you run a copy of that release's cases, replace it. Eight of them demand the wrong results; kitReleases lists
 //     them. The kit also computes the results of concurrent cases and of wrong arguments by today's clauses.
-//
-// Two more rules have changed, but no case of a release demands their old results. Fronts that rest no longer count for
-// the limit of a window (EX-23), and a broker with max_bytes accepts a history with only a duration (EX-46). Add
-// resting_fronts and retain_by_time to the hello of an adapter when its broker follows these clauses.
 //
 // # Two releases with the version 0.1.0
 //

@@ -37,6 +37,9 @@ const waitAfterStop = `
 service-stop-gives-up-at-its-limit mine fail wait went on after stop had given up (SV-10)
 service-stop-gives-up-on-a-callback mine fail wait went on after stop had given up (SV-10)`
 
+const fullWindow = `
+service-batches-fill-a-window-of-1024-fronts mine fail records in a back-off kept other keys out (EX-23)`
+
 var kitReleases = map[string]kitRelease{
 	"cb97c13": {require: "event,message,pubsub,assign,threads,batch,redeliver,status", ownCases: 1431, floor: 1005},
 	"377815b": {
@@ -50,7 +53,7 @@ var kitReleases = map[string]kitRelease{
 		require: "event,message,pubsub,assign,threads,long_integers,raw_bytes,send,send_many,create_group,delete_group,batch," +
 			"join_with,next,settle_with,wait_idle,failures,seek,delete_topic,describe,details,inspect,pending,peek,failures_after," +
 			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,services,close_warning,cancellation,batches",
-		ownCases: 1843, floor: 1845, ownFailures: waitAfterStop,
+		ownCases: 1842, floor: 1845, ownFailures: waitAfterStop + fullWindow,
 	},
 	"b75652c": {
 		require: "event,message,pubsub,assign,threads,long_integers,raw_bytes,send,send_many,create_group,delete_group,batch," +
@@ -58,8 +61,8 @@ var kitReleases = map[string]kitRelease{
 			"cancel,set_id_window,delayed,pause,resume,is_paused,retry_now,retry_record_now,retain,history,create_group_at,seek_to," +
 			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,id,replace,batch_options," +
 			"services,close_warning,cancellation,batches,whole_records,prefetch",
-		ownCases: 2190, floor: 2197,
-		ownFailures: waitAfterStop + `
+		ownCases: 2189, floor: 2197,
+		ownFailures: waitAfterStop + fullWindow + `
 start-of-a-delayed-record-is-its-time mine fail a start before the due time skipped the record (EX-47)
 start-among-times-that-are-not-in-order mine fail a start in the past skipped a record of publish (EX-47)
 history-wrong-arguments mine fail a start in the past skipped a record of publish (EX-47)
