@@ -25,7 +25,7 @@ conformance/PROTOCOL.md:
     reads: protocol
   - starts: '- {call: [subscribe'
     wrap: steps.yaml
-  - starts: '→ {"id": 19'
-    reads: protocol
   - starts: '→ {"id": 20'
+    reads: protocol
+  - starts: '→ {"id": 19'
     reads: protocol
