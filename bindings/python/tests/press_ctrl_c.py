@@ -1,4 +1,4 @@
-"""Runs the README's worker, and presses Ctrl-C when it prints: python press_ctrl_c.py worker.py
+"""Runs the README's worker, whose file is the argument, and presses Ctrl-C when it prints.
 
 The signal comes from within the process, so this also works on Windows and in an emulator.
 """
