@@ -35,10 +35,10 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{ret: throw}], {member: m, retry_for: 120000, backoff: 30000}], returns: null}
-      - {for: i, from: 1, to: 4, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
+      - {call: [serve, s, t, g, [{ret: throw}], {member: m, retry_for: 300000, backoff: 30000}], returns: null}
+      - {for: i, from: 1, to: 10, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
       - {call: [drain, s, null], returns: {late: [], idle: true}}
-      - {call: [causes, t, g], returns: [[0, 0, "threw a#5", m]]}
+      - {call: [causes, t, g], returns: [[0, 0, "threw a#11", m]]}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
 
   - id: retry-for-counts-slow-attempts-but-not-the-first
@@ -49,7 +49,8 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {retry_for: 10, backoff: 1, handler_timeout: 20}], returns: null}
-      - {call: [log, 2], returns: ["handler timed out: retry", "handler timed out: dead letter"]}
+      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [dead_letters, t, g], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}]}
 
   - id: retry-for-counts-the-rest-of-a-retry-but-not-of-a-release
     spec: [SV-25, SV-22]

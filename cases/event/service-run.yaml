@@ -31,14 +31,16 @@ cases:
 
   - id: run-returns-when-the-broker-is-closed
     spec: [SV-26, SV-10]
-    why: that is no failure
+    why: that is no failure, neither during the call nor before it
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [serve, s, t, g, []], returns: null}
       - {call: [start, [note, end, [run, [s]]]], returns: null}
+      - {call: [service_wait, s, 20], raises: timed_out}
       - {call: [close], returns: null}
       - {call: [notes, end, 1], returns: [[run, null]]}
+      - {call: [run, [s]], returns: null}
 
   - id: run-goes-on-after-a-handler-has-failed
     spec: [SV-26]
