@@ -87,7 +87,7 @@ def test_a_subclass_keeps_its_attribute(broker: EventBroker, name: str) -> None:
 
 def test_an_override_of_asend_needs_no_id() -> None:
     class Traced(EventBroker):
-        async def asend(self, topic: str, payload: str, **options: Any) -> Position:
+        async def asend(self, topic: str, payload: str, **options: Any) -> Position:  # type: ignore[override]
             assert not {"id", "replace"} & {*options}
             return await super().asend(topic, payload, **options)
 
