@@ -143,8 +143,11 @@ def test_options(broker: EventBroker, path: Path) -> None:
 
 
 LOCAL = """
-from datetime import datetime
+import sys
+earlier = {*sys.modules}
 from eventbroker import ProducerRecord
+assert "datetime" not in sys.modules.keys() - earlier  # see is_time_type
+from datetime import datetime
 print(ProducerRecord("x", time=datetime(1970, 1, 2, 2)).time)
 """
 

@@ -271,7 +271,7 @@ bindings/python/src/eventbroker/_values/argument.py:
   - {what: null raises another error, at: '«value_error(name, "is null")»', to: TypeError(name)}
   - {what: an integer wraps around, after: 'def check_int(', at: '«low <= value <= high»', to: 'True'}
   - {what: send rounds not_before down, at: '(«milliseconds / 1000 < seconds»)', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
-  - {what: a timedelta loses its days, at: 'return «timedelta.total_seconds(duration)»', to: '«» % 86_400', test: tests/test_time.py::test_a_history_and_its_starts}
+  - {what: a timedelta loses its days, at: 'return «duration.total_seconds()»', to: '«» % 86_400', test: tests/test_time.py::test_a_history_and_its_starts}
   - {what: a datetime loses its time zone, at: 'return «time».timestamp()', to: 'time.replace(tzinfo=None)', test: tests/test_time.py::test_the_times_of_a_record}
   - {what: a time loses its milliseconds, at: 'round(«float(seconds)» * 1000)', to: int(«»)}
   - {what: an unknown name is the first choice, at: '«encode(name, value).decode()»', to: '«» if «» in options else options[0]'}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from ctypes import byref, c_int64
-from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._native import abi
@@ -44,7 +43,7 @@ Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | No
 
 ANY_PARTITION = -1
 NO_ATTRIBUTES = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
-_TIME_TYPES = frozenset((datetime, timedelta))
+_PLAIN_TIMES = frozenset((int, float, type(None)))
 _HEADER = 16  # bytes that a header counts besides its name and value
 
 
@@ -114,7 +113,7 @@ def try_converted(
     fraction of the time that ctypes takes.
     """
     topic, payload, key, headers, at, partition, delay, not_before = record
-    if _TIME_TYPES.isdisjoint(map(type, (at, timeout, delay, not_before))):
+    if _PLAIN_TIMES.issuperset(map(type, (at, timeout, delay, not_before))):
         return None
     at = unwrap_time("time", at)
     timeout = unwrap_duration(timeout)

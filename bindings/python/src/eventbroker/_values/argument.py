@@ -12,18 +12,22 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Mapping
-from datetime import datetime, timedelta
 from itertools import islice
-from typing import Any, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
-from eventbroker._native.lazy import inspect
+from eventbroker._native.lazy import inspect, is_time_type
 
 from .cure import find_cure
 
-Duration: TypeAlias = float | timedelta
-"""A number is in seconds."""
-Time: TypeAlias = float | datetime
-"""A number is in seconds since 1970. A datetime without a time zone is in local time."""
+if TYPE_CHECKING:
+    from datetime import datetime, timedelta
+
+    Duration: TypeAlias = float | timedelta
+    """A number is in seconds."""
+    Time: TypeAlias = float | datetime
+    """A number is in seconds since 1970. A datetime without a time zone is in local time."""
+else:
+    Duration = Time = float  # is_time_type says why datetime is not imported
 
 _T = TypeVar("_T")
 _F = TypeVar("_F", bound=Callable[..., object])
@@ -219,9 +223,9 @@ def to_seconds(name: str, duration: Duration) -> float:
     """
     if _is_number(duration):
         return duration  # type: ignore[return-value]
-    if not _is(duration, timedelta):
+    if not is_time_type(type(duration), "timedelta"):
         raise type_error(name, duration, "float or timedelta")
-    return timedelta.total_seconds(duration)  # type: ignore[arg-type]
+    return duration.total_seconds()  # type: ignore[union-attr]
 
 
 def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> float:
@@ -233,7 +237,7 @@ def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> fl
     """
     if _is_number(time):
         return time  # type: ignore[return-value]
-    if not _is(time, datetime):
+    if not is_time_type(type(time), "datetime"):
         raise type_error(name, time, wanted)
     try:
         return time.timestamp()  # type: ignore[union-attr]
@@ -243,12 +247,12 @@ def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> fl
 
 def unwrap_duration(value: Any) -> Any:
     """Return a timedelta in seconds, and any other value as it is, because a call will check it."""
-    return timedelta.total_seconds(value) if _is(value, timedelta) else value
+    return value.total_seconds() if is_time_type(type(value), "timedelta") else value
 
 
 def unwrap_time(name: str, value: Any) -> Any:
     """Do the same as unwrap_duration() for a datetime."""
-    return to_timestamp(name, value) if _is(value, datetime) else value
+    return to_timestamp(name, value) if is_time_type(type(value), "datetime") else value
 
 
 def to_milliseconds(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from eventbroker._native.lazy import is_time_type
 
 _BYTES = (bytes, bytearray, memoryview)
 _TEXTS = ("key", "id", "headers")  # arguments that programs often have as a number or a UUID
@@ -15,7 +15,7 @@ def find_cure(name: str, kind: type, wanted: str) -> str:
     """
     if wanted.startswith(("str", "bytes")):
         return _cure_text(name, kind, wanted)
-    if wanted == "float or timedelta" and issubclass(kind, date):
+    if wanted == "float or timedelta" and is_time_type(kind, "date"):
         return "pass a time as not_before" if name == "delay" else "subtract datetime.now() from it"
     if wanted.endswith("float or datetime"):
         return _cure_time(name, kind)
@@ -46,10 +46,10 @@ def _is_identifier(kind: type) -> bool:
 
 
 def _cure_time(name: str, kind: type) -> str:
-    if issubclass(kind, timedelta):
+    if is_time_type(kind, "timedelta"):
         if name == "not_before":
             return "pass a duration as delay"
         return "subtract it from datetime.now()" if name == "start" else "add it to a datetime"
-    if issubclass(kind, date):
+    if is_time_type(kind, "date"):
         return "add a time of day with datetime.combine()"
     return "convert it with datetime.fromisoformat()" if issubclass(kind, str) else ""
