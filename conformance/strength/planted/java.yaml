@@ -258,7 +258,7 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: serve drops a single on_assigned, at: '«onAssigned != null» ||', to: 'false'}
   - {what: on_error gets no record, at: 'onError.accept(«record»', to: 'null'}
   - {what: on_error gets another error, at: 'onError.accept(record, «error»)', to: new RuntimeException(error)}
-  - {what: on_assigned and on_revoked get no partitions, at: '«c.read().int64()»', to: 0L}
+  - {what: on_assigned and on_revoked get no partitions, at: 'partitions(«c.read().int64()»)', to: 0L}
   - {what: serve drops the reason of a handler that throws, at: '«Log.describe(error)»', to: '""'}
   - {what: running is always true, at: '«member.call(Call::eventServiceRunning) == 1»', to: 'true'}
   - {what: stop drains, at: '«Abi.EVENT_UNTIL_STOPPED», Deadline.NO_LIMIT', to: Abi.EVENT_UNTIL_DRAINED}
@@ -280,7 +280,7 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: service_wait limit is too short, at: 'ENDED, «Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#stopping}
   - {what: close_service does not wait, at: 'long timeout = «Deadline.NO_LIMIT»', to: 0L}
   - {what: run drops its last service, at: 'c.eventRun(c.words(handles), «handles.length»', to: 'Math.min(«», 1)'}
-  - {what: run stops one service after an interrupt, at: 'Waiter(c.words(handles), «handles.length»', to: '1', test: RunTest#anInterruptStopsAllServicesAndWaitsForTheirHandlers}
+  - {what: run stops no service after an interrupt, at: 'stopTogether(«handles»)', to: 'new long[0]', test: RunTest#anInterruptStopsAllServicesAndWaitsForTheirHandlers}
 bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
   - {what: join_with from at has order partition by default, at: '«Abi.EVENT_DEFAULT_ORDER»', to: '0'}
 bindings/java/src/main/java/io/github/eventbroker/Records.java:

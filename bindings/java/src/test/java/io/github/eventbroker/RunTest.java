@@ -60,7 +60,7 @@ class RunTest {
                 return Thread.interrupted();
             });
             running.parked().interrupt();
-            eventually(() -> !first.service.isRunning() && !second.service.isRunning());
+            eventually(() -> running.future().isDone() || !first.service.isRunning() && !second.service.isRunning());
             running.parked();
             first.permits.release();
             second.permits.release();
