@@ -226,7 +226,7 @@ var optionOf = map[string]string{
 	"workers":         "The number of workers of a pool or a service. 0 for the default.",
 	"max_attempts":    "The maximum number of attempts. 0 for no limit.",
 	"retry_for":       "For how many milliseconds a failing record is retried.",
-	"at":              "Whether, or with which address, the broker comes from at. An empty address means the surface's home.",
+	"at":              "The address for at, or an empty string for the surface's home. In reopen, true for at.",
 	"partition_count": "The number of partitions of a new topic. Without it, the number is 1.",
 	"groups":          "The groups that are created if they are missing.",
 	"backoff":         "How many milliseconds a partition rests after the first failed attempt.",

@@ -24,7 +24,8 @@ const FirstFile = "first"
 
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
-	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, At, CreateWith, RetryFor, Run,
+	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends,
+	At, CreateWith, RetryFor, Run,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -98,8 +99,8 @@ func serviceOperations() []Operation {
 		count   = Param{"count", Int32}
 		begin   = []Param{label, topic, group, {"rules", List{ServiceRule}}}
 		retries = []Param{
-			member, {"max_attempts", Int32}, {RetryFor, Time}, {"backoff", Time}, {"max_backoff", Time}, {"jitter", Bool},
-			{"handler_timeout", Time}, {Order, GroupOrder},
+			member, {"max_attempts", Int32}, {RetryFor, Time}, {"backoff", Time}, {"max_backoff", Time},
+			{"jitter", Bool}, {"handler_timeout", Time}, {Order, GroupOrder},
 		}
 		outcome = Param{"outcome", &Choice{"held outcome", []any{"ack", "retry", "reject", "release"}, false}}
 		from    = Param{"from", &Choice{"source of dead letters", []any{"failures", "dead_letters"}, false}}
