@@ -32,6 +32,9 @@ if TYPE_CHECKING:
 NUMBERS = [signal.SIGTERM, *KEYS.values()]
 LOOPS = [asyncio.new_event_loop, *([asyncio.SelectorEventLoop] * (sys.platform == "win32"))]
 
+if sys.platform == "win32":  # Wine refuses a byte for the wakeup socket while another is being sent
+    sys.unraisablehook = lambda e: e.exc_type is BlockingIOError or sys.__unraisablehook__(e)
+
 broker = EventBroker.at("memory:")
 broker.create("t", groups=["g"])
 
@@ -97,6 +100,17 @@ def a_signal_lets_the_handler_finish() -> None:
     asyncio.run(eventbroker.arun(service))
     with broker.consume("t", "g", timeout=0) as records:
         assert [(record.payload, record.attempt) for record in records] == [("c", 1)]
+
+
+def a_signal_during_the_start_is_kept() -> None:
+    async def join_slowly() -> None:  # as in a file or on a cluster
+        signal.raise_signal(signal.SIGTERM)
+        await asyncio.to_thread(service._member.join)
+
+    service: Any = broker.aserve("t", "g", id)
+    service._member.ajoin = join_slowly
+    asyncio.run(eventbroker.arun(service))
+    assert members() == []
 
 
 def send_twice(number: int, has_begun: Callable[[], object]) -> None:
@@ -262,6 +276,7 @@ def main() -> None:
     """Run the programs that can share a process, because its start costs more than they do."""
     each_signal_ends_an_idle_run()
     a_signal_lets_the_handler_finish()
+    a_signal_during_the_start_is_kept()
     a_second_ctrl_c_interrupts_run()
     a_second_ctrl_c_cancels_arun()
     one_signal_ends_all_calls_of_arun()
@@ -281,6 +296,7 @@ def storm(form: str, rounds: int) -> None:
 
     def handle(_: object) -> None:
         handled.append(broker.send("t", "next"))
+        sleep(0.0002)  # otherwise the handlers would take most of the test's processor time
 
     events: SimpleQueue[str] = SimpleQueue()  # a signal handler may call its put
     handled: list[object] = []

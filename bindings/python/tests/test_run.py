@@ -52,12 +52,9 @@ def test_a_second_sigterm_ends_a_blocked_loop(run_python: RunPython) -> None:
 
 
 @pytest.mark.parametrize("form", ["run", "arun"])
-@pytest.mark.parametrize(
-    ("processes", "rounds"), [(1, 30), pytest.param(5, 1000, marks=pytest.mark.slow)]
-)
-def test_a_storm(run_python: RunPython, form: str, processes: int, rounds: int) -> None:
-    for _ in range(processes):
-        assert start(run_python, f"storm({form!r}, {rounds})") == ("", "", 0)
+@pytest.mark.parametrize("rounds", [30, *[pytest.param(1000, marks=pytest.mark.slow)] * 5])
+def test_a_storm(run_python: RunPython, form: str, rounds: int) -> None:
+    assert start(run_python, f"storm({form!r}, {rounds})") == ("", "", 0)
 
 
 def test_another_thread_only_waits(broker: EventBroker) -> None:
