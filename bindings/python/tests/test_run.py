@@ -41,6 +41,12 @@ def broker() -> Iterator[EventBroker]:
         yield broker
 
 
+def test_an_import_of_all_names_keeps_the_programs_own_run() -> None:
+    names: dict[str, object] = {"run": print, "arun": print}
+    exec("from eventbroker import *", names)
+    assert (names["EventBroker"], names["run"], names["arun"]) == (EventBroker, print, print)
+
+
 def test_signals(run_python: RunPython) -> None:
     assert start(run_python, "main()") == ("", "", 0)
 

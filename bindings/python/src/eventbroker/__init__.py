@@ -59,6 +59,8 @@ TYPE_CHECKING = False  # importing typing takes long
 if TYPE_CHECKING:
     from . import assign
     from ._classes import *  # noqa: F403
+    from ._classes import arun as arun
+    from ._classes import run as run
 
 # ruff: noqa: F405
 __all__ = [
@@ -110,10 +112,10 @@ __all__ = [
     "UnknownOutcomeError",
     "UnreachableError",
     "accelerated",
-    "arun",
     "assign",
-    "run",
 ]
+# `import *` leaves these out, because it would replace a program's own run, or that of asyncio.
+_FUNCTIONS = ("arun", "run")
 __version__ = "0.3.0"
 
 DELAYED = _EVENT_DELAYED
@@ -122,14 +124,14 @@ DELAYED = _EVENT_DELAYED
 
 def _set_modules(names: dict[str, object]) -> None:
     """Let tracebacks, pickles and help() show the names that users import."""
-    for name in __all__:
+    for name in (*__all__, *_FUNCTIONS):
         if callable(public := names.get(name)):
             public.__module__ = __name__
 
 
 def _import(name: str) -> object:
     """Import assign or _classes at their first use, so that importing the package is fast."""
-    if name not in __all__ and name != "Payload":
+    if name not in (*__all__, *_FUNCTIONS, "Payload"):
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     with _loading:
         if name == "assign":
@@ -145,7 +147,7 @@ def _import(name: str) -> object:
 
 
 def __dir__() -> list[str]:
-    return sorted({*globals(), *__all__})
+    return sorted({*globals(), *__all__, *_FUNCTIONS})
 
 
 _set_modules(globals())
