@@ -64,6 +64,7 @@ func TestAt_RefusesTyposAndCreatesNoFile(t *testing.T) {
 			"me:secret@host", "nats:/me:secret@h/x", "nats//secret@h/x", "host=db password=secret",
 			"nats://me:secret@h", "nats:/h/x?password=a@secret", "nats:/h/x?password=secret@b",
 		},
+		"a mistyped URL":      {"a-b://me:secret@h/x", "//me:secret@h/x", "./nats://secret@h/x", "/a/me:secret@h/x"},
 		"is not supported":    {"redis://", "sqlite:///x", "file:///x", "amqp://me:secret@h/x"},
 		"name of the cluster": {"nats://h/a.b", "nats://h/x?password=secret", "nats://h/$NAME"},
 		"nats://host:4222":    {"nats://me:secret/x"},

@@ -51,6 +51,7 @@ var typos = slices.Concat([]misreading{
 
 // leftovers are what a file of settings or a template leaves anywhere in a path.
 var leftovers = []misreading{
+	{regexp.MustCompile(`://.*@|:[^/\\]*@`), "a mistyped URL; " + forms}, // the error of a file would show its login
 	{regexp.MustCompile(`\s$|[\x00-\x1f\x{feff}]`), "a name with stray white space"},
 	{regexp.MustCompile("[\"'`“”‘’]$"), "a text with stray quotes"},
 	{regexp.MustCompile(`\$[{(A-Za-z_]|%[A-Za-z_]\w+%|\{\{`), "a text with a variable that was not expanded"},
