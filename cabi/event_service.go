@@ -90,8 +90,6 @@ func readServiceOptions(given *C.eb_event_service_options) service.Options {
 		Prefetch:       int(given.prefetch),
 		RetryFor:       duration(given.retry_for_ms),
 		NoJitter:       has(C.EB_EVENT_NO_JITTER),
-
-		OmitsMaxAttempts: has(C.EB_EVENT_DEFAULT_ATTEMPTS),
 	}
 	if given.member != nil {
 		o.Member = new(optionalString(given.member, given.member_len))
@@ -101,6 +99,11 @@ func readServiceOptions(given *C.eb_event_service_options) service.Options {
 		if given.order == 0 {
 			o.Order = ""
 		}
+	} else if has(C.EB_EVENT_DEFAULT_ATTEMPTS) {
+		var defaults service.Options
+		defaults.SetDefaults()
+		o.MaxAttempts = defaults.MaxAttempts
+		o.OmitsMaxAttempts = true
 	}
 	return o
 }

@@ -13,20 +13,17 @@ import (
 // suit production. The other constructors keep those of their first release.
 
 const (
-	defaultMaxAttempts = 3
-	advisedRetryFor    = time.Hour
-	advisedMaxBackoff  = time.Minute
+	advisedRetryFor   = time.Hour
+	advisedMaxBackoff = time.Minute
 )
 
 // fillRetries sets the options about retries that the caller has omitted.
 func (b *Broker) fillRetries(o *service.Options) {
-	if o.OmitsMaxAttempts {
+	if o.OmitsMaxAttempts && b.advised {
+		o.RetryFor = cmp.Or(o.RetryFor, advisedRetryFor)
+	}
+	if o.OmitsMaxAttempts && o.RetryFor != 0 {
 		o.MaxAttempts = 0
-		if b.advised {
-			o.RetryFor = cmp.Or(o.RetryFor, advisedRetryFor)
-		} else if o.RetryFor == 0 {
-			o.MaxAttempts = defaultMaxAttempts
-		}
 	}
 	if b.advised {
 		o.MaxBackoff = cmp.Or(o.MaxBackoff, max(advisedMaxBackoff, o.Backoff))

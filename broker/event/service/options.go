@@ -45,7 +45,7 @@ type Options struct {
 
 	// With these, package event chooses the defaults of the broker.
 	RetryFor         time.Duration // 0 means omitted
-	OmitsMaxAttempts bool          // the value of MaxAttempts does not count
+	OmitsMaxAttempts bool          // MaxAttempts is from SetDefaults, so it gives way to a limit of time
 	NoJitter         bool          // Jitter is false, and not just omitted
 }
 
