@@ -51,7 +51,7 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 	for set != 0 && want.limit > 0 {
 		i := firstFrom(set, from)
 		w := &k.windows[i]
-		if q := t.nextQueue(m, i, &heldBack[i], now); q == nil || !takeFirst(q) {
+		if q := t.nextQueue(m, i, &want, &heldBack[i], now); q == nil || !takeFirst(q) {
 			set &^= base.Bit(i)
 		} else if m.retriesByTime() {
 			w.retriedLast = q == &w.backingOff
@@ -75,14 +75,17 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 // window, and counts those that it holds back.
 //
 // A retry that is due comes first. But long retries of many records can keep all workers busy, so a member with the
-// rule RetryFor takes turns between them and the other records.
-func (t *topicState) nextQueue(m *member, partition int, heldBack *moveCount, now int64) *entryQueue {
+// rule RetryFor takes turns between them and the other records. A whole batch is one turn.
+func (t *topicState) nextQueue(m *member, partition int, want *demand, heldBack *moveCount, now int64) *entryQueue {
 	g := m.group
 	w := &g.keys.windows[partition]
 	var due *entryQueue
 	if len(w.backingOff) > 0 && w.backingOff[0].Rests <= now {
 		due = &w.backingOff
-		if !w.retriedLast || !m.retriesByTime() {
+		switch {
+		case m.retriesByTime() && want.batch == base.BegunBatch:
+			want.passed |= base.Bit(partition)
+		case !m.retriesByTime() || !w.retriedLast:
 			return due
 		}
 	}
@@ -159,7 +162,8 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 		failAttempt(&e.Failures)
 	}
 	e.Refused = result == base.NoRoom
-	if backoff > 0 {
+	// A retry without a back-off would be the first ready entry again and again, and never take turns with the others.
+	if backoff > 0 || outcome == base.Retry && m.retriesByTime() {
 		e.Rests = now + backoff
 		g.noteBackoff()
 	}

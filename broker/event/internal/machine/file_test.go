@@ -177,6 +177,10 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			e := remote.Entry{Session: remote.Session(caller + 1), Time: now, Level: codec.Latest}
 			e.NoRoom = r.IntN(15) == 0
 			c := drawCall(r, snapshot.Image, e.Session, step)
+			if c.Rules != nil { // not in drawCall, because that also makes calls of lower levels
+				c.Rules.RetryFor = time.Duration(step%3) * 5 * time.Second
+				c.Rules.Backoff = time.Duration(step%2) * time.Second
+			}
 			e.Call = codec.Latest.Append(nil, &c)
 			got := machines[caller].Try(e)
 			require.Equal(t, whole.Try(e).Result, got.Result, "seed %d, step %d: %+v", seed, step, c)
