@@ -156,6 +156,36 @@ func TestIDs_ASnapshotHasOnlyThoseThatAreRemembered(t *testing.T) {
 	}
 }
 
+// A replica that kept other ids than isRemembered would find other duplicates after its next snapshot.
+func TestIDs_TheFilterAgreesWithTheSearch(t *testing.T) {
+	r := newReplica(t, 999, 1)
+	r.setIDWindow(0)
+	r.retainBytes(1 << 20)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	random := rand.New(rand.NewPCG(1, 0))
+	var inFlight []base.ConsumerRecord
+	for step := range 240 {
+		if step%40 < 25 {
+			r.send(0, strconv.Itoa(random.IntN(5)))
+		}
+		if step%80 == 79 {
+			r.rewind(0)
+		}
+		inFlight = append(inFlight, r.next(m, 9, base.NextOptions{}, base.Batch{}).Records...)
+		if len(inFlight) > 0 && step%4 != 0 {
+			i := random.IntN(len(inFlight))
+			r.settle(m, inFlight[i], []base.Outcome{base.Ack, base.Reject}[step%2])
+			r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{inFlight[i].Delivery})) })
+			inFlight = slices.Delete(inFlight, i, i+1)
+		}
+		keeps := r.topic.newIDFilter()
+		for offset := range r.topic.partitions[0].end() {
+			place := stored.IDPlace{Offset: offset}
+			require.Equal(t, r.topic.isRemembered(place), keeps(place), "step %d, offset %d", step, offset)
+		}
+	}
+}
+
 func TestIDTable_Sorted(t *testing.T) {
 	var table idTable
 	var want []stored.ID
