@@ -12,6 +12,7 @@ from enum import IntEnum
 from fractions import Fraction
 from functools import partial
 from itertools import repeat
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 from unittest.mock import Mock
 from uuid import UUID
@@ -110,6 +111,7 @@ CURES: list[tuple[bool, str, dict[str, Any], str]] = [
     (False, "send", {"headers": {"a": 7}}, "not int; convert it with str()"),
     (False, "send", {"id": UUID(int=7)}, "not UUID; convert it with str()"),
     (False, "send", {"partition": "0"}, "not str; convert it with int()"),
+    (False, "send", {"partition": "first"}, "must be int, not str"),
     (False, "publish", {"payload": {}}, "not dict; convert it with json.dumps()"),
     (True, "send", {"key": 7}, "not int; convert it with str(), and then with encode()"),
     (True, "publish", {"payload": []}, "with json.dumps(), and then with encode()"),
@@ -121,6 +123,22 @@ def test_a_wrong_type_names_the_cure(binary: Any, method: str, wrong: Any, said:
     good = {"topic": "t", "partition": 0, "payload": b"x" if binary else "x"}
     with EventBroker(1, binary=binary) as broker, pytest.raises(TypeError) as raised:
         getattr(broker, method)(**good | wrong)
+    assert str(raised.value).endswith(said)
+
+
+@pytest.mark.parametrize(
+    ("method", "arguments", "said"),
+    [
+        ("create", ("t", "billing"), "not str; pass the names of groups as groups=[...]"),
+        ("create", ("t", ["billing"]), "not list; pass the names of groups as groups=[...]"),
+        ("create", ("t", "2"), "not str; convert it with int()"),
+        ("__class__", ("o.db",), "not str; pass an address to EventBroker.at"),
+        ("__class__", (Path("o.db"),), "Path; pass an address to EventBroker.at"),
+    ],
+)
+def test_a_misplaced_argument_names_its_place(method: str, arguments: Any, said: str) -> None:
+    with EventBroker(1) as broker, pytest.raises(TypeError) as raised:
+        getattr(broker, method)(*arguments)
     assert str(raised.value).endswith(said)
 
 

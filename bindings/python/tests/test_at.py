@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import copy
 import inspect
-import sys
+import math
 import threading
 from datetime import timedelta
 from pathlib import Path
@@ -23,16 +23,23 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="the name of a file cannot have a colon")
-@pytest.mark.parametrize("name", ["memory:", "nats:4222", "orders.db"])
-def test_a_path_is_always_a_file(
-    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    ("address", "said"),
+    [
+        ("memory:", "a PathLike cannot name a broker in memory; pass the address as a str$"),
+        (":memory:", "a PathLike cannot name a broker in memory; pass the address as a str$"),
+        ("./memory", "looks like a broker in memory.* pass the address as a str.$"),
+        ("nats://host/shop", "looks like an address.* pass the address as a str.$"),
+        ("${NAME}.db", "looks like a text with a variable .* as an empty file.$"),
+    ],
+)
+def test_a_path_that_looks_like_another_address_is_refused(
+    address: str, said: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    with EventBroker.at(Path(name)) as broker:
-        broker.create("t")
-    with EventBroker.at(tmp_path / name) as broker:
-        assert broker.topics() == ["t"]
+    with pytest.raises(ValueError, match=f"(?s)^invalid argument: address: .*{said}"):
+        EventBroker.at(Path(address))
+    assert [*tmp_path.iterdir()] == []
 
 
 @pytest.mark.parametrize(
@@ -130,9 +137,23 @@ def test_groups_are_any_iterable_of_names() -> None:
         assert broker.groups("t") == ["a", "b"]
 
 
-def test_no_time_for_retries_names_the_cure(broker: EventBroker) -> None:
-    with pytest.raises(ValueError, match=r"retry_for: .* pass max_attempts=1$"):
-        broker.consume("t", "g", retry_for=timedelta())
+@pytest.mark.parametrize(
+    ("name", "value", "error", "said"),
+    [
+        ("retry_for", timedelta(), ValueError, "for no retries, pass max_attempts=1"),
+        ("retry_for", math.inf, ValueError, "for no limit, omit it and pass max_attempts=0"),
+        ("retry_for", timedelta.max, ValueError, "for no limit, omit it and pass max_attempts=0"),
+        ("retry_for", "1h", TypeError, r"not str; pass a timedelta, such as timedelta\(hours=1\)"),
+        ("max_attempts", None, TypeError, "not NoneType; for no limit, pass max_attempts=0"),
+        ("max_attempts", math.inf, TypeError, "not float; for no limit, pass max_attempts=0"),
+        ("max_attempts", 1.5, TypeError, "not float"),
+    ],
+)
+def test_a_wrong_limit_of_retries_names_the_cure(
+    name: str, value: Any, error: type[Exception], said: str
+) -> None:
+    with EventBroker(1) as broker, pytest.raises(error, match=f": {name}: .*{said}$"):
+        broker.consume("t", "g", **{name: value})
 
 
 def test_the_defaults_in_the_signature_count_as_omitted() -> None:

@@ -187,6 +187,7 @@ def test_a_key_stays_bytes_if_the_payload_is_replaced() -> None:
 def test_annotations_may_name_the_type_at_runtime(name: str) -> None:
     assert getattr(eventbroker, name)[bytes]
     assert get_type_hints(BrokerRecord)["payload"] == str | bytes
+    assert get_type_hints(EventBroker.create)["topic"] is str
 
 
 def test_kafka_limits() -> None:

@@ -258,8 +258,10 @@ def test_a_reason_may_have_any_text(broker: EventBroker) -> None:
         for record in records:
             if record.payload == "b":
                 raise ValueError("\ud800")
-            with pytest.raises(TypeError, match=r"^invalid argument: reason: must be str"):
+            with pytest.raises(TypeError, match=r"reason: must be str, .*; pass str\(exc\)$"):
                 record.reject(ValueError())  # type: ignore[arg-type]
+            with pytest.raises(TypeError, match=r"rest: must be .* or str, .*; pass str\(exc\)$"):
+                record.retry(ValueError())  # type: ignore[arg-type]
             record.retry(reason="\udc80\0é")
     assert [failure.reason for failure in broker.failures("t", "g")] == ["?\0é", "ValueError: ?"]
 

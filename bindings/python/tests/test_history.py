@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -28,6 +28,8 @@ def test_retain_without_a_limit_changes_nothing(broker: EventBroker) -> None:
 def test_a_wrong_limit_says_what_to_pass(broker: EventBroker) -> None:
     with pytest.raises(ValueError, match=r"max_bytes: \d+ is outside 0 through"):
         broker.retain("t", max_bytes=2**63)
+    with pytest.raises(TypeError, match=r": seconds: .*, not datetime; pass a timedelta, such as"):
+        broker.retain("t", seconds=datetime.max)  # type: ignore[arg-type]
 
 
 def test_a_duration_is_rounded_up(broker: EventBroker) -> None:

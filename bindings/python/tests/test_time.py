@@ -169,6 +169,7 @@ def test_a_naive_datetime_is_local(
         ({"time": date(2100, 1, 1)}, TypeError, "add a time of day with datetime.combine()"),
         ({"time": "2100-01-01"}, TypeError, "not str; convert it with datetime.fromisoformat()"),
         ({"delay": "1"}, TypeError, "not str; convert it with float()"),
+        ({"delay": "3d"}, TypeError, "not str; pass a timedelta, such as timedelta(hours=1)"),
         ({"delay": -LONG}, ValueError, "-2.5 is outside 0 through 315360000 seconds"),
         ({"time": datetime.min}, ValueError, "is outside the range of local time"),
     ],

@@ -322,7 +322,7 @@ bindings/python/src/eventbroker/_values/json_payload.py:
   - {what: json is text for a binary broker, at: 'data if «binary» else', to: 'False', test: tests/test_json.py::test_every_form_sends_json}
 
 bindings/python/src/eventbroker/_values/address.py:
-  - {what: at reads a Path as an address, at: '«isinstance(address, os.PathLike)»', to: 'False', test: tests/test_at.py::test_a_path_is_always_a_file}
+  - {what: at takes a Path for memory, at: '«broker._handle < CONNECTED»', to: 'False', test: tests/test_at.py::test_a_path_that_looks_like_another_address_is_refused}
 
 bindings/python/src/eventbroker/_values/rules.py:
   - {what: serve from at cannot switch jitter off, at: '«jitter is False»', to: 'False'}

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import warnings
+from collections.abc import Iterable  # noqa: TC003 - for typing.get_type_hints
 from ctypes import byref, c_int64, c_uint8, c_uint64, sizeof
 from functools import partial
+from os import PathLike
 from typing import TYPE_CHECKING, Any, Literal, overload
 from weakref import WeakValueDictionary
 
@@ -42,7 +44,7 @@ from eventbroker._service.async_service import AsyncService
 from eventbroker._service.member import Member, to_flags
 from eventbroker._service.records import Records
 from eventbroker._service.service import Service
-from eventbroker._values.address import encode_address, encode_at_options
+from eventbroker._values.address import encode_at_options, open_path_like
 from eventbroker._values.argument import (
     Duration,
     Time,
@@ -90,7 +92,7 @@ from .sending import wait_for_room
 from .topic import Topic, give_back
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable
     from types import EllipsisType
 
     from typing_extensions import Unpack
@@ -230,13 +232,13 @@ class EventBroker(Broker[Payload]):
         pass must match. The other options are harmless where they have no meaning.
 
         Args:
-            address: where the broker is. A PathLike is always a file.
+            address: where the broker is. A PathLike counts as its text, but never means memory.
             capacity: how many records a partition can hold. A new broker has 1,000,000.
             max_payload: maximum length of a record in bytes. A new broker has 1,048,576.
             binary: whether payloads, keys and the values of headers are bytes instead of str. A
                 new broker has False.
             max_bytes: how many bytes of records make the broker full. A new broker has 256 MiB,
-                but in a file no limit.
+                but in a file no limit. Here and for max_payload, 0 is the same as None.
             sync: whether calls to a file wait for the disk; see open.
             timeout: how many seconds a call waits for the lock of a file, or for a cluster.
             lease: how many seconds a cluster keeps the members of a process that has died.
@@ -249,13 +251,15 @@ class EventBroker(Broker[Payload]):
             ValueError: the address is mistyped, or an option is out of range or differs from the
                 broker's. A file or a cluster also has the errors of open or connect.
         """
-        data = encode_address(address)
+        data = encode_file_path(address, "address")
         limits = EventOptions(sizeof(EventOptions))
         paths = {"credentials": credentials, "ca": ca, "certificate": certificate, "key": key}
         stored = (capacity, max_payload, binary, max_bytes)
         options = encode_at_options(stored, sync, timeout, lease, **paths)
         arguments = (data, len(data), byref(options), byref(limits))
         work = partial(cls._attach, abi.event_close, abi.event_at, arguments, options, limits)
+        if isinstance(address, PathLike):
+            work = partial(open_path_like, work)
         return run(work, cls.close) if b"://" in data else work()  # Ctrl-C needs a helper for a URL
 
     @overload
@@ -461,7 +465,7 @@ class EventBroker(Broker[Payload]):
         binary: bool | None = None,
         **options: Unpack[FileOptions],
     ) -> EventBroker[Any]:
-        """Low-level: do the same as open for asyncio."""
+        """Low-level: open for asyncio: `async with await EventBroker.aopen(...)`."""
         work = partial(cls.open, path, capacity_per_partition, binary=binary, **options)
         return await arun(work, cls.close)
 
@@ -582,7 +586,7 @@ class EventBroker(Broker[Payload]):
         binary: bool = False,
         **options: Unpack[ConnectOptions],
     ) -> EventBroker[Any]:
-        """Low-level: do the same as connect for asyncio."""
+        """Low-level: connect for asyncio: `async with await EventBroker.aconnect(...)`."""
         connect: Callable[..., EventBroker[Any]] = cls.connect
         given = {"name": name, "capacity": capacity, "binary": binary, **options}
         return await arun(partial(connect, url, **given), cls.close)
@@ -1393,7 +1397,7 @@ class EventBroker(Broker[Payload]):
             topic: the topic.
             seconds: how long to keep a record after it was settled, up to 3,650 days. None or 0
                 means no limit. It needs max_bytes, unless the broker is in a file or has max_bytes,
-                like every broker that at creates. Errors call it "duration".
+                like every broker that at creates.
             max_bytes: how many bytes of records to keep. None or 0 means no limit.
 
         Returns:
@@ -1406,7 +1410,7 @@ class EventBroker(Broker[Payload]):
         names = self._encode(topic)
         if seconds is None and max_bytes is None:
             raise TypeError("retain needs seconds or max_bytes; pass seconds=0 to drop the history")
-        duration = 0 if seconds is None else round_up("duration", seconds)
+        duration = 0 if seconds is None else round_up("seconds", seconds)
         size = 0 if max_bytes is None else check_int("max_bytes", max_bytes, 0)
         return call(abi.event_retain, *names, duration, size) == 1
 

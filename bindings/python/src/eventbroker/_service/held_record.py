@@ -8,7 +8,13 @@ from eventbroker._calls.awaitable import awaitable
 from eventbroker._native import abi
 from eventbroker._native.accelerate import replace
 from eventbroker._native.constants import OUTCOME_NAMES
-from eventbroker._values.argument import Duration, encode_reason, to_milliseconds, type_error
+from eventbroker._values.argument import (
+    Duration,
+    encode_reason,
+    to_milliseconds,
+    to_seconds,
+    type_error,
+)
 from eventbroker._values.attributes import read_headers, read_id, read_key, read_time
 from eventbroker._values.consumer_record import ConsumerRecord
 from eventbroker._values.json_payload import read_json
@@ -169,6 +175,7 @@ class HeldRecord(Held, Generic[Payload]):
             return self._settle("fail", 0, rest)
         if rest is None:
             return self._settle("fail", 0, reason)
+        rest = to_seconds("rest", rest, "float, timedelta or str")
         return self._settle("retry", rest, reason)
 
     def reject(self, reason: str = "") -> bool:

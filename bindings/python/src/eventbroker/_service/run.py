@@ -39,6 +39,8 @@ def run(*services: Service[Any]) -> None:
     All services stop taking records at once, their running handlers finish, and they leave their
     groups. The records that wait remain there. The services may belong to several brokers.
 
+    run takes the signals only from its call on, so call it directly after serve.
+
     After a signal, run returns normally. A second signal does what it would have done without
     run, so a second Ctrl-C raises KeyboardInterrupt without waiting for the handlers. run restores
     the earlier signal handlers, and an ignored signal stays ignored. On Windows, it also takes

@@ -4,14 +4,23 @@ from __future__ import annotations
 
 import os
 from ctypes import sizeof
-from typing import TypeAlias, TypedDict
+from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, TypeVar
 
 from eventbroker._native import structs
+from eventbroker._native.constants import CONNECTED
 
 from .argument import Duration, encode_path, to_milliseconds, value_error
-from .file import FilePath, Sync, encode_file_path, encode_number, encode_switch, encode_sync
+from .file import Sync, encode_number, encode_switch, encode_sync
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from eventbroker._calls.broker import Broker
 
 OptionalPath: TypeAlias = str | os.PathLike[str] | None
+_Broker = TypeVar("_Broker", bound="Broker[Any]")
+
+_AS_STR = "pass the address as a str"
 
 
 class AtOptions(TypedDict, total=False):
@@ -29,12 +38,21 @@ class AtOptions(TypedDict, total=False):
     key: OptionalPath
 
 
-def encode_address(address: FilePath) -> bytes:
-    """Return an address for the library. A PathLike is a file, even if it is named "memory:"."""
-    data = encode_file_path(address, "address")
-    if isinstance(address, os.PathLike):
-        return os.path.join(b".", data)  # noqa: PTH118 - it leaves an absolute path as it is
-    return data
+def open_path_like(at: Callable[[], _Broker]) -> _Broker:
+    """Return at() for an address that was given as a PathLike, which never stands for memory.
+
+    The library reads its text like every address, so that it refuses the same typos.
+    """
+    try:
+        broker = at()
+    except ValueError as error:
+        if "put ./ before it" not in str(error):  # a Path would undo this cure
+            raise
+        raise ValueError(f"{error}\nA Path drops ./ and shortens //, so {_AS_STR}.") from None
+    if broker._handle < CONNECTED:
+        broker.close()
+        raise value_error("address", f"a PathLike cannot name a broker in memory; {_AS_STR}")
+    return broker
 
 
 def encode_at_options(

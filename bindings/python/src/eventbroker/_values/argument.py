@@ -59,7 +59,7 @@ def check_int(name: str, value: int, low: int = INT64_MIN, high: int = INT64_MAX
     """
     if type(value) is not int:
         if type(value) is bool or not _is(value, int):
-            raise _wrong_type(name, value, "int")
+            raise wrong_type(name, value, "int")
         value = int.__index__(value)
     if not low <= value <= high:
         raise ValueError(_message(name, f"{_shorten(value)} is outside {low} through {high}"))
@@ -214,7 +214,7 @@ def to_index(name: str, value: str, options: tuple[str, ...]) -> int:
     return options.index(chosen)
 
 
-def to_seconds(name: str, duration: Duration) -> float:
+def to_seconds(name: str, duration: Duration, wanted: str = "float or timedelta") -> float:
     """Return a duration in seconds, without checking its range.
 
     Raises:
@@ -224,7 +224,7 @@ def to_seconds(name: str, duration: Duration) -> float:
     if _is_number(duration):
         return duration  # type: ignore[return-value]
     if not is_time_type(type(duration), "timedelta"):
-        raise type_error(name, duration, "float or timedelta")
+        raise type_error(name, duration, wanted)
     return duration.total_seconds()  # type: ignore[union-attr]
 
 
@@ -309,12 +309,13 @@ def type_error(name: str, value: object, wanted: str, cure: str = "") -> Excepti
     """
     if value is None:
         return value_error(name, "is null")
-    return _wrong_type(name, value, wanted, cure)
+    return wrong_type(name, value, wanted, cure)
 
 
-def _wrong_type(name: str, value: object, wanted: str, cure: str = "") -> TypeError:
+def wrong_type(name: str, value: object, wanted: str, cure: str = "") -> TypeError:
+    """Do the same as type_error(), but return a TypeError for None, too."""
     reason = f"must be {wanted}, not {type(value).__qualname__}"
-    cure = cure or find_cure(name, type(value), wanted)
+    cure = cure or find_cure(name, value, wanted)
     return TypeError(_message(name, f"{reason}; {cure}" if cure else reason))
 
 

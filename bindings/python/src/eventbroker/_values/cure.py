@@ -2,30 +2,59 @@
 
 from __future__ import annotations
 
+from os import PathLike
+
 from eventbroker._native.lazy import is_time_type
 
 _BYTES = (bytes, bytearray, memoryview)
 _TEXTS = ("key", "id", "headers")  # arguments that programs often have as a number or a UUID
+_TIMEDELTA = "pass a timedelta, such as timedelta(hours=1)"
 
 
-def find_cure(name: str, kind: type, wanted: str) -> str:
-    """Return the advice for a value of this kind, or "" if there is none.
-
-    name and wanted are the arguments of type_error.
-    """
+def find_cure(name: str, value: object, wanted: str) -> str:
+    """Return the advice for this value, or "" if there is none. The arguments are type_error's."""
+    kind = type(value)
+    if issubclass(kind, BaseException) and name in ("rest", "reason") and "str" in wanted:
+        return "pass str(exc)"
     if wanted.startswith(("str", "bytes")):
         return _cure_text(name, kind, wanted)
-    if wanted == "float or timedelta" and is_time_type(kind, "date"):
-        return "pass a time as not_before" if name == "delay" else "subtract datetime.now() from it"
+    if wanted == "int":
+        return _cure_int(name, value)
+    if "timedelta" in wanted:
+        return _cure_duration(name, value)
     if wanted.endswith("float or datetime"):
         return _cure_time(name, kind)
-    if issubclass(kind, str):
-        return {
-            "int": "convert it with int()",
-            "float or timedelta": "convert it with float()",
-            "a list or another iterable": "" if name == "headers" else "put it into a list",
-        }.get(wanted, "")
+    is_single = issubclass(kind, str) and wanted == "a list or another iterable"
+    return "put it into a list" if is_single and name != "headers" else ""
+
+
+def _cure_int(name: str, value: object) -> str:
+    if _is_text_of(int, value):
+        return "convert it with int()"
+    if name == "partition_count" and issubclass(type(value), (str, list, tuple, set)):
+        return "pass the names of groups as groups=[...]"
+    if name == "capacity_per_partition" and issubclass(type(value), (str, PathLike)):
+        return "pass an address to EventBroker.at"
     return ""
+
+
+def _cure_duration(name: str, value: object) -> str:
+    if is_time_type(type(value), "date"):
+        cures = {"delay": "pass a time as not_before", "seconds": _TIMEDELTA}
+        return cures.get(name, "subtract datetime.now() from it")
+    if _is_text_of(float, value):
+        return "convert it with float()"
+    return _TIMEDELTA if issubclass(type(value), str) else ""
+
+
+def _is_text_of(number: type[float], value: object) -> bool:
+    if not issubclass(type(value), str):
+        return False
+    try:
+        number(str.__str__(value))
+    except ValueError:
+        return False
+    return True
 
 
 def _cure_text(name: str, kind: type, wanted: str) -> str:

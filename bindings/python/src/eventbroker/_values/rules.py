@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from math import inf
 from typing import Any, Literal, TypeAlias
 
 from eventbroker._native.constants import (
@@ -12,6 +13,7 @@ from eventbroker._native.constants import (
 )
 
 from .argument import (
+    MAX_DELAY,
     Duration,
     check_bool,
     check_int,
@@ -19,7 +21,9 @@ from .argument import (
     round_up,
     to_index,
     to_milliseconds,
+    to_seconds,
     value_error,
+    wrong_type,
 )
 
 Order: TypeAlias = Literal["partition", "key"]
@@ -52,7 +56,7 @@ def encode_rules(
 ) -> dict[str, int]:
     """Return the fields that EventRules and EventServiceOptions share."""
     return {
-        "max_attempts": check_int("max_attempts", max_attempts),
+        "max_attempts": _encode_max_attempts(max_attempts),
         "backoff_ms": to_milliseconds("backoff", backoff),
         "max_backoff_ms": to_milliseconds("max_backoff", max_backoff),
         "jitter": 0 if _is_omitted(jitter) else check_bool("jitter", jitter),
@@ -79,9 +83,18 @@ def encode_order(order: Order) -> int:
     return to_index("order", order, ORDER_NAMES)
 
 
+def _encode_max_attempts(given: Any) -> int:
+    if given is None or (type(given) is float and given == inf):
+        raise wrong_type("max_attempts", given, "int", "for no limit, pass max_attempts=0")
+    return check_int("max_attempts", given)
+
+
 def _encode_retry_for(retry_for: Duration | None) -> int:
     if retry_for is None:
         return 0
+    if to_seconds("retry_for", retry_for) > MAX_DELAY:
+        cure = "for no limit, omit it and pass max_attempts=0"
+        raise value_error("retry_for", f"must be at most 3,650 days; {cure}")
     if (milliseconds := round_up("retry_for", retry_for)) == 0:  # the library would take a default
         raise value_error("retry_for", "must be more than 0; for no retries, pass max_attempts=1")
     return milliseconds
