@@ -162,8 +162,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 		failAttempt(&e.Failures)
 	}
 	e.Refused = result == base.NoRoom
-	// A retry without a back-off would be the first ready entry again and again, and never take turns with the others.
-	if backoff > 0 || outcome == base.Retry && m.retriesByTime() {
+	if backoff > 0 {
 		e.Rests = now + backoff
 		g.noteBackoff()
 	}

@@ -143,6 +143,7 @@ func TestRetryFor_ARetryWithoutABackoffTakesTurns(t *testing.T) {
 		r.restart()
 		if record.Payload == "x" {
 			r.settle(m, record, base.Fail)
+			r.now++
 		}
 	}
 	assert.Equal(t, "xxaxbxx", taken)

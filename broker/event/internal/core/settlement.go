@@ -70,6 +70,7 @@ func (t *topicState) decideOutcome(
 		result = base.NoRoom
 	}
 	if outcome == base.Retry && m.retriesByTime() {
+		backoff = max(backoff, 1) // otherwise fast attempts would add no time, and take no turns with other records
 		a.retries.Time = min(a.retryTime(now)+backoff, base.MaxDelay.Milliseconds())
 	}
 	return outcome, backoff, result
