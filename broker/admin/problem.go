@@ -206,7 +206,7 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 		Kind:   Failing,
 		Reason: g.Reason,
 		Advice: "Mend the cause; the reason is that of the group's last failed attempt. " +
-			"With the option retry_for or max_attempts, such a record becomes a dead letter.",
+			"The record becomes a dead letter when its service's retry_for or max_attempts is used up.",
 	}
 	if g.DeadLetters >= t.Capacity {
 		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. " +

@@ -3,6 +3,7 @@ package event
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -46,4 +47,12 @@ func (b *Broker) orderOfNewGroup(given Order) Order {
 func hasOtherOrder(err error) bool {
 	wrong, isWrong := errors.AsType[*broker.ArgumentError](err)
 	return isWrong && wrong.Argument == "order"
+}
+
+// explainOrder adds the cure to the error of a call whose omitted order has meant [ByPartition].
+func explainOrder(given Order, err error) error {
+	if given == "" && hasOtherOrder(err) {
+		return fmt.Errorf("%w; pass that order, or open the broker with at", err)
+	}
+	return err
 }

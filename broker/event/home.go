@@ -24,6 +24,11 @@ func (b *Broker) Backup(path string) error {
 	if err := b.checkOpen(); err != nil {
 		return err
 	}
+	if b.backups != nil {
+		if err := b.backups.CheckPath(path); err != nil {
+			return err
+		}
+	}
 	switch {
 	case b.Home() == "file":
 		return b.remote.Backup(path)

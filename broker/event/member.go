@@ -123,7 +123,7 @@ func (b *Broker) joinWith(
 	if err != nil {
 		rules.Order = given // a service may try again
 	}
-	return c, added, err
+	return c, added, explainOrder(given, err)
 }
 
 func (b *Broker) joinInOrder(

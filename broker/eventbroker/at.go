@@ -10,7 +10,7 @@ package eventbroker
 import (
 	"context"
 	"errors"
-	"slices"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -39,7 +39,7 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 		return nil, err
 	}
 	if err := o.check(); err != nil {
-		return nil, err
+		return nil, explain(err)
 	}
 	var b *event.Broker
 	switch {
@@ -51,17 +51,27 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 		b, err = event.New(o.newSettings())
 	}
 	if err != nil {
-		return nil, blameAddress(err)
+		return nil, explain(err)
 	}
 	remote.Advise(b, &backupWriter{})
 	return b, nil
 }
 
-// blameAddress renames an invalid argument that the caller has given as a part of the address.
-func blameAddress(err error) error {
-	invalid, ok := errors.AsType[*broker.ArgumentError](err)
-	if ok && slices.Contains([]string{"path", "url"}, invalid.Argument) {
-		return &broker.ArgumentError{Argument: "address", Reason: invalid.Reason}
+// explain gives an invalid argument the name that it has for At, and adds the cure if it differs from a stored option.
+func explain(err error) error {
+	invalid, isInvalid := errors.AsType[*broker.ArgumentError](err)
+	if !isInvalid {
+		return err
 	}
-	return err
+	explained := *invalid
+	switch invalid.Argument {
+	case "path", "url":
+		explained.Argument = "address"
+	case "capacity_per_partition":
+		explained.Argument = "capacity"
+	}
+	if strings.Contains(invalid.Reason, " was created with ") { // a replica of any version may have written it
+		explained.Reason += "; leave the option out, or move to a new broker with `eventbroker copy`"
+	}
+	return &explained
 }

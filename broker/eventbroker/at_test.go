@@ -62,7 +62,7 @@ func TestAt_RefusesTyposAndCreatesNoFile(t *testing.T) {
 			"nats:/h/x", "nats//h/x", "nats;//h/x", "nats:x", "host:4222/x", "host:4222", "localhost", "127.0.0.1",
 			"nats://host:4222", "nats://", "file:x", "sqlite:x.db", "ntas//h/x", "://h/x", "BROKER=shop.db",
 			"me:secret@host", "nats:/me:secret@h/x", "nats//secret@h/x", "host=db password=secret",
-			"nats://me:secret@h", "nats:/h/x?password=a@secret", "nats:/h/x?password=secret@b",
+			"nats://me:secret@h", "nats:/h/x?password=a@secret", "nats:/h/x?password=secret@b", "my-host:port",
 		},
 		"a mistyped URL":      {"a-b://me:secret@h/x", "//me:secret@h/x", "./nats://secret@h/x", "/a/me:secret@h/x"},
 		"is not supported":    {"redis://", "sqlite:///x", "file:///x", "amqp://me:secret@h/x"},
@@ -72,8 +72,11 @@ func TestAt_RefusesTyposAndCreatesNoFile(t *testing.T) {
 		"white space":         {" shop.db", "shop.db ", "shop.db\r", "./shop.db\n", " memory:", "\ufeffshop.db"},
 		"quotes":              {`"shop.db"`, "'memory:'", `./shop.db"`, `"nats://me:secret@h/x"`},
 		"not expanded":        {"$BROKER", "${BROKER}", "./$NAME.db", "$HOME/shop.db", "%BROKER%", "{{ broker }}"},
+		"variable":            {"{broker}", "shop-{}.db", "@broker@"},
+		"a flag":              {"--help", "-h", "--broker=shop.db"},
+		"with options":        {"shop.db?sync=1"},
 		"only a shell":        {"~", "~/shop.db"},
-		"without a value":     {"None", "null", "undefined", "<nil>", "-"},
+		"without a value":     {"None", "null", "undefined", "<nil>", "-", "(null)", "Optional.empty", "%s"},
 		"folder":              {".", "missing/shop.db"},
 	} {
 		for _, address := range addresses {
@@ -81,6 +84,12 @@ func TestAt_RefusesTyposAndCreatesNoFile(t *testing.T) {
 			assert.Contains(t, message, advice, "%q", address)
 			assert.NotContains(t, message, "secret")
 		}
+	}
+	b := open(t, "memory:", eventbroker.Options{})
+	for _, path := range []string{"memory:", "$NAME.db", "nats://me:secret@h/x", "amqp://me:secret@h/x"} {
+		err := b.Backup(path)
+		assert.ErrorContains(t, err, "invalid argument: path: ")
+		assert.NotContains(t, err.Error(), "secret")
 	}
 	files, err := os.ReadDir(".")
 	require.NoError(t, err)
@@ -116,13 +125,13 @@ func TestAt_ValidatesOptionsInEveryHome(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	for _, address := range []string{"memory:", path} {
 		for argument, o := range map[string]eventbroker.Options{
-			"capacity_per_partition": {Capacity: -1},
-			"max_payload":            {MaxPayload: 1<<20 + 1},
-			"max_bytes":              {MaxBytes: -1},
-			"timeout":                {Timeout: time.Microsecond},
-			"lease":                  {Lease: time.Second},
-			"key":                    {Certificate: "me.pem"},
-			"certificate":            {Key: "me.key"},
+			"capacity":    {Capacity: -1},
+			"max_payload": {MaxPayload: 1<<20 + 1},
+			"max_bytes":   {MaxBytes: -1},
+			"timeout":     {Timeout: time.Microsecond},
+			"lease":       {Lease: time.Second},
+			"key":         {Certificate: "me.pem"},
+			"certificate": {Key: "me.key"},
 		} {
 			refuse(t, argument, address, o)
 		}
@@ -140,10 +149,10 @@ func checkExisting(t *testing.T, address string) {
 		assert.Equal(t, broker.Options{MaxPayload: 1024, Binary: true}, open(t, address, o).Options())
 	}
 	for argument, o := range map[string]eventbroker.Options{
-		"capacity_per_partition": {Capacity: 1_000_000},
-		"max_payload":            {MaxPayload: 1 << 20},
-		"binary":                 {Binary: new(false)},
-		"max_bytes":              {MaxBytes: 256 << 20},
+		"capacity":    {Capacity: 1_000_000},
+		"max_payload": {MaxPayload: 1 << 20},
+		"binary":      {Binary: new(false)},
+		"max_bytes":   {MaxBytes: 256 << 20},
 	} {
 		assert.Contains(t, refuse(t, argument, address, o), "was created with")
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
@@ -19,6 +20,8 @@ import (
 type backupWriter struct {
 	mu sync.Mutex // one backup at a time, so that an older state never replaces a newer one
 }
+
+func (*backupWriter) CheckPath(path string) error { return address.CheckFile(path) }
 
 func (w *backupWriter) WriteSnapshot(path string, take func() (remote.Settings, remote.Streamed, error)) error {
 	w.mu.Lock()

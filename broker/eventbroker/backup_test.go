@@ -23,6 +23,8 @@ type slowCluster struct {
 	archive archive.Archive
 }
 
+func (*slowCluster) CheckPath(string) error { return nil }
+
 func (c *slowCluster) WriteSnapshot(_ string, take func() (remote.Settings, remote.Streamed, error)) error {
 	settings, snapshot, err := take()
 	c.archive.Settings = map[string]remote.Settings{archive.Event: settings}

@@ -20,7 +20,7 @@ static void check_option(eb_at_options options, const char *argument) {
 static void test_wrong_options(void) {
     eb_log log = {.level = EB_LOG_ERROR};
     check_option((eb_at_options){.size = 7}, "options");
-    check_option((eb_at_options){.capacity_per_partition = -1}, "capacity_per_partition");
+    check_option((eb_at_options){.capacity_per_partition = -1}, "capacity");
     check_option((eb_at_options){.size = offsetof(eb_at_options, binary), .max_payload = -1, .binary = 2},
                  "max_payload");
     check_option((eb_at_options){.binary = 2}, "binary");

@@ -1,6 +1,7 @@
 package address
 
 import (
+	"errors"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -40,13 +41,15 @@ const likeMemory = "a broker in memory. For that, write exactly memory:"
 // typos are the misreadings of the beginning of a path.
 var typos = slices.Concat([]misreading{
 	{regexp.MustCompile(`(?i)^:*(in[-_ ]?)?mem(ory)?([:;].*)?$`), likeMemory},
-	{regexp.MustCompile(`(?i)^(none|null|nil|<nil>|undefined|true|false|-)$`), "a setting without a value; " + forms},
+	{regexp.MustCompile(`(?i)^(none|null|nil|<nil>|undefined|true|false)$|^(\(null\)|Optional[.[]|%[sv]$|%!)`),
+		"a setting without a value; " + forms},
+	{regexp.MustCompile(`^-`), "a flag, or a setting without a value; " + forms},
 	{regexp.MustCompile("^[\"'`“”‘’<]"), "a text with stray quotes"},
 	{regexp.MustCompile(`^~`), "a path that only a shell expands. Write the full path of the home folder"},
 	{regexp.MustCompile(`^[\w.]+=`), "a setting with its name; " + forms},
 	{regexp.MustCompile(`(?i)^(nats|tls|wss?|localhost|\d+(\.\d+){3})([/;]|$)`), likeCluster},
 }, misreadings, []misreading{
-	{regexp.MustCompile(`^(:|[A-Za-z][\w+]+:|\w+//|[^/]*:[^/]*@)`), "a mistyped URL; " + forms},
+	{regexp.MustCompile(`^(:|[A-Za-z][\w+]+:|[\w.-]+:[A-Za-z]+(/|$)|\w+//|[^/]*:[^/]*@)`), "a mistyped URL; " + forms},
 })
 
 // leftovers are what a file of settings or a template leaves anywhere in a path.
@@ -54,7 +57,20 @@ var leftovers = []misreading{
 	{regexp.MustCompile(`://.*@|:[^/\\]*@`), "a mistyped URL; " + forms}, // the error of a file would show its login
 	{regexp.MustCompile(`\s$|[\x00-\x1f\x{feff}]`), "a name with stray white space"},
 	{regexp.MustCompile("[\"'`“”‘’]$"), "a text with stray quotes"},
-	{regexp.MustCompile(`\$[{(A-Za-z_]|%[A-Za-z_]\w+%|\{\{`), "a text with a variable that was not expanded"},
+	{regexp.MustCompile(`\$[{(A-Za-z_]|%[A-Za-z_]\w+%|\{\{|\{\w*\}|@\w+@`), "a text with a variable that was not expanded"},
+	{regexp.MustCompile(`\?\w+=`), "a path with options; pass them as arguments of the call"},
+}
+
+// CheckFile returns an invalid argument named path, unless [ParseStrictly] reads the text as a path.
+func CheckFile(text string) error {
+	a, err := ParseStrictly(text)
+	if wrong, isWrong := errors.AsType[*broker.ArgumentError](err); isWrong && isPath(text) {
+		return &broker.ArgumentError{Argument: "path", Reason: wrong.Reason}
+	}
+	if a.Path == "" {
+		return &broker.ArgumentError{Argument: "path", Reason: "must name a file, not memory or a cluster"}
+	}
+	return nil
 }
 
 // checkNewPath refuses a path that is probably mistyped. It accepts every path that exists.

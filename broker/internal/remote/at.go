@@ -10,9 +10,11 @@ const AdvisedMaxBytes = 256 << 20
 // event sets it, because a function there would be public.
 var Advise func(eventBroker any, backups BackupWriter)
 
-// A BackupWriter writes the backups of one broker that is not in a file. Package event cannot, because package file
-// imports it.
+// A BackupWriter writes the backups of a broker from At that is not in a file. Package event cannot, because package
+// file imports it.
 type BackupWriter interface {
+	// CheckPath refuses a path that is probably mistyped, or the address of another home.
+	CheckPath(path string) error
 	// WriteSnapshot writes the state that take returns.
 	WriteSnapshot(path string, take func() (Settings, Streamed, error)) error
 	// WriteDownload writes the event broker of a cluster.
