@@ -4,6 +4,9 @@
 #include <eventbroker/event.hpp>
 #include <eventbroker/message.hpp>
 
+#include <forward_list>
+#include <set>
+
 namespace {
 
 using eventbroker::EventBroker;
@@ -35,6 +38,48 @@ TEST(Argument, Strings) {
     EXPECT_EQ(broker.publish("view", 0, std::string_view()), 0) << "a default view is the empty string";
     EXPECT_TRUE(refuses("topic", [&] { broker.create("a\0b"s, 1); }));
     EXPECT_TRUE(refuses("topic", [&] { broker.create(nullptr, 1); }));
+}
+
+template <typename Groups, typename = void>
+constexpr bool can_be_groups = false;
+template <typename Groups>
+constexpr bool
+    can_be_groups<Groups, std::void_t<decltype(std::declval<EventBroker>().create_with("t", std::declval<Groups>()))>> =
+        true;
+
+static_assert(can_be_groups<std::vector<std::string>> && !can_be_groups<std::string> && !can_be_groups<int>);
+static_assert(!can_be_groups<std::vector<Text>> && !can_be_groups<std::vector<std::string_view>> &&
+                  !can_be_groups<std::vector<const char *>>,
+              "views could dangle");
+
+TEST(Argument, Groups) {
+    using Strings = std::vector<std::string>;
+    EventBroker broker(10);
+    EXPECT_TRUE(broker.create_with("t", {}));
+    broker.create_with("t", {"a"});
+    broker.create_with("t", {"b", "c"}); // not a range of characters
+    broker.create_with("t", {"d"s, "e"sv, "f"});
+    broker.create_with("t", Strings{"g", "h"});
+    broker.create_with("t", std::set{"i"s});
+    broker.create_with("t", std::forward_list{"j"s});
+    EXPECT_EQ(broker.groups("t"), (Strings{"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"}));
+    EXPECT_TRUE(refuses("groups", [&] { broker.create_with("t", {"a", nullptr}); }));
+}
+
+TEST(Argument, RangeOfRetryFor) {
+    EventBroker broker(10);
+    broker.create("t", 1);
+    const auto consume = [&](std::int64_t milliseconds) {
+        eventbroker::ConsumeOptions options;
+        options.retry_for = std::chrono::milliseconds(milliseconds);
+        (void)broker.consume("t", "g", options);
+    };
+    EXPECT_NO_THROW(consume(1));
+    EXPECT_NO_THROW(consume(315'360'000'000));
+    EXPECT_EQ(thrown<std::invalid_argument>([&] { consume(-1); }),
+              "invalid argument: retry_for: -1 ms is outside 1 ms through 3,650 days");
+    EXPECT_EQ(thrown<std::invalid_argument>([&] { consume(315'360'000'001); }),
+              "invalid argument: retry_for: 315360000001 ms is outside 1 ms through 3,650 days");
 }
 
 TEST(Argument, Integers) {

@@ -228,7 +228,7 @@ TEST_F(Stub, ErrorNamesTheArgument) {
 
 TEST_F(Stub, At) {
     EXPECT_NOTED(
-        EventBroker::at("path", {{}, {}, {}, {}, true, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "my-key.pem"}),
+        EventBroker::at("path", {{}, {}, {}, {}, true, false, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "my-key.pem"}),
         "path sync=1 timeout=7000 lease=8000 credentials=a.creds ca=ca.pem certificate=cert.pem key=my-key.pem log=1");
     EXPECT_NOTED(EventBroker::at("path"), "path sync=0 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
 }
@@ -247,6 +247,12 @@ TEST_F(Stub, SyncSends) {
     EXPECT_NOTED(EventBroker::open("path", options), "path sync=2 timeout=30000 log=1");
     options.sync = true;
     EXPECT_NOTED(EventBroker::open("path", options), "path sync=1 timeout=30000 log=1");
+
+    AtOptions at;
+    at.sync_sends = true;
+    EXPECT_NOTED(EventBroker::at("path", at), "path sync=2 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
+    at.sync = true;
+    EXPECT_NOTED(EventBroker::at("path", at), "path sync=1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
 }
 
 TEST_F(Stub, NoPrefetchByDefault) {
@@ -303,8 +309,8 @@ TEST_F(Stub, ConnectExisting) {
 
 TEST_F(Stub, ZeroIsNotTheDefault) {
     EXPECT_TRUE(refuses("capacity", [] { (void)EventBroker::at("path", {0}); }));
-    EXPECT_TRUE(refuses("timeout", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, 0s}); }));
-    EXPECT_TRUE(refuses("lease", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, 7s, 0s}); }));
+    EXPECT_TRUE(refuses("timeout", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, false, 0s}); }));
+    EXPECT_TRUE(refuses("lease", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, false, 7s, 0s}); }));
     EXPECT_TRUE(refuses("partition_count", [&] { broker.create_with("u", {"g"}, 0); }));
     ConsumeOptions no_time;
     no_time.retry_for = 0s;

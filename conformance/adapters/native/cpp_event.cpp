@@ -285,6 +285,7 @@ EventBroker open_at(const json &arguments) {
     read_option(given, "binary", options.binary);
     read_option(given, "max_bytes", options.max_bytes);
     options.sync = given.value("sync", options.sync);
+    options.sync_sends = given.value("sync_sends", options.sync_sends);
     options.lease = std::chrono::hours(1);
     return EventBroker::at(TextArgument(address(given)), options);
 }
@@ -410,10 +411,9 @@ class Broker : public EventBroker {
 json create_with(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1));
     const json given = call.size() > 2 ? call[2] : json::object();
-    std::deque<TextArgument> names; // groups has views of them
-    std::vector<Text> groups;
+    std::vector<std::string> groups;
     for (const json &name : given.value("groups", json::array())) {
-        groups.push_back(names.emplace_back(name));
+        groups.emplace_back(String(name).bytes());
     }
     return span.measure([&] {
         return given.contains("partition_count") ? broker.create_with(topic, groups, integer(given["partition_count"]))

@@ -11,9 +11,9 @@ bindings/cpp/include/eventbroker/handle.hpp:
   - {what: open takes false for an option that is not set, at: 'EB_ON : «EB_OFF»', to: eb_switch(0), on: cpp-file}
   - {what: open drops max_bytes, at: '«given.max_bytes.value_or(0)»', to: '0', on: cpp-file}
   - {what: open drops create, at: '!«given.create»', to: 'true', on: cpp-file}
-  - {what: open drops sync, at: '«given.sync» ?', to: 'false', test: Stub.Open}
+  - {what: open drops sync, at: '(«given.sync»,', to: 'false', test: Stub.Open}
   - {what: open drops sync_sends, at: '«given.sync_sends»', to: 'false', test: Stub.SyncSends}
-  - {what: open timeout is too short, at: 'sync, «timeout»', to: «» / 1000, test: Stub.Open}
+  - {what: open timeout is too short, at: 'sync_sends), «timeout»', to: «» / 1000, test: Stub.Open}
   - {what: open drops its log, after: '!given.create', at: '«log.entry()»', to: nullptr, test: Stub.Open}
   - {what: open takes a timeout of 0 for the default, at: '«timeout == 0» || given', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: open takes a capacity of 0 for the default, at: '«given.capacity_per_partition == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
@@ -38,7 +38,8 @@ bindings/cpp/include/eventbroker/handle.hpp:
   - {what: at drops max_payload, at: '«wanted.max_payload.value_or(0)»', to: '0'}
   - {what: at drops binary, at: '«to_switch(wanted.binary)»', to: '0'}
   - {what: at drops max_bytes, at: '«wanted.max_bytes.value_or(0)»', to: '0'}
-  - {what: at drops sync, at: '«wanted.sync»', to: 'false', test: Stub.At}
+  - {what: at drops sync, at: '(«wanted.sync»,', to: 'false', test: Stub.At}
+  - {what: at drops sync_sends, at: '«wanted.sync_sends»', to: 'false', test: Stub.SyncSends}
   - {what: at takes timeout for lease, at: '«wanted.lease»', to: wanted.timeout, test: Stub.At}
   - {what: at takes 0 for the default, at: '«option == Value{}»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: publish_many lacks max_payload of at, after: eb_event_at(, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
@@ -49,7 +50,8 @@ bindings/cpp/include/eventbroker/options.hpp:
   - {what: open does not create by default, at: 'create = «true»', to: 'false', on: cpp-file}
   - {what: at syncs by default, after: struct AtOptions, at: 'sync = «false»', to: 'true', test: Stub.At}
   - {what: open syncs by default, after: struct FileOptions, at: 'sync = «false»', to: 'true', test: Stub.Open}
-  - {what: open has sync_sends by default, at: 'sync_sends = «false»', to: 'true', test: Stub.Open}
+  - {what: at has sync_sends by default, after: struct AtOptions, at: 'sync_sends = «false»', to: 'true', test: Stub.At}
+  - {what: open has sync_sends by default, after: struct FileOptions, at: 'sync_sends = «false»', to: 'true', test: Stub.Open}
   - {what: default timeout of open is too short, after: struct FileOptions, at: 'seconds(«30»)', to: '3', test: Stub.Open}
   - {what: default timeout of connect is too short, after: 'struct ConnectOptions', at: 'seconds(«30»)', to: '3', test: Stub.Connect}
   - {what: default lease is too short, at: 'seconds(«10»)', to: '2', test: Stub.Connect}
@@ -235,8 +237,8 @@ bindings/cpp/include/eventbroker/member.hpp:
   - {what: serve drops jitter, at: '«given.jitter»', to: 'false'}
   - {what: serve handler_timeout is too short, at: '«given.handler_timeout.count()»', to: «» / 1000}
   - {what: serve drops order, at: '«order_of(given)»', to: 'std::int64_t{EB_EVENT_DEFAULT_ORDER}'}
-  - {what: serve drops retry_for, at: '«given.retry_for->count()»', to: '0'}
-  - {what: serve takes a retry_for of 0 for the default, at: '«given.retry_for == std::chrono::milliseconds(0)»', to: 'false', test: Stub.ZeroIsNotTheDefault}
+  - {what: serve drops retry_for, at: '«check_retry_for(given.retry_for)»', to: '0'}
+  - {what: serve takes a retry_for of 0 for the default, at: 'check_retry_for(«given.retry_for»)', to: '«» == std::chrono::milliseconds(0) ? std::nullopt : «»', test: Stub.ZeroIsNotTheDefault}
 
 bindings/cpp/include/eventbroker/given.hpp:
   - {what: max_attempts is never omitted, at: '«options.max_attempts == 3»', to: 'false', test: Stub.OmittedAndGiven}

@@ -5,10 +5,12 @@
 
 #include <chrono>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 
 namespace eventbroker {
 
@@ -92,6 +94,9 @@ class Time {
 
 namespace detail {
 
+template <typename Container>
+using ElementOf = std::decay_t<decltype(*std::begin(std::declval<const Container &>()))>;
+
 inline std::int64_t check_range(const char *option, std::int64_t value, std::int64_t least, std::int64_t most) {
     if (value < least || value > most) {
         refuse(option,
@@ -103,6 +108,22 @@ inline std::int64_t check_range(const char *option, std::int64_t value, std::int
 inline std::chrono::milliseconds check_time(const char *option, std::chrono::milliseconds time) {
     if (time < std::chrono::milliseconds(0) || time > std::chrono::hours(24)) {
         refuse(option, std::to_string(time.count()) + " ms is outside 0 through 24 hours");
+    }
+    return time;
+}
+
+/// Returns retry_for for the C interface: milliseconds, or 0 if it is omitted. The library would take a given 0 for the
+/// default, and its message states a range that includes 0.
+inline std::int64_t check_retry_for(std::optional<std::chrono::milliseconds> retry_for) {
+    if (!retry_for) {
+        return 0;
+    }
+    const std::int64_t time = retry_for->count();
+    if (time == 0) {
+        refuse("retry_for", "must be at least 1 ms; for no retries, use max_attempts=1");
+    }
+    if (time < 0 || *retry_for > std::chrono::hours(3650 * 24)) {
+        refuse("retry_for", std::to_string(time) + " ms is outside 1 ms through 3,650 days");
     }
     return time;
 }

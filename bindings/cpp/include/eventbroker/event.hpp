@@ -41,9 +41,12 @@
 
 #include <chrono>
 #include <cstdint>
+#include <initializer_list>
+#include <iterator>
 #include <memory>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -171,16 +174,17 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     ///
     /// There may be up to 1,024 groups. A new group gets default_order, and a group that exists stays as it is. A new
     /// topic gets partition_count partitions, from 1 through 64, or by default 1.
-    bool create_with(Text topic, const std::vector<Text> &groups = {},
+    bool create_with(Text topic, std::initializer_list<Text> groups = {},
                      std::optional<Integer> partition_count = std::nullopt) {
-        const std::int64_t count = partition_count ? partition_count->value("partition_count") : 0;
-        if (partition_count && count == 0) { // eb_event_create_with would take the default, but create() refuses it
-            return create(topic, count);
-        }
-        detail::WordWriter names;
-        names.list(groups, [&](Text name) { names.text(name); });
-        return detail::check(eb_event_create_with(handle(), topic.data(), topic.size(), count, names.data(),
-                                                  names.size(), detail::Log().entry())) == 1;
+        return create_with_names(topic, groups, partition_count);
+    }
+
+    /// Does the same for a container of std::string. A container of views, such as Text, does not compile, because it
+    /// easily outlives its strings.
+    template <typename Strings, typename = std::enable_if_t<std::is_same_v<detail::ElementOf<Strings>, std::string>>>
+    bool create_with(Text topic, const Strings &groups, std::optional<Integer> partition_count = std::nullopt) {
+        const std::vector<std::string> names(std::begin(groups), std::end(groups)); // not all containers have size()
+        return create_with_names(topic, names, partition_count);
     }
 
     /// Adds a topic with partition_count empty partitions, from 1 through 64, and returns true. If the topic
@@ -655,6 +659,18 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     friend Owner;
 
     explicit EventBroker(Owner &&owner) noexcept : Owner(std::move(owner)) {}
+
+    template <typename Names>
+    bool create_with_names(Text topic, const Names &groups, std::optional<Integer> partition_count) {
+        const std::int64_t count = partition_count ? partition_count->value("partition_count") : 0;
+        if (partition_count && count == 0) { // eb_event_create_with would take the default, but create() refuses it
+            return create(topic, count);
+        }
+        detail::WordWriter names;
+        names.list(groups, [&](Text name) { names.text(name); });
+        return detail::check(eb_event_create_with(handle(), topic.data(), topic.size(), count, names.data(),
+                                                  names.size(), detail::Log().entry())) == 1;
+    }
 
     /// Calls a function for a group, and returns its result.
     template <typename Function, typename... Numbers>

@@ -110,7 +110,6 @@ class Owner : public Handle<Close> {
         if (timeout == 0 || given.capacity_per_partition == 0) { // the library would take the default
             refuse(timeout == 0 ? "timeout" : "capacity_per_partition", "must be more than 0");
         }
-        const std::int64_t sync = given.sync ? 1 : given.sync_sends ? EB_SYNC_SENDS : 0;
         Log log;
         const eb_file_options options{sizeof options,
                                       given.capacity_per_partition.value_or(0),
@@ -119,7 +118,7 @@ class Owner : public Handle<Close> {
                                       to_switch(given.kafka_limits),
                                       given.max_bytes.value_or(0),
                                       !given.create,
-                                      sync,
+                                      to_sync(given.sync, given.sync_sends),
                                       timeout,
                                       log.entry()};
         eb_event_options adopted{};
@@ -138,7 +137,7 @@ class Owner : public Handle<Close> {
                                     wanted.max_payload.value_or(0),
                                     to_switch(wanted.binary),
                                     wanted.max_bytes.value_or(0),
-                                    wanted.sync,
+                                    to_sync(wanted.sync, wanted.sync_sends),
                                     zero_if_omitted("timeout", wanted.timeout).count(),
                                     zero_if_omitted("lease", wanted.lease).count(),
                                     wanted.credentials.data(),
@@ -161,6 +160,8 @@ class Owner : public Handle<Close> {
     using Handle<Close>::Handle;
 
     static std::int64_t to_switch(std::optional<bool> on) { return !on ? 0 : *on ? EB_ON : EB_OFF; }
+
+    static std::int64_t to_sync(bool all, bool sends) { return all ? 1 : sends ? EB_SYNC_SENDS : 0; }
 
     /// Refuses a value of 0, because the library would take the default.
     template <typename Value>

@@ -22,9 +22,6 @@ struct Member {
            std::int64_t prefetch, std::int64_t flags)
         : topic(topic_name.data() == nullptr ? "" : topic_name.string()) {
         const Text name = given.member ? Text(*given.member) : Text(nullptr);
-        if (given.retry_for == std::chrono::milliseconds(0)) { // the library would take the default
-            refuse("retry_for", "must be at least 1 ms; for no retries, use max_attempts=1");
-        }
         const bool default_attempts = omits_max_attempts(given);
         flags |= default_attempts ? EB_EVENT_DEFAULT_ATTEMPTS : 0;
         flags |= forbids_jitter(given) ? EB_EVENT_NO_JITTER : 0;
@@ -40,7 +37,7 @@ struct Member {
                                                given.handler_timeout.count(),
                                                order_of(given),
                                                prefetch,
-                                               given.retry_for ? given.retry_for->count() : 0};
+                                               check_retry_for(given.retry_for)};
         buffer_size = check(eb_event_service(broker, topic_name.data(), topic_name.size(), group.data(), group.size(),
                                              &options, &handle));
     }

@@ -26,6 +26,10 @@ struct AtOptions {
     /// default the disk gets them about a second later.
     bool sync = false;
 
+    /// Like sync, but calls that only take or settle records do not wait. A loss of power then loses no record whose
+    /// send has returned, but handled records may come again. sync includes this.
+    bool sync_sends = false;
+
     /// How long a call waits for the lock of a file or for a cluster, from 1 ms through 24 h. The default is 30 s.
     std::optional<std::chrono::milliseconds> timeout{};
 

@@ -21,7 +21,8 @@ namespace eventbroker {
 /// attempt, and does not end run(). The services may belong to several brokers.
 ///
 /// run() replaces your handlers of SIGINT and SIGTERM until the first signal arrives, or until it returns. So a second
-/// signal does what it would have done without run().
+/// signal does what it would have done without run(). It takes the signals only from its call on, so call it directly
+/// after the services have started.
 ///
 /// It stops no service if it throws closed_error for a Service that was moved, or timed_out_error because a handler has
 /// called it and would wait for itself.

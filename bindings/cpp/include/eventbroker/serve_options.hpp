@@ -42,6 +42,9 @@ struct ServeOptions {
 
     /// Called with the partitions that the service has got or lost, also when it starts and stops. Both run on a thread
     /// of their own, never at the same time. If they throw, the service prints the error and goes on.
+    ///
+    /// They need a group that is ordered by partition, so a new group gets that order if it is omitted. A group that is
+    /// ordered by key is refused, such as one from create_with() in a broker from at().
     std::function<void(const std::vector<std::int32_t> &)> on_assigned = nullptr;
     std::function<void(const std::vector<std::int32_t> &)> on_revoked = nullptr;
 
@@ -78,7 +81,7 @@ struct ServeOptions {
     ///     jitter = false             true                     false
     ///     order = Order::partition   see default_order        Order::partition
     ///
-    /// With on_assigned or on_revoked, an omitted order is always Order::partition.
+    /// With on_assigned or on_revoked, an omitted order is Order::partition for a new group; see on_assigned.
     detail::Given given{};
 };
 
