@@ -62,27 +62,38 @@ final class Check {
 
     /** Returns the duration in milliseconds, rounded up. */
     static long millis(String argument, Duration duration) {
-        return millis(argument, duration, LONGEST, "24 hours");
+        return millis(argument, duration, LONGEST, "0 through 24 hours");
     }
 
     /** Returns a duration that may last years, such as a delay, in milliseconds, rounded up. */
     static long delayMillis(String argument, Duration delay) {
-        return millis(argument, delay, LONGEST_DELAY, "3650 days");
+        return millis(argument, delay, LONGEST_DELAY, "0 through 3,650 days");
     }
 
-    private static long millis(String argument, Duration duration, Duration longest, String inWords) {
+    /** Returns the time for retries in milliseconds, and refuses 0, which the library would take for "not set". */
+    static long retryMillis(Duration retryFor) {
+        if (notNull("retry_for", retryFor).isZero()) {
+            throw invalid("retry_for", "is 0; for no retries, use maxAttempts(1)");
+        }
+        return millis("retry_for", retryFor, LONGEST_DELAY, "1 ms through 3,650 days");
+    }
+
+    private static long millis(String argument, Duration duration, Duration longest, String range) {
         if (notNull(argument, duration).isNegative() || duration.compareTo(longest) > 0) {
-            throw invalid(argument, duration + " is outside 0 through " + inWords);
+            throw invalid(argument, duration + " is outside " + range);
         }
         return Math.ceilDiv(duration.toNanos(), 1_000_000);
     }
 
-    /** Returns the duration in milliseconds, and refuses 0, which the library would take for its default. */
-    static long positiveMillis(String argument, Duration duration) {
+    /**
+     * Returns the duration in milliseconds, and refuses 0, which the library would take for its default. The range is
+     * only for the message; the library checks the exact limits.
+     */
+    static long positiveMillis(String argument, Duration duration, String range) {
         if (notNull(argument, duration).isZero()) {
             throw invalid(argument, "is 0");
         }
-        return millis(argument, duration);
+        return millis(argument, duration, LONGEST, range);
     }
 
     /** Returns a reason that can be encoded: half of a surrogate pair becomes a question mark. */

@@ -60,7 +60,7 @@ public final class ConnectOptions {
 
     /** Sets how long a call waits for a cluster, or for the lock of a file. The default is 30 seconds. */
     public ConnectOptions timeout(Duration timeout) {
-        this.timeout = Check.positiveMillis("timeout", timeout);
+        this.timeout = Check.positiveMillis("timeout", timeout, "1 ms through 24 hours");
         return this;
     }
 
@@ -69,7 +69,7 @@ public final class ConnectOptions {
      * 10 seconds.
      */
     public ConnectOptions lease(Duration lease) {
-        this.lease = Check.positiveMillis("lease", lease);
+        this.lease = Check.positiveMillis("lease", lease, "2 seconds through 1 hour");
         return this;
     }
 

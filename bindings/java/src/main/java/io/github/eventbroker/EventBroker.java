@@ -303,7 +303,8 @@ public final class EventBroker implements AutoCloseable {
      * to several brokers.
      *
      * <p>The first signal only makes this method return, so your program goes on and can close its broker. A second
-     * signal ends the JVM as usual, and runs its shutdown hooks.
+     * signal ends the JVM as usual, and runs its shutdown hooks. The method takes the signals only from its call on, so
+     * call it directly after the services have started.
      *
      * @throws InterruptedException if the thread is interrupted. That stops the services like a signal, and the method
      *     waits for their handlers first.

@@ -78,7 +78,7 @@ public final class FileOptions {
 
     /** Sets how long a call waits for the lock of the file. The default is 30 seconds. */
     public FileOptions timeout(Duration timeout) {
-        this.timeout = Check.positiveMillis("timeout", timeout);
+        this.timeout = Check.positiveMillis("timeout", timeout, "1 ms through 24 hours");
         return this;
     }
 

@@ -46,8 +46,8 @@ public final class ServeOptions {
 
     /**
      * Sets the order, which an existing group must have too. With {@code KEY}, partitions have no owners, so {@link
-     * #onAssigned} and {@link #onRevoked} are invalid arguments. With these listeners, the default is always {@code
-     * PARTITION}.
+     * #onAssigned} and {@link #onRevoked} are invalid arguments. With these listeners, the default for a new group is
+     * {@code PARTITION}.
      */
     public ServeOptions order(EventBroker.Order order) {
         this.order = Check.notNull("order", order).ordinal();
@@ -60,10 +60,7 @@ public final class ServeOptions {
      * With {@link #maxAttempts}, the first limit that is reached holds.
      */
     public ServeOptions retryFor(Duration retryFor) {
-        if (Check.notNull("retry_for", retryFor).isZero()) { // the library would take it for "not set"
-            throw Check.invalid("retry_for", "is 0; for no retries, use maxAttempts(1)");
-        }
-        this.retryFor = Check.delayMillis("retry_for", retryFor);
+        this.retryFor = Check.retryMillis(retryFor);
         return this;
     }
 
@@ -133,13 +130,17 @@ public final class ServeOptions {
         return this;
     }
 
-    /** Sets a listener for the partitions that the service gets, also when it starts. */
+    /**
+     * Sets a listener for the partitions that the service gets, also when it starts. It needs a group that is ordered
+     * by partition, so a new group gets that order if it is omitted. A group that is ordered by key is refused, such as
+     * one from {@code create} with groups in a broker from {@link EventBroker#at}.
+     */
     public ServeOptions onAssigned(Service.PartitionListener onAssigned) {
         this.onAssigned = Check.notNull("on_assigned", onAssigned);
         return this;
     }
 
-    /** Sets a listener for the partitions that the service loses, also when it stops. */
+    /** Sets a listener for the partitions that the service loses, also when it stops; see {@link #onAssigned}. */
     public ServeOptions onRevoked(Service.PartitionListener onRevoked) {
         this.onRevoked = Check.notNull("on_revoked", onRevoked);
         return this;

@@ -1,5 +1,6 @@
 package io.github.eventbroker;
 
+import static io.github.eventbroker.ApiTest.assertRefuses;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,6 +41,16 @@ class FileTest {
             var messages = List.of(new Message(0, "a".repeat(2000)), new Message(0, "b"));
             assertArrayEquals(new long[] {0, 1}, broker.publishMany("t", messages));
         }
+    }
+
+    @Test
+    void messagesStateTheRangeOfTheOption() {
+        Duration negative = Duration.ofSeconds(-1);
+        assertRefuses("timeout: .* 1 ms through 24 hours", () -> new FileOptions().timeout(negative));
+        assertRefuses("timeout: .* 1 ms through 24 hours", () -> new ConnectOptions().timeout(negative));
+        assertRefuses("lease: .* 2 seconds through 1 hour", () -> new ConnectOptions().lease(negative));
+        assertRefuses("retry_for: .* 1 ms through 3,650 days", () -> new ServeOptions().retryFor(negative));
+        assertRefuses("delay: .* 0 through 3,650 days", () -> new SendOptions().delay(negative));
     }
 
     @Test
