@@ -149,7 +149,8 @@ func windowFull(t *Topic, g *Group) Problem {
 			"The group is retrying %s.", figure.Count(g.FullWindows, "partition"), figure.Count(g.Retrying, "record")),
 		Reason: g.Reason,
 		Advice: fmt.Sprintf("A group works on at most %s of a partition. Mend the cause; the command retry "+
-			"then ends the back-offs. A shorter retry_for gives records up sooner.", figure.Count(t.Capacity, "record")),
+			"then ends the back-offs. A shorter retry_for gives records up sooner.",
+			figure.Count(t.Capacity, "record")),
 	}
 }
 

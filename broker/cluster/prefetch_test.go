@@ -37,11 +37,7 @@ type busyService struct {
 
 func (w *world) startBusyService(operatorLevel codec.Level) *busyService {
 	connect := func(level codec.Level) *event.Broker {
-		defer func() { clientLevel = codec.Latest }()
-		clientLevel = level
-		b := must(Connect(w.t.Context(), distantTransport{&fakeTransport{world: w}}, backlog, Options{}))
-		w.t.Cleanup(func() { _ = b.Close() })
-		return b
+		return w.connectAt(level, distantTransport{&fakeTransport{world: w}}, backlog)
 	}
 	s := &busyService{operator: connect(operatorLevel)}
 	must(s.operator.Create("t", 1))

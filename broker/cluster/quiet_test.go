@@ -47,7 +47,8 @@ func TestQuiet_AReplicaDropsWhatHasExpired(t *testing.T) {
 				w.ahead = level - codec.Latest
 				w.restart(1) // it stops at an entry of a higher level
 				<-w.replicas[1].Load().Ready()
-				b, _ := w.connect(Options{})
+				b := w.connectAt(level, &fakeTransport{world: w}, 2)
+				must(b.Create("t", 2))
 				keepSecret(t, b)
 				require.NoError(t, b.Close())
 				require.NoError(t, w.reload())

@@ -20,6 +20,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 )
@@ -251,6 +252,37 @@ func causeSnapshots(b *event.Broker) {
 	for i := range 200 {
 		must(b.Create(fmt.Sprint(i), 1))
 		synctest.Wait() // for a snapshot
+	}
+}
+
+// connectAt returns the broker of a client of this level. Below the latest level, it can make only calls without rules.
+func (w *world) connectAt(level codec.Level, t Transport, capacity int) *event.Broker {
+	defer func(before codec.Level) { clientLevel = before }(clientLevel)
+	clientLevel = level
+	c := must(connect(w.t.Context(), t, "event", &capacity, Options{}))
+	var to remote.Client = c
+	if level < codec.Latest {
+		to = olderClient{c, level}
+	}
+	b := event.NewRemote(to, c.limits)
+	w.t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+// An olderClient cuts the fields of later levels from the end of each call.
+type olderClient struct {
+	*client
+	level codec.Level
+}
+
+func (c olderClient) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error) {
+	reader := must(event.NewMachine(1, event.Options{}))
+	for {
+		refused := reader.Apply(1, time.Now(), c.level, call).Error
+		if refused == nil || refused.Text != remote.ErrMalformed.Error() {
+			return c.client.Call(ctx, call, keepTrying)
+		}
+		call = call[:len(call)-1]
 	}
 }
 

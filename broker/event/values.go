@@ -286,6 +286,7 @@ type Blocked = base.Blocked
 //	WaitingSince time.Time // Oldest, but a record that was delayed counts from when it was due
 //	PausedSince  time.Time // zero unless the group is paused
 //	Replaying    bool      // whether it has yet to settle records of the history
+//	FullWindows  int       // number of partitions in which records wait because its window is full
 type GroupStatus = base.GroupStatus
 
 // A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. Its fields are:

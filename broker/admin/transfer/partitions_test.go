@@ -549,14 +549,6 @@ func TestCopy_RefusesPartitionsThatCannotWork(t *testing.T) {
 			must(b.Seek("t", "a", 0, 1))
 			must(b.Seek("t", "b", 1, 1))
 		}, one},
-		`group "g" would need 1026 keys, but holds 1024; let that group catch up, or choose a multiple of 2`: {
-			func(b *event.Broker) {
-				must(b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey}))
-				publish(b, 513)
-				for range 1026 {
-					must(b.NextAt("t", "g", "m", nil, 1, sceneTime))
-				}
-			}, one},
 	} {
 		source, b := withTopic(t, file.Options{Capacity: 1100}, 2, nil)
 		if c.fill != nil {

@@ -56,6 +56,32 @@ func TestRepartitioning_KeepsSuspects(t *testing.T) {
 	assert.Equal(t, []uint64{base.Bit(0), base.Bit(1)}, []uint64{g.Suspects, g.SuspectLetters})
 }
 
+// The replicas of an earlier version could not load such a window.
+func TestRepartitioning_JoinsLargeWindowsOnlyForAWidenedGroup(t *testing.T) {
+	const half = base.MaxEntries/2 + 1
+	for _, isWidened := range []bool{false, true} {
+		g := stored.Group{Places: make([]stored.Progress, 2), Windows: make([]stored.Window, 2), Widened: isWidened}
+		topic := topicWith(g)
+		for i := range 2 {
+			topic.Partitions[i].Base = half
+			g.Places[i].Committed = half
+			for offset := range int64(half) {
+				entry := stored.Entry{State: stored.EntryState{Offset: offset}, Record: recordAt(offset)}
+				g.Windows[i].Slots = append(g.Windows[i].Slots, entry)
+			}
+		}
+		file := &stored.File{Image: &stored.State{Topics: map[string]stored.Topic{"t": topic}}}
+		r := Repartitioning{Partitions: map[string]int{"t": 1}, Capacity: 2 * half}
+		if err := r.Apply(file, nil); isWidened {
+			require.NoError(t, err)
+			assert.Len(t, file.Image.Topics["t"].Groups["g"].Windows[0].Slots, 2*half)
+		} else {
+			assert.ErrorContains(t, err,
+				`group "g" would need 1026 keys, but holds 1024; let that group catch up, or choose a multiple of 2`)
+		}
+	}
+}
+
 // A back-off can outlast its record, and then holds back the next record of the partition.
 func TestRepartitioning_KeepsTheBackoffOfAnEmptyPartition(t *testing.T) {
 	topic := topicWith(stored.Group{Places: []stored.Progress{3: {Rests: 5000}}, Resting: base.Bit(3)})
