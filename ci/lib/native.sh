@@ -13,6 +13,12 @@ cpp_clang() {
     done
 }
 
+c_storm() { # ROUNDS
+    cmake -S cabi/test -B "$build/test-c" -G Ninja -DEVENTBROKER_LIBRARY_DIR="$build/lib"
+    cmake --build "$build/test-c" --target run_signals
+    "$build/test-c/run_signals" "$1"
+}
+
 # cpp_build TARGET: builds one target of the C++ tests in build/test-cpp.
 cpp_build() {
     cmake -S bindings/cpp -B "$build/test-cpp" -G Ninja -DEVENTBROKER_LIBRARY_DIR="$build/lib"
