@@ -35,7 +35,7 @@ def test_every_call_that_can_wait_can_be_awaited(kind: type) -> None:
     others = methods.keys() - forms - {f"a{name}" for name in forms}
     if kind in (Topic, Consumer):
         others -= {"close", "publish_many", "ack_many"}  # it never waits; they are deprecated
-    assert others <= {"from_handle", "header", "subscriber", "consume", "serve", "aserve"}
+    assert others <= {"from_handle", "header", "json", "subscriber", "consume", "serve", "aserve"}
 
 
 async def by_aserve(broker: EventBroker, work: Callable[[], object]) -> None:

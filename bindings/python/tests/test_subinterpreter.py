@@ -31,7 +31,7 @@ def create(kind):
     if sys.version_info >= (3, 13): return interpreters.create(kind)
     return interpreters.create(isolated=kind == "isolated")
 
-def execute(interpreter, program):
+def run(interpreter, program):
     try: failure = interpreters.run_string(interpreter, program)
     except interpreters.RunFailedError as error: failure = error
     if failure: print(getattr(failure, "formatted", failure), flush=True)
@@ -79,7 +79,7 @@ def test_interpreters_on_several_threads(run_python: RunPython) -> None:
 def work():
     for _ in range(3):
         interpreter = create("legacy")
-        execute(interpreter, {EVERYTHING + PUSHES!r} + "for b in (e, m, s, *pushed): b.close()")
+        run(interpreter, {EVERYTHING + PUSHES!r} + "for b in (e, m, s, *pushed): b.close()")
         interpreters.destroy(interpreter)
 at_once(work, work, work)
 {EVERYTHING}{PUSHES}
@@ -97,7 +97,7 @@ own = EventBroker(1)
 read, write = os.pipe()
 for _ in range(5):
     interpreter = create("legacy")
-    execute(interpreter, {EVERYTHING + PUSHES!r} + f'''
+    run(interpreter, {EVERYTHING + PUSHES!r} + f'''
 from eventbroker import _exit
 _exit._GRACE *= 60  # the process would crash if threads were left
 import logging; logging.disable()  # the end counts the messages that are lost
@@ -150,7 +150,7 @@ assert type(r) is BrokerRecord  # each interpreter has a class of its own
 '''
 def work():
     interpreter = create("{kind}")
-    execute(interpreter, program)
+    run(interpreter, program)
     interpreters.destroy(interpreter)
 at_once(work, work, work)
 e.publish("t", 0, "x")
@@ -167,7 +167,7 @@ print(offsets == given == [*range(900)])
 def test_an_interpreter_ends_with_the_thread_of_a_poller(run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 interpreter = create("legacy")
-execute(interpreter, '''
+run(interpreter, '''
 import asyncio
 from eventbroker import _exit
 from eventbroker._calls.poller import Poller
@@ -189,7 +189,7 @@ def test_an_isolated_interpreter(run_python: RunPython) -> None:
     """It cannot have daemon threads, which lanes and pools need."""
     done = run_python(f"""{HEAD}
 interpreter = create("isolated")
-execute(interpreter, {EVERYTHING!r} + '''
+run(interpreter, {EVERYTHING!r} + '''
 def refused(call):
     try: call()
     except RuntimeError as error: print(error)

@@ -57,7 +57,8 @@ var leftovers = []misreading{
 	{regexp.MustCompile(`://.*@|:[^/\\]*@`), "a mistyped URL; " + forms}, // the error of a file would show its login
 	{regexp.MustCompile(`\s$|[\x00-\x1f\x{feff}]`), "a name with stray white space"},
 	{regexp.MustCompile("[\"'`“”‘’]$"), "a text with stray quotes"},
-	{regexp.MustCompile(`\$[{(A-Za-z_]|%[A-Za-z_]\w+%|\{\{|\{\w*\}|@\w+@`), "a text with a variable that was not expanded"},
+	{regexp.MustCompile(`\$[{(A-Za-z_]|%[A-Za-z_]\w+%|\{\{|\{\w*\}|@\w+@`),
+		"a text with a variable that was not expanded"},
 	{regexp.MustCompile(`\?\w+=`), "a path with options; pass them as arguments of the call"},
 }
 

@@ -321,7 +321,7 @@ bindings/python/src/eventbroker/_values/json_payload.py:
   - {what: json allows NaN, at: 'allow_nan=«False»', to: 'True', test: tests/test_json.py::test_a_wrong_call_sends_nothing}
   - {what: json is text for a binary broker, at: 'data if «binary» else', to: 'False', test: tests/test_json.py::test_every_form_sends_json}
 
-bindings/python/src/eventbroker/_values/address.py:
+bindings/python/src/eventbroker/_event/address.py:
   - {what: at takes a Path for memory, at: '«broker._handle < CONNECTED»', to: 'False', test: tests/test_at.py::test_a_path_that_looks_like_another_address_is_refused}
 
 bindings/python/src/eventbroker/_values/rules.py:

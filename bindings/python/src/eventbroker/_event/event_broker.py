@@ -44,7 +44,6 @@ from eventbroker._service.async_service import AsyncService
 from eventbroker._service.member import Member, to_flags
 from eventbroker._service.records import Records
 from eventbroker._service.service import Service
-from eventbroker._values.address import encode_at_options, open_path_like
 from eventbroker._values.argument import (
     Duration,
     Time,
@@ -83,6 +82,7 @@ from eventbroker._values.rules import (
 )
 from eventbroker._values.topic_status import read_topic_status
 
+from .address import encode_at_options, open_path_like
 from .ordered_call import cancel_in_order, must_queue, publish_in_order, publish_many_in_order
 from .producer_record import ProducerRecord
 from .send import RecordSending, try_converted
@@ -99,7 +99,6 @@ if TYPE_CHECKING:
 
     from eventbroker._calls.broker import ConnectOptions
     from eventbroker._service.base_service import OnError, OnPartitions, RecordHandler
-    from eventbroker._values.address import AtOptions, OptionalPath
     from eventbroker._values.batch import Deliveries
     from eventbroker._values.consumer_record import (
         ConsumerRecord,
@@ -115,6 +114,7 @@ if TYPE_CHECKING:
     from eventbroker._values.rules import Order
     from eventbroker._values.topic_status import TopicStatus
 
+    from .address import AtOptions, OptionalPath
     from .producer_record import ProducerRecords
     from .send import Headers
     from .sending import Sending

@@ -8,9 +8,8 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, TypeVar
 
 from eventbroker._native import structs
 from eventbroker._native.constants import CONNECTED
-
-from .argument import Duration, encode_path, to_milliseconds, value_error
-from .file import Sync, encode_number, encode_switch, encode_sync
+from eventbroker._values.argument import Duration, encode_path, to_milliseconds, value_error
+from eventbroker._values.file import Sync, encode_number, encode_switch, encode_sync
 
 if TYPE_CHECKING:
     from collections.abc import Callable
