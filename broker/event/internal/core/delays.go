@@ -174,7 +174,11 @@ func (t *topicState) publishFirst(partition int) int {
 	t.noteArrival(partition, first.Time.Due)
 	record := first.Record
 	if t.replicated.hasLevel(replayLevel) {
-		record = record.WithDue(t.broker.onSystemClock(first.Time.Due))
+		due := first.Time.Due
+		if first.Relative {
+			due = t.broker.onSystemClock(due)
+		}
+		record = record.WithDue(due)
 	}
 	offset := t.partitions[partition].append(record)
 	if !first.id.IsZero() {

@@ -137,7 +137,7 @@ func TestStart_KnowsTheDueTimeOfARecordThatALossHasPublished(t *testing.T) {
 // EX-47. In memory, delays run on the broker's own clock, but a start is a time of the system.
 func TestStart_FollowsASystemClockThatWasSet(t *testing.T) {
 	for _, step := range []time.Duration{time.Hour, -time.Hour} {
-		b, c := newMember(t, 1)
+		b, c := newMember(t, 2)
 		b.createdAt -= step.Milliseconds()
 		sent := time.Now()
 		_, _, err := c.topic.StartSend("later", &base.SendOptions{Delay: time.Minute})
@@ -147,5 +147,11 @@ func TestStart_FollowsASystemClockThatWasSet(t *testing.T) {
 		require.Len(t, taken.Records, 1)
 		arrival := time.UnixMilli(c.topic.state.partitions[0].read(0).Arrival())
 		assert.WithinRange(t, arrival, sent.Add(time.Minute-time.Second), time.Now().Add(time.Minute+time.Second))
+
+		atFixedTime := base.SendOptions{Time: time.UnixMilli(5), NotBefore: time.UnixMilli(40)}
+		_, _, err = c.topic.StartSend("long ago", &atFixedTime)
+		require.NoError(t, err)
+		block.Must(c.Next(t.Context(), base.Taken{}, nil, 1, &due, &base.Batch{}))
+		assert.EqualValues(t, 40, c.topic.state.partitions[1].read(0).Arrival(), "not_before is a time of the system")
 	}
 }
