@@ -23,13 +23,13 @@ cpp:
   Consumer.next_rebalance(: NextRebalance
   DeprecatedConsumer.ack_many(: BatchesByHandle
   DeprecatedTopic.publish_many(: BatchesByHandle
+  EventBroker.create_with(Text, std::initializer_list<: Groups
   EventBroker.start_send(: StartSend
   EventBroker.start_send_many(: StartSendMany
   Topic.join(: TopicJoins
 
 java:
   Consumer.nextRebalance(: aConsumerKnowsItsPartitions
-  EventBroker.at(String): openAndAtWarnOfUndoneCalls
   EventBroker.delayed(String, int): timesAreRoundedUp
   EventBroker.publishBytes(: everyBrokerCarriesBytes
   EventBroker.send(String, String): anInterruptedLoopTakesNoLaterRecord
