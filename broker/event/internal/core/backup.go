@@ -26,7 +26,7 @@ func (b *Broker) Snapshot() (*stored.State, error) {
 	return r.Snapshot(), nil
 }
 
-// copyTopics takes its locks itself.
+// copyTopics locks the whole broker, and calls snapshotTopics.
 func (b *Broker) copyTopics() (*stored.State, error) {
 	b.topics.writers.Lock()
 	defer b.topics.writers.Unlock()
@@ -35,9 +35,5 @@ func (b *Broker) copyTopics() (*stored.State, error) {
 	}
 	b.budget.mu.Lock()
 	defer b.budget.mu.Unlock()
-	state := &stored.State{Deliveries: b.lastDelivery.Load(), Topics: map[string]stored.Topic{}}
-	for _, t := range b.topics.all() {
-		state.Topics[t.name] = t.snapshot()
-	}
-	return state, nil
+	return b.snapshotTopics(), nil
 }

@@ -10,17 +10,20 @@ import (
 
 // Snapshot returns a copy of the state in memory. Later calls do not change the copy.
 func (r *Replicated) Snapshot() *stored.State {
-	state := &stored.State{
-		Stamp:      r.number,
-		Deliveries: r.Broker.lastDelivery.Load(),
-		Topics:     map[string]stored.Topic{},
-		Senders:    map[int64]stored.Sender{},
-	}
-	for _, t := range r.Broker.topics.all() {
-		state.Topics[t.name] = t.snapshot()
-	}
+	state := r.Broker.snapshotTopics()
+	state.Stamp = r.number
+	state.Senders = map[int64]stored.Sender{}
 	for number, s := range r.senders {
 		state.Senders[number] = s.snapshot()
+	}
+	return state
+}
+
+// snapshotTopics returns the part of the state that a broker has in every home.
+func (b *Broker) snapshotTopics() *stored.State {
+	state := &stored.State{Deliveries: b.lastDelivery.Load(), Topics: map[string]stored.Topic{}}
+	for _, t := range b.topics.all() {
+		state.Topics[t.name] = t.snapshot()
 	}
 	return state
 }
