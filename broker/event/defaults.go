@@ -11,7 +11,7 @@ import (
 )
 
 // This file says what an omitted option means, for every language. A broker from eventbroker.At has the defaults that
-// suit production. The other constructors keep those of their first release.
+// suit production. The other constructors keep their released defaults.
 
 const (
 	advisedRetryFor   = time.Hour

@@ -30,7 +30,7 @@ import (
 // services retry a failing record for an hour. [event.Broker.Backup] works in every home. ctx only limits the wait for
 // a cluster.
 //
-// At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from that of an existing broker,
+// At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from an existing broker's value,
 // or if the address looks mistyped, such as "memory" or "host:4222". For a file with such a name, write "./memory".
 // It also fails like [file.Open], or like Connect of package natscluster.
 func At(ctx context.Context, address string, o Options) (*event.Broker, error) {

@@ -253,7 +253,7 @@ def signal_at(line: int, numbers: Sequence[int], call: Callable[[], object]) -> 
 
 
 def signals_come_at_every_line() -> None:
-    module.SLICE = 1  # type: ignore[attr-defined]  # so that a run soon comes to the late lines
+    module.SLICE = 1  # type: ignore[attr-defined]  # so that a run reaches its last lines soon
     module._LONGEST_SLEEP = 0.001
     set_handlers(raise_earlier)
     before = handlers()

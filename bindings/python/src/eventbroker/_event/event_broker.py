@@ -218,7 +218,7 @@ class EventBroker(Broker[Payload]):
         certificate: OptionalPath = None,
         key: OptionalPath = None,
     ) -> EventBroker[Any]:
-        """Open the broker at an address. If there is none yet, create it.
+        """Open the broker at an address, and create it if it is missing.
 
             "memory:" or ":memory:"   a new broker in the memory of this process
             "orders.db", a Path       a file that the processes of this machine share; see open
@@ -1415,7 +1415,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_retain, *names, duration, size) == 1
 
     def history(self, topic: str) -> TopicHistory:
-        """For operators: return the limits of retain, and what it keeps. Raises like groups()."""
+        """For operators: return the history's limits and its size. Raises like groups()."""
         return read_history(call_with_buffer(abi.event_history, self._encode(topic), read_bytes))
 
     def pause(self, topic: str, group: str) -> bool:
@@ -1434,7 +1434,7 @@ class EventBroker(Broker[Payload]):
         return call(abi.event_pause, *self._encode(topic, group)) == 1
 
     def resume(self, topic: str, group: str) -> bool:
-        """For operators: end a pause, or return False if there is none. Raises like pause."""
+        """For operators: end a pause. Return whether the group was paused. Raises like pause."""
         return call(abi.event_resume, *self._encode(topic, group)) == 1
 
     def is_paused(self, topic: str, group: str) -> bool:

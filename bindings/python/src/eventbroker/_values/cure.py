@@ -12,7 +12,7 @@ _TIMEDELTA = "pass a timedelta, such as timedelta(hours=1)"
 
 
 def find_cure(name: str, value: object, wanted: str) -> str:
-    """Return the advice for this value, or "" if there is none. The arguments are type_error's."""
+    """Return the advice for this value, or "" if none applies. The arguments are type_error's."""
     kind = type(value)
     if issubclass(kind, BaseException) and name in ("rest", "reason") and "str" in wanted:
         return "pass str(exc)"

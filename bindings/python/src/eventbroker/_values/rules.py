@@ -65,7 +65,7 @@ def encode_rules(
 
 
 def encode_service_rules(rules: Rules, retry_for: Duration | None, flags: int) -> dict[str, int]:
-    """Return these fields of EventServiceOptions, with the flags that say what is omitted."""
+    """Return these fields of EventServiceOptions, with the flags for the omitted options."""
     max_attempts, _, _, jitter, _ = rules
     fields = encode_rules(*rules)
     if _is_omitted(max_attempts):
