@@ -33,8 +33,8 @@ broker/event:
     service_record.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
     service_worker.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
   functions:
-    Broker.Create: {survivors: 1, why: "gap: the logged warning, which the tests of file and cluster check"}
-    Broker.chooseOrder: {survivors: 1, why: "gap: a call with two orders"}
+    Broker.logWarning: {survivors: 1, why: "gap: the logged warning, which the tests of file and cluster check"}
+    Broker.createGroup: {survivors: 1, why: "gap: a call with two orders"}
     Topic.Consumer: {survivors: 1, why: "gap: a handle for a deleted topic of a file or a cluster"}
     Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer"}
     Consumer.Hurry: {survivors: 1, why: "gap: its effect on a consumer of a cluster"}
