@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"io"
+	"math/bits"
 	"reflect"
 	"slices"
 	"time"
@@ -20,10 +21,7 @@ type Reader interface {
 func (l Level) Decode(data []byte, pointer any) error {
 	d := decoder{level: l, data: data}
 	d.value(pointer)
-	if d.err != nil || d.at == len(data) {
-		return d.err
-	}
-	return errors.New("bytes after the end")
+	return d.finish()
 }
 
 // Read sets the value that the pointer points to. Empty slices become nil, and fields of higher
@@ -40,10 +38,14 @@ const trustedLength = 1024
 
 type decoder struct {
 	level Level
-	r     Reader // nil to read data
-	data  []byte // what to read, or the buffer for r
-	at    int    // how much of data is read
+	data  []byte // what to read if r is nil
+	at    int    // how much of data is read; after an error, all
 	err   error  // the first error; afterwards all numbers are 0
+
+	r      Reader
+	buffer []byte // for the texts of r
+
+	borrower *Borrower // nil if the value gets its own memory
 }
 
 func (d *decoder) value(pointer any) {
@@ -52,19 +54,29 @@ func (d *decoder) value(pointer any) {
 	d.decode(planOf(v.Type().Elem()), v.UnsafePointer())
 }
 
+// finish returns the error of a decoder whose data must hold exactly one value.
+func (d *decoder) finish() error {
+	if d.at == len(d.data) {
+		return d.err
+	}
+	return errors.New("bytes after the end")
+}
+
+func (d *decoder) fail(err error) {
+	d.err = err
+	d.at = len(d.data)
+}
+
 func (d *decoder) number() (n int64) {
 	switch {
 	case d.err != nil:
-	case d.r == nil && d.at < len(d.data) && d.data[d.at] < 0x80: // most numbers have one byte
-		n = int64(d.data[d.at]>>1) ^ -int64(d.data[d.at]&1)
-		d.at++
 	case d.r != nil:
 		n, d.err = binary.ReadVarint(d.r)
 	default:
 		var size int
 		n, size = binary.Varint(d.data[d.at:])
 		if size <= 0 {
-			d.err = errors.New("a number is cut off or too large")
+			d.fail(errors.New("a number is cut off or too large"))
 			return 0
 		}
 		d.at += size
@@ -72,73 +84,126 @@ func (d *decoder) number() (n int64) {
 	return n
 }
 
-// text returns bytes that are valid until the next call.
-func (d *decoder) text() (text []byte) {
-	left := max(d.number(), 0)
+// text returns this many bytes, which are valid until the next call.
+func (d *decoder) text(length int64) (text []byte) {
 	switch {
-	case d.r != nil:
-		d.data = d.data[:0]
-		for ; left > 0 && d.err == nil; left -= block {
-			have := len(d.data)
-			more := int(min(left, block))
-			d.data = slices.Grow(d.data, more)[:have+more]
-			_, d.err = io.ReadFull(d.r, d.data[have:])
-		}
-		return d.data
-	case left > int64(len(d.data)-d.at):
-		d.err = io.ErrUnexpectedEOF
-	default:
-		text = d.data[d.at:][:left]
+	case length <= 0:
+	case length <= int64(len(d.data)-d.at):
+		text = d.data[d.at:][:length]
 		d.at += len(text)
+	case d.r != nil:
+		d.buffer = d.buffer[:0]
+		for left := length; left > 0 && d.err == nil; left -= block {
+			have := len(d.buffer)
+			more := int(min(left, block))
+			d.buffer = slices.Grow(d.buffer, more)[:have+more]
+			_, d.err = io.ReadFull(d.r, d.buffer[have:])
+		}
+		return d.buffer
+	default:
+		d.fail(io.ErrUnexpectedEOF)
 	}
 	return text
 }
 
-// decode sets the zero value at this address, which has the plan's type.
+// zeroTime has the bytes of the zero time, which are not zeros.
+var zeroTime = [7]byte(appendNumber(appendNumber(nil, time.Time{}.Unix()), 0))
+
+// decode sets the zero value at this address, which has the plan's type. Each process of a file decodes the calls of
+// all others, so the loop is made for calls: most fields are empty, and most other numbers have one byte.
 func (d *decoder) decode(p *plan, value unsafe.Pointer) {
-	for i := range p.steps {
-		s := &p.steps[i]
+	steps := p.steps
+	for i := 0; i < len(steps); i++ {
+		s := &steps[i]
 		if s.level > d.level {
 			continue
 		}
+		var n int64 // every part begins with a number
+		switch rest := d.data[d.at:]; {
+		case len(rest) == 0:
+			n = d.number()
+		case rest[0] == 0 && s.run > 0:
+			empty := 1
+			if d.level >= p.level { // otherwise the run may have steps without bytes
+				empty = countZeros(rest, s.run)
+			}
+			d.at += empty
+			i += empty - 1
+			continue
+		case rest[0] < 0x80:
+			n = int64(rest[0]>>1) ^ -int64(rest[0]&1)
+			d.at++
+		case s.kind == timeKind && len(rest) >= len(zeroTime) && string(rest[:len(zeroTime)]) == string(zeroTime[:]):
+			d.at += len(zeroTime)
+			continue
+		default:
+			n = d.number()
+		}
 		switch at := unsafe.Add(value, s.offset); s.kind {
 		case intKind:
-			*(*int)(at) = int(d.number())
+			*(*int)(at) = int(n)
 		case int32Kind:
-			*(*int32)(at) = int32(d.number())
+			*(*int32)(at) = int32(n)
 		case int64Kind:
-			*(*int64)(at) = d.number()
+			*(*int64)(at) = n
 		case boolKind:
-			*(*bool)(at) = d.number() != 0
+			*(*bool)(at) = n != 0
 		case timeKind:
-			if t := time.Unix(d.number(), d.number()); !t.IsZero() {
+			if t := time.Unix(n, d.number()); !t.IsZero() {
 				*(*time.Time)(at) = t
 			}
 		case stringKind:
-			if text := d.text(); len(text) > 0 {
+			if text := d.text(n); d.borrower != nil {
+				*(*string)(at) = unsafe.String(unsafe.SliceData(text), len(text))
+			} else {
 				*(*string)(at) = string(text)
 			}
 		case bytesKind:
-			*(*[]byte)(at) = append([]byte(nil), d.text()...)
+			*(*[]byte)(at) = append([]byte(nil), d.text(n)...)
 		case pointerKind:
-			if d.number() != 0 {
-				*(*unsafe.Pointer)(at) = reflect.New(s.element.typ).UnsafePointer()
-				d.decode(s.element, *(*unsafe.Pointer)(at))
+			if n != 0 {
+				d.decodePointer(s, (*unsafe.Pointer)(at))
 			}
 		case sliceKind:
-			if length := d.number(); length > 0 {
-				d.decodeSlice(s, length, reflect.NewAt(s.typ, at).Elem())
+			if n > 0 {
+				d.decodeSlice(s, n, at)
 			}
 		case mapKind:
-			d.decodeMap(s, reflect.NewAt(s.typ, at).Elem())
+			d.decodeMap(s, n, at)
 		}
 	}
 }
 
-func (d *decoder) decodeSlice(s *step, length int64, v reflect.Value) {
-	if d.r == nil {
-		v.Grow(int(min(length, int64(len(d.data)-d.at), trustedLength)))
+// countZeros returns with how many zeros the data begins, but at most limit.
+func countZeros(data []byte, limit int) (n int) {
+	for ; n < limit && len(data) >= 8; n, data = n+8, data[8:] {
+		if word := binary.LittleEndian.Uint64(data); word != 0 {
+			return min(n+bits.TrailingZeros64(word)/8, limit)
+		}
 	}
+	for ; n < limit && len(data) > 0 && data[0] == 0; data = data[1:] {
+		n++
+	}
+	return min(n, limit)
+}
+
+func (d *decoder) decodePointer(s *step, pointer *unsafe.Pointer) {
+	if *pointer = d.borrower.lend(s, 1); *pointer == nil {
+		*pointer = reflect.New(s.element.typ).UnsafePointer()
+	}
+	d.decode(s.element, *pointer)
+}
+
+func (d *decoder) decodeSlice(s *step, length int64, at unsafe.Pointer) {
+	if first := d.borrower.lend(s, length); first != nil {
+		*(*[]byte)(at) = unsafe.Slice((*byte)(first), length) // has the same address and length
+		for i := range uintptr(length) {
+			d.decode(s.element, unsafe.Add(first, i*s.element.size))
+		}
+		return
+	}
+	v := reflect.NewAt(s.typ, at).Elem()
+	v.Grow(int(min(length, int64(len(d.data)-d.at), trustedLength)))
 	for i := 0; int64(i) < length && d.err == nil; i++ {
 		v.Grow(1)
 		v.SetLen(i + 1)
@@ -146,9 +211,10 @@ func (d *decoder) decodeSlice(s *step, length int64, v reflect.Value) {
 	}
 }
 
-func (d *decoder) decodeMap(s *step, v reflect.Value) {
+func (d *decoder) decodeMap(s *step, length int64, at unsafe.Pointer) {
+	v := reflect.NewAt(s.typ, at).Elem()
 	v.Set(reflect.MakeMap(s.typ))
-	for left := d.number(); left > 0 && d.err == nil; left-- {
+	for left := length; left > 0 && d.err == nil; left-- {
 		key := reflect.New(s.key.typ)
 		value := reflect.New(s.element.typ)
 		d.decode(s.key, key.UnsafePointer())

@@ -13,6 +13,7 @@ type plan struct {
 	typ   reflect.Type
 	size  uintptr
 	steps []step
+	level Level // the highest of the steps
 }
 
 // A step converts a part of a value that is no struct, or a time.
@@ -22,6 +23,7 @@ type step struct {
 	hasWord bool // if the machine word at the offset word is 0, so is the part's only byte
 	word    uintptr
 	offset  uintptr
+	run     int   // how many steps in a row, from this one on, have the byte 0 for their zero value
 	element *plan // of what a pointer, a slice or a map holds
 	key     *plan // of a map's keys
 	typ     reflect.Type
@@ -58,6 +60,16 @@ func planOf(t reflect.Type) *plan {
 	}
 	p := &plan{typ: t, size: t.Size()}
 	p.add(step{level: First, typ: t})
+	run := 0
+	for i := len(p.steps) - 1; i >= 0; i-- {
+		s := &p.steps[i]
+		run++
+		if s.kind == timeKind || s.kind == mapKind { // for these, 0 means 1970 and a map that is not nil
+			run = 0
+		}
+		s.run = run
+		p.level = max(p.level, s.level)
+	}
 	plans.Store(t, p)
 	return p
 }
