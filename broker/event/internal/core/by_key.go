@@ -1,6 +1,7 @@
 package core
 
 import (
+	"math/bits"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -35,7 +36,7 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 		m.next = r.Partition + 1
 		return true
 	}
-	set := base.FirstPartitions(len(k.windows)) &^ g.quarantined
+	set := g.busyWindows()
 	if k.hasSuspects() { // a suspect comes alone, so that the next loss of the process shows whether it is the cause
 		othersAt, suspectAt := t.replicated.isolateByKey(m, now)
 		if suspectAt <= now {
@@ -56,6 +57,9 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 		} else if m.retriesByTime() {
 			w.retriedLast = q == &w.backingOff
 		}
+		if len(w.ready) == 0 && len(w.backingOff) == 0 {
+			k.queued &^= base.Bit(i)
+		}
 		from = i + 1
 	}
 	want.giveTurn(m, len(taken) > 0)
@@ -69,6 +73,12 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 		k.beginDelivery(e, m)
 	}
 	return dst
+}
+
+// busyWindows returns the partitions that may have a record to take, now or after a back-off. Calls read no other
+// window, because most are empty if the group keeps up.
+func (g *group) busyWindows() uint64 {
+	return (g.keys.queued | g.ready | g.deliveries.toRedeliver) &^ g.quarantined
 }
 
 // nextQueue returns the queue whose first entry the partition delivers next, or nil. It may move records into the
@@ -112,11 +122,9 @@ func (t *topicState) readyAtByKey(m *member, now int64) int64 {
 // windowsReadyAt is readyAt for a group ordered by key, without suspects and delayed records.
 func (t *topicState) windowsReadyAt(g *group) int64 {
 	at := int64(base.Never)
-	for i := range g.keys.windows {
+	for set := g.busyWindows(); set != 0; set &= set - 1 {
+		i := bits.TrailingZeros64(set)
 		w := &g.keys.windows[i]
-		if g.quarantined&base.Bit(i) != 0 {
-			continue
-		}
 		if len(w.ready) > 0 {
 			return 0
 		}

@@ -230,6 +230,9 @@ func (t *topicState) verifyWindows(g *group) error {
 	inFlight := 0
 	for i := range k.windows {
 		w := &k.windows[i]
+		if len(w.ready)+len(w.backingOff) > 0 && k.queued&base.Bit(i) == 0 {
+			return fmt.Errorf("partition %d: calls would miss the entries in its queues", i)
+		}
 		var records, bytes int
 		for _, e := range w.entries {
 			places := 0

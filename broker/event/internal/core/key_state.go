@@ -14,6 +14,7 @@ import (
 type keyState struct {
 	windows          []window         // by partition
 	inFlight         map[int64]*entry // by the number of the delivery
+	queued           uint64           // set of the partitions whose window may have an entry in one of its queues
 	suspects         entryQueue       // the suspects that are not in flight (CL-05)
 	suspectsInFlight int
 	watchers         []*member // whose calls wait for a record
@@ -59,6 +60,7 @@ func (k *keyState) newEntry() *entry {
 
 // enqueue makes a head that is not in flight available, at once or after its back-off.
 func (k *keyState) enqueue(e *entry) {
+	k.queued |= base.Bit(e.partition)
 	switch w := &k.windows[e.partition]; {
 	case e.Suspect:
 		k.suspects.Add(e)

@@ -28,11 +28,13 @@ type Replicated struct {
 	revocations     revocations            // of the current call
 
 	call           Call        // the current or last call
+	now            int64       // its time in milliseconds, at least 0
 	number         int64       // of that call; it identifies the member, the deliveries or the sender that it adds
 	lastNumber     int64       // of the call before it
 	topic          *topicState // that Call.Topic names, or nil
 	progressBefore int         // the progressCount of that topic when the call began
 	blockUse       BlockUse    // for what the call has last read a block
+	caller         Consumer    // the memory for the result of consumer
 }
 
 // A Call has the facts beside its arguments on which the result of a call depends.
@@ -49,6 +51,7 @@ type Call struct {
 
 	ReplaySkipsPayloads bool // so the records that the call only delivers need no notes
 	HasNoDuplicates     bool // the call is known to have none, so it need not search the ids on the disk
+	IsReplay            bool // no caller gets the result
 }
 
 // revocations has the groups in which the current call has revoked deliveries, each with
@@ -67,19 +70,22 @@ func NewReplicated(capacity int, options broker.Options, blocks remote.BlockRead
 	return r, nil
 }
 
-// clampTime returns the nearest time that a call can have, in whole milliseconds.
-func clampTime(t time.Time) time.Time {
-	return time.UnixMilli(min(max(t.UnixMilli(), 0), 1000*base.MaxSeconds))
+// setCall makes c the current call, with the nearest time that a call can have, in whole milliseconds.
+func (r *Replicated) setCall(c *Call) {
+	r.now = min(max(c.Time.UnixMilli(), 0), 1000*base.MaxSeconds)
+	r.call = *c
+	r.call.Time = time.UnixMilli(r.now)
+	r.call.Topic = "" // it may be a part of a long call, which it would keep in memory
 }
 
 // Begin begins a call, and gives it the next number. If the disk is full, it also keeps the records of the call's
 // topic from moving for a while, which counts as progress.
 func (r *Replicated) Begin(c Call) {
-	c.Time = clampTime(c.Time)
-	r.call = c
+	r.setCall(&c)
 	r.lastNumber = r.number
 	r.number++
 	r.topic = nil
+	r.caller = Consumer{} // otherwise it would keep a deleted topic in memory
 	r.blockUse = BlockUse{}
 	if c.Topic != "" {
 		r.topic, _ = r.Broker.topics.find(c.Topic)
@@ -197,7 +203,7 @@ func (r *Replicated) time() int64 {
 	if r == nil {
 		return 0
 	}
-	return max(r.call.Time.UnixMilli(), 0)
+	return r.now
 }
 
 func (r *Replicated) isFile() bool { return r != nil && r.blocks != nil }

@@ -51,10 +51,15 @@ func (r *Replicated) isNameTaken(m base.Member) bool {
 // for an earlier member than the member that has the name now.
 func (r *Replicated) findCurrent(m base.Member) (*topicState, *group) {
 	t, g := r.findGroup(m.Topic, m.Group)
-	if g != nil && m.Joined != 0 && m.Joined != g.claims.Members[m.Name].Joined {
+	if !g.isCurrent(&m) {
 		return t, nil
 	}
 	return t, g
+}
+
+// isCurrent reports whether the group exists, and m stands for no earlier member of this name. g may be nil.
+func (g *group) isCurrent(m *base.Member) bool {
+	return g != nil && (m.Joined == 0 || m.Joined == g.claims.Members[m.Name].Joined)
 }
 
 func (r *Replicated) claimMember(m base.Member, isNew bool) {
@@ -77,17 +82,25 @@ func (r *Replicated) dropClaim(g *group, member string) {
 	g.claims.Changed = r.number
 }
 
-// consumer returns a consumer for one call. If m stands for an earlier member, the consumer finds no member.
-func (r *Replicated) consumer(m base.Member) (Consumer, error) {
-	c, err := r.Broker.Consumer(m.Topic, m.Group, m.Name)
-	_, g := r.findCurrent(m)
-	c.pinned = g == nil
-	return c, err
+// consumer returns a consumer for one call, which has the member cached if it exists. If m stands for an earlier
+// member, the consumer finds no member. It is valid until the next call of this method.
+func (r *Replicated) consumer(m *base.Member) (*Consumer, error) {
+	t, err := r.Broker.topics.find(m.Topic)
+	if err != nil {
+		return nil, err
+	}
+	g := t.groups[m.Group]
+	c := &r.caller
+	*c = Consumer{topic: Topic{&r.Broker, t}, group: m.Group, member: m.Name, pinned: !g.isCurrent(m)}
+	if !c.pinned {
+		c.cached = g.byName[m.Name]
+	}
+	return c, nil
 }
 
 // Leave is [Consumer.Leave], and drops the claim, also that of a member whose client is absent.
 func (r *Replicated) Leave(m base.Member) (bool, error) {
-	c, err := r.consumer(m)
+	c, err := r.consumer(&m)
 	if err != nil {
 		return false, err
 	}
@@ -100,24 +113,26 @@ func (r *Replicated) Leave(m base.Member) (bool, error) {
 
 // Settle is [Consumer.Settle].
 func (r *Replicated) Settle(m base.Member, partition int, offset int64, commit bool) (bool, error) {
-	c, err := r.consumer(m)
+	c, err := r.consumer(&m)
 	if err != nil {
 		return false, err
 	}
 	return c.Settle(partition, offset, commit)
 }
 
-// Poll is [Consumer.Poll], and claims the records for the session.
-func (r *Replicated) Poll(m base.Member, maxRecords, room int) (records []base.Record, need int, err error) {
-	c, err := r.consumer(m)
+// Poll is [Consumer.Poll], and claims the records for the session. dst must be empty.
+func (r *Replicated) Poll(
+	dst []base.Record, m base.Member, maxRecords, room int,
+) (records []base.Record, need int, err error) {
+	c, err := r.consumer(&m)
 	if err != nil {
 		return nil, 0, err
 	}
 	t := c.topic.state
-	if err := t.checkQuarantine(t.find(&c), false, r.time()); err != nil {
+	if err := t.checkQuarantine(t.find(c), false, r.time()); err != nil {
 		return nil, 0, err
 	}
-	records, need, err = c.Poll(nil, maxRecords, room)
+	records, need, err = c.Poll(dst, maxRecords, room)
 	for i := range records {
 		r.claimDelivery(c.cached.group, records[i].Partition, 0)
 	}
@@ -128,7 +143,7 @@ func (r *Replicated) Poll(m base.Member, maxRecords, room int) (records []base.R
 func (r *Replicated) Next(
 	dst base.Taken, m base.Member, settlements []base.Settlement, maxRecords int, o base.NextOptions, batch base.Batch,
 ) (base.NextResult, error) {
-	c, err := r.consumer(m)
+	c, err := r.consumer(&m)
 	if err != nil {
 		return base.NextResult{}, err
 	}
@@ -136,13 +151,13 @@ func (r *Replicated) Next(
 		const format = "%s was removed from the group %s or lost its lease, and a new member has the name"
 		return base.NextResult{}, c.memberError(format)
 	}
-	if m.Rules != nil && !r.isNameTaken(m) { // the error must not blame the outcome Fail
+	if m.Rules != nil && c.cached == nil { // the error must not blame the outcome Fail
 		return base.NextResult{}, c.notMemberError()
 	}
 	t := c.topic.state
 	progress := t.progressCount
 	o.Now = r.orCallTime(o.Now)
-	if err := t.checkQuarantine(t.find(&c), len(settlements) > 0, o.Now.UnixMilli()); err != nil && maxRecords > 0 {
+	if err := t.checkQuarantine(t.find(c), len(settlements) > 0, o.Now.UnixMilli()); err != nil && maxRecords > 0 {
 		return base.NextResult{}, err
 	}
 	taken, err := c.Next(context.Background(), dst, settlements, maxRecords, &o, &batch)
@@ -158,7 +173,7 @@ func (r *Replicated) Next(
 	if k := taker.group.keys; k != nil && !r.isFile() {
 		k.turns.note(taker, len(taken.Records) > 0, r.time())
 	}
-	if now := o.Now.UnixMilli(); len(taken.Records) == 0 && t.readyAt(taker, now) <= now {
+	if now := o.Now.UnixMilli(); len(taken.Records) == 0 && !r.call.IsReplay && t.readyAt(taker, now) <= now {
 		hasSmallBuffer := o.Room != 0 && o.Room < c.MaxRecord()
 		result.Repeat = t.progressCount != progress
 		result.Return = !result.Repeat && (batch.State == base.BegunBatch || hasSmallBuffer)
@@ -199,11 +214,11 @@ func (g *group) giveBack(chosen func(session remote.Session, taken int64) bool) 
 
 // Ownership returns the member's partitions, and the partitions that have moved after the call with this number.
 func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, error) {
-	c, err := r.consumer(m)
+	c, err := r.consumer(&m)
 	if err != nil {
 		return base.Ownership{}, err
 	}
-	found := c.topic.state.find(&c)
+	found := c.topic.state.find(c)
 	if found == nil {
 		return base.Ownership{}, c.notMemberError()
 	}

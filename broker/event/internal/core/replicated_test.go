@@ -134,7 +134,7 @@ func TestReplicated_GivesBackPolledRecords(t *testing.T) {
 	r := newReplica(t, 4, 1)
 	m := r.join(1, "g", "m", base.Rules{})
 	r.send(0, "a")
-	r.call(1, func() { _, _, _ = r.Poll(m, 1, base.AnyRoom) })
+	r.call(1, func() { _, _, _ = r.Poll(nil, m, 1, base.AnyRoom) })
 	polled := r.Number()
 	r.take(m, 0)
 	r.call(1, func() { r.GiveBack("t", "g", polled) })

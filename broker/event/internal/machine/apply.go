@@ -62,7 +62,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return r.Leave(c.NamedMember())
 
 	case protocol.Publish:
-		return m.publish(c)
+		direct.Published, err = m.publish(c)
+		return &direct.Published, err
 	case protocol.PublishMany:
 		return m.publishMany(c)
 	case protocol.Send, protocol.StartSend:
@@ -82,7 +83,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return b.SetIDWindow(c.Topic, c.Window)
 
 	case protocol.Poll:
-		return m.poll(c)
+		direct.Polled, err = m.poll(c, direct.Polled.Items[:0])
+		return &direct.Polled, err
 	case protocol.Ack, protocol.Retry:
 		return r.Settle(c.NamedMember(), c.Partition, c.Offset, op == protocol.Ack)
 	case protocol.AckMany:
@@ -202,8 +204,8 @@ func (m *stateMachine) stopSend(c *protocol.Call) (any, error) {
 	return receipts[0], nil
 }
 
-func (m *stateMachine) poll(c *protocol.Call) (protocol.Sized[base.Record], error) {
-	records, need, err := m.core.Poll(c.NamedMember(), c.Count, c.Room)
+func (m *stateMachine) poll(c *protocol.Call, dst []base.Record) (protocol.Sized[base.Record], error) {
+	records, need, err := m.core.Poll(dst, c.NamedMember(), c.Count, c.Room)
 	if len(records) > 0 {
 		m.undoDeliveries(c)
 	}

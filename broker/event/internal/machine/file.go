@@ -25,8 +25,8 @@ type fileMachine struct {
 	notebook   *stored.Notebook // through which the core reads the blocks
 	searches   int              // for delayed records in blocks, by the changes since the checkpoint
 	loadedSize int              // of the state with which it began
-	decoded    protocol.Direct  // the current call; it is reused, because each process decodes the calls of all
-	wakeUps    []remote.WakeUp  // the memory of [remote.Outcome.WakeUps]
+	decoder    *callDecoder
+	wakeUps    []remote.WakeUp // the memory of [remote.Outcome.WakeUps]
 }
 
 // NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
@@ -48,12 +48,12 @@ func NewFile(
 	}
 	return &fileMachine{
 		stateMachine: stateMachine{core: replicated}, capacity: capacity, blocks: blocks, notebook: notebook,
-		loadedSize: len(state),
+		loadedSize: len(state), decoder: newCallDecoder(),
 	}, nil
 }
 
 func (m *fileMachine) Try(e remote.Entry) (out remote.Outcome) {
-	defer m.forgetCall()
+	defer m.decoder.forget()
 	value, err := m.applyEntry(&e, false, &out)
 	out.FoundDuplicates = sentOf(value).Duplicates() > 0
 	if direct, _ := e.Direct.(*protocol.Direct); direct != nil && err == nil {
@@ -91,15 +91,8 @@ func detach(records []base.ConsumerRecord) {
 }
 
 func (m *fileMachine) Replay(e remote.Entry) {
-	defer m.forgetCall()
 	_, _ = m.applyEntry(&e, true, &remote.Outcome{})
-}
-
-// forgetCall frees the payloads of the last call that was decoded.
-func (m *fileMachine) forgetCall() {
-	if m.decoded.Op != "" {
-		m.decoded = protocol.Direct{}
-	}
+	m.decoder.forget()
 }
 
 // applyEntry carries out a call, and returns its result. It fills out, except for the fields that only Try needs.
@@ -110,18 +103,11 @@ func (m *fileMachine) forgetCall() {
 //   - After each call, the estimate covers the next checkpoint, because the file reserves that room before it commits.
 func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Outcome) (any, error) {
 	m.undo = undo{}
-	direct, _ := e.Direct.(*protocol.Direct)
-	if direct == nil {
-		direct = &m.decoded
-		if e.Level.Decode(e.Call, &direct.Call) != nil {
-			return nil, remote.ErrMalformed
-		}
-	}
-	c := &direct.Call
-	op := protocol.Find(c.Op, e.Level)
+	op, direct := m.decoder.decode(e)
 	if op == nil {
 		return nil, remote.ErrMalformed
 	}
+	c := &direct.Call
 	call := core.Call{Session: e.Session, Time: e.Time, Level: e.Level}
 	if op.OnlyReads() { // nothing may expire now, because the other processes would not learn of it
 		m.core.Begin(call)
@@ -133,6 +119,7 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 		call.Group = c.Group
 	}
 	call.DiskFull = e.NoRoom
+	call.IsReplay = isReplay
 	call.ReplaySkipsPayloads = m.needsNoPayloads(op, c, isReplay && e.LeavesOut)
 	call.SkipsPayloads = isReplay && call.ReplaySkipsPayloads
 	call.HasNoDuplicates = isReplay && !e.LeavesOut
@@ -150,7 +137,7 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 	effect = m.withSideEffects(effect, hasExpired)
 	out.Effect = effect
 	m.closeNotebook(e, isReplay, before.Unsaved, out) // before the estimate gets the call's own records
-	if op == protocol.Poll && out.LeavesOut && value.(protocol.Sized[base.Record]).Need > 0 {
+	if op == protocol.Poll && out.LeavesOut && direct.Polled.Need > 0 {
 		out.NeedsCheckpoint = true // only the records, which have no notes, show that the buffer was too small
 	}
 	switch {

@@ -53,7 +53,7 @@ func repairDeleteEffect(_ *Call, result any) remote.Effect {
 func isPublished(offset int64) bool { return offset != base.Full }
 
 func publishEffect(_ *Call, result any) remote.Effect {
-	return effectIf(isPublished(result.(int64)), remote.Added)
+	return effectIf(isPublished(*result.(*int64)), remote.Added)
 }
 
 func publishManyEffect(_ *Call, result any) remote.Effect {
@@ -74,7 +74,7 @@ func idWindowEffect(c *Call, result any) remote.Effect {
 }
 
 func pollEffect(_ *Call, result any) remote.Effect {
-	return effectIf(len(result.(Sized[base.Record]).Items) > 0, remote.Took)
+	return effectIf(len(result.(*Sized[base.Record]).Items) > 0, remote.Took)
 }
 
 func ackManyEffect(_ *Call, result any) remote.Effect {
