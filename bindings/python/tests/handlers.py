@@ -51,7 +51,8 @@ def functions_of(thread: int | None) -> list[str]:
 def waits(thread: int | None) -> bool:
     """Return whether the thread is in a call of Consumer.next, a loop or a service that waits."""
     functions = functions_of(thread)
-    return "_take_more" in functions[1:2] or "repeat" in functions[1:]
+    is_next = "_take_more" in functions[1:2] or "sleep_until_ready" in functions
+    return is_next or "repeat" in functions[1:]
 
 
 def waits_with_timeout(thread: int | None) -> bool:

@@ -16,12 +16,14 @@ from math import inf
 from queue import SimpleQueue
 from time import sleep
 from typing import TYPE_CHECKING, Any, NoReturn
+from unittest.mock import patch
 
 from handlers import HANG, Slow, eventually, is_asleep
 from systems import KEYS, press, send_signal
 
 import eventbroker
 from eventbroker import EventBroker
+from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._service import run as module
 from eventbroker._service import signals
 
@@ -245,8 +247,12 @@ def signal_at(line: int, numbers: Sequence[int], call: Callable[[], object]) -> 
                 signal.raise_signal(number)
         return trace
 
+    def sleep_after_signal(*arguments: Any) -> None:
+        if count >= line:  # otherwise the run would never reach the line
+            sleep_until_ready(*arguments)
+
     sys.settrace(trace)
-    with suppress(EarlierError):
+    with suppress(EarlierError), patch.object(module, "sleep_until_ready", sleep_after_signal):
         call()
     sys.settrace(None)
     return count

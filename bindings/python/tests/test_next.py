@@ -188,13 +188,13 @@ def test_only_the_main_thread_waits_in_slices(
         return call(*arguments)
 
     monkeypatch.setattr(abi, "event_consumer_next", remember)
-    last = 2
+    last = 1
     assert consumer.next(timeout=HANG).records
-    assert times == [100, 100]
-    last = 3
+    assert times == [100]
+    last = 2
     with ThreadPoolExecutor(1) as pool:
         assert pool.submit(consumer.next, timeout=HANG).result().records
-    assert times[2] > 100
+    assert times[1] > 100
 
 
 def test_threads_share_a_member(consumer: Consumer) -> None:

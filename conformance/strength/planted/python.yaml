@@ -386,7 +386,7 @@ bindings/python/src/eventbroker/_native/log.py:
 bindings/python/src/eventbroker/_service/member.py:
   - {what: serve handler_timeout is too short, at: '«to_milliseconds("handler_timeout", limit)»', to: '-(-«» // 1000)'}
   - {what: serve tells the library of one of its workers, at: '«check_int("workers", workers)»', to: 'min(«», 1)'}
-  - {what: consume that waits has a short timeout, at: 'self._wait(thread, last, «timeout»)', to: «» and «» / 1000}
+  - {what: consume that waits has a short timeout, at: 'last), find_deadline(«timeout»)', to: «» and «» / 1000}
   - {what: async consume timeout is too short, after: 'def atake(', at: 'find_deadline(«timeout»)', to: «» and «» / 1000, on: python-async}
   - {what: consume drops the reason of its body, at: 'reason, «len(reason)»)', to: '0', test: tests/test_consume.py::test_a_reason_may_have_any_text}
 

@@ -29,7 +29,7 @@ _T = TypeVar("_T")
 
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
 
-_FILE_SLICE = 250  # ms: longer, because the slices are most of what an idle worker costs
+_FILE_SLICE = 250  # ms: longer, because each call reads the changes of other processes
 _CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
 _LONGEST = 3_600_000  # ms: of one call of the library
 _PAUSE = 0.02  # s: how often a greenlet tries again
@@ -91,11 +91,17 @@ def _pause(left: float) -> int:
     return 0
 
 
-def repeat(call: Callable[[int], _T], short: int = SLICE) -> _T:
-    """Call the library with the time that it may wait, until the result is not EVENT_AGAIN."""
+def repeat(
+    call: Callable[[int], _T], short: int = SLICE, sleep: Callable[[], object] | None = None
+) -> _T:
+    """Call the library with the time that it may wait, until the result is not EVENT_AGAIN.
+
+    Between two calls it calls sleep; see sleep_until_ready.
+    """
     waits = slices(None, short)
     while (result := call(next(waits))) == EVENT_AGAIN:
-        pass
+        if sleep is not None:
+            sleep()
     return result
 
 

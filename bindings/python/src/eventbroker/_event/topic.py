@@ -19,6 +19,7 @@ from eventbroker._calls.buffer import (
     read_records,
 )
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import call_and_wait, find_deadline, find_slice, slices, this_thread
 from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerate, accelerated
@@ -507,6 +508,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
         The following call raises the error. This one must return what it has settled.
         """
+        end = find_deadline(timeout)
         for wait in slices(timeout, find_slice(self._handle)):
             try:
                 taken = self._take_more(limit, wait, settled)
@@ -514,6 +516,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
                 break
             if taken.records:
                 return taken
+            sleep_until_ready(self._handle, end)
         return Taken([], settled)
 
     def _take_more(self, limit: int, milliseconds: int, settled: list[int]) -> Taken[Payload]:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, overload
 from eventbroker._calls.awaitable import awaitable
 from eventbroker._calls.background_call import arun, needs_helper, run
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
-from eventbroker._calls.wait import find_deadline, find_milliseconds_left, find_slice, repeat
+from eventbroker._calls.wait import find_deadline, find_milliseconds_left
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_END, EVENT_RECORD, OUTCOME_NAMES
 from eventbroker._native.error import ClosedError
@@ -95,12 +95,9 @@ class BatchTaker:
     def take(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Finish the batch last, and wait for another. Return None if the loop is over."""
         end = find_deadline(timeout)
-        short = find_slice(self._member._handle)
         taken = self._step(thread, last, find_milliseconds_left(end), 0)
         if taken == EVENT_AGAIN:
-            taken = repeat(
-                lambda wait: self._step(thread, last, find_milliseconds_left(end), wait), short
-            )
+            taken = self._member.repeat(partial(self._step, thread, last), end)
         return None if isinstance(taken, int) else taken
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:

@@ -6,11 +6,13 @@ import threading
 from contextlib import suppress
 from ctypes import byref, c_char, c_int64, sizeof
 from functools import partial
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
+from weakref import WeakValueDictionary
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
 from eventbroker._calls.buffer import Buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import (
     find_deadline,
     find_milliseconds_left,
@@ -50,9 +52,15 @@ from eventbroker._values.rules import Rules, encode_service_rules
 from .held_record import HeldRecord
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from eventbroker._calls.broker import Broker
 
+_T = TypeVar("_T")
+
 _NO_RECORD = bytes(EVENT_CONSUMER_RECORD_LAYOUT.size)
+
+_members: WeakValueDictionary[int, Member] = WeakValueDictionary()  # by their handle
 
 
 @accelerate(HeldRecord)
@@ -104,6 +112,7 @@ class Member(Owner):
         self._max_record_size = self._own_new(
             abi.event_service_close, abi.event_service, *arguments
         )
+        _members[self._handle] = self
 
     def join(self) -> None:
         """Join the group. After an error or Ctrl-C, the member is closed."""
@@ -149,16 +158,29 @@ class Member(Owner):
         if taken == WOULD_WAIT:
             taken = self.step(thread, last, limit, 0)
         if taken == EVENT_AGAIN:
-            taken = self._wait(thread, last, timeout)
+            taken = self.repeat(partial(self.step, thread, last), find_deadline(timeout))
         return None if isinstance(taken, int) else taken
 
-    def _wait(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | int:
-        """Repeat step until it has a result. In take, the closure would slow down every record."""
-        end = find_deadline(timeout)
+    def repeat(self, step: Callable[[int, int], _T], end: float) -> _T:
+        """Call step with the rest of the timeout and a slice, until it has a result."""
+
+        def sleep() -> None:
+            # On a cluster, only step notices an outage, which ends a loop with a timeout.
+            if not self._is_cluster_loop and not self._has_sibling():
+                sleep_until_ready(self._handle, end)
+
         short = find_slice(self._handle)
-        return repeat(
-            lambda wait: self.step(thread, last, find_milliseconds_left(end), wait), short
-        )
+        return repeat(lambda wait: step(find_milliseconds_left(end), wait), short, sleep)
+
+    def _has_sibling(self) -> bool:
+        """Return whether the process has another member in the group.
+
+        Then the caller may hold a record whose partition moves to this member. The library takes
+        that record away only while the caller is in step (SV-14), so the caller must not sleep.
+        """
+        others = (reference() for reference in _members.valuerefs())
+        groups = [(one._name, one._group) for one in others if one and one._handle]
+        return groups.count((self._name, self._group)) > 1
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | None:
         """Do the same as take for asyncio."""

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Coroutine, Generator
 from contextlib import AsyncExitStack, suppress
 from ctypes import byref, c_uint64
+from math import inf
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import SLICE, repeat
 from eventbroker._native import abi, log
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_UNTIL_ENDED
@@ -63,7 +65,7 @@ def run(*services: Service[Any]) -> None:
     try:
         signals.listen(waiter.note_signal)
         waiter.begin(caller)
-        repeat(waiter.wait, SLICE)
+        repeat(waiter.wait, SLICE, waiter.sleep)
         waiter.close()
     except BaseException:  # not finally: an earlier handler may raise in the middle of close
         waiter.close()
@@ -94,7 +96,7 @@ async def arun(*services: AsyncService[Any] | Service[Any]) -> None:
             service._check_loop()
         waiter.begin(find_caller(EVENT_UNTIL_ENDED))
         while waiter.wait(0) == EVENT_AGAIN:
-            await poller.wait(waiter.handle.value, _LONGEST_SLEEP)
+            await waiter.asleep(poller)
         waiter.close()
     except BaseException as error:
         waiter.close()
@@ -143,6 +145,18 @@ class _Waiter:
             return 0
         return result
 
+    def sleep(self) -> None:
+        """Sleep until wait has something to do."""
+        sleep_until_ready(self.handle.value, inf, lambda: self._has_signal)
+
+    async def asleep(self, poller: Poller) -> None:
+        """Do the same as sleep for asyncio."""
+        self._tick()
+        try:
+            await poller.wait(self.handle.value, inf)
+        finally:
+            self._timer.cancel()
+
     def raise_failure(self) -> None:
         if self._failure is not None:
             raise self._failure
@@ -152,6 +166,10 @@ class _Waiter:
         abi.event_waiter_stop(self.handle)
         abi.event_waiter_close(self.handle)
         signals.forget(self.note_signal)
+
+    def _tick(self) -> None:
+        """Wake the event loop again and again, without a call of the library."""
+        self._timer = asyncio.get_running_loop().call_later(_LONGEST_SLEEP, self._tick)
 
     def _stop_after_signal(self) -> None:
         if self._has_signal and self.handle:

@@ -7,11 +7,13 @@ from contextlib import suppress
 from contextvars import copy_context
 from ctypes import byref, c_uint64
 from functools import partial
+from math import inf
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.result import finish_in_thread
 from eventbroker._calls.shield import shield_after
+from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import repeat, slices
 from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
 from eventbroker._native import abi, log
@@ -212,7 +214,8 @@ class Service(BaseService[Payload], Owner):
             suppress(*find_ignored_errors(until)),
             self._waiter(until, timeout, caller, late) as waiter,
         ):
-            self._raise_failure(repeat(partial(log.call, abi.event_waiter_wait, waiter)))
+            wait = partial(log.call, abi.event_waiter_wait, waiter)
+            self._raise_failure(repeat(wait, sleep=partial(sleep_until_ready, waiter, inf)))
         return late
 
     def _start(self, work: Callable[[ThreadWorker], None]) -> None:

@@ -3,7 +3,7 @@
 Python calls a signal handler between any two instructions of the main thread, which may hold a
 lock then. So nothing here takes a lock or calls the library, and each step can be repeated.
 
-The wakeup descriptor is left alone, because an event loop would lose its other signals.
+The wakeup descriptor is left alone here, because an event loop would lose its other signals.
 """
 
 from __future__ import annotations
