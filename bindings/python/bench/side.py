@@ -1,7 +1,8 @@
 """Sends records through one queue to workers in Python.
 
 ci/suites/bench/experiment/serve.go starts this program, and describes its arguments, input and
-output. It imports only the library that it measures, because the start counts.
+output. It imports only the library that it measures, because the start counts. With further
+arguments, it becomes the processes of crowd.py.
 """
 
 # ruff: noqa: PLC0415
@@ -131,4 +132,9 @@ def main(queue: str, workers: int, place: str) -> None:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1], int(sys.argv[2]), sys.argv[3])
+    if roles := sys.argv[4:]:
+        import crowd
+
+        crowd.run(sys.argv[1], int(sys.argv[2]), sys.argv[3], roles)
+    else:
+        main(sys.argv[1], int(sys.argv[2]), sys.argv[3])

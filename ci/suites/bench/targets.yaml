@@ -229,6 +229,94 @@ tables:
       - {what: "pub-sub, pool: deliveries to 10 subscribers", ours: pubsub FanOut/pool/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}
       - {what: "pub-sub: publish to a file, after 30,000 redeliveries", ours: pubsub PublishToFile/redelivered=30000 -> ns/op, peer: pubsub PublishToFile/redelivered=0 -> ns/op, against: before them, at_most: 1.5}
 
+  # N+N means N processes that send and N that serve, with one topic and one thread each, in order of keys. Together they
+  # send 1,000 records a second, with random ones of 1,000 keys. After a warm-up, the CPU time of all processes counts,
+  # including Redis's server. The rate counts until the last record is handled, so it stays a little below the asked one.
+  # Redis gets an XADD, an XREADGROUP and an XACK for each record. experiment/crowd.go describes the queues.
+  #
+  # strace counts syncs and wake-ups, in runs of their own. A wake-up is a FUTEX_WAIT or FUTEX_WAIT_BITSET that lacks the
+  # private flag and returns 0; only the lock file has such futexes. Waits with a limit below 10 ms do not count, because
+  # they are for the write lock. These runs send 50 records a second, so that each record finds the workers asleep.
+  #
+  # The main thread of an idle worker is in service.wait, unless the row says run. The rows "full speed" are those of
+  # the table processes, and the rows "one process" those of the tables memory and file.
+  - name: sharing
+    group: processes
+    rows:
+      - {what: "Python, 1+1: CPU", ours: processes python file+bykey 1 -> cpu, peer: processes python redis 1 -> cpu, against: Redis}
+      - {what: "Python, 4+4: CPU", ours: processes python file+bykey 4 -> cpu, peer: processes python redis 4 -> cpu, against: Redis}
+      - {what: "Python, 16+16: CPU", ours: processes python file+bykey 16 -> cpu, peer: processes python redis 16 -> cpu, against: Redis, at_most: 1.2}
+      - {what: "Python, 16+16: rate", ours: processes python file+bykey 16 -> time, peer: processes python file+bykey 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "Python, 32+32: CPU", ours: processes python file+bykey 32 -> cpu, peer: processes python redis 32 -> cpu, against: Redis, at_most: 1.5}
+      - {what: "Python, 32+32: rate", ours: processes python file+bykey 32 -> time, peer: processes python file+bykey 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "Go, 1+1: CPU", ours: processes go file+bykey 1 -> cpu, peer: processes go redis 1 -> cpu, against: Redis}
+      - {what: "Go, 4+4: CPU", ours: processes go file+bykey 4 -> cpu, peer: processes go redis 4 -> cpu, against: Redis}
+      - {what: "Go, 16+16: CPU", ours: processes go file+bykey 16 -> cpu, peer: processes go redis 16 -> cpu, against: Redis, at_most: 1.2}
+      - {what: "Go, 16+16: rate", ours: processes go file+bykey 16 -> time, peer: processes go file+bykey 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "Go, 32+32: CPU", ours: processes go file+bykey 32 -> cpu, peer: processes go redis 32 -> cpu, against: Redis, at_most: 1.5}
+      - {what: "Go, 32+32: rate", ours: processes go file+bykey 32 -> time, peer: processes go file+bykey 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "wake-ups for a record, by partition, 1 topic", ours: wake-ups python file 16 -> wake-ups, unit: count, at_most: 1.5}
+      - {what: "wake-ups for a record, by partition, 16 topics", ours: wake-ups python file+topics 16 -> wake-ups, unit: count, at_most: 1.5}
+      - {what: "32 idle in Python, by key", ours: idle python file+bykey 32 -> cpu, peer: idle b75652c3/python file+bykey 32 -> cpu, against: b75652c3, unit: "%", at_most: 0.15}
+      - {what: "32 idle in Python, with run", ours: idle python file+bykey+run 32 -> cpu, peer: idle b75652c3/python file+bykey 32 -> cpu, against: b75652c3, unit: "%", at_most: 0.15}
+      - {what: "32 idle in Python, by partition", ours: idle python file 32 -> cpu, peer: idle b75652c3/python file 32 -> cpu, against: b75652c3, unit: "%", at_most: 0.15}
+      - {what: "32 idle in Go", ours: idle go file+bykey 32 -> cpu, peer: idle go redis 32 -> cpu, against: Redis, unit: "%"}
+      - {what: "syncs a second, 4+4", ours: sync-rate python file+bykey 4 -> syncs, unit: count, at_most: 4}
+      - {what: "syncs a second, 32+32", ours: sync-rate python file+bykey 32 -> syncs, unit: count, at_most: 4}
+      - {what: "full speed, 4 processes", ours: work file 4 -> time, peer: work file 1 -> time, against: 1 process, unit: /s, at_least: 0.55}
+      - {what: "full speed, 16 processes", ours: work file 16 -> time, peer: work file 1 -> time, against: 1 process, unit: /s, at_least: 0.25}
+      - {what: "one process, Go, file: CPU", ours: serve go file 3 -> cpu, peer: serve b75652c3/go file 3 -> cpu, against: b75652c3, at_most: 1.03}
+      - {what: "one process, Go, memory: CPU", ours: serve go memory 3 -> cpu, peer: serve b75652c3/go memory 3 -> cpu, against: b75652c3, at_most: 1.03}
+      - {what: "one process, Python, file: CPU", ours: serve python file 3 -> cpu, peer: serve b75652c3/python file 3 -> cpu, against: b75652c3, at_most: 1.03}
+      - {what: "one process, Python, memory: CPU", ours: serve python memory 3 -> cpu, peer: serve b75652c3/python memory 3 -> cpu, against: b75652c3, at_most: 1.03}
+
+  # The same workload in other shapes. With 16 topics, each has one sender and one worker.
+  - name: shapes
+    group: processes
+    rounds: 3
+    columns:
+      - {title: CPU, side: "processes {} -> cpu"}
+      - {title: rate, side: "processes {} -> time", unit: /s}
+      - {title: delay, side: "processes {} -> median"}
+      - {title: p99, side: "processes {} -> p99"}
+      - {title: workers with records, side: "processes {} -> busy", unit: count}
+    rows:
+      - {what: "Python, 16+16, by key", ours: python file+bykey 16}
+      - {what: "Python, 16+16, by partition", ours: python file 16}
+      - {what: "Python, 16+16, Redis", ours: python redis 16}
+      - {what: "Python, 16+16, 16 topics by key", ours: python file+bykey+topics 16}
+      - {what: "Python, 16+16, 16 topics by partition", ours: python file+topics 16}
+      - {what: "Python, 16+16, 16 topics in Redis", ours: python redis+topics 16}
+      - {what: "Python, 16+16, 10 threads by key", ours: python file+bykey+threads 16}
+      - {what: "Python, 16+16, 10 threads in Redis", ours: python redis+threads 16}
+      - {what: "Python, 32+32, by key", ours: python file+bykey 32}
+      - {what: "Python, 32+32, Redis", ours: python redis 32}
+      - {what: "Go, 16+16, by key", ours: go file+bykey 16}
+      - {what: "Go, 16+16, by partition", ours: go file 16}
+      - {what: "Go, 16+16, Redis", ours: go redis 16}
+      - {what: "Go, 16+16, 16 topics by key", ours: go file+bykey+topics 16}
+      - {what: "Go, 16+16, 16 topics by partition", ours: go file+topics 16}
+      - {what: "Go, 16+16, 16 topics in Redis", ours: go redis+topics 16}
+      - {what: "Go, 16+16, 10 threads by key", ours: go file+bykey+threads 16}
+      - {what: "Go, 16+16, 10 threads in Redis", ours: go redis+threads 16}
+      - {what: "Go, 32+32, by key", ours: go file+bykey 32}
+      - {what: "Go, 32+32, Redis", ours: go redis 32}
+
+  - name: process-counts
+    page: broker/docs/performance.md
+    group: processes
+    rounds: 3
+    columns:
+      - {title: 1 + 1, side: "processes {} 1 -> cpu"}
+      - {title: 4 + 4, side: "processes {} 4 -> cpu"}
+      - {title: 16 + 16, side: "processes {} 16 -> cpu"}
+      - {title: 32 + 32, side: "processes {} 32 -> cpu"}
+    rows:
+      - {what: "**Go, file**", ours: go file+bykey}
+      - {what: "Go: Redis", ours: go redis}
+      - {what: "**Python, file**", ours: python file+bykey}
+      - {what: "Python: Redis", ours: python redis}
+
   # Each Go process repeats publish, poll and ack with its own topic in one file. A rate is that of all processes.
   - name: processes
     group: files

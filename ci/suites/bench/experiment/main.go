@@ -5,6 +5,10 @@
 //	entries WORKERS                the entries in the log of a cluster for a record; see entries.go
 //	work FILE PROCESSES            cpu, time and longest for publish, poll and ack
 //	syncs FILE PROCESSES           syncs for these three calls
+//	processes LANGUAGE QUEUE N     N senders and N workers, each a process; see crowd.go and processes.go
+//	idle LANGUAGE QUEUE N          the CPU of N such workers without records, in percent
+//	wake-ups LANGUAGE QUEUE N      the wake-ups of N such workers for a record
+//	sync-rate LANGUAGE QUEUE N     the syncs of all these processes in a second
 //	wake                           wake, and idle CPU in percent
 //	backlog RECORDS                memory and file size in MB, and the longest calls in ms
 //	ids RECORDS                    what so many ids cost in a file; see ids.go
@@ -86,6 +90,8 @@ func experiment(path string, args []string) (figures, error) {
 		case n < 1:
 		case len(args) == 4 && args[0] == "serve":
 			return serve(path, args[1], args[2], n)
+		case len(args) == 4 && crowdExperiments[args[0]] != nil:
+			return crowdExperiments[args[0]](path, args[1], args[2], max(min(n, 2), scaled(n)))
 		case len(args) == 2 && args[0] == "entries":
 			return entries(n)
 		case len(args) == 3 && args[0] == "work":

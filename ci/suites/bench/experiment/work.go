@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strconv"
 	"strings"
 	"time"
 
@@ -38,38 +37,12 @@ func work(path, home string, processes int) (figures, error) {
 
 // syncs counts system calls with strace. It leaves out the syncs of open and close.
 func syncs(path, home string, processes int) (figures, error) {
-	trace := func(process int) string { return fmt.Sprint(path, "-trace", process) }
-	l, err := runLoad(path, home, processes, func(process int) []string {
-		return []string{"strace", "--follow-forks", "--seccomp-bpf", "--quiet=all", "--signal=none", "-ttt",
-			"--trace=fsync,fdatasync,msync,syncfs,sync", "--output", trace(process)}
-	})
+	l, err := runLoad(path, home, processes, func(process int) []string { return strace(syncCalls, path, process) })
 	if err != nil {
 		return nil, err
 	}
-	count := 0
-	for process := range processes {
-		text, err := os.ReadFile(trace(process))
-		if err != nil {
-			return nil, err
-		}
-		count += countCalls(string(text), l.began, l.ended)
-	}
-	return figures{"syncs": float64(count) / l.count}, nil
-}
-
-// countCalls returns how many system calls of a trace began in the interval.
-func countCalls(trace string, from, to time.Time) (count int) {
-	for line := range strings.Lines(trace) {
-		fields := strings.Fields(line) // thread, time, call
-		if len(fields) < 3 || !strings.Contains(fields[2], "(") {
-			continue // for example the second line of a call: "<... fsync resumed>"
-		}
-		at, _ := strconv.ParseInt(strings.Replace(fields[1], ".", "", 1), 10, 64)
-		if from.UnixMicro() <= at && at <= to.UnixMicro() {
-			count++
-		}
-	}
-	return count
+	trace, err := readTraces(path)
+	return figures{"syncs": float64(countCalls(trace, l.began, l.ended)) / l.count}, err
 }
 
 // runLoad lets the processes work at the same time. If prefix is not nil, it returns the words in front

@@ -1,5 +1,6 @@
 // Command side sends records through one queue to workers in Go. ../experiment/serve.go starts it, and
 // describes its arguments, input and output. If CPUPROFILE names a file, it writes a profile there.
+// With a fourth argument, it is a process of ../experiment/crowd.go.
 //
 // With the build tag earlier, it uses only a file and the calls that every release has. The tag nofile leaves out the
 // file. CLUSTER_NAME changes the name on a cluster.
@@ -39,12 +40,16 @@ func handle(payload string) {
 }
 
 func main() {
-	if len(os.Args) != 4 {
-		log.Fatal("usage: side QUEUE WORKERS PLACE")
+	if len(os.Args) != 4 && len(os.Args) != 5 {
+		log.Fatal("usage: side QUEUE WORKERS PLACE [ROLE:TOPIC]")
 	}
 	if path := os.Getenv("CPUPROFILE"); path != "" {
 		check(pprof.StartCPUProfile(must(os.Create(path))))
 		defer pprof.StopCPUProfile()
+	}
+	if len(os.Args) == 5 {
+		joinCrowd(os.Args[1], must(strconv.Atoi(os.Args[2])), os.Args[3], os.Args[4])
+		return
 	}
 	send := open(os.Args[1], must(strconv.Atoi(os.Args[2])), os.Args[3])
 	payload, sent := strings.Repeat("x", 100), 0

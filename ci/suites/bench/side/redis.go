@@ -14,7 +14,7 @@ func redisStream(socket string, workers int) sender {
 	client := redis.NewClient(&redis.Options{Network: "unix", Addr: socket, PoolSize: workers + 1})
 	check(client.XGroupCreateMkStream(ctx, topic, group, "0").Err())
 	for i := range workers {
-		go readBatches(client, fmt.Sprint("m", i), prefetch/workers)
+		go readBatches(client, topic, fmt.Sprint("m", i), prefetch/workers)
 	}
 	return bounded(func(payload string, count int) {
 		entry := &redis.XAddArgs{Stream: topic, Values: []string{"payload", payload}}
@@ -28,7 +28,7 @@ func redisStream(socket string, workers int) sender {
 }
 
 // readBatches waits for entries, handles them, and acknowledges them with one command.
-func readBatches(client *redis.Client, consumer string, count int) {
+func readBatches(client *redis.Client, topic, consumer string, count int) {
 	read := &redis.XReadGroupArgs{Group: group, Consumer: consumer, Streams: []string{topic, ">"}, Count: int64(count)}
 	var ids []string
 	for {

@@ -1,0 +1,96 @@
+package main
+
+import (
+	"errors"
+	"slices"
+	"time"
+)
+
+const (
+	crowdWarmUp = 600 * time.Millisecond
+	crowdTime   = 1500 * time.Millisecond
+	crowdPause  = time.Millisecond      // between two records of a crowd
+	tracedPause = 20 * time.Millisecond // so long that strace lets the workers fall asleep between two records
+)
+
+// crowdExperiments maps a name to an experiment with a crowd. The count is that of the workers, and of the senders.
+var crowdExperiments = map[string]func(path, language, queue string, count int) (figures, error){
+	"processes": manyProcesses, "idle": idleWorkers, "wake-ups": wakeUps, "sync-rate": syncRate,
+}
+
+// manyProcesses measures a crowd at a fixed rate. The figures are:
+//
+//	cpu           the CPU time of all processes for a record
+//	time, ideal   the time for a record, and the time that was asked for
+//	median, p99   the delay from send to the handler
+//	busy          how many workers got records
+func manyProcesses(path, language, queue string, count int) (figures, error) {
+	f, cpu, err := runCrowd(path, language, queue, count, crowdPause, "")
+	if err != nil {
+		return nil, err
+	}
+	slices.Sort(f.delays)
+	records := len(f.delays)
+	return figures{
+		"cpu":    cpu / float64(records),
+		"time":   float64(f.ended.Sub(f.began)) / float64(records),
+		"ideal":  float64(crowdPause),
+		"median": f.delays[records/2],
+		"p99":    f.delays[records*99/100],
+		"busy":   float64(f.busy),
+	}, nil
+}
+
+// idleWorkers measures the CPU of workers that get no record, in percent of a core.
+func idleWorkers(path, language, queue string, count int) (_ figures, err error) {
+	c, err := startCrowd(path, language, queue, 0, count, "")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, c.stop()) }()
+	time.Sleep(scaled(crowdWarmUp))
+	cpu, began := c.cpuMeter(), time.Now()
+	time.Sleep(scaled(2 * time.Second)) // whole seconds, because timers cause this cost
+	result := figures{"cpu": 100 * cpu() / float64(time.Since(began))}
+	_, err = c.collect(0, 0) // a dead worker would look cheap
+	return result, err
+}
+
+// wakeUps counts how often a thread that waits for records is woken, for each record.
+func wakeUps(path, language, queue string, count int) (figures, error) {
+	f, _, err := runCrowd(path, language, queue, count, tracedPause, "futex")
+	if err != nil {
+		return nil, err
+	}
+	trace, err := readTraces(path)
+	woken := countWakeUps(trace, f.began, f.ended)
+	if err == nil && woken == 0 && *scale >= 1 {
+		err = errors.New("the trace has no wake-up, so the workers wait in a way that countWakeUps does not know")
+	}
+	return figures{"wake-ups": float64(woken) / float64(len(f.delays))}, err
+}
+
+// syncRate counts the syncs of all processes in a second.
+func syncRate(path, language, queue string, count int) (figures, error) {
+	f, _, err := runCrowd(path, language, queue, count, crowdPause, syncCalls)
+	if err != nil {
+		return nil, err
+	}
+	trace, err := readTraces(path)
+	return figures{"syncs": float64(countCalls(trace, f.began, f.ended)) / f.ended.Sub(f.began).Seconds()}, err
+}
+
+// runCrowd returns the flow after a warm-up, and its CPU time.
+func runCrowd(path, language, queue string, count int, pause time.Duration, traced string) (f flow, cpu float64, err error) {
+	c, err := startCrowd(path, language, queue, count, count, traced)
+	if err != nil {
+		return f, 0, err
+	}
+	defer func() { err = errors.Join(err, c.stop()) }()
+	if _, err := c.send(pause, scaled(crowdWarmUp)); err != nil {
+		return f, 0, err
+	}
+	meter := c.cpuMeter()
+	f, err = c.send(pause, scaled(crowdTime))
+	return f, meter(), err
+}
