@@ -229,14 +229,15 @@ tables:
       - {what: "pub-sub, pool: deliveries to 10 subscribers", ours: pubsub FanOut/pool/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}
       - {what: "pub-sub: publish to a file, after 30,000 redeliveries", ours: pubsub PublishToFile/redelivered=30000 -> ns/op, peer: pubsub PublishToFile/redelivered=0 -> ns/op, against: before them, at_most: 1.5}
 
-  # N+N means N processes that send and N that serve, with one topic and one thread each, in order of keys. Together they
-  # send 1,000 records a second, with random ones of 1,000 keys. After a warm-up, the CPU time of all processes counts,
-  # including Redis's server. The rate counts until the last record is handled, so it stays a little below the asked one.
-  # Redis gets an XADD, an XREADGROUP and an XACK for each record. experiment/crowd.go describes the queues.
+  # N+N means N processes that send and N that serve, with one topic and one thread each, in order of keys. Together
+  # they send 1,000 records a second, with random ones of 1,000 keys. After a warm-up, the CPU time of all processes
+  # counts, including Redis's server. The rate counts until the last record is handled, so it stays a little below the
+  # asked one. Redis gets an XADD, an XREADGROUP and an XACK for each record. experiment/crowd.go describes the queues.
   #
-  # strace counts syncs and wake-ups, in runs of their own. A wake-up is a FUTEX_WAIT or FUTEX_WAIT_BITSET that lacks the
-  # private flag and returns 0; only the lock file has such futexes. Waits with a limit below 10 ms do not count, because
-  # they are for the write lock. These runs send 50 records a second, so that each record finds the workers asleep.
+  # strace counts syncs and wake-ups, in runs of their own. A wake-up is a FUTEX_WAIT or FUTEX_WAIT_BITSET that lacks
+  # the private flag and returns 0; only the lock file has such futexes. Waits with a limit below 10 ms do not count,
+  # because they are for the write lock. For wake-ups, 16+16 processes send only 50 records a second, so that each
+  # record finds the workers asleep. Both counts are from Python.
   #
   # The main thread of an idle worker is in service.wait, unless the row says run. The rows "full speed" are those of
   # the table processes, and the rows "one process" those of the tables memory and file.

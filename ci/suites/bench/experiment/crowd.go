@@ -69,7 +69,9 @@ func startCrowd(path, language, queue string, senders, workers int, traced strin
 	if slices.Contains(words, "topics") {
 		topics = workers
 	}
-	c := &crowd{senders: withRole("send", senders, topics), workers: withRole("serve", workers, topics), stopPlace: stopPlace}
+	c := &crowd{stopPlace: stopPlace}
+	c.senders = withRole("send", senders, topics)
+	c.workers = withRole("serve", workers, topics)
 	perCommand := 1
 	if filepath.Base(language) == "python" {
 		perCommand = senders + workers
@@ -77,7 +79,7 @@ func startCrowd(path, language, queue string, senders, workers int, traced strin
 	for processes := range slices.Chunk(c.all(), perCommand) {
 		words := slices.Concat(command, []string{queue, threads, place})
 		if traced != "" {
-			words = append(strace(traced, path, len(c.commands)), words...)
+			words = append(strace(traced+","+threadStart, path, len(c.commands)), words...)
 		}
 		if err := c.launch(words, processes); err != nil {
 			return nil, errors.Join(err, c.stop())

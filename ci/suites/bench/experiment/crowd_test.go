@@ -13,7 +13,8 @@ func withAnswers(t *testing.T, answers ...string) *crowd {
 	c := &crowd{workers: withRole("serve", len(answers), 1), stopPlace: func() {}}
 	t.Cleanup(func() { assert.NoError(t, c.stop()) })
 	for i, lines := range answers {
-		script := "exec <&3 >&3; for line in " + lines + `; do read -r _; echo "$line"; done; while read -r _; do echo; done`
+		script := "exec <&3 >&3; for line in " + lines + `; do read -r _; echo "$line"; done; ` +
+			"while read -r _; do echo; done"
 		require.NoError(t, c.launch([]string{"sh", "-c", script}, c.workers[i:i+1]))
 	}
 	return c

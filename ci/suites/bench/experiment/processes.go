@@ -6,12 +6,13 @@ import (
 	"time"
 )
 
-const (
-	crowdWarmUp = 600 * time.Millisecond
-	crowdTime   = 1500 * time.Millisecond
-	crowdPause  = time.Millisecond      // between two records of a crowd
-	tracedPause = 20 * time.Millisecond // so long that strace lets the workers fall asleep between two records
-)
+const crowdWarmUp = 600 * time.Millisecond
+
+// A pace says how a crowd is measured.
+type pace struct {
+	pause, duration time.Duration // the pause is between two records of the whole crowd
+	traced          string        // the system calls for strace, if any
+}
 
 // crowdExperiments maps a name to an experiment with a crowd. The count is that of the workers, and of the senders.
 var crowdExperiments = map[string]func(path, language, queue string, count int) (figures, error){
@@ -25,7 +26,8 @@ var crowdExperiments = map[string]func(path, language, queue string, count int) 
 //	median, p99   the delay from send to the handler
 //	busy          how many workers got records
 func manyProcesses(path, language, queue string, count int) (figures, error) {
-	f, cpu, err := runCrowd(path, language, queue, count, crowdPause, "")
+	p := pace{pause: time.Millisecond, duration: 1500 * time.Millisecond}
+	f, cpu, err := runCrowd(path, language, queue, count, p)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +36,7 @@ func manyProcesses(path, language, queue string, count int) (figures, error) {
 	return figures{
 		"cpu":    cpu / float64(records),
 		"time":   float64(f.ended.Sub(f.began)) / float64(records),
-		"ideal":  float64(crowdPause),
+		"ideal":  float64(p.pause),
 		"median": f.delays[records/2],
 		"p99":    f.delays[records*99/100],
 		"busy":   float64(f.busy),
@@ -58,7 +60,9 @@ func idleWorkers(path, language, queue string, count int) (_ figures, err error)
 
 // wakeUps counts how often a thread that waits for records is woken, for each record.
 func wakeUps(path, language, queue string, count int) (figures, error) {
-	f, _, err := runCrowd(path, language, queue, count, tracedPause, "futex")
+	// The pause is so long that the workers fall asleep between two records, although strace slows them down.
+	p := pace{pause: 20 * time.Millisecond, duration: 1500 * time.Millisecond, traced: "futex"}
+	f, _, err := runCrowd(path, language, queue, count, p)
 	if err != nil {
 		return nil, err
 	}
@@ -72,25 +76,27 @@ func wakeUps(path, language, queue string, count int) (figures, error) {
 
 // syncRate counts the syncs of all processes in a second.
 func syncRate(path, language, queue string, count int) (figures, error) {
-	f, _, err := runCrowd(path, language, queue, count, crowdPause, syncCalls)
+	// The duration has whole seconds, because most syncs come once a second.
+	p := pace{pause: time.Millisecond, duration: 3 * time.Second, traced: syncCalls}
+	f, _, err := runCrowd(path, language, queue, count, p)
 	if err != nil {
 		return nil, err
 	}
 	trace, err := readTraces(path)
-	return figures{"syncs": float64(countCalls(trace, f.began, f.ended)) / f.ended.Sub(f.began).Seconds()}, err
+	return figures{"syncs": float64(countSyncs(trace, f.began, f.ended)) / f.ended.Sub(f.began).Seconds()}, err
 }
 
 // runCrowd returns the flow after a warm-up, and its CPU time.
-func runCrowd(path, language, queue string, count int, pause time.Duration, traced string) (f flow, cpu float64, err error) {
-	c, err := startCrowd(path, language, queue, count, count, traced)
+func runCrowd(path, language, queue string, count int, p pace) (f flow, cpu float64, err error) {
+	c, err := startCrowd(path, language, queue, count, count, p.traced)
 	if err != nil {
 		return f, 0, err
 	}
 	defer func() { err = errors.Join(err, c.stop()) }()
-	if _, err := c.send(pause, scaled(crowdWarmUp)); err != nil {
+	if _, err := c.send(p.pause, scaled(crowdWarmUp)); err != nil {
 		return f, 0, err
 	}
 	meter := c.cpuMeter()
-	f, err = c.send(pause, scaled(crowdTime))
+	f, err = c.send(p.pause, scaled(p.duration))
 	return f, meter(), err
 }

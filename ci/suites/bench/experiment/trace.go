@@ -10,7 +10,12 @@ import (
 	"time"
 )
 
-const syncCalls = "fsync,fdatasync,msync,syncfs,sync"
+const (
+	syncCalls = "fsync,fdatasync,msync,syncfs,sync"
+	// threadStart has the calls with which the threads of C and Go start. Until a thread has made a traced call, strace
+	// stops it at every call, and a crowd would fall far behind its rate.
+	threadStart = "set_robust_list,gettid"
+)
 
 // strace returns the words in front of a command whose system calls go into a numbered trace beside the path.
 // A line has the thread, the time, a call that has succeeded, and its duration.
@@ -33,12 +38,12 @@ func readTraces(path string) (string, error) {
 	return string(all), err
 }
 
-// countCalls returns how many system calls of a trace began in the interval.
-func countCalls(trace string, from, to time.Time) (count int) {
+// countSyncs returns how many syncs of a trace began in the interval.
+func countSyncs(trace string, from, to time.Time) (count int) {
 	for line := range strings.Lines(trace) {
 		fields := strings.Fields(line) // thread, time, call
-		if len(fields) < 3 || !strings.Contains(fields[2], "(") {
-			continue // for example the second line of a call: "<... fsync resumed>"
+		if len(fields) < 3 || !strings.Contains(fields[2], "sync") {
+			continue
 		}
 		if at := microseconds(fields[1]); from.UnixMicro() <= at && at <= to.UnixMicro() {
 			count++

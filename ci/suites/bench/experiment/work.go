@@ -42,7 +42,7 @@ func syncs(path, home string, processes int) (figures, error) {
 		return nil, err
 	}
 	trace, err := readTraces(path)
-	return figures{"syncs": float64(countCalls(trace, l.began, l.ended)) / l.count}, err
+	return figures{"syncs": float64(countSyncs(trace, l.began, l.ended)) / l.count}, err
 }
 
 // runLoad lets the processes work at the same time. If prefix is not nil, it returns the words in front

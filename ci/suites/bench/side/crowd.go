@@ -37,7 +37,8 @@ func joinCrowd(queue string, threads int, place, roleAndTopic string) {
 	fmt.Fprintln(socket, os.Getpid())
 	for lines := bufio.NewScanner(socket); lines.Scan(); {
 		if role == "send" {
-			go func(line string) { fmt.Fprintln(socket, sendOnTime(send, line)) }(lines.Text()) // the input may end meanwhile
+			line := lines.Text()
+			go func() { fmt.Fprintln(socket, sendOnTime(send, line)) }() // the input may end meanwhile
 			continue
 		}
 		mu.Lock()
