@@ -241,6 +241,8 @@ def signal_at(line: int, numbers: Sequence[int], call: Callable[[], object]) -> 
         nonlocal count
         if frame.f_code.co_filename not in (module.__file__, signals.__file__):
             return None
+        if frame.f_code.co_name == "_tick" and len(numbers) > 1:
+            return None  # the second signal raises, and asyncio would log that for a callback
         count += event == "line"
         if event == "line" and count == line:
             for number in numbers:
