@@ -96,7 +96,7 @@ async def arun(*services: AsyncService[Any] | Service[Any]) -> None:
             service._check_loop()
         waiter.begin(find_caller(EVENT_UNTIL_ENDED))
         while waiter.wait(0) == EVENT_AGAIN:
-            await waiter.asleep(poller)
+            await poller.wait(waiter.handle.value, inf)
         waiter.close()
     except BaseException as error:
         waiter.close()
@@ -117,6 +117,7 @@ class _Waiter:
         self.handle = c_uint64()  # 0 until begin
         self._services = services
         self._loop = loop
+        self._timer: asyncio.TimerHandle | None = None
         self._has_signal = False
         self._failure: Exception | None = None
 
@@ -130,6 +131,7 @@ class _Waiter:
     def begin(self, caller: tuple[int, int]) -> None:
         handles = (c_uint64 * len(self._services))(*(one._handle for one in self._services))
         check(abi.event_run_waiter(handles, len(handles), *caller, byref(self.handle)))
+        self._tick()
 
     def wait(self, milliseconds: int) -> int:
         """Return EVENT_AGAIN if the run goes on after this time. Keep its failure for later."""
@@ -149,27 +151,22 @@ class _Waiter:
         """Sleep until wait has something to do."""
         sleep_until_ready(self.handle.value, inf, lambda: self._has_signal)
 
-    async def asleep(self, poller: Poller) -> None:
-        """Do the same as sleep for asyncio."""
-        self._tick()
-        try:
-            await poller.wait(self.handle.value, inf)
-        finally:
-            self._timer.cancel()
-
     def raise_failure(self) -> None:
         if self._failure is not None:
             raise self._failure
 
     def close(self) -> None:
         """Stop the services if the run has begun, and restore the signal handlers."""
+        if self._timer is not None:
+            self._timer.cancel()
         abi.event_waiter_stop(self.handle)
         abi.event_waiter_close(self.handle)
         signals.forget(self.note_signal)
 
     def _tick(self) -> None:
-        """Wake the event loop again and again, without a call of the library."""
-        self._timer = asyncio.get_running_loop().call_later(_LONGEST_SLEEP, self._tick)
+        """Wake the event loop regularly until close, without a call of the library."""
+        if self._loop is not None:
+            self._timer = self._loop.call_later(_LONGEST_SLEEP, self._tick)
 
     def _stop_after_signal(self) -> None:
         if self._has_signal and self.handle:
