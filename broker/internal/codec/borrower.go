@@ -5,9 +5,9 @@ import (
 	"unsafe"
 )
 
-// A Borrower decodes into one variable again and again, and mostly allocates nothing. The strings of the value are
-// parts of the data, and its pointers and slices refer to memory that the next value gets, too. So the caller must copy
-// whatever it keeps. A Borrower is not safe for concurrent use.
+// A Borrower decodes into one variable again and again, and mostly allocates nothing. The strings of the value may be
+// parts of the data, and its pointers and slices may refer to memory that the next value gets, too. So the caller must
+// copy whatever it keeps. A Borrower is not safe for concurrent use.
 type Borrower struct {
 	variable reflect.Value
 	address  unsafe.Pointer // of the variable

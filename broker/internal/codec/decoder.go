@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"io"
-	"math/bits"
 	"reflect"
 	"slices"
 	"time"
@@ -69,6 +68,9 @@ func (d *decoder) fail(err error) {
 
 func (d *decoder) number() (n int64) {
 	switch {
+	case d.at < len(d.data) && d.data[d.at] < 0x80: // most numbers have one byte
+		n = signed(uint64(d.data[d.at]))
+		d.at++
 	case d.err != nil:
 	case d.r != nil:
 		n, d.err = binary.ReadVarint(d.r)
@@ -106,39 +108,20 @@ func (d *decoder) text(length int64) (text []byte) {
 	return text
 }
 
-// zeroTime has the bytes of the zero time, which are not zeros.
-var zeroTime = [7]byte(appendNumber(appendNumber(nil, time.Time{}.Unix()), 0))
-
-// decode sets the zero value at this address, which has the plan's type. Each process of a file decodes the calls of
-// all others, so the loop is made for calls: most fields are empty, and most other numbers have one byte.
+// decode sets the zero value at this address, which has the plan's type.
 func (d *decoder) decode(p *plan, value unsafe.Pointer) {
-	steps := p.steps
-	for i := 0; i < len(steps); i++ {
-		s := &steps[i]
+	hasShortcuts := len(d.data) >= 8 && d.level >= p.level
+	for i := 0; i < len(p.steps); i++ {
+		if hasShortcuts {
+			if i, d.at = decodeSimple(p.steps, i, d.data, d.at, value, d.borrower != nil); i == len(p.steps) {
+				return
+			}
+		}
+		s := &p.steps[i]
 		if s.level > d.level {
 			continue
 		}
-		var n int64 // every part begins with a number
-		switch rest := d.data[d.at:]; {
-		case len(rest) == 0:
-			n = d.number()
-		case rest[0] == 0 && s.run > 0:
-			empty := 1
-			if d.level >= p.level { // otherwise the run may have steps without bytes
-				empty = countZeros(rest, s.run)
-			}
-			d.at += empty
-			i += empty - 1
-			continue
-		case rest[0] < 0x80:
-			n = int64(rest[0]>>1) ^ -int64(rest[0]&1)
-			d.at++
-		case s.kind == timeKind && len(rest) >= len(zeroTime) && string(rest[:len(zeroTime)]) == string(zeroTime[:]):
-			d.at += len(zeroTime)
-			continue
-		default:
-			n = d.number()
-		}
+		n := d.number() // every part begins with a number
 		switch at := unsafe.Add(value, s.offset); s.kind {
 		case intKind:
 			*(*int)(at) = int(n)
@@ -153,11 +136,7 @@ func (d *decoder) decode(p *plan, value unsafe.Pointer) {
 				*(*time.Time)(at) = t
 			}
 		case stringKind:
-			if text := d.text(n); d.borrower != nil {
-				*(*string)(at) = unsafe.String(unsafe.SliceData(text), len(text))
-			} else {
-				*(*string)(at) = string(text)
-			}
+			*(*string)(at) = string(d.text(n))
 		case bytesKind:
 			*(*[]byte)(at) = append([]byte(nil), d.text(n)...)
 		case pointerKind:
@@ -172,19 +151,6 @@ func (d *decoder) decode(p *plan, value unsafe.Pointer) {
 			d.decodeMap(s, n, at)
 		}
 	}
-}
-
-// countZeros returns with how many zeros the data begins, but at most limit.
-func countZeros(data []byte, limit int) (n int) {
-	for ; n < limit && len(data) >= 8; n, data = n+8, data[8:] {
-		if word := binary.LittleEndian.Uint64(data); word != 0 {
-			return min(n+bits.TrailingZeros64(word)/8, limit)
-		}
-	}
-	for ; n < limit && len(data) > 0 && data[0] == 0; data = data[1:] {
-		n++
-	}
-	return min(n, limit)
 }
 
 func (d *decoder) decodePointer(s *step, pointer *unsafe.Pointer) {
