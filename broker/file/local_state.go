@@ -106,10 +106,10 @@ func (l *localState) track(e *entry) {
 		l.saved.Time = max(l.saved.Time, e.Time.UnixMilli())
 		l.saved.HighestTime = max(l.saved.HighestTime, l.saved.Time)
 	}
-	if e.kind == callFrame {
-		l.saved.Sessions[e.Session] = true
-	} else {
+	if e.kind != callFrame {
 		delete(l.saved.Sessions, e.Session)
+	} else if !l.saved.Sessions[e.Session] { // a look-up is cheaper than a store
+		l.saved.Sessions[e.Session] = true
 	}
 }
 

@@ -15,6 +15,10 @@ import (
 func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand, now int64) []base.ConsumerRecord {
 	g := m.group
 	k := g.keys
+	set := g.busyWindows()
+	if set == 0 && !k.hasSuspects() { // only saves time
+		return dst
+	}
 	first := len(dst)
 	var few [4]*entry // so that most calls allocate nothing
 	taken := few[:0]
@@ -36,7 +40,6 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 		m.next = r.Partition + 1
 		return true
 	}
-	set := g.busyWindows()
 	if k.hasSuspects() { // a suspect comes alone, so that the next loss of the process shows whether it is the cause
 		othersAt, suspectAt := t.replicated.isolateByKey(m, now)
 		if suspectAt <= now {

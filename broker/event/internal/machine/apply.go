@@ -16,7 +16,39 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	c := &direct.Call
 	r := m.core
 	b := &r.Broker
-	switch op {
+	switch op { // it compares from the top, so the frequent operations come first
+	case protocol.Next:
+		direct.Next, err = m.next(c, base.Taken{Settled: direct.Next.Settled[:0], Records: direct.Next.Records[:0]})
+		return &direct.Next, err
+	case protocol.Poll:
+		direct.Polled, err = m.poll(c, direct.Polled.Items[:0])
+		return &direct.Polled, err
+	case protocol.Ack, protocol.Retry:
+		return r.Settle(c.NamedMember(), c.Partition, c.Offset, op == protocol.Ack)
+	case protocol.AckMany:
+		return m.ackMany(c)
+
+	case protocol.Publish:
+		direct.Published, err = m.publish(c)
+		return &direct.Published, err
+	case protocol.PublishMany:
+		return m.publishMany(c)
+	case protocol.Send, protocol.StartSend:
+		direct.Sent, err = m.send(c, op == protocol.StartSend)
+		return &direct.Sent, err
+	case protocol.SendMany, protocol.StartSendMany:
+		direct.Sent, err = r.SendMany(c.Topic, c.Records, op == protocol.StartSendMany)
+		m.limitWait(c, direct.Sent)
+		return &direct.Sent, err
+	case protocol.StopSend:
+		return m.stopSend(c)
+	case protocol.ExpireSends:
+		return true, nil
+	case protocol.Cancel:
+		return b.Cancel(c.Topic, c.ID)
+	case protocol.SetIDWindow:
+		return b.SetIDWindow(c.Topic, c.Window)
+
 	case protocol.Create:
 		isNew, err := b.Create(c.Topic, c.Count)
 		return protocol.Created{IsNew: isNew, Partitions: r.Partitions(c.Topic)}, err
@@ -61,37 +93,6 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.Leave:
 		return r.Leave(c.NamedMember())
 
-	case protocol.Publish:
-		direct.Published, err = m.publish(c)
-		return &direct.Published, err
-	case protocol.PublishMany:
-		return m.publishMany(c)
-	case protocol.Send, protocol.StartSend:
-		direct.Sent, err = m.send(c, op == protocol.StartSend)
-		return &direct.Sent, err
-	case protocol.SendMany, protocol.StartSendMany:
-		direct.Sent, err = r.SendMany(c.Topic, c.Records, op == protocol.StartSendMany)
-		m.limitWait(c, direct.Sent)
-		return &direct.Sent, err
-	case protocol.StopSend:
-		return m.stopSend(c)
-	case protocol.ExpireSends:
-		return true, nil
-	case protocol.Cancel:
-		return b.Cancel(c.Topic, c.ID)
-	case protocol.SetIDWindow:
-		return b.SetIDWindow(c.Topic, c.Window)
-
-	case protocol.Poll:
-		direct.Polled, err = m.poll(c, direct.Polled.Items[:0])
-		return &direct.Polled, err
-	case protocol.Ack, protocol.Retry:
-		return r.Settle(c.NamedMember(), c.Partition, c.Offset, op == protocol.Ack)
-	case protocol.AckMany:
-		return m.ackMany(c)
-	case protocol.Next:
-		direct.Next, err = m.next(c, base.Taken{Settled: direct.Next.Settled[:0], Records: direct.Next.Records[:0]})
-		return &direct.Next, err
 	case protocol.GiveBack:
 		r.GiveBack(c.Topic, c.Group, c.Stamp)
 		return true, nil

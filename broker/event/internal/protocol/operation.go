@@ -1,6 +1,8 @@
 package protocol
 
 import (
+	"slices"
+
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -109,18 +111,28 @@ const (
 	Queries
 )
 
-// operations has the table by name.
-var operations = map[string]*Operation{}
+// operations has the table by the result of bucketOf. Each replayed call is looked up, and a map is slower.
+var operations [256][]*Operation
+
+func bucketOf(name string) byte {
+	if name == "" {
+		return 0
+	}
+	return name[0] + 23*byte(len(name))
+}
 
 func define(level codec.Level, name string, kind Kind, effect effectRule) *Operation {
-	operations[name] = &Operation{Name: name, Kind: kind, level: level, effect: effect}
-	return operations[name]
+	op := &Operation{Name: name, Kind: kind, level: level, effect: effect}
+	operations[bucketOf(name)] = append(operations[bucketOf(name)], op)
+	return op
 }
 
 // Find returns the operation with this name, or nil if it does not exist at this level.
 func Find(name string, level codec.Level) *Operation {
-	if op := operations[name]; op != nil && op.level <= level {
-		return op
+	for _, op := range operations[bucketOf(name)] {
+		if op.Name == name && op.level <= level {
+			return op
+		}
 	}
 	return nil
 }
@@ -128,7 +140,7 @@ func Find(name string, level codec.Level) *Operation {
 // Names returns the names of the operations that each level added, for the tests that pin them.
 func Names() codec.Operations {
 	names := codec.Operations{}
-	for _, op := range operations {
+	for _, op := range slices.Concat(operations[:]...) {
 		names[op.level] = append(names[op.level], op.Name)
 	}
 	return names
