@@ -34,7 +34,8 @@ func drawMixed(r *rand.Rand) *mixed {
 	number := func() int { return r.IntN(2) * r.IntN(2) * int(r.Int64()>>r.IntN(64)-3) }
 	at := func() time.Time { return []time.Time{{}, time.Unix(int64(number()), int64(r.IntN(2)))}[r.IntN(2)] }
 	drawPart := func() part { return part{[]string{"", "a", "bc"}[r.IntN(4):], at(), []*int{nil, new(7)}[r.IntN(2)]} }
-	m := &mixed{Name: "name"[r.IntN(5):], A: number(), G: number(), Added: int64(number()), At: at(), Z: uint64(number())}
+	m := &mixed{Name: "name"[r.IntN(5):], A: number(), G: number(), Added: int64(number()), At: at()}
+	m.Z = uint64(number())
 	if r.IntN(2) == 0 {
 		m.Part = new(drawPart())
 		m.Counts = map[string]int{"a": number()}

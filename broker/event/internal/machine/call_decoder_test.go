@@ -106,7 +106,7 @@ func TestReplay_AllocatesOnlyTheRecord(t *testing.T) {
 			left = left[1:]
 		})
 		records := len(journal[0]) / 3
-		assert.EqualValues(t, records, allocations, order)
+		assert.Equal(t, records, int(allocations), order)
 		group := stateOf(m).Topics["topic"].Groups["group"]
 		assert.EqualValues(t, records*len(journal), group.Tally.Acknowledged, order)
 	}
