@@ -114,14 +114,18 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 			if c.syncsChange(e.IsWork) && out.FoundDuplicates {
 				c.shared.syncWanted.Store(c.shared.end.Load())
 			}
+			c.addAlarms(out.Alarms, e.Time)
 			return nil
 		}
 		if out.Interrupts { // before the commit, because the process may die
 			c.shared.interruptions.Add(1)
 		}
-		c.wakeUps = append(c.wakeUps, out.WakeUps...)
 		e.Notes = out.Notes
-		return c.commit(e, &out)
+		if err := c.commit(e, &out); err != nil {
+			return err
+		}
+		c.addAlarms(out.Alarms, e.Time)
+		return nil
 	})
 	if err == nil {
 		return result, effect, nil, nil
@@ -133,6 +137,12 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 		}
 	}
 	return remote.Result{}, effect, quarantine, err
+}
+
+// addAlarms follows the commit. The wake-ups come after the unlock, because a woken process needs the lock.
+func (c *client) addAlarms(alarms []remote.Alarm, now time.Time) {
+	c.shared.noteAlarms(alarms, now.UnixMilli())
+	c.alarms = append(c.alarms, alarms...)
 }
 
 // commit writes an entry that the local state has applied: as a frame, or as part of a checkpoint if the journal has
@@ -167,7 +177,7 @@ func (c *client) advance(end int64, needsSync bool) {
 		c.shared.syncWanted.Store(end)
 	}
 	c.shared.end.Store(end)
-	c.wrote = true
+	c.lastChange.Store(end)
 }
 
 // checkpoint commits the local state as a new checkpoint. If it succeeds, it drops the local state, whose

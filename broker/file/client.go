@@ -51,6 +51,8 @@ type client struct {
 	backup  sync.Mutex  // one backup at a time
 	pinned  atomic.Bool // a backup of this connection reads the file
 
+	lastChange atomic.Int64 // position after the last change of this connection, or 0
+
 	mu       sync.Mutex
 	failure  error       // why the connection has ended, or nil
 	local    *localState // nil if it must be loaded again
@@ -60,10 +62,9 @@ type client struct {
 	skew     int64     // the result of skewAt when the clock was last followed
 	stuck    stuckHolder
 	noWait   bool     // the current call must not wait
-	wrote    bool     // the connection has committed a change
 	pending  [][]byte // calls that come before all others, although their callers are gone
 	watchers watchers
-	wakeUps  []remote.WakeUp // caused by the changes since the write lock was taken
+	alarms   []remote.Alarm // of the calls since the write lock was taken
 
 	warnedOfCut time.Time // when shedHistory has last logged
 }
@@ -158,8 +159,12 @@ func (c *client) end(reason error) error {
 		c.failure = reason
 		c.local = nil
 		c.pending = nil
+		c.wakeWatchers()
+		catchFault(c.alertOthers)
+		for _, l := range c.watchers.listeners {
+			l.seat = nil
+		}
 		c.releaseLocks()
-		c.watchers.wakeAll()
 	}
 	return c.failure
 }
@@ -169,13 +174,13 @@ func (c *client) Close(ctx context.Context) {
 	c.once.Do(func() {
 		c.mu.Lock()
 		c.beginClose()
-		c.watchers.wakeAll()
-		wrote := c.wrote || len(c.pending) > 0
+		c.wakeWatchers()
+		wrote := c.lastChange.Load() != 0 || len(c.pending) > 0
 		hadEnded := c.failure != nil
 		c.checked = time.Time{} // so that leave verifies the file
 		c.mu.Unlock()
 		left := !wrote || c.leave(ctx) == nil
-		_ = catchFault(func() { c.shared.wakeAll(c.system) }) // ends the wait of listen
+		_ = catchFault(func() { c.shared.wakeAll(c.system) }) // ends the sleep of listenInQueue
 		c.users.Wait()
 		if wrote {
 			c.finish(ctx)

@@ -138,13 +138,11 @@ func (c *client) lockWriter() (wasDead bool, err error) {
 	}
 }
 
-// unlockWriter also wakes the calls that wait in other connections, if the end has moved.
+// unlockWriter also wakes the calls that wait in other connections.
 func (c *client) unlockWriter(before int64) {
 	wrote := c.shared.end.Load() != before
 	if old := c.shared.writer.Swap(0); old&contended != 0 {
 		c.system.wake(c.shared.writerWord(), uint32(old), 1)
 	}
-	if wrote {
-		c.sendWakeUps()
-	}
+	c.sendWakeUps(wrote)
 }

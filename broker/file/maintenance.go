@@ -34,18 +34,42 @@ func (c *client) maintain() {
 		for due := time.After(c.tuning.delay); due != nil; {
 			select {
 			case <-c.urgent:
+				c.runMaintenance(func() error { return c.advanceHeader(c.lockedUntil(c.closing)) })
 			case <-due:
 				due = nil
+				c.runMaintenance(func() error {
+					left, err := c.advanceInTurn()
+					if left > 0 {
+						due = time.After(left)
+					}
+					return err
+				})
 			case <-c.closing.Done():
 				return
 			}
-			c.runMaintenance(func() error { return c.advanceHeader(c.lockedUntil(c.closing)) })
 		}
 		c.runMaintenance(func() error { return c.shrink(c.closing, c.tuning.slack) })
 		if len(c.written) == 0 && c.pause(c.tuning.delay/4) && c.isIdle() {
 			c.runMaintenance(func() error { return c.tidy(c.closing) })
 		}
 	}
+}
+
+// advanceInTurn advances the header for all connections, at most once in each delay. If another connection has had the
+// turn, it returns the time until the next turn, or 0 if the header has reached the changes of this connection.
+func (c *client) advanceInTurn() (left time.Duration, err error) {
+	if c.shared.headerEnd() >= c.lastChange.Load() {
+		return 0, nil
+	}
+	last := c.shared.advanced.Load()
+	now := time.Now().UnixNano()
+	if since := time.Duration(now - last); since >= 0 && since < c.tuning.delay {
+		return c.tuning.delay - since, nil
+	}
+	if !c.shared.advanced.CompareAndSwap(last, now) {
+		return c.tuning.delay, nil
+	}
+	return 0, c.advanceHeader(c.lockedUntil(c.closing))
 }
 
 // isIdle reports whether no connection has made a change since the header has advanced.

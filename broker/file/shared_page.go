@@ -35,10 +35,16 @@ type sharedPage struct {
 	failed atomic.Uint32 // 1 after a failed sync
 
 	anyChange waitQueue     // the sleepers that wait for any change
-	queues    [64]waitQueue // the first has the sleepers that wait for rare changes; the others are for groups
+	queues    [64]waitQueue // the first is for rare changes; the others are for listeners without a seat
 
 	interruptions atomic.Uint64 // see [remote.FileClient]
 	claim         claim
+
+	advanced   atomic.Int64 // when a connection last began to advance the header, in nanoseconds since 1970
+	guarded    atomic.Int64 // when the guard last checked the file, in nanoseconds since 1970
+	rareChange atomic.Int64 // position after the last [remote.RareChange]
+	seatsTaken atomic.Int64 // no later seat was ever taken
+	seats      [100]seat
 }
 
 const contended = 1 << 31 // other processes may wait for the write lock

@@ -29,10 +29,14 @@ type system interface {
 
 	// wait returns when the word may have changed from this value, or after the limit.
 	wait(word *atomic.Uint32, value uint32, limit time.Duration)
+	// sleep is a wait that is mostly long.
+	sleep(word *atomic.Uint32, value uint32, limit time.Duration)
 	// wake ends the waits of count threads after the word has changed from the old value, and returns their number.
-	// A system that ends all waits returns 0.
+	// A system that ends all waits returns uncounted, or 0 if it knows that no thread waits.
 	wake(word *atomic.Uint32, old uint32, count int) int
 }
+
+const uncounted = -1
 
 // The numbers of the locks. Those from firstSession up to firstToken are sessions.
 const (
@@ -163,7 +167,11 @@ func (*portableSystem) wait(word *atomic.Uint32, value uint32, limit time.Durati
 	poll(word, value, limit)
 }
 
-func (*portableSystem) wake(*atomic.Uint32, uint32, int) int { return 0 }
+func (*portableSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
+	poll(word, value, limit)
+}
+
+func (*portableSystem) wake(*atomic.Uint32, uint32, int) int { return uncounted }
 
 // poll waits for a change of the word. It looks less often the longer it waits, so that an idle process needs little.
 func poll(word *atomic.Uint32, value uint32, limit time.Duration) {

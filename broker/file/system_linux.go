@@ -70,14 +70,16 @@ const (
 	futexWake = 1
 )
 
+// wait keeps its processor of Go's runtime, because it is mostly short.
 func (linuxSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
 	t := syscall.NsecToTimespec(int64(limit))
-	if limit >= checkInterval {
-		futex.Sleep(word, futexWait, value, &t) // saves a third of the CPU of an idle worker
-	} else { // mostly so short that the runtime should keep its processor here
-		_, _, _ = unix.Syscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value),
-			uintptr(unsafe.Pointer(&t)), 0, 0)
-	}
+	_, _, _ = unix.Syscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value),
+		uintptr(unsafe.Pointer(&t)), 0, 0)
+}
+
+func (linuxSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
+	t := syscall.NsecToTimespec(int64(limit))
+	futex.Sleep(word, futexWait, value, &t)
 }
 
 func (linuxSystem) wake(word *atomic.Uint32, _ uint32, count int) int {

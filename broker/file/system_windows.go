@@ -150,12 +150,18 @@ func (s *windowsSystem) wait(word *atomic.Uint32, value uint32, limit time.Durat
 	}
 }
 
+func (s *windowsSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
+	s.wait(word, value, limit)
+}
+
 func (s *windowsSystem) wake(word *atomic.Uint32, old uint32, _ int) int {
-	if event, err := windows.OpenEvent(eventAccess, false, s.eventName(word, old)); err == nil {
-		_ = windows.SetEvent(event)
-		_ = windows.CloseHandle(event)
+	event, err := windows.OpenEvent(eventAccess, false, s.eventName(word, old))
+	if err != nil {
+		return 0
 	}
-	return 0
+	_ = windows.SetEvent(event)
+	_ = windows.CloseHandle(event)
+	return uncounted
 }
 
 func mapPage(file *os.File) ([]byte, error) {

@@ -124,6 +124,7 @@ func (c *client) endSessions(chosen func(remote.Session) bool) error {
 		}
 		if session != remote.Session(c.session) {
 			c.shared.claim.release(uint32(session)) // now, because a probe cannot tell without the session's lock
+			c.shared.freeSeats(uint32(session))
 			c.system.unlock(int64(session), true)
 		}
 	}

@@ -3,11 +3,12 @@ package file
 import (
 	"math"
 	"sync/atomic"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A waitQueue is a place in the shared page at which connections sleep until a [remote.WakeUp].
+// A waitQueue is a place in the shared page at which any number of connections sleep until a [remote.WakeUp].
 type waitQueue struct {
 	wakeCount atomic.Uint32 // counts the wake-ups; the sleepers wait for a change of this word
 	sleeper   atomic.Uint32 // 0 if none sleeps here, otherwise the one session or group that does, or several
@@ -24,7 +25,7 @@ func (p *sharedPage) queueFor(which remote.WakeUp, session uint32) (queue *waitQ
 	case remote.RareChange:
 		return &p.queues[0], session
 	}
-	return &p.queues[1+int(which)%(len(p.queues)-1)], uint32(which)
+	return &p.queues[1+uint64(which)%uint64(len(p.queues)-1)], uint32(which) | 1
 }
 
 // register announces a sleeper, and returns the wake count on which it must wait. The next wake-up ends that wait.
@@ -50,8 +51,8 @@ func (q *waitQueue) wakeOthers(session uint32, s system) {
 	}
 }
 
-// wakeOne wakes the connection that has waited longest for a record of the group. If that connection is stopped,
-// the others find the record after checkInterval.
+// wakeOne wakes the connection that has waited longest for a record of the group, and has no seat. If that connection
+// is stopped, the others find the record with their next check.
 func (p *sharedPage) wakeOne(group remote.WakeUp, s system) {
 	switch queue, name := p.queueFor(group, 0); queue.sleeper.Load() {
 	case several:
@@ -69,22 +70,38 @@ func (p *sharedPage) wakeAll(s system) {
 	p.wakeRareAndGroups(s)
 }
 
-// wakeRareAndGroups wakes all sleepers except those of [remote.AnyChange].
+// wakeRareAndGroups wakes the sleepers of all queues except the queue for [remote.AnyChange].
 func (p *sharedPage) wakeRareAndGroups(s system) {
 	for i := range p.queues {
 		p.queues[i].wakeOthers(0, s)
 	}
 }
 
-// sendWakeUps wakes the connections for which the changes under this write lock may matter.
-func (c *client) sendWakeUps() {
-	c.shared.anyChange.wakeOthers(c.session, c.system)
-	for _, which := range c.wakeUps {
-		if which == remote.RareChange {
-			c.shared.wakeRareAndGroups(c.system)
-		} else if !c.watchers.has(which) { // otherwise this connection takes the record, and then wakes the next
-			c.shared.wakeOne(which, c.system)
+// wake wakes the connections that an alarm needs.
+func (p *sharedPage) wake(a remote.Alarm, s system) {
+	switch {
+	case a.Due == remote.Never:
+	case a.WakeUp == remote.RareChange:
+		p.wakeRareAndGroups(s)
+	case a.WakesAll:
+		p.wakeSeats(a.WakeUp, s, time.Now().UnixMilli())
+		queue, _ := p.queueFor(a.WakeUp, 0)
+		queue.wakeOthers(0, s)
+	case !p.wakeSeat(a, s, time.Now().UnixMilli()):
+		p.wakeOne(a.WakeUp, s)
+	}
+}
+
+// sendWakeUps wakes the connections for which the calls under this write lock may matter.
+func (c *client) sendWakeUps(hasWritten bool) {
+	if hasWritten {
+		c.shared.anyChange.wakeOthers(c.session, c.system)
+	}
+	for _, a := range c.alarms {
+		// A call that waits in this connection takes the record itself, and then wakes the next.
+		if l := c.watchers.find(a.WakeUp); l == nil || !l.isNeeded || a.WakeUp == remote.RareChange || a.WakesAll {
+			c.shared.wake(a, c.system)
 		}
 	}
-	c.wakeUps = c.wakeUps[:0]
+	c.alarms = c.alarms[:0]
 }

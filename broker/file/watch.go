@@ -6,85 +6,63 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/futex"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A watch is a call that waits for a condition, for example for a record. It takes nothing.
 type watch struct {
 	condition []byte
-	local     *localState // the local state that due reads
-	due       func() int64
-	when      int64         // the last result of due, until that is 0
-	wakeUp    remote.WakeUp // the wake-up that can change the result of due
-	changed   signal
+	onThread  bool // the caller's thread may be the listener
+
+	due      func() int64  // reads watchers.local; nil until the connection has a local state
+	wakeUp   remote.WakeUp // the wake-up that can change the result of due
+	when     int64         // the last result of due, until that is 0
+	listener *listener     // nil until the watch must sleep
+	changed  signal
 }
 
-// watchers are the watches of a connection.
+// watchers are the watches of a connection, and their listeners.
 type watchers struct {
 	all       []*watch
-	listening map[remote.WakeUp]bool // the wake-ups for which a goroutine runs listen
-	changed   bool                   // a watch has changed since the last call of keepListening
-	spurious  int                    // how often in a row listen was woken at once, without a change of a watch
-}
+	listeners []*listener // at most one for each wake-up
 
-// has reports whether a watch waits for this wake-up.
-func (w *watchers) has(which remote.WakeUp) bool {
-	for _, watch := range w.all {
-		if watch.wakeUp == which && watch.when != 0 {
-			return true
-		}
-	}
-	return false
-}
+	local      *localState // which load and the watches read
+	rareChange int64       // they know the rare changes up to this position
+	load       func() int  // see [remote.FileMachine.Load]; nil until a seat needs it
 
-func (w *watchers) wakeAll() {
-	for _, watch := range w.all {
-		watch.changed.raise()
-	}
-}
-
-// checkWatches wakes the watches whose time has changed.
-func (c *client) checkWatches() {
-	if len(c.watchers.all) == 0 || c.local == nil && c.recovering(c.catchUp) != nil {
-		return
-	}
-	for _, w := range c.watchers.all {
-		if w.local != c.local {
-			w.local = c.local
-			w.due = c.local.machine.Watch(codec.Latest, w.condition)
-			if which := c.local.machine.WakeUpFor(codec.Latest, w.condition); which != w.wakeUp {
-				w.wakeUp = which
-				w.changed.raise()
-			}
-		}
-		if when := w.due(); when != w.when && w.when != 0 {
-			w.when = when
-			c.watchers.changed = true
-			w.changed.raise()
-		}
-	}
+	guarded int64 // the last value that this connection has stored in sharedPage.guarded
 }
 
 // Watch implements [remote.Client]. It takes its locks itself.
 func (c *client) Watch(ctx context.Context, condition []byte) error {
-	w := &watch{condition: condition, when: remote.Never, changed: make(signal, 1)}
-	defer func() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		c.watchers.all = slices.DeleteFunc(c.watchers.all, func(other *watch) bool { return other == w })
-	}()
+	return c.watch(ctx, &watch{condition: condition})
+}
+
+// WatchOnThread implements [remote.FileClient]. It takes its locks itself.
+func (c *client) WatchOnThread(ctx context.Context, condition []byte) error {
+	return c.watch(ctx, &watch{condition: condition, onThread: futex.Supported && !c.tuning.portable})
+}
+
+func (c *client) watch(ctx context.Context, w *watch) (err error) {
+	w.when = remote.Never
+	w.changed = make(signal, 1)
+	defer func() { c.endWatch(w, err != nil) }()
 	_ = c.attempt(func() error {
-		if c.watchers.listening == nil {
-			c.watchers.listening = map[remote.WakeUp]bool{}
-		}
 		c.watchers.all = append(c.watchers.all, w)
 		return c.update()
 	})
 	for {
-		left, err := c.timeLeft(w)
+		left, s, err := c.prepareSleep(w)
 		if left <= 0 || err != nil {
 			return err
+		}
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if s != nil {
+			c.sleepOnThread(ctx, w, s, left)
+			continue
 		}
 		var due <-chan time.Time
 		if left < time.Hour {
@@ -99,25 +77,75 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 	}
 }
 
-// timeLeft returns how long the watch must still wait. It takes mu.
-func (c *client) timeLeft(w *watch) (time.Duration, error) {
+// prepareSleep returns how long the watch must still wait, and the seat in which its own thread must sleep, or nil.
+// It takes mu.
+func (c *client) prepareSleep(w *watch) (left time.Duration, s *seat, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	now := time.Now()
+	if c.closing.Err() == nil && w.when > now.UnixMilli() {
+		_ = c.attemptLocked(func() error { return c.listenFor(w, now) })
+	}
 	switch {
 	case c.closing.Err() != nil:
-		return 0, broker.ErrClosed
+		return 0, nil, broker.ErrClosed
 	case c.failure != nil:
-		return 0, c.failure
+		return 0, nil, c.failure
 	}
-	left := w.when - time.Now().UnixMilli()
-	if which := w.wakeUp; left > 0 && !c.watchers.listening[which] {
-		c.watchers.listening[which] = true
-		c.users.Go(func() { c.listen(which) })
+	if l := w.listener; l != nil && l.caller == w {
+		s = l.seat
 	}
 	if w.when == remote.Never {
-		return time.Hour, nil
+		return time.Hour, s, nil
 	}
-	return time.Duration(min(left, 1000)) * time.Millisecond, nil // the clock may be set meanwhile
+	return time.Duration(min(w.when-now.UnixMilli(), 1000)) * time.Millisecond, s, nil // the clock may be set meanwhile
+}
+
+// sleepOnThread returns when the seat is woken, ctx ends, or the limit is over.
+func (c *client) sleepOnThread(ctx context.Context, w *watch, s *seat, limit time.Duration) {
+	defer context.AfterFunc(ctx, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		catchFault(func() { c.raise(w) })
+	})()
+	c.sleepIn(s, limit)
+}
+
+// raise wakes the call of a watch.
+func (c *client) raise(w *watch) {
+	if l := w.listener; l != nil && l.caller == w {
+		c.wakeListener(l)
+	} else {
+		w.changed.raise()
+	}
+}
+
+// endWatch removes a watch. If its caller makes no call, another connection gets its alarm. It takes mu.
+func (c *client) endWatch(w *watch, isAbandoned bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.watchers.all = slices.DeleteFunc(c.watchers.all, func(other *watch) bool { return other == w })
+	l := w.listener
+	w.listener = nil
+	if l != nil && l.caller == w {
+		defer c.users.Done()
+	}
+	if l == nil || c.failure != nil {
+		return
+	}
+	catchFault(func() {
+		c.updateListeners()
+		alarm := remote.Alarm{WakeUp: l.wakeUp, Due: w.when}
+		if l.seat != nil { // after updateListeners, because from then on no other connection counts on the seat
+			alarm.Due = min(alarm.Due, l.seat.due.Load())
+		}
+		if l.caller == w {
+			c.removeListener(l)
+		}
+		if isAbandoned && l.wakeUp > remote.RareChange {
+			c.shared.wake(alarm, c.system)
+		}
+	})
 }
 
 // update brings the local state up to date for the watches.
@@ -128,49 +156,52 @@ func (c *client) update() error {
 	return c.locked(func() error { return c.prepare(time.Now()) })
 }
 
-// listen follows the file while watches wait for the wake-up. After many spurious wake-ups it pauses, so that the
-// traffic of other connections costs this process little. It takes mu.
-func (c *client) listen(which remote.WakeUp) {
-	queue, name := c.shared.queueFor(which, c.session)
-	var wakeCount uint32
-	quick := false
-	for slept := false; ; slept = true {
-		_ = c.attempt(func() error {
-			waits := c.watchers.has(which)
-			// Pass the wake-up on if it was meant for a connection that waits.
-			if !waits && slept && which > remote.RareChange && queue.wakeCount.Load() != wakeCount {
-				c.shared.wakeOne(which, c.system)
-			}
-			wakeCount = queue.register(name)
-			if !waits {
-				return nil
-			}
-			return c.update()
-		})
-		again, spurious := c.keepListening(which, quick)
-		if !again {
-			return
+// checkWatches wakes the watches whose time has changed.
+func (c *client) checkWatches() {
+	all := &c.watchers
+	if len(all.all) == 0 && all.local == nil {
+		return
+	}
+	defer c.updateListeners()
+	if len(all.all) == 0 && all.local != c.local {
+		all.local = nil // lets go of its memory
+		all.load = nil
+		return
+	}
+	if c.local == nil && c.recovering(c.catchUp) != nil {
+		return
+	}
+	rareChange := min(c.shared.rareChange.Load(), c.local.at)
+	isOutdated := all.local != c.local || all.rareChange < rareChange
+	if isOutdated {
+		all.local = c.local
+		all.rareChange = rareChange
+		all.load = nil
+	}
+	for _, w := range all.all {
+		if w.when == 0 {
+			continue
 		}
-		if spurious > 8 {
-			time.Sleep(time.Millisecond)
+		if when := c.dueOf(w, isOutdated); when != w.when {
+			w.when = when
+			c.raise(w)
+			if w.listener != nil {
+				w.listener.spurious = 0
+			}
 		}
-		began := time.Now()
-		catchFault(func() { c.system.wait(&queue.wakeCount, wakeCount, checkInterval) })
-		quick = time.Since(began) < time.Millisecond/2
 	}
 }
 
-// keepListening reports whether listen must go on, and counts spurious wake-ups. It takes mu.
-func (c *client) keepListening(which remote.WakeUp, quick bool) (again bool, spurious int) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	w := &c.watchers
-	w.spurious++
-	if w.changed || !quick {
-		w.spurious = 0
-		w.changed = false
+// dueOf returns the time of a watch. A watch ends if its wake-up has changed, and the caller then begins another.
+func (c *client) dueOf(w *watch, isOutdated bool) int64 {
+	if w.due == nil || isOutdated {
+		w.due, w.wakeUp = c.local.machine.Watch(w.condition)
+		if c.local.level < seatLevel {
+			w.wakeUp = remote.AnyChange
+		}
+		if w.listener != nil && w.listener.wakeUp != w.wakeUp {
+			return 0
+		}
 	}
-	again = w.has(which) && c.closing.Err() == nil && c.failure == nil
-	w.listening[which] = again
-	return again, w.spurious
+	return w.due()
 }

@@ -12,6 +12,8 @@ type FileClient interface {
 	Client
 	// Do is Call with more options. It obeys [WithoutWaiting], and does not keep the request.
 	Do(ctx context.Context, r *Request) ([]byte, error)
+	// WatchOnThread is Watch, but the caller's thread may sleep in the kernel. That wakes a thread of C sooner.
+	WatchOnThread(ctx context.Context, condition []byte) error
 	// Interruptions returns a number that rises before each change for which [Outcome.Interrupts] is true, in any
 	// connection. It never waits.
 	Interruptions() uint64
@@ -53,10 +55,12 @@ type FileMachine interface {
 	ShedHistory() []byte
 	// PassedBlocks yields the blocks that are in use, but are not worth a place in a cache.
 	PassedBlocks(yield func(Block) bool)
-	// Watch is [Machine.Watch].
-	Watch(level codec.Level, condition []byte) (due func() int64)
-	// WakeUpFor returns the wake-up that is sent when the result of Watch may have changed.
-	WakeUpFor(level codec.Level, condition []byte) WakeUp
+	// Watch is [Machine.Watch]. It also returns the wake-up whose [Alarm] says that the time has changed. That wake-up
+	// is valid until the next [RareChange].
+	Watch(condition []byte) (due func() int64, which WakeUp)
+	// Load returns a function that counts the records which the members of the session hold. It is valid until the next
+	// [RareChange].
+	Load(Session) func() int
 
 	// Stored returns the size of the blocks in use.
 	Stored() int64
@@ -81,15 +85,23 @@ type FileMachine interface {
 	DropDamaged(report *Damage)
 }
 
-// A WakeUp names a kind of change for which processes wait. Each value above [RareChange] stands for the records of
-// a group, and wakes only one process.
-type WakeUp uint32
+// A WakeUp names a kind of change for which processes wait. Each value above [RareChange] stands for the records of a
+// group ordered by key, or of a member of another group.
+type WakeUp uint64
 
 // The wake-ups that wake all their processes.
 const (
 	AnyChange  WakeUp = iota
 	RareChange        // any change but the publishing, taking and settling of records; it implies all other wake-ups
 )
+
+// An Alarm says from when the calls that wait for a wake-up can take a record. It needs to wake only one process,
+// because the call of that process has the next alarm.
+type Alarm struct {
+	WakeUp   WakeUp
+	Due      int64 // like the result of [Machine.Watch]
+	WakesAll bool  // some members may be unable to take the record
+}
 
 // An Entry is a call with everything on which its result depends.
 type Entry struct {
@@ -114,8 +126,8 @@ type Outcome struct {
 	Result Result
 	Effect Effect
 
-	// WakeUps are those that the change causes, in addition to [AnyChange]. The next call reuses the slice.
-	WakeUps []WakeUp
+	// Alarms follow the call, in addition to [AnyChange]. The next call reuses the slice.
+	Alarms []Alarm
 	// Interrupts says that the change may have revoked a delivery, changed the members of a group, or paused it.
 	Interrupts bool
 	// FoundDuplicates says that the result names a record that an earlier call has stored.

@@ -66,8 +66,12 @@ func (n *Connection) watch(ctx context.Context, op *protocol.Operation, c protoc
 	if !remote.MayWait(ctx) {
 		return broker.ErrWouldWait
 	}
+	return n.client.Watch(ctx, encodeCondition(op, c))
+}
+
+func encodeCondition(op *protocol.Operation, c protocol.Call) []byte {
 	c.Op = op.Name
-	return n.client.Watch(ctx, codec.Latest.Append(nil, &c))
+	return codec.Latest.Append(nil, &c)
 }
 
 // onHeap copies a list for a call. Otherwise the compiler would move the caller's list to the

@@ -167,7 +167,7 @@ func (c *Consumer) Next(
 	}
 	if err == nil && len(result.Records) == 0 && maxRecords > 0 && o.Timeout != 0 && !result.Return {
 		r.Call = take
-		c.waitAndTake(ctx, r, batch, o.Timeout)
+		c.waitAndTake(ctx, r, batch, o)
 	}
 	if batch.State == base.BegunBatch {
 		batch.Closed = result.Return
@@ -207,10 +207,10 @@ func (c *Consumer) askNext(ctx context.Context, r *request, batch *base.Batch) e
 }
 
 // waitAndTake makes the call whenever it is worth making, until it takes records or the time is over.
-func (c *Consumer) waitAndTake(ctx context.Context, r *request, batch *base.Batch, timeout time.Duration) {
-	if timeout != base.Forever {
+func (c *Consumer) waitAndTake(ctx context.Context, r *request, batch *base.Batch, o *base.NextOptions) {
+	if o.Timeout != base.Forever {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, timeout)
+		ctx, cancel = context.WithTimeout(ctx, o.Timeout)
 		defer cancel()
 	}
 	select {
@@ -219,7 +219,12 @@ func (c *Consumer) waitAndTake(ctx context.Context, r *request, batch *base.Batc
 	case <-ctx.Done():
 		return
 	}
-	for c.Connection.watch(ctx, protocol.Next, r.Call) == nil {
+	watch := c.Connection.client.Watch
+	if file := c.Connection.file; file != nil && o.BlockThread {
+		watch = file.WatchOnThread
+	}
+	condition := encodeCondition(protocol.Next, r.Call)
+	for watch(ctx, condition) == nil {
 		if err := c.askNext(ctx, r, batch); len(r.Next.Records) > 0 || isFinal(err) || r.Next.Return {
 			return
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A keyState is the state of a group ordered by key. Such a group has no owners, its committed offsets are those of
@@ -19,7 +20,8 @@ type keyState struct {
 	suspectsInFlight int
 	watchers         []*member // whose calls wait for a record
 	turns            turns
-	unused           *entry // a list for the next records that enter a window, or nil
+	wakeUp           remote.WakeUp // 0 until a file needs it
+	unused           *entry        // a list for the next records that enter a window, or nil
 
 	// isWidened says that entries in a back-off do not count for [base.MaxEntries]. It holds from the first join of
 	// retriesLevel on, and not by the level of each call, because a watch must agree with the call that follows it.
@@ -88,6 +90,7 @@ func (k *keyState) removeSuspects(partition int) (removed []*entry) {
 // beginDelivery puts an entry in flight that has the number of its delivery.
 func (k *keyState) beginDelivery(e *entry, m *member) {
 	e.holder = m
+	m.held++
 	k.inFlight[e.Delivery] = e
 	if e.Suspect {
 		k.suspectsInFlight++
@@ -96,8 +99,11 @@ func (k *keyState) beginDelivery(e *entry, m *member) {
 
 // endDelivery does nothing if the entry is not in flight. The caller enqueues or removes the entry.
 func (k *keyState) endDelivery(e *entry) {
-	if e.holder != nil && e.Suspect {
-		k.suspectsInFlight--
+	if e.holder != nil {
+		e.holder.held--
+		if e.Suspect {
+			k.suspectsInFlight--
+		}
 	}
 	delete(k.inFlight, e.Delivery)
 	e.holder = nil

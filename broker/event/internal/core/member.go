@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/sleep"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A member is a member of a group.
@@ -23,7 +24,8 @@ type member struct {
 
 	spareIndex int // its index in group.spares, if it owns no partition
 
-	_ [16]byte // pads to three cache lines
+	held   int           // the number of its deliveries, if the group is ordered by key
+	wakeUp remote.WakeUp // 0 until a file needs it
 }
 
 // remove marks the member as having left, and wakes its calls that wait.

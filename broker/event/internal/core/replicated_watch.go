@@ -36,38 +36,20 @@ func (r *Replicated) RecordDue(m base.Member) int64 {
 	if g == nil || g.byName[m.Name] == nil {
 		return 0
 	}
-	taker := g.byName[m.Name]
-	now := r.time() // of the last call; if it is too early, the client makes one call in vain
+	return t.recordDue(g.byName[m.Name])
+}
+
+func (t *topicState) recordDue(taker *member) int64 {
+	now := t.replicated.time() // of the last call; if it is too early, the client makes one call in vain
 	if t.checkQuarantine(taker, false, now) != nil {
 		return 0
 	}
 	at := t.readyAt(taker, now)
-	if g.keys != nil {
-		at = g.keys.turns.postpone(taker, at, now)
+	if k := taker.group.keys; k != nil {
+		at = k.turns.postpone(taker, at, now)
 	}
 	if at > now {
 		return at
 	}
 	return 0
-}
-
-// IsOrderedByKey reports whether the group exists and is ordered by key.
-func (r *Replicated) IsOrderedByKey(topic, group string) bool {
-	_, g := r.findGroup(topic, group)
-	return g != nil && g.keys != nil
-}
-
-// ActiveKeyGroups yields the names of the groups ordered by key that have a record to take, now or later. They are
-// those of the topic of [Call.Topic], which must exist.
-func (r *Replicated) ActiveKeyGroups(yield func(group string) bool) {
-	t := r.topic
-	for _, g := range t.groups {
-		if g.keys == nil || g.isPaused() {
-			continue
-		}
-		isActive := len(g.keys.suspects) > 0 || t.delays != nil || t.windowsReadyAt(g) != base.Never
-		if isActive && !yield(g.name) {
-			return
-		}
-	}
 }

@@ -26,7 +26,7 @@ type fileMachine struct {
 	searches   int              // for delayed records in blocks, by the changes since the checkpoint
 	loadedSize int              // of the state with which it began
 	decoder    *callDecoder
-	wakeUps    []remote.WakeUp // the memory of [remote.Outcome.WakeUps]
+	alarms     []remote.Alarm // the memory of [remote.Outcome.Alarms]
 }
 
 // NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
@@ -149,8 +149,10 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 		out.Effect = growthEffect(effect, c)
 	}
 	if !isReplay && effect != remote.Nothing { // before End, which forgets the revocations
-		out.WakeUps = m.wakeUpsOf(op, c, hadSenders, hasExpired)
+		out.Alarms = m.alarmsOf(op, hadSenders, hasExpired)
 		out.Interrupts = op.MayInterrupt() || m.core.HasRevoked()
+	} else if !isReplay && op == protocol.Next && direct.Next.Return { // it leaves a record to the other members
+		out.Alarms = m.alarmsOf(op, false, false)
 	}
 	m.core.End()
 	return value, err
@@ -232,7 +234,7 @@ func idBytes(id string) int {
 }
 
 func (m *fileMachine) End(e remote.Entry, lost bool) remote.Outcome {
-	out := remote.Outcome{Effect: remote.Changed, WakeUps: rareChange, Interrupts: true}
+	out := remote.Outcome{Effect: remote.Changed, Alarms: rareChange, Interrupts: true}
 	unsaved := m.Unsaved()
 	call := core.Call{Session: e.Session, Time: e.Time, Level: e.Level, DiskFull: e.NoRoom}
 	isReplay := len(e.Notes) > 0 // without notes, a replay is the same as the first time
@@ -250,7 +252,7 @@ func (m *fileMachine) End(e remote.Entry, lost bool) remote.Outcome {
 
 func (m *fileMachine) MoveWaits(by time.Duration) remote.Outcome {
 	m.core.MoveWaits(by)
-	return remote.Outcome{Effect: remote.Changed, WakeUps: rareChange}
+	return remote.Outcome{Effect: remote.Changed, Alarms: rareChange}
 }
 
 func (m *fileMachine) Quarantine() []byte {

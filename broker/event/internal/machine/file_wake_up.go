@@ -1,44 +1,34 @@
 package machine
 
 import (
-	"hash/crc32"
-
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// WakeUpFor gives each group ordered by key its own wake-up, so that a record need not wake all its members.
-func (m *fileMachine) WakeUpFor(level codec.Level, condition []byte) remote.WakeUp {
-	var c protocol.Call
-	_ = level.Decode(condition, &c) // any condition is harmless
-	switch {
-	case !m.core.IsOrderedByKey(c.Topic, c.Group):
-	case c.Op == protocol.Ownership.Name:
-		return remote.RareChange
-	case c.Op == protocol.Next.Name:
-		return wakeUpOf(c.Topic, c.Group)
+func (m *fileMachine) Watch(condition []byte) (due func() int64, which remote.WakeUp) {
+	c := new(protocol.Call)
+	_ = codec.Latest.Decode(condition, c) // any condition is harmless
+	switch c.Op {
+	case protocol.Ownership.Name:
+		which = remote.RareChange
+	case protocol.Next.Name:
+		which = m.core.WakeUpFor(c.NamedMember())
 	}
-	return remote.AnyChange
+	return m.watch(c), which
 }
 
-// wakeUpOf must stay the same, because the processes of several versions share a file.
-func wakeUpOf(topic, group string) remote.WakeUp {
-	return remote.WakeUp(crc32.ChecksumIEEE([]byte(topic+"/"+group))>>1) + remote.RareChange + 1
-}
+func (m *fileMachine) Load(session remote.Session) func() int { return m.core.Load(session) }
 
-var rareChange = []remote.WakeUp{remote.RareChange}
+var rareChange = []remote.Alarm{{WakeUp: remote.RareChange}}
 
-// wakeUpsOf follows a call that has had an effect. hadSenders says whether records waited for room before the call.
-// With a budget, or if a sender has expired, the call may have published the waiting records of other topics.
-func (m *fileMachine) wakeUpsOf(op *protocol.Operation, c *protocol.Call, hadSenders, hasExpired bool) []remote.WakeUp {
+// alarmsOf follows a call. hadSenders says whether records waited for room before the call. With a budget, or if a
+// sender has expired, the call may have published the waiting records of other topics.
+func (m *fileMachine) alarmsOf(op *protocol.Operation, hadSenders, hasExpired bool) []remote.Alarm {
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
 	if op.Kind != protocol.Flows || m.core.HasRevoked() || hadSenders && hasBudget || hasExpired {
 		return rareChange
 	}
-	m.wakeUps = m.wakeUps[:0]
-	for group := range m.core.ActiveKeyGroups {
-		m.wakeUps = append(m.wakeUps, wakeUpOf(c.Topic, group))
-	}
-	return m.wakeUps
+	m.alarms = m.core.AppendAlarms(m.alarms[:0])
+	return m.alarms
 }

@@ -86,8 +86,12 @@ func (m *stateMachine) Query(now time.Time, level codec.Level, data []byte) remo
 }
 
 func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
-	var c protocol.Call
-	_ = level.Decode(condition, &c) // any condition is harmless
+	c := new(protocol.Call)
+	_ = level.Decode(condition, c) // any condition is harmless
+	return m.watch(c)
+}
+
+func (m *stateMachine) watch(c *protocol.Call) func() int64 {
 	member := c.NamedMember()
 	switch c.Op {
 	case protocol.StopSend.Name:
@@ -97,7 +101,7 @@ func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
 	case protocol.Backlog.Name:
 		return func() int64 { return m.core.BacklogDue(member, c.Holdups()) }
 	case protocol.Ownership.Name:
-		return func() int64 { return m.ownershipDue(&c) }
+		return func() int64 { return m.ownershipDue(c) }
 	}
 	return func() int64 { return m.core.RecordDue(member) }
 }

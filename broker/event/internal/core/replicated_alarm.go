@@ -1,0 +1,87 @@
+package core
+
+import (
+	"hash/fnv"
+	"math/bits"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// The methods in this file tell a file which of its processes to wake. They are no calls, and change no result.
+
+// WakeUpFor returns the wake-up for the member's records. In a group ordered by key, all members have the same.
+func (r *Replicated) WakeUpFor(m base.Member) remote.WakeUp {
+	t, g := r.findGroup(m.Topic, m.Group)
+	switch {
+	case g == nil || g.byName[m.Name] == nil:
+		return remote.AnyChange
+	case g.keys != nil:
+		return cachedWakeUp(&g.keys.wakeUp, t.name, g.name, "")
+	}
+	return cachedWakeUp(&g.byName[m.Name].wakeUp, t.name, g.name, m.Name)
+}
+
+// cachedWakeUp returns the wake-up of these names. It must stay the same, because processes of several versions share a
+// file.
+func cachedWakeUp(cache *remote.WakeUp, topic, group, member string) remote.WakeUp {
+	if *cache == 0 {
+		hash := fnv.New64a()
+		hash.Write([]byte(topic + "\x00" + group + "\x00" + member))
+		*cache = remote.WakeUp(hash.Sum64()>>1) + remote.RareChange + 1
+	}
+	return *cache
+}
+
+// AppendAlarms appends an alarm for each group ordered by key, and for each other member that has a record to take,
+// now or later. They belong to the topic of [Call.Topic], which must exist.
+func (r *Replicated) AppendAlarms(dst []remote.Alarm) []remote.Alarm {
+	t := r.topic
+	for _, g := range t.groups {
+		if g.keys != nil {
+			dst = append(dst, t.alarmByKey(g))
+			continue
+		}
+		for _, m := range g.owners {
+			if due := t.recordDue(m); due != base.Never {
+				dst = append(dst, remote.Alarm{WakeUp: cachedWakeUp(&m.wakeUp, t.name, g.name, m.name), Due: due})
+			}
+		}
+	}
+	return dst
+}
+
+// alarmByKey has the earliest recordDue of any member.
+func (t *topicState) alarmByKey(g *group) remote.Alarm {
+	k := g.keys
+	alarm := remote.Alarm{WakeUp: cachedWakeUp(&k.wakeUp, t.name, g.name, ""), Due: base.Never}
+	if g.isPaused() {
+		return alarm
+	}
+	alarm.Due = min(t.windowsReadyAt(g), t.nextDue(base.AllPartitions))
+	if len(k.suspects) > 0 {
+		alarm.Due = min(alarm.Due, k.suspects[0].Rests)
+	}
+	alarm.WakesAll = k.hasSuspects() // a process that holds a suspect takes nothing else (CL-05)
+	return alarm
+}
+
+// Load returns a function that counts the deliveries of the members that the session has now.
+func (r *Replicated) Load(session remote.Session) func() int {
+	var members []*member
+	for g := range r.allGroups {
+		for name, claim := range g.claims.Members {
+			if m := g.byName[name]; m != nil && claim.Session == session {
+				members = append(members, m)
+			}
+		}
+	}
+	return func() (count int) {
+		for _, m := range members {
+			if g := m.group; g != nil {
+				count += m.held + bits.OnesCount64(g.deliveries.heldBy(m)&g.inFlight)
+			}
+		}
+		return count
+	}
+}
