@@ -15,7 +15,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // Each process has the state in its memory, and each checkpoint writes it.
@@ -144,57 +143,6 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 	after := snapshot(filepath.Dir(path))
 	assert.Len(t, after, len(before), "nothing is left behind")
 	assert.Equal(t, before["orders.db.backup"], after["orders.db.backup"], "the earlier backup stays")
-}
-
-// Otherwise a waiting call would wake only with the next check for dead processes.
-func TestAChangeWakesOtherConnections(t *testing.T) {
-	path := tempPath(t)
-	publisher, c := connect(t, path, Options{}, small(&fakeDisk{}))
-	must(publisher.Create("t", 1))
-	worker := must(must(openTuned(t, path, Options{}, small(&fakeDisk{})).Topic("t")).Join("g", "m"))
-	taken := make(chan event.Taken)
-	go func() { taken <- must(worker.Next(t.Context(), nil, 1)) }()
-	before := c.shared.anyChange.wakeCount.Load()
-	eventually(t, "the worker listens", func() bool { return c.shared.anyChange.sleeper.Load() != 0 })
-	must(publisher.Publish("t", 0, "x"))
-	assert.Len(t, (<-taken).Records, 1)
-	assert.Greater(t, c.shared.anyChange.wakeCount.Load(), before)
-}
-
-// The workers sleep in the queue of their group, which wakes one worker, and not in a queue that wakes all.
-func TestARecordByKeyWakesOnlyItsGroup(t *testing.T) {
-	path := tempPath(t)
-	handled := make(chan string)
-	publisher, c := connect(t, path, Options{}, newTuning())
-	must(publisher.Create("t", 1))
-	for range 3 {
-		worker, other := connect(t, path, Options{}, newTuning())
-		service := must(worker.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
-			handled <- r.Payload
-			return nil
-		}, event.ServeOptions{Order: event.ByKey}))
-		defer service.Stop(t.Context())
-		eventually(t, "the worker waits for records and for changes of its group", func() bool {
-			other.mu.Lock()
-			defer other.mu.Unlock()
-			return len(other.watchers.all) == 2 && !other.watchers.has(remote.AnyChange)
-		})
-	}
-	var queue *waitQueue
-	eventually(t, "a worker listens", func() bool {
-		for i := 1; i < len(c.shared.queues); i++ {
-			if c.shared.queues[i].sleeper.Load() != 0 {
-				queue = &c.shared.queues[i]
-			}
-		}
-		return queue != nil
-	})
-	before := queue.wakeCount.Load()
-	rare := c.shared.queues[0].wakeCount.Load()
-	must(publisher.Publish("t", 0, "x"))
-	assert.Equal(t, "x", <-handled)
-	assert.Greater(t, queue.wakeCount.Load(), before)
-	assert.Equal(t, rare, c.shared.queues[0].wakeCount.Load())
 }
 
 func TestSpace_AgreesWithASetOfBytes(t *testing.T) {

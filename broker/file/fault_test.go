@@ -92,7 +92,7 @@ func TestKillDuringAWrite(t *testing.T) {
 		must(b.Topics())
 		stop(c)
 		require.NoError(t, c.store.write([]byte("half a frame"), c.local.segment.offset(c.local.at)))
-		c.wrote = true // otherwise Close removes the portable lock file, which a kill leaves
+		c.lastChange.Store(1) // otherwise Close removes the portable lock file, which a kill leaves
 		c.mu.Unlock()
 		kill(b, c)
 		if hasSurvivor {

@@ -45,7 +45,7 @@ func (c *client) locked(do func() error) error {
 // have got far ahead meanwhile, it frees the lock and catches up again. The last round keeps the lock in any case,
 // because busy connections must not shut this one out.
 func (c *client) lockNearEnd() (wasDead bool, err error) {
-	isBehind := c.local == nil || c.shared.end.Load()-c.local.at > 4<<10
+	isBehind := c.isBehind()
 	for round := 1; ; round++ {
 		if isBehind {
 			if err := c.recovering(c.catchUp); err != nil && c.noWait {
@@ -63,6 +63,9 @@ func (c *client) lockNearEnd() (wasDead bool, err error) {
 		c.unlockWriter(end)
 	}
 }
+
+// isBehind reports whether a replay would take longer than a call.
+func (c *client) isBehind() bool { return c.local == nil || c.shared.end.Load()-c.local.at > 1<<10 }
 
 // catchUpLocked calls catchUp while the caller holds the write lock. A failure is then no race, and ends the
 // connection.
@@ -134,6 +137,9 @@ func (c *client) lockWriter() (wasDead bool, err error) {
 		case shared.writer.CompareAndSwap(holder, now.holder):
 			c.system.wait(shared.writerWord(), uint32(now.holder), lockWait/3)
 			slept = true
+			if c.isBehind() { // otherwise each process of a queue would replay with the lock, and the queue would grow
+				_ = c.recovering(c.catchUp)
+			}
 		}
 	}
 }

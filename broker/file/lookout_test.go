@@ -86,15 +86,15 @@ func TestLookout_OnlyOneConnectionWrites(t *testing.T) {
 	visit(t, first)
 	assert.Less(t, first.local.machine.Stored(), int64(historySize/10))
 	assert.EqualValues(t, remote.Never, visit(t, second).due)
-	assert.True(t, first.wrote)
-	assert.False(t, second.wrote)
+	assert.NotZero(t, first.lastChange.Load())
+	assert.Zero(t, second.lastChange.Load())
 }
 
 func TestLookout_CostsNothingUntilSomethingIsDue(t *testing.T) {
 	path := leaveHistory(t, time.Hour)
 	_, c := connect(t, path, Options{}, manual(&fakeDisk{}))
 	l := visit(t, c)
-	assert.False(t, c.wrote)
+	assert.Zero(t, c.lastChange.Load())
 	assert.InDelta(t, time.Now().Add(time.Hour).UnixMilli(), l.due, 600_000)
 	c.local = nil
 	require.NoError(t, l.look(c))
@@ -125,7 +125,7 @@ func TestLookout_KeepsTheLevelOfTheFile(t *testing.T) {
 	b, c := connect(t, path, Options{}, tuned)
 	c.local.level = expiryLevel
 	visit(t, c)
-	assert.True(t, c.wrote)
+	assert.NotZero(t, c.lastChange.Load())
 	assert.Equal(t, expiryLevel, c.local.level)
 	kill(b, c) // because the file is not really of that level
 }
@@ -154,7 +154,7 @@ func TestLookout_ChangesNoBackup(t *testing.T) {
 	time.Sleep(shortly + 2*time.Millisecond)
 	_, reader := connect(t, path+".backup", Options{}, manual(&fakeDisk{}))
 	visit(t, reader)
-	assert.False(t, reader.wrote)
+	assert.Zero(t, reader.lastChange.Load())
 }
 
 func TestView_HasNoLookout(t *testing.T) {

@@ -28,8 +28,8 @@ type savedFile struct {
 	state        []byte // of the last checkpoint
 	now          int64
 	diskFull     bool
-	effect       remote.Effect   // of the last call
-	wakeUps      []remote.WakeUp // likewise
+	effect       remote.Effect  // of the last call
+	alarms       []remote.Alarm // likewise
 }
 
 func newSavedFile(t *testing.T, partitions int, order base.Order) *savedFile {
@@ -62,7 +62,7 @@ func (f *savedFile) call(c protocol.Call, value any) {
 	require.Equal(f.t, want, got, c.Op)
 	require.Equal(f.t, usageOf(f.whole), usageOf(f.saved), c.Op)
 	f.effect = out.Effect
-	f.wakeUps = out.WakeUps
+	f.alarms = out.Alarms
 	if value != nil {
 		require.NoError(f.t, f.level.Decode(got.Value, value))
 	}
@@ -212,7 +212,8 @@ func TestFileMachine_AFullDiskLetsDueRecordsEnterOnlyAnEmptyPartition(t *testing
 	f := newSavedFile(t, 1, base.ByPartition)
 	due := func() int64 {
 		c := protocol.Call{Op: "next", Topic: "t", Group: "g", Member: "m"}
-		return f.saved.Watch(codec.Latest, codec.Latest.Append(nil, c))()
+		due, _ := f.saved.Watch(codec.Latest.Append(nil, c))
+		return due()
 	}
 	stillDelayed := func() int {
 		var details base.TopicDetails
@@ -236,26 +237,6 @@ func TestFileMachine_AFullDiskLetsDueRecordsEnterOnlyAnEmptyPartition(t *testing
 	f.now++
 	f.take()
 	assert.Zero(t, stillDelayed())
-}
-
-func TestFileMachine_WakesOnlyTheGroupsByKeyThatHaveRecords(t *testing.T) {
-	f := newSavedFile(t, 1, base.ByKey)
-	f.call(protocol.Call{Op: "create_group", Group: "by-key", Order: base.ByKey}, nil)
-	f.call(protocol.Call{Op: "create_group", Group: "by-partition"}, nil)
-	wakeUpFor := func(group string) remote.WakeUp {
-		c := protocol.Call{Op: "next", Topic: "t", Group: group}
-		return f.saved.WakeUpFor(codec.Latest, codec.Latest.Append(nil, c))
-	}
-	assert.Equal(t, remote.AnyChange, wakeUpFor("by-partition"))
-	assert.Equal(t, remote.AnyChange, wakeUpFor("unknown"))
-	both := []remote.WakeUp{wakeUpFor("g"), wakeUpFor("by-key")}
-
-	f.send(1, withKeys(1))
-	assert.ElementsMatch(t, both, f.wakeUps)
-	f.take()
-	assert.Equal(t, both[1:], f.wakeUps)
-	f.send(1, delayed)
-	assert.ElementsMatch(t, both, f.wakeUps)
 }
 
 func TestFileMachine_ReadsABacklogThatIsPartlyOnTheDisk(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
@@ -222,5 +223,6 @@ func TestPause_ARecordWakesNoProcess(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByKey)
 	f.call(protocol.Call{Op: "pause", Group: "g"}, nil)
 	f.send(1, withKeys(1))
-	assert.Empty(t, f.wakeUps)
+	require.Len(t, f.alarms, 1)
+	assert.EqualValues(t, remote.Never, f.alarms[0].Due)
 }

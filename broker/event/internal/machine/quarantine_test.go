@@ -157,7 +157,8 @@ func payloadsOf(result base.NextResult) (payloads []string) {
 }
 
 func (f *failingFile) due(op string) int64 {
-	return f.machine.Watch(codec.Latest, encodeFor(protocol.Call{Op: op, Group: "g", Member: "m"}))()
+	due, _ := f.machine.Watch(encodeFor(protocol.Call{Op: op, Group: "g", Member: "m"}))
+	return due()
 }
 
 // onlyDamageIsLeft asks both a wait for an idle group and its watch.
