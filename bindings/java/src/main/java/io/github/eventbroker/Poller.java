@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class Poller {
     private static final int BATCH = 1024;
     private static final int IDLE = 1000; // milliseconds without a wake-up, after which the thread may end
+    private static final int LONG_IDLE = 60_000; // milliseconds between two looks while a handle is watched
     private static final Map<Long, CountDownLatch> WAITS = new ConcurrentHashMap<>(); // handle => wakes its threads
 
     private static long poller; // 0 while there is no thread; guarded by the class
@@ -58,6 +59,7 @@ final class Poller {
     }
 
     private static void run(long created) {
+        Call.Body<Boolean> waitLong = c -> c.eventPollerWait(LONG_IDLE) == 1;
         Call.Body<Boolean> wakeReady = c -> { // returns whether anything has happened
             long count = c.eventPollerTake(c.output(), BATCH);
             FrameReader.repeat(count, c.read()::int64).forEach(Poller::wake);
@@ -69,8 +71,11 @@ final class Poller {
                     WAITS.keySet().forEach(Poller::wake);
                     missed = false;
                 }
-                if (!Call.run(created, wakeReady) && retire()) {
-                    break;
+                if (!Call.run(created, wakeReady)) {
+                    if (retire()) {
+                        break;
+                    }
+                    Call.run(created, waitLong); // the end of each watch wakes it
                 }
             } catch (OutOfMemoryError _) { // without this thread no wait would end
                 missed = true;
