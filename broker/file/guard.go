@@ -26,7 +26,7 @@ func (c *client) nextCheck(now time.Time) time.Duration {
 
 // checkForSeats is the job of the listener for rare changes. It replays the calls of others only if they may matter, so
 // an idle worker costs little in a busy file.
-func (c *client) checkForSeats(now time.Time, isGuard bool) error {
+func (c *client) checkForSeats(now time.Time, isGuard, isWoken bool) error {
 	isOverdue := false
 	for _, l := range c.watchers.listeners {
 		switch {
@@ -39,7 +39,10 @@ func (c *client) checkForSeats(now time.Time, isGuard bool) error {
 		}
 	}
 	mustReap := isGuard && c.shared.isTimeToReap(now) // in a busy file, the changes do that
-	if isOverdue || mustReap || c.local == nil || c.local.at < c.shared.rareChange.Load() || c.checkFile(now) != nil {
+	if isOverdue || mustReap || c.local == nil || c.local.at < c.shared.rareChange.Load() {
+		return c.update()
+	}
+	if (isGuard || isWoken) && c.checkFile(now) != nil { // a failure is certain only with the write lock
 		return c.update()
 	}
 	return nil

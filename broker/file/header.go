@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"hash/crc32"
 	"slices"
+	"sync"
 
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
@@ -60,9 +61,14 @@ func (s *store) endsAt(h header) bool {
 	return err == nil && bytes.Equal(length, zeros[:4])
 }
 
+// headerAreas saves garbage, because connections verify their file ten times a second.
+var headerAreas = sync.Pool{New: func() any { return new([headerAreaSize]byte) }}
+
 // readHeaders returns the intact copies, the first copy first. An empty file has one zero header.
 func (s *store) readHeaders() (intact []header, err error) {
-	area, err := s.read(make([]byte, headerAreaSize), 0)
+	buffer := headerAreas.Get().(*[headerAreaSize]byte)
+	defer headerAreas.Put(buffer)
+	area, err := s.read(buffer[:], 0)
 	if err != nil {
 		return nil, err
 	}

@@ -183,7 +183,8 @@ func (c *client) listenInQueue(l *listener) {
 	isQuick := false
 	for slept := false; ; slept = true {
 		_ = c.attempt(func() error {
-			if !l.isNeeded && slept && l.wakeUp > remote.RareChange && queue.wakeCount.Load() != wakeCount {
+			isWoken := slept && queue.wakeCount.Load() != wakeCount
+			if isWoken && !l.isNeeded && l.wakeUp > remote.RareChange {
 				c.shared.wakeOne(l.wakeUp, c.system) // the wake-up was meant for a connection that waits
 			}
 			wakeCount = queue.register(name)
@@ -191,7 +192,7 @@ func (c *client) listenInQueue(l *listener) {
 			limit = c.nextCheck(now)
 			switch {
 			case l.wakeUp == remote.RareChange:
-				return c.checkForSeats(now, limit == checkInterval)
+				return c.checkForSeats(now, limit == checkInterval, isWoken)
 			case l.isNeeded:
 				return c.update()
 			}
