@@ -152,7 +152,7 @@ func (c *client) commit(e *entry, out *remote.Outcome) error {
 	if err := c.keepReserve(out.Effect); err != nil {
 		return err
 	}
-	c.written.raise()
+	defer c.written.raise()
 	needsSync := c.syncsChange(e.IsWork) && out.Effect != remote.Took && e.kind == callFrame
 	if out.NeedsCheckpoint || !local.fits(e) || local.machine.Unsaved() > 2*local.segment.Room {
 		if c.noWait {

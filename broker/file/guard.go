@@ -1,10 +1,6 @@
 package file
 
-import (
-	"time"
-
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
-)
+import "time"
 
 // Some events send no wake-up: a process dies or is stopped, or another program changes the file. So each waiting
 // connection checks the file from time to time. One of them, the guard, does that after each checkInterval. The others
@@ -14,38 +10,38 @@ import (
 const slowCheckInterval = 400 * time.Millisecond
 
 // nextCheck returns how long a listener may sleep. It makes this connection the guard if the file has none.
-func (c *client) nextCheck(now time.Time) time.Duration {
+func (c *client) nextCheck(now time.Time) (limit time.Duration, isGuard bool) {
 	last := c.shared.guarded.Load()
-	hasOtherGuard := last != c.watchers.guarded && time.Duration(now.UnixNano()-last).Abs() < 2*checkInterval
-	if hasOtherGuard || !c.shared.guarded.CompareAndSwap(last, now.UnixNano()) {
-		return slowCheckInterval
+	if age := time.Duration(now.UnixNano() - last).Abs(); last != c.watchers.guarded && age < 2*checkInterval {
+		return slowCheckInterval - age, false // the guard may have died just after its check
+	}
+	if !c.shared.guarded.CompareAndSwap(last, now.UnixNano()) {
+		return slowCheckInterval, false
 	}
 	c.watchers.guarded = now.UnixNano()
-	return checkInterval
+	return checkInterval, true
 }
 
-// checkForSeats is the job of the listener for rare changes. It replays the calls of others only if they may matter, so
-// an idle worker costs little in a busy file.
-func (c *client) checkForSeats(now time.Time, isGuard, isWoken bool) error {
-	isOverdue := false
+// checkSeats wakes the seats that no watch needs, and the seats whose record no other process has taken in time.
+func (c *client) checkSeats(now time.Time) {
 	for _, l := range c.watchers.listeners {
-		switch {
-		case l.seat == nil:
-		case !l.isNeeded:
-			c.wakeListener(l) // so that it frees its seat
-		case l.seat.due.Load() < now.Add(-2*wakeUpTime).UnixMilli():
-			l.seat.due.Store(remote.Never)
-			isOverdue = true
+		if l.seat != nil && (!l.isNeeded || l.seat.due.Load() < now.Add(-2*wakeUpTime).UnixMilli()) {
+			c.interruptSeat(l)
 		}
 	}
-	mustReap := isGuard && c.shared.isTimeToReap(now) // in a busy file, the changes do that
-	if isOverdue || mustReap || c.local == nil || c.local.at < c.shared.rareChange.Load() {
-		return c.update()
+}
+
+// updateIfNeeded is for the listener for rare changes. It replays the calls of others only if they may matter, so an idle
+// worker costs little in a busy file.
+func (c *client) updateIfNeeded(now time.Time, isGuard, isWoken bool) error {
+	switch {
+	case c.local == nil || c.local.at < c.shared.rareChange.Load():
+	case isGuard && c.shared.isTimeToReap(now): // in a busy file, the changes look for dead processes
+	case (isGuard || isWoken) && c.checkFile(now) != nil: // a failure is certain only with the write lock
+	default:
+		return nil
 	}
-	if (isGuard || isWoken) && c.checkFile(now) != nil { // a failure is certain only with the write lock
-		return c.update()
-	}
-	return nil
+	return c.update()
 }
 
 // alertOthers follows the end of this connection. The other waiting connections then check the file at once, because

@@ -1,6 +1,7 @@
 package file
 
 import (
+	"iter"
 	"math"
 	"sync/atomic"
 	"time"
@@ -35,6 +36,18 @@ func (p *sharedPage) takenSeats() []seat {
 	return p.seats[:min(uint64(p.seatsTaken.Load()), uint64(len(p.seats)))]
 }
 
+// seatsFor yields the seats that wait for a wake-up.
+func (p *sharedPage) seatsFor(which remote.WakeUp) iter.Seq[*seat] {
+	return func(yield func(*seat) bool) {
+		seats := p.takenSeats()
+		for i := range seats {
+			if seats[i].waitsFor(which) && !yield(&seats[i]) {
+				return
+			}
+		}
+	}
+}
+
 // takeSeat returns the first free seat, or nil.
 func (p *sharedPage) takeSeat(session uint32) *seat {
 	for i := range p.seats {
@@ -50,7 +63,7 @@ func (p *sharedPage) takeSeat(session uint32) *seat {
 func (p *sharedPage) freeSeats(session uint32) {
 	seats := p.takenSeats()
 	for i := range seats {
-		if seats[i].owner.Load()&^woken == session {
+		if seats[i].belongsTo(session) {
 			seats[i].free()
 		}
 	}
@@ -68,6 +81,8 @@ func (s *seat) arm(which remote.WakeUp) {
 	s.due.Store(remote.Never)
 	s.wakeUp.Store(uint64(which))
 }
+
+func (s *seat) belongsTo(session uint32) bool { return s.owner.Load()&^woken == session }
 
 func (s *seat) waitsFor(which remote.WakeUp) bool { return s.wakeUp.Load() == uint64(which) }
 
@@ -88,52 +103,46 @@ func (s *seat) wake(system system, now int64) bool {
 // noteAlarms writes the alarms into the shared page, where a connection finds them even if its wake-up gets lost. It
 // needs the write lock, so the latest alarm is written last.
 func (p *sharedPage) noteAlarms(alarms []remote.Alarm, now int64) {
-	seats := p.takenSeats()
 	for _, a := range alarms {
 		if a.WakeUp == remote.RareChange {
 			p.rareChange.Store(p.end.Load())
 			continue
 		}
-		for i := range seats {
-			// An earlier time stays while there are records, so that the sleeper sees how long they have waited.
-			if s := &seats[i]; s.waitsFor(a.WakeUp) && (a.Due > now || s.due.Load() > now) {
+		for s := range p.seatsFor(a.WakeUp) {
+			// While there are records, the earlier time stays, so that the sleeper sees how long they have waited.
+			if hasWaited := a.Due <= now && s.due.Load() <= now; !hasWaited {
 				s.due.Store(max(a.Due, now))
 			}
 		}
 	}
 }
 
-// wakeSeat makes sure that a seat of the alarm looks in time. It returns false if it finds none. It wakes the process
-// that holds the fewest records, because the threads of one process may share a single core, as in Python.
-func (p *sharedPage) wakeSeat(a remote.Alarm, system system, now int64) bool {
-	seats := p.takenSeats()
-	for range seats { // each round marks a seat as woken
-		var best *seat
-		for i := range seats {
-			s := &seats[i]
-			if !s.waitsFor(a.WakeUp) {
-				continue
-			}
-			if looks := s.looks.Load(); now-wakeUpTime.Milliseconds() < looks && looks <= max(a.Due, now) {
-				return true
-			}
-			if !s.isWoken() && (best == nil || s.load.Load() < best.load.Load()) {
-				best = s
-			}
-		}
-		if best == nil || best.wake(system, now) {
-			return best != nil
+// hasSeatInTime reports whether a seat will find the record of the alarm without a further wake-up.
+func (p *sharedPage) hasSeatInTime(a remote.Alarm, now int64) bool {
+	for s := range p.seatsFor(a.WakeUp) {
+		if looks := s.looks.Load(); now-wakeUpTime.Milliseconds() < looks && looks <= max(a.Due, now) {
+			return true
 		}
 	}
 	return false
 }
 
-// wakeSeats wakes all seats of a wake-up.
-func (p *sharedPage) wakeSeats(which remote.WakeUp, system system, now int64) {
-	seats := p.takenSeats()
-	for i := range seats {
-		if seats[i].waitsFor(which) {
-			seats[i].wake(system, now)
+// wakeBestSeat reports whether it has woken a seat. It prefers the process that holds the fewest records, because the
+// threads of one process may share a single core, as in Python.
+func (p *sharedPage) wakeBestSeat(which remote.WakeUp, system system, now int64) bool {
+	for range p.takenSeats() { // each round marks a seat as woken
+		var best *seat
+		for s := range p.seatsFor(which) {
+			if !s.isWoken() && (best == nil || s.load.Load() < best.load.Load()) {
+				best = s
+			}
+		}
+		if best == nil {
+			return false
+		}
+		if best.wake(system, now) {
+			return true
 		}
 	}
+	return false
 }

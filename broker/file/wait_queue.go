@@ -79,15 +79,19 @@ func (p *sharedPage) wakeRareAndGroups(s system) {
 
 // wake wakes the connections that an alarm needs.
 func (p *sharedPage) wake(a remote.Alarm, s system) {
-	switch {
-	case a.Due == remote.Never:
+	if a.Due == remote.Never {
+		return
+	}
+	switch now := time.Now().UnixMilli(); {
 	case a.WakeUp == remote.RareChange:
 		p.wakeRareAndGroups(s)
 	case a.WakesAll:
-		p.wakeSeats(a.WakeUp, s, time.Now().UnixMilli())
+		for seat := range p.seatsFor(a.WakeUp) {
+			seat.wake(s, now)
+		}
 		queue, _ := p.queueFor(a.WakeUp, 0)
 		queue.wakeOthers(0, s)
-	case !p.wakeSeat(a, s, time.Now().UnixMilli()):
+	case !p.hasSeatInTime(a, now) && !p.wakeBestSeat(a.WakeUp, s, now):
 		p.wakeOne(a.WakeUp, s)
 	}
 }

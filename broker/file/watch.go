@@ -20,7 +20,11 @@ type watch struct {
 	when     int64         // the last result of due, until that is 0
 	listener *listener     // nil until the watch must sleep
 	changed  signal
+	isAwake  bool // the caller holds mu, so it needs no wake-up
 }
+
+// isListener reports whether the watch's own thread sleeps in a seat.
+func (w *watch) isListener() bool { return w.listener != nil && w.listener.caller == w }
 
 // watchers are the watches of a connection, and their listeners.
 type watchers struct {
@@ -84,7 +88,9 @@ func (c *client) prepareSleep(w *watch) (left time.Duration, s *seat, err error)
 	defer c.mu.Unlock()
 	now := time.Now()
 	if c.closing.Err() == nil && w.when > now.UnixMilli() {
+		w.isAwake = true
 		_ = c.attemptLocked(func() error { return c.listenFor(w, now) })
+		w.isAwake = false
 	}
 	switch {
 	case c.closing.Err() != nil:
@@ -92,13 +98,14 @@ func (c *client) prepareSleep(w *watch) (left time.Duration, s *seat, err error)
 	case c.failure != nil:
 		return 0, nil, c.failure
 	}
-	if l := w.listener; l != nil && l.caller == w {
-		s = l.seat
+	if w.isListener() {
+		s = w.listener.seat
 	}
-	if w.when == remote.Never {
+	until := w.when - now.UnixMilli()
+	if w.when == remote.Never || until > 0 && w.listener != nil && w.listener.relies {
 		return time.Hour, s, nil
 	}
-	return time.Duration(min(w.when-now.UnixMilli(), 1000)) * time.Millisecond, s, nil // the clock may be set meanwhile
+	return time.Duration(min(until, 1000)) * time.Millisecond, s, nil // the clock may be set meanwhile
 }
 
 // sleepOnThread returns when the seat is woken, ctx ends, or the limit is over.
@@ -113,9 +120,11 @@ func (c *client) sleepOnThread(ctx context.Context, w *watch, s *seat, limit tim
 
 // raise wakes the call of a watch.
 func (c *client) raise(w *watch) {
-	if l := w.listener; l != nil && l.caller == w {
-		c.wakeListener(l)
-	} else {
+	switch {
+	case w.isAwake:
+	case w.isListener():
+		c.interruptSeat(w.listener)
+	default:
 		w.changed.raise()
 	}
 }
@@ -125,11 +134,11 @@ func (c *client) endWatch(w *watch, isAbandoned bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.watchers.all = slices.DeleteFunc(c.watchers.all, func(other *watch) bool { return other == w })
-	l := w.listener
-	w.listener = nil
-	if l != nil && l.caller == w {
+	if w.isListener() {
 		defer c.users.Done()
 	}
+	l := w.listener
+	w.listener = nil
 	if l == nil || c.failure != nil {
 		return
 	}
@@ -142,7 +151,7 @@ func (c *client) endWatch(w *watch, isAbandoned bool) {
 		if l.caller == w {
 			c.removeListener(l)
 		}
-		if isAbandoned && l.wakeUp > remote.RareChange {
+		if isAbandoned && l.wakeUp.IsForRecords() {
 			c.shared.wake(alarm, c.system)
 		}
 	})

@@ -95,6 +95,9 @@ const (
 	RareChange        // any change but the publishing, taking and settling of records; it implies all other wake-ups
 )
 
+// IsForRecords reports whether the wake-up stands for records.
+func (w WakeUp) IsForRecords() bool { return w > RareChange }
+
 // An Alarm says from when the calls that wait for a wake-up can take a record. It needs to wake only one process,
 // because the call of that process has the next alarm.
 type Alarm struct {

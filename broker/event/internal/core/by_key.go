@@ -79,7 +79,8 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 }
 
 // busyWindows returns the partitions that may have a record to take, now or after a back-off. Calls read no other
-// window, because most are empty if the group keeps up.
+// window, because most are empty if the group keeps up. A take asks only once, so admit must never make another
+// partition ready; otherwise stored calls would replay differently.
 func (g *group) busyWindows() uint64 {
 	return (g.keys.queued | g.ready | g.deliveries.toRedeliver) &^ g.quarantined
 }

@@ -34,9 +34,12 @@ func cachedWakeUp(cache *remote.WakeUp, topic, group, member string) remote.Wake
 }
 
 // AppendAlarms appends an alarm for each group ordered by key, and for each other member that has a record to take,
-// now or later. They belong to the topic of [Call.Topic], which must exist.
+// now or later. They belong to the topic of [Call.Topic].
 func (r *Replicated) AppendAlarms(dst []remote.Alarm) []remote.Alarm {
 	t := r.topic
+	if t == nil {
+		return dst
+	}
 	for _, g := range t.groups {
 		if g.keys != nil {
 			dst = append(dst, t.alarmByKey(g))

@@ -22,11 +22,11 @@ func (m *fileMachine) Load(session remote.Session) func() int { return m.core.Lo
 
 var rareChange = []remote.Alarm{{WakeUp: remote.RareChange}}
 
-// alarmsOf follows a call. hadSenders says whether records waited for room before the call. With a budget, or if a
-// sender has expired, the call may have published the waiting records of other topics.
+// alarmsOf follows a call. hadSenders says whether records waited for room before the call. With a budget, or if
+// something has expired, the call may have published those records, also in other topics.
 func (m *fileMachine) alarmsOf(op *protocol.Operation, hadSenders, hasExpired bool) []remote.Alarm {
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
-	if op.Kind != protocol.Flows || m.core.HasRevoked() || hadSenders && hasBudget || hasExpired {
+	if op.Kind != protocol.Flows || m.core.HasRevoked() || hadSenders && (hasBudget || hasExpired) {
 		return rareChange
 	}
 	m.alarms = m.core.AppendAlarms(m.alarms[:0])

@@ -1,0 +1,62 @@
+package file
+
+import (
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// listenInQueue follows the file while watches need it. After many spurious wake-ups it pauses, so that the traffic of
+// other connections costs this process little. It takes mu.
+func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
+	var wakeCount uint32
+	var limit time.Duration
+	isQuick := false
+	for slept := false; ; slept = true {
+		_ = c.attempt(func() error {
+			isWoken := slept && queue.wakeCount.Load() != wakeCount
+			if isWoken && !l.isNeeded && l.wakeUp.IsForRecords() {
+				c.shared.wakeOne(l.wakeUp, c.system) // the wake-up was meant for a connection that waits
+			}
+			wakeCount = queue.register(name)
+			now := time.Now()
+			var isGuard bool
+			limit, isGuard = c.nextCheck(now)
+			switch {
+			case l.wakeUp == remote.RareChange:
+				c.checkSeats(now)
+				return c.updateIfNeeded(now, isGuard, isWoken)
+			case l.isNeeded:
+				return c.update()
+			}
+			return nil
+		})
+		again, spurious := c.keepListening(l, isQuick)
+		if !again {
+			return
+		}
+		if spurious > 8 {
+			time.Sleep(time.Millisecond)
+		}
+		began := time.Now()
+		catchFault(func() { c.system.sleep(&queue.wakeCount, wakeCount, limit) })
+		isQuick = time.Since(began) < time.Millisecond/2
+	}
+}
+
+// keepListening reports whether listenInQueue must go on, and counts spurious wake-ups. It takes mu.
+func (c *client) keepListening(l *listener, isQuick bool) (again bool, spurious int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	l.spurious++
+	if !isQuick {
+		l.spurious = 0
+	}
+	hasSeat := func(other *listener) bool { return other.seat != nil }
+	again = l.isNeeded || l.wakeUp == remote.RareChange && slices.ContainsFunc(c.watchers.listeners, hasSeat)
+	if again = again && c.closing.Err() == nil && c.failure == nil; !again {
+		c.removeListener(l)
+	}
+	return again, l.spurious
+}
