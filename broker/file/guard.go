@@ -11,15 +11,12 @@ const slowCheckInterval = 400 * time.Millisecond
 
 // nextCheck returns how long a listener may sleep. It makes this connection the guard if the file has none.
 func (c *client) nextCheck(now time.Time) (limit time.Duration, isGuard bool) {
-	last := c.shared.guarded.Load()
-	if age := time.Duration(now.UnixNano() - last).Abs(); last != c.watchers.guarded && age < 2*checkInterval {
-		return slowCheckInterval - age, false // the guard may have died just after its check
+	isGuard, age := c.shared.guard.take(&c.watchers.guarded, now, checkInterval)
+	if isGuard {
+		return checkInterval, true
 	}
-	if !c.shared.guarded.CompareAndSwap(last, now.UnixNano()) {
-		return slowCheckInterval, false
-	}
-	c.watchers.guarded = now.UnixNano()
-	return checkInterval, true
+	// The guard may have died just after its last check, and hold a record.
+	return min(slowCheckInterval, slowCheckInterval+checkInterval/2-age), false
 }
 
 // checkSeats wakes the seats that no watch needs, and the seats whose record no other process has taken in time.
@@ -49,7 +46,7 @@ func (c *client) updateIfNeeded(now time.Time, isGuard, isWoken bool) error {
 func (c *client) alertOthers() {
 	if c.shared.token.Load() == c.token {
 		c.shared.freeSeats(c.session)
-		c.shared.guarded.CompareAndSwap(c.watchers.guarded, 0)
+		c.shared.guard.giveUp(c.watchers.guarded)
 	}
 	c.shared.wakeAll(c.system)
 }

@@ -19,6 +19,22 @@ type lookout struct {
 	skew int64 // the result of skewAt at that time
 	due  int64 // when the file needs a visit if its end stays, in milliseconds since 1970
 	size int64 // of the file after the last attempt to shrink it
+
+	looked int64 // when this connection last had the [duty]
+}
+
+// standbyFactor is how much longer a connection sleeps while another connection is the lookout.
+const standbyFactor = 4
+
+// lookInTurn looks unless another connection does, and sets the timer for the next time. It takes its locks itself.
+func (l *lookout) lookInTurn(c *client, next *time.Timer) error {
+	interval := c.tuning.lookout
+	if taken, _ := c.shared.lookout.take(&l.looked, time.Now(), interval); !taken {
+		next.Reset(standbyFactor * interval)
+		return nil
+	}
+	next.Reset(interval)
+	return l.look(c)
 }
 
 // look mostly reads only a word of the shared page. It takes its locks itself.
@@ -28,7 +44,7 @@ func (l *lookout) look(c *client) error {
 	skew := skewAt(now)
 	if end != l.end || max(skew-l.skew, l.skew-skew) >= minJump {
 		// Not yet, because an idle process should not replay the calls of a busy one.
-		*l = lookout{end: end, skew: skew, size: l.size}
+		*l = lookout{end: end, skew: skew, size: l.size, looked: l.looked}
 		return nil
 	}
 	if now.UnixMilli() < l.due {

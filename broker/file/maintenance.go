@@ -1,7 +1,9 @@
 package file
 
 import (
+	"cmp"
 	"context"
+	"math"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
@@ -21,12 +23,12 @@ const (
 // the system. It tries again after the next change if it fails. Between changes, it is the file's [lookout].
 func (c *client) maintain() {
 	var l lookout
-	looks := time.Tick(c.tuning.lookout) // nil for 0
+	looks := time.NewTimer(cmp.Or(c.tuning.lookout, math.MaxInt64))
 	for {
 		select {
 		case <-c.written:
-		case <-looks:
-			c.runMaintenance(func() error { return l.look(c) })
+		case <-looks.C:
+			c.runMaintenance(func() error { return l.lookInTurn(c, looks) })
 			continue
 		case <-c.closing.Done():
 			return

@@ -41,7 +41,8 @@ type sharedPage struct {
 	claim         claim
 
 	advanced   atomic.Int64 // when a connection last began to advance the header, in nanoseconds since 1970
-	guarded    atomic.Int64 // when the guard last checked the file, in nanoseconds since 1970
+	guard      duty         // checks the file for the connections that wait
+	lookout    duty         // see [lookout]
 	rareChange atomic.Int64 // position after the last [remote.RareChange]
 	seatsTaken atomic.Int64 // no later seat was ever taken
 	seats      [100]seat

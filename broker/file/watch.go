@@ -35,7 +35,7 @@ type watchers struct {
 	rareChange int64       // they know the rare changes up to this position
 	load       func() int  // see [remote.FileMachine.Load]; nil until a seat needs it
 
-	guarded int64 // the last value that this connection has stored in sharedPage.guarded
+	guarded int64 // when this connection was last the guard; see [duty]
 }
 
 // Watch implements [remote.Client]. It takes its locks itself.
