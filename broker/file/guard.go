@@ -28,8 +28,8 @@ func (c *client) checkSeats(now time.Time) {
 	}
 }
 
-// updateIfNeeded is for the listener for rare changes. It replays the calls of others only if they may matter, so an idle
-// worker costs little in a busy file.
+// updateIfNeeded is for the listener for rare changes. It replays the calls of others only if they may matter, so an
+// idle worker costs little in a busy file.
 func (c *client) updateIfNeeded(now time.Time, isGuard, isWoken bool) error {
 	switch {
 	case c.local == nil || c.local.at < c.shared.rareChange.Load():

@@ -7,8 +7,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// lookInterval is about how long a seat trusts the alarms. They miss the rare record that one member can take because of
-// a call to another topic.
+// lookInterval is about how long a seat trusts the alarms. They miss the rare record that one member can take because
+// of a call to another topic.
 const lookInterval = 5 * time.Second
 
 // armSeat prepares the next sleep in a seat, unless the watches are due.

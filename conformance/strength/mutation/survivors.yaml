@@ -161,7 +161,6 @@ broker/event/internal/core:
     Replicated.Send: {survivors: 1, why: "gap: that a record gets the time of its call"}
     Replicated.StopSend: {survivors: 1, why: "gap: the text of the error"}
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
-    Replicated.ActiveKeyGroups: {survivors: 3, why: "no caller stops early; gap: a group that has only a suspect, or that follows a group by partition"}
     topicState.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
     topicState.restore: {survivors: 2, why: a new broker begins with that time}
