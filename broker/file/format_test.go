@@ -71,6 +71,18 @@ func TestFileFormat_SharedPage(t *testing.T) {
 	assert.Equal(t, []int64{1, 0x6b636f6c2d6265, 1 << 31, 1<<32 - 1, 0, 1, 8, 1 << 31},
 		[]int64{sharedPageVersion, sharedPageMagic, contended, several, openLock, backupLock, firstSession, firstToken},
 		rule)
+	assert.Equal(t, []uintptr{712, 720, 744, 752, 760, 768, 776, 784, 100}, []uintptr{
+		unsafe.Offsetof(b.interruptions), unsafe.Offsetof(b.claim), unsafe.Offsetof(b.advanced),
+		unsafe.Offsetof(b.guard), unsafe.Offsetof(b.lookout), unsafe.Offsetof(b.rareChange),
+		unsafe.Offsetof(b.seatsTaken), unsafe.Offsetof(b.seats), uintptr(len(b.seats))}, rule)
+	var s seat
+	assert.Equal(t, []uintptr{0, 4, 8, 16, 24, 32, 1 << 31}, []uintptr{
+		unsafe.Offsetof(s.owner), unsafe.Offsetof(s.load), unsafe.Offsetof(s.wakeUp), unsafe.Offsetof(s.looks),
+		unsafe.Offsetof(s.due), unsafe.Sizeof(s), woken}, rule)
+	queue, name := b.queueFor(0x1234567890, 0) // TestFileFormat_WakeUps of package machine pins the wake-ups
+	assert.Same(t, &b.queues[1+0x1234567890%63], queue, rule)
+	assert.EqualValues(t, 0x34567891, name, rule)
+	assert.LessOrEqual(t, unsafe.Sizeof(b), uintptr(pageSize))
 }
 
 // sampleAnswers maps each sample to the text file with its answers. Two ways to store a state share one.

@@ -90,6 +90,23 @@ func TestLookout_OnlyOneConnectionWrites(t *testing.T) {
 	assert.Zero(t, second.lastChange.Load())
 }
 
+func TestLookout_AnotherConnectionTakesOverIfItIsSilent(t *testing.T) {
+	path := tempPath(t)
+	tuned := manual(&fakeDisk{})
+	tuned.lookout = time.Hour
+	_, first := connect(t, path, Options{}, tuned)
+	_, second := connect(t, path, Options{}, tuned)
+	looks := func(c *client) bool {
+		var l lookout
+		require.NoError(t, l.lookInTurn(c, time.NewTimer(time.Hour)))
+		return l.end != 0
+	}
+	require.True(t, looks(first))
+	require.False(t, looks(second))
+	first.shared.lookout.last.Add(-int64(3 * tuned.lookout))
+	assert.True(t, looks(second))
+}
+
 func TestLookout_CostsNothingUntilSomethingIsDue(t *testing.T) {
 	path := leaveHistory(t, time.Hour)
 	_, c := connect(t, path, Options{}, manual(&fakeDisk{}))
