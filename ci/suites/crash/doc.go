@@ -3,8 +3,10 @@
 //
 // The processes are publishers and workers: program_test.go has them in Go, and testdata in Python, C++ and
 // Java. They report each record to a ledger, which finds lost, changed, reordered and repeated records. Only
-// the programs in Go delay records, and work in a group that is ordered by key. Processes with and without prefetch,
-// and with each value of sync, share one file.
+// the programs in Go delay records, and only those in Go and Python work in a group that is ordered by key. Processes
+// with and without prefetch, and with each value of sync, share one file.
+//
+// In idle_worker_test.go, an idle worker is stopped or killed just before or after a record wakes it.
 //
 // The tests of ids have programs of their own, the tasks in task_test.go. In pipeline_test.go they repeat their sends,
 // in a file and on a cluster. In reminder_test.go they send, replace and cancel delayed records.

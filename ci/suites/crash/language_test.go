@@ -21,11 +21,15 @@ type language struct {
 	share   int // of the processes; small if they take long to start
 }
 
-var golang = language{"go", []string{os.Args[0], "program"}, 20}
+var (
+	golang = language{"go", []string{os.Args[0], "program"}, 20}
+	python = language{"python", []string{surface.Python, "testdata/program.py"}, 9} // needs useKit
+)
 
-// allLanguages compiles the programs in testdata for the library and the classes that ci/lib/kit.sh has built.
-func allLanguages(t *testing.T) []language {
-	build := os.Getenv("EVENTBROKER_BUILD")
+// useKit lets the processes find the library that ci/lib/kit.sh has built. It returns the folders of the source and of
+// the kit.
+func useKit(t *testing.T) (root, build string) {
+	build = os.Getenv("EVENTBROKER_BUILD")
 	if build == "" {
 		t.Skip("it needs the built kit: ci/test 'Event file: kills'")
 	}
@@ -33,6 +37,16 @@ func allLanguages(t *testing.T) []language {
 	require.NoError(t, err)
 	build, err = filepath.Abs(build)
 	require.NoError(t, err)
+	lib := filepath.Join(build, "lib")
+	t.Setenv("EVENTBROKER_LIBRARY", filepath.Join(lib, surface.LibraryFile))
+	t.Setenv("PATH", lib+string(filepath.ListSeparator)+os.Getenv("PATH")) // Windows finds a linked library there
+	t.Setenv("PYTHONPATH", filepath.Join(root, "bindings", "python", "src"))
+	return root, build
+}
+
+// allLanguages compiles the programs in testdata for the library and the classes that ci/lib/kit.sh has built.
+func allLanguages(t *testing.T) []language {
+	root, build := useKit(t)
 	var compilers sync.WaitGroup
 	defer compilers.Wait()
 	compile := func(command ...string) {
@@ -42,14 +56,10 @@ func allLanguages(t *testing.T) []language {
 		})
 	}
 	folder := t.TempDir()
-	lib := filepath.Join(build, "lib")
-	t.Setenv("EVENTBROKER_LIBRARY", filepath.Join(lib, surface.LibraryFile))
-	t.Setenv("PATH", lib+string(filepath.ListSeparator)+os.Getenv("PATH")) // Windows finds a linked library there
-	t.Setenv("PYTHONPATH", filepath.Join(root, "bindings", "python", "src"))
 	all := []language{
 		golang,
 		{"cpp", []string{cppProgram(compile, root, build, folder)}, 20},
-		{"python", []string{surface.Python, "testdata/program.py"}, 9},
+		python,
 	}
 
 	if _, err := os.Stat(filepath.Join(build, "bin", surface.JavaAdapterFile)); err != nil {

@@ -23,7 +23,7 @@ const (
 	topic     = "t"
 	publisher = "publisher" // the role of a publisher; the role of a worker is the name of its group
 	delayer   = "delayer"   // the role of a publisher in Go that delays its records
-	byKey     = "by-key"    // the group that is ordered by key; its workers are in Go
+	byKey     = "by-key"    // the group that is ordered by key; its workers are in Go or Python
 	killer    = "killer"    // the key of a record that kills a worker in Go
 
 	handlers = 3 // of each worker

@@ -43,6 +43,7 @@ else:
         role,
         _handle,
         workers=3,
+        order="key" if role == "by-key" else "partition",
         member=name,
         max_attempts=int(max_attempts),
         prefetch=int(prefetch),
