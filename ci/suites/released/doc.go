@@ -12,7 +12,8 @@
 //   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.
 //   - Its replica and clients hand over under load to this version, and with ci/released --all to a made-up next level.
 //   - The samples in testdata equal their first committed version. TestFileLevels lets this version and a made-up next
-//     level share a file, and with ci/released --all the next level opens the samples.
+//     level share a file, and with ci/released --all the next level opens the samples. An idle worker of the last release
+//     goes on beside this version, until that changes the file; then the worker ends with a clear error.
 //
 // Each release has kept the names, flags and outputs of those before it. So without --all, they are compared only
 // with the last release, except in C. Everything else is tested for each release.

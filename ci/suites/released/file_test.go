@@ -22,6 +22,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/file"
 )
 
+const fileClient = "ci/suites/released/testdata/fileclient/main.go"
+
 // A fileRig has a file, and the paths of testdata/fileclient in two versions. The test itself has today's version.
 type fileRig struct {
 	t           *testing.T
@@ -37,9 +39,8 @@ func TestFileLevels(t *testing.T) {
 			assert.DirExists(t, fmt.Sprint("testdata/file-", levelOf(t, release)), "see codectest.Record")
 		}
 	}
-	const client = "ci/suites/released/testdata/fileclient/main.go"
-	today := todaysTree(t).buildAlone(t, client)
-	next := todaysTree(t).buildAlone(t, client, "-overlay="+nextLevel(t))
+	today := todaysTree(t).buildAlone(t, fileClient)
+	next := todaysTree(t).buildAlone(t, fileClient, "-overlay="+nextLevel(t))
 	for name, test := range map[string]func(*fileRig){
 		"a newer version looks and waits":     (*fileRig).lookAndWait,
 		"a newer version recovers the file":   (*fileRig).recoverFile,
@@ -51,6 +52,60 @@ func TestFileLevels(t *testing.T) {
 			test(&fileRig{t, filepath.Join(t.TempDir(), "orders.db"), today, next})
 		})
 	}
+}
+
+// Versions may wait in different places of the lock file, so a made-up next level cannot stand for a release here.
+func TestFileLevels_AWorkerOfTheLastReleaseWaits(t *testing.T) {
+	t.Parallel()
+	releases := releaseTrees(t)
+	last := releases[len(releases)-1]
+	older := last.buildAlone(t, todaysTree(t).path(fileClient))
+	for _, order := range []string{"partition", "key"} {
+		t.Run(order, func(t *testing.T) {
+			t.Parallel()
+			r := &fileRig{t: t, path: filepath.Join(t.TempDir(), "orders.db")}
+			r.shareWithWorker(older, order, levelOf(t, last) < levelOf(t, todaysTree(t)))
+		})
+	}
+}
+
+// shareWithWorker waits and reads beside an idle worker of an older version, and then publishes.
+func (r *fileRig) shareWithWorker(older, order string, raisesLevel bool) {
+	worker := todaysTree(r.t).command(r.t, older, r.path, "work", order)
+	output, err := worker.StdoutPipe()
+	require.NoError(r.t, err)
+	require.NoError(r.t, worker.Start())
+	r.t.Cleanup(func() { _ = worker.Wait() }) // the end of the test kills it
+	lines := bufio.NewScanner(output)
+	nextLine := func() string {
+		require.True(r.t, lines.Scan(), "the worker has ended")
+		return lines.Text()
+	}
+	require.Equal(r.t, "waiting", nextLine())
+
+	b, err := file.Open(r.path, file.Options{Timeout: time.Minute})
+	require.NoError(r.t, err)
+	r.t.Cleanup(func() { _ = b.Close() })
+	ctx, cancel := context.WithTimeout(r.t.Context(), 2*time.Minute)
+	defer cancel()
+	for size := 1; size <= 3; size++ { // each publisher dies, and either version may end its session
+		r.run(older, "publish", strconv.Itoa(size))
+		require.NoError(r.t, b.WaitIdle(ctx, "orders", "work"))
+		require.Equal(r.t, strings.Repeat("x", size), nextLine())
+	}
+
+	_, err = b.Publish("orders", 0, "new")
+	require.NoError(r.t, err)
+	if !raisesLevel {
+		require.Equal(r.t, "new", nextLine())
+		return
+	}
+	require.Contains(r.t, nextLine(), "was written by a newer version of the library")
+	service, err := b.Serve("orders", "work", func(context.Context, *event.HeldRecord) error { return nil },
+		event.ServeOptions{Order: map[string]event.Order{"partition": event.ByPartition, "key": event.ByKey}[order]})
+	require.NoError(r.t, err)
+	require.NoError(r.t, b.WaitIdle(ctx, "orders", "work"))
+	require.NoError(r.t, service.Close())
 }
 
 // A made-up next level must read each sample by the sample's own level.

@@ -5,6 +5,7 @@
 //	fileclient PATH die           makes a dead letter, takes a record, and ends without closing the file
 //	fileclient PATH publish SIZE  publishes a record of this size, and ends without closing the file
 //	fileclient PATH drain         waits until the group has no members, and prints its records
+//	fileclient PATH work ORDER    creates the file, prints "waiting", each payload, and the error that ends its service
 package main
 
 import (
@@ -24,7 +25,7 @@ import (
 
 func main() {
 	time.AfterFunc(2*time.Minute, func() { log.Fatal("timed out") })
-	b := must(file.Open(os.Args[1], file.Options{NoCreate: true, Timeout: time.Minute}))
+	b := must(file.Open(os.Args[1], file.Options{NoCreate: os.Args[2] != "work", Timeout: time.Minute}))
 	switch os.Args[2] {
 	case "look":
 		look(b)
@@ -40,6 +41,8 @@ func main() {
 		return
 	case "drain":
 		drain(b)
+	case "work":
+		work(b, map[string]event.Order{"partition": event.ByPartition, "key": event.ByKey}[os.Args[3]])
 	}
 	check(b.Close())
 }
@@ -76,6 +79,16 @@ func drain(b *event.Broker) {
 		fmt.Println(records[0].Payload)
 		acks = []event.Settlement{records[0].Settle(event.Ack)}
 	}
+}
+
+func work(b *event.Broker, order event.Order) {
+	must(b.Create("orders", 1))
+	s := must(b.Serve("orders", "work", func(_ context.Context, r *event.HeldRecord) error {
+		fmt.Println(r.Payload)
+		return nil
+	}, event.ServeOptions{Order: order}))
+	fmt.Println("waiting")
+	fmt.Println(s.Wait(context.Background()))
 }
 
 func must[T any](value T, err error) T {
