@@ -180,7 +180,6 @@ func (c *client) Close(ctx context.Context) {
 		c.checked = time.Time{} // so that leave verifies the file
 		c.mu.Unlock()
 		left := !wrote || c.leave(ctx) == nil
-		_ = catchFault(func() { c.shared.wakeAll(c.system) }) // ends the sleep of listenInQueue
 		c.users.Wait()
 		if wrote {
 			c.finish(ctx)

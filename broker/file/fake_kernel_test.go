@@ -17,7 +17,9 @@ type fakeKernel struct {
 	swallows bool      // the next wake-up is counted, but its thread sleeps on
 	stopped  *client   // whose threads get no wake-up, and are not counted
 
-	onProbe func() // runs before the next probe; may be nil
+	onProbe     func() // runs before the next probe; may be nil
+	onSeatSleep func() // runs before the next sleep in a seat; may be nil
+	afterWake   func() // runs before the next wake returns; may be nil
 }
 
 type fakeSleeper struct {
@@ -42,21 +44,24 @@ func (k *fakeKernel) locked(do func()) {
 	do()
 }
 
-// runOnce runs a hook unless it is nil, and removes it.
-func (k *fakeKernel) runOnce(hook *func()) {
-	var do func()
+// takeHook removes a hook, so that it runs only once. It never returns nil.
+func (k *fakeKernel) takeHook(hook *func()) (do func()) {
 	k.locked(func() { do, *hook = *hook, nil })
-	if do != nil {
-		do()
+	if do == nil {
+		return func() {}
 	}
+	return do
 }
 
 func (s fakeSystem) probe(number int64) lockState {
-	s.kernel.runOnce(&s.kernel.onProbe)
+	s.kernel.takeHook(&s.kernel.onProbe)()
 	return s.system.probe(number)
 }
 
 func (s fakeSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
+	if offsetOf(word) >= unsafe.Offsetof(s.client.shared.seats) {
+		s.kernel.takeHook(&s.kernel.onSeatSleep)()
+	}
 	sleeper := &fakeSleeper{s.client, offsetOf(word), limit, make(chan struct{})}
 	s.kernel.locked(func() {
 		if word.Load() == value {
@@ -71,6 +76,7 @@ func (s fakeSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration
 func (s fakeSystem) wake(word *atomic.Uint32, old uint32, count int) (woken int) {
 	s.system.wake(word, old, count) // for the short waits
 	k := s.kernel
+	defer k.takeHook(&k.afterWake)()
 	k.end(func(sleeper *fakeSleeper) bool {
 		if sleeper.offset != offsetOf(word) || sleeper.client == k.stopped || woken == count {
 			return false

@@ -1,6 +1,7 @@
 package file
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -44,6 +45,9 @@ func (c *client) listenFor(w *watch, now time.Time) error {
 	}
 	if w.listener.seat != nil {
 		c.listenerFor(remote.RareChange, nil)
+		if w.listener.caller != nil && !w.isListener() { // that thread may not have seen the mark woken yet
+			return nil
+		}
 		return c.armSeat(w.listener, now)
 	}
 	if isNew { // the listener may have skipped a change, because no watch needed it
@@ -111,15 +115,24 @@ func (c *client) updateListeners() {
 	}
 }
 
-// wakeWatchers wakes all watches and seats, because the connection closes or ends.
+// wakeWatchers wakes all watches and listeners, because the connection closes or ends.
 func (c *client) wakeWatchers() {
 	for _, w := range c.watchers.all {
 		w.changed.raise()
 	}
+	if !catchFault(c.wakeListeners) {
+		_ = c.lockFile.Truncate(pageSize) // another program has cut the page off, and a wake-up needs it
+		catchFault(c.wakeListeners)
+	}
+}
+
+func (c *client) wakeListeners() {
 	for _, l := range c.watchers.listeners {
-		if !catchFault(func() { c.interruptSeat(l) }) {
-			_ = c.lockFile.Truncate(pageSize) // another program has cut the page off, and a wake-up needs it
-			catchFault(func() { c.interruptSeat(l) })
+		if l.seat != nil {
+			c.interruptSeat(l)
+		} else {
+			queue, _ := c.shared.queueFor(l.wakeUp, c.session)
+			queue.wake(c.system, math.MaxInt32)
 		}
 	}
 }

@@ -17,6 +17,7 @@ func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 		_ = c.attempt(func() error {
 			isWoken := slept && queue.wakeCount.Load() != wakeCount
 			if isWoken && !l.isNeeded && l.wakeUp.IsForRecords() {
+				queue.register(name)                 // others may sleep here, although the waker has not noted that yet
 				c.shared.wakeOne(l.wakeUp, c.system) // the wake-up was meant for a connection that waits
 			}
 			wakeCount = queue.register(name)

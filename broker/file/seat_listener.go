@@ -100,9 +100,9 @@ func (c *client) sleepIn(s *seat, limit time.Duration) {
 	catchFault(func() { c.system.sleep(&s.owner, c.session, min(limit, lookInterval)) })
 }
 
-// interruptSeat ends the sleep of a listener of this connection, if it has a seat.
+// interruptSeat ends the sleep of a listener of this connection.
 func (c *client) interruptSeat(l *listener) {
-	if l.seat != nil {
+	if l.seat != nil { // nil after the end of the connection
 		l.seat.owner.CompareAndSwap(c.session, c.session|woken)
 		c.system.wake(&l.seat.owner, c.session, math.MaxInt32)
 	}

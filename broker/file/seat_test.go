@@ -14,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/futex"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
@@ -223,6 +224,34 @@ func TestSeat_AnAbandonedWaitPassesADelayedRecordOn(t *testing.T) {
 	}, event.ByKey)
 }
 
+// Two members of a connection share a seat. The second begins to wait just before the thread of the first sleeps.
+func TestSeat_AnotherWaitDoesNotUndoTheEndOfAWait(t *testing.T) {
+	if !futex.Supported || newTuning().portable {
+		t.Skip("only a goroutine sleeps in a seat")
+	}
+	r := newWaitingRoom(t, event.ByKey, true)
+	w := r.join("t", "g", "first")
+	must(w.broker.JoinWith("t", "g", "second", event.Rules{Order: event.ByKey}))
+	second := must(must(w.broker.Topic("t")).Consumer("g", "second"))
+	isLate, goesOn := make(chan struct{}), make(chan struct{})
+	r.kernel.onSeatSleep = func() {
+		close(isLate)
+		<-goesOn
+	}
+	r.beginWait(w)
+	receive(t, isLate, "the thread is about to sleep")
+	w.cancel()
+	eventually(t, "its seat is woken", r.page.seats[0].isWoken)
+	go func() { _, _ = second.Next(t.Context(), nil, 1) }()
+	eventually(t, "the second member waits", func() bool {
+		w.client.mu.Lock()
+		defer w.client.mu.Unlock()
+		return len(w.client.watchers.all) == 2 && w.client.watchers.all[1].listener != nil
+	})
+	close(goesOn)
+	assert.Empty(t, receive(t, w.taken, "the cancelled wait ends"))
+}
+
 // Only a check finds a dead process, whose partitions and records the others must take over.
 func TestGuard_IsReplacedWithinHalfASecond(t *testing.T) {
 	r := newWaitingRoom(t, event.ByPartition, false)
@@ -249,6 +278,31 @@ func TestSeat_ARecordDuringAReplayIsNotMissed(t *testing.T) {
 		r.kernel.end(func(s *fakeSleeper) bool { return s.limit > time.Second }) // only the sleep in the seat
 		assert.Equal(t, "x", r.take(w).Payload)
 	}, event.ByPartition, event.ByKey)
+}
+
+// The connection of an abandoned wait still sleeps in the queue, and is the first there. It passes the wake-up on
+// before the sender has returned from the kernel.
+func TestWaitQueue_WakesOneConnectionThatWaits(t *testing.T) {
+	r := newWaitingRoom(t, event.ByKey, false)
+	for range r.page.seats {
+		r.page.takeSeat(firstSession)
+	}
+	gone, first := r.join("t", "g", "gone"), r.join("t", "g", "first")
+	r.wait(gone, first, r.join("t", "g", "second"))
+	gone.cancel()
+	require.Empty(t, receive(t, gone.taken, "the wait ends"))
+	r.kernel.locked(func() {
+		r.kernel.afterWake = func() {
+			eventually(t, "the abandoned listener ends", func() bool {
+				gone.client.mu.Lock()
+				defer gone.client.mu.Unlock()
+				return len(gone.client.watchers.listeners) == 0
+			})
+		}
+	})
+	must(r.sender.Publish("t", 0, "x"))
+	r.take(first)
+	assert.Equal(t, []string{"gone", "first"}, r.woken())
 }
 
 // The first worker does not run after its wake-up.
@@ -355,7 +409,7 @@ func TestSeat_IsFreedWhenItsConnectionEnds(t *testing.T) {
 	}, event.ByKey)
 }
 
-// A wake-up needs the page that is gone. Only the check can notice that, so it keeps its limit.
+// A wake-up needs the page that is gone. Without Close, only the check can notice that, so it keeps its limit.
 func TestSeat_AWaitEndsAfterTheLockFileWasTruncated(t *testing.T) {
 	if !osfile.RenamesOpenFiles {
 		t.Skip("Windows refuses to truncate the lock file")
@@ -367,7 +421,7 @@ func TestSeat_AWaitEndsAfterTheLockFileWasTruncated(t *testing.T) {
 			require.ErrorContains(t, receive(t, service, "the service ends"), "changed its lock file")
 		})
 		t.Run(fmt.Sprint("by Close, on thread ", onThread), func(t *testing.T) {
-			b, service, waited := truncateDuringWaits(t, onThread, time.Second)
+			b, service, waited := truncateDuringWaits(t, onThread, checkInterval)
 			closed := make(chan error)
 			go func() { closed <- b.Close() }()
 			require.NoError(t, receive(t, closed, "Close returns"))
