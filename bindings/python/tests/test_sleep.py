@@ -3,25 +3,28 @@
 from __future__ import annotations
 
 import _thread
+import ctypes
 import os
 import signal
 import socket
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
+from math import inf
 from typing import TYPE_CHECKING, Any, NoReturn
 
 import pytest
 from handlers import HANG, eventually, functions_of, is_asleep
 
-from eventbroker import EventBroker, run
+from eventbroker import EventBroker, TimedOutError, run
 from eventbroker._calls import sleep, wait
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from pathlib import Path
+    from types import FrameType
 
     from eventbroker import Service
 
@@ -158,6 +161,44 @@ def an_event_loop_misses_no_signal(service: Service) -> None:
         assert reader.recv(2) == bytes([signal.SIGTERM])
 
 
+def an_exception_at_any_line_leaves_the_wakeup_descriptor(service: Service) -> None:
+    def sleep_and_raise(line: int) -> bool:
+        """Raise as a signal handler would, and return whether the sleep has reached the line."""
+
+        def trace(frame: FrameType, event: str, _: object) -> Any:
+            nonlocal line
+            if frame.f_code.co_filename != sleep.__file__:
+                return None
+            if event == "line" and (line := line - 1) == 0:
+                raise KeyboardInterrupt
+            return trace
+
+        with own_wakeup(), suppress(KeyboardInterrupt):
+            sys.settrace(trace)
+            sleep.sleep_until_ready(service._handle, inf, lambda: True)
+        sys.settrace(None)
+        return line == 0
+
+    line = 1
+    while sleep_and_raise(line):
+        line += 1
+    assert line > 1
+
+
+def a_refused_poll_only_ends_the_sleep(service: Service) -> None:
+    """A sandbox that forbids new descriptors makes the system refuse poll."""
+    if sys.platform == "linux":
+        import resource  # noqa: PLC0415 - Windows has none
+
+        limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (0, limits[1]))
+        try:
+            with pytest.raises(TimedOutError):
+                service.wait(0.05)
+        finally:
+            resource.setrlimit(resource.RLIMIT_NOFILE, limits)
+
+
 def a_forked_child_has_no_wakeup_descriptor(service: Service) -> None:
     def fork() -> None:
         if (child := os.fork()) == 0:
@@ -180,11 +221,35 @@ def test_signals(broker: EventBroker) -> None:
         a_signal_handler_can_set_a_wakeup_descriptor,
     ]
     if sys.platform != "win32":  # Windows has no pipe and no fork
-        checks += [an_event_loop_misses_no_signal, a_forked_child_has_no_wakeup_descriptor]
+        checks += [
+            an_event_loop_misses_no_signal,
+            an_exception_at_any_line_leaves_the_wakeup_descriptor,
+            a_refused_poll_only_ends_the_sleep,
+            a_forked_child_has_no_wakeup_descriptor,
+        ]
     for check in checks:
         with broker.serve("t", "g", id) as service:
             check(service)
         assert signal.set_wakeup_fd(-1) == -1, check
+
+
+def test_another_thread_can_raise_in_the_sleep(
+    broker: EventBroker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Packages for time limits do that, and Python sends no signal for it."""
+
+    def interrupt() -> None:
+        thread = ctypes.c_ulong(MAIN.ident or 0)
+        ctypes.pythonapi.PyThreadState_SetAsyncExc(thread, ctypes.py_object(TimeoutError))
+        try:
+            eventually(lambda: not count_sleeps())
+        finally:
+            service.stop()
+
+    monkeypatch.setattr(sleep, "_LONG_SLICE", 100)
+    service = broker.serve("t", "g", id)
+    with service, when_asleep(interrupt), pytest.raises(TimeoutError):
+        service.wait()
 
 
 def test_only_errors_of_the_system_are_ignored() -> None:

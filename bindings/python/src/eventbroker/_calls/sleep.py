@@ -25,7 +25,7 @@ from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.system import monotonic, system
 
 from .thread import Thread
-from .wait import SLICE
+from .wait import SLICE, slices
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 _T = TypeVar("_T")
 
 _LONGEST = 3_600_000  # ms: of one sleep
+_LONG_SLICE = 1000  # ms: how late the sleep notices an exception that another thread sets for it
 _PIPE_SIZE = 65536  # bytes
 _NO_WAKEUP = -1
 
@@ -63,27 +64,40 @@ def sleep_until_ready(handle: int, end: float, is_due: Callable[[], bool] = bool
 
 
 def _sleep_at_pipe(handle: int, milliseconds: int, is_due: Callable[[], bool]) -> bool:
-    """Sleep without waking in between. Return False if the wakeup descriptor is not available."""
+    """Sleep in long slices. Return False if the wakeup descriptor is not available."""
+
+    def sleep(_: int) -> None:
+        descriptors = select.poll()  # type: ignore[attr-defined,unused-ignore]
+        descriptors.register(reader)
+        # The handlers of earlier signals run before is_due, and later signals write to the pipe.
+        for wait in slices(milliseconds / 1000, _LONG_SLICE):
+            if is_due() or _attempt(descriptors.poll, wait) != []:
+                return
+
     if not _open_pipe():
         return False
     reader, writer = _pipe
-    descriptors = select.poll()  # type: ignore[attr-defined,unused-ignore]
-    descriptors.register(reader)
     earlier: list[int] = []
     try:
         # map and extend are in C, so no signal handler can raise before the result is stored.
         _attempt(earlier.extend, map(_set_wakeup, [writer]))
         if not earlier:  # a subinterpreter has no wakeup descriptor
             _close_pipe()
-        if earlier != [_NO_WAKEUP]:  # an event loop has it, or the sleep that a handler interrupts
-            return False
-        # The handlers of earlier signals run before is_due, and later signals write to the pipe.
-        _watch(handle, writer, lambda _: is_due() or descriptors.poll(milliseconds))
-        return True
-    finally:
-        if earlier and earlier[0] != writer:
-            _restore_wakeup(writer, earlier[0])
-            _empty_pipe(earlier[0])
+        # Otherwise an event loop has it, or the sleep that a handler interrupts.
+        if is_available := earlier == [_NO_WAKEUP]:
+            _watch(handle, writer, sleep)
+        _give_back_wakeup(writer, earlier)
+    except BaseException:  # not finally: a signal handler may raise in the middle of the clean-up
+        _give_back_wakeup(writer, earlier)
+        raise
+    return is_available
+
+
+def _give_back_wakeup(writer: int, earlier: list[int]) -> None:
+    """Undo what _sleep_at_pipe has done, unless an outer sleep will. It can be repeated."""
+    if earlier and earlier[0] != writer:
+        _restore_wakeup(writer, earlier[0])
+        _empty_pipe(earlier[0])
 
 
 def _sleep_beside_thread(handle: int, milliseconds: int, is_due: Callable[[], bool]) -> None:
@@ -116,8 +130,10 @@ def _watch(handle: int, descriptor: int, sleep: Callable[[int], object]) -> None
         abi.event_poller(descriptor, byref(poller))
         if abi.event_poller_watch(poller, handle) == 0:
             sleep(poller.value)
-    finally:
         abi.event_poller_close(poller)  # otherwise it would be woken in place of another worker
+    except BaseException:  # not finally: a signal handler may raise just before the close
+        abi.event_poller_close(poller)
+        raise
 
 
 def _open_pipe() -> bool:
@@ -154,6 +170,8 @@ def _attempt(function: Callable[..., _T], *arguments: Any) -> _T | None:
         return function(*arguments)
     except (OSError, ValueError) as error:
         if error.__traceback__ and error.__traceback__.tb_next:  # from a signal handler
+            raise
+        if not error.args:  # from another thread, which can only name a class
             raise
         return None
 
