@@ -188,7 +188,7 @@ func (c *client) checkWatches() {
 		all.load = nil
 	}
 	for _, w := range all.all {
-		if w.when == 0 {
+		if w.when == 0 || w.wakeUp == remote.RareChange && !isOutdated {
 			continue
 		}
 		if when := c.dueOf(w, isOutdated); when != w.when {
