@@ -57,8 +57,11 @@ func (c *client) updateSeat(l *listener) {
 		return
 	}
 	s.looks.Store(l.when)
+	if !relied {
+		return
+	}
 	for _, w := range c.watchers.all {
-		if relied && w.listener == l {
+		if w.listener == l { // it must set its timer now
 			w.changed.raise()
 		}
 	}

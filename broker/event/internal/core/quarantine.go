@@ -34,7 +34,7 @@ func (t *topicState) useBlocks(partition int, entry int64) remote.BlockReader {
 	return r.blocks
 }
 
-// useBlocksForResult is useBlocks for a record that [Call.SkipsPayloads] leaves out.
+// useBlocksForResult is useBlocks for a record that [Call.skipsPayloads] leaves out.
 func (t *topicState) useBlocksForResult(partition int, entry int64) remote.BlockReader {
 	blocks := t.useBlocks(partition, entry)
 	if t.replicated.call.ReplaySkipsPayloads {

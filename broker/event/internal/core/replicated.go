@@ -44,15 +44,17 @@ type Call struct {
 	Level   codec.Level // of the client; a call of an older level keeps its old result
 
 	// The rest is only for a file.
-	Topic         string // whose records the call may move, or empty
-	Group         string // for which the call takes or settles records, or empty
-	DiskFull      bool   // the call must add no dead letter, and must move few records (FI-06)
-	SkipsPayloads bool   // the call treats records on the disk as empty, so that it need not read them
+	Topic    string // whose records the call may move, or empty
+	Group    string // for which the call takes or settles records, or empty
+	DiskFull bool   // the call must add no dead letter, and must move few records (FI-06)
 
-	ReplaySkipsPayloads bool // so the records that the call only delivers need no notes
+	ReplaySkipsPayloads bool // see skipsPayloads; the records that the call only delivers then need no notes
 	HasNoDuplicates     bool // the call is known to have none, so it need not search the ids on the disk
 	IsReplay            bool // no caller gets the result
 }
+
+// skipsPayloads reports whether the call treats records on the disk as empty, so that it need not read them.
+func (c *Call) skipsPayloads() bool { return c.IsReplay && c.ReplaySkipsPayloads }
 
 // revocations has the groups in which the current call has revoked deliveries, each with
 // the set of partitions that have a new owner.

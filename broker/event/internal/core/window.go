@@ -100,7 +100,7 @@ func (t *topicState) heldBackAt(e *entry, i int) stored.Numbered {
 
 // entryRecord returns the record of an entry.
 func (t *topicState) entryRecord(e *entry) stored.Record {
-	if e.Stored != nil && !t.replicated.call.SkipsPayloads {
+	if e.Stored != nil && !t.replicated.call.skipsPayloads() {
 		return e.Stored.Read(t.useBlocksForResult(e.partition, e.Number))
 	}
 	return e.record

@@ -121,7 +121,6 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool, out *remote.Out
 	call.DiskFull = e.NoRoom
 	call.IsReplay = isReplay
 	call.ReplaySkipsPayloads = m.needsNoPayloads(op, c, isReplay && e.LeavesOut)
-	call.SkipsPayloads = isReplay && call.ReplaySkipsPayloads
 	call.HasNoDuplicates = isReplay && !e.LeavesOut
 	before := m.core.Estimate
 	hadSenders := m.core.HasSenders()
