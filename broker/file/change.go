@@ -152,7 +152,7 @@ func (c *client) commit(e *entry, out *remote.Outcome) error {
 	if err := c.keepReserve(out.Effect); err != nil {
 		return err
 	}
-	defer c.written.raise()
+	defer c.written.raise() // afterwards, because a long checkpoint would otherwise miss its sync
 	needsSync := c.syncsChange(e.IsWork) && out.Effect != remote.Took && e.kind == callFrame
 	if out.NeedsCheckpoint || !local.fits(e) || local.machine.Unsaved() > 2*local.segment.Room {
 		if c.noWait {

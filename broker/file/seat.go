@@ -31,7 +31,7 @@ type seat struct {
 
 const woken = 1 << 31
 
-// takenSeats returns the seats up to the last one that was ever taken.
+// takenSeats returns the seats that may be in use. No connection has ever taken a later seat.
 func (p *sharedPage) takenSeats() []seat {
 	return p.seats[:min(uint64(p.seatsTaken.Load()), uint64(len(p.seats)))]
 }

@@ -105,7 +105,7 @@ func (c *crowd) play(sender *event.Broker) {
 }
 
 // startWorker starts a member that waits in all ways. By key, a worker whose wait has ended without a record leaves the
-// rest of the round to the others, unless it is the one that stays.
+// rest of the round to the others, unless stays is true.
 func (c *crowd) startWorker(b *event.Broker, group, name string, stays bool) {
 	must(b.JoinWith("t", group, name, event.Rules{Order: c.order}))
 	consumer := must(must(b.Topic("t")).Consumer(group, name))

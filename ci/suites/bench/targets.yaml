@@ -239,8 +239,8 @@ tables:
   # because they are for the write lock. For wake-ups, 16+16 processes send only 50 records a second, so that each
   # record finds the workers asleep. Both counts are from Python.
   #
-  # The main thread of an idle worker is in service.wait, unless the row says run. The rows "full speed" are those of
-  # the table processes, and the rows "one process" those of the tables memory and file.
+  # The main thread of an idle worker is in service.wait, unless the row says run. The rows "full speed" use the
+  # workload of the table processes. The rows "one process" use the workload of the tables memory and file.
   - name: sharing
     group: processes
     rows:

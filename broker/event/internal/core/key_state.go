@@ -15,7 +15,7 @@ import (
 type keyState struct {
 	windows          []window         // by partition
 	inFlight         map[int64]*entry // by the number of the delivery
-	queued           uint64           // set of the partitions whose window may have an entry in one of its queues
+	queued           uint64           // set of the partitions that may have an entry that is ready or in a back-off
 	suspects         entryQueue       // the suspects that are not in flight (CL-05)
 	suspectsInFlight int
 	watchers         []*member // whose calls wait for a record

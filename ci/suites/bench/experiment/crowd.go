@@ -129,7 +129,7 @@ func (c *crowd) launch(command []string, processes []*process) error {
 	return nil
 }
 
-// stop ends all processes, and kills those that hang.
+// stop ends all processes, and kills each process that hangs.
 func (c *crowd) stop() (err error) {
 	defer c.stopPlace()
 	for _, p := range c.all() {

@@ -14,7 +14,7 @@ type pace struct {
 	traced          string        // the system calls for strace, if any
 }
 
-// crowdExperiments maps a name to an experiment with a crowd. The count is that of the workers, and of the senders.
+// crowdExperiments maps a name to an experiment with a crowd. count is the number of workers, and also of senders.
 var crowdExperiments = map[string]func(path, language, queue string, count int) (figures, error){
 	"processes": manyProcesses, "idle": idleWorkers, "wake-ups": wakeUps, "sync-rate": syncRate,
 }
