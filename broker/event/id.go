@@ -33,3 +33,21 @@ func (b *Broker) Cancel(topic, id string) (bool, error) {
 	}
 	return b.local.Cancel(topic, id)
 }
+
+// CancelKeepingID is [Broker.Cancel], but the topic remembers the ID for its ID window from now on. So a repeated
+// request does not bring the record back.
+func (b *Broker) CancelKeepingID(topic, id string) (bool, error) {
+	if b.remote != nil {
+		return client.Ask[bool](b.remote, protocol.CancelKeepingID, protocol.Call{Topic: topic, ID: id})
+	}
+	return b.local.CancelKeepingID(topic, id)
+}
+
+// Forget frees the ID for another record, and reports whether the topic has remembered it. The ID's record stays as it
+// is. Forget fails like [Broker.Cancel], and with [broker.ErrInvalidArgument] if the record is delayed.
+func (b *Broker) Forget(topic, id string) (bool, error) {
+	if b.remote != nil {
+		return client.Ask[bool](b.remote, protocol.Forget, protocol.Call{Topic: topic, ID: id})
+	}
+	return b.local.Forget(topic, id)
+}

@@ -55,6 +55,7 @@ type DelayedRecord = base.DelayedRecord
 //	NotBefore time.Time
 //	ID        string
 //	Replace   bool
+//	Latest    bool
 type ProducerRecord = base.ProducerRecord
 
 // A Header is a name with a value. A record may have several headers of the same name. Its fields are:
@@ -295,6 +296,34 @@ type GroupStatus = base.GroupStatus
 //	Member     string         // that has it in flight, or empty
 //	Since      time.Time      // when Next returned it; zero if it is not in flight by that call
 //	RestsUntil time.Time      // the end of its rest, which may be over; zero if it is in flight or has none
+//	Reason     string         // of its last failed attempt
 //
 // The Delivery of the record is 0 unless [Consumer.Next] has put it in flight.
 type PendingRecord = base.PendingRecord
+
+// A RecordStatus is the result of [Broker.Find].
+type RecordStatus = base.RecordStatus
+
+// A GroupRecordStatus says what has become of a record in one group.
+type GroupRecordStatus = base.GroupRecordStatus
+
+// A RecordState is a string that names the state of a record in a group.
+type RecordState = base.RecordState
+
+// The states. Their values are "delayed", "dead_letter" and so on.
+const (
+	StateDelayed    RecordState = base.StateDelayed    // it has not entered its partition
+	StateWaiting    RecordState = base.StateWaiting    // it waits for a worker, or behind an earlier record
+	StateRunning    RecordState = base.StateRunning    // it is in flight
+	StateRetrying   RecordState = base.StateRetrying   // it has failed, and waits for its next attempt
+	StateDeadLetter RecordState = base.StateDeadLetter // it is among the group's dead letters
+	StateDropped    RecordState = base.StateDropped    // it was cancelled, discarded or skipped
+	StateHandled    RecordState = base.StateHandled    // the group has acknowledged it
+	StateUnknown    RecordState = base.StateUnknown    // it was never sent, or the topic has forgotten its id
+)
+
+// A Problem is an element of [Broker.Problems].
+type Problem = base.Problem
+
+// A ProblemKind is a string that names a kind of problem, such as "failing" or "dead_letters".
+type ProblemKind = base.ProblemKind

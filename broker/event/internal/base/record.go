@@ -51,6 +51,7 @@ type ProducerRecord struct {
 	NotBefore time.Time     `level:"5"`
 	ID        string        `level:"5"`
 	Replace   bool          `level:"5"`
+	Latest    bool          `level:"6"`
 }
 
 // A ConsumerRecord is a record returned by Next, or a dead letter.

@@ -18,6 +18,7 @@ type SendOptions struct {
 	NotBefore time.Time     `level:"4"`
 	ID        string        `level:"5"`
 	Replace   bool          `level:"5"`
+	Latest    bool          `level:"6"`
 }
 
 // CheckTexts validates the payload, the key, the headers and the id of a record, which share a limit (EX-15).
@@ -86,4 +87,12 @@ func (s *Sent) Duplicates() (n int) {
 		}
 	}
 	return n
+}
+
+// CheckNamedID validates the id by which a call names a record, so it must not be empty.
+func CheckNamedID(id string) error {
+	if id == "" {
+		return Invalid("id", "is empty")
+	}
+	return CheckID(id)
 }

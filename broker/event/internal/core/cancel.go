@@ -9,11 +9,8 @@ import (
 
 // Cancel removes the delayed record with this id, and reports whether there was one (EX-39).
 func (b *Broker) Cancel(topic, id string) (bool, error) {
-	if err := cmp.Or(b.CheckOpen(), base.CheckID(id)); err != nil {
+	if err := cmp.Or(b.CheckOpen(), base.CheckNamedID(id)); err != nil {
 		return false, err
-	}
-	if id == "" {
-		return false, base.Invalid("id", "is empty")
 	}
 	t, err := b.topics.find(topic)
 	if err != nil {

@@ -46,6 +46,10 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return true, nil
 	case protocol.Cancel:
 		return b.Cancel(c.Topic, c.ID)
+	case protocol.CancelKeepingID:
+		return b.CancelKeepingID(c.Topic, c.ID)
+	case protocol.Forget:
+		return b.Forget(c.Topic, c.ID)
 	case protocol.SetIDWindow:
 		return b.SetIDWindow(c.Topic, c.Window)
 
@@ -75,6 +79,10 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return b.RetryNow(c.Topic, c.Group, nil)
 	case protocol.RetryRecordNow:
 		return b.RetryNow(c.Topic, c.Group, &base.Position{Partition: c.Partition, Offset: c.Offset})
+	case protocol.Reject:
+		return b.Reject(c.Topic, c.Group, c.Partition, c.Offset)
+	case protocol.RejectID:
+		return b.RejectID(c.Topic, c.Group, c.ID)
 	case protocol.Retain:
 		return b.Retain(c.Topic, *cmp.Or(c.Retention, &base.Retention{}))
 	case protocol.CreateGroupAt:
@@ -150,6 +158,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return b.IsPaused(c.Topic, c.Group)
 	case protocol.History:
 		return inspect.History(b, c.Topic)
+	case protocol.FindRecord:
+		return inspect.Find(b, c.Topic, c.ID)
 	}
 	_, err = b.Topic(c.Topic) // the replicas of every release report an unknown topic first
 	return nil, cmp.Or[error](err, remote.ErrMalformed)

@@ -27,6 +27,11 @@ var (
 	CreateGroupAt  = define(5, "create_group_at", Changes, ifTrue(remote.Joined)) // Offset has the start
 	SeekTo         = define(5, "seek_to", Changes, always(remote.Changed))        // Offset has the start
 
+	Reject          = define(6, "reject", Changes, ifTrue(remote.DeadLettered))
+	RejectID        = define(6, "reject_id", Changes, ifTrue(remote.DeadLettered))
+	Forget          = define(6, "forget", Changes, ifTrue(remote.Changed))
+	CancelKeepingID = define(6, "cancel_keeping_id", Flows, ifTrue(remote.Changed))
+
 	Join     = define(1, "join", Changes, always(remote.Joined))
 	JoinNew  = define(1, "join_new", Changes, always(remote.Joined))
 	JoinWith = define(2, "join_with", Changes, always(remote.Joined))
@@ -81,6 +86,7 @@ var (
 	Delayed       = define(5, "delayed", Queries, nil)
 	IsPaused      = define(5, "is_paused", Queries, nil)
 	History       = define(5, "history", Queries, nil)
+	FindRecord    = define(6, "find", Queries, nil)
 )
 
 // An Operation is a line of the table.

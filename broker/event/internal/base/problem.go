@@ -1,0 +1,33 @@
+package base
+
+// A Problem is something that an operator should look at. A pause is no problem, and neither is the wait that it causes.
+type Problem struct {
+	Kind  ProblemKind
+	Topic string // empty if the problem belongs to the disk
+	Group string // empty unless the problem belongs to a group
+
+	Text   string // sentences for people; they contain names, but no other text from users
+	Advice string // what to do, likewise
+
+	Records int            // number of the records that the problem is about; 0 if it is about none
+	Reason  string         // why the record or the first dead letter has failed; may be empty
+	Record  *PendingRecord // the record that is stuck or has failed most often, if there is one
+}
+
+// A ProblemKind is a kind of problem.
+type ProblemKind string
+
+// The kinds of problems, the worst first.
+const (
+	ProblemDamaged        ProblemKind = "damaged"          // a damaged block of a file holds up a group
+	ProblemDiskFull       ProblemKind = "disk_full"        // the disk of a file may refuse a record
+	ProblemStuck          ProblemKind = "stuck"            // a record has been in flight for 10 seconds
+	ProblemWindowFull     ProblemKind = "window_full"      // failing or stuck records hold up those of other keys
+	ProblemFailing        ProblemKind = "failing"          // a record has failed twice, or waits 5 more seconds
+	ProblemNoMembers      ProblemKind = "no_members"       // records wait or are overdue, and the group has no members
+	ProblemFull           ProblemKind = "full"             // a partition refuses records
+	ProblemDiskNearlyFull ProblemKind = "disk_nearly_full" // a file can grow only a little
+	ProblemDeadLetters    ProblemKind = "dead_letters"     // a group has dead letters
+	ProblemBehind         ProblemKind = "behind"           // a record has waited for 5 minutes, for another cause
+	ProblemNoGroups       ProblemKind = "no_groups"        // a topic has records but no group
+)
