@@ -86,6 +86,8 @@ type IDPlace struct {
 	Relative   bool // of the delayed record
 	WasDelayed bool // the published record was delayed before
 	Gone       bool // the record is not kept, whatever is at its position now
+
+	Cancelled bool `level:"6"` // the delayed record was cancelled, but its id kept; WasDelayed and Gone are set, too
 }
 
 // Receipt returns the result of a duplicate.
