@@ -89,6 +89,7 @@ func withRecord(e *entry, frame string, timeout C.int64_t, send func(string, eve
 			NotBefore: r.NotBefore,
 			ID:        r.ID,
 			Replace:   r.Replace,
+			Latest:    r.Latest,
 		})
 	})
 }
@@ -122,7 +123,7 @@ func (c *batchCopy) read(form recordForm, frame string, count int) error {
 			record.ID = r.readField("id", "id")
 			record.Delay = duration(C.int64_t(r.readNumber()))
 			record.NotBefore = optionalTime(r.readNumber())
-			record.Replace = r.readReplace()
+			record.Replace, record.Latest = r.readReplace()
 		}
 	}
 	return r.end()
@@ -144,12 +145,12 @@ func (r *recordReader) readField(argument, field string) string {
 	return unsafe.String(unsafe.SliceData(bytes), len(bytes))
 }
 
-func (r *recordReader) readReplace() bool {
+func (r *recordReader) readReplace() (replace, latest bool) {
 	n := r.readNumber()
-	if n != 0 && n != 1 {
-		r.failField("replace", "replace", "must be 0 or 1")
+	if n < 0 || n > C.EB_EVENT_LATEST {
+		r.failField("replace", "replace", "must be 0, EB_EVENT_REPLACE or EB_EVENT_LATEST")
 	}
-	return n == 1
+	return n == C.EB_EVENT_REPLACE, n == C.EB_EVENT_LATEST
 }
 
 // failField names the argument of eb_event_send for a single record, and the field and its record for a batch.

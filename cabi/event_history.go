@@ -20,11 +20,7 @@ func shim_go_event_retain(handle C.uint64_t, topic string, ms, maxBytes C.int64_
 func shim_go_event_history(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		h, err := b.History(topic)
-		var w wordWriter
-		w.addNumbers(h.Duration.Milliseconds(), h.MaxBytes, h.Records, h.Bytes, int64(len(h.Oldest)))
-		w.addNumbers(h.Oldest...)
-		w.addNumbers(milliseconds(h.Since))
-		return putBytes(buf, room, w.bytes, err)
+		return putBytes(buf, room, resultFrame(h), err)
 	})
 }
 

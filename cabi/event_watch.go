@@ -5,7 +5,6 @@ import "C"
 
 import (
 	"encoding/binary"
-	"slices"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -15,26 +14,34 @@ import (
 func shim_go_event_inspect(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		s, err := b.Inspect(topic)
-		var w wordWriter
-		w.addNumbers(int64(s.Partitions), int64(s.Capacity), int64(s.Full), int64(s.Retained), s.Sent,
-			int64(s.Delayed), milliseconds(s.NextDue), int64(len(s.Groups)))
-		for i := range s.Groups {
-			w.addText(groupFrame(&s.Groups[i]))
-		}
-		return putBytes(buf, room, w.bytes, err)
+		return putBytes(buf, room, resultFrame(s), err)
 	})
 }
 
-func groupFrame(g *event.GroupStatus) string {
-	var w wordWriter
-	w.addText(g.Name)
-	w.addNumber(int64(slices.Index(orders, g.Order)))
-	w.addTexts(g.Members)
-	w.addNumbers(int64(g.Lag), int64(g.InFlight), int64(g.Retrying), int64(g.DeadLetters),
-		milliseconds(g.Oldest), milliseconds(g.Since), g.Acknowledged, g.Failed)
-	w.addText(g.Reason)
-	w.addNumber(milliseconds(g.FailedAt))
-	return string(w.bytes)
+//export shim_go_event_problems
+func shim_go_event_problems(handle C.uint64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		problems, err := b.Problems()
+		return putBytes(buf, room, resultFrame(problems), err)
+	})
+}
+
+//export shim_go_event_find
+func shim_go_event_find(handle C.uint64_t, topic, id string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		s, err := b.Find(topic, copyString(id))
+		return putBytes(buf, room, resultFrame(s), err)
+	})
+}
+
+//export shim_go_event_pending_frames
+func shim_go_event_pending_frames(
+	handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,
+) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		records, err := b.Pending(topic, group, int(maxRecords))
+		return putBytes(buf, room, resultFrame(records), err)
+	})
 }
 
 //export shim_go_event_pending

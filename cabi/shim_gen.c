@@ -264,6 +264,33 @@ int64_t eb_event_cancel(uint64_t broker, const char *topic, int64_t topic_len, c
     return shim_go_event_cancel(broker, SHIM_STRING(topic), SHIM_STRING(id));
 }
 
+int64_t eb_event_cancel_keeping_id(uint64_t broker, const char *topic, int64_t topic_len, const char *id, int64_t id_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "id", shim_check_string(id, id_len));
+    return shim_go_event_cancel_keeping_id(broker, SHIM_STRING(topic), SHIM_STRING(id));
+}
+
+int64_t eb_event_end_delay(uint64_t broker, const char *topic, int64_t topic_len, const char *id, int64_t id_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "id", shim_check_string(id, id_len));
+    return shim_go_event_end_delay(broker, SHIM_STRING(topic), SHIM_STRING(id));
+}
+
+int64_t eb_event_end_delays(uint64_t broker, const char *topic, int64_t topic_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    return shim_go_event_end_delays(broker, SHIM_STRING(topic));
+}
+
+int64_t eb_event_forget(uint64_t broker, const char *topic, int64_t topic_len, const char *id, int64_t id_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "id", shim_check_string(id, id_len));
+    return shim_go_event_forget(broker, SHIM_STRING(topic), SHIM_STRING(id));
+}
+
 int64_t eb_event_set_id_window(uint64_t broker, const char *topic, int64_t topic_len, int64_t window_ms) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
@@ -464,6 +491,22 @@ int64_t eb_event_inspect(uint64_t broker, const char *topic, int64_t topic_len, 
     return shim_go_event_inspect(broker, SHIM_STRING(topic), (void *)buf, cap);
 }
 
+int64_t eb_event_problems(uint64_t broker, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_problems(broker, (void *)buf, cap);
+}
+
+int64_t eb_event_find(uint64_t broker, const char *topic, int64_t topic_len, const char *id, int64_t id_len, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "id", shim_check_string(id, id_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_find(broker, SHIM_STRING(topic), SHIM_STRING(id), (void *)buf, cap);
+}
+
 int64_t eb_event_pending(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t max_records, void *buf, int64_t cap) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
@@ -471,6 +514,15 @@ int64_t eb_event_pending(uint64_t broker, const char *topic, int64_t topic_len, 
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
     return shim_go_event_pending(broker, SHIM_STRING(topic), SHIM_STRING(group), max_records, (void *)buf, cap);
+}
+
+int64_t eb_event_pending_frames(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t max_records, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_pending_frames(broker, SHIM_STRING(topic), SHIM_STRING(group), max_records, (void *)buf, cap);
 }
 
 int64_t eb_event_peek(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t partition, int64_t offset, int64_t max_records, void *buf, int64_t cap) {
@@ -565,6 +617,21 @@ int64_t eb_event_retry_record_now(uint64_t broker, const char *topic, int64_t to
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     return shim_go_event_retry_record_now(broker, SHIM_STRING(topic), SHIM_STRING(group), partition, offset);
+}
+
+int64_t eb_event_reject(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t partition, int64_t offset) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_reject(broker, SHIM_STRING(topic), SHIM_STRING(group), partition, offset);
+}
+
+int64_t eb_event_reject_id(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *id, int64_t id_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "id", shim_check_string(id, id_len));
+    return shim_go_event_reject_id(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(id));
 }
 
 int64_t eb_event_retain(uint64_t broker, const char *topic, int64_t topic_len, int64_t duration_ms, int64_t max_bytes) {

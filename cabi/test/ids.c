@@ -37,7 +37,7 @@ static void forwarding(void) {
 static void refusals(void) {
     static const int64_t null_payload[] = {-1, -1, 7, 0, 0, 0, 0, 0, 0};
     static const int64_t null_id[] = {-1, 0, 7, 0, 0, -1, 0, 0, 0};
-    static const int64_t no_switch[] = {-1, 0, 7, 0, 0, 1, 'i', 1000, 0, 2};
+    static const int64_t no_switch[] = {-1, 0, 7, 0, 0, 1, 'i', 1000, 0, 3};
     eb_event_receipt receipt = {0, 42, 0};
     const uint64_t broker = broker_with_topic(10, 1);
     CHECK_REFUSES(eb_event_send_record(broker, S("t"), FRAME(null_payload), 0, &receipt), "payload");
@@ -47,7 +47,7 @@ static void refusals(void) {
     CHECK_REFUSES(eb_event_sender_record(broker, S("t"), FRAME(order), -2, &(uint64_t){0}), "timeout");
     CHECK_REFUSES(eb_event_sender_records(broker, S("t"), FRAME(order), 1, -2, &(uint64_t){0}), "timeout");
     CHECK_FAILS(eb_event_send_records(broker, S("t"), FRAME(no_switch), 1, 0, &receipt), EB_INVALID_ARGUMENT,
-                "invalid argument: records: replace of record 0: must be 0 or 1");
+                "invalid argument: records: replace of record 0: must be 0, EB_EVENT_REPLACE or EB_EVENT_LATEST");
     CHECK(is(&receipt, 42, 0));
     CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("x")), 0);
     CHECK_EQ(eb_event_close(broker), EB_OK);

@@ -55,6 +55,8 @@ abstract class Abi {
     static final int EVENT_DELAYED = -2;
     static final int EVENT_MAX_ID = 256;
     static final int EVENT_DEFAULT_ID_WINDOW = 3600000;
+    static final int EVENT_REPLACE = 1;
+    static final int EVENT_LATEST = 2;
     static final int EVENT_ACK = 0;
     static final int EVENT_RETRY = 1;
     static final int EVENT_REJECT = 2;
@@ -452,6 +454,38 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_cancel_keeping_id = Library.function("eb_event_cancel_keeping_id");
+    final long eventCancelKeepingId(String topic, String id) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_cancel_keeping_id, handle(), copy("topic", topic), copiedLength(), copy("id", id), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_end_delay = Library.function("eb_event_end_delay");
+    final long eventEndDelay(String topic, String id) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_end_delay, handle(), copy("topic", topic), copiedLength(), copy("id", id), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_end_delays = Library.function("eb_event_end_delays");
+    final long eventEndDelays(String topic) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_end_delays, handle(), copy("topic", topic), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_forget = Library.function("eb_event_forget");
+    final long eventForget(String topic, String id) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_forget, handle(), copy("topic", topic), copiedLength(), copy("id", id), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_set_id_window = Library.function("eb_event_set_id_window");
     final long eventSetIdWindow(String topic, long windowMs) throws Throwable {
         long result;
@@ -716,10 +750,34 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_problems = Library.function("eb_event_problems");
+    final long eventProblems() throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_problems, handle(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_find = Library.function("eb_event_find");
+    final long eventFind(String topic, String id) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_find, handle(), copy("topic", topic), copiedLength(), copy("id", id), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_pending = Library.function("eb_event_pending");
     final long eventPending(String topic, String group, long maxRecords) throws Throwable {
         long result;
         do result = Libc.call(eb_event_pending, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), maxRecords, output(), outputSize(), 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_pending_frames = Library.function("eb_event_pending_frames");
+    final long eventPendingFrames(String topic, String group, long maxRecords) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_pending_frames, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), maxRecords, output(), outputSize(), 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -816,6 +874,22 @@ abstract class Abi {
     final long eventRetryRecordNow(String topic, String group, long partition, long offset) throws Throwable {
         long result;
         do result = Libc.call(eb_event_retry_record_now, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_reject = Library.function("eb_event_reject");
+    final long eventReject(String topic, String group, long partition, long offset) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_reject, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_reject_id = Library.function("eb_event_reject_id");
+    final long eventRejectId(String topic, String group, String id) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_reject_id, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("id", id), copiedLength(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
