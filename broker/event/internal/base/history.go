@@ -8,14 +8,14 @@ type Retention struct {
 	MaxBytes int64
 }
 
-// A History sums up the settled records that a topic keeps.
+// A History sums up the settled records that a topic keeps; see retain. Without any limit, the topic keeps none.
 type History struct {
-	Duration time.Duration
-	MaxBytes int64
-	Records  int64
-	Bytes    int64
-	Oldest   []int64   // by partition: the offset of the first record, in the history or retained, or else of the next
-	Since    time.Time // the earliest time of the partitions' first records in the history
+	Duration time.Duration // how long the history keeps a record; zero without this limit
+	MaxBytes int64         // how many bytes the history keeps; zero without this limit
+	Records  int64         // the number of records in the history
+	Bytes    int64         // the size of these records, as it counts for the limit
+	Oldest   []int64       // the offset in each partition at which a group begins if it starts at the oldest record
+	Since    time.Time     // the earliest time of the partitions' first records in it; zero if none has a time
 }
 
 // End is the start that comes after every record (EX-47).

@@ -1,17 +1,18 @@
 package base
 
-// A Problem is something that an operator should look at. A pause is no problem, and neither is the wait that it causes.
+// A Problem is something that an operator should look at. A pause is no problem, and neither is the wait that it
+// causes.
 type Problem struct {
-	Kind  ProblemKind
-	Topic string // empty if the problem belongs to the disk
-	Group string // empty unless the problem belongs to a group
+	Kind  ProblemKind // the kind of the problem
+	Topic string      // the topic; empty if the problem belongs to the disk
+	Group string      // the group; empty unless the problem belongs to a group
 
-	Text   string // sentences for people; they contain names, but no other text from users
-	Advice string // what to do, likewise
+	Text   string // what is wrong, in sentences for people. They contain names, but no other text from users
+	Advice string // what to do, in sentences for people
 
-	Records int            // number of the records that the problem is about; 0 if it is about none
+	Records int            // the number of records that the problem is about; 0 if it is about none
 	Reason  string         // why the record or the first dead letter has failed; may be empty
-	Record  *PendingRecord // the record that is stuck or has failed most often, if there is one
+	Record  *PendingRecord // the record that is stuck or has failed most often; nil for other kinds
 }
 
 // A ProblemKind is a kind of problem.

@@ -2,24 +2,30 @@ package base
 
 import "time"
 
-// A RecordStatus says what has become of the record with an id.
+// A RecordStatus says what has become of the record with an id. It is the result of find.
 type RecordStatus struct {
-	// State sums up the groups. It is the first of delayed, dead_letter, retrying, running, waiting, dropped, handled
-	// and unknown that a group has.
+	// State is the first of delayed, dead_letter, retrying, running, waiting, dropped, handled and unknown that the
+	// record has in any group.
 	State     RecordState
-	Partition int                 // -1 if the record is unknown
-	Offset    int64               // -1 if the record is unknown, and -2 if it is delayed or was cancelled
-	Due       time.Time           // when a delayed record is due
-	Groups    []GroupRecordStatus // sorted by name
+	Partition int                 // the record's partition; -1 if the record is unknown
+	Offset    int64               // the record's offset; -1 if it is unknown, and -2 if it is delayed or was cancelled
+	Due       time.Time           // when the record is due; zero if it is not delayed
+	Groups    []GroupRecordStatus // what has become of the record in each group, sorted by name
 }
 
 // A GroupRecordStatus says what has become of a record in one group.
 type GroupRecordStatus struct {
-	Name     string
-	State    RecordState
-	Attempt  int    // the current or next attempt if it is running or retrying, the last for a dead letter, or 0
-	Reason   string // why its last attempt has failed, in these three states
-	Delivery int64  // the number with which a dead letter is redelivered or discarded, or 0
+	Name  string      // the name of the group
+	State RecordState // the state of the record in this group
+
+	// Attempt is the current or next attempt of a record that is running or retrying, or the last attempt of a dead
+	// letter. In other states it is 0.
+	Attempt int
+	// Reason is the reason of the last failed attempt, if the record is running, retrying or a dead letter. In other
+	// states it is empty.
+	Reason string
+	// Delivery is the number with which a dead letter is redelivered or discarded. In other states it is 0.
+	Delivery int64
 }
 
 // A RecordState is the state of a record in a group.
