@@ -103,6 +103,7 @@ func NewPending(p event.PendingRecord, limit int) Record {
 	r.Member = p.Member
 	r.Since = optional(p.Since)
 	r.RestsUntil = optional(p.RestsUntil)
+	r.Reason = p.Reason
 	return r
 }
 

@@ -154,7 +154,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 	outcome, backoff, result := t.decideOutcome(m, s, why, &ended, now)
 	g.countOutcome(outcome, why.reason, now)
 	if outcome == base.Reject {
-		t.addDeadLetter(m, t.readEntry(e), why.reason, now)
+		t.addDeadLetter(g, m.name, t.readEntry(e), why.reason, now)
 	}
 	g.keys.endDelivery(e)
 	if outcome == base.Ack || outcome == base.Reject {
@@ -162,9 +162,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 		wasClosed := t.opensAt(g, s.Partition) != 0
 		wasSuspect := e.Suspect
 		hasNewHead := t.removeHead(g, e)
-		if p := &t.partitions[s.Partition]; p.open > 0 || t.history != nil && g.window(p.index).holdsHistory {
-			p.trim()
-		}
+		t.trimAfterHead(g, &t.partitions[s.Partition])
 		if hasNewHead || wasClosed && t.opensAt(g, s.Partition) != base.Never || wasSuspect {
 			g.wake(s.Partition)
 		}
@@ -172,6 +170,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 	}
 	if outcome == base.Retry {
 		failAttempt(&e.Failures)
+		t.keepReason(g, &e.Retries, why.reason)
 	}
 	e.Refused = result == base.NoRoom
 	if backoff > 0 {
@@ -255,4 +254,23 @@ func (k *keyState) endBackoffsByKey(only *base.Position) (ended int) {
 	}
 	requeue(&k.suspects)
 	return ended
+}
+
+func (t *topicState) removePendingByKey(g *group, e *entry) {
+	p := &t.partitions[e.partition]
+	if e.holder == nil {
+		g.keys.dequeue(e)
+	} else {
+		g.keys.endDelivery(e)
+		g.revoke(base.Bit(p.index), 0)
+	}
+	t.removeHead(g, e)
+	t.trimAfterHead(g, p)
+}
+
+// trimAfterHead follows removeHead, if the history may have waited for that record.
+func (t *topicState) trimAfterHead(g *group, p *partition) {
+	if p.open > 0 || t.history != nil && g.window(p.index).holdsHistory {
+		p.trim()
+	}
 }

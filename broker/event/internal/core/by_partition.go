@@ -143,11 +143,12 @@ func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause,
 		var r base.ConsumerRecord
 		t.readNext(&r, g, s.Partition, isRedelivery)
 		r.Delivery = s.Delivery
-		t.addDeadLetter(m, r, why.reason, now)
+		t.addDeadLetter(g, m.name, r, why.reason, now)
 	}
 	switch {
 	case outcome == base.Retry:
 		failAttempt(p.failuresOf(isRedelivery))
+		t.keepReason(g, ended.retries, why.reason)
 	case outcome == base.Release: // counts no attempt
 	case isRedelivery:
 		t.countDeadLetters(-t.dropRedelivery(d, s.Partition))
@@ -187,4 +188,17 @@ func (t *topicState) waitsForPartition(g *group, p base.Position) bool {
 	mask := base.Bit(p.Partition)
 	return g.ready&mask != 0 && g.committed[p.Partition] == p.Offset ||
 		d.toRedeliver&mask != 0 && t.firstRedelivery(d, p.Partition).Offset == p.Offset
+}
+
+func (t *topicState) removePendingByPartition(g *group, p *Pending) {
+	d := g.deliveries
+	if p.Member != "" { // otherwise the partition's other record may be in flight
+		g.revoke(base.Bit(p.Partition), 0)
+	}
+	if p.IsRedelivery {
+		t.countDeadLetters(-t.dropRedelivery(d, p.Partition))
+	} else {
+		t.partitions[p.Partition].commit(g)
+	}
+	d.backingOff &^= base.Bit(p.Partition)
 }

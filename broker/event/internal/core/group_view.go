@@ -135,12 +135,27 @@ type Pending struct {
 	IsRedelivery bool
 	Number       int64  // tells which entry of a window came first
 	Failures     int    // number of failed attempts
+	Reason       string // of the last of these
 	Member       string // that has it in flight, or empty
 	Delivery     int64  // 0 unless Next has put it in flight
 	Since        int64  // when that delivery began
 	BackoffEnd   int64  // 0 if it is in flight or has no back-off
 
 	entry *entry // nil unless the group is ordered by key
+}
+
+// ComparePosition orders pending records by their positions. At one position, a redelivery comes first (EX-30).
+func (p *Pending) ComparePosition(other *Pending) int {
+	order := cmp.Or(cmp.Compare(p.Partition, other.Partition), cmp.Compare(p.Offset, other.Offset))
+	switch {
+	case order != 0:
+		return order
+	case p.IsRedelivery == other.IsRedelivery:
+		return cmp.Compare(p.Number, other.Number)
+	case p.IsRedelivery:
+		return -1
+	}
+	return 1
 }
 
 // Pending yields the pending records of the group, in no order. It reuses the value that it yields, so copy it to
@@ -173,6 +188,7 @@ func (p *Pending) setEntry(e *entry) {
 	p.IsRedelivery = e.Letter
 	p.Number = e.Number
 	p.Failures = e.Failures
+	p.Reason = e.Retries.Reason
 	p.Member = ""
 	if e.holder != nil {
 		p.Member = e.holder.name
@@ -204,7 +220,9 @@ func (v GroupView) pendingOf(partition int, isRedelivery bool) Pending {
 	progress := &d.progress[partition]
 	p := Pending{Partition: partition, Offset: g.committed[partition], IsRedelivery: isRedelivery}
 	p.Failures = *progress.failuresOf(isRedelivery)
+	p.Reason = progress.retries.Reason
 	if isRedelivery {
+		p.Reason = progress.redeliveryRetries.Reason
 		p.Offset = v.topic.firstRedelivery(d, partition).Offset
 	}
 	switch mask := base.Bit(partition); {

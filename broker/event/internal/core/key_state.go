@@ -63,14 +63,24 @@ func (k *keyState) newEntry() *entry {
 // enqueue makes a head that is not in flight available, at once or after its back-off.
 func (k *keyState) enqueue(e *entry) {
 	k.queued |= base.Bit(e.partition)
-	switch w := &k.windows[e.partition]; {
+	k.queueOf(e).Add(e)
+}
+
+// dequeue undoes enqueue. It searches the queue, so it is only for rare calls.
+func (k *keyState) dequeue(e *entry) {
+	q := k.queueOf(e)
+	*q = slices.DeleteFunc(*q, func(other *entry) bool { return other == e })
+	q.Reorder()
+}
+
+func (k *keyState) queueOf(e *entry) *entryQueue {
+	switch {
 	case e.Suspect:
-		k.suspects.Add(e)
+		return &k.suspects
 	case e.Rests != 0:
-		w.backingOff.Add(e)
-	default:
-		w.ready.Add(e)
+		return &k.windows[e.partition].backingOff
 	}
+	return &k.windows[e.partition].ready
 }
 
 // removeSuspects takes the partition's suspects out of their queue, and returns them.

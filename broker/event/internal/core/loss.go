@@ -139,6 +139,7 @@ func (t *topicState) failLost(g *group, session remote.Session, now int64, makes
 		m.countLoss(lost)
 		failAttempt(d.progress[i].failuresOf(lost.isRedelivery))
 		g.countFailure(reasonLost, now)
+		t.keepReason(g, lost.retries, reasonLost)
 		g.endDeliveries(mask)
 		switch {
 		case !makesSuspects:
@@ -161,6 +162,7 @@ func (t *topicState) failLostByKey(g *group, session remote.Session, now int64, 
 		g.keys.endDelivery(e)
 		failAttempt(&e.Failures)
 		g.countFailure(reasonLost, now)
+		t.keepReason(g, &e.Retries, reasonLost)
 		e.Suspect = e.Suspect || makesSuspects
 		g.keys.enqueue(e)
 	}

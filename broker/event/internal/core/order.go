@@ -109,3 +109,13 @@ func (t *topicState) endBackoffs(g *group, only *base.Position) int {
 	}
 	return t.endBackoffsByPartition(g, only)
 }
+
+// removePending makes the group go on behind a pending record. It ends the record's delivery or its back-off.
+func (t *topicState) removePending(g *group, p *Pending) {
+	if g.keys != nil {
+		t.removePendingByKey(g, p.entry)
+	} else {
+		t.removePendingByPartition(g, p)
+	}
+	g.wakeHolders(0)
+}

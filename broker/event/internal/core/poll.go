@@ -168,7 +168,9 @@ func (t *topicState) settleOffset(m *member, partition int, offset int64, commit
 		t.partitions[partition].commit(g)
 	} else {
 		g.counters.Failed++
-		failAttempt(&g.ensureDeliveries().progress[partition].failures)
+		p := &g.ensureDeliveries().progress[partition]
+		failAttempt(&p.failures)
+		p.retries.Reason = ""
 	}
 	g.wake(partition)
 	return true

@@ -213,7 +213,7 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 	}
 	members := slices.Sorted(maps.Keys(saved.Members))
 	for i := range saved.Windows {
-		g.restoreWindow(i, &saved.Windows[i], members)
+		g.restoreWindow(i, &saved.Windows[i], members, saved.Reasons)
 	}
 	return g
 }
@@ -249,7 +249,7 @@ func restoreDeliveries(saved *stored.Group) *deliveryState {
 }
 
 // restoreWindow follows the joins of the members, whose names are sorted.
-func (g *group) restoreWindow(partition int, saved *stored.Window, members []string) {
+func (g *group) restoreWindow(partition int, saved *stored.Window, members, reasons []string) {
 	w := &g.keys.windows[partition]
 	w.records = saved.Records
 	w.bytes = saved.Bytes
@@ -258,7 +258,7 @@ func (g *group) restoreWindow(partition int, saved *stored.Window, members []str
 	w.holdsHistory = saved.HoldsHistory
 	w.retriedLast = saved.RetriedLast
 	for i := range saved.Slots {
-		e := restoreEntry(partition, &saved.Slots[i])
+		e := restoreEntry(partition, &saved.Slots[i], reasons)
 		if e.Letter {
 			w.redeliveries++
 		}
@@ -271,8 +271,11 @@ func (g *group) restoreWindow(partition int, saved *stored.Window, members []str
 	}
 }
 
-func restoreEntry(partition int, saved *stored.Entry) *entry {
+func restoreEntry(partition int, saved *stored.Entry, reasons []string) *entry {
 	e := &entry{EntryState: saved.State, partition: partition, record: saved.Record}
+	if saved.Reason != 0 {
+		e.Retries.Reason = reasons[saved.Reason-1]
+	}
 	if saved.Shelved != nil {
 		e.backlog = &backlog{onDisk: *saved.Shelved}
 	} else if len(saved.Backlog) > 0 {

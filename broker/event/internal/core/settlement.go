@@ -9,8 +9,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// retriesLevel is the level of the rule RetryFor, of windows that do not count back-offs, and of histories that only
-// the broker's max_bytes bounds.
+// retriesLevel is the level of the rule RetryFor, of each record's reason, of windows that do not count back-offs, and
+// of histories that only the broker's max_bytes bounds.
 const retriesLevel codec.Level = 6
 
 const (
@@ -25,7 +25,7 @@ const (
 
 // A cause says why the attempts of a call's settlements have failed.
 type cause struct {
-	reason      string // for a dead letter
+	reason      string // for the record or its dead letter
 	failedBatch bool   // a batch has failed, so no record is known to be at fault (SV-21)
 }
 

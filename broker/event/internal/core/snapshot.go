@@ -173,6 +173,7 @@ func (g *group) snapshot() stored.Group {
 	for _, w := range g.keys.allWindows() {
 		copied.Windows = append(copied.Windows, w.snapshot(members))
 	}
+	copied.Reasons = shareReasons(copied.Windows)
 	return copied
 }
 

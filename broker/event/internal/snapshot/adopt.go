@@ -202,6 +202,9 @@ func adoptGroup(g *stored.Group, s scope) error {
 	if c := g.Tally; c != nil && (!areCounts(c.Acknowledged, c.Failed, c.FailedAt) || !isReason(c.Reason)) {
 		return malformed("counter")
 	}
+	if !validReasons(g) {
+		return malformed("reason")
+	}
 	if !areCounts(g.PausedSince) {
 		return malformed("pause")
 	}
@@ -230,7 +233,17 @@ func adoptProgress(g *stored.Group, partition int, s scope) error {
 	return adoptWindow(&g.Windows[partition], p)
 }
 
-func validRetries(r stored.Retries) bool { return areCounts(r.Time) && isFailureCount(r.Losses) }
+func validRetries(r stored.Retries) bool {
+	return areCounts(r.Time) && isFailureCount(r.Losses) && isReason(r.Reason)
+}
+
+// validReasons reports whether each entry of the group's windows has a valid reason, or none.
+func validReasons(g *stored.Group) bool {
+	isUnknown := func(e stored.Entry) bool { return e.Reason < 0 || e.Reason > len(g.Reasons) }
+	hasUnknown := func(w stored.Window) bool { return slices.ContainsFunc(w.Slots, isUnknown) }
+	return !slices.ContainsFunc(g.Windows, hasUnknown) &&
+		!slices.ContainsFunc(g.Reasons, func(reason string) bool { return !isReason(reason) })
+}
 
 // allows reports whether the record can be a dead letter of the topic.
 func (s scope) allows(r base.ConsumerRecord) bool {

@@ -21,7 +21,7 @@ func windowRecords(g *stored.Group) (records []windowRecord) {
 	for i, w := range g.Windows {
 		hasHead := map[uint64]bool{} // by the hash of a key
 		for _, e := range w.Slots {
-			entry := stored.Entry{State: e.State, Record: e.Record}
+			entry := stored.Entry{State: e.State, Record: e.Record, Reason: e.Reason}
 			records = append(records, windowRecord{entry, position{i, e.State.Offset}, !hasHead[e.State.Key]})
 			hasHead[e.State.Key] = e.State.Key != 0
 			for _, held := range e.Backlog {
@@ -61,6 +61,7 @@ func (m *topicMove) moveGroup(name string) (stored.Group, error) {
 	g := &groupMove{topicMove: m, name: name, old: m.source.topic.Groups[name]}
 	g.new = stored.Group{Places: make([]stored.Progress, len(m.lists)), Causes: g.old.Causes, Tally: g.old.Tally}
 	g.new.Widened = g.old.Widened
+	g.new.Reasons = g.old.Reasons
 	g.new.PausedSince = g.old.PausedSince
 	if g.old.Replaying != 0 { // the core ends the replay of a partition that the group has finished
 		g.new.Replaying = base.FirstPartitions(len(m.lists))

@@ -21,7 +21,7 @@ type Cause struct {
 
 // Failure returns the dead letter with this cause.
 func (c Cause) Failure(record base.ConsumerRecord) base.Failure {
-	if c.Member == "" {
+	if c.Member == "" && c.Reason == "" { // an operator's dead letter has no member, but always a reason
 		return base.Failure{Record: record}
 	}
 	return base.Failure{Record: record, Reason: c.Reason, Member: c.Member, Time: time.UnixMilli(c.Time)}
@@ -30,7 +30,7 @@ func (c Cause) Failure(record base.ConsumerRecord) base.Failure {
 // AddDeadLetter appends a dead letter to Dead, and its cause to Causes.
 func (g *Group) AddDeadLetter(f base.Failure) {
 	g.Dead = append(g.Dead, f.Record)
-	if f.Member != "" {
+	if f.Member != "" || f.Reason != "" {
 		g.Causes[f.Record.Delivery] = Cause{Reason: f.Reason, Member: f.Member, Time: f.Time.UnixMilli()}
 	}
 }

@@ -79,6 +79,9 @@ func (e *Estimate) AddNames(topic, group, member string, partitions int) {
 // AddCounters counts the counters of a group.
 func (e *Estimate) AddCounters() { e.Growth += countersBytes }
 
+// AddReason counts the reason of a record that is retried.
+func (e *Estimate) AddReason(reason string) { e.Growth += int64(numberBytes + len(reason)) }
+
 // AddWindows counts a first entry for each window of a group.
 func (e *Estimate) AddWindows(partitions int) { e.Growth += int64(entryBytes * partitions) }
 

@@ -69,6 +69,9 @@ type Group struct {
 
 	Replaying uint64 `level:"6"` // set of the partitions that the group replays (EX-50)
 	Widened   bool   `level:"6"` // entries in a back-off do not count for the limit of its windows (EX-23)
+
+	// Reasons has each reason of the windows' entries once, because in an outage most entries have the same.
+	Reasons []string `level:"6"`
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.
@@ -85,10 +88,13 @@ type Progress struct {
 	LetterRetries Retries `level:"6"` // of the first redelivery
 }
 
-// Retries are what a record has used up beside its attempts. Only members with the rule RetryFor count them.
+// Retries are what a group knows of a record's failed attempts, beside their number. Only members with the rule
+// RetryFor count Time and Losses.
 type Retries struct {
 	Time   int64 // milliseconds of its back-offs, and of its failed attempts after the first
 	Losses int   // attempts that have ended with their process
+
+	Reason string // of the last failed attempt; a stored [Entry] has only a reference to it
 }
 
 // Counters count the settlements of a group (EX-29).

@@ -27,6 +27,8 @@ type Entry struct {
 	Holder  int          // 1 plus the index of its holder among the group's sorted members, or 0
 	Backlog []Numbered   // the held-back records that are not in blocks
 	Shelved *block.Queue // the held-back records in blocks, which come first; or nil
+
+	Reason int `level:"6"` // 1 plus the index of its reason in [Group.Reasons], or 0
 }
 
 // EntryState is the part of an entry that the core keeps in the same form. Times are in milliseconds since 1970.
