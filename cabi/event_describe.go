@@ -11,40 +11,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-//export shim_go_event_delete_topic
-func shim_go_event_delete_topic(handle C.uint64_t, topic string) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) { return boolResult(b.DeleteTopic(topic)) })
-}
-
-//export shim_go_event_seek
-func shim_go_event_seek(handle C.uint64_t, topic, group string, partition, offset C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		return boolResult(b.Seek(topic, group, int(partition), int64(offset)))
-	})
-}
-
-//export shim_go_event_topics
-func shim_go_event_topics(handle C.uint64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		names, err := b.Topics()
-		return putNames(buf, room, names, err)
-	})
-}
-
-//export shim_go_event_groups
-func shim_go_event_groups(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		names, err := b.Groups(topic)
-		return putNames(buf, room, names, err)
-	})
-}
-
-func putNames(buf unsafe.Pointer, room C.int64_t, names []string, err error) (int64, error) {
-	var w wordWriter
-	w.addTexts(names)
-	return putBytes(buf, room, w.bytes, err)
-}
-
 //export shim_go_event_describe
 func shim_go_event_describe(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {

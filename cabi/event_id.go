@@ -96,19 +96,6 @@ func shim_go_event_sender_stop_receipts(handle C.uint64_t, receipts *C.eb_event_
 	})
 }
 
-//export shim_go_event_cancel
-func shim_go_event_cancel(handle C.uint64_t, topic, id string) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) { return boolResult(b.Cancel(topic, copyString(id))) })
-}
-
-//export shim_go_event_set_id_window
-func shim_go_event_set_id_window(handle C.uint64_t, topic string, window C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		earlier, err := b.SetIDWindow(topic, duration(window))
-		return earlier.Milliseconds(), err
-	})
-}
-
 // putReceipts writes at most room receipts to the caller's array.
 func putReceipts(receipts *C.eb_event_receipt, room C.int64_t, sent []event.Receipt) {
 	out := unsafe.Slice(receipts, min(int(room), len(sent)))

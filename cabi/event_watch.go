@@ -10,30 +10,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-//export shim_go_event_inspect
-func shim_go_event_inspect(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		s, err := b.Inspect(topic)
-		return putBytes(buf, room, resultFrame(s), err)
-	})
-}
-
-//export shim_go_event_problems
-func shim_go_event_problems(handle C.uint64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		problems, err := b.Problems()
-		return putBytes(buf, room, resultFrame(problems), err)
-	})
-}
-
-//export shim_go_event_find
-func shim_go_event_find(handle C.uint64_t, topic, id string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		s, err := b.Find(topic, copyString(id))
-		return putBytes(buf, room, resultFrame(s), err)
-	})
-}
-
 //export shim_go_event_pending_frames
 func shim_go_event_pending_frames(
 	handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,

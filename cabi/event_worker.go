@@ -233,13 +233,6 @@ func shim_go_event_join_with(
 	})
 }
 
-//export shim_go_event_create_group
-func shim_go_event_create_group(handle C.uint64_t, topic, group string, order C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		return boolResult(b.CreateGroup(topic, group, readOrder(order)))
-	})
-}
-
 var orders = []event.Order{C.EB_EVENT_BY_PARTITION: event.ByPartition, C.EB_EVENT_BY_KEY: event.ByKey}
 
 // readOrder converts an unknown number to its digits, which the broker refuses.

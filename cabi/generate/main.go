@@ -1,8 +1,8 @@
-// Command generate reads cabi/eventbroker.h and writes the files that follow from it: the C
-// functions that check their arguments and call Go, the list of exported symbols, the signatures
-// and constants for Python and Java, and the structs for Python. Run it with `go generate ./cabi`.
+// Command generate reads cabi/eventbroker.h and writes the files that follow from it: the C functions that check their
+// arguments and call Go, the Go functions for plain operations, the list of exported symbols, the signatures and
+// constants for Python and Java, and the structs for Python. Run it with `go generate ./cabi`.
 //
-// It writes no C function that a handwritten shim*.c already defines.
+// It writes no function that a handwritten file of cabi already defines.
 package main
 
 import (
@@ -64,7 +64,16 @@ func generate(dir string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	exported, err := exportedFunctions(dir)
+	if err != nil {
+		return nil, err
+	}
+	plainExports, err := exports(functions, handwritten, exported)
+	if err != nil {
+		return nil, err
+	}
 	return map[string]string{
+		exportsFile:                   plainExports,
 		"shim_gen.c":                  shims(functions, handwritten),
 		"symbols.txt":                 symbols(functions),
 		pythonFolder + "constants.py": constants,

@@ -30,6 +30,35 @@ func TestUnknownDeclarationsAreRefused(t *testing.T) {
 	}
 }
 
+// oneExport returns the generated Go code for a declaration of the header.
+func oneExport(t *testing.T, declaration string) (string, error) {
+	t.Helper()
+	functions, err := parseFunctions("int64_t " + declaration + ";\n")
+	require.NoError(t, err)
+	return exports(functions, nil, nil)
+}
+
+func TestExportsBorrowOnlyNames(t *testing.T) {
+	code, err := oneExport(t, `eb_event_reject_id(uint64_t broker, const char *topic, int64_t topic_len,
+		const char *group, int64_t group_len, const char *id, int64_t id_len)`)
+	require.NoError(t, err)
+	assert.Contains(t, code, "RejectID(topic, group, copyString(id))")
+}
+
+func TestOperationsThatAreNotPlainAreRefused(t *testing.T) {
+	const topic = "(uint64_t broker, const char *topic, int64_t topic_len)"
+	for declaration, problem := range map[string]string{
+		"eb_event_unheard_of" + topic:                           "handwritten shim_go_event_unheard_of: no Go method",
+		"eb_event_pause" + topic:                                "it has 1 arguments, but Pause has 2",
+		"eb_event_inspect" + topic:                              "there is no buffer",
+		"eb_event_backup" + topic:                               "does not return a result and an error",
+		"eb_event_delete_topic(uint64_t broker, int64_t topic)": "topic has the type int64_t in C, but string in Go",
+	} {
+		_, err := oneExport(t, declaration)
+		assert.ErrorContains(t, err, problem)
+	}
+}
+
 func TestPythonResultType(t *testing.T) {
 	text := function{result: "const char *", name: "eb_text"}
 	assert.Contains(t, pythonSignatures([]function{text}), `text = function("eb_text", restype=string)`)

@@ -27,7 +27,7 @@ func shims(functions []function, handwritten map[string]bool) string {
 // shim returns the definition of the function: it checks each pointer and size
 // and then calls the Go function of the same name.
 func (f function) shim() string {
-	goName := strings.Replace(f.name, "eb_", "shim_go_", 1)
+	goName := f.exportName()
 	if len(f.params) == 1 && (strings.HasSuffix(f.name, "_close") || strings.HasSuffix(f.name, "_end")) {
 		return fmt.Sprintf("%s { return shim_enter() ? %s(%s) : EB_OK; }\n", f.head(), goName, f.params[0].name)
 	}
