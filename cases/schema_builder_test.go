@@ -20,6 +20,9 @@ func schema() object {
 		"integer": object{"type": "integer", "description": "An integer in plain digits."},
 		"bytes":   bytesOnly(),
 		"loop":    loop(),
+		"set": closed([]string{"set"}, object{
+			"set": object{"const": true, "description": "Any time other than 0, or any string that is not empty."},
+		}),
 	}
 	var systems, rules list
 	for _, s := range surface.Systems {
@@ -122,6 +125,8 @@ func define(definitions object, t surface.Type, side side) {
 		define(definitions, t.Of, side)
 	case surface.Extra:
 		define(definitions, t.Of, side)
+	case surface.Later:
+		define(definitions, t.Of, side)
 	case *surface.Struct:
 		definitions[definition(t, side)] = structure(t, side)
 		for _, f := range t.Fields {
@@ -168,13 +173,13 @@ var fieldOf = map[string]string{
 	"attributes":       "What the options of send have added. Records of other operations have none.",
 	"time":             "The time of the record or the failure, in milliseconds since 1970.",
 	"record":           "The dead letter, as dead_letters returns it, or the pending or delayed record.",
-	"reason":           "Why the record became a dead letter, or an empty string. In inspect, the last reason of the group.",
+	"reason":           "Why the record has last failed, or an empty string. In inspect, the last reason of the group.",
 	"member":           "The member that settled the record. In pending, the member that holds it, or an empty string.",
 	"key":              "The key, or an empty string.",
 	"headers":          "The headers, each a name and a value.",
 	"delivery":         "The number of the delivery. The first of a topic is 1.",
 	"settled":          "A result for each settlement: 1, 0, -1 or 2.",
-	"records":          "The records, at most one of each partition. In history, their number.",
+	"records":          "The records, at most one of each partition. In history and problems, their number.",
 	"earliest":         "The offset of the earliest retained record, or next.",
 	"next":             "The offset of the next record.",
 	"retained":         "The number of retained records.",
@@ -202,6 +207,25 @@ var fieldOf = map[string]string{
 	"failed":           "The number of attempts that have failed.",
 	"failed_at":        "The time of the last failed attempt with a reason, or 0.",
 	"rests_until":      "When the rest of the record ends or has ended, or 0.",
+	"blocked":          "The partitions that refuse records below their capacity.",
+	"by_bytes":         "The number of partitions that refuse records because of max_bytes.",
+	"by_batch":         "The number of partitions whose room a waiting batch has reserved.",
+	"for_delays":       "The number of partitions that refuse only delayed records.",
+	"ids":              "The number of ids whose window is not over.",
+	"id_window":        "For how many milliseconds the topic remembers an id.",
+	"history":          "The result of history.",
+	"history_cut_at":   "When the history has last dropped records early, or 0.",
+	"damaged":          "The number of partitions in which a damaged block holds up the group.",
+	"redeliveries":     "The part of lag that is dead letters.",
+	"waiting_since":    "Like oldest, but a record that was delayed counts from when it was due.",
+	"paused_since":     "When the group was paused, or 0.",
+	"replaying":        "Whether the group has yet to settle records from the history.",
+	"full_windows":     "The number of partitions in which a full window holds up records.",
+	"state":            "What has become of the record, for example retrying.",
+	"kind":             "The kind of the problem, for example failing.",
+	"group":            "The group's name, or an empty string.",
+	"text":             "The problem, for people. Its words may change, so write {set: true}.",
+	"advice":           "What to do, for people. Its words may change, so write {set: true}.",
 }
 
 // optionOf describes options, and fields that can be left out.
@@ -221,6 +245,7 @@ var optionOf = map[string]string{
 	"order":           "The order of the group: partition or key. Another word if the call must fail.",
 	"id":              "The id, with which a second send is a duplicate. An empty string for none.",
 	"replace":         "Whether the record replaces the delayed record with its id.",
+	"latest":          "Like replace, but the record is never a duplicate.",
 	"block_timeout":   "How many milliseconds a publisher waits for subscriptions with the policy block. 0 for the default.",
 	"dispatcher":      "synchronous, lanes or pool. Another word if the call must fail.",
 	"workers":         "The number of workers of a pool or a service. 0 for the default.",
@@ -262,9 +287,14 @@ func structure(t *surface.Struct, side side) object {
 	properties := object{}
 	var required []string
 	for _, f := range t.Fields {
-		properties[f.Name] = describe(value(f.Type, side), fieldOf[f.Name])
+		values := value(f.Type, side)
+		if side == returned && surface.MayBeSet(f.Type) {
+			values = object{"anyOf": list{values, ref("set")}}
+		}
+		properties[f.Name] = describe(values, fieldOf[f.Name])
 		_, optional := f.Type.(surface.Optional)
-		if _, extra := f.Type.(surface.Extra); !extra && (!optional || side == returned) {
+		_, later := f.Type.(surface.Later)
+		if _, extra := f.Type.(surface.Extra); !extra && !later && (!optional || side == returned) {
 			required = append(required, f.Name)
 		}
 	}
@@ -283,6 +313,8 @@ func value(t surface.Type, side side) object {
 	case surface.Optional:
 		return orNull(value(t.Of, side))
 	case surface.Extra:
+		return value(t.Of, side)
+	case surface.Later:
 		return value(t.Of, side)
 	case *surface.Choice:
 		return choice(t)

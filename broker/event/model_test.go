@@ -9,6 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
 	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
@@ -106,12 +107,13 @@ func brokerAndModel(t *testing.T) func(op string, args ...any) any {
 	methods := gocall.Methods("event", made.Interface())
 	m, err := model.New("event", []any{int64(2000)}, options)
 	require.NoError(t, err)
+	system, _ := surface.FindSystem("event")
 	return func(op string, args ...any) any {
 		want, err := m.Call(op, args)
 		require.NoError(t, err)
 		got, err := gocall.Call(methods[op], args)
 		require.NoError(t, err)
-		if !wire.Equal(want, got) {
+		if operation, _ := system.Find(op); !wire.Equal(want, operation.Comparable(got, want)) {
 			t.Fatalf("%s returns %.500s\ninstead of %.500s", op, wire.Format(got), wire.Format(want))
 		}
 		return got

@@ -60,7 +60,10 @@ func operations() string {
 	for _, s := range surface.Systems {
 		fmt.Fprintf(&b, "\n| `%s` | returns | feature |\n| --- | --- | --- |\n", s.Name)
 		fmt.Fprintf(&b, "| `new(%s)` | | |\n", v.parameters(s.New, s.Options))
-		for _, o := range s.Operations {
+		for _, o := range s.AllOperations() {
+			if o.Clause == "" { // the page explains these steps in its own sections
+				continue
+			}
 			v.add(o.Returns)
 			fmt.Fprintf(&b, "| `%s(%s)` | %s | %s |\n", o.Name, v.parameters(o.Params, o.Options), o.Returns, o.Feature)
 		}
@@ -88,6 +91,24 @@ func (v *values) names(params []surface.Param, quote string) (names []string) {
 	return names
 }
 
+// fields returns the keys of a struct, and then the later ones of each feature.
+func (v *values) fields(s *surface.Struct) string {
+	var features []string
+	byFeature := map[string][]surface.Param{}
+	for _, f := range s.Fields {
+		later, _ := f.Type.(surface.Later)
+		if byFeature[later.Feature] == nil {
+			features = append(features, later.Feature)
+		}
+		byFeature[later.Feature] = append(byFeature[later.Feature], f)
+	}
+	form := "`{" + strings.Join(v.names(byFeature[""], `"`), ", ") + "}`"
+	for _, feature := range features[1:] {
+		form += fmt.Sprintf("; with `%s` also `%s`", feature, strings.Join(v.names(byFeature[feature], `"`), ", "))
+	}
+	return form
+}
+
 func (v *values) add(t surface.Type) {
 	form := ""
 	switch t := t.(type) {
@@ -99,10 +120,12 @@ func (v *values) add(t surface.Type) {
 		v.add(t.Of)
 	case surface.Extra:
 		v.add(t.Of)
+	case surface.Later:
+		v.add(t.Of)
 	case *surface.Tuple:
 		form = "`[" + strings.Join(v.names(t.Fields, ""), ", ") + "]`"
 	case *surface.Struct:
-		form = "`{" + strings.Join(v.names(t.Fields, `"`), ", ") + "}`"
+		form = v.fields(t)
 	case *surface.Options:
 		form = "`{" + strings.Join(v.names(t.Fields, `"`), ", ") + "}`, at least one of these"
 	case *surface.Choice:

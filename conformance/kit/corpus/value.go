@@ -45,6 +45,8 @@ func (r *reader) value(n *yaml.Node, t surface.Type, side side) any {
 		return r.value(n, t.Of, side)
 	case surface.Extra:
 		return r.value(n, t.Of, side)
+	case surface.Later:
+		return r.value(n, t.Of, side)
 	case *surface.Tuple:
 		return r.tuple(n, t, side)
 	case *surface.Struct:
@@ -110,24 +112,40 @@ func (r *reader) dictionary(n *yaml.Node, of surface.Type, side side) any {
 	return dictionary
 }
 
-// structure reads the fields of a struct. Arguments can leave out optional fields.
+// structure reads the fields of a struct. Arguments can leave out optional fields, and results later ones.
 func (r *reader) structure(n *yaml.Node, t *surface.Struct, side side) any {
 	fields := r.fields(n, names(t.Fields)...)
 	value := map[string]any{}
 	for _, f := range t.Fields {
 		_, optional := f.Type.(surface.Optional)
 		_, extra := f.Type.(surface.Extra)
-		switch field := fields[f.Name]; {
+		later, isLater := f.Type.(surface.Later)
+		field := fields[f.Name]
+		if field != nil && isLater {
+			r.need(later.Feature)
+		}
+		switch {
+		case field != nil && side == returned && surface.MayBeSet(f.Type) && isSet(field):
+			value[f.Name] = surface.Set()
 		case field != nil:
 			value[f.Name] = r.value(field, f.Type, side)
 		case optional && side == given:
 			value[f.Name] = nil
-		case extra:
+		case extra || isLater:
 		case n.Kind == yaml.MappingNode:
 			r.fail(n.Line, "the %s has no %s", t, f.Name)
 		}
 	}
 	return value
+}
+
+// isSet reports whether the node is {set: true}.
+func isSet(n *yaml.Node) bool {
+	if n.Kind != yaml.MappingNode || len(n.Content) != 2 {
+		return false
+	}
+	value, _ := scalar(n.Content[1])
+	return surface.IsSet(map[string]any{n.Content[0].Value: value})
 }
 
 // inner reads a call that a handler makes. It may fail.

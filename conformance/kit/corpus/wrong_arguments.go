@@ -140,9 +140,13 @@ func (c *Case) refuse(wrong []wrongCall, at int) bool {
 			m = c.model(before) // the call may have changed it
 		}
 	}
+	system, _ := surface.FindSystem(c.System)
 	m, c.Steps = c.model(nil), nil
 	for _, call := range slices.Concat(before, refused, after) {
-		c.Steps = append(c.Steps, Answer(m, call))
+		step := Answer(m, call)
+		op, _ := system.Find(call.Op)
+		step.Returns = op.ResultFor(c.Needs, step.Returns)
+		c.Steps = append(c.Steps, step)
 	}
 	return len(refused) > 0
 }

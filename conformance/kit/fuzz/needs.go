@@ -19,6 +19,10 @@ func needs(c *corpus.Case) []string {
 	needOptions(needed, system.Options, c.Options)
 	for _, step := range c.Steps {
 		needCall(needed, system, step.Call)
+		op, _ := system.Find(step.Call.Op)
+		for _, feature := range op.ResultFeatures(step.Returns) {
+			needed[feature] = true
+		}
 	}
 	return inOrder(needed)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // A Trace has a seed for the constructor and one for each step. A step depends on the
@@ -46,7 +47,7 @@ func (t Trace) Case(features []string) corpus.Case { return t.draw(features, nil
 func (t Trace) draw(features []string, reached *Reached) corpus.Case {
 	v := vocabularies[t.System]
 	c := v.construct(drawerOf(t.New), features)
-	teller := newTeller(&c, reached)
+	teller := newTeller(&c, features, reached)
 	for _, seed := range t.Steps {
 		if c.NewRaises != "" {
 			break
@@ -69,7 +70,7 @@ func retell(c corpus.Case, features []string) (corpus.Case, bool) {
 	if !contain(features, told.Needs) {
 		return told, false
 	}
-	teller := newTeller(&told, nil)
+	teller := newTeller(&told, features, nil)
 	if told.NewRaises != "" {
 		return told, true
 	}
@@ -88,13 +89,15 @@ type teller struct {
 	c       *corpus.Case
 	model   model.System
 	reached *Reached
+
+	features []string // of the surface; results lack the later fields of other features
 }
 
-func newTeller(c *corpus.Case, reached *Reached) *teller {
+func newTeller(c *corpus.Case, features []string, reached *Reached) *teller {
 	m, err := model.New(c.System, c.New, c.Options)
 	c.NewRaises = corpus.KindOf(err)
 	reached.add(c.System, constructor, nil, err)
-	return &teller{c, m, reached}
+	return &teller{c, m, reached, features}
 }
 
 // ask adds a step, and reports whether the call succeeded. It leaves out a call if the contract allows several
@@ -109,7 +112,10 @@ func (t *teller) ask(call corpus.Call) bool {
 		countSituations()
 		countHistory()
 	}
-	t.c.Steps = append(t.c.Steps, corpus.Step{Call: call, Returns: value, Raises: corpus.KindOf(err)})
+	system, _ := surface.FindSystem(t.c.System)
+	op, _ := system.Find(call.Op)
+	step := corpus.Step{Call: call, Returns: op.ResultFor(t.features, value), Raises: corpus.KindOf(err)}
+	t.c.Steps = append(t.c.Steps, step)
 	t.reached.add(t.c.System, call.Op, value, err)
 	return err == nil
 }

@@ -18,7 +18,7 @@ import (
 )
 
 // capitals matches what a name in Go has in upper case.
-var capitals = regexp.MustCompile(`_id_[a-z]|(^|_)[a-z]`)
+var capitals = regexp.MustCompile(`_id(_[a-z]|$)|(^|_)[a-z]`)
 
 // withReceipts has the methods whose result says whether a record is a duplicate.
 var withReceipts = map[string]string{"send": "SendWithReceipt", "send_many": "SendManyWithReceipts"}

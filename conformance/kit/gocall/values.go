@@ -125,12 +125,12 @@ func setStruct(to reflect.Value, object map[string]any) bool {
 	return known == len(object)
 }
 
-// hump matches the end of a word: OwnedPartitions, RackID.
-var hump = regexp.MustCompile(`[a-z][A-Z]`)
+// hump matches the end of a word: OwnedPartitions, RackID, IDWindow.
+var hump = regexp.MustCompile(`([a-z]|ID)([A-Z])`)
 
 // nameOf returns the name of a field in package surface.
 func nameOf(field reflect.StructField) string {
-	return strings.ToLower(hump.ReplaceAllStringFunc(field.Name, func(s string) string { return s[:1] + "_" + s[1:] }))
+	return strings.ToLower(hump.ReplaceAllString(field.Name, "${1}_${2}"))
 }
 
 // attributes are the attributes of a record, if their type is a string. This package cannot
@@ -192,9 +192,8 @@ func FromGo(v reflect.Value) any {
 		object := map[string]any{}
 		for i := range v.NumField() {
 			field := v.Type().Field(i)
-			isInContract := field.Tag.Get("only") != "go"
 			isExtra := field.Anonymous || field.Name == "Duplicate"
-			if isInContract && (!isExtra || !v.Field(i).IsZero()) {
+			if !isExtra || !v.Field(i).IsZero() {
 				object[nameOf(field)] = FromGo(v.Field(i))
 			}
 		}

@@ -184,15 +184,27 @@ func (h History) porcupine() porcupine.Model {
 				return call.part(m.(*model.Event)), m
 			}
 			value, err := m.Call(call.op.Call.Op, call.op.Call.Args)
-			return call.pending || returned(call.op, value, err), m
+			return call.pending || h.returned(call.op, value, err), m
 		},
 		Equal: func(a, b any) bool { return a.(model.Branching).Same(b.(model.Branching)) },
 	}
 }
 
 // returned reports whether the call returned what the model returns.
-func returned(op Op, value any, err error) bool {
-	return op.sameResult(Op{Value: value, Error: corpus.KindOf(err)})
+func (h History) returned(op Op, value any, err error) bool {
+	want := Op{Value: h.expected(op, value), Error: corpus.KindOf(err)}
+	op.Value = h.operation(op).Comparable(op.Value, want.Value)
+	return op.sameResult(want)
+}
+
+// expected returns the model's result without the later fields that the call has not returned, because a history does
+// not know the features of its adapter.
+func (h History) expected(op Op, value any) any { return h.operation(op).Comparable(value, op.Value) }
+
+func (h History) operation(op Op) surface.Operation {
+	system, _ := surface.FindSystem(h.System)
+	operation, _ := system.Find(op.Call.Op)
+	return operation
 }
 
 func (o Op) sameResult(other Op) bool {

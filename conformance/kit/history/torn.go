@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/anishathalye/porcupine"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
@@ -104,7 +105,7 @@ func (i input) parts(partitions int64) (parts []func(*model.Event) bool) {
 		for _, one := range i.op.singles() {
 			parts = append(parts, func(m *model.Event) bool {
 				value, err := m.Call(one.Call.Op, one.Call.Args)
-				return i.pending || returned(one, value, err)
+				return i.pending || one.sameResult(Op{Value: value, Error: corpus.KindOf(err)})
 			})
 		}
 		return parts

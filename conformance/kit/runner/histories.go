@@ -96,7 +96,8 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 		o.Detail = err.Error()
 		return false
 	}
-	if d := Judge(&corpus.Case{Steps: o.Case.Before}, response, s.surface.errors(s.Report.Hello)); d != nil {
+	before := &corpus.Case{System: o.Case.System, Steps: o.Case.Before}
+	if d := Judge(before, response, s.surface.errors(s.Report.Hello)); d != nil {
 		o.Verdict, o.Divergence = Fail, d
 		o.Detail = fmt.Sprintf("before the threads, step %d: %s instead of %s", d.Step+1, h.Ops[d.Step], expected(o.Case.Before[d.Step]))
 		return false

@@ -12,8 +12,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
-// inFormOfCase converts the result of an unmodelled operation to the form in which cases have it, so
-// that adapters need not. It keeps a malformed result, which then differs from want.
+// inFormOfCase converts a result to the form in which cases have it, so that adapters need not.
+// It keeps a malformed result, which then differs from want.
 func inFormOfCase(op surface.Operation, got, want any, errors map[string]string) any {
 	switch op.Returns {
 	case surface.Drained:
@@ -25,7 +25,7 @@ func inFormOfCase(op surface.Operation, got, want any, errors map[string]string)
 	case surface.List{Of: surface.Note}:
 		return eachItem(got, want, func(got, want any) any { return note(got, want, errors) })
 	}
-	return got
+	return op.Comparable(got, want)
 }
 
 func eachItem(got, want any, convert func(got, want any) any) any {

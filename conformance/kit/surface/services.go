@@ -17,6 +17,7 @@ const (
 	CreateWith   = "create_with"   // the operation create_with exists
 	RetryFor     = "retry_for"     // serve and consume have the option retry_for
 	Run          = "run"           // the operation run exists
+	Problems     = "problems"      // the operation problems exists
 )
 
 // FirstFile is the name of the file in which a case begins.
@@ -25,7 +26,7 @@ const FirstFile = "first"
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends,
-	At, CreateWith, RetryFor, Run,
+	At, CreateWith, RetryFor, Run, Problems,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -156,6 +157,9 @@ var createWith = Operation{
 	Name: CreateWith, Params: []Param{topic}, Returns: Bool, Feature: CreateWith,
 	Options: []Param{{"partition_count", Int32}, {"groups", List{Identifier}}},
 }
+
+// problems is unmodelled because its result depends on the clock and on the disk.
+var problems = Operation{Name: Problems, Clause: "EX-56", Returns: List{Problem}, Feature: Problems}
 
 func fileOperations() []Operation {
 	file := Param{"file", &Choice{"file name", []any{FirstFile, "other", "copy"}, false}}

@@ -37,12 +37,12 @@ var (
 	// can know.
 	SendOptions = &Options{"send options", []Param{
 		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time}, {Delay, Time}, {NotBefore, Time},
-		{ID, String}, {Replace, Bool},
+		{ID, String}, {Replace, Bool}, {Latest, Bool},
 	}}
 	// ProducerRecord is a record of send_many. It always has a payload, and a time like SendOptions.
 	ProducerRecord = &Options{"producer record", []Param{
 		payload, {"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32},
-		{ID, String}, {Delay, Time}, {NotBefore, Time}, {Replace, Bool},
+		{ID, String}, {Delay, Time}, {NotBefore, Time}, {Replace, Bool}, {Latest, Bool},
 	}}
 	SendManyOptions = &Options{"send many options", []Param{{"timeout", Time}}}
 	// Sent is the result of send. Only a duplicate has the field duplicate.
@@ -73,20 +73,47 @@ var (
 	TopicStatus = &Struct{"topic status", []Param{
 		{"partitions", Int32}, {"capacity", Int32}, {"full", Int32}, {"retained", Int64}, {"sent", Int64},
 		{"delayed", Int64}, {"next_due", Time}, {"groups", List{GroupStatus}},
+		{"blocked", Later{Blocked, InspectMore}},
+		{"ids", Later{Int64, InspectMore}},
+		{"id_window", Later{Time, InspectMore}},
+		{"history", Later{TopicHistory, InspectMore}},
+		{"history_cut_at", Later{Time, InspectMore}},
 	}}
+	Blocked     = &Struct{"blocked", []Param{{"by_bytes", Int32}, {"by_batch", Int32}, {"for_delays", Int32}}}
 	GroupStatus = &Struct{"group status", []Param{
 		{"name", Identifier}, {"order", String}, {"members", List{Identifier}},
 		{"lag", Int64}, {"in_flight", Int64}, {"retrying", Int64}, {"dead_letters", Int64}, {"oldest", Time}, {"since", Time},
 		{"acknowledged", Int64}, {"failed", Int64}, {"reason", String}, {"failed_at", Time},
+		{"damaged", Later{Int32, InspectMore}},
+		{"redeliveries", Later{Int64, InspectMore}},
+		{"waiting_since", Later{Time, InspectMore}},
+		{"paused_since", Later{Time, InspectMore}},
+		{"replaying", Later{Bool, InspectMore}},
+		{"full_windows", Later{Int32, InspectMore}},
 	}}
 	// PendingRecord is a record that is in flight or has failed. Its member is "" if it is not in flight.
-	PendingRecord = &Struct{"pending record", []Param{{"record", ConsumerRecord}, {"member", String}, {"since", Time}, {"rests_until", Time}}}
+	PendingRecord = &Struct{"pending record", []Param{
+		{"record", ConsumerRecord}, {"member", String}, {"since", Time}, {"rests_until", Time},
+		{"reason", Later{String, PendingReason}},
+	}}
 	// DelayedRecord is a record that is not in the log yet.
 	DelayedRecord = &Struct{"delayed record", []Param{{"record", ConsumerRecord}, {"due", Time}, {"sequence", Int64}}}
 	// TopicHistory is the result of history. Its field oldest has an offset for each partition.
 	TopicHistory = &Struct{"topic history", []Param{
 		{"duration", Time}, {"max_bytes", Int64}, {"records", Int64}, {"bytes", Int64}, {"oldest", List{Int64}},
 		{"since", Time},
+	}}
+	// RecordStatus is the result of find.
+	RecordStatus = &Struct{"record status", []Param{
+		{"state", String}, {"partition", Int32}, {"offset", Int64}, {"due", Time}, {"groups", List{GroupRecordStatus}},
+	}}
+	GroupRecordStatus = &Struct{"group record status", []Param{
+		{"name", Identifier}, {"state", String}, {"attempt", Int32}, {"reason", String}, {"delivery", Int64},
+	}}
+	// Problem is an element of problems. Its topic and group may be "".
+	Problem = &Struct{"problem", []Param{
+		{"kind", String}, {"topic", String}, {"group", String}, {"text", String}, {"advice", String},
+		{"records", Int64}, {"reason", String}, {"record", Optional{PendingRecord}},
 	}}
 
 	Delivery = &Struct{"delivery", []Param{

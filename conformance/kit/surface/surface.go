@@ -140,7 +140,8 @@ const (
 	Details      = "details"       // the operation details exists
 	ID           = "id"            // the option id exists
 	Replace      = "replace"       // the option replace exists
-	BatchOptions = "batch_options" // a record of send_many has those of id, replace, delay and not_before that send has
+	Latest       = "latest"        // the option latest exists
+	BatchOptions = "batch_options" // a record of send_many has send's options for ids and delays
 	Cancel       = "cancel"        // the operation cancel exists
 	SetIDWindow  = "set_id_window" // the operation set_id_window exists
 )
@@ -154,6 +155,20 @@ const (
 	Retain         = "retain"
 	CreateGroupAt  = "create_group_at"
 	SeekTo         = "seek_to"
+)
+
+// Features of the operations for one record. Each has the name of its operation.
+const (
+	Reject          = "reject" // also of reject_id
+	Forget          = "forget"
+	CancelKeepingID = "cancel_keeping_id"
+	EndDelay        = "end_delay" // also of end_delays
+)
+
+// Features of [Later] fields.
+const (
+	InspectMore   = "inspect_more"
+	PendingReason = "pending_reason"
 )
 
 // Features of rules. Without one, the same operations have other results. So the calls of a case do not show that it
@@ -177,10 +192,11 @@ const (
 	Delayed       = "delayed"
 	IsPaused      = "is_paused"
 	History       = "history"
+	FindRecord    = "find"
 )
 
 // Watching lists the features for watching. On a cluster, their operations may miss the latest calls of other connections.
-var Watching = []string{Inspect, Pending, Peek, FailuresAfter, Delayed, IsPaused, History}
+var Watching = []string{Inspect, Pending, Peek, FailuresAfter, Delayed, IsPaused, History, FindRecord}
 
 // Threads stands beside the features for an adapter that can make calls at the same time.
 // Its hello does not name it, but has "serial" if it lacks it.
@@ -189,7 +205,7 @@ const Threads = "threads"
 // Features lists the features of languages and then those of operations.
 var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, RawBytes}, OperationFeatures, UnmodelledFeatures)
 
-// OperationFeatures lists the features that modelled operations name. The project's own
+// OperationFeatures lists the features of modelled operations and their results. The project's own
 // surfaces have all of them, and their adapters must name them. Some options are features, too.
 var OperationFeatures = slices.Concat(
 	operationFeatures(), optionFeatures, []string{BatchOptions, SafeReplay, RestingFronts, RetainByTime},
@@ -197,7 +213,7 @@ var OperationFeatures = slices.Concat(
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be
 // in this list, because released adapters do not know it.
-var optionFeatures = []string{Binary, KafkaLimits, MaxBytes, BlockTimeout, Order, Delay, NotBefore, ID, Replace}
+var optionFeatures = []string{Binary, KafkaLimits, MaxBytes, BlockTimeout, Order, Delay, NotBefore, ID, Replace, Latest}
 
 // IsFeature reports whether a surface needs the feature of the same name for this option or [Extra] argument.
 func (p Param) IsFeature() bool {
@@ -207,8 +223,10 @@ func (p Param) IsFeature() bool {
 func operationFeatures() (features []string) {
 	for _, s := range Systems {
 		for _, o := range s.Operations {
-			if o.Feature != "" && !slices.Contains(features, o.Feature) {
-				features = append(features, o.Feature)
+			for _, feature := range append([]string{o.Feature}, laterFeatures(o.Returns)...) {
+				if feature != "" && !slices.Contains(features, feature) {
+					features = append(features, feature)
+				}
 			}
 		}
 	}
@@ -225,6 +243,7 @@ var (
 	offset    = Param{"offset", Int64}
 	attempt   = Param{"attempt", Int32}
 	payload   = Param{"payload", Text}
+	id        = Param{ID, String}
 
 	start      = Param{"start", Time} // a time, or the end (EX-47)
 	order      = Param{Order, Extra{GroupOrder}}
@@ -282,7 +301,7 @@ var Systems = []System{
 			{Name: "pending", Clause: "EX-30", Weight: 2, Params: []Param{topic, group, maxRecords}, Returns: List{PendingRecord}, Feature: Pending},
 			{Name: "peek", Clause: "EX-31", Params: []Param{topic, group, partition, offset, maxRecords}, Returns: List{ConsumerRecord}, Feature: Peek},
 			{Name: "failures_after", Clause: "EX-32", Params: []Param{topic, group, {"after", Int64}, maxRecords}, Returns: List{Failure}, Feature: FailuresAfter},
-			{Name: "cancel", Clause: "EX-39", Params: []Param{topic, {ID, String}}, Returns: Bool, Feature: Cancel},
+			{Name: "cancel", Clause: "EX-39", Params: []Param{topic, id}, Returns: Bool, Feature: Cancel},
 			{
 				Name: "set_id_window", Clause: "EX-36", Returns: Time, Feature: SetIDWindow,
 				Params: []Param{topic, {"window", Time}},
@@ -309,8 +328,24 @@ var Systems = []System{
 				Params: []Param{topic, group, start, order},
 			},
 			{Name: "seek_to", Clause: "EX-47", Params: []Param{topic, group, start}, Returns: Int64, Feature: SeekTo},
+			{
+				Name: "reject", Clause: "EX-54", Returns: Bool, Feature: Reject,
+				Params: []Param{topic, group, partition, offset},
+			},
+			{Name: "reject_id", Clause: "EX-54", Params: []Param{topic, group, id}, Returns: Bool, Feature: Reject},
+			{
+				Name: "find", Clause: "EX-55", Weight: 2, Returns: RecordStatus, Feature: FindRecord,
+				Params: []Param{topic, id},
+			},
+			{Name: "forget", Clause: "EX-52", Params: []Param{topic, id}, Returns: Bool, Feature: Forget},
+			{
+				Name: "cancel_keeping_id", Clause: "EX-52", Returns: Bool, Feature: CancelKeepingID,
+				Params: []Param{topic, id},
+			},
+			{Name: "end_delay", Clause: "EX-53", Params: []Param{topic, id}, Returns: Bool, Feature: EndDelay},
+			{Name: "end_delays", Clause: "EX-53", Params: []Param{topic}, Returns: Int32, Feature: EndDelay},
 		},
-		Unmodelled:        slices.Concat(serviceOperations(), fileOperations(), []Operation{createWith}),
+		Unmodelled:        slices.Concat(serviceOperations(), fileOperations(), []Operation{createWith, problems}),
 		UnmodelledOptions: []Param{{At, String}},
 	},
 	{
