@@ -1,41 +1,53 @@
 package core
 
-import (
-	"cmp"
-
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-)
+import "github.com/eventbroker/eventbroker/broker/event/internal/stored"
 
 // Cancel removes the delayed record with this id, and reports whether there was one (EX-39).
-func (b *Broker) Cancel(topic, id string) (bool, error) {
-	if err := cmp.Or(b.CheckOpen(), base.CheckNamedID(id)); err != nil {
-		return false, err
-	}
-	t, err := b.topics.find(topic)
+func (b *Broker) Cancel(topic, id string) (bool, error) { return b.cancel(topic, id, false) }
+
+// CancelKeepingID is [Broker.Cancel], but begins the id's window (EX-52).
+func (b *Broker) CancelKeepingID(topic, id string) (bool, error) { return b.cancel(topic, id, true) }
+
+func (b *Broker) cancel(topic, id string, keepsID bool) (bool, error) {
+	t, hash, err := b.lockID(topic, id)
 	if err != nil {
 		return false, err
 	}
-	hash := stored.HashID(id)
-	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.delays == nil || t.ids == nil {
-		return false, nil
-	}
-	_, record := t.findID(hash)
+	record := t.findDelayed(hash)
 	if record == nil {
 		return false, nil
 	}
-	t.cancelAll([]*delayedRecord{record})
+	t.cancel(record)
+	if keepsID {
+		t.rememberID(hash, stored.IDPlace{
+			Partition: int32(record.partition), WasDelayed: true, Gone: true, Cancelled: true,
+		})
+		t.replicated.estimateID()
+	}
 	t.sendWaiting()
 	return true, nil
 }
 
-// cancelAll removes delayed records. The caller must hand the bytes that this frees to the waiting senders.
-func (t *topicState) cancelAll(records []*delayedRecord) {
-	for _, record := range records {
-		if wasFirst := t.removeDelayed(record); wasFirst {
-			t.wakeGroups(record.partition)
-		}
+// cancel removes a delayed record. The caller must hand the bytes that this frees to the waiting senders.
+func (t *topicState) cancel(record *delayedRecord) {
+	if wasFirst := t.removeDelayed(record); wasFirst {
+		t.wakeGroups(record.partition)
+	}
+}
+
+// A replacement has what a send with the option Replace or Latest removes if it succeeds.
+type replacement struct {
+	delayed []*delayedRecord
+	ids     []stored.IDHash // that the topic remembers for other records
+}
+
+// replace removes the old records and ids. The caller must hand the bytes that this frees to the waiting senders.
+func (t *topicState) replace(old *replacement) {
+	for _, record := range old.delayed {
+		t.cancel(record)
+	}
+	for _, id := range old.ids {
+		t.forgetID(id)
 	}
 }

@@ -13,11 +13,22 @@ import (
 // Delayed yields at most limit delayed records of all partitions that come after this place, in their order (EX-41).
 func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.DelayedRecord] {
 	return func(yield func(base.DelayedRecord) bool) {
-		t := v.topic
+		from := stored.DueTime{Due: afterDue, Number: min(afterSequence, base.Never-1) + 1}
+		for d := range v.topic.delayedFrom(from, limit) {
+			record := v.topic.consumerRecord(d.partition, base.Delayed, d.Record)
+			if !yield(base.DelayedRecord{Record: record, Due: time.UnixMilli(d.Time.Due), Sequence: d.Time.Number}) {
+				return
+			}
+		}
+	}
+}
+
+// delayedFrom yields at most limit delayed records from this time on, in their order. They must not change meanwhile.
+func (t *topicState) delayedFrom(from stored.DueTime, limit int) iter.Seq[*delayedRecord] {
+	return func(yield func(*delayedRecord) bool) {
 		if t.delays == nil {
 			return
 		}
-		from := stored.DueTime{Due: afterDue, Number: min(afterSequence, base.Never-1) + 1}
 		next := pqueue.Queue[*delayedRecord](t.delays.firstInMemory(from, limit)) // and the next record of each run
 		// A record of a run waits with only its time, so that a damaged block behind the page is not read.
 		addFromRun := func(partition int, run *stored.Run, number int64) {
@@ -28,7 +39,7 @@ func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.De
 		}
 		for i := range t.delays.partitions {
 			for _, run := range t.delays.partitions[i].runs {
-				addFromRun(i, run, run.Search(t.replicated.blocks, from))
+				addFromRun(i, run, run.SearchOnce(t.replicated.blocks, from))
 			}
 		}
 		for left := limit; left > 0 && len(next) > 0; left-- {
@@ -36,8 +47,7 @@ func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.De
 			if d.run != nil {
 				d = readDelayed(t.replicated.blocks, d.partition, d.run, d.index)
 			}
-			record := t.consumerRecord(d.partition, base.Delayed, d.Record)
-			if !yield(base.DelayedRecord{Record: record, Due: time.UnixMilli(d.Time.Due), Sequence: d.Time.Number}) {
+			if !yield(d) {
 				return
 			}
 			if d.run != nil && left > 1 {

@@ -18,6 +18,7 @@ type delays struct {
 	count       int    // number of records; at least 1
 	first       int64  // when the earliest record is due
 	last        int64  // number of the last record
+	series      int64  // see [stored.Delays]
 	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
 	quarantined uint64 // set of the partitions whose first record is in a damaged block of a file
 
@@ -63,6 +64,18 @@ func newDelays(partitions int) *delays {
 
 // delay adds a delayed record to a partition that has room for it.
 func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash, when timing) base.Receipt {
+	t.budget.giveWay()
+	t.addDelayed(partition, record, id, when)
+	receipt := base.Receipt{Partition: partition, Offset: base.Delayed}
+	if !id.IsZero() {
+		t.ensureIDs()
+		t.endWaitsFor(id, receipt)
+	}
+	return receipt
+}
+
+// addDelayed gives the record the next sequence number, and puts it into the partition's queue.
+func (t *topicState) addDelayed(partition int, record stored.Record, id stored.IDHash, when timing) {
 	if t.delays == nil {
 		t.delays = newDelays(len(t.partitions))
 	}
@@ -80,14 +93,7 @@ func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash
 		Record:   record,
 		Relative: when.isRelative && t.replicated.hasLevel(remote.ClockLevel),
 	}})
-	t.budget.giveWay()
 	t.count(record.Size())
-	receipt := base.Receipt{Partition: partition, Offset: base.Delayed}
-	if !id.IsZero() {
-		t.ensureIDs()
-		t.endWaitsFor(id, receipt)
-	}
-	return receipt
 }
 
 // removeDelayed removes a record that is published or cancelled, and reports whether it was its partition's first.
@@ -161,11 +167,7 @@ func (t *topicState) publishFirst(partition int) int {
 	var first *delayedRecord
 	if _, inRun := q.first(); inRun {
 		first = readDelayed(t.useDelayedBlocks(partition), partition, q.runs[0], q.runs[0].Records.First)
-		first.Record.Text = strings.Clone(first.Record.Text) // otherwise it would keep its whole block in memory
-		t.replicated.Estimate.AddMoved(first.Record, false)
-		if !first.id.IsZero() {
-			t.replicated.Estimate.AddMovedID()
-		}
+		first.Record = t.moveFromRun(first)
 	} else {
 		first = q.inMemory[0]
 	}
@@ -185,6 +187,17 @@ func (t *topicState) publishFirst(partition int) int {
 		t.rememberID(first.id, stored.IDPlace{Partition: int32(partition), Offset: offset, WasDelayed: true})
 	}
 	return first.Record.Size()
+}
+
+// moveFromRun returns the content of a record that was read from a run, and that stays in memory from now on.
+func (t *topicState) moveFromRun(d *delayedRecord) stored.Record {
+	record := d.Record
+	record.Text = strings.Clone(record.Text) // otherwise it would keep its whole block in memory
+	t.replicated.Estimate.AddMoved(record, false)
+	if !d.id.IsZero() {
+		t.replicated.estimateID()
+	}
+	return record
 }
 
 // nextDue returns the time from which publishDue changes one of these partitions, or [base.Never].

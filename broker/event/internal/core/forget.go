@@ -1,9 +1,48 @@
 package core
 
-import "errors"
+import (
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
 
 // Forget makes the topic stop remembering the id, and reports whether it has remembered it (EX-52).
-func (b *Broker) Forget(topic, id string) (bool, error) { return false, errors.ErrUnsupported }
+func (b *Broker) Forget(topic, id string) (bool, error) {
+	t, hash, err := b.lockID(topic, id)
+	if err != nil {
+		return false, err
+	}
+	defer t.mu.Unlock()
+	if t.ids == nil {
+		return false, nil
+	}
+	receipt, delayed := t.findID(hash)
+	if delayed != nil {
+		return false, base.Invalid("id", "belongs to a delayed record; cancel removes that record, and frees its id")
+	}
+	if !receipt.Duplicate {
+		return false, nil
+	}
+	t.forgetID(hash)
+	t.replicated.estimateID()
+	t.sendWaiting()
+	return true, nil
+}
 
-// CancelKeepingID is [Broker.Cancel], but begins the id's window (EX-52).
-func (b *Broker) CancelKeepingID(topic, id string) (bool, error) { return false, errors.ErrUnsupported }
+// forgetID frees an id that the topic remembers, and that no delayed record has. The caller must hand the bytes that
+// this frees to the waiting senders.
+func (t *topicState) forgetID(id stored.IDHash) {
+	place, found := t.findPlace(id)
+	if !found || place.Delayed {
+		return
+	}
+	t.leavePeriod(place.Number)
+	forgotten := stored.IDPlace{Gone: true, Hides: len(t.ids.Runs) > 0}
+	t.ids.recent.put(stored.ID{Hash: id, Place: forgotten}, t.newIDFilter)
+}
+
+// estimateID counts an id that a call stores without a new record. r may be nil.
+func (r *Replicated) estimateID() {
+	if r != nil {
+		r.Estimate.AddMovedID()
+	}
+}

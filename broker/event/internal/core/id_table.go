@@ -72,7 +72,9 @@ func (t *idTable) put(id stored.ID, newFilter func() idFilter) {
 func (s *idShard) put(id *stored.ID) {
 	found, slot := s.find(id.Hash)
 	if found != nil {
+		hides := found.Place.Hides
 		*found = *id
+		found.Place.Hides = found.Place.Hides || hides
 		return
 	}
 	s.ids = append(s.ids, *id)

@@ -66,6 +66,16 @@ func (t *topicState) joinPeriod() int64 {
 	return ids.Ended + int64(len(ids.Periods))
 }
 
+// leavePeriod undoes joinPeriod for the period with this number, unless its window is over.
+func (t *topicState) leavePeriod(number int64) {
+	periods := t.ids.Periods
+	i := number - t.ids.Ended - 1
+	if 0 <= i && i < int64(len(periods)) && periods[i].Count > 0 { // a salvage adds ids that no period counts
+		periods[i].Count--
+		t.countIDs(-1)
+	}
+}
+
 // periodEnd returns when the window of the first period ends, or [base.Never]. ids may be nil.
 func (ids *idState) periodEnd() int64 {
 	if ids == nil || len(ids.Periods) == 0 {

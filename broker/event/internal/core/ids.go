@@ -15,7 +15,7 @@ import (
 // idState has the ids of a topic's published records (EX-36). A delayed record is found in delays.byID, or in a file
 // through the runs.
 //
-// Forgetting an id changes nothing here, because an acknowledgement would otherwise have to read its record. Instead,
+// An id that expires changes nothing here, because an acknowledgement would otherwise have to read its record. Instead,
 // isRemembered judges each id that is found. So the tables of two copies may differ, but their results do not.
 type idState struct {
 	stored.IDs         // without Recent
@@ -38,18 +38,45 @@ func (t *topicState) ensureIDs() {
 	}
 }
 
-// findDuplicate returns the result of a record that is a duplicate (EX-35), or else the zero Receipt. It also returns
-// the delayed record that the record replaces, or nil.
-func (t *topicState) findDuplicate(id stored.IDHash, replaces bool) (base.Receipt, *delayedRecord) {
+// lockID validates the id by which a call names a record, and returns the locked topic and the id's hash.
+func (b *Broker) lockID(topic, id string) (*topicState, stored.IDHash, error) {
+	if err := cmp.Or(b.CheckOpen(), base.CheckNamedID(id)); err != nil {
+		return nil, stored.IDHash{}, err
+	}
+	t, err := b.topics.find(topic)
+	if err != nil {
+		return nil, stored.IDHash{}, err
+	}
+	hash := stored.HashID(id)
+	t.mu.Lock()
+	return t, hash, nil
+}
+
+// findDuplicate returns the result of a record that is a duplicate (EX-35), or else the zero Receipt. It adds what the
+// record replaces to old.
+func (t *topicState) findDuplicate(id stored.IDHash, when timing, old *replacement) base.Receipt {
 	isKnownAsNew := t.replicated != nil && t.replicated.call.HasNoDuplicates
-	if t.ids == nil || isKnownAsNew && !replaces {
-		return base.Receipt{}, nil
+	if t.ids == nil || isKnownAsNew && !when.replaces {
+		return base.Receipt{}
 	}
-	receipt, delayed := t.findID(id)
-	if replaces && (delayed != nil || isKnownAsNew) { // a salvage may remember an id that the call found forgotten
-		return base.Receipt{}, delayed
+	switch receipt, delayed := t.findID(id); {
+	case when.replaces && delayed != nil:
+		old.delayed = append(old.delayed, delayed)
+	case when.isLatest && receipt.Duplicate:
+		old.ids = append(old.ids, id)
+	case !isKnownAsNew: // a salvage may remember an id that the call found forgotten
+		return receipt
 	}
-	return receipt, nil
+	return base.Receipt{}
+}
+
+// findDelayed returns the delayed record with this id, or nil.
+func (t *topicState) findDelayed(id stored.IDHash) *delayedRecord {
+	if t.delays == nil || t.ids == nil {
+		return nil
+	}
+	_, record := t.findID(id)
+	return record
 }
 
 // findID returns the result for a duplicate of the id, or the zero Receipt if the topic does not remember it. It also
@@ -60,10 +87,7 @@ func (t *topicState) findID(id stored.IDHash) (base.Receipt, *delayedRecord) {
 			return base.Receipt{Partition: d.partition, Offset: base.Delayed, Duplicate: true}, d
 		}
 	}
-	place, found := t.ids.recent.get(id)
-	if !found && len(t.ids.Runs) > 0 {
-		place, found = t.ids.FindInRuns(t.replicated.blocks, id)
-	}
+	place, found := t.findPlace(id)
 	if found && place.Delayed {
 		if d := t.findInDelayRuns(id, place); d != nil {
 			return place.Receipt(), d
@@ -72,6 +96,15 @@ func (t *topicState) findID(id stored.IDHash) (base.Receipt, *delayedRecord) {
 		return place.Receipt(), nil
 	}
 	return base.Receipt{}, nil
+}
+
+// findPlace returns the newest place that is stored for the id. The topic may have forgotten it.
+func (t *topicState) findPlace(id stored.IDHash) (stored.IDPlace, bool) {
+	place, found := t.ids.recent.get(id)
+	if !found && len(t.ids.Runs) > 0 {
+		return t.ids.FindInRuns(t.replicated.blocks, id)
+	}
+	return place, found
 }
 
 // findInDelayRuns returns nil if the record was published or cancelled since its place was stored.

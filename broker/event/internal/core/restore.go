@@ -161,6 +161,7 @@ func (t *topicState) restoreDelays(saved *stored.Delays) {
 	d.last = saved.Last
 	d.blocked = saved.Blocked
 	d.quarantined = saved.Quarantined
+	d.series = saved.Series
 	for i, savedQueue := range saved.Partitions {
 		for _, delayed := range savedQueue.Records {
 			d.add(&delayedRecord{Delayed: delayed, id: delayed.Record.IDHash(), partition: i})

@@ -52,23 +52,23 @@ func (t *Topic) StartSend(payload string, o *base.SendOptions) (base.Receipt, *S
 
 // isPlain reports whether the options have neither an id nor a delay.
 func isPlain(o *base.SendOptions) bool {
-	return o.ID == "" && o.Delay == 0 && o.NotBefore.IsZero() && !o.Replace
+	return o.ID == "" && o.Delay == 0 && o.NotBefore.IsZero() && !o.Replace && !o.Latest
 }
 
 // sendSpecial is sendOrEnqueue for a record that may have an id or a delay.
 func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, queued *Sender, err error) {
-	var replaced *delayedRecord
+	var old replacement
 	if !s.id.IsZero() {
-		if receipt, replaced = t.findDuplicate(s.id, when.replaces); receipt.Duplicate {
+		if receipt = t.findDuplicate(s.id, when, &old); receipt.Duplicate {
 			return receipt, nil, nil
 		}
 	}
 	if when.due == 0 {
 		receipt, queued = t.sendOrEnqueue(s)
 	} else {
-		receipt, err = t.sendDelayed(s, when, replaced)
+		receipt, err = t.sendDelayed(s, when, &old)
 	}
-	if !s.id.IsZero() && (t.hasBatches || replaced != nil) { // it may have freed room
+	if !s.id.IsZero() && (t.hasBatches || when.replaces) { // it may have freed room
 		t.sendWaiting()
 	}
 	return receipt, queued, err

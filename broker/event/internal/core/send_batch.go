@@ -39,9 +39,9 @@ func (t *Topic) StartSendMany(records []base.ProducerRecord, timeout time.Durati
 
 // sendBatch publishes the sender's batch, or makes the sender wait.
 func (t *topicState) sendBatch(s *Sender, mayWait bool) error {
-	replaced := t.findDuplicates(s)
+	old := t.findDuplicates(s)
 	if s.batch.timings != nil {
-		return t.sendWithDelays(s, replaced)
+		return t.sendWithDelays(s, &old)
 	}
 	switch r := t.roomFor(nil); {
 	case r.fits(s):
@@ -86,7 +86,12 @@ func (b *sendBatch) id(i int) stored.IDHash {
 	return b.ids[i]
 }
 
-func (b *sendBatch) replaces(i int) bool { return b.timings != nil && b.timings[i].replaces }
+func (b *sendBatch) timing(i int) timing {
+	if b.timings == nil {
+		return timing{}
+	}
+	return b.timings[i]
+}
 
 // setAt sets an element of a list that is nil as long as all its n elements are zero.
 func setAt[T comparable](list *[]T, n, i int, value T) {
@@ -115,7 +120,7 @@ func (b *Broker) newSendBatch(records []base.ProducerRecord) (*sendBatch, error)
 		}
 		r := &records[i]
 		o.Key, o.Headers, o.Time, o.ID = r.Key, r.Headers, r.Time, r.ID
-		o.Delay, o.NotBefore, o.Replace = r.Delay, r.NotBefore, r.Replace
+		o.Delay, o.NotBefore, o.Replace, o.Latest = r.Delay, r.NotBefore, r.Replace, r.Latest
 		if o.Time.IsZero() {
 			if now.IsZero() {
 				now = time.Now()
@@ -193,8 +198,8 @@ func (b *sendBatch) markRepeats() error {
 		case id.IsZero():
 		case !isRepeat:
 			firsts[id] = i
-		case b.replaces(i):
-			return base.Invalid("records", "replace of record %d: record %d has the same id", i, first)
+		case b.timing(i).replaces:
+			return base.Invalid("records", "%s of record %d: record %d has the same id", b.timing(i).option(), i, first)
 		default:
 			b.partitions[i] = firstRepeat - first
 		}
@@ -202,22 +207,19 @@ func (b *sendBatch) markRepeats() error {
 	return nil
 }
 
-// findDuplicates marks the records whose id the topic remembers, and returns the delayed records that the batch
-// replaces.
-func (t *topicState) findDuplicates(s *Sender) (replaced []*delayedRecord) {
+// findDuplicates marks the records whose id the topic remembers, and returns what the batch replaces.
+func (t *topicState) findDuplicates(s *Sender) (old replacement) {
 	b := s.batch
 	if b.ids == nil {
-		return nil
+		return old
 	}
 	for i, id := range s.newIDs {
-		if receipt, old := t.findDuplicate(id, b.replaces(i)); receipt.Duplicate {
+		if receipt := t.findDuplicate(id, b.timing(i), &old); receipt.Duplicate {
 			b.markDuplicate(i, receipt)
-		} else if old != nil {
-			replaced = append(replaced, old)
 		}
 	}
 	b.need = b.needOf(false)
-	return replaced
+	return old
 }
 
 func (b *sendBatch) markDuplicate(i int, receipt base.Receipt) {

@@ -12,12 +12,21 @@ import (
 type timing struct {
 	due        int64 // 0 if the record is not delayed
 	isRelative bool  // it has the option Delay
-	replaces   bool  // it has the option Replace
+	replaces   bool  // it has the option Replace or Latest
+	isLatest   bool  // it has the option Latest
+}
+
+// option returns the name of the option with which the record replaces another.
+func (when timing) option() string {
+	if when.isLatest {
+		return "latest"
+	}
+	return "replace"
 }
 
 // timingOf validates the options that delay a record. now returns the time of the call.
 func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
-	when := timing{isRelative: o.Delay != 0, replaces: o.Replace}
+	when := timing{isRelative: o.Delay != 0, replaces: o.Replace || o.Latest, isLatest: o.Latest}
 	if err := base.CheckDelay("delay", o.Delay); err != nil {
 		return when, err
 	}
@@ -37,22 +46,18 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 	}
 	switch {
 	case when.replaces && o.ID == "":
-		return when, base.Invalid("replace", "needs an id")
+		return when, base.Invalid(when.option(), "needs an id")
 	case when.replaces && when.due == 0:
-		return when, base.Invalid("replace", "needs a delay or a not_before above 0; the current time means at once")
+		return when, base.Invalid(when.option(), "needs a delay or a not_before above 0; the current time means at once")
 	}
 	return when, nil
 }
 
-// sendDelayed delays the sender's record (EX-27), in place of the old record unless that is nil.
-func (t *topicState) sendDelayed(s *Sender, when timing, old *delayedRecord) (base.Receipt, error) {
-	var replaced []*delayedRecord
-	if old != nil {
-		replaced = []*delayedRecord{old}
-	}
+// sendDelayed delays the sender's record (EX-27), in place of the old one.
+func (t *topicState) sendDelayed(s *Sender, when timing, old *replacement) (base.Receipt, error) {
 	var r room
-	err := t.asIfCancelled(replaced, func() error {
-		r = t.delayRoom(replaced)
+	err := t.asIfCancelled(old.delayed, func() error {
+		r = t.delayRoom(old.delayed)
 		if r.fitsOne(s.partition) {
 			return nil
 		}
@@ -61,18 +66,18 @@ func (t *topicState) sendDelayed(s *Sender, when timing, old *delayedRecord) (ba
 	if err != nil {
 		return base.Receipt{}, err
 	}
-	t.cancelAll(replaced)
+	t.replace(old)
 	return t.delay(t.takeTurn(s.partition, &r), s.record, s.id, when), nil
 }
 
-// sendWithDelays sends a batch that has delayed records, in place of the replaced ones. It never waits (EX-40).
-func (t *topicState) sendWithDelays(s *Sender, replaced []*delayedRecord) error {
+// sendWithDelays sends a batch that has delayed records, in place of the old ones. It never waits (EX-40).
+func (t *topicState) sendWithDelays(s *Sender, old *replacement) error {
 	b := s.batch
 	delayed := b.needOf(true)
 	var inLog, inDelays room
-	err := t.asIfCancelled(replaced, func() error {
+	err := t.asIfCancelled(old.delayed, func() error {
 		inLog = t.roomFor(nil)
-		inDelays = t.delayRoom(replaced)
+		inDelays = t.delayRoom(old.delayed)
 		switch {
 		case !inDelays.holds(&delayed):
 			return t.delayedBatchError(&inDelays, &delayed)
@@ -82,7 +87,7 @@ func (t *topicState) sendWithDelays(s *Sender, replaced []*delayedRecord) error 
 		return nil
 	})
 	if err == nil {
-		t.cancelAll(replaced)
+		t.replace(old)
 		inDelays.setAside(&delayed)
 		t.publishBatch(b, &inLog, &inDelays)
 	}

@@ -50,6 +50,10 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return b.CancelKeepingID(c.Topic, c.ID)
 	case protocol.Forget:
 		return b.Forget(c.Topic, c.ID)
+	case protocol.EndDelay:
+		return b.EndDelay(c.Topic, c.ID)
+	case protocol.EndDelays:
+		return b.EndDelays(c.Topic, *cmp.Or(c.Ending, &base.DelayEnding{}))
 	case protocol.SetIDWindow:
 		return b.SetIDWindow(c.Topic, c.Window)
 

@@ -29,6 +29,7 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 	switch protocol.Find(c.Op, e.Level) {
 	case protocol.Create, protocol.CreateGroup, protocol.Join, protocol.JoinNew, protocol.JoinWith:
 	case protocol.Cancel, protocol.SetIDWindow: // they name no delivery
+	case protocol.CancelKeepingID, protocol.Forget, protocol.EndDelay: // likewise
 	case protocol.Pause, protocol.Resume, protocol.Retain: // likewise
 	case protocol.CreateGroupAt: // the start may need a damaged block, so the group begins early enough for any
 		if c.Offset == base.End {

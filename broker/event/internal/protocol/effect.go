@@ -73,6 +73,10 @@ func idWindowEffect(c *Call, result any) remote.Effect {
 	return effectIf(result.(time.Duration).Milliseconds() != base.Milliseconds(c.Window), remote.Changed)
 }
 
+func endDelaysEffect(_ *Call, result any) remote.Effect {
+	return effectIf(result.(base.DelayEnding).Count > 0, remote.Moved)
+}
+
 func pollEffect(_ *Call, result any) remote.Effect {
 	return effectIf(len(result.(*Sized[base.Record]).Items) > 0, remote.Took)
 }

@@ -27,10 +27,14 @@ var (
 	CreateGroupAt  = define(5, "create_group_at", Changes, ifTrue(remote.Joined)) // Offset has the start
 	SeekTo         = define(5, "seek_to", Changes, always(remote.Changed))        // Offset has the start
 
-	Reject          = define(6, "reject", Changes, ifTrue(remote.DeadLettered))
-	RejectID        = define(6, "reject_id", Changes, ifTrue(remote.DeadLettered))
-	Forget          = define(6, "forget", Changes, ifTrue(remote.Changed))
-	CancelKeepingID = define(6, "cancel_keeping_id", Flows, ifTrue(remote.Changed))
+	Reject   = define(6, "reject", Changes, ifTrue(remote.DeadLettered))
+	RejectID = define(6, "reject_id", Changes, ifTrue(remote.DeadLettered))
+
+	// These store an id or a record anew, so a full disk refuses them.
+	Forget          = define(6, "forget", Flows, ifTrue(remote.Moved))
+	CancelKeepingID = define(6, "cancel_keeping_id", Flows, ifTrue(remote.Moved))
+	EndDelay        = define(6, "end_delay", Flows, ifTrue(remote.Moved))
+	EndDelays       = define(6, "end_delays", Flows, endDelaysEffect)
 
 	Join     = define(1, "join", Changes, always(remote.Joined))
 	JoinNew  = define(1, "join_new", Changes, always(remote.Joined))
@@ -104,8 +108,8 @@ type Kind int
 const (
 	// Changes is for an operation that may change anything. In a file, it wakes all waiting processes.
 	Changes Kind = iota
-	// Flows is for an operation that only publishes, cancels, takes or settles records of its topic. In a file, it
-	// does not wake the processes that wait for other changes.
+	// Flows is for an operation that only publishes, takes or settles records of its topic, or changes their ids or
+	// delays. In a file, it does not wake the processes that wait for other changes.
 	Flows
 	// Releases is for an operation that gives up something that its client holds. It has its effect even if it
 	// fails, and the client repeats it after an outage.

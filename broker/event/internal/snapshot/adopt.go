@@ -101,6 +101,7 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 		return nil
 	}
 	t.Delays.Quarantined = 0
+	t.Delays.Series = 0
 	if !validDelays(t.Delays, s.partitions) {
 		return malformed("delayed record")
 	}
@@ -148,7 +149,7 @@ func validIDs(ids *stored.IDs, partitions int) bool {
 		if p.Gone { // the topic may have had more partitions
 			limit = base.MaxPartitions
 		}
-		if p.Delayed || p.Partition < 0 || int(p.Partition) >= limit || !areCounts(p.Offset, p.Number) {
+		if p.Delayed || p.Hides || p.Partition < 0 || int(p.Partition) >= limit || !areCounts(p.Offset, p.Number) {
 			return false
 		}
 	}

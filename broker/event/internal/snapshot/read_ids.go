@@ -65,8 +65,12 @@ func (r *topicReader) readIDs(firstKept []int64, skips func(stored.IDBlock) bool
 		}
 	}
 	mayBeRemembered := r.mayBeRemembered(firstKept)
-	all = slices.DeleteFunc(all, func(id stored.ID) bool { return id.Place.Delayed || !mayBeRemembered(id.Place) })
-	ids.Recent = newestIDs(all)
+	isLeftOut := func(id stored.ID) bool { return id.Place.Delayed || !mayBeRemembered(id.Place) }
+	all = slices.DeleteFunc(all, func(id stored.ID) bool { return !id.Place.Hides && isLeftOut(id) }) // less to sort
+	ids.Recent = slices.DeleteFunc(newestIDs(all), isLeftOut)
+	for i := range ids.Recent {
+		ids.Recent[i].Place.Hides = false
+	}
 	ids.Runs = nil
 	ids.Depth = 0
 }

@@ -32,6 +32,7 @@ func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
 	tree := idTree{
 		w:            w,
 		ended:        ids.Ended,
+		lastPeriod:   ids.Ended + int64(len(ids.Periods)),
 		mayBeNeeded:  t.mayBeRemembered(t.firstKept()),
 		runs:         maps.Clone(ids.Runs),
 		unsaved:      map[int64][]stored.ID{},
@@ -51,6 +52,7 @@ func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
 			work -= tree.rewrite(node)
 		}
 	}
+	tree.dropNeedlessHiders()
 	ids.Recent = nil
 	ids.Runs, ids.Depth = tree.write()
 }
@@ -59,6 +61,7 @@ func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
 type idTree struct {
 	w            *block.Writer
 	ended        int64                     // as in [stored.IDs]
+	lastPeriod   int64                     // the number of the newest period
 	mayBeNeeded  func(stored.IDPlace) bool // false only for a forgotten id
 	runs         map[int64][]stored.IDRun  // by node: the old runs that stay
 	unsaved      map[int64][]stored.ID     // by node: the ids of its new run, sorted
@@ -67,8 +70,8 @@ type idTree struct {
 	scratch      []stored.ID               // is reused for the ids of a run
 }
 
-// merge merges two sorted lists into the memory of the first, and leaves out what is forgotten. Of two places of an id,
-// it takes the newer one.
+// merge merges two sorted lists into the memory of the first, and leaves out what is forgotten and hides nothing. Of two
+// places of an id, it takes the newer one.
 func (t *idTree) merge(newer, older []stored.ID) []stored.ID {
 	merged := slices.Grow(newer, len(older))[:len(newer)+len(older)]
 	copy(merged[len(older):], newer)
@@ -83,9 +86,10 @@ func (t *idTree) merge(newer, older []stored.ID) []stored.ID {
 			newer = newer[1:]
 		}
 		if len(older) > 0 && older[0].Hash == id.Hash {
+			id.Place.Hides = id.Place.Hides || older[0].Place.Hides
 			older = older[1:]
 		}
-		if t.mayBeNeeded(id.Place) {
+		if id.Place.Hides || t.mayBeNeeded(id.Place) {
 			merged = append(merged, id)
 		}
 	}
@@ -180,6 +184,28 @@ func (t *idTree) rewrite(node int64) (read int) {
 	return read
 }
 
+// dropNeedlessHiders removes the forgotten ids from the new runs if they have nothing left to hide.
+func (t *idTree) dropNeedlessHiders() {
+	for _, node := range slices.Backward(slices.Sorted(maps.Keys(t.unsaved))) { // the older ids first
+		t.unsaved[node] = slices.DeleteFunc(t.unsaved[node], func(id stored.ID) bool {
+			return id.Place.Hides && !t.mayBeNeeded(id.Place) && !t.mayHaveOlder(node, id)
+		})
+	}
+}
+
+// mayHaveOlder reports false only if no run that is older than the node's new run has the id.
+func (t *idTree) mayHaveOlder(node int64, id stored.ID) bool {
+	mayHave := func(r stored.IDRun) bool { return r.MayHave(t.w.From, id.Hash) }
+	for depth := stored.NodeDepth(node); depth <= stored.MaxNodeDepth; depth++ {
+		older := id.Hash.Node(depth)
+		_, isUnsaved := slices.BinarySearchFunc(t.unsaved[older], id, stored.CompareIDs)
+		if older != node && isUnsaved || slices.ContainsFunc(t.runs[older], mayHave) {
+			return true
+		}
+	}
+	return false
+}
+
 // write keeps the old runs, and writes the new ones. It returns all of them, and the depth of the tree.
 func (t *idTree) write() (runs map[int64][]stored.IDRun, depth int) {
 	runs = map[int64][]stored.IDRun{}
@@ -216,11 +242,22 @@ func (t *idTree) newRun(ids []stored.ID) stored.IDRun {
 		data = data[:0]
 		for i := range part {
 			data = part[i].AppendItem(data)
-			if p := &part[i].Place; !p.Delayed && p.Number > t.ended {
-				run.Newest = max(run.Newest, p.Number)
+			if period := t.neededUntil(&part[i].Place); period > t.ended {
+				run.Newest = max(run.Newest, period)
 			}
 		}
 		run.AddBlock(stored.IDBlock{Block: block.Must(t.w.To.Put(data)), First: part[0].Hash})
 	}
 	return run
+}
+
+// neededUntil returns the period until whose end the place must stay stored, even if the topic keeps no record.
+func (t *idTree) neededUntil(p *stored.IDPlace) int64 {
+	switch {
+	case p.Hides: // the hidden place may be of any period
+		return t.lastPeriod
+	case p.Delayed:
+		return 0
+	}
+	return p.Number
 }

@@ -9,6 +9,10 @@ type Delays struct {
 	Blocked    uint64 // set of the partitions whose first record is due, and has found no room
 
 	Quarantined uint64 `level:"5"` // set of the partitions whose first record is in a damaged block
+
+	// Series tells these records from earlier and later ones with the same numbers. It is 0 until a call of EndDelays
+	// needs a second step.
+	Series int64 `level:"6"`
 }
 
 // A DelayQueue has the delayed records of a partition.

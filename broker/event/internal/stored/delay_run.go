@@ -1,7 +1,9 @@
 package stored
 
 import (
+	"encoding/binary"
 	"errors"
+	"math"
 	"sort"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -101,8 +103,31 @@ func (r *Run) TimeOf(from remote.BlockReader, number int64) DueTime {
 func (r *Run) SkipCancelled(number int64) int64 {
 	for number < r.Records.End && r.IsCancelled(number) {
 		number++
+		// EndDelays cancels long stretches, and each removal skips those before it in its block.
+		for number%64 == 0 && number+64 <= r.Records.End && r.cancelledFrom(number) == math.MaxUint64 {
+			number += 64
+		}
 	}
 	return number
+}
+
+// cancelledFrom returns 64 bits of Cancelled. The number must be a multiple of 8.
+func (r *Run) cancelledFrom(number int64) uint64 {
+	return binary.LittleEndian.Uint64(r.Cancelled[number/8:])
+}
+
+// AddCancellation precedes the removal of the record with this number in the run. It counts the bits of
+// [Run.Cancelled] for a run without ids; [Estimate.AddLoaded] has counted those of the others.
+func (e *Estimate) AddCancellation(r *Run, number int64) {
+	if r.High == 0 && len(r.Cancelled) == 0 && number != r.Records.First {
+		e.Growth += r.Records.End/8 + 2*numberBytes
+	}
+}
+
+// SearchOnce is [Run.Search] with a note, so that a replay does not repeat it.
+func (r *Run) SearchOnce(from remote.BlockReader, at DueTime) int64 {
+	key := noteKey{dueNote, lastBlockOf(&r.Records), uint64(at.Due), uint64(at.Number)}
+	return recallNumber(from, key, func(blocks remote.BlockReader) int64 { return r.Search(blocks, at) })
 }
 
 // Search returns the number of the first record that is not before the time, or the end of the run. It may return a

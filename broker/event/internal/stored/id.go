@@ -88,6 +88,10 @@ type IDPlace struct {
 	Gone       bool // the record is not kept, whatever is at its position now
 
 	Cancelled bool `level:"6"` // the delayed record was cancelled, but its id kept; WasDelayed and Gone are set, too
+
+	// Hides says that an older run may have a place of the id that a call has made the topic forget. That place must
+	// never be found again, so a newer place inherits the flag, and stays stored as long as an older one may exist.
+	Hides bool `level:"6"`
 }
 
 // Receipt returns the result of a duplicate.

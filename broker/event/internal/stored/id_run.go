@@ -35,7 +35,7 @@ type IDRun struct {
 	Len    int          // number of ids
 	Blocks []byte       // its [IDBlock] values as five numbers of 64 bits each; a list would make opening a file slow
 	Filter remote.Block // tells of almost every other id that the run lacks it
-	Newest int64        // the last period of its ids; 0 if no window was left when the run was written
+	Newest int64        // the last period of the ids that it has or hides; 0 if all their windows were over
 }
 
 // An IDBlock is a block of an [IDRun]. It has only items of [IDItemBytes]: the two halves of the hash, the offset and
@@ -119,6 +119,12 @@ func (ids *IDs) find(from remote.BlockReader, hash IDHash) (place string, found 
 	return "", false
 }
 
+// MayHave reports false only if the run lacks the id. It reads only the filter, and does not fail.
+func (r *IDRun) MayHave(from remote.BlockReader, hash IDHash) bool {
+	filter, err := remote.Hold(from, r.Filter)
+	return err != nil || filterMayHave(filter, hash)
+}
+
 func (r *IDRun) find(from remote.BlockReader, hash IDHash) (place string, found bool) {
 	after := sort.Search(len(r.Blocks)/idBlockBytes, func(i int) bool { return r.block(i).First.Compare(hash) > 0 })
 	if after == 0 {
@@ -155,7 +161,9 @@ func (id *ID) AppendItem(dst []byte) []byte {
 	dst = binary.LittleEndian.AppendUint64(dst, id.Hash.Low)
 	dst = appendNumber(dst, p.Offset)
 	dst = appendNumber(dst, p.Number)
-	return append(dst, byte(p.Partition), bit(p.Delayed)|bit(p.Relative)<<1|bit(p.WasDelayed)<<2|bit(p.Gone)<<3)
+	flags := bit(p.Delayed) | bit(p.Relative)<<1 | bit(p.WasDelayed)<<2 | bit(p.Gone)<<3
+	flags |= bit(p.Cancelled)<<4 | bit(p.Hides)<<5
+	return append(dst, byte(p.Partition), flags)
 }
 
 func bit(isSet bool) byte {
@@ -182,5 +190,7 @@ func decodePlace(rest string) IDPlace {
 		Relative:   flags&2 != 0,
 		WasDelayed: flags&4 != 0,
 		Gone:       flags&8 != 0,
+		Cancelled:  flags&16 != 0,
+		Hides:      flags&32 != 0,
 	}
 }

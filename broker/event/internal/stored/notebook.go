@@ -64,6 +64,7 @@ const (
 	delayedNote                    // the offset of a run's last block, and a hash => the result of [Run.Find]
 	startNote                      // the offset of a log's last block, and a [Start] => the result of [Start.Find]
 	deadLetterNote                 // the offset of a block => the indexes of the dead letters that the call names
+	dueNote                        // the offset of a run's last block, and a [DueTime] => the result of [Run.Search]
 )
 
 // NewNotebook returns a closed notebook, which only forwards.

@@ -1,0 +1,109 @@
+package core
+
+import (
+	"sync/atomic"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// The most that one step of EndDelays reads (EX-53).
+const (
+	maxEndedRecords = 1024
+	maxEndedBytes   = 4 << 20
+)
+
+// EndDelay makes the delayed record with this id due, and reports whether there was one that was not due (EX-53).
+func (b *Broker) EndDelay(topic, id string) (bool, error) {
+	t, hash, err := b.lockID(topic, id)
+	if err != nil {
+		return false, err
+	}
+	defer t.mu.Unlock()
+	now := b.callTime()
+	record := t.findDelayed(hash)
+	if record == nil || record.Time.Due <= now {
+		return false, nil
+	}
+	t.endDelay(record, now)
+	return true, nil
+}
+
+// EndDelays is a step of making all delayed records of the topic due (EX-53). It takes the result of the step before
+// it, or the zero value.
+func (b *Broker) EndDelays(topic string, step base.DelayEnding) (base.DelayEnding, error) {
+	if err := b.CheckOpen(); err != nil {
+		return base.DelayEnding{}, err
+	}
+	t, err := b.topics.find(topic)
+	if err != nil {
+		return base.DelayEnding{}, err
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	d := t.delays
+	if d == nil || step.HasMore && step.Series != d.series { // all records that the first step has seen are gone
+		return base.DelayEnding{}, nil
+	}
+	if !step.HasMore {
+		step.Last = d.last
+	}
+	if now := b.callTime(); !step.HasMore || now < step.Due { // a clock that is set back moves the records
+		step.Due = now
+		step.FromDue = now + 1
+		step.FromSequence = 0
+	}
+	step.Count = 0
+	for _, record := range t.takeStep(&step) {
+		t.endDelay(record, step.Due)
+		step.Count++
+	}
+	if step.HasMore && d.series == 0 {
+		d.series = t.newSeries()
+	}
+	step.Series = d.series
+	return step, nil
+}
+
+// takeStep returns the records whose delay the step ends, and moves the step behind them. Later records count for its
+// limits, too, because it must read them.
+func (t *topicState) takeStep(step *base.DelayEnding) (records []*delayedRecord) {
+	var read moveCount
+	step.HasMore = false
+	for d := range t.delayedFrom(stored.DueTime{Due: step.FromDue, Number: step.FromSequence}, maxEndedRecords) {
+		if d.Time.Number <= step.Last {
+			records = append(records, d)
+		}
+		step.FromDue = d.Time.Due
+		step.FromSequence = d.Time.Number + 1
+		if read.add(d.Record.Size()); read.records == maxEndedRecords || read.bytes >= maxEndedBytes {
+			step.HasMore = true
+			break
+		}
+	}
+	return records
+}
+
+// lastSeries is the last result of newSeries for any broker in memory.
+var lastSeries atomic.Int64
+
+// newSeries returns a number that no delays of this broker have had.
+func (t *topicState) newSeries() int64 {
+	if t.replicated != nil {
+		return t.replicated.number
+	}
+	return lastSeries.Add(1)
+}
+
+// endDelay gives a record an earlier time, and the next sequence number.
+func (t *topicState) endDelay(old *delayedRecord, due int64) {
+	record := old.Record
+	if old.run != nil {
+		record = t.moveFromRun(old)
+		t.replicated.Estimate.AddCancellation(old.run, old.index)
+	}
+	// The new record comes first, because the numbers would begin again in a topic without delayed records. It is
+	// relative, so that it stays due if the clock is set back.
+	t.addDelayed(old.partition, record, old.id, timing{due: due, isRelative: true})
+	t.removeDelayed(old)
+}
