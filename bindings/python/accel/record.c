@@ -91,12 +91,13 @@ static int get_partition(PyObject *object, int64_t *partition) {
 /* Reads the payload, and the options except the timeout, each of which may be NULL. */
 int get_record(PyObject *self, PyObject *payload, PyObject *const *given, Record *record) {
     record->id = (Text){"", 0};
-    record->replace = given[REPLACE] == Py_True;
+    record->replace = given[LATEST] == Py_True ? EB_EVENT_LATEST : given[REPLACE] == Py_True;
     return get_payload(self, payload, &record->payload) && get_attributes(self, given, &record->attributes) &&
            get_partition(given[PARTITION], &record->partition) && get_due(given[DELAY], MAX_DELAY, &record->delay) &&
            get_due(given[NOT_BEFORE], MAX_TIME, &record->not_before) &&
            (is_absent(given[ID]) || get_text(given[ID], &record->id)) &&
-           (given[REPLACE] == NULL || PyBool_Check(given[REPLACE]));
+           (given[REPLACE] == NULL || PyBool_Check(given[REPLACE])) &&
+           (given[LATEST] == NULL || PyBool_Check(given[LATEST]));
 }
 
 /* Returns the address of size more bytes, or NULL without memory. */

@@ -14,12 +14,14 @@ static int get_options(PyObject *item, const RecordClass *kind, PyObject **given
         given[i] = PyTuple_GetItem(item, 1 + i);
     PyObject *options = PyObject_GetAttr(item, kind->name);
     const int is_default = options == kind->defaults;
-    const int found = !is_default && options != NULL && PyTuple_CheckExact(options) && PyTuple_Size(options) == 4;
+    const Py_ssize_t size = !is_default && options != NULL && PyTuple_CheckExact(options) ? PyTuple_Size(options) : 0;
+    const int found = size == 4 || size == 5;
     if (found) {
         given[ID] = PyTuple_GetItem(options, 0);
         given[DELAY] = PyTuple_GetItem(options, 1);
         given[NOT_BEFORE] = PyTuple_GetItem(options, 2);
         given[REPLACE] = PyTuple_GetItem(options, 3);
+        given[LATEST] = size == 5 ? PyTuple_GetItem(options, 4) : NULL;
     } else if (options == NULL) {
         PyErr_Clear();
     }

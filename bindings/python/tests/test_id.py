@@ -49,8 +49,9 @@ def test_sends_that_wait_get_their_receipts() -> None:
         assert asyncio.run(main()) == [((0, 1), False), ((0, 1), True)]
 
 
-def test_a_producer_record_keeps_its_options() -> None:
-    record = ProducerRecord("x", "k", id="a", delay=1, not_before=2, replace=True)
+@pytest.mark.parametrize("latest", [False, True])
+def test_a_producer_record_keeps_its_options(latest: bool) -> None:
+    record = ProducerRecord("x", "k", id="a", delay=1, not_before=2, replace=True, latest=latest)
     assert [*record] == ["x", "k", None, None, None]
     for twin in (
         copy.deepcopy(record),
@@ -58,13 +59,26 @@ def test_a_producer_record_keeps_its_options() -> None:
         eval(repr(record)),
         ProducerRecord(**record._asdict()),
         record._replace(key="other", id="b")._replace(key="k")._replace(id="a"),
+        record._replace(latest=not latest)._replace(latest=latest),
     ):
         assert (twin.id, twin.delay, twin.not_before, twin.replace) == ("a", 1, 2, True)
+        assert twin.latest is latest
         assert {twin} == {record}
+    assert record != record._replace(latest=not latest)
     assert len({record, record._replace(id="b"), ProducerRecord("x", "k")}) == 3
     assert record != tuple(record)
     with pytest.raises(AttributeError):
         record.other = 1
+
+
+def test_a_pickled_record_without_latest_can_be_sent(broker: EventBroker) -> None:
+    old = pickle.loads(  # with the state that the release b75652c3 writes
+        b"ceventbroker\nProducerRecord\n(Vx\nNNNI0\ntR}V_options\n(Va\nI60\nNI01\ntsb."
+    )
+    assert old == ProducerRecord("x", partition=0, id="a", delay=60, replace=True)
+    broker.send("t", "published", id="a", partition=0)
+    assert broker.send_many("t", [old])[0].duplicate
+    assert broker.send_many("t", [old._replace(latest=True)]) == [(0, DELAYED)]
 
 
 def test_a_producer_record_without_options_is_a_plain_tuple() -> None:
@@ -74,7 +88,7 @@ def test_a_producer_record_without_options_is_a_plain_tuple() -> None:
     assert (*record._asdict(),) == record._fields
 
 
-@pytest.mark.parametrize("name", ["id", "delay", "not_before", "replace"])
+@pytest.mark.parametrize("name", ["id", "delay", "not_before", "replace", "latest"])
 def test_a_subclass_keeps_its_attribute(broker: EventBroker, name: str) -> None:
     class Order(ProducerRecord[str]):
         pass
@@ -85,15 +99,16 @@ def test_a_subclass_keeps_its_attribute(broker: EventBroker, name: str) -> None:
     assert broker.send_many("t", [order, order]) == [(0, 0), (0, 1)]
 
 
-def test_an_override_of_asend_needs_no_id() -> None:
+@pytest.mark.parametrize("given", [{}, {"id": "a", "replace": False}])
+def test_an_override_of_asend_needs_no_later_option(given: dict[str, Any]) -> None:
     class Traced(EventBroker):
         async def asend(self, topic: str, payload: str, **options: Any) -> Position:  # type: ignore[override]
-            assert not {"id", "replace"} & {*options}
+            assert {"id", "replace", "latest"} & {*options} == {*given}
             return await super().asend(topic, payload, **options)
 
     with Traced(1) as broker:
         broker.create("t", 1)
-        assert asyncio.run(broker.topic("t").asend("x")) == (0, 0)
+        assert asyncio.run(broker.topic("t").asend("x", **given)) == (0, 0)
 
 
 @pytest.mark.parametrize("name", ["", "é", "12345678", "x" * 256])
@@ -115,6 +130,10 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str, str]] = [
     ({"replace": True}, ValueError, "replace", ""),
     ({"replace": 0}, TypeError, "replace", "must be bool, not int"),
     ({"replace": None}, ValueError, "replace", "is null"),
+    ({"id": "a", "delay": 1, "latest": 1}, TypeError, "latest", "must be bool, not int"),
+    ({"id": "a", "delay": 1, "latest": True, "replace": 1}, TypeError, "replace", "must be bool"),
+    ({"latest": True}, ValueError, "latest", ""),
+    ({"latest": 0}, TypeError, "latest", "must be bool, not int"),
 ]
 
 
@@ -141,6 +160,13 @@ def test_a_batch_is_never_cut_short(broker: EventBroker, length: int) -> None:
     else:
         with pytest.raises(ValueError, match="of record 0"):
             broker.send_many("t", iter(batch))
+
+
+def test_keep_id_must_be_a_bool(broker: EventBroker) -> None:
+    broker.send("t", "x", id="a", delay=60)
+    with pytest.raises(TypeError, match="keep_id: must be bool, not str"):
+        broker.cancel("t", "a", keep_id="no")  # type: ignore[arg-type]
+    assert broker.inspect("t").delayed == 1
 
 
 def test_a_window_is_rounded_up(broker: EventBroker) -> None:

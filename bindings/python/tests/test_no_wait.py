@@ -76,13 +76,16 @@ def test_a_helper_gets_all_options(path: Path) -> None:
         await broker.asend("t", "a", key="k", headers={"h": "v"}, time=7, partition=63)
         await broker.asend("t", "b", delay=3600, id="i")
         await broker.asend("t", "c", not_before=4e9, id="i", replace=True)
+        await broker.asend("t", "d", not_before=5e9, id="j")
+        await broker.asend("t", "e", not_before=5e9, id="j", latest=True)
 
     with EventBroker.open(path, sync=True) as broker:
         broker.create("t", 64)
         asyncio.run(send(broker))
         [record] = broker.peek("t", "", 63)
         assert (record.key, record.headers, record.time) == ("k", (("h", "v"),), 7)
-        assert [(one.record.payload, one.due) for one in broker.delayed("t")] == [("c", 4e9)]
+        delayed = [(one.record.payload, one.due) for one in broker.delayed("t")]
+        assert delayed == [("c", 4e9), ("e", 5e9)]
         assert broker.inspect("t").sent == 1
 
 

@@ -151,6 +151,31 @@ def check_replace_and_cancel(open_broker: Open) -> None:
         assert [one[i].duplicate for i in (2, 3, 5, 6)] == [False, True, False, False]
 
 
+def check_latest_forget_and_end_delay(open_broker: Open) -> None:
+    def change(id: str) -> list[Awaitable[Any]]:
+        return [
+            broker.asend("t", "first", id=id),
+            broker.aforget("t", id),
+            broker.asend("t", "second", id=id, delay=DAY),
+            broker.acancel("t", id, keep_id=True),
+            broker.asend("t", "a duplicate", id=id),
+            broker.asend("t", "third", id=id, delay=DAY, latest=True),
+            broker.asend("t", "last", id=id, delay=DAY, latest=True),
+            broker.aend_delay("t", id),
+        ]
+
+    with open_broker(100) as broker:
+        broker.create("t", 1)
+        results = begin_all(
+            call for step in zip(*map(change, "abcd"), strict=True) for call in step
+        )
+        delayed = [(one.record.id, one.record.payload) for one in broker.delayed("t")]
+    assert delayed == [(name, "last") for name in "abcd"]
+    for one in (results[i::4] for i in range(4)):
+        assert (one[1], one[3], one[7]) == (True, True, True)
+        assert [one[i].duplicate for i in (0, 2, 4, 5, 6)] == [False, False, True, False, False]
+
+
 def check_a_failure_stays_with_its_send(open_broker: Open) -> None:
     wrong: dict[int, Any] = {3: {"partition": 9}, 4: {"id": "x" * 257}, 11: {"replace": True}}
     with open_broker(20) as broker:
@@ -243,6 +268,7 @@ IN_EVERY_HOME = [
     pytest.param(partial(check_keys, count=10_000), marks=pytest.mark.slow, id="10000"),
     check_all_kinds_of_sends,
     check_replace_and_cancel,
+    check_latest_forget_and_end_delay,
     check_a_failure_stays_with_its_send,
     check_sends_that_wait,
     check_sends_share_a_refusal,
@@ -428,6 +454,32 @@ def test_cancels_and_sends_of_other_ids_go_together(synced: EventBroker) -> None
         await asyncio.gather(*tasks)
 
     asyncio.run(main())
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "results"),
+    [
+        (("cancel", "a"), ("end_delays",), [True, 1]),
+        (("end_delays",), ("cancel", "a"), [2, True]),
+        (("end_delay", "a"), ("end_delay", "b"), [True, True]),
+        (("cancel", "a"), ("forget", "a"), [True, False]),
+    ],
+)
+def test_calls_that_affect_the_same_records_go_one_by_one(
+    synced: EventBroker, first: tuple[str, ...], second: tuple[str, ...], results: list[int]
+) -> None:
+    async def main() -> list[Any]:
+        calls = [getattr(synced, f"a{name}")("t", *rest) for name, *rest in (first, second)]
+        with gate_before(EventBroker, first[0]) as gate:
+            tasks = await start_behind_a_call(synced.asend("t", "x"), *calls)
+            await gate.until_reached()
+            [outbox] = [reference() for reference in outboxes.values()]
+            assert outbox is not None
+            assert len(outbox._lanes[None].places) == 1  # the second call has not begun
+        return await asyncio.gather(*tasks[1:])
+
+    synced.send_many("t", [ProducerRecord("x", id=name, delay=DAY) for name in "ab"])
+    assert asyncio.run(main()) == results
 
 
 def test_an_override_of_publish_gets_each_record(path: Path) -> None:

@@ -67,7 +67,7 @@ def test_a_public_name_is_documented_and_names_its_module(module: Any, name: str
 def test_help_lists_the_everyday_calls_and_marks_the_others() -> None:
     table = str(inspect.getdoc(EventBroker)).split("The everyday calls:")[1].split("\n\n")[1]
     everyday = set(re.findall(r"^ +(\S+)", table, re.MULTILINE))
-    assert len(everyday) <= 15
+    assert len(everyday) <= 16
     unmarked = {
         name
         for name, member in inspect.getmembers(EventBroker)

@@ -48,22 +48,25 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   # Publishing
   - {what: publish cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
   - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
-  - {what: send drops timeout, at: 'replace).send(«timeout»)', to: '0'}
+  - {what: send drops timeout, at: 'latest).send(«timeout»)', to: '0'}
   - {what: send ignores replace without an id, at: 'id is None and «replace is False»', to: 'True'}
+  - {what: send ignores latest without an id, at: 'and «latest is False»', to: 'True', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
   - {what: async send drops id, after: 'sent := self', at: '«id», replace', to: None, on: python-async}
   - {what: async send drops replace, after: 'sent := self', at: '«replace»', to: 'False', on: python-async}
-  - {what: async send to a file drops id, at: '«id», replace).asend', to: None,
+  - {what: async send to a file drops id, at: '«id», replace, latest).asend', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
-  - {what: async send to a file drops replace, at: '«replace»).asend', to: 'False',
+  - {what: async send to a file drops replace, at: '«replace», latest).asend', to: 'False',
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
-  - {what: cancel cuts id, at: 'text, «len(text)») == 1', to: 'min(«», 8)'}
+  - {what: async send to a file drops latest, at: '«latest»).asend', to: 'False',
+     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+  - {what: cancel cuts id, at: 'return text, «len(text)»', to: 'min(«», 8)'}
   - {what: async send drops key, after: 'sent := self', at: '«key»', to: None, on: python-async}
   - {what: async send drops headers, after: 'sent := self', at: '«headers»', to: None, on: python-async}
   - {what: async send drops time, after: 'sent := self', at: '«time»', to: None, on: python-async}
   - {what: async send drops partition, after: 'sent := self', at: '«partition»', to: None, on: python-async}
   - {what: async send drops delay, after: 'sent := self', at: '«delay»', to: None, on: python-async}
   - {what: async send drops not_before, after: 'sent := self', at: '«not_before»', to: None, on: python-async}
-  - {what: async send drops timeout, at: 'replace).asend(«timeout»)', to: '0', on: python-async}
+  - {what: async send drops timeout, at: 'latest).asend(«timeout»)', to: '0', on: python-async}
   - {what: async send to a file drops key, after: 'sent := self', at: 'record = (topic, payload, «key»', to: None,
      test: tests/test_no_wait.py::test_a_helper_gets_all_options}
   - {what: async send to a file drops headers, after: 'sent := self', at: 'record = (topic, payload, key, «headers»', to: None,
@@ -208,9 +211,9 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: send by handle drops partition, after: 'record = (self._name,', at: '«partition»', to: None, on: python-handles}
   - {what: send by handle drops delay, after: 'record = (self._name,', at: '«delay»', to: None, on: python-handles}
   - {what: send by handle drops not_before, after: 'record = (self._name,', at: '«not_before»', to: None, on: python-handles}
-  - {what: send by handle drops timeout, at: 'replace).send(«timeout»)', to: '0', on: python-handles}
+  - {what: send by handle drops timeout, at: 'latest).send(«timeout»)', to: '0', on: python-handles}
   - {what: send by handle drops id, at: '(record, «id»', to: None, on: python-handles}
-  - {what: send by handle drops replace, at: 'id, «replace»).send', to: 'False', on: python-handles}
+  - {what: send by handle drops replace, at: 'id, «replace», latest).send', to: 'False', on: python-handles}
   - {what: async send by handle drops id, at: 'id=«id»', to: None, on: python-async-handles}
   - {what: async send by handle drops replace, at: 'replace=«replace»', to: 'False', on: python-async-handles}
   - {what: async send by handle drops key, at: 'key=«key»', to: None, on: python-async-handles}

@@ -20,6 +20,8 @@ The everyday calls; help(EventBroker.send) and so on describe them:
     eventbroker.run     waits for Ctrl-C or SIGTERM, and then stops the services cleanly
     broker.retain       keeps the settled records of a topic as a history
     broker.inspect      shows how far the groups are
+    broker.find         says what has become of the record with an id
+    broker.problems     returns what is wrong, for a health check
     broker.failures     returns the dead letters with their reasons; redeliver sends them again
     broker.backup       writes a copy to a file
     broker.close        closes the broker, as the end of `with` does

@@ -174,6 +174,8 @@ class _Lane:
         ids: set[bytes] = set()
         while len(group) < self.most and (place := self.find_first()):
             parcel = place.parcel
+            if parcel.runs_alone or first.runs_alone:
+                break
             count += parcel.count
             size += parcel.size
             if count > EVENT_MAX_BATCH or size > first.find_max_size():

@@ -20,6 +20,7 @@ class Parcel:
     size = 0  # of its records, in bytes
     expects_room = True  # the outbox resets it if the parcels before this one have found no room
     only_follows_ids = False  # whether it may overtake the parcels that have none of its ids
+    runs_alone = False  # whether even the parcels with only_follows_ids keep their order with it
 
     def find_kind(self) -> object:
         """Return a value that all parcels of a group share, or None if this parcel goes alone."""

@@ -47,6 +47,7 @@ from eventbroker._service.service import Service
 from eventbroker._values.argument import (
     Duration,
     Time,
+    check_bool,
     check_int,
     check_timeout,
     encode,
@@ -83,7 +84,13 @@ from eventbroker._values.rules import (
 from eventbroker._values.topic_status import read_topic_status
 
 from .address import encode_at_options, open_path_like
-from .ordered_call import cancel_in_order, must_queue, publish_in_order, publish_many_in_order
+from .ordered_call import (
+    call_for_id_in_order,
+    end_delays_in_order,
+    must_queue,
+    publish_in_order,
+    publish_many_in_order,
+)
 from .producer_record import ProducerRecord
 from .send import RecordSending, try_converted
 from .send_id import IdBatchSending, IdSending
@@ -150,6 +157,8 @@ class EventBroker(Broker[Payload]):
         eventbroker.run   runs services until Ctrl-C, SIGTERM or a failure
         retain            keeps records after they were handled, to read them again
         inspect           returns the totals of a topic and its groups
+        find              returns what has become of the record with an id
+        problems          returns what is wrong, for a health check
         failures          returns the records that a group has given up, with the reasons
         redeliver         tries those records again
         backup            writes the broker to a file
@@ -742,7 +751,8 @@ class EventBroker(Broker[Payload]):
 
         Records that all other groups have acknowledged are removed at once, so a
         group that is not used any more stops keeping partitions full. If no other
-        group is left, the topic keeps its records.
+        group is left, the topic keeps its records. To send a removed record with its
+        id again, call forget first, or pass latest.
 
         Returns:
             True, or False if the group does not exist.
@@ -799,6 +809,7 @@ class EventBroker(Broker[Payload]):
         not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
+        latest: bool = False,
     ) -> Position:
         """Publish a record with a key, headers and a time, and return its position.
 
@@ -843,10 +854,13 @@ class EventBroker(Broker[Payload]):
             not_before: the same with a time. Pass at most one of the two.
             id: up to 256 bytes of text that identify the record. If the topic remembers this id,
                 the call needs no room, publishes nothing, and returns the first position, whose
-                property duplicate is True; see set_id_window. An empty id is the same as None. On a
-                cluster, a call with an id waits for a late answer until its timeout is over.
+                property duplicate is True; see set_id_window. To send the record again, call forget
+                first, or pass latest. An empty id is the same as None. On a cluster, a call with an
+                id waits for a late answer until its timeout is over.
             replace: if a delayed record has this id, cancel it and send this record, in one step.
                 It needs an id, and delay or not_before.
+            latest: the same as replace, but the record is never a duplicate. If the earlier record
+                is published already, both are handled.
 
         Raises:
             FullError: there is no room. The message says which group is behind.
@@ -858,9 +872,9 @@ class EventBroker(Broker[Payload]):
         if json is not ...:
             payload = write_json(payload, json, self._binary)
         record = (topic, payload, key, headers, time, partition, delay, not_before)
-        if accelerated and (sent := try_converted(self, record, timeout, id, replace)):
+        if accelerated and (sent := try_converted(self, record, timeout, id, replace, latest)):
             return sent
-        return self._sending(record, id, replace).send(timeout)
+        return self._sending(record, id, replace, latest).send(timeout)
 
     async def asend(
         self,
@@ -877,12 +891,14 @@ class EventBroker(Broker[Payload]):
         not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
+        latest: bool = False,
     ) -> Position:
         """Do the same as send for asyncio: other tasks run while this one waits for room.
 
         The sends that one event loop begins for a key keep their order, also if no task waits for
         the earlier ones. In a file or on a cluster, sends that have queued up make one call, and so
         share a sync or a round trip. Each still gets its own error, or its own wait for room.
+        acancel, aforget, aend_delay and aend_delays keep their place among the sends of their ids.
 
         If the task is cancelled and the record is not published, asend raises CancelledError, and
         has no effect. If the record is already published, asend returns its position, and the task
@@ -915,6 +931,7 @@ class EventBroker(Broker[Payload]):
                 not_before,
                 id,
                 replace,
+                latest,
             )
         ):
             return sent
@@ -922,10 +939,10 @@ class EventBroker(Broker[Payload]):
         if (
             accelerated
             and not is_queued
-            and (sent := try_converted(self, record, timeout, id, replace))
+            and (sent := try_converted(self, record, timeout, id, replace, latest))
         ):
             return sent
-        return await self._sending(record, id, replace).asend(timeout)
+        return await self._sending(record, id, replace, latest).asend(timeout)
 
     def _try_send(self, *_: object) -> Position | None:
         """Publish a usual record without any wait, or return None. Only the accelerator does it."""
@@ -935,11 +952,13 @@ class EventBroker(Broker[Payload]):
     _wait_for_room = staticmethod(wait_for_room)
     _write_json = staticmethod(write_json)
 
-    def _sending(self, record: tuple[Any, ...], id: str | None, replace: bool) -> Sending[Position]:
+    def _sending(
+        self, record: tuple[Any, ...], id: str | None, replace: bool, latest: bool
+    ) -> Sending[Position]:
         handle = self._handle or raise_closed()
-        if id is None and replace is False:
+        if id is None and replace is False and latest is False:
             return RecordSending(handle, self._binary, *record)
-        return IdSending(handle, self._binary, *record, id, replace)  # type: ignore[call-arg]
+        return IdSending(handle, self._binary, *record, id, replace, latest)  # type: ignore[call-arg]
 
     def send_many(
         self, topic: str, records: ProducerRecords[Payload], *, timeout: Duration | None = 0
@@ -1001,8 +1020,14 @@ class EventBroker(Broker[Payload]):
         """Do the same as _try_send for a batch."""
         return None
 
-    def cancel(self, topic: str, id: str) -> bool:
-        """Remove the delayed record with this id. The topic then does not remember the id.
+    def cancel(self, topic: str, id: str, *, keep_id: bool = False) -> bool:
+        """Remove the delayed record with this id.
+
+        Args:
+            topic: the topic.
+            id: the id of the record.
+            keep_id: whether the topic remembers the id for its window from now on, so that a
+                repeated send does not bring the record back. Otherwise the id is free at once.
 
         Returns:
             True, or False if no delayed record has the id; it may be published already.
@@ -1010,9 +1035,40 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, or the id is empty or too long.
         """
-        names = self._encode(topic)
-        text = encode("id", id)
-        return call(abi.event_cancel, *names, text, len(text)) == 1
+        arguments = (*self._encode(topic), *_encode_id(id))
+        keeps = check_bool("keep_id", keep_id)
+        return call(abi.event_cancel_keeping_id if keeps else abi.event_cancel, *arguments) == 1
+
+    def forget(self, topic: str, id: str) -> bool:
+        """For operators: free an id, so that the next send with it is no duplicate.
+
+        The record that has the id stays as it is.
+
+        Returns:
+            True, or False if the topic does not remember the id.
+
+        Raises:
+            ValueError: as for cancel, or the record is delayed; cancel it instead.
+        """
+        return call(abi.event_forget, *self._encode(topic), *_encode_id(id)) == 1
+
+    def end_delay(self, topic: str, id: str) -> bool:
+        """For operators: make the delayed record with this id due now. Raises like cancel.
+
+        Returns:
+            True, or False if no delayed record has the id, or if the record is due already.
+        """
+        return call(abi.event_end_delay, *self._encode(topic), *_encode_id(id)) == 1
+
+    def end_delays(self, topic: str) -> int:
+        """For operators: make all delayed records due now, in their order. Raises like groups().
+
+        With this and retry_now, a test need not sleep.
+
+        Returns:
+            The number of records that were not due yet.
+        """
+        return call(abi.event_end_delays, *self._encode(topic))
 
     def set_id_window(self, topic: str, window: Duration) -> float:
         """For operators: set how long a topic remembers an id after publishing its record.
@@ -1313,7 +1369,10 @@ class EventBroker(Broker[Payload]):
         return self._call_with_deliveries(abi.event_redeliver, topic, group, deliveries)
 
     def discard(self, topic: str, group: str, deliveries: Deliveries) -> int:
-        """For operators: delete dead letters, and return how many it has found. See redeliver."""
+        """For operators: delete dead letters, and return how many it has found. See redeliver.
+
+        To send such a record with its id again, call forget first, or pass latest.
+        """
         return self._call_with_deliveries(abi.event_discard, topic, group, deliveries)
 
     def _call_with_deliveries(
@@ -1327,7 +1386,9 @@ class EventBroker(Broker[Payload]):
         """For operators: make a group continue at an offset of a partition.
 
         If the group's current record is in flight, its delivery ends. Records that
-        every group has passed are deleted, or enter the history; see retain.
+        every group has passed are deleted, or enter the history; see retain. To send a
+        skipped record with its id again, call forget first, or pass latest. To set one
+        failing record aside, use reject instead.
 
         Args:
             topic: the topic.
@@ -1350,6 +1411,8 @@ class EventBroker(Broker[Payload]):
 
     def seek_to(self, topic: str, group: str, start: Start) -> int:
         """For operators: do a seek in all partitions at one instant, to repeat or skip records.
+
+        To send a skipped record with its id again, call forget first, or pass latest.
 
         Args:
             topic: the topic.
@@ -1463,6 +1526,27 @@ class EventBroker(Broker[Payload]):
         names = self._encode(topic, group)
         position = (check_int("partition", partition), check_int("offset", offset))
         return call(abi.event_retry_record_now, *names, *position) == 1
+
+    def reject(self, topic: str, group: str, partition: int, offset: int) -> bool:
+        """For operators: make a dead letter of one record that the group is running or retrying.
+
+        It touches no other record. The dead letter keeps the reason of the record's last failure.
+        If a handler has the record, its result has no effect.
+
+        Returns:
+            True, or False if the group is neither running nor retrying this record; see pending.
+
+        Raises:
+            FullError: the partition has no room for another dead letter; see discard.
+            ValueError: the topic, the group or the partition does not exist, or offset is negative.
+        """
+        names = self._encode(topic, group)
+        position = (check_int("partition", partition), check_int("offset", offset))
+        return call(abi.event_reject, *names, *position) == 1
+
+    def reject_id(self, topic: str, group: str, id: str) -> bool:
+        """For operators: do the same as reject for the record with this id."""
+        return call(abi.event_reject_id, *self._encode(topic, group), *_encode_id(id)) == 1
 
     def consume(
         self,
@@ -1877,7 +1961,10 @@ class EventBroker(Broker[Payload]):
     adelete_group = awaitable(delete_group)
     adelete_topic = awaitable(delete_topic)
     apublish = awaitable(publish, publish_in_order)
-    acancel = awaitable(cancel, cancel_in_order)
+    acancel = awaitable(cancel, call_for_id_in_order)
+    aforget = awaitable(forget, call_for_id_in_order)
+    aend_delay = awaitable(end_delay, end_delays_in_order)
+    aend_delays = awaitable(end_delays, end_delays_in_order)
     aset_id_window = awaitable(set_id_window)
     apublish_many = awaitable(publish_many, publish_many_in_order)
     aack = awaitable(ack)
@@ -1898,6 +1985,8 @@ class EventBroker(Broker[Payload]):
     ais_paused = awaitable(is_paused)
     aretry_now = awaitable(retry_now)
     aretry_record_now = awaitable(retry_record_now)
+    areject = awaitable(reject)
+    areject_id = awaitable(reject_id)
     atopics = awaitable(topics)
     agroups = awaitable(groups)
     adescribe = awaitable(describe)
@@ -1913,3 +2002,8 @@ class EventBroker(Broker[Payload]):
         children: WeakValueDictionary[int, Child[Any]]
         children = self.__dict__.setdefault("_open_children", WeakValueDictionary())
         return children
+
+
+def _encode_id(id: str) -> tuple[bytes, int]:
+    text = encode("id", id)
+    return text, len(text)

@@ -1,4 +1,4 @@
-"""The awaited forms of publish, publish_many and cancel, which keep their order among the sends."""
+"""The awaited calls that keep their order among the sends, such as apublish and acancel."""
 
 from __future__ import annotations
 
@@ -41,11 +41,17 @@ class _Call(Parcel):
         self.result = self._context.run(self._work)
 
 
-class _Cancel(_Call):
+class _CallForId(_Call):
     only_follows_ids = True
 
     def find_ids(self) -> Collection[bytes]:
-        return [_to_bytes(_name_arguments(self._work, "topic", "id").get("id"))]
+        return [_find_text(self._work, 1, "id")]
+
+
+class _EndDelays(_Call):
+    """Not even calls for other ids may overtake it, because records are due in the calls' order."""
+
+    runs_alone = True
 
 
 class _Publish(_Call):
@@ -82,7 +88,7 @@ async def publish_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
     await this_thread.budget.before_call()
     if not broker._may_wait():
         return work()
-    topic = _find_topic(work)
+    topic = _find_text(work, 0, "topic")
     given = _name_arguments(work, "topic", "partition", "payload")
     return await _call_in_order(broker, topic, _Publish(work, broker, topic, given))
 
@@ -99,23 +105,29 @@ async def publish_to_topic_in_order(target: Topic[Any], work: partial[Any]) -> A
 
 async def publish_many_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
     """Return the result of EventBroker.publish_many."""
-    await this_thread.budget.before_call()
-    if not broker._may_wait():
-        return work()
-    return await _call_in_order(broker, _find_topic(work), _Call(work, broker))
+    return await _work_in_order(_Call, broker, work)
 
 
-async def cancel_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
-    """Return the result of EventBroker.cancel."""
-    await this_thread.budget.before_call()
-    if not broker._may_wait():
-        return work()
-    return await _call_in_order(broker, _find_topic(work), _Cancel(work, broker))
+async def call_for_id_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
+    """Return the result of EventBroker.cancel or forget."""
+    return await _work_in_order(_CallForId, broker, work)
+
+
+async def end_delays_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
+    """Return the result of EventBroker.end_delay or end_delays."""
+    return await _work_in_order(_EndDelays, broker, work)
 
 
 def must_queue(broker: int, topic: object) -> bool:
     """Do the same as has_outbox for a topic that is not validated yet."""
     return has_outbox(broker, _to_bytes(topic))
+
+
+async def _work_in_order(kind: type[_Call], broker: EventBroker[Any], work: partial[Any]) -> Any:
+    await this_thread.budget.before_call()
+    if not broker._may_wait():
+        return work()
+    return await _call_in_order(broker, _find_text(work, 0, "topic"), kind(work, broker))
 
 
 async def _call_in_order(broker: EventBroker[Any], topic: bytes, call: _Call) -> Any:
@@ -127,8 +139,9 @@ async def _call_in_order(broker: EventBroker[Any], topic: bytes, call: _Call) ->
     return call.result
 
 
-def _find_topic(work: partial[Any]) -> bytes:
-    return _to_bytes(work.args[0] if work.args else work.keywords.get("topic"))
+def _find_text(work: partial[Any], index: int, name: str) -> bytes:
+    """Return the argument that has this index or this name."""
+    return _to_bytes(work.args[index] if index < len(work.args) else work.keywords.get(name))
 
 
 def _name_arguments(work: partial[Any], *names: str) -> dict[str, Any]:

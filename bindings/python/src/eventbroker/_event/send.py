@@ -106,6 +106,7 @@ def try_converted(
     timeout: Duration | None,
     id: str | None,
     replace: bool,
+    latest: bool,
 ) -> Position | None:
     """Offer a record again that the accelerator has left to Python, or return None.
 
@@ -119,7 +120,7 @@ def try_converted(
     timeout = unwrap_duration(timeout)
     delay = unwrap_duration(delay)
     not_before = unwrap_time("not_before", not_before)
-    options = (key, headers, at, partition, timeout, delay, not_before, id, replace)
+    options = (key, headers, at, partition, timeout, delay, not_before, id, replace, latest)
     return broker._try_send(topic, payload, *options)
 
 

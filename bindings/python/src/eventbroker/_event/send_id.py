@@ -9,7 +9,7 @@ from ctypes import byref, c_int64
 from typing import Any, TypeVar
 
 from eventbroker._native import abi
-from eventbroker._native.constants import FILE
+from eventbroker._native.constants import EVENT_LATEST, FILE
 from eventbroker._native.ffi import check
 from eventbroker._values.argument import Duration, Time, check_bool, encode
 from eventbroker._values.position import Position
@@ -46,7 +46,7 @@ class _ReceiptSending(Sending[_T]):
 
 
 class IdBatchSending(_ReceiptSending[list[Position]]):
-    """A call of send_many in which a record has an id, a delay or replace."""
+    """A call of send_many in which a record has an id, a delay, replace or latest."""
 
     _is_batch = True
 
@@ -67,7 +67,7 @@ class IdBatchSending(_ReceiptSending[list[Position]]):
 
 
 class IdSending(_ReceiptSending[Position]):
-    """A call of send with id or replace."""
+    """A call of send with id, replace or latest."""
 
     def __init__(
         self,
@@ -83,19 +83,20 @@ class IdSending(_ReceiptSending[Position]):
         not_before: Time | None,
         id: str | None,
         replace: bool,
+        latest: bool,
     ) -> None:
         """Publish nothing yet."""
         t = encode("topic", topic)
         number = encode_partition(partition)
         data = encode_payload(payload, binary)
         attributes = encode_attributes(binary, key, headers, at)
-        tail = attributes + encode_options(id, delay, not_before, replace)
+        tail = attributes + encode_options(id, delay, not_before, replace, latest)
         frame = b"".join((pack_head(number, len(data)), data, PADDING[len(data) % 8], tail))
         super().__init__(broker, t, frame, 1)
-        self._choice = None if replace else (number, attributes)
+        self._choice = None if replace or latest else (number, attributes)
 
     def find_route(self) -> object:
-        """Return None for replace, because the old record may have another key."""
+        """Return None for replace and latest, because the old record may have another key."""
         return self._choice and read_route(*self._choice)
 
     def _try(self, broker: int) -> int:
@@ -109,9 +110,15 @@ class IdSending(_ReceiptSending[Position]):
 
 
 def encode_options(
-    id: str | None, delay: Duration | None, not_before: Time | None, replace: bool
+    id: str | None,
+    delay: Duration | None,
+    not_before: Time | None,
+    replace: bool,
+    latest: bool = False,
 ) -> bytes:
     """Return the fields of a record that follow its headers."""
     text = b"" if id is None else encode("id", id)
-    end = pack_end(*encode_due(delay, not_before), check_bool("replace", replace))
+    due = encode_due(delay, not_before)
+    replaces = check_bool("replace", replace)
+    end = pack_end(*due, EVENT_LATEST if check_bool("latest", latest) else replaces)
     return pack_length(len(text)) + text + PADDING[len(text) % 8] + end

@@ -168,6 +168,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
+        latest: bool = False,
     ) -> Position:
         """Publish a record with a key, headers and a time, and return its position.
 
@@ -178,9 +179,10 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         if json is not ...:
             payload = write_json(payload, json, self._binary)
         record = (self._name, payload, key, headers, time, partition, delay, not_before)
-        if accelerated and (sent := try_converted(self._broker, record, timeout, id, replace)):
+        broker = self._broker
+        if accelerated and (sent := try_converted(broker, record, timeout, id, replace, latest)):
             return sent
-        return self._broker._sending(record, id, replace).send(timeout)
+        return broker._sending(record, id, replace, latest).send(timeout)
 
     async def asend(
         self,
@@ -196,6 +198,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         not_before: Time | None = None,
         id: str | None = None,
         replace: bool = False,
+        latest: bool = False,
     ) -> Position:
         """Do the same as send for asyncio. See EventBroker.asend."""
         if not self._handle:
@@ -205,6 +208,8 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         asend: Callable[..., Awaitable[Position]] = self._broker.asend
         if id is not None or replace is not False:  # an override in a subclass may lack them
             asend = partial(asend, id=id, replace=replace)
+        if latest is not False:  # it may have those, and lack this
+            asend = partial(asend, latest=latest)
         return await asend(
             self._name,
             payload,

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     _T = TypeVar("_T")
 
-_VERSION = 5  # as in accel/module.c
+_VERSION = 6  # as in accel/module.c
 
 
 def _load() -> ModuleType | None:

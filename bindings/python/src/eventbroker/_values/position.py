@@ -16,7 +16,8 @@ class Position(NamedTuple):
     def duplicate(self) -> bool:
         """Whether the topic remembered the id, so that the call has published nothing.
 
-        This is no field of the tuple, so the position equals the result of the first send.
+        This is no field of the tuple, so the position equals the result of the first send. To send
+        the record again, call EventBroker.forget first, or pass latest.
         """
         return False
 
