@@ -380,7 +380,7 @@ TEST_F(Stub, TimeoutsWithReceipts) {
 TEST_F(Stub, SendManyKeepsEachOption) {
     const ProducerRecord records[] = {ProducerRecord("x").set_id("i"), ProducerRecord("x").set_delay(1s),
                                       ProducerRecord("x").set_not_before(system_clock::now()),
-                                      ProducerRecord("x").set_replace()};
+                                      ProducerRecord("x").set_replace(), ProducerRecord("x").set_latest()};
     for (const ProducerRecord &record : records) {
         EXPECT_EQ(broker.send_many("t", {"plain", record}, 7s), (std::vector<BrokerPosition>{{2, 3}, {2, 3}}));
         EXPECT_EQ(noted, "send_records 7000");

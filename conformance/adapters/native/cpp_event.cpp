@@ -228,6 +228,7 @@ static ProducerRecord read_producer_record(const json &payload, const json &fiel
     record.set_delay(read_duration(fields, "delay"));
     record.set_not_before(read_not_before(fields));
     record.set_replace(fields.value("replace", false));
+    record.set_latest(fields.value("latest", false));
     return record;
 }
 

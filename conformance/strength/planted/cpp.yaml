@@ -100,7 +100,7 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: receipts of a batch with an id drop timeout, at: 'with_receipts(records, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
   - {what: receipts of a batch with an id wait by default, after: send_many_with_receipts(Text, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
   - {what: a sender with an id has a timeout, at: '«-1», &sender', to: '1000', test: Stub.TimeoutsWithReceipts}
-  - {what: cancel shortens the id, at: '«id.size()»', to: '«» > 1 ? «» - 1 : «»'}
+  - {what: cancel shortens the id, at: 'eb_event_cancel, topic, «id»', to: 'id.size() > 1 ? Text(std::string_view(id.data(), id.size() - 1)) : «»'}
   - {what: start_send_many has one position, at: 'sender, «records.size()»', to: '1', test: Stub.StartSendMany}
   - {what: settle_with takes a now of -1 for the current time, at: '? «-2» :', to: '-1'}
   - {what: settle_with takes 1970 for the current time, at: 'time = «-1»;', to: '0'}
@@ -134,11 +134,12 @@ bindings/cpp/include/eventbroker/producer_record.hpp:
   - {what: ProducerRecord drops headers, at: ' headers(«std::move(its_headers)»)', to: 'std::vector<Header>()', test: Stub.StartSendMany}
 
 bindings/cpp/include/eventbroker/send_records.hpp:
-  - {what: send with an id always replaces, at: '«record.replace()» ? 1', to: '«» || record.delay().count() > 0'}
+  - {what: send with an id always replaces, at: '«record.replace()» ? EB_EVENT_REPLACE', to: '«» || record.delay().count() > 0'}
   - {what: send_many drops an id, at: '«!record.id().empty()»', to: 'false', test: Stub.SendManyKeepsEachOption}
   - {what: send_many without an id drops delay, at: '«record.delay().count() != 0»', to: 'false', test: Stub.SendManyKeepsEachOption}
   - {what: send_many without an id drops not_before, at: '«record.not_before()» ||', to: 'std::optional<Time>()', test: Stub.SendManyKeepsEachOption}
   - {what: send_many without an id drops replace, at: '|| «record.replace()»', to: 'false', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many without an id drops latest, at: '|| «record.latest()»', to: 'false', test: Stub.SendManyKeepsEachOption}
   - {what: send_many with an id returns no partition, at: '«receipt.partition»', to: '0', test: Stub.SendManyKeepsEachOption}
   - {what: send_many with an id returns no offset, at: '«receipt.offset»', to: '0', test: Stub.SendManyKeepsEachOption}
   - {what: send_many takes a negative partition for any, at: '«partition < 0»', to: 'false'}

@@ -73,11 +73,14 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 ///     eventbroker::run      keeps services running until Ctrl-C or SIGTERM
 ///     retain                keeps a history
 ///     inspect               returns the totals of a topic and its groups
+///     find                  returns what has become of the record with an id
+///     problems              returns what is wrong, for a health check
 ///     failures, redeliver   list dead letters, and deliver them again
 ///     backup, close
 ///
-/// For operators: pause, resume, retry_now, seek_to, discard, the calls that delete, and those that list or describe.
-/// The others are low-level, such as the constructors, open, connect, publish, join, poll, ack and topic.
+/// For operators: pause, resume, retry_now, reject, forget, end_delay, seek_to, discard, the calls that delete, and
+/// those that list or describe. The others are low-level, such as the constructors, open, connect, publish, join, poll,
+/// ack and topic.
 ///
 /// Every call can throw these errors, and has then changed nothing:
 ///
@@ -248,7 +251,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Deletes the group with its members and its progress, and returns true. It returns false if the group does
     /// not exist. Records that all other groups have acknowledged are deleted at once, so an abandoned group no
-    /// longer keeps partitions full. If no other group is left, the topic keeps its records.
+    /// longer keeps partitions full. If no other group is left, the topic keeps its records. To send a deleted record
+    /// with its id again, call forget() first, or use ProducerRecord::set_latest.
     bool delete_group(Text topic, Text group) { return call(eb_event_delete_group, topic, group) == 1; }
 
     /// Deletes the topic with its records and groups, and returns true. It returns false if the topic does not exist.
@@ -260,14 +264,16 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// Makes the group continue at the offset of the partition, and returns true. It returns false if the group does
     /// not exist. The offset is that of a retained record, of a record in the history, or of the next record that will
     /// be published. If the group's current record is in flight, its delivery ends. Records that every group has passed
-    /// are deleted, or enter the history; see retain().
+    /// are deleted, or enter the history; see retain(). To send a skipped record with its id again, call forget()
+    /// first, or use ProducerRecord::set_latest. To set one failing record aside, use reject() instead.
     bool seek(Text topic, Text group, Integer partition, Integer offset) {
         return call(eb_event_seek, topic, group, partition.value("partition"), offset.value("offset")) == 1;
     }
 
     /// Makes the group continue at the start, like seek() in all partitions at one instant, and returns the number of
     /// records that the group now has to handle. Throws std::invalid_argument if the group does not exist, or if it is
-    /// ordered by key and would skip an unsettled record that is older than all records of the topic.
+    /// ordered by key and would skip an unsettled record that is older than all records of the topic. To send a skipped
+    /// record with its id again, call forget() first, or use ProducerRecord::set_latest.
     std::int64_t seek_to(Text topic, Text group, Start start) {
         return call(eb_event_seek_to, topic, group, start.value());
     }
@@ -298,7 +304,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// group was paused before. Running handlers finish, their results count, and members stay. A file or a cluster
     /// stores the state. Service::drain() prints a warning, and goes on waiting.
     ///
-    /// This and the next four calls throw std::invalid_argument if the group does not exist.
+    /// This and the next six calls throw std::invalid_argument if the group does not exist.
     bool pause(Text topic, Text group) { return call(eb_event_pause, topic, group) == 1; }
 
     /// Ends the pause of the group, and returns true. Workers that wait get their records at once. It returns false if
@@ -315,6 +321,19 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// Does the same as retry_now() for one record, and returns whether the record had a back-off.
     bool retry_record_now(Text topic, Text group, Integer partition, Integer offset) {
         return call(eb_event_retry_record_now, topic, group, partition.value("partition"), offset.value("offset")) == 1;
+    }
+
+    /// Makes a dead letter of one record that the group is running or retrying, and returns true. It returns false if
+    /// there is no such record; see pending(). No other record changes. The dead letter keeps the reason of the
+    /// record's last failure. If a handler has the record, its result has no effect. Throws full_error if the partition
+    /// has no room for another dead letter.
+    bool reject(Text topic, Text group, Integer partition, Integer offset) {
+        return call(eb_event_reject, topic, group, partition.value("partition"), offset.value("offset")) == 1;
+    }
+
+    /// Does the same as reject() for the record with this id.
+    bool reject_id(Text topic, Text group, Text id) {
+        return call(eb_event_reject_id, topic, group, id.data(), id.size()) == 1;
     }
 
     /// Returns the names of all topics, sorted.
@@ -446,8 +465,25 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Removes the delayed record with this id, and returns true. The topic then does not remember the id. It returns
     /// false if no delayed record has the id, for example because the record is published already.
-    bool cancel(Text topic, Text id) {
-        return detail::check(eb_event_cancel(handle(), topic.data(), topic.size(), id.data(), id.size())) == 1;
+    bool cancel(Text topic, Text id) { return call(eb_event_cancel, topic, id) == 1; }
+
+    /// Does the same as cancel(), but the topic remembers the id for its window from now on. So a repeated send does
+    /// not bring the record back.
+    bool cancel_keeping_id(Text topic, Text id) { return call(eb_event_cancel_keeping_id, topic, id) == 1; }
+
+    /// Frees the id, so that the next send with it is no duplicate, and returns whether the topic has remembered it.
+    /// The record that has the id stays as it is. Throws std::invalid_argument if that record is delayed; cancel it
+    /// instead.
+    bool forget(Text topic, Text id) { return call(eb_event_forget, topic, id) == 1; }
+
+    /// Makes the delayed record with this id due now, and returns true. It returns false if no delayed record has the
+    /// id, or if the record is due already.
+    bool end_delay(Text topic, Text id) { return call(eb_event_end_delay, topic, id) == 1; }
+
+    /// Makes all delayed records of the topic due now, in their order, and returns how many were not due yet. With this
+    /// and retry_now(), a test need not sleep.
+    std::int64_t end_delays(Text topic) {
+        return detail::check(eb_event_end_delays(handle(), topic.data(), topic.size()));
     }
 
     /// Sets how long the topic remembers an id after its record has entered the partition, from 0 through 3,650 days,
@@ -600,7 +636,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
                                                 static_cast<std::int64_t>(deliveries.size())));
     }
 
-    /// Deletes the dead letters with these delivery numbers, and returns how many it has found.
+    /// Deletes the dead letters with these delivery numbers, and returns how many it has found. To send such a record
+    /// with its id again, call forget() first, or use ProducerRecord::set_latest.
     std::int64_t discard(Text topic, Text group, std::vector<std::int64_t> deliveries) {
         return detail::check(eb_event_discard(handle(), topic.data(), topic.size(), group.data(), group.size(),
                                               detail::data_of(deliveries),
@@ -672,10 +709,10 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
                                                   names.size(), detail::Log().entry())) == 1;
     }
 
-    /// Calls a function for a group, and returns its result.
-    template <typename Function, typename... Numbers>
-    std::int64_t call(Function function, Text topic, Text group, Numbers... numbers) {
-        return detail::check(function(handle(), topic.data(), topic.size(), group.data(), group.size(), numbers...));
+    /// Calls a function that takes a topic and the name of a group or an id, and returns its result.
+    template <typename Function, typename... Rest>
+    std::int64_t call(Function function, Text topic, Text name, Rest... rest) {
+        return detail::check(function(handle(), topic.data(), topic.size(), name.data(), name.size(), rest...));
     }
 
     /// Calls a function that writes records of a group to a buffer, and returns what read() makes of them.

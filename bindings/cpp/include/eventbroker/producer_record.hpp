@@ -60,10 +60,18 @@ class ProducerRecord {
         return *this;
     }
 
+    /// Does the same as set_replace(), but the record is never a duplicate. If the earlier record with the id is
+    /// published already, both are handled.
+    ProducerRecord &set_latest(bool on = true) noexcept {
+        latest_ = on;
+        return *this;
+    }
+
     [[nodiscard]] const std::string &id() const noexcept { return id_; }
     [[nodiscard]] std::chrono::milliseconds delay() const noexcept { return delay_; }
     [[nodiscard]] std::optional<Time> not_before() const noexcept { return not_before_; }
     [[nodiscard]] bool replace() const noexcept { return replace_; }
+    [[nodiscard]] bool latest() const noexcept { return latest_; }
 
     /// Returns a public member, for structured bindings.
     template <std::size_t I>
@@ -93,6 +101,7 @@ class ProducerRecord {
     std::chrono::milliseconds delay_{0};
     std::optional<Time> not_before_;
     bool replace_ = false;
+    bool latest_ = false;
 };
 
 } // namespace eventbroker

@@ -12,7 +12,8 @@
 
 namespace eventbroker {
 
-/// The result of sending a record.
+/// The result of sending a record. To send a duplicate again, call EventBroker::forget first, or use
+/// ProducerRecord::set_latest.
 struct Receipt {
     std::int64_t partition;
     std::int64_t offset; ///< delayed_offset if the record was delayed

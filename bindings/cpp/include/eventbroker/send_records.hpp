@@ -50,12 +50,14 @@ inline void write_options(WordWriter &frame, const ProducerRecord &record) {
     frame.string(record.id());
     frame.number(record.delay().count());
     frame.number(not_before_ms(record.not_before()));
-    frame.number(record.replace() ? 1 : 0);
+    const std::int64_t replace = record.replace() ? EB_EVENT_REPLACE : 0;
+    frame.number(record.latest() ? EB_EVENT_LATEST : replace);
 }
 
 /// Returns whether the record needs those fields.
 inline bool has_options(const ProducerRecord &record) {
-    return !record.id().empty() || record.delay().count() != 0 || record.not_before() || record.replace();
+    return !record.id().empty() || record.delay().count() != 0 || record.not_before() || record.replace() ||
+           record.latest();
 }
 
 /// Converts the records, and returns the result of function(records, records_len, count). The frame is that of
