@@ -164,6 +164,7 @@ bindings/java/src/main/java/io/github/eventbroker/SendOptions.java:
 bindings/java/src/main/java/io/github/eventbroker/ProducerRecord.java:
   - {what: send_many trims payload, at: '.string("payload", «payload»)', to: 'payload == null ? null : payload.trim()'}
   - {what: send_many takes name for value in headers, at: 'headers.add(«value»)', to: 'value == null ? null : name'}
+  - {what: send_many drops latest without id, at: 'replace || «latest»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
   - {what: send_many drops replace without id, at: 'null || «replace»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
   - {what: send_many takes bytes for text, at: '«Bytes.payload(payload)»', to: new String(payload), test: SendManyTest#itTakesBytes}
 bindings/java/src/main/java/io/github/eventbroker/Bytes.java:

@@ -27,8 +27,8 @@ import java.util.function.BiConsumer;
  *   <li>to begin and end: {@link #at at}, {@link #create(String, List) create}, {@link #close close}
  *   <li>to send records: {@link #send send}, {@link #sendMany sendMany}, {@link #cancel cancel}
  *   <li>to handle records: {@link #serve serve}, {@link #consume consume}, {@link #run run}
- *   <li>to watch and repair: {@link #inspect inspect}, {@link #failures failures}, {@link #redeliver(String, String,
- *       List) redeliver}
+ *   <li>to watch and repair: {@link #inspect inspect}, {@link #find find}, {@link #problems problems}, {@link #failures
+ *       failures}, {@link #redeliver(String, String, List) redeliver}
  *   <li>to keep records: {@link #retain retain}, {@link #backup backup}
  * </ul>
  *
@@ -274,6 +274,14 @@ public final class EventBroker implements AutoCloseable {
         return handle.call(c -> c.eventCancel(topic, id) == 1);
     }
 
+    /**
+     * Does the same as {@link #cancel}, but the topic remembers the id for its {@linkplain #setIdWindow id window} from
+     * now on. So a repeated send does not bring the record back.
+     */
+    public boolean cancelKeepingId(String topic, String id) {
+        return handle.call(c -> c.eventCancelKeepingId(topic, id) == 1);
+    }
+
     /** Adds a new member to the group, and starts a thread that calls the handler with its records. */
     public Service serve(String topic, String group, Service.Handler handler) {
         return serve(topic, group, new ServeOptions(), handler);
@@ -493,6 +501,32 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
+     * For operators: frees the id, so that the next send with it is no duplicate. The record that has the id stays as
+     * it is. Returns false if the topic does not remember the id.
+     *
+     * @throws IllegalArgumentException also if the record is delayed; {@link #cancel} it instead
+     */
+    public boolean forget(String topic, String id) {
+        return handle.call(c -> c.eventForget(topic, id) == 1);
+    }
+
+    /**
+     * For operators: makes the delayed record with this id due now. Returns false if no delayed record has the id, or
+     * if the record is due already.
+     */
+    public boolean endDelay(String topic, String id) {
+        return handle.call(c -> c.eventEndDelay(topic, id) == 1);
+    }
+
+    /**
+     * For operators: makes all delayed records of the topic due now, in their order, and returns how many were not due
+     * yet. With this method and {@link #retryNow}, a test need not sleep.
+     */
+    public long endDelays(String topic) {
+        return handle.call(c -> c.eventEndDelays(topic));
+    }
+
+    /**
      * For operators: returns the records that the group has given up, in the order in which they were rejected. For
      * each partition, a group keeps at most {@code capacityPerPartition} dead letters. After that, a failing record
      * comes again and again, and blocks its partition until you call {@link #discard} or {@link #redeliver}.
@@ -501,7 +535,10 @@ public final class EventBroker implements AutoCloseable {
         return handle.call(c -> ConsumerRecord.read(topic, c.eventDeadLetters(topic, group), c));
     }
 
-    /** For operators: deletes dead letters. The arguments and the result are the same as for {@link #redeliver}. */
+    /**
+     * For operators: deletes dead letters. The arguments and the result are the same as for {@link #redeliver}. To send
+     * such a record with its id again, call {@link #forget} first, or use {@link SendOptions#latest}.
+     */
     public int discard(String topic, String group, long[] deliveries) {
         return handle.call(c -> (int)
                 c.eventDiscard(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
@@ -514,7 +551,9 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * For operators: makes the group continue at a record of the partition, also in the history, or at its end. A
-     * delivery in flight ends. Returns false if the group does not exist.
+     * delivery in flight ends. Returns false if the group does not exist. To send a skipped record with its id again,
+     * call {@link #forget} first, or use {@link SendOptions#latest}. To set one failing record aside, use {@link
+     * #reject} instead.
      */
     public boolean seek(String topic, String group, int partition, long offset) {
         return handle.call(c -> c.eventSeek(topic, group, partition, offset) == 1);
@@ -522,7 +561,8 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * For operators: does a {@link #seek} in all partitions at one instant, and returns how many records the group now
-     * has to handle.
+     * has to handle. To send a skipped record with its id again, call {@link #forget} first, or use {@link
+     * SendOptions#latest}.
      *
      * @param start {@link #OLDEST}, {@link #END} or a time. A time stands for the first record of each partition that
      *     has at least this time, or else for the end. A delayed record counts from when it was due.
@@ -547,7 +587,7 @@ public final class EventBroker implements AutoCloseable {
      * restart. Returns false if the group is paused already.
      *
      * @throws IllegalArgumentException also if the group does not exist. So do {@link #resume}, {@link #isPaused},
-     *     {@link #retryNow} and {@link #retryRecordNow}.
+     *     {@link #retryNow}, {@link #retryRecordNow}, {@link #reject} and {@link #rejectId}.
      */
     public boolean pause(String topic, String group) {
         return handle.call(c -> c.eventPause(topic, group) == 1);
@@ -577,7 +617,24 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * For operators: deletes the group with its members and its progress. Returns false if the group does not exist.
+     * For operators: makes a dead letter of one record that the group is running or retrying. Returns false if there is
+     * no such record; see {@link #pending}. No other record changes. The dead letter keeps the reason of the record's
+     * last failure. If a handler has the record, its result has no effect.
+     *
+     * @throws FullException if the partition has no room for another dead letter
+     */
+    public boolean reject(String topic, String group, int partition, long offset) {
+        return handle.call(c -> c.eventReject(topic, group, partition, offset) == 1);
+    }
+
+    /** For operators: does the same as {@link #reject} for the record with this id. */
+    public boolean rejectId(String topic, String group, String id) {
+        return handle.call(c -> c.eventRejectId(topic, group, id) == 1);
+    }
+
+    /**
+     * For operators: deletes the group with its members and its progress. Returns false if the group does not exist. To
+     * send a deleted record with its id again, call {@link #forget} first, or use {@link SendOptions#latest}.
      */
     public boolean deleteGroup(String topic, String group) {
         return handle.call(c -> c.eventDeleteGroup(topic, group) == 1);

@@ -56,6 +56,7 @@ public final class ProducerRecord {
     private Duration delay;
     private Instant notBefore;
     private boolean replace;
+    private boolean latest;
 
     /** Creates a record without a key and headers. */
     public ProducerRecord(String payload) {
@@ -119,6 +120,12 @@ public final class ProducerRecord {
         return this;
     }
 
+    /** Does the same as {@link #replace}, but the record is never a duplicate. The default is false. */
+    public ProducerRecord latest(boolean latest) {
+        this.latest = latest;
+        return this;
+    }
+
     @Override
     public String toString() {
         return "ProducerRecord[key=" + Bytes.shorten(key) + ", payload=" + Bytes.shorten(payload) + "]";
@@ -143,14 +150,14 @@ public final class ProducerRecord {
     }
 
     private boolean needsExtension() {
-        return !id.isEmpty() || delay != null || notBefore != null || replace;
+        return !id.isEmpty() || delay != null || notBefore != null || replace || latest;
     }
 
     private void writeExtension(FrameWriter frame) {
         frame.string("id", id)
                 .number(delay == null ? 0 : Check.delayMillis("delay", delay))
                 .number(notBefore == null ? 0 : Check.notBeforeMillis(notBefore))
-                .number(replace ? 1 : 0);
+                .number(SendOptions.encodeReplace(replace, latest));
     }
 
     private static int length(String text) {

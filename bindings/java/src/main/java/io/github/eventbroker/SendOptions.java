@@ -17,6 +17,7 @@ public final class SendOptions {
     private String key = "";
     private String id = "";
     private boolean replace;
+    private boolean latest;
     private final List<Attributes.Header> headers = new ArrayList<>();
 
     /** Creates the default options. */
@@ -89,13 +90,22 @@ public final class SendOptions {
         return this;
     }
 
+    /**
+     * Does the same as {@link #replace}, but the record is never a duplicate. If the old record is published already,
+     * both are handled. The default is false.
+     */
+    public SendOptions latest(boolean latest) {
+        this.latest = latest;
+        return this;
+    }
+
     boolean hasId() {
         return !id.isEmpty();
     }
 
     /** Returns whether only the frame "record" can carry these options. The frame "attributes" costs less. */
     boolean needsRecord() {
-        return hasId() || replace;
+        return hasId() || replace || latest;
     }
 
     /** Returns the frame "record". */
@@ -104,8 +114,16 @@ public final class SendOptions {
                 .string("id", id)
                 .number(delay)
                 .number(notBefore)
-                .number(replace ? 1 : 0)
+                .number(encodeReplace(replace, latest))
                 .toBytes();
+    }
+
+    /** Returns the field "replace" of that frame. */
+    static long encodeReplace(boolean replace, boolean latest) {
+        if (latest) {
+            return Abi.EVENT_LATEST;
+        }
+        return replace ? Abi.EVENT_REPLACE : 0;
     }
 
     /** Returns the frame "attributes". */

@@ -98,6 +98,7 @@ class SendManyTest {
         assertRefused("delay of record 1: ", new ProducerRecord("x").delay(Duration.ofNanos(-1)));
         assertRefused("not_before of record 1: ", new ProducerRecord("x").notBefore(Instant.MAX));
         assertRefused("replace of record 1: ", new ProducerRecord("x").replace(true));
+        assertRefused("latest of record 1: ", new ProducerRecord("x").latest(true));
     }
 
     @Test
