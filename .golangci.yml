@@ -126,6 +126,16 @@ linters:
             - *protocol
             - &snapshot github.com/eventbroker/eventbroker/broker/event/internal/snapshot$
             - *stored
+        problem:
+          files: ["**/broker/event/problem/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - github.com/eventbroker/eventbroker/broker/internal/figure$
+            - &membername github.com/eventbroker/eventbroker/broker/internal/membername$
+            - *remote
+            - *base
         event:
           files: ["**/broker/event/*.go", "!$test"]
           list-mode: strict
@@ -136,7 +146,8 @@ linters:
             - *notice
             - *codec
             - &handler github.com/eventbroker/eventbroker/broker/internal/handler$
-            - &membername github.com/eventbroker/eventbroker/broker/internal/membername$
+            - *membername
+            - github.com/eventbroker/eventbroker/broker/event/problem$
             - *remote
             - *base
             - &client github.com/eventbroker/eventbroker/broker/event/internal/client$

@@ -3,12 +3,12 @@
 package admin
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/problem"
 )
 
 // An Overview is the state of a broker. Its lists are never nil, and a missing time is nil.
@@ -100,7 +100,7 @@ func Look(b *event.Broker) (Overview, error) {
 	if err != nil {
 		return Overview{}, err
 	}
-	return look(b, topics, countIDs(topics))
+	return look(b, topics, topics)
 }
 
 // LookAt is [Look] for only these topics, which the caller has just inspected. The keys are their names.
@@ -115,19 +115,12 @@ func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, err
 			break
 		}
 	}
-	return look(b, topics, countIDs(all))
+	return look(b, topics, all)
 }
 
-func countIDs(topics map[string]event.TopicStatus) (ids int64) {
-	for _, t := range topics {
-		ids += t.IDs
-	}
-	return ids
-}
-
-// look returns the overview of the topics. The broker has this many ids in the windows of all its topics.
-func look(b *event.Broker, topics map[string]event.TopicStatus, ids int64) (o Overview, err error) {
-	o.Topics = []Topic{}
+// look returns the overview of the topics. all is as for [problem.Find].
+func look(b *event.Broker, topics, all map[string]event.TopicStatus) (Overview, error) {
+	o := Overview{Problems: []Problem{}, Topics: []Topic{}}
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
 		t := NewTopic(name, topics[name])
 		if at := topics[name].HistoryCutAt; !at.IsZero() {
@@ -136,7 +129,10 @@ func look(b *event.Broker, topics map[string]event.TopicStatus, ids int64) (o Ov
 		o.Topics = append(o.Topics, t)
 	}
 	o.Time = time.Now().UTC().Truncate(time.Millisecond)
-	o.Problems, err = findProblems(b, o.Topics, ids, o.Time)
+	found, err := problem.Find(b, topics, all, o.Time)
+	for i := range found {
+		o.Problems = append(o.Problems, newProblem(&found[i]))
+	}
 	return o, err
 }
 
@@ -159,16 +155,8 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 	if s.IDs > 0 || s.IDWindow != event.DefaultIDWindow {
 		t.IDWindow = new(s.IDWindow.Milliseconds())
 	}
-	_, isOverdue := t.Overdue(time.Now())
-	isOverdue = isOverdue && s.Full == 0 // otherwise it may wait only for the slowest group, whose lag shows that
+	now := time.Now()
 	for _, g := range s.Groups {
-		since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
-		if isOverdue && (since.IsZero() || s.NextDue.Before(since)) {
-			since = s.NextDue
-		}
-		if g.Replaying {
-			since = time.Time{}
-		}
 		t.Groups = append(t.Groups, Group{
 			Name:         g.Name,
 			Order:        g.Order,
@@ -185,7 +173,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 			FailedAt:     optional(g.FailedAt),
 			Damaged:      g.Damaged,
 			Redeliveries: g.Redeliveries,
-			WaitingSince: optional(since),
+			WaitingSince: optional(problem.WaitingSince(&s, &g, now)),
 			PausedSince:  optional(g.PausedSince),
 			Replaying:    g.Replaying,
 			FullWindows:  g.FullWindows,

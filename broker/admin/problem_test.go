@@ -12,6 +12,13 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
+// The limits of package problem.
+const (
+	stuckAfter  = 10 * time.Second
+	behindAfter = 5 * time.Minute
+	maxReads    = 100
+)
+
 func must[Value any](value Value, err error) Value {
 	if err != nil {
 		panic(err)
@@ -50,9 +57,15 @@ func (s shop) settle(group string, outcome event.Outcome, reason string) {
 
 // problems returns each problem's kind, group and text.
 func (s shop) problems() (lines []string) {
+	var kinds, ofBroker []string
 	for _, p := range must(Look(s.Broker)).Problems {
 		lines = append(lines, fmt.Sprintf("%s %s: %s", p.Kind, p.Group, p.Text))
+		kinds = append(kinds, string(p.Kind))
 	}
+	for _, p := range must(s.Problems()) {
+		ofBroker = append(ofBroker, string(p.Kind))
+	}
+	assert.Equal(s.t, kinds, ofBroker, "a health check sees what the command sees")
 	return lines
 }
 

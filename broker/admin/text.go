@@ -1,12 +1,13 @@
 package admin
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // IsPrintable reports whether a terminal may get the character. Spaces of all widths, joiners and soft hyphens are
@@ -35,15 +36,4 @@ func Printable(text string) string {
 
 // Age returns a duration in the largest unit of which it has at least two, such as "90 s" or "3 min". A negative
 // duration is "0 s"; it can occur because clocks differ.
-func Age(d time.Duration) string {
-	const day = 24 * time.Hour
-	switch {
-	case d >= 2*day:
-		return fmt.Sprintf("%d days", d/day)
-	case d >= 2*time.Hour:
-		return fmt.Sprintf("%d h", d/time.Hour)
-	case d >= 2*time.Minute:
-		return fmt.Sprintf("%d min", d/time.Minute)
-	}
-	return fmt.Sprintf("%d s", max(d, 0)/time.Second)
-}
+func Age(d time.Duration) string { return figure.Age(d) }

@@ -170,10 +170,31 @@ func (s *Service) checkRoom(d *Delivery, result Result) *notice.Entry {
 		return nil
 	}
 	waits.noteNoRoom(s.group, d.Partition, d.Offset)
-	return s.warning("dead letters are full", d.position()...)
+	return s.warning("dead letters are full", append(d.position(), s.identity(d)...)...)
 }
 
 func (d *Delivery) position() []slog.Attr {
 	return []slog.Attr{slog.Int("partition", d.Partition), slog.Int64("offset", d.Offset),
 		slog.Int("attempt", d.Attempt)}
+}
+
+// loggedKeyBytes limits the key in an entry, because a key may be as long as a payload.
+const loggedKeyBytes = 256
+
+// identity returns the key and the id of the record, as far as it has them.
+func (s *Service) identity(d *Delivery) (attributes []slog.Attr) {
+	if s.options.Identify == nil {
+		return nil
+	}
+	key, id := s.options.Identify(d.Attributes)
+	if len(key) > loggedKeyBytes {
+		key = key[:loggedKeyBytes] + "..."
+	}
+	if key != "" {
+		attributes = append(attributes, slog.String("key", key))
+	}
+	if id != "" {
+		attributes = append(attributes, slog.String("id", id))
+	}
+	return attributes
 }

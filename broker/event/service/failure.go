@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -83,7 +84,7 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 func (s *Service) describeFailure(d *Delivery, result Result, err error) *notice.Entry {
 	e := s.checkRoom(d, result)
 	if e == nil {
-		e = s.warning("handler failed", append(d.position(), s.consequence(d, result)...)...)
+		e = s.warning("handler failed", slices.Concat(d.position(), s.consequence(d, result), s.identity(d))...)
 	}
 	e.Attributes = append(e.Attributes, slog.Any("error", err))
 	return e

@@ -178,7 +178,7 @@ func (s *Service) expire(d *Delivery) {
 		next.Entry.Attributes = append(next.Entry.Attributes, slog.Any("error", failure.Err))
 	} else {
 		attributes := slices.Concat(d.position(), s.consequence(d, result), []slog.Attr{slog.Duration("limit", limit)})
-		next.Entry = s.warning("handler timed out", attributes...)
+		next.Entry = s.warning("handler timed out", append(attributes, s.identity(d)...)...)
 	}
 	if s.options.Replaces {
 		next.Overdue = d.Delivery

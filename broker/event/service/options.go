@@ -41,6 +41,9 @@ type Options struct {
 	// The service cancels the handler when the delivery ends.
 	NewDelivery func() *Delivery
 
+	// Identify returns the key and the id in the attributes of a record. It may be nil.
+	Identify func(attributes string) (key, id string)
+
 	Prefetch int // the most records that are taken ahead (SV-23); it needs a [PrefetchingMember]
 
 	// With these, package event chooses the defaults of the broker.

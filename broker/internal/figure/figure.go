@@ -1,7 +1,11 @@
 // Package figure writes numbers for people.
 package figure
 
-import "strconv"
+import (
+	"fmt"
+	"strconv"
+	"time"
+)
 
 // Count returns for example "1 record" or "12,000 records".
 func Count[N int | int64](n N, noun string) string {
@@ -38,4 +42,19 @@ func Number[N int | int64](n N) string {
 		digits = digits[:i] + "," + digits[i:]
 	}
 	return digits
+}
+
+// Age returns a duration in the largest unit of which it has at least two, such as "90 s" or "3 min". A negative
+// duration is "0 s"; it can occur because clocks differ.
+func Age(d time.Duration) string {
+	const day = 24 * time.Hour
+	switch {
+	case d >= 2*day:
+		return fmt.Sprintf("%d days", d/day)
+	case d >= 2*time.Hour:
+		return fmt.Sprintf("%d h", d/time.Hour)
+	case d >= 2*time.Minute:
+		return fmt.Sprintf("%d min", d/time.Minute)
+	}
+	return fmt.Sprintf("%d s", max(d, 0)/time.Second)
 }

@@ -1,4 +1,4 @@
-package admin
+package problem
 
 import (
 	"cmp"
@@ -6,18 +6,19 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // idBytes is what an id counts for max_bytes until its window is over (EX-38).
 const idBytes = 64
 
-func (f *finder) checkTopic(t *Topic) {
-	p := Problem{Topic: t.Name}
+func (f *finder) checkTopic(t *topic) {
+	p := base.Problem{Topic: t.name, Records: t.Retained + t.Delayed}
 	causes, advice := describeFull(t)
-	for _, g := range t.PausedCauses() {
+	for _, g := range PausedCauses(&t.TopicStatus) {
 		causes = append(causes, fmt.Sprintf("The group %s has been paused for %s, and keeps %s.", g.Name,
-			Age(f.now.Sub(*g.PausedSince)), figure.Count(g.Lag, "record")))
+			figure.Age(f.now.Sub(g.PausedSince)), figure.Count(g.Lag, "record")))
 		advice = slices.Insert(advice, 0, fmt.Sprintf("Resume %s to make room.", g.Name))
 	}
 	if cause := f.describeIDs(t); cause != "" {
@@ -25,28 +26,27 @@ func (f *finder) checkTopic(t *Topic) {
 		advice = append(advice, "An id makes room when its window is over. The command create --id-window shortens "+
 			"the window of a topic, and the command copy can raise max_bytes.")
 	}
-	_, isOverdue := t.Overdue(f.now)
+	_, isOverdue := overdue(&t.TopicStatus, f.now)
 	switch {
 	case len(causes) > 0:
-		p.Kind = Full
+		p.Kind = base.ProblemFull
 		p.Text = strings.Join(causes, " ") + f.overdueSentence(t)
 		p.Advice = strings.Join(advice, " ")
 	case len(t.Groups) == 0 && (t.Retained > 0 || isOverdue):
-		p.Kind = NoGroups
-		p.Text = fmt.Sprintf("The topic has %s, but no group.", figure.Count(t.Retained+t.Delayed, "record")) +
-			f.overdueSentence(t)
+		p.Kind = base.ProblemNoGroups
+		p.Text = fmt.Sprintf("The topic has %s, but no group.", figure.Count(p.Records, "record")) + f.overdueSentence(t)
 		p.Advice = "Start a worker, and check that it uses the same topic as the sender."
 	default:
 		return
 	}
-	f.problems = append(f.problems, p)
+	f.add(p)
 }
 
 // PausedCauses returns the paused groups that keep enough records to make partitions refuse records.
-func (t *Topic) PausedCauses() (paused []Group) {
+func PausedCauses(t *base.TopicStatus) (paused []base.GroupStatus) {
 	for _, g := range t.Groups {
-		takesRoom := !t.isHarmlessReplay(g) && (t.Full > 0 && g.Lag >= t.Capacity || t.Blocked.ByBatch > 0 && g.Lag > 0)
-		if g.PausedSince != nil && (takesRoom || t.Blocked.ByBytes > 0 && g.Lag > 0) {
+		takesRoom := !isHarmlessReplay(t, g) && (t.Full > 0 && g.Lag >= t.Capacity || t.Blocked.ByBatch > 0 && g.Lag > 0)
+		if !g.PausedSince.IsZero() && (takesRoom || t.Blocked.ByBytes > 0 && g.Lag > 0) {
 			paused = append(paused, g)
 		}
 	}
@@ -56,26 +56,27 @@ func (t *Topic) PausedCauses() (paused []Group) {
 // isHarmlessReplay reports whether the group replays the history, and is not why partitions have reached their
 // capacity. Its records count for the capacity only when they have used up the max_bytes of the history (EX-50). The
 // status does not tell that, so another group that is far enough behind gets the blame first.
-func (t *Topic) isHarmlessReplay(g Group) bool {
+func isHarmlessReplay(t *base.TopicStatus, g base.GroupStatus) bool {
 	if t.History.MaxBytes == 0 {
 		return g.Replaying && t.History.Duration > 0
 	}
-	isBehind := func(other Group) bool { return !other.Replaying && other.Lag >= t.Capacity }
+	isBehind := func(other base.GroupStatus) bool { return !other.Replaying && other.Lag >= t.Capacity }
 	return g.Replaying && slices.ContainsFunc(t.Groups, isBehind)
 }
 
 // adviseOnSlowest says what to do about the group that keeps the most records. The topic must have a group.
-func adviseOnSlowest(t *Topic) (advice []string) {
-	groups := slices.DeleteFunc(slices.Clone(t.Groups), t.isHarmlessReplay)
+func adviseOnSlowest(t *topic) (advice []string) {
+	isHarmless := func(g base.GroupStatus) bool { return isHarmlessReplay(&t.TopicStatus, g) }
+	groups := slices.DeleteFunc(slices.Clone(t.Groups), isHarmless)
 	if len(groups) == 0 {
 		groups = t.Groups
 	}
-	slowest := slices.MaxFunc(groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
+	slowest := slices.MaxFunc(groups, func(a, b base.GroupStatus) int { return cmp.Compare(a.Lag, b.Lag) })
 	if slowest.Replaying && t.Full > 0 && t.History.MaxBytes > 0 {
 		advice = append(advice, fmt.Sprintf("The records that wait for the replay of %s have used up the max_bytes of "+
 			"the history. The command retain raises it.", slowest.Name))
 	}
-	if slowest.PausedSince == nil {
+	if slowest.PausedSince.IsZero() {
 		among := ""
 		if len(groups) < len(t.Groups) {
 			among = " of the groups that do not replay"
@@ -87,7 +88,7 @@ func adviseOnSlowest(t *Topic) (advice []string) {
 }
 
 // describeFull returns a sentence for each cause for which partitions refuse records, and what to do.
-func describeFull(t *Topic) (causes, advice []string) {
+func describeFull(t *topic) (causes, advice []string) {
 	add := func(partitions int, format string, args ...any) {
 		if partitions > 0 {
 			some := fmt.Sprintf("%s of %d", figure.Count(partitions, "partition"), t.Partitions)
@@ -118,7 +119,7 @@ func describeFull(t *Topic) (causes, advice []string) {
 }
 
 // describeIDs returns a sentence if max_bytes blocks the topic, and ids are the main cause.
-func (f *finder) describeIDs(t *Topic) string {
+func (f *finder) describeIDs(t *topic) string {
 	used := f.ids * idBytes
 	if t.Blocked.ByBytes == 0 || used*2 < f.broker.Options().MaxBytes {
 		return ""
@@ -128,10 +129,10 @@ func (f *finder) describeIDs(t *Topic) string {
 }
 
 // overdueSentence returns a space and a sentence if a delayed record of the topic is overdue.
-func (f *finder) overdueSentence(t *Topic) string {
-	late, isOverdue := t.Overdue(f.now)
+func (f *finder) overdueSentence(t *topic) string {
+	late, isOverdue := overdue(&t.TopicStatus, f.now)
 	if !isOverdue {
 		return ""
 	}
-	return fmt.Sprintf(" A delayed record has been due for %s.", Age(late))
+	return fmt.Sprintf(" A delayed record has been due for %s.", figure.Age(late))
 }

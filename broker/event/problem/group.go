@@ -1,0 +1,181 @@
+package problem
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/membername"
+)
+
+const (
+	stuckAfter   = 10 * time.Second
+	failingAfter = 2 // failed attempts
+	longBackoff  = 5 * time.Second
+	behindAfter  = 5 * time.Minute
+
+	pendingRecords = 4 // more than one, because records from poll come first and have no time
+)
+
+func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
+	var found []base.Problem
+	if g.Damaged > 0 {
+		found = append(found, base.Problem{
+			Kind:    base.ProblemDamaged,
+			Records: g.Lag,
+			Text:    fmt.Sprintf("The file is damaged, and that holds up %s.", figure.Count(g.Damaged, "partition")),
+			Advice:  damageAdvice,
+		})
+	}
+	if g.PausedSince.IsZero() { // the records of a paused group wait on purpose
+		found = append(found, f.checkPending(t, g)...)
+		if p, waits := f.checkWaiting(t, g, len(found) > 0); waits {
+			found = append(found, p)
+		}
+	}
+	if g.DeadLetters > 0 {
+		found = append(found, base.Problem{
+			Kind:    base.ProblemDeadLetters,
+			Records: g.DeadLetters,
+			Text:    fmt.Sprintf("The group has %s.", figure.Count(g.DeadLetters, "dead letter")),
+			Advice:  "Mend the cause, and then redeliver them. Or discard them.",
+		})
+	}
+	for _, p := range found {
+		p.Topic = t.name
+		p.Group = g.Name
+		f.add(p)
+	}
+}
+
+// checkPending returns the problems of the records that the group is working on.
+func (f *finder) checkPending(t *topic, g *base.GroupStatus) (found []base.Problem) {
+	stuck := !g.Since.IsZero() && f.now.Sub(g.Since) >= stuckAfter
+	var pending []base.PendingRecord
+	if stuck || g.Retrying > 0 {
+		pending = read(f, func() ([]base.PendingRecord, error) {
+			return f.broker.Pending(t.name, g.Name, pendingRecords)
+		})
+	}
+	if stuck {
+		found = append(found, f.stuck(g, pending))
+	}
+	if p, fails := f.failing(t, g, pending); fails {
+		found = append(found, p)
+	}
+	if g.FullWindows > 0 && (stuck || g.Retrying > 0) { // otherwise a busy key has filled it, and it drains by itself
+		found = append(found, windowFull(t, g))
+	}
+	return found
+}
+
+func windowFull(t *topic, g *base.GroupStatus) base.Problem {
+	return base.Problem{
+		Kind:    base.ProblemWindowFull,
+		Records: g.Retrying,
+		Text: fmt.Sprintf("Records of all keys wait in %s, because too many earlier records are not settled. "+
+			"The group is retrying %s.", figure.Count(g.FullWindows, "partition"), figure.Count(g.Retrying, "record")),
+		Reason: g.Reason,
+		Advice: fmt.Sprintf("A group works on at most %s of a partition. Mend the cause; the command retry "+
+			"then ends the back-offs. A shorter retry_for gives records up sooner.",
+			figure.Count(t.Capacity, "record")),
+	}
+}
+
+// checkWaiting returns the problem of the records that wait for the group, and whether there is one. hasCause says
+// that another problem explains a long wait.
+func (f *finder) checkWaiting(t *topic, g *base.GroupStatus, hasCause bool) (base.Problem, bool) {
+	late, isOverdue := overdue(&t.TopicStatus, f.now)
+	since := WaitingSince(&t.TopicStatus, g, f.now)
+	switch {
+	case len(g.Members) == 0 && (g.Lag > 0 || isOverdue):
+		text := fmt.Sprintf("Nobody runs this group, and it has %s waiting.", figure.Count(g.Lag, "record"))
+		if g.Lag == 0 {
+			text = "Nobody runs this group."
+		}
+		return base.Problem{
+			Kind:    base.ProblemNoMembers,
+			Records: g.Lag,
+			Text:    text + f.overdueSentence(t),
+			Advice:  "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records.",
+		}, true
+	case hasCause || since.IsZero() || f.now.Sub(since) < behindAfter:
+	case g.Lag > g.InFlight:
+		return base.Problem{
+			Kind:    base.ProblemBehind,
+			Records: g.Lag,
+			Text: fmt.Sprintf("The lag is %s, and the longest wait is %s.", figure.Count(g.Lag, "record"),
+				figure.Age(f.now.Sub(since))) + f.overdueSentence(t),
+			Advice: "If the lag does not fall, check that the members take records, or add workers.",
+		}, true
+	case late >= behindAfter && t.Full == 0: // a full partition is another group's fault
+		return base.Problem{
+			Kind:    base.ProblemBehind,
+			Records: g.Lag,
+			Text:    "The members take no records." + f.overdueSentence(t),
+			Advice:  "A delayed record enters its partition when a member asks for records. Check the workers.",
+		}, true
+	}
+	return base.Problem{}, false
+}
+
+func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord) base.Problem {
+	p := base.Problem{
+		Kind:    base.ProblemStuck,
+		Records: 1,
+		Text:    fmt.Sprintf("A record has been in flight for %s.", figure.Age(f.now.Sub(g.Since))),
+		Advice: "Its handler hangs or is slow. Restart that worker to deliver the record again, or make it a dead " +
+			"letter with reject. The option handler_timeout ends such attempts by itself.",
+	}
+	if i := slices.IndexFunc(pending, func(r base.PendingRecord) bool { return r.Since.Equal(g.Since) }); i >= 0 {
+		p.Text = fmt.Sprintf("%s has had a record for %s, and has not settled it.", pending[i].Member,
+			figure.Age(f.now.Sub(g.Since)))
+		p.Record = &pending[i]
+		p.Reason = pending[i].Reason
+		if host, process, ok := membername.Parse(pending[i].Member); ok {
+			p.Text += fmt.Sprintf(" By its name, it is process %d on the host %s.", process, host)
+		}
+	}
+	return p
+}
+
+func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRecord) (base.Problem, bool) {
+	p := base.Problem{
+		Kind:    base.ProblemFailing,
+		Records: g.Retrying,
+		Text:    fmt.Sprintf("The group is retrying %s.", figure.Count(g.Retrying, "record")),
+		Advice: "Mend the cause. If the record itself is at fault, reject makes it a dead letter. " +
+			"Otherwise that happens when its service's retry_for or max_attempts is used up.",
+	}
+	if g.DeadLetters >= t.Capacity {
+		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. " +
+			"Redeliver or discard them."
+	}
+	if pending == nil { // the record is unknown, and may be harmless
+		return p, g.Retrying > 0 && f.reads > maxReads
+	}
+	pending = slices.DeleteFunc(slices.Clone(pending), func(r base.PendingRecord) bool {
+		return r.Record.Attempt <= failingAfter && (r.Record.Attempt == 1 || r.RestsUntil.Sub(f.now) < longBackoff)
+	})
+	if len(pending) == 0 {
+		return p, false
+	}
+	worst := slices.MaxFunc(pending, func(a, b base.PendingRecord) int {
+		return cmp.Compare(a.Record.Attempt, b.Record.Attempt)
+	})
+	p.Record = &worst
+	p.Reason = worst.Reason
+	behind := "later records of its partition"
+	if g.Order == base.ByKey {
+		behind = "later records of its key"
+	}
+	p.Text = fmt.Sprintf("A record has had %s, and %s wait for it.",
+		figure.Count(worst.Record.Attempt-1, "failed attempt"), behind)
+	if g.Retrying > 1 {
+		p.Text += fmt.Sprintf(" The group is retrying %s in all.", figure.Count(g.Retrying, "record"))
+	}
+	return p, true
+}

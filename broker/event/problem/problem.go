@@ -1,0 +1,137 @@
+// Package problem finds what an operator should look at (EX-56), for event.Broker.Problems and for package admin. It is
+// not for users.
+package problem
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// A Broker is an *event.Broker.
+type Broker interface {
+	Options() broker.Options
+	Pending(topic, group string, maxRecords int) ([]base.PendingRecord, error)
+	FailuresAfter(topic, group string, after int64, maxRecords int) ([]base.Failure, error)
+}
+
+// Found is a problem with what only the command and the page show.
+type Found struct {
+	base.Problem
+	DeadLetter *base.Failure // the group's first, or nil
+}
+
+// kinds has the worst kind first.
+var kinds = []base.ProblemKind{
+	base.ProblemDamaged, base.ProblemDiskFull, base.ProblemStuck, base.ProblemWindowFull, base.ProblemFailing,
+	base.ProblemNoMembers, base.ProblemFull, base.ProblemDiskNearlyFull, base.ProblemDeadLetters, base.ProblemBehind,
+	base.ProblemNoGroups,
+}
+
+// maxReads limits the calls that one search makes for the records of its problems.
+const maxReads = 100
+
+const damageAdvice = "The command check lists what is lost, and salvage saves the rest in a new file."
+
+type topic struct {
+	base.TopicStatus
+	name string
+}
+
+// A finder collects the problems of one search.
+type finder struct {
+	broker Broker
+	now    time.Time
+	ids    int64 // in the id windows of all topics
+	found  []Found
+	reads  int
+	err    error
+}
+
+// Find returns the problems of the disk and of the chosen topics, the worst first. all has every topic if max_bytes
+// blocks a chosen topic, because the ids of the others may be the cause.
+func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]Found, error) {
+	f := &finder{broker: b, now: now}
+	for _, t := range all {
+		f.ids += t.IDs
+	}
+	var topics []topic
+	for _, name := range slices.Sorted(maps.Keys(chosen)) {
+		topics = append(topics, topic{chosen[name], name})
+	}
+	f.checkDisk(topics)
+	for i := range topics {
+		f.checkTopic(&topics[i])
+		for k := range topics[i].Groups {
+			f.checkGroup(&topics[i], &topics[i].Groups[k])
+		}
+	}
+	slices.SortStableFunc(f.found, func(a, b Found) int {
+		return cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind))
+	})
+	for i := range f.found { // last, so that the worse problems get their records first
+		if p := &f.found[i]; p.Kind == base.ProblemDeadLetters {
+			f.addDeadLetter(p)
+		}
+	}
+	return f.found, f.err
+}
+
+func (f *finder) add(p base.Problem) { f.found = append(f.found, Found{Problem: p}) }
+
+func (f *finder) addDeadLetter(p *Found) {
+	first := read(f, func() ([]base.Failure, error) {
+		letters, err := f.broker.FailuresAfter(p.Topic, p.Group, 0, 1)
+		if errors.Is(err, broker.ErrDamaged) {
+			p.Text += " Some are in a damaged part of the file."
+			p.Advice = damageAdvice
+		}
+		return letters, err
+	})
+	if len(first) > 0 {
+		p.Reason = first[0].Reason
+		p.DeadLetter = &first[0]
+	}
+}
+
+// read makes a call for records, unless the finder has made too many. A topic that was deleted meanwhile and a damaged
+// record do not fail the search.
+func read[Item any](f *finder, call func() ([]Item, error)) []Item {
+	f.reads++
+	if f.reads > maxReads || f.err != nil {
+		return nil
+	}
+	items, err := call()
+	if !errors.Is(err, broker.ErrInvalidArgument) && !errors.Is(err, broker.ErrDamaged) {
+		f.err = err
+	}
+	return items
+}
+
+// overdue returns for how long a delayed record has been due without entering its partition, and whether one has.
+func overdue(t *base.TopicStatus, now time.Time) (time.Duration, bool) {
+	if t.NextDue.IsZero() || t.NextDue.After(now) {
+		return 0, false
+	}
+	return now.Sub(t.NextDue), true
+}
+
+// WaitingSince returns when the group's longest wait began. It also counts a due record that has not entered its
+// partition. It is zero during a replay, because old records have not waited.
+func WaitingSince(t *base.TopicStatus, g *base.GroupStatus, now time.Time) time.Time {
+	if g.Replaying {
+		return time.Time{}
+	}
+	since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
+	_, isOverdue := overdue(t, now)
+	// In a full partition, the record may wait only for the slowest group, whose lag shows that.
+	if isOverdue && t.Full == 0 && (since.IsZero() || t.NextDue.Before(since)) {
+		return t.NextDue
+	}
+	return since
+}
