@@ -1,6 +1,8 @@
 // Command generate reads cabi/eventbroker.h and writes the files that follow from it: the C functions that check their
 // arguments and call Go, the Go functions for plain operations, the list of exported symbols, the signatures and
-// constants for Python and Java, and the structs for Python. Run it with `go generate ./cabi`.
+// constants for Python and Java, and the structs for Python. From the structs of the results that
+// can grow, it writes their grammar in the header and their layout for the kit's C adapter. Run it with
+// `go generate ./cabi`.
 //
 // It writes no function that a handwritten file of cabi already defines.
 package main
@@ -72,7 +74,17 @@ func generate(dir string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	results, err := readResults(dir)
+	if err != nil {
+		return nil, err
+	}
+	newHeader, err := withGrammar(string(header), results)
+	if err != nil {
+		return nil, err
+	}
 	return map[string]string{
+		"eventbroker.h":               newHeader,
+		adapterLayoutsFile:            adapterLayouts(results),
 		exportsFile:                   plainExports,
 		"shim_gen.c":                  shims(functions, handwritten),
 		"symbols.txt":                 symbols(functions),

@@ -119,3 +119,15 @@ func TestUnknownStructsAreRefused(t *testing.T) {
 		assert.ErrorContains(t, err, problem)
 	}
 }
+
+func TestGrammarReplacesOnlyItsComment(t *testing.T) {
+	results, err := parseStatus(t, "Lags []int // the lags")
+	require.NoError(t, err)
+	header, err := withGrammar("before\n"+grammarHead+" * outdated\n */\nafter /* x */\n", results)
+	require.NoError(t, err)
+	assert.Regexp(t, `(?s)^before\n.*\n \*   list of number lags +the lags\n \*/\nafter /\* x \*/\n$`, header)
+	assert.NotContains(t, header, "outdated")
+
+	_, err = withGrammar("/* another comment */\n", results)
+	assert.ErrorContains(t, err, "has no comment that begins with")
+}
