@@ -1,6 +1,7 @@
 // Gives all brokers the same interface, for tests that apply to each of them.
 #pragma once
 
+#include "plain_calls.hpp"
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -22,25 +23,19 @@ struct EventSystem {
 
     template <typename Error>
     static void expect_every_call_to_throw(Broker &broker) {
-        EXPECT_NE(thrown<Error>([&] { broker.create("t", 1); }), "");
+        expect_plain_calls_to_throw<Error>(broker);
         EXPECT_NE(thrown<Error>([&] { broker.create_with("t", {"g"}); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.create_group("t", "g"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.join("t", "g", "m"); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.leave("t", "g", "m"); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.delete_group("t", "g"); }), "");
-        EXPECT_NE(thrown<Error>([&] { (void)broker.publish("t", 0, "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.send("t", "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.start_send("t", "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.send_many("t", {"x"}); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.start_send_many("t", {"x"}); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.send_with_receipt("t", "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.send_many_with_receipts("t", {"x"}); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.cancel("t", "i"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.set_id_window("t", {}); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.delayed("t", std::nullopt, 0, 1); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.poll("t", "g", "m", 1); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.ack("t", "g", "m", 0, 0); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.retry("t", "g", "m", 0, 0); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.publish_many("t", {{0, "x"}}); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.ack_many("t", "g", "m", {{0, 0}}); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.topic("t"); }), "");
@@ -52,17 +47,10 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { broker.discard("t", "g", {1}); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.consume("t", "g"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.serve("t", "g", [](const auto &) {}); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.seek("t", "g", 0, 0); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.seek_to("t", "g", eventbroker::Start::end()); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.create_group_at("t", "g", eventbroker::Start::end()); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.retain("t", {}, 1); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.history("t"); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.pause("t", "g"); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.resume("t", "g"); }), "");
-        EXPECT_NE(thrown<Error>([&] { (void)broker.is_paused("t", "g"); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.retry_now("t", "g"); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.retry_record_now("t", "g", 0, 0); }), "");
-        EXPECT_NE(thrown<Error>([&] { broker.delete_topic("t"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.topics(); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.groups("t"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.describe("t"); }), "");

@@ -42,10 +42,6 @@ _NOT_CALLED = (
     *("at", "close", "connect", "from_handle", "subscriber"),  # they use no broker at once
     *("consume", "serve", "aserve", "wait_idle"),  # what they do goes on, and needs a group
 )
-_NEED_A_GROUP = (
-    *("settle_with", "seek_to", "pause", "resume", "is_paused"),
-    *("retry_now", "retry_record_now"),
-)
 _WANTED = (("retain", "max_bytes"), ("send", "payload"), ("create", "partition_count"))  # optional
 _NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
 
@@ -58,7 +54,7 @@ def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
     methods = inspect.getmembers(kind, inspect.isroutine)
     return {
         name: {
-            p.name: "joined" if p.name == "group" and name in _NEED_A_GROUP else GOOD[p.name]
+            p.name: GOOD[p.name]
             for p in inspect.signature(method).parameters.values()
             if (p.name != "self" and (p.default is p.empty or kind is Consumer))
             or (name, p.name) in _WANTED
@@ -77,7 +73,7 @@ CALLS = [
 
 
 def make(kind: type) -> Any:
-    """Return an object of the class, on whose broker the topic t exists."""
+    """Return an object of the class, on whose broker the topic t exists, and perhaps m is in g."""
     if kind is PubSub or kind is MessageBroker:
         broker = PubSub() if kind is PubSub else MessageBroker(1)
         broker.create_topic("t")
@@ -85,6 +81,6 @@ def make(kind: type) -> Any:
     events = EventBroker(2)
     events.create("t", 2)
     if kind is EventBroker:
-        events.join("t", "joined", "m")
+        events.join("t", "g", "m")
         return events
     return events.topic("t") if kind is Topic else events.topic("t").join("g", "m")

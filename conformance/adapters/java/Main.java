@@ -31,17 +31,6 @@ import java.util.concurrent.Executors;
  * @param virtual make concurrent calls on virtual threads
  */
 record Main(boolean handles, boolean virtual) {
-    private static final List<String> FEATURES = List.of(
-            ("null_strings raw_bytes send delete_group batch next wait_idle seek delete_topic describe redeliver "
-                            + "status binary kafka_limits block_timeout join_with services close_warning "
-                            + "create_group failures settle_with max_bytes cancellation whole_records "
-                            + "order delay not_before details batches inspect pending peek failures_after send_many "
-                            + "id replace batch_options cancel set_id_window delayed "
-                            + "pause resume is_paused retry_now retry_record_now "
-                            + "retain history create_group_at seek_to prefetch safe_replay "
-                            + "at create_with retry_for run resting_fronts retain_by_time")
-                    .split(" "));
-
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();
     private static final ExecutorService PLATFORM =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
@@ -71,7 +60,7 @@ record Main(boolean handles, boolean virtual) {
                 Map.entry("implementation", "eventbroker"),
                 Map.entry("runtime", "Java " + Runtime.version()),
                 Map.entry("systems", handles ? List.of("event") : List.of("event", "message", "pubsub", "assign")),
-                Map.entry("features", FEATURES),
+                Map.entry("features", Features.ALL),
                 Map.entry("errors", errors));
     }
 

@@ -1,5 +1,6 @@
 // c_event.cpp - the functions eb_event_*.
 #include "c_frame.hpp"
+#include "c_plain.hpp"
 #include "services.hpp"
 
 #include <algorithm>
@@ -463,25 +464,18 @@ const ordered_json status = ordered_json::parse(R"({
         "retrying": "number", "dead_letters": "number", "oldest": "number", "since": "number",
         "acknowledged": "number", "failed": "number", "reason": "text", "failed_at": "number"}}]})");
 
-const Operations<Broker> operations = {
-    {"create", function(eb_event_create, truth)},
+const Operations<Broker> operations = with_plain_operations<Broker>({
     {"create_with", create_with},
     {"create_group", create_group},
     {"create_group_at", create_group_at},
     {"join", function(eb_event_join, partitions)},
     {"join_with", join_with},
-    {"leave", function(eb_event_leave, truth)},
-    {"delete_group", function(eb_event_delete_group, truth)},
-    {"publish", function(eb_event_publish, number)},
     {"publish_many", publish_many},
     {"send", send},
     {"send_many", send_many},
-    {"cancel", function(eb_event_cancel, truth)},
     {"set_id_window", function(eb_event_set_id_window, number)},
     {"poll", function(eb_event_poll, records)},
-    {"ack", function(eb_event_ack, truth)},
     {"ack_many", ack_many},
-    {"retry", function(eb_event_retry, truth)},
     {"next_at", next_at},
     {"next", next},
     {"settle_with", settle_with},
@@ -492,16 +486,9 @@ const Operations<Broker> operations = {
     {"discard", with_deliveries(eb_event_discard)},
     {"redeliver_all", with_all(eb_event_redeliver)},
     {"discard_all", with_all(eb_event_discard)},
-    {"seek", function(eb_event_seek, truth)},
     {"seek_to", function(eb_event_seek_to, number)},
     {"retain", function(eb_event_retain, truth)},
     {"history", function(eb_event_history, decoded<history>)},
-    {"pause", function(eb_event_pause, truth)},
-    {"resume", function(eb_event_resume, truth)},
-    {"is_paused", function(eb_event_is_paused, truth)},
-    {"retry_now", function(eb_event_retry_now, number)},
-    {"retry_record_now", function(eb_event_retry_record_now, truth)},
-    {"delete_topic", function(eb_event_delete_topic, truth)},
     {"topics", function(eb_event_topics, decoded<names>)},
     {"groups", function(eb_event_groups, decoded<names>)},
     {"describe", function(eb_event_describe, decoded<description>)},
@@ -513,7 +500,7 @@ const Operations<Broker> operations = {
     {"failures_after", function(eb_event_failures_after, failures)},
     {"backup", function(eb_event_backup, [](std::int64_t, Output &, const json &) { return json(); })},
     {"close", [](Broker &broker, const json &, Span &) { return close_broker(broker.handle), json(); }},
-};
+});
 
 template <typename Function>
 auto topic_function(Function function, Convert convert) {

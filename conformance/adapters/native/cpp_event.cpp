@@ -1,5 +1,6 @@
 // cpp_event.cpp - eventbroker::EventBroker.
 #include "cpp_method.hpp"
+#include "cpp_plain.hpp"
 #include "services.hpp"
 
 #include <eventbroker/event.hpp>
@@ -472,25 +473,18 @@ json send_many(EventBroker &broker, const json &call, Span &span) {
 /// Selects the overload of redeliver and discard that takes delivery numbers.
 using WithNumbers = std::int64_t (EventBroker::*)(Text, Text, std::vector<std::int64_t>);
 
-const Operations<Broker> operations = {
-    {"create", method(&EventBroker::create)},
+const Operations<Broker> operations = with_plain_operations<Broker>({
     {"create_with", create_with},
     {"create_group", create_group},
     {"create_group_at", create_group_at},
     {"join", method(&EventBroker::join)},
     {"join_with", join_with},
-    {"leave", method(&EventBroker::leave)},
-    {"delete_group", method(&EventBroker::delete_group)},
-    {"publish", method(&EventBroker::publish)},
     {"publish_many", method(&EventBroker::publish_many)},
     {"send", send},
     {"send_many", send_many},
-    {"cancel", method(&EventBroker::cancel)},
     {"set_id_window", method(&Broker::set_id_window)},
     {"poll", method(&EventBroker::poll)},
-    {"ack", method(&EventBroker::ack)},
     {"ack_many", method(&EventBroker::ack_many)},
-    {"retry", method(&EventBroker::retry)},
     {"next_at", method(&Broker::next_at)},
     {"next", method(&Broker::next)},
     {"settle_with", method(&EventBroker::settle_with)},
@@ -501,16 +495,9 @@ const Operations<Broker> operations = {
     {"discard", method(WithNumbers{&EventBroker::discard})},
     {"redeliver_all", method(&Broker::redeliver_all)},
     {"discard_all", method(&Broker::discard_all)},
-    {"seek", method(&EventBroker::seek)},
     {"seek_to", method(&EventBroker::seek_to)},
     {"retain", method(&EventBroker::retain)},
     {"history", method(&EventBroker::history)},
-    {"pause", method(&EventBroker::pause)},
-    {"resume", method(&EventBroker::resume)},
-    {"is_paused", method(&EventBroker::is_paused)},
-    {"retry_now", method(&EventBroker::retry_now)},
-    {"retry_record_now", method(&EventBroker::retry_record_now)},
-    {"delete_topic", method(&EventBroker::delete_topic)},
     {"topics", method(&EventBroker::topics)},
     {"groups", method(&EventBroker::groups)},
     {"describe", method(&EventBroker::describe)},
@@ -523,7 +510,7 @@ const Operations<Broker> operations = {
     {"backup",
      [](Broker &broker, const json &call, Span &) { return broker.backup(TextArgument(call.at(1))), json(); }},
     {"close", [](Broker &broker, const json &, Span &) { return broker.close(), json(); }},
-};
+});
 
 /// Uses handles for the operations that they have, and the broker itself for all others.
 Operations<Broker> handle_operations() {

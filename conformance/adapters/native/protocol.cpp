@@ -1,5 +1,6 @@
 // protocol.cpp - reads a case per line from standard input, runs it and writes a line with its results.
 #include "adapter.hpp"
+#include "features.hpp"
 #include "system.hpp"
 
 #include <eventbroker.h>
@@ -23,17 +24,6 @@ std::condition_variable log_changed;
 std::vector<std::string> log_entries; // of the current case
 
 using Systems = std::map<std::string, Construct>;
-
-// clang-format off
-const char *const features[] = {
-    "null_strings", "long_integers", "raw_bytes", "send", "delete_group", "batch", "next", "wait_idle", "seek",
-    "delete_topic", "describe", "redeliver", "status", "binary", "kafka_limits", "block_timeout", "join_with",
-    "services", "close_warning", "create_group", "failures", "settle_with", "max_bytes", "order", "delay", "not_before",
-    "details", "inspect", "pending", "peek", "failures_after", "batches", "send_many", "whole_records", "id", "replace",
-    "batch_options", "cancel", "set_id_window", "delayed", "pause", "resume", "is_paused", "retry_now",
-    "retry_record_now", "retain", "history", "create_group_at", "seek_to", "prefetch", "safe_replay", "resting_fronts",
-    "retain_by_time", "at", "create_with", "retry_for", "run"};
-// clang-format on
 
 json hello(const std::string &surface, const Systems &systems) {
     json names = json::array();

@@ -34,7 +34,7 @@ func TestPages_AdapterIsWell(t *testing.T) {
 	assert.Equal(t, runner.ExitOK, exit, out)
 }
 
-var update = flag.Bool("update", false, "write the operations into conformance/PROTOCOL.md")
+var update = flag.Bool("update", false, "write the operations into conformance/PROTOCOL.md, and the adapters' lists")
 
 const begin, end = "<!-- go test ./conformance/cmd/conform -update writes this -->\n", "<!-- end -->\n"
 
