@@ -19,7 +19,7 @@ func inFormOfCase(op surface.Operation, got, want any, errors map[string]string)
 	case surface.Drained:
 		return drained(got, want)
 	case surface.List{Of: surface.Entry}:
-		return eachItem(got, want, func(got, _ any) any { return entry(got) })
+		return eachItem(got, want, func(got, want any) any { return withIdentity(entry(got), got, want) })
 	case surface.List{Of: surface.LetterError}:
 		return eachItem(got, want, letterError)
 	case surface.List{Of: surface.Note}:
@@ -109,4 +109,21 @@ func entry(got any) any {
 		}
 	}
 	return message
+}
+
+// withIdentity appends the key and the id of an entry to its reduced form, if want has one of them.
+func withIdentity(reduced, got, want any) any {
+	text, isText := reduced.(string)
+	if wanted, _ := want.(string); !isText || !strings.Contains(wanted, "=") {
+		return reduced
+	}
+	for _, match := range attribute.FindAllStringSubmatch(got.(string), -1) {
+		switch match[1] {
+		case "error":
+			return text
+		case "key", "id":
+			text += " " + match[0]
+		}
+	}
+	return text
 }

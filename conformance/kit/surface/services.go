@@ -43,7 +43,7 @@ const (
 	// Note is [operation, result]. In a case, the result of a step that fails is {raises: kind}.
 	Note Scalar = "note"
 	// Entry is an entry of the log. A case has its message, and after a colon the value of its key
-	// then, records or callback.
+	// then, records or callback. It may go on with the entry's key=… and id=….
 	Entry Scalar = "log entry"
 	// Thrown is the text of the adapter's own exception: PAYLOAD#ATTEMPT, or the name of a callback.
 	Thrown Scalar = "thrown text"
