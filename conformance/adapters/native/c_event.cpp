@@ -1,5 +1,6 @@
 // c_event.cpp - the functions eb_event_*.
 #include "c_frame.hpp"
+#include "c_layouts.hpp"
 #include "c_plain.hpp"
 #include "services.hpp"
 
@@ -249,6 +250,10 @@ json send_arguments(const json &call) {
     return arguments;
 }
 
+std::int64_t read_replace(const json &fields) {
+    return fields.value("latest", false) ? EB_EVENT_LATEST : fields.value("replace", false) ? EB_EVENT_REPLACE : 0;
+}
+
 /// Adds a record of eb_event_send_many, or with options one of eb_event_send_record.
 void add_record(std::string &frame, const json &payload, const json &fields, bool with_options) {
     add(frame, {number_or(fields, "partition", -1)});
@@ -257,7 +262,7 @@ void add_record(std::string &frame, const json &payload, const json &fields, boo
     if (with_options) {
         add_text(frame, fields.value("id", json("")));
         add(frame, {integer(fields.value("delay", json(0))), integer(fields.value("not_before", json(0))),
-                    fields.value("replace", false) ? 1 : 0});
+                    read_replace(fields)});
     }
 }
 
@@ -343,15 +348,6 @@ json failures(std::int64_t count, Output &output, const json &call) {
                 {"reason", text(output.read_text(f.reason_len))},
                 {"member", output.read_text(f.member_len)},
                 {"time", f.time_ms}};
-    });
-}
-
-json pending(std::int64_t count, Output &output, const json &call) {
-    return read_frame<eb_event_pending_record>(count, output, [&](const eb_event_pending_record &p) -> json {
-        return {{"record", read_record(p.record, output, call)},
-                {"member", output.read_text(p.member_len)},
-                {"since", p.since_ms},
-                {"rests_until", p.rests_until_ms}};
     });
 }
 
@@ -454,15 +450,14 @@ const ordered_json description = ordered_json::parse(R"({
         "in_flight": "truth", "since": "number"}]}]})");
 const ordered_json details = ordered_json::parse(R"({"delayed": "number", "next_due": "number", "groups": [{
     "name": "text", "order": "order", "in_flight": "number", "retrying": "number", "held_back": "number"}]})");
-const ordered_json history = ordered_json::parse(R"({
-    "duration": "number", "max_bytes": "number", "records": "number", "bytes": "number", "oldest": ["number"],
-    "since": "number"})");
-const ordered_json status = ordered_json::parse(R"({
-    "partitions": "number", "capacity": "number", "full": "number", "retained": "number", "sent": "number",
-    "delayed": "number", "next_due": "number", "groups": [{"frame": {
-        "name": "text", "order": "order", "members": ["text"], "lag": "number", "in_flight": "number",
-        "retrying": "number", "dead_letters": "number", "oldest": "number", "since": "number",
-        "acknowledged": "number", "failed": "number", "reason": "text", "failed_at": "number"}}]})");
+const ordered_json pending_records = list_of(frame_of(layout::pending_record));
+
+/// Reads only the length that the call returns. It may be less than eb_needed, because the texts name ages.
+json problems(Broker &broker, const json &call, Span &span) {
+    Output output;
+    const std::int64_t length = invoke(eb_event_problems, broker.handle, call, 1, output, span);
+    return read(output.read_text(length), list_of(frame_of(layout::problem)));
+}
 
 const Operations<Broker> operations = with_plain_operations<Broker>({
     {"create_with", create_with},
@@ -488,13 +483,15 @@ const Operations<Broker> operations = with_plain_operations<Broker>({
     {"discard_all", with_all(eb_event_discard)},
     {"seek_to", function(eb_event_seek_to, number)},
     {"retain", function(eb_event_retain, truth)},
-    {"history", function(eb_event_history, decoded<history>)},
+    {"history", function(eb_event_history, decoded<layout::history>)},
     {"topics", function(eb_event_topics, decoded<names>)},
     {"groups", function(eb_event_groups, decoded<names>)},
     {"describe", function(eb_event_describe, decoded<description>)},
     {"details", function(eb_event_details, decoded<details>)},
-    {"inspect", function(eb_event_inspect, decoded<status>)},
-    {"pending", function(eb_event_pending, pending)},
+    {"inspect", function(eb_event_inspect, decoded<layout::topic_status>)},
+    {"find", function(eb_event_find, decoded<layout::record_status>)},
+    {"problems", problems},
+    {"pending", function(eb_event_pending_frames, decoded<pending_records>)},
     {"peek", function(eb_event_peek, consumer_records)},
     {"delayed", function(eb_event_delayed, delayed)},
     {"failures_after", function(eb_event_failures_after, failures)},

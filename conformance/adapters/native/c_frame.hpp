@@ -6,14 +6,23 @@
 namespace adapter {
 
 /// The type of a frame, for example {"id": "text", "topics": ["text"]}. A list has its element's type in brackets; the
-/// fields of a struct are in their order. {"frame": type} is a string that holds a frame.
+/// fields of a struct are in their order.
 using nlohmann::ordered_json;
 
+inline ordered_json list_of(const ordered_json &type) { return ordered_json::array({type}); }
+
+/// Returns the type of a string that holds a frame.
+inline ordered_json frame_of(const ordered_json &type) { return {{"(frame)", type}}; }
+
+/// Returns the type of a list of 0 or 1 elements, which is read as null or the element.
+inline ordered_json optional_of(const ordered_json &type) { return {{"(optional)", type}}; }
+
 inline json read(const std::string &bytes, const ordered_json &type);
+inline json read_record_frame(const std::string &bytes);
 
 inline json read(Output &frame, const ordered_json &type) {
     json value;
-    if (type.is_object() && !type.contains("frame")) {
+    if (type.is_object() && !type.contains("(frame)") && !type.contains("(optional)")) {
         for (const auto &[name, field] : type.items()) {
             value[name] = read(frame, field);
         }
@@ -31,8 +40,12 @@ inline json read(Output &frame, const ordered_json &type) {
         value = number == 1;
     } else if (type == "order") {
         value = json{"partition", "key"}.at(static_cast<std::size_t>(number));
-    } else if (type.is_object()) {
-        value = read(frame.read_text(number), type["frame"]);
+    } else if (type.contains("(frame)")) {
+        value = read(frame.read_text(number), type["(frame)"]);
+    } else if (type.contains("(optional)")) {
+        value = number == 0 ? json() : read(frame, type["(optional)"]);
+    } else if (type == "record") {
+        value = read_record_frame(frame.read_text(number));
     } else if (type == "int32s") {
         const auto *numbers = frame.read<std::int32_t>(number + number % 2);
         value = std::vector(numbers, numbers + number);
@@ -46,7 +59,11 @@ inline json read(Output &frame, const ordered_json &type) {
 
 inline json read(const std::string &bytes, const ordered_json &type) {
     Output frame(bytes);
-    return read(frame, type);
+    json value = read(frame, type);
+    if (!frame.ended()) {
+        throw Misuse("the length of a frame differs from that of its fields: " + type.dump());
+    }
+    return value;
 }
 
 /// Reads the frame "attributes" of a record.
@@ -62,6 +79,19 @@ inline json read_attributes(const std::string &bytes) {
         header = json::array({header["name"], header["value"]});
     }
     return attributes;
+}
+
+/// Reads the frame "consumer_record".
+inline json read_record_frame(const std::string &bytes) {
+    static const ordered_json type = ordered_json::parse(R"({"topic": "text", "partition": "number", "offset": "number",
+        "payload": "text", "attributes": "bytes", "attempt": "number", "delivery": "number"})");
+    json record = read(bytes, type);
+    const String attributes(record["attributes"]);
+    record.erase("attributes");
+    if (attributes.size() > 0) {
+        record["attributes"] = read_attributes(attributes.bytes());
+    }
+    return record;
 }
 
 /// Reads the payload and the attributes of a record. Returns all its fields except the number of the delivery.
