@@ -122,7 +122,7 @@ func withIdentity(reduced, got, want any) any {
 		case "error":
 			return text
 		case "key", "id":
-			text += " " + match[0]
+			text += " " + match[1] + "=" + strings.Trim(match[2], `"`)
 		}
 	}
 	return text
