@@ -162,7 +162,7 @@ func cCall(p *page, c call) string {
 
 // cSend returns an expression that writes the frame of the attributes or the record, and makes the call.
 func cSend(p *page, c call) string {
-	options := map[string]any{"key": "", "headers": []any{}, "id": "", "delay": 0, "not_before": 0, "replace": false}
+	options := map[string]any{"key": "", "headers": []any{}, "id": "", "delay": 0, "not_before": 0}
 	maps.Copy(options, c.Args[2].(map[string]any))
 	// Only C gives these numbers a meaning, so a case with one of them gets its invalid neighbour.
 	option := func(name, missing string, special, invalid int64) string {
@@ -188,9 +188,20 @@ func cSend(p *page, c call) string {
 	}
 	frame = fmt.Sprintf("number(%s), text(%s), ", partition, payload) + frame + words(options["id"], surface.String) +
 		words(options["delay"], surface.Time) + words(options["not_before"], surface.Time) +
-		words(map[any]int{false: 0, true: 1}[options["replace"]], surface.Int64)
+		words(cReplace(options), surface.Int64)
 	return fmt.Sprintf("(begin_frame(), %sreceived(eb_event_send_record(broker, %s, input, input_len, %s, &receipt)))",
 		frame, topic, timeout)
+}
+
+// cReplace returns the word replace of a record's frame.
+func cReplace(options map[string]any) any {
+	switch {
+	case options[surface.Latest] == true:
+		return "EB_EVENT_LATEST"
+	case options[surface.Replace] == true:
+		return 1
+	}
+	return 0
 }
 
 // cBatch returns an expression that writes the batch into a buffer and makes the call.

@@ -114,6 +114,9 @@ func writable(c *corpus.Case, self surface.Surface) error {
 		if self.Name == "c" && (op.Feature == surface.Next || op.Feature == surface.Describe) || self.Name == "go" && op.Waits {
 			return fmt.Errorf("%s calls %s, which programs in %s do not support", c.ID, op.Name, self.Name)
 		}
+		if op.HasSet(step.Returns) {
+			return fmt.Errorf("%s expects {set: true}, which programs do not support", c.ID)
+		}
 	}
 	for _, feature := range c.Needs {
 		if slices.Contains(unsupported, feature) {

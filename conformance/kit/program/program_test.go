@@ -68,6 +68,10 @@ func TestWrite_RefusesWhatNoProgramCanBe(t *testing.T) {
 	assert.ErrorContains(t, err, "x is about threads that run at once")
 	_, err = Write(&corpus.Case{ID: "x", System: "event", Needs: []string{surface.NullStrings}}, "go")
 	assert.ErrorContains(t, err, "x needs null_strings, which go does not have")
+	letters := []any{map[string]any{"attributes": map[string]any{"time": surface.Set()}}}
+	steps := []corpus.Step{{Call: corpus.Call{Op: "dead_letters"}, Returns: letters}}
+	_, err = Write(&corpus.Case{ID: "x", System: "event", Steps: steps}, "go")
+	assert.ErrorContains(t, err, "x expects {set: true}")
 	_, err = Write(&corpus.Case{ID: "x", System: "event"}, "cobol")
 	assert.ErrorContains(t, err, `no language "cobol"`)
 	_, err = Write(&corpus.Case{ID: "x", System: "event"}, "go-handles")

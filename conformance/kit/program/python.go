@@ -75,6 +75,8 @@ func pythonCall(p *page, c call) string {
 		return fmt.Sprintf("broker.topic(%s).consumer(%s, %s).next(%s, %s, %s)", args[0], args[1], args[2], args[3], args[4], args[5])
 	case "next_at":
 		return fmt.Sprintf("broker.topic(%s).consumer(%s, %s).next_at(%s, %s, %s)", args[0], args[1], args[2], args[5], args[3], args[4])
+	case "cancel_keeping_id":
+		return fmt.Sprintf("broker.cancel(%s, keep_id=True)", strings.Join(args, ", "))
 	case "set_id_window":
 		return fmt.Sprintf("round(broker.set_id_window(%s) * 1000)", strings.Join(args, ", "))
 	case "wait_idle":

@@ -23,6 +23,12 @@ func MayBeSet(t Type) bool {
 	return t == Time || t == String
 }
 
+// HasSet reports whether an expected result has [Set] in some field.
+func (o Operation) HasSet(result any) (has bool) {
+	editFields(o.Returns, result, nil, func(f Param, fields, _ map[string]any) { has = has || IsSet(fields[f.Name]) })
+	return has
+}
+
 // Comparable returns the result got in the form in which it must be equal to want. It lacks the later fields that want
 // lacks, and has [Set] where want has that and got has a value.
 func (o Operation) Comparable(got, want any) any {
