@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"reflect"
-	"slices"
 	"strings"
 	"sync"
 
@@ -74,14 +73,6 @@ type connections struct {
 	lasting [3]*event.Broker
 	random  *rand.Rand // has the same seed in every case, so that a failure repeats
 	closed  bool
-}
-
-// ownerless lists the operations after which the connection owns no member and no delivery.
-var ownerless = []string{
-	"create", "publish", "publish_many", "create_group", "delete_group", "delete_topic", "seek", "redeliver", "discard",
-	"topics", "groups", "describe", "dead_letters", "failures", "inspect", "pending", "peek", "failures_after", "backup",
-	"cancel", "set_id_window", "delayed", "pause", "resume", "is_paused", "retry_now", "retry_record_now", "retain",
-	"history", "create_group_at", "seek_to", "create_with",
 }
 
 // oneVisitIn says how rarely an ownerless call gets a connection of its own.
@@ -158,7 +149,9 @@ func (c *connections) call(name string, in []reflect.Value) []reflect.Value {
 func (c *connections) visitor(operation string) *event.Broker {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.closed || !slices.Contains(ownerless, operation) || c.random.IntN(oneVisitIn) > 0 {
+	system, _ := surface.FindSystem("event")
+	op, _ := system.FindAny(operation)
+	if c.closed || !op.Ownerless || c.random.IntN(oneVisitIn) > 0 {
 		return nil
 	}
 	return c.open(c.random.IntN(2))

@@ -154,12 +154,12 @@ func serviceOperations() []Operation {
 
 // createWith is unmodelled because its groups get the default order of the connection, which the model lacks.
 var createWith = Operation{
-	Name: CreateWith, Params: []Param{topic}, Returns: Bool, Feature: CreateWith,
+	Name: CreateWith, Params: []Param{topic}, Returns: Bool, Feature: CreateWith, Ownerless: true,
 	Options: []Param{{"partition_count", Int32}, {"groups", List{Identifier}}},
 }
 
 // problems is unmodelled because its result depends on the clock and on the disk.
-var problems = Operation{Name: Problems, Clause: "EX-56", Returns: List{Problem}, Feature: Problems}
+var problems = Operation{Name: Problems, Clause: "EX-56", Returns: List{Problem}, Feature: Problems, Ownerless: true}
 
 func fileOperations() []Operation {
 	file := Param{"file", &Choice{"file name", []any{FirstFile, "other", "copy"}, false}}
@@ -168,7 +168,7 @@ func fileOperations() []Operation {
 			{"capacity_per_partition", Int32}, maxPayload, {Binary, Bool}, {KafkaLimits, Bool}, maxBytes, {"create", Bool}, {"sync", Bool},
 			{SyncSends, Bool}, {At, Flag},
 		}},
-		{Name: "backup", Params: []Param{file}, Returns: Null},
+		{Name: "backup", Params: []Param{file}, Returns: Null, Ownerless: true},
 	})
 }
 

@@ -22,6 +22,10 @@ type Operation struct {
 	Clause  string  // the clause of the contract that describes the operation
 	Weight  int     // how often random traces call it, compared with the others; 0 means 1
 	Waits   bool    // the operation waits, so random traces do not call it
+
+	// Ownerless says that the call leaves its connection without a member, a delivery or a wait. So the adapter of a
+	// file may make it on a connection that it closes at once.
+	Ownerless bool
 }
 
 // Takes reports whether the operation has a parameter of one of these names.
@@ -266,10 +270,16 @@ var Systems = []System{
 		New:     []Param{{"capacity_per_partition", Int32}},
 		Options: []Param{maxPayload, binary, kafkaLimits, maxBytes},
 		Operations: []Operation{
-			{Name: "create", Clause: "EB-02", Params: []Param{topic, {"partition_count", Int32}}, Returns: Bool},
+			{
+				Name: "create", Clause: "EB-02", Returns: Bool,
+				Params: []Param{topic, {"partition_count", Int32}}, Ownerless: true,
+			},
 			{Name: "join", Clause: "EB-08", Weight: 4, Params: []Param{topic, group, member}, Returns: List{Int32}},
 			{Name: "leave", Clause: "EB-10", Weight: 2, Params: []Param{topic, group, member}, Returns: Bool},
-			{Name: "publish", Clause: "EB-05", Weight: 8, Params: []Param{topic, partition, payload}, Returns: Int64},
+			{
+				Name: "publish", Clause: "EB-05", Weight: 8, Returns: Int64,
+				Params: []Param{topic, partition, payload}, Ownerless: true,
+			},
 			{Name: "send", Clause: "EX-15", Weight: 8, Params: []Param{topic, payload, {"options", SendOptions}}, Returns: Sent, Feature: "send"},
 			{Name: "send_many", Clause: "EX-33", Weight: 3, Params: []Param{topic, {"records", List{ProducerRecord}}, {"options", SendManyOptions}}, Returns: List{Sent}, Feature: SendMany},
 			{Name: "poll", Clause: "EB-12", Weight: 8, Params: []Param{topic, group, member, maxRecords}, Returns: List{Record}},
@@ -277,73 +287,151 @@ var Systems = []System{
 			{Name: "retry", Clause: "EB-13", Weight: 2, Params: []Param{topic, group, member, partition, offset}, Returns: Bool},
 			{
 				Name: "create_group", Clause: "EX-18", Returns: Bool, Feature: "create_group",
-				Params: []Param{topic, group, order},
+				Params: []Param{topic, group, order}, Ownerless: true,
 			},
-			{Name: "delete_group", Clause: "EB-19", Params: []Param{topic, group}, Returns: Bool, Feature: "delete_group"},
-			{Name: "publish_many", Clause: "EB-17", Params: []Param{topic, {"messages", List{Message}}}, Returns: List{Int64}, Feature: Batch},
+			{
+				Name: "delete_group", Clause: "EB-19", Returns: Bool, Feature: "delete_group",
+				Params: []Param{topic, group}, Ownerless: true,
+			},
+			{
+				Name: "publish_many", Clause: "EB-17", Returns: List{Int64}, Feature: Batch,
+				Params: []Param{topic, {"messages", List{Message}}}, Ownerless: true,
+			},
 			{Name: "ack_many", Clause: "EB-17", Weight: 2, Params: []Param{topic, group, member, {"positions", List{Position}}}, Returns: List{Bool}, Feature: Batch},
 			{Name: "join_with", Clause: "EX-19", Weight: 3, Params: []Param{topic, group, member, {"rules", MemberRules}}, Returns: List{Int32}, Feature: JoinWith},
 			{Name: "next_at", Clause: "EX-01", Weight: 16, Params: []Param{topic, group, member, {"settlements", List{Settlement}}, maxRecords, {"now", Time}}, Returns: Taken, Feature: Next},
 			{Name: "next", Clause: "EX-12", Waits: true, Params: []Param{topic, group, member, {"settlements", List{Settlement}}, maxRecords, {"timeout", Time}}, Returns: Taken, Feature: Next},
 			{Name: "settle_with", Clause: "EX-21", Weight: 4, Params: []Param{topic, group, member, {"settlement", Settlement}, {"reason", String}, {"now", Optional{Time}}}, Returns: Int32, Feature: SettleWith},
 			{Name: "wait_idle", Clause: "EX-13", Params: []Param{topic, group}, Returns: Null, Feature: "wait_idle"},
-			{Name: "dead_letters", Clause: "EX-07", Params: []Param{topic, group}, Returns: List{ConsumerRecord}, Feature: Next},
-			{Name: "failures", Clause: "EX-21", Weight: 2, Params: []Param{topic, group}, Returns: List{Failure}, Feature: Failures},
-			{Name: "redeliver", Clause: "EX-08", Weight: 2, Params: []Param{topic, group, deliveries}, Returns: Int32, Feature: Next},
-			{Name: "discard", Clause: "EX-08", Weight: 2, Params: []Param{topic, group, deliveries}, Returns: Int32, Feature: Next},
-			{Name: "seek", Clause: "EX-09", Weight: 2, Params: []Param{topic, group, partition, offset}, Returns: Bool, Feature: "seek"},
-			{Name: "delete_topic", Clause: "EX-10", Params: []Param{topic}, Returns: Bool, Feature: "delete_topic"},
-			{Name: "topics", Clause: "EX-11", Returns: List{Identifier}, Feature: Describe},
-			{Name: "groups", Clause: "EX-11", Params: []Param{topic}, Returns: List{Identifier}, Feature: Describe},
-			{Name: "describe", Clause: "EX-11", Weight: 3, Params: []Param{topic}, Returns: TopicDescription, Feature: Describe},
-			{Name: "details", Clause: "EX-26", Weight: 2, Params: []Param{topic}, Returns: TopicDetails, Feature: Details},
-			{Name: "inspect", Clause: "EX-29", Weight: 2, Params: []Param{topic}, Returns: TopicStatus, Feature: Inspect},
-			{Name: "pending", Clause: "EX-30", Weight: 2, Params: []Param{topic, group, maxRecords}, Returns: List{PendingRecord}, Feature: Pending},
-			{Name: "peek", Clause: "EX-31", Params: []Param{topic, group, partition, offset, maxRecords}, Returns: List{ConsumerRecord}, Feature: Peek},
-			{Name: "failures_after", Clause: "EX-32", Params: []Param{topic, group, {"after", Int64}, maxRecords}, Returns: List{Failure}, Feature: FailuresAfter},
-			{Name: "cancel", Clause: "EX-39", Params: []Param{topic, id}, Returns: Bool, Feature: Cancel},
+			{
+				Name: "dead_letters", Clause: "EX-07", Returns: List{ConsumerRecord}, Feature: Next,
+				Params: []Param{topic, group}, Ownerless: true,
+			},
+			{
+				Name: "failures", Clause: "EX-21", Weight: 2, Returns: List{Failure}, Feature: Failures,
+				Params: []Param{topic, group}, Ownerless: true,
+			},
+			{
+				Name: "redeliver", Clause: "EX-08", Weight: 2, Returns: Int32, Feature: Next,
+				Params: []Param{topic, group, deliveries}, Ownerless: true,
+			},
+			{
+				Name: "discard", Clause: "EX-08", Weight: 2, Returns: Int32, Feature: Next,
+				Params: []Param{topic, group, deliveries}, Ownerless: true,
+			},
+			{
+				Name: "seek", Clause: "EX-09", Weight: 2, Returns: Bool, Feature: "seek",
+				Params: []Param{topic, group, partition, offset}, Ownerless: true,
+			},
+			{
+				Name: "delete_topic", Clause: "EX-10", Returns: Bool, Feature: "delete_topic",
+				Params: []Param{topic}, Ownerless: true,
+			},
+			{Name: "topics", Clause: "EX-11", Returns: List{Identifier}, Feature: Describe, Ownerless: true},
+			{
+				Name: "groups", Clause: "EX-11", Returns: List{Identifier}, Feature: Describe,
+				Params: []Param{topic}, Ownerless: true,
+			},
+			{
+				Name: "describe", Clause: "EX-11", Weight: 3, Returns: TopicDescription, Feature: Describe,
+				Params: []Param{topic}, Ownerless: true,
+			},
+			{
+				Name: "details", Clause: "EX-26", Weight: 2, Returns: TopicDetails, Feature: Details,
+				Params: []Param{topic}, Ownerless: true,
+			},
+			{
+				Name: "inspect", Clause: "EX-29", Weight: 2, Returns: TopicStatus, Feature: Inspect,
+				Params: []Param{topic}, Ownerless: true,
+			},
+			{
+				Name: "pending", Clause: "EX-30", Weight: 2, Returns: List{PendingRecord}, Feature: Pending,
+				Params: []Param{topic, group, maxRecords}, Ownerless: true,
+			},
+			{
+				Name: "peek", Clause: "EX-31", Returns: List{ConsumerRecord}, Feature: Peek,
+				Params: []Param{topic, group, partition, offset, maxRecords}, Ownerless: true,
+			},
+			{
+				Name: "failures_after", Clause: "EX-32", Returns: List{Failure}, Feature: FailuresAfter,
+				Params: []Param{topic, group, {"after", Int64}, maxRecords}, Ownerless: true,
+			},
+			{
+				Name: "cancel", Clause: "EX-39", Returns: Bool, Feature: Cancel,
+				Params: []Param{topic, id}, Ownerless: true,
+			},
 			{
 				Name: "set_id_window", Clause: "EX-36", Returns: Time, Feature: SetIDWindow,
-				Params: []Param{topic, {"window", Time}},
+				Params: []Param{topic, {"window", Time}}, Ownerless: true,
 			},
 			{
 				Name: "delayed", Clause: "EX-41", Returns: List{DelayedRecord}, Feature: Delayed,
-				Params: []Param{topic, {"after_due", Time}, {"after_sequence", Int64}, maxRecords},
+				Params: []Param{topic, {"after_due", Time}, {"after_sequence", Int64}, maxRecords}, Ownerless: true,
 			},
-			{Name: "pause", Clause: "EX-42", Params: []Param{topic, group}, Returns: Bool, Feature: Pause},
-			{Name: "resume", Clause: "EX-42", Weight: 2, Params: []Param{topic, group}, Returns: Bool, Feature: Resume},
-			{Name: "is_paused", Clause: "EX-42", Params: []Param{topic, group}, Returns: Bool, Feature: IsPaused},
-			{Name: "retry_now", Clause: "EX-43", Params: []Param{topic, group}, Returns: Int32, Feature: RetryNow},
+			{
+				Name: "pause", Clause: "EX-42", Returns: Bool, Feature: Pause,
+				Params: []Param{topic, group}, Ownerless: true,
+			},
+			{
+				Name: "resume", Clause: "EX-42", Weight: 2, Returns: Bool, Feature: Resume,
+				Params: []Param{topic, group}, Ownerless: true,
+			},
+			{
+				Name: "is_paused", Clause: "EX-42", Returns: Bool, Feature: IsPaused,
+				Params: []Param{topic, group}, Ownerless: true,
+			},
+			{
+				Name: "retry_now", Clause: "EX-43", Returns: Int32, Feature: RetryNow,
+				Params: []Param{topic, group}, Ownerless: true,
+			},
 			{
 				Name: "retry_record_now", Clause: "EX-43", Returns: Bool, Feature: RetryRecordNow,
-				Params: []Param{topic, group, partition, offset},
+				Params: []Param{topic, group, partition, offset}, Ownerless: true,
 			},
 			{
 				Name: "retain", Clause: "EX-44", Weight: 2, Returns: Bool, Feature: Retain,
-				Params: []Param{topic, {"duration", Time}, maxBytes},
+				Params: []Param{topic, {"duration", Time}, maxBytes}, Ownerless: true,
 			},
-			{Name: "history", Clause: "EX-48", Params: []Param{topic}, Returns: TopicHistory, Feature: History},
+			{
+				Name: "history", Clause: "EX-48", Returns: TopicHistory, Feature: History,
+				Params: []Param{topic}, Ownerless: true,
+			},
 			{
 				Name: "create_group_at", Clause: "EX-47", Returns: Bool, Feature: CreateGroupAt,
-				Params: []Param{topic, group, start, order},
+				Params: []Param{topic, group, start, order}, Ownerless: true,
 			},
-			{Name: "seek_to", Clause: "EX-47", Params: []Param{topic, group, start}, Returns: Int64, Feature: SeekTo},
+			{
+				Name: "seek_to", Clause: "EX-47", Returns: Int64, Feature: SeekTo,
+				Params: []Param{topic, group, start}, Ownerless: true,
+			},
 			{
 				Name: "reject", Clause: "EX-54", Returns: Bool, Feature: Reject,
-				Params: []Param{topic, group, partition, offset},
+				Params: []Param{topic, group, partition, offset}, Ownerless: true,
 			},
-			{Name: "reject_id", Clause: "EX-54", Params: []Param{topic, group, id}, Returns: Bool, Feature: Reject},
+			{
+				Name: "reject_id", Clause: "EX-54", Returns: Bool, Feature: Reject,
+				Params: []Param{topic, group, id}, Ownerless: true,
+			},
 			{
 				Name: "find", Clause: "EX-55", Weight: 2, Returns: RecordStatus, Feature: FindRecord,
-				Params: []Param{topic, id},
+				Params: []Param{topic, id}, Ownerless: true,
 			},
-			{Name: "forget", Clause: "EX-52", Params: []Param{topic, id}, Returns: Bool, Feature: Forget},
+			{
+				Name: "forget", Clause: "EX-52", Returns: Bool, Feature: Forget,
+				Params: []Param{topic, id}, Ownerless: true,
+			},
 			{
 				Name: "cancel_keeping_id", Clause: "EX-52", Returns: Bool, Feature: CancelKeepingID,
-				Params: []Param{topic, id},
+				Params: []Param{topic, id}, Ownerless: true,
 			},
-			{Name: "end_delay", Clause: "EX-53", Params: []Param{topic, id}, Returns: Bool, Feature: EndDelay},
-			{Name: "end_delays", Clause: "EX-53", Params: []Param{topic}, Returns: Int32, Feature: EndDelay},
+			{
+				Name: "end_delay", Clause: "EX-53", Returns: Bool, Feature: EndDelay,
+				Params: []Param{topic, id}, Ownerless: true,
+			},
+			{
+				Name: "end_delays", Clause: "EX-53", Returns: Int32, Feature: EndDelay,
+				Params: []Param{topic}, Ownerless: true,
+			},
 		},
 		Unmodelled:        slices.Concat(serviceOperations(), fileOperations(), []Operation{createWith, problems}),
 		UnmodelledOptions: []Param{{At, String}},
