@@ -7,7 +7,7 @@ import (
 )
 
 // The types in this file are aliases, because the packages below internal use them, too. Their documentation does
-// not show the fields and methods, so each comment lists them.
+// not show the fields and methods, so each comment lists them. The results that can grow are in results.go.
 
 // A Record is a record returned by a poll. Its fields are:
 //
@@ -225,105 +225,9 @@ type TopicDetails = base.TopicDetails
 //	HeldBack int // behind an earlier record of their key; 0 in order of partitions
 type GroupDetails = base.GroupDetails
 
-// A TopicStatus sums up a topic at one instant. A time that is missing is zero. Its fields are:
-//
-//	Partitions int
-//	Capacity   int           // of each partition
-//	Full       int           // number of partitions that have reached the capacity
-//	Retained   int           // number of records, without the history
-//	Sent       int64         // number of records that were ever published
-//	Delayed    int           // number of delayed records
-//	NextDue    time.Time     // when the earliest is due
-//	Groups     []GroupStatus // sorted by name
-//	Blocked    Blocked       // the partitions that refuse records for other causes
-//	IDs        int64         // number of IDs whose window is not over
-//	IDWindow   time.Duration // see [Broker.SetIDWindow]
-//	History    History
-//
-//	HistoryCutAt time.Time // when a full disk or broker has cut the history short, or zero
-type TopicStatus = base.TopicStatus
-
 // A Retention has the limits of a history; see [Broker.Retain]. A limit of 0 is none, but the zero Retention keeps
 // nothing. Its fields are:
 //
 //	Duration time.Duration // for which a record stays after all groups have settled it; at most MaxDelay
 //	MaxBytes int64         // of the whole history, counted as for the option MaxBytes
 type Retention = base.Retention
-
-// A History sums up the settled records that a topic keeps. Its fields are:
-//
-//	Duration time.Duration // of the Retention
-//	MaxBytes int64         // of the Retention
-//	Records  int64
-//	Bytes    int64
-//	Oldest   []int64       // by partition: the offset that the start Oldest stands for
-//	Since    time.Time     // the earliest time of the partitions' first records in it; zero if none has a time
-type History = base.History
-
-// Blocked counts the partitions of a topic that refuse records, although they are below their capacity. Its fields are:
-//
-//	ByBytes   int // the broker has reached MaxBytes
-//	ByBatch   int // a batch that waits has reserved their room
-//	ForDelays int // they have as many delayed records as the capacity, and refuse only those
-type Blocked = base.Blocked
-
-// A GroupStatus sums up a group. Its fields are:
-//
-//	Name         string
-//	Order        Order
-//	Members      []string  // sorted
-//	Lag          int       // records that are not settled, including dead letters that are delivered again
-//	InFlight     int
-//	Retrying     int       // not settled, and with a failed attempt
-//	DeadLetters  int
-//	Oldest       time.Time // the earliest time of the records that are first in their partitions; Publish sets none
-//	Since        time.Time // when the oldest delivery in flight began; Poll sets none
-//	Acknowledged int64     // deliveries, since the group exists
-//	Failed       int64     // attempts, since the group exists
-//	Reason       string    // of the last failed attempt that had one
-//	FailedAt     time.Time // of that attempt
-//	Damaged      int       // partitions in which a damaged block of a file holds up the group
-//	Redeliveries int       // the part of Lag that is dead letters
-//	WaitingSince time.Time // Oldest, but a record that was delayed counts from when it was due
-//	PausedSince  time.Time // zero unless the group is paused
-//	Replaying    bool      // whether it has yet to settle records of the history
-//	FullWindows  int       // number of partitions in which records wait because its window is full
-type GroupStatus = base.GroupStatus
-
-// A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. Its fields are:
-//
-//	Record     ConsumerRecord // with the Attempt of its current or next delivery
-//	Member     string         // that has it in flight, or empty
-//	Since      time.Time      // when Next returned it; zero if it is not in flight by that call
-//	RestsUntil time.Time      // the end of its rest, which may be over; zero if it is in flight or has none
-//	Reason     string         // of its last failed attempt
-//
-// The Delivery of the record is 0 unless [Consumer.Next] has put it in flight.
-type PendingRecord = base.PendingRecord
-
-// A RecordStatus is the result of [Broker.Find].
-type RecordStatus = base.RecordStatus
-
-// A GroupRecordStatus says what has become of a record in one group.
-type GroupRecordStatus = base.GroupRecordStatus
-
-// A RecordState is a string that names the state of a record in a group.
-type RecordState = base.RecordState
-
-// The states. Their values are "delayed", "dead_letter" and so on.
-const (
-	StateDelayed    RecordState = base.StateDelayed    // it has not entered its partition
-	StateWaiting    RecordState = base.StateWaiting    // it waits for a worker, or behind an earlier record
-	StateRunning    RecordState = base.StateRunning    // it is in flight
-	StateRetrying   RecordState = base.StateRetrying   // it has failed, and waits for its next attempt
-	StateDeadLetter RecordState = base.StateDeadLetter // it is among the group's dead letters
-	StateDropped    RecordState = base.StateDropped    // it was cancelled, discarded or skipped
-	StateHandled    RecordState = base.StateHandled    // the group has acknowledged it
-	StateUnknown    RecordState = base.StateUnknown    // it was never sent, or the topic has forgotten its id
-)
-
-// A Problem is an element of [Broker.Problems].
-type Problem = base.Problem
-
-// A ProblemKind is a string that names a kind of problem, such as "failing" or "dead_letters".
-type ProblemKind = base.ProblemKind

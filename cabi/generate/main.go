@@ -1,8 +1,8 @@
 // Command generate reads cabi/eventbroker.h and writes the files that follow from it: the C functions that check their
 // arguments and call Go, the Go functions for plain operations, the list of exported symbols, the signatures and
-// constants for Python and Java, and the structs for Python. From the structs of the results that
-// can grow, it writes their grammar in the header and their layout for the kit's C adapter. Run it with
-// `go generate ./cabi`.
+// constants for Python and Java, and the structs for Python. From the structs of the results that can grow, it writes
+// their grammar in the header, their types and readers for each language, and what the kit's adapters for C and C++
+// need. Run it with `go generate ./cabi`.
 //
 // It writes no function that a handwritten file of cabi already defines.
 package main
@@ -82,7 +82,7 @@ func generate(dir string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return map[string]string{
+	files := map[string]string{
 		"eventbroker.h":               newHeader,
 		adapterLayoutsFile:            adapterLayouts(results),
 		exportsFile:                   plainExports,
@@ -92,5 +92,6 @@ func generate(dir string) (map[string]string, error) {
 		pythonFolder + "structs.py":   structs,
 		pythonFolder + "abi.py":       pythonSignatures(currentFunctions),
 		javaFolder + "Abi.java":       javaClass(current, currentFunctions),
-	}, nil
+	}
+	return files, addResultFiles(files, results)
 }

@@ -26,11 +26,13 @@ PROPERTIES_OF_IDS = ("id", "delay", "not_before", "replace", "latest", "duplicat
 
 
 def make_plain_values() -> Iterator[object]:
-    """Yield an instance of each named tuple and exception. Its fields contain their names."""
+    """Yield an instance of each result and exception. Its fields contain their names."""
     for name in eventbroker.__all__:
         kind = getattr(eventbroker, name)
         if isinstance(kind, type) and issubclass(kind, tuple):
             yield kind(**{name: name for name in inspect.signature(kind).parameters})
+        elif isinstance(kind, type) and hasattr(kind, "_asdict"):  # a result that is no tuple
+            yield kind(**{name: name for name in kind.__annotations__})
         elif isinstance(kind, type) and issubclass(kind, Exception):
             error: Any = kind("boom")
             if hasattr(error, "cause"):
@@ -64,7 +66,8 @@ def read_attributes(value: Any) -> dict[str, object]:
     """Return what a program can read from the value, as built-in types."""
     if dataclasses.is_dataclass(value):
         return {field.name: repr(getattr(value, field.name)) for field in dataclasses.fields(value)}
-    names = (*getattr(value, "_fields", ()), *PROPERTIES, *PROPERTIES_OF_IDS)
+    fields = value._asdict() if hasattr(value, "_asdict") else ()
+    names = (*fields, *getattr(value, "_later_fields", ()), *PROPERTIES, *PROPERTIES_OF_IDS)
     return {name: repr(getattr(value, name)) for name in names if hasattr(value, name)}
 
 

@@ -18,7 +18,6 @@ from ._values.consumer_record import (
     ConsumerRecord,
     DelayedRecord,
     Failure,
-    PendingRecord,
     Rebalance,
     Settlement,
     Taken,
@@ -30,16 +29,25 @@ from ._values.description import (
     TopicDescription,
 )
 from ._values.details import GroupDetails, TopicDetails
-from ._values.history import TopicHistory
 from ._values.payload import Payload  # typing.get_type_hints looks for it in the package
 from ._values.position import Position
 from ._values.record import BrokerRecord, DeadLetter
-from ._values.topic_status import GroupStatus, TopicStatus
+from ._values.results import (
+    Blocked,
+    GroupRecordStatus,
+    GroupStatus,
+    PendingRecord,
+    Problem,
+    RecordStatus,
+    TopicHistory,
+    TopicStatus,
+)
 
 __all__ = [
     "AsyncService",
     "Batch",
     "Batches",
+    "Blocked",
     "BrokerRecord",
     "Consumer",
     "ConsumerRecord",
@@ -51,6 +59,7 @@ __all__ = [
     "GroupDescription",
     "GroupDetails",
     "GroupPartition",
+    "GroupRecordStatus",
     "GroupStatus",
     "HeldRecord",
     "Letter",
@@ -60,9 +69,11 @@ __all__ = [
     "Payload",
     "PendingRecord",
     "Position",
+    "Problem",
     "ProducerRecord",
     "PubSub",
     "Rebalance",
+    "RecordStatus",
     "Records",
     "Service",
     "Settlement",

@@ -1,7 +1,7 @@
 package base
 
-// A Problem is something that an operator should look at. A pause is no problem, and neither is the wait that it
-// causes.
+// A Problem is something that an operator should look at. It is a result of problems. A pause is no problem, and
+// neither is the wait that it causes.
 type Problem struct {
 	Kind  ProblemKind // the kind of the problem
 	Topic string      // the topic; empty if the problem belongs to the disk

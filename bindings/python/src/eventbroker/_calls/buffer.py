@@ -24,18 +24,12 @@ from eventbroker._native.structs import (
     EVENT_CONSUMER_RECORD_LAYOUT,
     EVENT_DELAYED_RECORD_LAYOUT,
     EVENT_FAILURE_LAYOUT,
-    EVENT_PENDING_RECORD_LAYOUT,
     EVENT_RECORD_LAYOUT,
     PUBSUB_DEAD_LETTER_LAYOUT,
     PUBSUB_SUBSCRIPTION_STATUS_LAYOUT,
 )
 from eventbroker._native.system import system
-from eventbroker._values.consumer_record import (
-    ConsumerRecord,
-    DelayedRecord,
-    Failure,
-    PendingRecord,
-)
+from eventbroker._values.consumer_record import ConsumerRecord, DelayedRecord, Failure
 
 from .background_call import needs_helper, run
 
@@ -149,19 +143,6 @@ def read_failures(buffer: Buffer, count: int, topic: str, binary: bool) -> list[
         start = member + member_len
         texts = buffer[reason:member].decode(), buffer[member:start].decode()
         found.append(Failure(record, *texts, time / 1000))
-    return found
-
-
-def read_pending(buffer: Buffer, count: int, topic: str, binary: bool) -> list[PendingRecord[Any]]:
-    """Return the records that a group is working on."""
-    found = []
-    start = count * EVENT_PENDING_RECORD_LAYOUT.size
-    heads = EVENT_PENDING_RECORD_LAYOUT.iter_unpack(buffer[:start])
-    for *head, since, rests_until, member_len in heads:
-        record, member = _read_record(head, buffer, start, topic, binary)
-        start = member + member_len
-        times = since / 1000 or None, rests_until / 1000 or None
-        found.append(PendingRecord(record, buffer[member:start].decode(), *times))
     return found
 
 

@@ -20,7 +20,6 @@ from eventbroker._calls.buffer import (
     read_consumer_records,
     read_delayed,
     read_failures,
-    read_pending,
     read_records,
 )
 from eventbroker._calls.outbox import outboxes
@@ -68,12 +67,12 @@ from eventbroker._values.batch import (
 from eventbroker._values.description import read_description, read_names
 from eventbroker._values.details import read_details
 from eventbroker._values.file import encode_file_options, encode_file_path
-from eventbroker._values.history import encode_start, read_history
 from eventbroker._values.json_payload import write_json
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
+from eventbroker._values.results import read_history, read_pending_records, read_topic_status
 from eventbroker._values.rules import (
     OMITTED_ATTEMPTS,
     OMITTED_JITTER,
@@ -81,7 +80,7 @@ from eventbroker._values.rules import (
     encode_order,
     encode_rules,
 )
-from eventbroker._values.topic_status import read_topic_status
+from eventbroker._values.start import encode_start
 
 from .address import encode_at_options, open_path_like
 from .ordered_call import (
@@ -111,15 +110,14 @@ if TYPE_CHECKING:
         ConsumerRecord,
         DelayedRecord,
         Failure,
-        PendingRecord,
         Settlement,
     )
     from eventbroker._values.description import TopicDescription
     from eventbroker._values.details import TopicDetails
     from eventbroker._values.file import FileOptions, FilePath, Sync
-    from eventbroker._values.history import Start, TopicHistory
+    from eventbroker._values.results import PendingRecord, TopicHistory, TopicStatus
     from eventbroker._values.rules import Order
-    from eventbroker._values.topic_status import TopicStatus
+    from eventbroker._values.start import Start
 
     from .address import AtOptions, OptionalPath
     from .producer_record import ProducerRecords
@@ -1861,8 +1859,9 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic does not exist, the group's name is malformed, or max_records is
                 out of range.
         """
-        numbers = {"max_records": max_records}
-        return self._call_for_list(abi.event_pending, read_pending, topic, group, **numbers)
+        arguments = (*self._encode(topic, group), check_int("max_records", max_records))
+        frame = call_with_buffer(abi.event_pending_frames, arguments, read_bytes)
+        return read_pending_records(frame, self._binary)
 
     def peek(
         self, topic: str, group: str, partition: int, offset: int = 0, max_records: int = 100

@@ -137,21 +137,6 @@ class Failure(NamedTuple, Generic[Payload]):
     client of an earlier version has rejected the record."""
 
 
-class PendingRecord(NamedTuple, Generic[Payload]):
-    """A record that is in flight or has failed, returned by EventBroker.pending: a named tuple."""
-
-    record: ConsumerRecord[Payload]
-    """Its attempt is that of the current or next delivery. Its delivery is 0 if it is not in
-    flight, or if poll returned it."""
-    member: str
-    """The member that holds the record. It is empty if the record is not in flight."""
-    since: float | None
-    """When the member got it, like time.time(). None if it is not in flight, or if poll returned
-    it."""
-    rests_until: float | None
-    """When its last rest ends or has ended. None if it is in flight, or if it got no rest."""
-
-
 class DelayedRecord(NamedTuple, Generic[Payload]):
     """A record that is not published yet, returned by EventBroker.delayed: a named tuple."""
 

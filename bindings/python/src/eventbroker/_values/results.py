@@ -1,0 +1,560 @@
+# Code generated from package base by cabi/generate. DO NOT EDIT.
+"""The results that can grow, and the readers of their frames."""
+
+# ruff: noqa: D205 - a comment is one paragraph, however long
+from typing import TYPE_CHECKING, Any
+
+from .consumer_record import ConsumerRecord
+from .growing import GrowingTuple, Result
+from .payload import Generic, NamedTuple, Payload
+from .result_reader import ResultReader
+from .rules import Order
+
+if TYPE_CHECKING:
+    from typing_extensions import Self
+
+
+class TopicHistory(NamedTuple):
+    """A TopicHistory sums up the settled records that a topic keeps; see EventBroker.retain.
+    Without any limit, the topic keeps none. Times are like time.time(), and durations are
+    seconds.
+
+    It is a named tuple.
+    """
+
+    seconds: float | None
+    """How long the history keeps a record; None without this limit."""
+    max_bytes: int | None
+    """How many bytes the history keeps; None without this limit."""
+    records: int
+    """The number of records in the history."""
+    bytes: int
+    """The size of these records, as it counts for the limit."""
+    oldest: list[int]
+    """The offset in each partition at which a group begins if it starts at the oldest record."""
+    since: float | None
+    """The earliest time of the partitions' first records in it; None if none has a time."""
+
+
+def _read_history(frame: ResultReader) -> TopicHistory:
+    return TopicHistory(
+        seconds=frame.number() / 1000 or None,
+        max_bytes=frame.number() or None,
+        records=frame.number(),
+        bytes=frame.number(),
+        oldest=[frame.number() for _ in range(frame.number())],
+        since=frame.number() / 1000 or None,
+    )
+
+
+def read_history(data: bytes) -> TopicHistory:
+    """Return the result in the frame that the library has written."""
+    frame = ResultReader(data)
+    return _read_history(frame)
+
+
+class _PendingRecord(NamedTuple, Generic[Payload]):
+    record: ConsumerRecord[Payload]
+    """The record, with the attempt of its current or next delivery. Its delivery is 0 if it is
+    not in flight, or if poll has returned it.
+    """
+    member: str
+    """The member that holds the record; empty if it is not in flight."""
+    since: float | None
+    """When the member got the record; None if it is not in flight, or if poll has returned it."""
+    rests_until: float | None
+    """When its back-off ends or has ended; None if it is in flight or has no back-off."""
+
+
+class PendingRecord(GrowingTuple, _PendingRecord[Payload]):
+    """A PendingRecord is a record that is in flight, or has a failed attempt and is not settled.
+    It is a result of EventBroker.pending. Times are like time.time(), and durations are seconds.
+
+    It is a named tuple. Its properties are no items of the tuple, so unpacking, == and _asdict
+    leave them out. repr shows those that differ from their defaults.
+    """
+
+    def __new__(
+        cls,
+        record: ConsumerRecord[Payload],
+        member: str,
+        since: float | None,
+        rests_until: float | None,
+        *,
+        reason: str = "",
+    ) -> "Self":
+        """Make a result, for example for a test."""
+        items = (
+            record,
+            member,
+            since,
+            rests_until,
+        )
+        self = tuple.__new__(cls, items)
+        vars(self).update(
+            reason=reason,
+        )
+        return self
+
+    @property
+    def reason(self) -> str:
+        """The reason of its last failed attempt; empty if none was given."""
+        return self._get_later("reason", default="")
+
+
+def _read_pending_record(frame: ResultReader) -> PendingRecord[Any]:
+    return PendingRecord(
+        record=frame.record(),
+        member=frame.text(),
+        since=frame.number() / 1000 or None,
+        rests_until=frame.number() / 1000 or None,
+        reason=frame.text(),
+    )
+
+
+def read_pending_records(data: bytes, binary: bool) -> list[PendingRecord[Any]]:
+    """Return the result in the frame that the library has written."""
+    frame = ResultReader(data, binary)
+    return [_read_pending_record(frame.frame()) for _ in range(frame.number())]
+
+
+class _GroupStatus(NamedTuple):
+    name: str
+    """The name of the group."""
+    order: Order
+    """Which records the group handles one after the other."""
+    members: list[str]
+    """The names of the members, sorted."""
+    lag: int
+    """The number of records that are not settled, including dead letters that are delivered
+    again.
+    """
+    in_flight: int
+    """The number of records in flight."""
+    retrying: int
+    """The number of records that have a failed attempt and are not settled."""
+    dead_letters: int
+    """The number of dead letters."""
+    oldest: float | None
+    """The earliest time of the records at the committed offsets. It is None if none has a time,
+    as after publish.
+    """
+    since: float | None
+    """When the oldest delivery in flight began. It is None if no record is in flight, or if poll
+    has returned all of them.
+    """
+    acknowledged: int
+    """The number of deliveries that the group has ever acknowledged."""
+    failed: int
+    """The number of attempts that have ever failed."""
+    reason: str
+    """The reason of the last failed attempt that had one; empty if none had."""
+    failed_at: float | None
+    """When the last attempt with a reason has failed; None if none had a reason."""
+
+
+class GroupStatus(GrowingTuple, _GroupStatus):
+    """A GroupStatus sums up a group in all partitions. Times are like time.time(), and durations
+    are seconds.
+
+    It is a named tuple. Its properties are no items of the tuple, so unpacking, == and _asdict
+    leave them out. repr shows those that differ from their defaults.
+    """
+
+    def __new__(
+        cls,
+        name: str,
+        order: Order,
+        members: list[str],
+        lag: int,
+        in_flight: int,
+        retrying: int,
+        dead_letters: int,
+        oldest: float | None,
+        since: float | None,
+        acknowledged: int,
+        failed: int,
+        reason: str,
+        failed_at: float | None,
+        *,
+        damaged: int = 0,
+        redeliveries: int = 0,
+        waiting_since: float | None = None,
+        paused_since: float | None = None,
+        replaying: bool = False,
+        full_windows: int = 0,
+    ) -> "Self":
+        """Make a result, for example for a test."""
+        items = (
+            name,
+            order,
+            members,
+            lag,
+            in_flight,
+            retrying,
+            dead_letters,
+            oldest,
+            since,
+            acknowledged,
+            failed,
+            reason,
+            failed_at,
+        )
+        self = tuple.__new__(cls, items)
+        vars(self).update(
+            damaged=damaged,
+            redeliveries=redeliveries,
+            waiting_since=waiting_since,
+            paused_since=paused_since,
+            replaying=replaying,
+            full_windows=full_windows,
+        )
+        return self
+
+    @property
+    def damaged(self) -> int:
+        """The number of partitions in which a damaged block of a file holds up the group."""
+        return self._get_later("damaged", default=0)
+
+    @property
+    def redeliveries(self) -> int:
+        """The number of dead letters that are delivered again. The lag includes them."""
+        return self._get_later("redeliveries", default=0)
+
+    @property
+    def waiting_since(self) -> float | None:
+        """The earliest time of the records at the committed offsets, where a record that was
+        delayed counts from when it was due. It is None if none has a time.
+        """
+        return self._get_later("waiting_since", default=None)
+
+    @property
+    def paused_since(self) -> float | None:
+        """When the group was paused. It is None if the group is not paused."""
+        return self._get_later("paused_since", default=None)
+
+    @property
+    def replaying(self) -> bool:
+        """Whether the group has yet to settle records that have come from the history."""
+        return self._get_later("replaying", default=False)
+
+    @property
+    def full_windows(self) -> int:
+        """The number of partitions in which records wait although a worker could take them,
+        because the group is ordered by key and has reached its limit of unsettled records.
+        """
+        return self._get_later("full_windows", default=0)
+
+
+def _read_group_status(frame: ResultReader) -> GroupStatus:
+    return GroupStatus(
+        name=frame.text(),
+        order=frame.order(),
+        members=[frame.text() for _ in range(frame.number())],
+        lag=frame.number(),
+        in_flight=frame.number(),
+        retrying=frame.number(),
+        dead_letters=frame.number(),
+        oldest=frame.number() / 1000 or None,
+        since=frame.number() / 1000 or None,
+        acknowledged=frame.number(),
+        failed=frame.number(),
+        reason=frame.text(),
+        failed_at=frame.number() / 1000 or None,
+        damaged=frame.number(),
+        redeliveries=frame.number(),
+        waiting_since=frame.number() / 1000 or None,
+        paused_since=frame.number() / 1000 or None,
+        replaying=frame.number() == 1,
+        full_windows=frame.number(),
+    )
+
+
+class Blocked(Result):
+    """Blocked counts the partitions of a topic that refuse records, although they are below
+    their capacity.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
+    by_bytes: int
+    """The number of partitions that are blocked because the broker has reached its limit of
+    bytes.
+    """
+    by_batch: int
+    """The number of partitions whose room is reserved for a batch that waits."""
+    for_delays: int
+    """The number of partitions that refuse only delayed records, because those fill the
+    capacity.
+    """
+
+
+def _read_blocked(frame: ResultReader) -> Blocked:
+    return Blocked(
+        by_bytes=frame.number(),
+        by_batch=frame.number(),
+        for_delays=frame.number(),
+    )
+
+
+_TOPIC_STATUS_BLOCKED: Blocked = _read_blocked(ResultReader(b""))
+_TOPIC_STATUS_HISTORY: TopicHistory = _read_history(ResultReader(b""))
+
+
+class _TopicStatus(NamedTuple):
+    partitions: int
+    """The number of partitions."""
+    capacity: int
+    """The number of records that a partition can hold."""
+    full: int
+    """The number of partitions that have reached the capacity."""
+    retained: int
+    """The number of records in all partitions, without the history."""
+    sent: int
+    """The number of records that were ever published."""
+    delayed: int
+    """The number of delayed records, which are not published yet."""
+    next_due: float | None
+    """When the earliest delayed record is due; None if no record is delayed."""
+    groups: list[GroupStatus]
+    """The groups, sorted by name."""
+
+
+class TopicStatus(GrowingTuple, _TopicStatus):
+    """A TopicStatus sums up a topic at one instant. It is the result of EventBroker.inspect.
+    Times are like time.time(), and durations are seconds.
+
+    It is a named tuple. Its properties are no items of the tuple, so unpacking, == and _asdict
+    leave them out. repr shows those that differ from their defaults.
+    """
+
+    def __new__(
+        cls,
+        partitions: int,
+        capacity: int,
+        full: int,
+        retained: int,
+        sent: int,
+        delayed: int,
+        next_due: float | None,
+        groups: list[GroupStatus],
+        *,
+        blocked: Blocked = _TOPIC_STATUS_BLOCKED,
+        ids: int = 0,
+        id_window: float = 0.0,
+        history: TopicHistory = _TOPIC_STATUS_HISTORY,
+        history_cut_at: float | None = None,
+    ) -> "Self":
+        """Make a result, for example for a test."""
+        items = (
+            partitions,
+            capacity,
+            full,
+            retained,
+            sent,
+            delayed,
+            next_due,
+            groups,
+        )
+        self = tuple.__new__(cls, items)
+        vars(self).update(
+            blocked=blocked,
+            ids=ids,
+            id_window=id_window,
+            history=history,
+            history_cut_at=history_cut_at,
+        )
+        return self
+
+    @property
+    def blocked(self) -> Blocked:
+        """The partitions that refuse records below their capacity."""
+        return self._get_later("blocked", default=_TOPIC_STATUS_BLOCKED)
+
+    @property
+    def ids(self) -> int:
+        """The number of ids whose window is not over."""
+        return self._get_later("ids", default=0)
+
+    @property
+    def id_window(self) -> float:
+        """How long the topic remembers an id at least."""
+        return self._get_later("id_window", default=0.0)
+
+    @property
+    def history(self) -> TopicHistory:
+        """The limits and the size of the history."""
+        return self._get_later("history", default=_TOPIC_STATUS_HISTORY)
+
+    @property
+    def history_cut_at(self) -> float | None:
+        """When a full disk or a full broker has last made the history drop records early. It is
+        None if the history has all the records that its limits allow.
+        """
+        return self._get_later("history_cut_at", default=None)
+
+
+def _read_topic_status(frame: ResultReader) -> TopicStatus:
+    return TopicStatus(
+        partitions=frame.number(),
+        capacity=frame.number(),
+        full=frame.number(),
+        retained=frame.number(),
+        sent=frame.number(),
+        delayed=frame.number(),
+        next_due=frame.number() / 1000 or None,
+        groups=[_read_group_status(frame.frame()) for _ in range(frame.number())],
+        blocked=_read_blocked(frame.frame()),
+        ids=frame.number(),
+        id_window=frame.number() / 1000,
+        history=_read_history(frame.frame()),
+        history_cut_at=frame.number() / 1000 or None,
+    )
+
+
+def read_topic_status(data: bytes) -> TopicStatus:
+    """Return the result in the frame that the library has written."""
+    frame = ResultReader(data)
+    return _read_topic_status(frame)
+
+
+class GroupRecordStatus(Result):
+    """A GroupRecordStatus says what has become of a record in one group.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
+    name: str
+    """The name of the group."""
+    state: str
+    """The state of the record in this group. A later version may add to these values:
+    - "delayed": it has not entered its partition
+    - "waiting": it waits for a worker, or behind an earlier record
+    - "running": it is in flight
+    - "retrying": it has failed, and waits for its next attempt
+    - "dead_letter": it is among the group's dead letters
+    - "dropped": it was cancelled, discarded or skipped
+    - "handled": the group has acknowledged it
+    - "unknown": it was never sent, or the topic has forgotten its id
+    """
+    attempt: int
+    """The current or next attempt of a record that is running or retrying, or the last attempt
+    of a dead letter. In other states it is 0.
+    """
+    reason: str
+    """The reason of the last failed attempt, if the record is running, retrying or a dead
+    letter. In other states it is empty.
+    """
+    delivery: int
+    """The number with which a dead letter is redelivered or discarded. In other states it is 0."""
+
+
+def _read_group_record_status(frame: ResultReader) -> GroupRecordStatus:
+    return GroupRecordStatus(
+        name=frame.text(),
+        state=frame.text(),
+        attempt=frame.number(),
+        reason=frame.text(),
+        delivery=frame.number(),
+    )
+
+
+class RecordStatus(Result):
+    """A RecordStatus says what has become of the record with an id. It is the result of
+    EventBroker.find. Times are like time.time(), and durations are seconds.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
+    state: str
+    """The first of delayed, dead_letter, retrying, running, waiting, dropped, handled and
+    unknown that the record has in any group. A later version may add to these values:
+    - "delayed": it has not entered its partition
+    - "waiting": it waits for a worker, or behind an earlier record
+    - "running": it is in flight
+    - "retrying": it has failed, and waits for its next attempt
+    - "dead_letter": it is among the group's dead letters
+    - "dropped": it was cancelled, discarded or skipped
+    - "handled": the group has acknowledged it
+    - "unknown": it was never sent, or the topic has forgotten its id
+    """
+    partition: int
+    """The record's partition; -1 if the record is unknown."""
+    offset: int
+    """The record's offset; -1 if it is unknown, and -2 if it is delayed or was cancelled."""
+    due: float | None
+    """When the record is due; None if it is not delayed."""
+    groups: list[GroupRecordStatus]
+    """What has become of the record in each group, sorted by name."""
+
+
+def _read_record_status(frame: ResultReader) -> RecordStatus:
+    return RecordStatus(
+        state=frame.text(),
+        partition=frame.number(),
+        offset=frame.number(),
+        due=frame.number() / 1000 or None,
+        groups=[_read_group_record_status(frame.frame()) for _ in range(frame.number())],
+    )
+
+
+def read_record_status(data: bytes) -> RecordStatus:
+    """Return the result in the frame that the library has written."""
+    frame = ResultReader(data)
+    return _read_record_status(frame)
+
+
+class Problem(Result, Generic[Payload]):
+    """A Problem is something that an operator should look at. It is a result of
+    EventBroker.problems. A pause is no problem, and neither is the wait that it causes.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
+    kind: str
+    """The kind of the problem. A later version may add to these values:
+    - "damaged": a damaged block of a file holds up a group
+    - "disk_full": the disk of a file may refuse a record
+    - "stuck": a record has been in flight for 10 seconds
+    - "window_full": failing or stuck records hold up those of other keys
+    - "failing": a record has failed twice, or waits 5 more seconds
+    - "no_members": records wait or are overdue, and the group has no members
+    - "full": a partition refuses records
+    - "disk_nearly_full": a file can grow only a little
+    - "dead_letters": a group has dead letters
+    - "behind": a record has waited for 5 minutes, for another cause
+    - "no_groups": a topic has records but no group
+    """
+    topic: str
+    """The topic; empty if the problem belongs to the disk."""
+    group: str
+    """The group; empty unless the problem belongs to a group."""
+    text: str
+    """What is wrong, in sentences for people. They contain names, but no other text from users."""
+    advice: str
+    """What to do, in sentences for people."""
+    records: int
+    """The number of records that the problem is about; 0 if it is about none."""
+    reason: str
+    """Why the record or the first dead letter has failed; may be empty."""
+    record: PendingRecord[Payload] | None
+    """The record that is stuck or has failed most often; None for other kinds."""
+
+
+def _read_problem(frame: ResultReader) -> Problem[Any]:
+    return Problem(
+        kind=frame.text(),
+        topic=frame.text(),
+        group=frame.text(),
+        text=frame.text(),
+        advice=frame.text(),
+        records=frame.number(),
+        reason=frame.text(),
+        record=_read_pending_record(frame.frame()) if frame.number() else None,
+    )
+
+
+def read_problems(data: bytes, binary: bool) -> list[Problem[Any]]:
+    """Return the result in the frame that the library has written."""
+    frame = ResultReader(data, binary)
+    return [_read_problem(frame.frame()) for _ in range(frame.number())]

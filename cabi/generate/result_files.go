@@ -1,0 +1,113 @@
+package main
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// resultsNote begins each file that follows from the results. Go's tools know this form.
+const resultsNote = "Code generated from package base by cabi/generate. DO NOT EDIT."
+
+// What the releases have fixed, and a struct does not show.
+var (
+	publicNames = map[string]string{"History": "TopicHistory"} // in the bindings
+
+	pythonTuples = []string{"History", "PendingRecord", "GroupStatus", "TopicStatus"}
+	pythonNames  = map[string]string{"History.Duration": "seconds"}
+	pythonLimits = []string{"History.Duration", "History.MaxBytes"} // they are None instead of 0
+
+	javaRecords = []string{"History"}
+	javaInts    = []string{ // other numbers are long; the last two are like those of ConsumerRecord
+		"TopicStatus.Partitions", "TopicStatus.Full", "RecordStatus.Partition", "GroupRecordStatus.Attempt",
+	}
+)
+
+// listsOfCalls are the resultsOfCalls that a call returns as a list.
+var listsOfCalls = []string{"PendingRecord", "Problem"}
+
+var (
+	missingWord = regexp.MustCompile(`\b(zero|nil)\b`)
+	callName    = regexp.MustCompile(`\b(result of|see) (\w+)`)
+)
+
+// addResultFiles adds the types and the readers of the results in each language. Names are relative to cabi.
+func addResultFiles(files map[string]string, results []result) error {
+	files["../broker/event/results.go"] = goResults(results)
+	files[pythonFolder+"../_values/results.py"] = pythonResults(results)
+	return nil
+}
+
+// A spelling says how a language declares and reads a field.
+type spelling struct {
+	typeName string
+	read     string // an expression that reads the value from the reader named frame
+	zero     string // the value if it is missing, as code and comments write it
+}
+
+// publicName returns the name of a struct in the bindings.
+func publicName(name string) string {
+	if public, ok := publicNames[name]; ok {
+		return public
+	}
+	return name
+}
+
+// path returns a name such as "History.Duration".
+func (r result) path(f field) string { return r.name + "." + f.name }
+
+// readerName returns the name of what a call returns, such as "TopicStatus" or "Problems".
+func (r result) readerName() string {
+	if slices.Contains(listsOfCalls, r.name) {
+		return r.name + "s"
+	}
+	return r.name
+}
+
+// comment returns the result's comment for a binding. link is the format for the name of a call.
+func (r result) comment(link string) string {
+	return callName.ReplaceAllString(strings.Replace(r.doc, r.name, publicName(r.name), 1), "$1 "+link)
+}
+
+// comment returns the field's comment with the language's word for a missing value. The first paragraph is start and
+// the phrase. Each known value follows in a paragraph of its own, in the format item.
+func (f field) comment(start, missing, item string) []string {
+	first := start + missingWord.ReplaceAllString(f.doc, missing) + "."
+	if f.choices == nil {
+		return []string{capitalize(first)}
+	}
+	paragraphs := []string{capitalize(first) + " A later version may add to these values:"}
+	for _, c := range f.choices {
+		paragraphs = append(paragraphs, fmt.Sprintf(item, c.value, c.doc))
+	}
+	return paragraphs
+}
+
+func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
+// commentLines wraps each paragraph into lines of at most width columns, which begin with the prefix.
+func commentLines(prefix string, width int, paragraphs ...string) string {
+	var out strings.Builder
+	for _, paragraph := range paragraphs {
+		line := ""
+		for word := range strings.FieldsSeq(paragraph) {
+			if line != "" && len(prefix+line+word) > width {
+				out.WriteString(strings.TrimRight(prefix+line, " ") + "\n")
+				line = ""
+			}
+			line += word + " "
+		}
+		out.WriteString(strings.TrimRight(prefix+line, " ") + "\n")
+	}
+	return out.String()
+}
+
+// eachField returns the text for each of the fields, joined by the separator.
+func eachField(fields []field, separator string, text func(field) string) string {
+	texts := make([]string, len(fields))
+	for i, f := range fields {
+		texts[i] = text(f)
+	}
+	return strings.Join(texts, separator)
+}

@@ -1,0 +1,227 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+const pythonResultsHead = "# " + resultsNote + `
+"""The results that can grow, and the readers of their frames."""
+
+# ruff: noqa: D205 - a comment is one paragraph, however long
+from typing import TYPE_CHECKING, Any
+
+from .consumer_record import ConsumerRecord
+from .growing import GrowingTuple, Result
+from .payload import Generic, NamedTuple, Payload
+from .result_reader import ResultReader
+from .rules import Order
+
+if TYPE_CHECKING:
+    from typing_extensions import Self
+`
+
+// pythonGrowingTuple is a released named tuple with later fields. Its properties follow.
+const pythonGrowingTuple = `
+
+class _%[1]s(NamedTuple%[2]s):
+%[3]s
+
+class %[1]s(GrowingTuple, _%[1]s%[4]s):
+%[5]s
+    def __new__(
+        cls,
+%[6]s        *,
+%[7]s    ) -> "Self":
+        """Make a result, for example for a test."""
+        items = (
+%[8]s        )
+        self = tuple.__new__(cls, items)
+        vars(self).update(
+%[9]s        )
+        return self
+`
+
+const pythonProperty = `
+    @property
+    def %[1]s(self) -> %[2]s:
+%[3]s        return self._get_later(%[1]q, default=%[4]s)
+`
+
+const pythonReader = `
+
+def _read_%s(frame: ResultReader) -> %s:
+    return %s(
+%s    )
+`
+
+const pythonCallReader = `
+
+def read_%s(data: bytes%s) -> %s:
+    """Return the result in the frame that the library has written."""
+    frame = ResultReader(data%s)
+    return %s
+`
+
+var pythonKinds = map[kind]spelling{
+	numberKind:   {"int", "frame.number()", "0"},
+	boolKind:     {"bool", "frame.number() == 1", "False"},
+	textKind:     {"str", "frame.text()", `""`},
+	choiceKind:   {"str", "frame.text()", `""`},
+	timeKind:     {"float | None", "frame.number() / 1000 or None", "None"},
+	durationKind: {"float", "frame.number() / 1000", "0.0"},
+	orderKind:    {"Order", "frame.order()", `"partition"`},
+	recordKind:   {"ConsumerRecord[Payload]", "frame.record()", `ResultReader(b"").record()`},
+}
+
+// A pythonModule writes results.py.
+type pythonModule struct {
+	strings.Builder
+	withPayload map[string]bool // the results that contain a record, whose payload is str or bytes
+}
+
+func pythonResults(results []result) string {
+	m := pythonModule{withPayload: map[string]bool{}}
+	m.WriteString(pythonResultsHead)
+	for _, r := range results {
+		m.withPayload[r.name] = slices.ContainsFunc(r.fields, func(f field) bool {
+			return f.kind == recordKind || m.withPayload[f.of]
+		})
+		m.writeDefaults(r)
+		m.writeClass(r)
+		m.writeReaders(r)
+	}
+	return m.String()
+}
+
+// forPayload returns the text if the result contains a record.
+func (m *pythonModule) forPayload(name, text string) string {
+	if m.withPayload[name] {
+		return text
+	}
+	return ""
+}
+
+func (m *pythonModule) spell(r result, f field) spelling {
+	s := pythonKinds[f.kind]
+	if f.kind == resultKind {
+		read := "_read_" + snakeCase(f.of)
+		s = spelling{publicName(f.of) + m.forPayload(f.of, "[Payload]"), read + "(frame.frame())",
+			read + `(ResultReader(b""))`}
+	}
+	switch {
+	case f.list:
+		return spelling{"list[" + s.typeName + "]", "[" + s.read + " for _ in range(frame.number())]", "[]"}
+	case f.optional:
+		return spelling{s.typeName + " | None", s.read + " if frame.number() else None", "None"}
+	case slices.Contains(pythonLimits, r.path(f)):
+		return spelling{s.typeName + " | None", s.read + " or None", "None"}
+	}
+	return s
+}
+
+// defaultOf returns the value of a later field that is not given. Unless it is a literal, it is a constant's name.
+func (m *pythonModule) defaultOf(r result, f field) string {
+	if zero := m.spell(r, f).zero; !strings.ContainsAny(zero, "([") {
+		return zero
+	}
+	return "_" + strings.ToUpper(snakeCase(r.name+f.name))
+}
+
+func (m *pythonModule) writeDefaults(r result) {
+	constants := ""
+	for _, f := range r.fields {
+		if s := m.spell(r, f); f.later && m.defaultOf(r, f) != s.zero {
+			typeName := strings.ReplaceAll(s.typeName, "[Payload]", "[Any]")
+			constants += fmt.Sprintf("%s: %s = %s\n", m.defaultOf(r, f), typeName, s.zero)
+		}
+	}
+	if constants != "" {
+		m.WriteString("\n\n" + constants)
+	}
+}
+
+func (m *pythonModule) writeClass(r result) {
+	name := publicName(r.name)
+	generic := m.forPayload(r.name, ", Generic[Payload]")
+	doc := r.comment("EventBroker.$2")
+	if slices.ContainsFunc(r.fields, func(f field) bool { return f.kind == timeKind || f.kind == durationKind }) {
+		doc += " Times are like time.time(), and durations are seconds."
+	}
+	firstLater := slices.IndexFunc(r.fields, func(f field) bool { return f.later })
+	switch {
+	case !slices.Contains(pythonTuples, r.name):
+		doc = docstring("    ", doc, "", "It is immutable and no tuple, so a later version may add attributes.")
+		fmt.Fprintf(m, "\n\nclass %s(Result%s):\n%s\n%s", name, generic, doc, m.attributes(r, r.fields))
+	case firstLater < 0:
+		doc = docstring("    ", doc, "", "It is a named tuple.")
+		fmt.Fprintf(m, "\n\nclass %s(NamedTuple%s):\n%s\n%s", name, generic, doc, m.attributes(r, r.fields))
+	default:
+		doc = docstring("    ", doc, "", "It is a named tuple. Its properties are no items of the tuple, so unpacking, == "+
+			"and _asdict leave them out. repr shows those that differ from their defaults.")
+		m.writeGrowingTuple(r, doc, r.fields[:firstLater], r.fields[firstLater:])
+	}
+}
+
+func (m *pythonModule) writeGrowingTuple(r result, doc string, items, later []field) {
+	// lines fills the format with the name, the type and the default of each field.
+	lines := func(fields []field, format string) string {
+		return eachField(fields, "", func(f field) string {
+			return fmt.Sprintf(format+",\n", pythonName(r, f), m.spell(r, f).typeName, m.defaultOf(r, f))
+		})
+	}
+	fmt.Fprintf(m, pythonGrowingTuple, publicName(r.name), m.forPayload(r.name, ", Generic[Payload]"),
+		m.attributes(r, items), m.forPayload(r.name, "[Payload]"), doc,
+		lines(items, "        %[1]s: %[2]s"), lines(later, "        %[1]s: %[2]s = %[3]s"),
+		lines(items, "            %[1]s"), lines(later, "            %[1]s=%[1]s"))
+	for _, f := range later {
+		doc := docstring("        ", m.comment(r, f)...)
+		fmt.Fprintf(m, pythonProperty, pythonName(r, f), m.spell(r, f).typeName, doc, m.defaultOf(r, f))
+	}
+}
+
+func (m *pythonModule) attributes(r result, fields []field) string {
+	return eachField(fields, "", func(f field) string {
+		line := "    " + pythonName(r, f) + ": " + m.spell(r, f).typeName
+		if f.later {
+			line += " = " + m.defaultOf(r, f)
+		}
+		return line + "\n" + docstring("    ", m.comment(r, f)...)
+	})
+}
+
+func (m *pythonModule) comment(r result, f field) []string {
+	return f.comment("", m.spell(r, f).zero, "- %s: %s")
+}
+
+func (m *pythonModule) writeReaders(r result) {
+	typeName := publicName(r.name) + m.forPayload(r.name, "[Any]")
+	arguments := eachField(r.fields, "", func(f field) string {
+		return "        " + pythonName(r, f) + "=" + m.spell(r, f).read + ",\n"
+	})
+	fmt.Fprintf(m, pythonReader, snakeCase(r.name), typeName, publicName(r.name), arguments)
+	if !slices.Contains(resultsOfCalls, r.name) {
+		return
+	}
+	read := "_read_" + snakeCase(r.name) + "(frame)"
+	if slices.Contains(listsOfCalls, r.name) {
+		typeName = "list[" + typeName + "]"
+		read = m.spell(r, field{kind: resultKind, of: r.name, list: true}).read
+	}
+	fmt.Fprintf(m, pythonCallReader, snakeCase(r.readerName()), m.forPayload(r.name, ", binary: bool"), typeName,
+		m.forPayload(r.name, ", binary"), read)
+}
+
+func pythonName(r result, f field) string { return cmp.Or(pythonNames[r.path(f)], snakeCase(f.name)) }
+
+// docstring returns the paragraphs in quotes, and leaves room for the closing quotes in each line.
+func docstring(indent string, paragraphs ...string) string {
+	paragraphs[0] = `"""` + paragraphs[0]
+	text := commentLines(indent, 100-len(`"""`), paragraphs...)
+	if strings.Count(text, "\n") == 1 {
+		return strings.TrimSuffix(text, "\n") + `"""` + "\n"
+	}
+	return text + indent + `"""` + "\n"
+}
