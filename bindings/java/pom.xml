@@ -194,7 +194,18 @@
                             <include>bindings/java/**/*.java</include>
                             <include>conformance/adapters/java/**/*.java</include>
                         </includes>
-                        <excludes><exclude>**/Abi.java</exclude></excludes> <!-- generated -->
+                        <excludes> <!-- generated -->
+                            <exclude>**/eventbroker/Abi.java</exclude>
+                            <exclude>**/eventbroker/Blocked.java</exclude>
+                            <exclude>**/eventbroker/GroupRecordStatus.java</exclude>
+                            <exclude>**/eventbroker/GroupStatus.java</exclude>
+                            <exclude>**/eventbroker/PendingRecord.java</exclude>
+                            <exclude>**/eventbroker/Problem.java</exclude>
+                            <exclude>**/eventbroker/RecordStatus.java</exclude>
+                            <exclude>**/eventbroker/Results.java</exclude>
+                            <exclude>**/eventbroker/TopicHistory.java</exclude>
+                            <exclude>**/eventbroker/TopicStatus.java</exclude>
+                        </excludes>
                         <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
                     </java>
                 </configuration>

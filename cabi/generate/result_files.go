@@ -36,6 +36,18 @@ var (
 func addResultFiles(files map[string]string, results []result) error {
 	files["../broker/event/results.go"] = goResults(results)
 	files[pythonFolder+"../_values/results.py"] = pythonResults(results)
+	files["../conformance/adapters/native/cpp_results.hpp"] = cppAdapter(results)
+	for _, root := range resultsOfCalls {
+		files["../bindings/cpp/include/eventbroker/"+snakeCase(root)+".hpp"] = cppHeader(results, root)
+	}
+	files[javaFolder+"Results.java"] = javaResults(results)
+	for _, r := range results {
+		code, err := javaType(r)
+		if err != nil {
+			return err
+		}
+		files[javaFolder+publicName(r.name)+".java"] = code
+	}
 	return nil
 }
 

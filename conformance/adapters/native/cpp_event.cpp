@@ -1,6 +1,7 @@
 // cpp_event.cpp - eventbroker::EventBroker.
 #include "cpp_method.hpp"
 #include "cpp_plain.hpp"
+#include "cpp_results.hpp"
 #include "services.hpp"
 
 #include <eventbroker/event.hpp>
@@ -79,57 +80,8 @@ static void to_json(adapter::json &value, const TopicDetails &t) {
     value = {{"delayed", t.delayed}, {"next_due", t.next_due.count()}, {"groups", t.groups}};
 }
 
-/// Returns 0 for a missing time, like the protocol. A time of 0 is wrong, because it must be missing.
-static adapter::json since_1970(const detail::OptionalTime &time) {
-    const std::int64_t count = time ? time->time_since_epoch().count() : 0;
-    return time && count == 0 ? adapter::json() : adapter::json(count);
-}
-
-static void to_json(adapter::json &value, const GroupStatus &g) {
-    value = {{"name", g.name},
-             {"order", g.order},
-             {"members", g.members},
-             {"lag", g.lag},
-             {"in_flight", g.in_flight},
-             {"retrying", g.retrying},
-             {"dead_letters", g.dead_letters},
-             {"oldest", since_1970(g.oldest)},
-             {"since", since_1970(g.since)},
-             {"acknowledged", g.acknowledged},
-             {"failed", g.failed},
-             {"reason", adapter::text(g.reason)},
-             {"failed_at", since_1970(g.failed_at)}};
-}
-
-static void to_json(adapter::json &value, const TopicStatus &t) {
-    value = {{"partitions", t.partitions},
-             {"capacity", t.capacity},
-             {"full", t.full},
-             {"retained", t.retained},
-             {"sent", t.sent},
-             {"delayed", t.delayed},
-             {"next_due", since_1970(t.next_due)},
-             {"groups", t.groups}};
-}
-
-static void to_json(adapter::json &value, const PendingRecord &p) {
-    value = {{"record", p.record},
-             {"member", p.member},
-             {"since", since_1970(p.since)},
-             {"rests_until", since_1970(p.rests_until)}};
-}
-
 static void to_json(adapter::json &value, const DelayedRecord &d) {
     value = {{"record", d.record}, {"due", d.due.time_since_epoch().count()}, {"sequence", d.sequence}};
-}
-
-static void to_json(adapter::json &value, const TopicHistory &h) {
-    value = {{"duration", h.duration.count()},
-             {"max_bytes", h.max_bytes},
-             {"records", h.records},
-             {"bytes", h.bytes},
-             {"oldest", h.oldest},
-             {"since", since_1970(h.since)}};
 }
 
 } // namespace eventbroker

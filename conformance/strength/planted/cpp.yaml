@@ -212,9 +212,6 @@ bindings/cpp/include/eventbroker/failure.hpp:
   - {what: redeliver_all takes the offsets of dead_letters, at: 'push_back(«record.delivery»)', to: record.offset}
   - {what: redeliver_all takes the offsets of failures, at: '«failure.record.delivery»', to: failure.record.offset}
 
-bindings/cpp/include/eventbroker/pending_record.hpp:
-  - {what: pending takes rests_until for since, at: '«header.since_ms»', to: header.rests_until_ms}
-
 bindings/cpp/include/eventbroker/watching.hpp:
   - {what: inspect takes 1970 for a missing time, at: '«since_1970 == 0»', to: 'false'}
 
@@ -224,9 +221,6 @@ bindings/cpp/include/eventbroker/description.hpp:
 bindings/cpp/include/eventbroker/start.hpp:
   - {what: the oldest start skips records without a time, at: '«EB_EVENT_START_OLDEST»', to: '1'}
   - {what: the start at the end is the oldest, at: '«EB_EVENT_START_END»', to: EB_EVENT_START_OLDEST}
-
-bindings/cpp/include/eventbroker/topic_status.hpp:
-  - {what: inspect takes retained for sent, at: 'sent = «frame.number()»', to: '(«», topic.retained)'}
 
 # Services and loops. member.hpp carries the options that both have.
 bindings/cpp/include/eventbroker/member.hpp:

@@ -25,9 +25,11 @@
 #include <eventbroker/options.hpp>
 #include <eventbroker/order.hpp>
 #include <eventbroker/pending_record.hpp>
+#include <eventbroker/problem.hpp>
 #include <eventbroker/producer_record.hpp>
 #include <eventbroker/receipt.hpp>
 #include <eventbroker/record.hpp>
+#include <eventbroker/record_status.hpp>
 #include <eventbroker/records.hpp>
 #include <eventbroker/run.hpp>
 #include <eventbroker/send_options.hpp>
@@ -586,14 +588,20 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
             [&](std::int64_t *frame, std::int64_t size) {
                 return eb_event_inspect(handle(), topic.data(), topic.size(), frame, size);
             },
-            detail::read_status);
+            detail::read_topic_status);
     }
 
     /// Returns the records that the group is working on. First come the max_records records that have been in flight
     /// longest. Then come, of all other unsettled records that have a failed attempt, the max_records with the highest
     /// attempt. See inspect() for the limits.
     [[nodiscard]] std::vector<PendingRecord> pending(Text topic, Text group, Integer max_records) {
-        return read_list(eb_event_pending, detail::read_pending, topic, group, max_records.value("max_records"));
+        const std::int64_t limit = max_records.value("max_records");
+        return detail::with_buffer<std::int64_t>(
+            [&](std::int64_t *frame, std::int64_t size) {
+                return eb_event_pending_frames(handle(), topic.data(), topic.size(), group.data(), group.size(), limit,
+                                               frame, size);
+            },
+            detail::read_pending_records);
     }
 
     /// Returns the partition's records from the offset on, without taking them. If group is "", these are the history

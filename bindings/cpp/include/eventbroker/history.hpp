@@ -1,58 +1,83 @@
-/// history.hpp - TopicHistory: what EventBroker::history returns.
+// Code generated from package base by cabi/generate. DO NOT EDIT.
+// clang-format off
 #pragma once
 
 #include <eventbroker/print.hpp>
-#include <eventbroker/watching.hpp>
-#include <eventbroker/words.hpp>
+#include <eventbroker/result_reader.hpp>
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <ostream>
-#include <tuple>
+#include <string>
 #include <vector>
 
 namespace eventbroker {
 
-/// The limits and the size of a topic's history; see EventBroker::retain. A later version may add fields.
+/// A TopicHistory sums up the settled records that a topic keeps; see EventBroker::retain. Without any limit, the topic
+/// keeps none. A later version may add fields. Each time is an optional time point of std::chrono::system_clock.
 struct TopicHistory : private detail::Extensible {
-    std::chrono::milliseconds duration{0}; ///< how long a record is kept; 0 if this limit is not set
-    std::int64_t max_bytes = 0;            ///< 0 if this limit is not set
-    std::int64_t records = 0;              ///< number of records in the history
-    std::int64_t bytes = 0;                ///< their size, as it counts for max_bytes
-    std::vector<std::int64_t> oldest;      ///< for each partition, the offset that Start::oldest() stands for
-    detail::OptionalTime since;            ///< the earliest time of the partitions' first records in the history
+    /// How long the history keeps a record; 0 without this limit.
+    std::chrono::milliseconds duration{};
+
+    /// How many bytes the history keeps; 0 without this limit.
+    std::int64_t max_bytes{};
+
+    /// The number of records in the history.
+    std::int64_t records{};
+
+    /// The size of these records, as it counts for the limit.
+    std::int64_t bytes{};
+
+    /// The offset in each partition at which a group begins if it starts at the oldest record.
+    std::vector<std::int64_t> oldest{};
+
+    /// The earliest time of the partitions' first records in it; empty if none has a time.
+    detail::OptionalTime since{};
 };
 
 [[nodiscard]] inline bool operator==(const TopicHistory &a, const TopicHistory &b) {
-    const auto fields = [](const TopicHistory &h) {
-        return std::tie(h.duration, h.max_bytes, h.records, h.bytes, h.oldest, h.since);
-    };
-    return fields(a) == fields(b);
+    return a.duration == b.duration &&
+           a.max_bytes == b.max_bytes &&
+           a.records == b.records &&
+           a.bytes == b.bytes &&
+           a.oldest == b.oldest &&
+           a.since == b.since;
 }
 
 [[nodiscard]] inline bool operator!=(const TopicHistory &a, const TopicHistory &b) { return !(a == b); }
 
-/// Prints TopicHistory(duration=3600000, max_bytes=1000000, records=2, bytes=140, oldest=[0, 5], since=1000).
-inline std::ostream &operator<<(std::ostream &out, const TopicHistory &h) {
-    return out << "TopicHistory(duration=" << h.duration.count() << ", max_bytes=" << h.max_bytes
-               << ", records=" << h.records << ", bytes=" << h.bytes << ", oldest=" << detail::Printed{h.oldest}
-               << ", since=" << detail::Printed{h.since} << ")";
+/// Prints the name of the type and all fields. Times and durations are in milliseconds.
+inline std::ostream &operator<<(std::ostream &out, const TopicHistory &value) {
+    out << "TopicHistory(";
+    out << "duration=" << detail::Printed{value.duration};
+    out << ", max_bytes=" << detail::Printed{value.max_bytes};
+    out << ", records=" << detail::Printed{value.records};
+    out << ", bytes=" << detail::Printed{value.bytes};
+    out << ", oldest=" << detail::Printed{value.oldest};
+    out << ", since=" << detail::Printed{value.since};
+    return out << ")";
 }
 
 namespace detail {
 
-/// Reads the frame that eb_event_history writes.
-inline TopicHistory read_history(const std::int64_t *words, std::int64_t) {
-    WordReader frame(words);
-    TopicHistory history;
-    history.duration = std::chrono::milliseconds(frame.number());
-    history.max_bytes = frame.number();
-    history.records = frame.number();
-    history.bytes = frame.number();
-    history.oldest = frame.list([&] { return frame.number(); });
-    history.since = optional_time(frame.number());
-    return history;
+inline TopicHistory history_from(ResultReader frame) {
+    TopicHistory value;
+    value.duration = std::chrono::milliseconds(frame.number());
+    value.max_bytes = frame.number();
+    value.records = frame.number();
+    value.bytes = frame.number();
+    value.oldest = frame.list([&] { return frame.number(); });
+    value.since = optional_time(frame.number());
+    return value;
+}
+
+/// Returns the result in the frame that the library has written.
+inline TopicHistory read_history(const std::int64_t *words, std::int64_t bytes) {
+    ResultReader frame(words, bytes);
+    return history_from(frame);
 }
 
 } // namespace detail
+
 } // namespace eventbroker

@@ -30,6 +30,14 @@ inline std::ostream &operator<<(std::ostream &out, Printed<std::string> printed)
     return out << std::quoted(printed.value);
 }
 
+inline std::ostream &operator<<(std::ostream &out, Printed<bool> printed) {
+    return out << (printed.value ? "true" : "false");
+}
+
+inline std::ostream &operator<<(std::ostream &out, Printed<std::chrono::milliseconds> printed) {
+    return out << printed.value.count();
+}
+
 template <typename Clock, typename Duration>
 std::ostream &operator<<(std::ostream &out, Printed<std::chrono::time_point<Clock, Duration>> printed) {
     return out << printed.value.time_since_epoch().count();

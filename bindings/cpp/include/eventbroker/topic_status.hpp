@@ -1,119 +1,310 @@
-/// topic_status.hpp - TopicStatus: what EventBroker::inspect returns.
+// Code generated from package base by cabi/generate. DO NOT EDIT.
+// clang-format off
 #pragma once
 
-#include <eventbroker/order.hpp>
+#include <eventbroker/history.hpp>
 #include <eventbroker/print.hpp>
-#include <eventbroker/watching.hpp>
-#include <eventbroker/words.hpp>
+#include <eventbroker/result_reader.hpp>
 
+#include <chrono>
 #include <cstdint>
+#include <optional>
 #include <ostream>
 #include <string>
-#include <tuple>
 #include <vector>
 
 namespace eventbroker {
 
-/// The totals of a group in all partitions. A later version may add fields. Each time is an optional time point of
-/// std::chrono::system_clock.
+/// A GroupStatus sums up a group in all partitions. A later version may add fields. Each time is an optional time point
+/// of std::chrono::system_clock.
 struct GroupStatus : private detail::Extensible {
-    std::string name;
-    Order order = Order::partition;
-    std::vector<std::string> members; ///< sorted
-    std::int64_t lag = 0;             ///< number of records that are not settled
-    std::int64_t in_flight = 0;       ///< number of records in flight
-    std::int64_t retrying = 0;        ///< number of unsettled records that have a failed attempt
-    std::int64_t dead_letters = 0;    ///< number of dead letters
-    detail::OptionalTime oldest;    ///< the earliest time of the records at the committed offsets; publish() sets none
-    detail::OptionalTime since;     ///< the earliest time at which a record in flight was delivered; poll() sets none
-    std::int64_t acknowledged = 0;  ///< number of deliveries that were acknowledged
-    std::int64_t failed = 0;        ///< number of attempts that have failed
-    std::string reason;             ///< of the last failed attempt that had a reason; otherwise empty
-    detail::OptionalTime failed_at; ///< when that attempt failed
+    /// The name of the group.
+    std::string name{};
+
+    /// Which records the group handles one after the other.
+    Order order{};
+
+    /// The names of the members, sorted.
+    std::vector<std::string> members{};
+
+    /// The number of records that are not settled, including dead letters that are delivered again.
+    std::int64_t lag{};
+
+    /// The number of records in flight.
+    std::int64_t in_flight{};
+
+    /// The number of records that have a failed attempt and are not settled.
+    std::int64_t retrying{};
+
+    /// The number of dead letters.
+    std::int64_t dead_letters{};
+
+    /// The earliest time of the records at the committed offsets. It is empty if none has a time, as after publish.
+    detail::OptionalTime oldest{};
+
+    /// When the oldest delivery in flight began. It is empty if no record is in flight, or if poll has returned all of
+    /// them.
+    detail::OptionalTime since{};
+
+    /// The number of deliveries that the group has ever acknowledged.
+    std::int64_t acknowledged{};
+
+    /// The number of attempts that have ever failed.
+    std::int64_t failed{};
+
+    /// The reason of the last failed attempt that had one; empty if none had.
+    std::string reason{};
+
+    /// When the last attempt with a reason has failed; empty if none had a reason.
+    detail::OptionalTime failed_at{};
+
+    /// The number of partitions in which a damaged block of a file holds up the group.
+    std::int64_t damaged{};
+
+    /// The number of dead letters that are delivered again. The lag includes them.
+    std::int64_t redeliveries{};
+
+    /// The earliest time of the records at the committed offsets, where a record that was delayed counts from when it
+    /// was due. It is empty if none has a time.
+    detail::OptionalTime waiting_since{};
+
+    /// When the group was paused. It is empty if the group is not paused.
+    detail::OptionalTime paused_since{};
+
+    /// Whether the group has yet to settle records that have come from the history.
+    bool replaying{};
+
+    /// The number of partitions in which records wait although a worker could take them, because the group is ordered
+    /// by key and has reached its limit of unsettled records.
+    std::int64_t full_windows{};
 };
 
 [[nodiscard]] inline bool operator==(const GroupStatus &a, const GroupStatus &b) {
-    const auto fields = [](const GroupStatus &g) {
-        return std::tie(g.name, g.order, g.members, g.lag, g.in_flight, g.retrying, g.dead_letters, g.oldest, g.since,
-                        g.acknowledged, g.failed, g.reason, g.failed_at);
-    };
-    return fields(a) == fields(b);
+    return a.name == b.name &&
+           a.order == b.order &&
+           a.members == b.members &&
+           a.lag == b.lag &&
+           a.in_flight == b.in_flight &&
+           a.retrying == b.retrying &&
+           a.dead_letters == b.dead_letters &&
+           a.oldest == b.oldest &&
+           a.since == b.since &&
+           a.acknowledged == b.acknowledged &&
+           a.failed == b.failed &&
+           a.reason == b.reason &&
+           a.failed_at == b.failed_at &&
+           a.damaged == b.damaged &&
+           a.redeliveries == b.redeliveries &&
+           a.waiting_since == b.waiting_since &&
+           a.paused_since == b.paused_since &&
+           a.replaying == b.replaying &&
+           a.full_windows == b.full_windows;
 }
 
 [[nodiscard]] inline bool operator!=(const GroupStatus &a, const GroupStatus &b) { return !(a == b); }
 
-/// Prints GroupStatus("billing", order=key, members=["m1"], lag=3, …).
-inline std::ostream &operator<<(std::ostream &out, const GroupStatus &g) {
-    using detail::Printed;
-    return out << "GroupStatus(" << Printed{g.name} << ", order=" << g.order << ", members=" << Printed{g.members}
-               << ", lag=" << g.lag << ", in_flight=" << g.in_flight << ", retrying=" << g.retrying
-               << ", dead_letters=" << g.dead_letters << ", oldest=" << Printed{g.oldest}
-               << ", since=" << Printed{g.since} << ", acknowledged=" << g.acknowledged << ", failed=" << g.failed
-               << ", reason=" << detail::Excerpt{g.reason} << ", failed_at=" << Printed{g.failed_at} << ")";
-}
-
-/// The totals of a topic at one instant. A later version may add fields.
-struct TopicStatus : private detail::Extensible {
-    std::int64_t partitions = 0;     ///< number of partitions
-    std::int64_t capacity = 0;       ///< number of records that a partition can hold
-    std::int64_t full = 0;           ///< number of partitions that hold this many
-    std::int64_t retained = 0;       ///< number of records in all partitions
-    std::int64_t sent = 0;           ///< number of records that were ever published
-    std::int64_t delayed = 0;        ///< number of delayed records that are not published yet
-    detail::OptionalTime next_due;   ///< when the earliest of them is due
-    std::vector<GroupStatus> groups; ///< sorted by name
-};
-
-[[nodiscard]] inline bool operator==(const TopicStatus &a, const TopicStatus &b) {
-    const auto fields = [](const TopicStatus &t) {
-        return std::tie(t.partitions, t.capacity, t.full, t.retained, t.sent, t.delayed, t.next_due, t.groups);
-    };
-    return fields(a) == fields(b);
-}
-
-[[nodiscard]] inline bool operator!=(const TopicStatus &a, const TopicStatus &b) { return !(a == b); }
-
-/// Prints TopicStatus(partitions=6, capacity=1000, …, groups=[GroupStatus(…)]).
-inline std::ostream &operator<<(std::ostream &out, const TopicStatus &t) {
-    return out << "TopicStatus(partitions=" << t.partitions << ", capacity=" << t.capacity << ", full=" << t.full
-               << ", retained=" << t.retained << ", sent=" << t.sent << ", delayed=" << t.delayed
-               << ", next_due=" << detail::Printed{t.next_due} << ", groups=" << detail::Printed{t.groups} << ")";
+/// Prints the name of the type and all fields. Times and durations are in milliseconds.
+inline std::ostream &operator<<(std::ostream &out, const GroupStatus &value) {
+    out << "GroupStatus(";
+    out << detail::Printed{value.name};
+    out << ", order=" << detail::Printed{value.order};
+    out << ", members=" << detail::Printed{value.members};
+    out << ", lag=" << detail::Printed{value.lag};
+    out << ", in_flight=" << detail::Printed{value.in_flight};
+    out << ", retrying=" << detail::Printed{value.retrying};
+    out << ", dead_letters=" << detail::Printed{value.dead_letters};
+    out << ", oldest=" << detail::Printed{value.oldest};
+    out << ", since=" << detail::Printed{value.since};
+    out << ", acknowledged=" << detail::Printed{value.acknowledged};
+    out << ", failed=" << detail::Printed{value.failed};
+    out << ", reason=" << detail::Excerpt{value.reason};
+    out << ", failed_at=" << detail::Printed{value.failed_at};
+    out << ", damaged=" << detail::Printed{value.damaged};
+    out << ", redeliveries=" << detail::Printed{value.redeliveries};
+    out << ", waiting_since=" << detail::Printed{value.waiting_since};
+    out << ", paused_since=" << detail::Printed{value.paused_since};
+    out << ", replaying=" << detail::Printed{value.replaying};
+    out << ", full_windows=" << detail::Printed{value.full_windows};
+    return out << ")";
 }
 
 namespace detail {
 
-inline GroupStatus read_group_status(WordReader frame) {
-    GroupStatus group;
-    group.name = frame.string();
-    group.order = static_cast<Order>(frame.number());
-    group.members = frame.strings();
-    group.lag = frame.number();
-    group.in_flight = frame.number();
-    group.retrying = frame.number();
-    group.dead_letters = frame.number();
-    group.oldest = optional_time(frame.number());
-    group.since = optional_time(frame.number());
-    group.acknowledged = frame.number();
-    group.failed = frame.number();
-    group.reason = frame.string();
-    group.failed_at = optional_time(frame.number());
-    return group;
-}
-
-/// Reads the frame that eb_event_inspect writes.
-inline TopicStatus read_status(const std::int64_t *words, std::int64_t) {
-    WordReader frame(words);
-    TopicStatus topic;
-    topic.partitions = frame.number();
-    topic.capacity = frame.number();
-    topic.full = frame.number();
-    topic.retained = frame.number();
-    topic.sent = frame.number();
-    topic.delayed = frame.number();
-    topic.next_due = optional_time(frame.number());
-    topic.groups = frame.list([&] { return read_group_status(frame.frame()); });
-    return topic;
+inline GroupStatus group_status_from(ResultReader frame) {
+    GroupStatus value;
+    value.name = frame.string();
+    value.order = static_cast<Order>(frame.number());
+    value.members = frame.list([&] { return frame.string(); });
+    value.lag = frame.number();
+    value.in_flight = frame.number();
+    value.retrying = frame.number();
+    value.dead_letters = frame.number();
+    value.oldest = optional_time(frame.number());
+    value.since = optional_time(frame.number());
+    value.acknowledged = frame.number();
+    value.failed = frame.number();
+    value.reason = frame.string();
+    value.failed_at = optional_time(frame.number());
+    value.damaged = frame.number();
+    value.redeliveries = frame.number();
+    value.waiting_since = optional_time(frame.number());
+    value.paused_since = optional_time(frame.number());
+    value.replaying = frame.number() == 1;
+    value.full_windows = frame.number();
+    return value;
 }
 
 } // namespace detail
+
+/// Blocked counts the partitions of a topic that refuse records, although they are below their capacity. A later
+/// version may add fields.
+struct Blocked : private detail::Extensible {
+    /// The number of partitions that are blocked because the broker has reached its limit of bytes.
+    std::int64_t by_bytes{};
+
+    /// The number of partitions whose room is reserved for a batch that waits.
+    std::int64_t by_batch{};
+
+    /// The number of partitions that refuse only delayed records, because those fill the capacity.
+    std::int64_t for_delays{};
+};
+
+[[nodiscard]] inline bool operator==(const Blocked &a, const Blocked &b) {
+    return a.by_bytes == b.by_bytes &&
+           a.by_batch == b.by_batch &&
+           a.for_delays == b.for_delays;
+}
+
+[[nodiscard]] inline bool operator!=(const Blocked &a, const Blocked &b) { return !(a == b); }
+
+/// Prints the name of the type and all fields. Times and durations are in milliseconds.
+inline std::ostream &operator<<(std::ostream &out, const Blocked &value) {
+    out << "Blocked(";
+    out << "by_bytes=" << detail::Printed{value.by_bytes};
+    out << ", by_batch=" << detail::Printed{value.by_batch};
+    out << ", for_delays=" << detail::Printed{value.for_delays};
+    return out << ")";
+}
+
+namespace detail {
+
+inline Blocked blocked_from(ResultReader frame) {
+    Blocked value;
+    value.by_bytes = frame.number();
+    value.by_batch = frame.number();
+    value.for_delays = frame.number();
+    return value;
+}
+
+} // namespace detail
+
+/// A TopicStatus sums up a topic at one instant. It is the result of EventBroker::inspect. A later version may add
+/// fields. Each time is an optional time point of std::chrono::system_clock.
+struct TopicStatus : private detail::Extensible {
+    /// The number of partitions.
+    std::int64_t partitions{};
+
+    /// The number of records that a partition can hold.
+    std::int64_t capacity{};
+
+    /// The number of partitions that have reached the capacity.
+    std::int64_t full{};
+
+    /// The number of records in all partitions, without the history.
+    std::int64_t retained{};
+
+    /// The number of records that were ever published.
+    std::int64_t sent{};
+
+    /// The number of delayed records, which are not published yet.
+    std::int64_t delayed{};
+
+    /// When the earliest delayed record is due; empty if no record is delayed.
+    detail::OptionalTime next_due{};
+
+    /// The groups, sorted by name.
+    std::vector<GroupStatus> groups{};
+
+    /// The partitions that refuse records below their capacity.
+    Blocked blocked{};
+
+    /// The number of ids whose window is not over.
+    std::int64_t ids{};
+
+    /// How long the topic remembers an id at least.
+    std::chrono::milliseconds id_window{};
+
+    /// The limits and the size of the history.
+    TopicHistory history{};
+
+    /// When a full disk or a full broker has last made the history drop records early. It is empty if the history has
+    /// all the records that its limits allow.
+    detail::OptionalTime history_cut_at{};
+};
+
+[[nodiscard]] inline bool operator==(const TopicStatus &a, const TopicStatus &b) {
+    return a.partitions == b.partitions &&
+           a.capacity == b.capacity &&
+           a.full == b.full &&
+           a.retained == b.retained &&
+           a.sent == b.sent &&
+           a.delayed == b.delayed &&
+           a.next_due == b.next_due &&
+           a.groups == b.groups &&
+           a.blocked == b.blocked &&
+           a.ids == b.ids &&
+           a.id_window == b.id_window &&
+           a.history == b.history &&
+           a.history_cut_at == b.history_cut_at;
+}
+
+[[nodiscard]] inline bool operator!=(const TopicStatus &a, const TopicStatus &b) { return !(a == b); }
+
+/// Prints the name of the type and all fields. Times and durations are in milliseconds.
+inline std::ostream &operator<<(std::ostream &out, const TopicStatus &value) {
+    out << "TopicStatus(";
+    out << "partitions=" << detail::Printed{value.partitions};
+    out << ", capacity=" << detail::Printed{value.capacity};
+    out << ", full=" << detail::Printed{value.full};
+    out << ", retained=" << detail::Printed{value.retained};
+    out << ", sent=" << detail::Printed{value.sent};
+    out << ", delayed=" << detail::Printed{value.delayed};
+    out << ", next_due=" << detail::Printed{value.next_due};
+    out << ", groups=" << detail::Printed{value.groups};
+    out << ", blocked=" << detail::Printed{value.blocked};
+    out << ", ids=" << detail::Printed{value.ids};
+    out << ", id_window=" << detail::Printed{value.id_window};
+    out << ", history=" << detail::Printed{value.history};
+    out << ", history_cut_at=" << detail::Printed{value.history_cut_at};
+    return out << ")";
+}
+
+namespace detail {
+
+inline TopicStatus topic_status_from(ResultReader frame) {
+    TopicStatus value;
+    value.partitions = frame.number();
+    value.capacity = frame.number();
+    value.full = frame.number();
+    value.retained = frame.number();
+    value.sent = frame.number();
+    value.delayed = frame.number();
+    value.next_due = optional_time(frame.number());
+    value.groups = frame.list([&] { return group_status_from(frame.frame()); });
+    value.blocked = blocked_from(frame.frame());
+    value.ids = frame.number();
+    value.id_window = std::chrono::milliseconds(frame.number());
+    value.history = history_from(frame.frame());
+    value.history_cut_at = optional_time(frame.number());
+    return value;
+}
+
+/// Returns the result in the frame that the library has written.
+inline TopicStatus read_topic_status(const std::int64_t *words, std::int64_t bytes) {
+    ResultReader frame(words, bytes);
+    return topic_status_from(frame);
+}
+
+} // namespace detail
+
 } // namespace eventbroker

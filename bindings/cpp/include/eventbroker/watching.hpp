@@ -1,4 +1,4 @@
-/// watching.hpp - what TopicStatus, PendingRecord, DelayedRecord and TopicHistory have in common.
+/// watching.hpp - what the results that can grow have in common.
 #pragma once
 
 #include <chrono>

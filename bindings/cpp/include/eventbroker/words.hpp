@@ -112,14 +112,6 @@ class WordReader {
         return values;
     }
 
-    /// Reads a string that holds a frame, and returns a reader for that frame.
-    WordReader frame() noexcept {
-        const auto size = static_cast<std::size_t>(number());
-        const WordReader inner(next_);
-        bytes(size);
-        return inner;
-    }
-
     /// Calls read() once for each element of a list.
     template <typename Read>
     void each(Read read) {

@@ -349,10 +349,7 @@ public final class EventBroker implements AutoCloseable {
      * that does not exist has no records.
      */
     public TopicStatus inspect(String topic) {
-        return handle.call(c -> {
-            c.eventInspect(topic);
-            return Watching.readTopic(c.read());
-        });
+        return handle.call(c -> Results.readTopicStatus(new ResultReader(c.eventInspect(topic), c)));
     }
 
     /** Returns the same records as {@link #deadLetters}, each with its reason, its member and its time. */
@@ -575,10 +572,7 @@ public final class EventBroker implements AutoCloseable {
 
     /** For operators: returns the limits that {@link #retain} has set, and the size of the history. */
     public TopicHistory history(String topic) {
-        return handle.call(c -> {
-            c.eventHistory(topic);
-            return TopicHistory.read(c.read());
-        });
+        return handle.call(c -> Results.readHistory(new ResultReader(c.eventHistory(topic), c)));
     }
 
     /**
@@ -683,7 +677,10 @@ public final class EventBroker implements AutoCloseable {
      * maxRecords} with the highest attempt. See {@link #inspect} for the limits.
      */
     public List<PendingRecord> pending(String topic, String group, int maxRecords) {
-        return handle.call(c -> Watching.readPending(topic, c.eventPending(topic, group, maxRecords), c));
+        return handle.call(c -> {
+            long length = c.eventPendingFrames(topic, group, maxRecords);
+            return Results.readPendingRecords(new ResultReader(length, c));
+        });
     }
 
     /**

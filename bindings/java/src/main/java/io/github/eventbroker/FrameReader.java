@@ -72,11 +72,6 @@ final class FrameReader {
         return length <= 0 ? (length == 0 ? "" : null) : new FrameReader(advance((length + 7) & -8)).text(length);
     }
 
-    /** Reads a string that holds a frame, and returns a reader for that frame. */
-    FrameReader frame() {
-        return new FrameReader(advance(int64()));
-    }
-
     /** Reads an eb_event_order. */
     EventBroker.Order order() {
         return EventBroker.Order.values()[(int) int64()];

@@ -1,3 +1,4 @@
+// Code generated from package base by cabi/generate. DO NOT EDIT.
 package io.github.eventbroker;
 
 import java.time.Duration;
@@ -5,24 +6,25 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The limits and the size of a topic's history at one instant, from {@link EventBroker#history}.
+ * A TopicHistory sums up the settled records that a topic keeps; see {@link EventBroker#retain}. Without any limit, the
+ * topic keeps none.
  *
- * @param duration see {@link EventBroker#retain}
- * @param maxBytes see {@link EventBroker#retain}
- * @param records the number of records in the history
- * @param bytes their size, as it counts for {@code maxBytes}
- * @param oldest for each partition, the offset that {@link EventBroker#OLDEST} stands for
- * @param since the earliest time of the partitions' first records in the history, or null if none has a time
+ * @param duration how long the history keeps a record; zero without this limit.
+ * @param maxBytes how many bytes the history keeps; 0 without this limit.
+ * @param records the number of records in the history.
+ * @param bytes the size of these records, as it counts for the limit.
+ * @param oldest the offset in each partition at which a group begins if it starts at the oldest record.
+ * @param since the earliest time of the partitions' first records in it; null if none has a time.
  */
 public record TopicHistory(
-        Duration duration, long maxBytes, long records, long bytes, List<Long> oldest, Instant since) {
-    /** Copies the list. */
+        Duration duration,
+        long maxBytes,
+        long records,
+        long bytes,
+        List<Long> oldest,
+        Instant since) {
+    /** Copies the lists. */
     public TopicHistory {
         oldest = Check.list("oldest", oldest);
-    }
-
-    static TopicHistory read(FrameReader in) {
-        return new TopicHistory(
-                Duration.ofMillis(in.int64()), in.int64(), in.int64(), in.int64(), in.list(in::int64), in.timeOrNull());
     }
 }

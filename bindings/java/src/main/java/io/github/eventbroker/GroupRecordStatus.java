@@ -1,0 +1,42 @@
+// Code generated from package base by cabi/generate. DO NOT EDIT.
+package io.github.eventbroker;
+
+/**
+ * A GroupRecordStatus says what has become of a record in one group. It is an immutable value, like a record, but a
+ * later version may add methods.
+ */
+public sealed interface GroupRecordStatus permits Results.GroupRecordStatus {
+    /** Returns the name of the group. */
+    String name();
+
+    /**
+     * Returns the state of the record in this group. A later version may add to these values:
+     *
+     * <ul>
+     * <li>{@code "delayed"}: it has not entered its partition
+     * <li>{@code "waiting"}: it waits for a worker, or behind an earlier record
+     * <li>{@code "running"}: it is in flight
+     * <li>{@code "retrying"}: it has failed, and waits for its next attempt
+     * <li>{@code "dead_letter"}: it is among the group's dead letters
+     * <li>{@code "dropped"}: it was cancelled, discarded or skipped
+     * <li>{@code "handled"}: the group has acknowledged it
+     * <li>{@code "unknown"}: it was never sent, or the topic has forgotten its id
+     * </ul>
+     */
+    String state();
+
+    /**
+     * Returns the current or next attempt of a record that is running or retrying, or the last attempt of a dead
+     * letter. In other states it is 0.
+     */
+    int attempt();
+
+    /**
+     * Returns the reason of the last failed attempt, if the record is running, retrying or a dead letter. In other
+     * states it is empty.
+     */
+    String reason();
+
+    /** Returns the number with which a dead letter is redelivered or discarded. In other states it is 0. */
+    long delivery();
+}

@@ -1,0 +1,213 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+const cppHead = "// " + resultsNote + `
+// clang-format off
+#pragma once
+
+%s
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <ostream>
+#include <string>
+#include <vector>
+
+namespace eventbroker {
+%s
+} // namespace eventbroker
+`
+
+const cppStruct = `
+%[2]sstruct %[1]s : private detail::Extensible {
+%[3]s};
+
+[[nodiscard]] inline bool operator==(const %[1]s &a, const %[1]s &b) {
+    return %[4]s;
+}
+
+[[nodiscard]] inline bool operator!=(const %[1]s &a, const %[1]s &b) { return !(a == b); }
+
+/// Prints the name of the type and all fields. Times and durations are in milliseconds.
+inline std::ostream &operator<<(std::ostream &out, const %[1]s &value) {
+    out << "%[1]s(";
+%[5]s    return out << ")";
+}
+
+namespace detail {
+
+inline %[1]s %[6]s_from(ResultReader frame) {
+    %[1]s value;
+%[7]s    return value;
+}
+%[8]s
+} // namespace detail
+`
+
+const cppCallReader = `
+/// Returns the result in the frame that the library has written.
+inline %s read_%s(const std::int64_t *words, std::int64_t bytes) {
+    ResultReader frame(words, bytes);
+    return %s;
+}
+`
+
+const cppAdapterHead = "// " + resultsNote + `
+// It converts the results that can grow to values of the protocol.
+// clang-format off
+#pragma once
+
+#include "values.hpp"
+
+#include <eventbroker/event.hpp>
+%s
+namespace eventbroker {
+
+// cpp_event.cpp defines these.
+static void to_json(adapter::json &json, const ConsumerRecord &record);
+static void to_json(adapter::json &json, Order order);
+
+template <typename Value>
+static adapter::json field_of(const Value &value) { return value; }
+
+static adapter::json field_of(const std::string &text) { return adapter::text(text); }
+
+static adapter::json field_of(std::chrono::milliseconds duration) { return duration.count(); }
+
+/// Returns 0 for a missing time, like the protocol. A time of 0 is wrong, because it must be missing.
+static adapter::json field_of(const detail::OptionalTime &time) {
+    const std::int64_t count = time ? time->time_since_epoch().count() : 0;
+    return time && count == 0 ? adapter::json() : adapter::json(count);
+}
+
+template <typename Value>
+static adapter::json field_of(const std::optional<Value> &value) { return value ? field_of(*value) : adapter::json(); }
+
+template <typename Value>
+static adapter::json field_of(const std::vector<Value> &values) {
+    adapter::json list = adapter::json::array();
+    for (const Value &value : values) {
+        list.push_back(field_of(value));
+    }
+    return list;
+}
+%s
+} // namespace eventbroker
+`
+
+var cppKinds = map[kind]spelling{
+	numberKind:   {"std::int64_t", "frame.number()", "0"},
+	boolKind:     {"bool", "frame.number() == 1", ""},
+	textKind:     {"std::string", "frame.string()", ""},
+	choiceKind:   {"std::string", "frame.string()", ""},
+	timeKind:     {"detail::OptionalTime", "optional_time(frame.number())", "empty"},
+	durationKind: {"std::chrono::milliseconds", "std::chrono::milliseconds(frame.number())", "0"},
+	orderKind:    {"Order", "static_cast<Order>(frame.number())", ""},
+	recordKind:   {"ConsumerRecord", "frame.record()", ""},
+}
+
+func cppSpelling(f field) spelling {
+	s := cppKinds[f.kind]
+	if f.kind == resultKind {
+		s = spelling{publicName(f.of), snakeCase(f.of) + "_from(frame.frame())", ""}
+	}
+	switch {
+	case f.list:
+		return spelling{"std::vector<" + s.typeName + ">", "frame.list([&] { return " + s.read + "; })", "empty"}
+	case f.optional:
+		return spelling{"std::optional<" + s.typeName + ">", "frame.optional([&] { return " + s.read + "; })", "empty"}
+	}
+	return s
+}
+
+// cppHeader returns the header with one of resultsOfCalls, and with the results that first occur in it.
+func cppHeader(results []result, root string) string {
+	includes := []string{cppInclude("Print"), cppInclude("ResultReader")}
+	structs := ""
+	for _, r := range results {
+		if r.root != root {
+			continue
+		}
+		structs += cppResult(r)
+		for _, inner := range results {
+			if inner.root != root && slices.ContainsFunc(r.fields, func(f field) bool { return f.of == inner.name }) {
+				includes = append(includes, cppInclude(inner.root))
+			}
+		}
+	}
+	slices.Sort(includes)
+	return fmt.Sprintf(cppHead, strings.Join(slices.Compact(includes), ""), structs)
+}
+
+func cppInclude(name string) string { return "#include <eventbroker/" + snakeCase(name) + ".hpp>\n" }
+
+func cppResult(r result) string {
+	doc := r.comment("EventBroker::$2") + " A later version may add fields."
+	if slices.ContainsFunc(r.fields, func(f field) bool { return f.kind == timeKind }) {
+		doc += " Each time is an optional time point of std::chrono::system_clock."
+	}
+	members := eachField(r.fields, "\n", func(f field) string {
+		s := cppSpelling(f)
+		doc := commentLines("    /// ", 120, f.comment("", s.zero, "- %s: %s")...)
+		return fmt.Sprintf("%s    %s %s{};\n", doc, s.typeName, snakeCase(f.name))
+	})
+	equal := eachField(r.fields, " &&\n           ", func(f field) string {
+		return fmt.Sprintf("a.%s == b.%[1]s", snakeCase(f.name))
+	})
+	printed := eachField(r.fields, "", func(f field) string { return cppPrint(f, f.name == r.fields[0].name) })
+	read := eachField(r.fields, "", func(f field) string {
+		return fmt.Sprintf("    value.%s = %s;\n", snakeCase(f.name), cppSpelling(f).read)
+	})
+	return fmt.Sprintf(cppStruct, publicName(r.name), commentLines("/// ", 120, doc), members, equal, printed,
+		snakeCase(r.name), read, cppReaderOfCall(r))
+}
+
+// cppPrint returns the statement that prints a field. As in all results, a name or record at the beginning has no
+// label, and a long reason is cut.
+func cppPrint(f field, first bool) string {
+	label := `"` + snakeCase(f.name) + `=" << `
+	switch {
+	case !first:
+		label = `", ` + label[1:]
+	case f.name == "Name" || f.kind == recordKind:
+		label = ""
+	}
+	printer := "Printed"
+	if f.name == "Reason" {
+		printer = "Excerpt"
+	}
+	return fmt.Sprintf("    out << %sdetail::%s{value.%s};\n", label, printer, snakeCase(f.name))
+}
+
+func cppReaderOfCall(r result) string {
+	if !slices.Contains(resultsOfCalls, r.name) {
+		return ""
+	}
+	s := spelling{typeName: publicName(r.name), read: snakeCase(r.name) + "_from(frame)"}
+	if slices.Contains(listsOfCalls, r.name) {
+		s = cppSpelling(field{kind: resultKind, of: r.name, list: true})
+	}
+	return fmt.Sprintf(cppCallReader, s.typeName, snakeCase(r.readerName()), s.read)
+}
+
+// cppAdapter returns the header with which the kit's adapter converts the results.
+func cppAdapter(results []result) string {
+	includes := ""
+	for _, root := range resultsOfCalls {
+		includes += cppInclude(root)
+	}
+	var functions strings.Builder
+	for _, r := range results {
+		fmt.Fprintf(&functions, "\ninline void to_json(adapter::json &json, const %s &value) {\n", publicName(r.name))
+		for _, f := range r.fields {
+			fmt.Fprintf(&functions, "    json[%q] = field_of(value.%[1]s);\n", snakeCase(f.name))
+		}
+		functions.WriteString("}\n")
+	}
+	return fmt.Sprintf(cppAdapterHead, includes, functions.String())
+}

@@ -1,0 +1,162 @@
+package main
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const javaReaders = `/**
+ * Implements and reads the results that can grow. The records are hidden, because a public record cannot get more
+ * components. They have the names of their interfaces, which {@code toString} shows.
+ */
+final class Results {
+    private Results() {}
+%s}
+`
+
+const javaHiddenRecord = `
+    record %s(
+            %s)
+            implements io.github.eventbroker.%[1]s {}
+`
+
+const javaReader = `
+    static %[1]s read%[2]s(ResultReader frame) {
+        return new %[1]s(
+                %[3]s);
+    }
+`
+
+const javaListReader = `
+    static %s read%s(ResultReader frame) {
+        return %s;
+    }
+`
+
+var (
+	javaKinds = map[kind]spelling{
+		numberKind:   {"long", "frame.number()", "0"},
+		boolKind:     {"boolean", "frame.number() == 1", ""},
+		textKind:     {"String", "frame.string()", ""},
+		choiceKind:   {"String", "frame.string()", ""},
+		timeKind:     {"Instant", "frame.timeOrNull()", "null"},
+		durationKind: {"Duration", "Duration.ofMillis(frame.number())", "zero"},
+		orderKind:    {"EventBroker.Order", "frame.order()", ""},
+		recordKind:   {"ConsumerRecord", "frame.record()", ""},
+	}
+
+	javaImports = []string{"java.time.Duration", "java.time.Instant", "java.util.List"}
+)
+
+// javaSpelling returns the spelling of a field. prefix stands before the name of a result's type.
+func javaSpelling(r result, f field, prefix string) spelling {
+	s := javaKinds[f.kind]
+	switch {
+	case f.kind == resultKind:
+		s = spelling{prefix + publicName(f.of), "read" + f.of + "(frame.frame())", ""}
+	case slices.Contains(javaInts, r.path(f)):
+		s = spelling{"int", "(int) " + s.read, s.zero}
+	}
+	switch {
+	case f.list:
+		boxed := s.typeName
+		if f.kind == numberKind || f.kind == boolKind {
+			boxed = capitalize(boxed)
+		}
+		return spelling{"List<" + boxed + ">", "frame.list(() -> " + s.read + ")", "empty"}
+	case f.optional:
+		return spelling{s.typeName, "frame.number() == 0 ? null : " + s.read, "null"}
+	}
+	return s
+}
+
+func javaName(f field) string { return camelCase(snakeCase(f.name)) }
+
+// javaFile returns a file with this code, and the imports that it needs.
+func javaFile(code string) string {
+	imports := ""
+	for _, name := range javaImports {
+		if regexp.MustCompile(`\b` + name[strings.LastIndex(name, ".")+1:] + `\b`).MatchString(code) {
+			imports += "import " + name + ";\n"
+		}
+	}
+	if imports != "" {
+		imports += "\n"
+	}
+	return "// " + resultsNote + "\npackage io.github.eventbroker;\n\n" + imports + code
+}
+
+func javadoc(indent string, paragraphs ...string) string {
+	if line := indent + "/** " + paragraphs[0] + " */"; len(paragraphs) == 1 && len(line) <= 120 {
+		return line + "\n"
+	}
+	return indent + "/**\n" + commentLines(indent+" * ", 120, paragraphs...) + indent + " */\n"
+}
+
+// javaComment returns the paragraphs for a field. The first begins with start.
+func javaComment(r result, f field, start string) []string {
+	paragraphs := f.comment(start, javaSpelling(r, f, "").zero, "<li>{@code %s}: %s")
+	if len(paragraphs) > 1 {
+		paragraphs = append(slices.Insert(paragraphs, 1, "", "<ul>"), "</ul>")
+	}
+	return paragraphs
+}
+
+// javaType returns the file with the public type of a result.
+func javaType(r result) (string, error) {
+	name := publicName(r.name)
+	doc := r.comment("{@link EventBroker#$2}")
+	if slices.Contains(javaRecords, r.name) {
+		return javaRecord(r, doc)
+	}
+	doc = javadoc("", doc+" It is an immutable value, like a record, but a later version may add methods.")
+	methods := eachField(r.fields, "\n", func(f field) string {
+		doc := javadoc("    ", javaComment(r, f, "Returns ")...)
+		return fmt.Sprintf("%s    %s %s();\n", doc, javaSpelling(r, f, "").typeName, javaName(f))
+	})
+	return javaFile(fmt.Sprintf("%spublic sealed interface %s permits Results.%[2]s {\n%s}\n", doc, name, methods)), nil
+}
+
+func javaRecord(r result, doc string) (string, error) {
+	paragraphs := []string{doc, ""}
+	copies := ""
+	for _, f := range r.fields {
+		if f.later {
+			return "", fmt.Errorf("%s: Java has released %s as a record, and a new component would break record patterns",
+				r.path(f), publicName(r.name))
+		}
+		paragraphs = append(paragraphs, javaComment(r, f, "@param "+javaName(f)+" ")...)
+		if f.list {
+			copies += fmt.Sprintf("        %s = Check.list(%[1]q, %[1]s);\n", javaName(f))
+		}
+	}
+	const format = "%spublic record %s(\n        %s) {\n    /** Copies the lists. */\n    public %[2]s {\n%[4]s    }\n}\n"
+	components := javaComponents(r, ",\n        ", "")
+	return javaFile(fmt.Sprintf(format, javadoc("", paragraphs...), publicName(r.name), components, copies)), nil
+}
+
+func javaComponents(r result, separator, prefix string) string {
+	return eachField(r.fields, separator, func(f field) string {
+		return javaSpelling(r, f, prefix).typeName + " " + javaName(f)
+	})
+}
+
+// javaResults returns the class with the hidden records and the readers.
+func javaResults(results []result) string {
+	const public = "io.github.eventbroker." // inside the class, a simple name is that of the hidden record
+	var out strings.Builder
+	for _, r := range results {
+		if !slices.Contains(javaRecords, r.name) {
+			fmt.Fprintf(&out, javaHiddenRecord, publicName(r.name), javaComponents(r, ",\n            ", public))
+		}
+		arguments := eachField(r.fields, ",\n                ", func(f field) string { return javaSpelling(r, f, "").read })
+		fmt.Fprintf(&out, javaReader, publicName(r.name), r.name, arguments)
+		if slices.Contains(listsOfCalls, r.name) {
+			list := javaSpelling(r, field{kind: resultKind, of: r.name, list: true}, public)
+			fmt.Fprintf(&out, javaListReader, list.typeName, r.readerName(), list.read)
+		}
+	}
+	return javaFile(fmt.Sprintf(javaReaders, out.String()))
+}

@@ -1,0 +1,134 @@
+// Code generated from package base by cabi/generate. DO NOT EDIT.
+// It converts the results that can grow to values of the protocol.
+// clang-format off
+#pragma once
+
+#include "values.hpp"
+
+#include <eventbroker/event.hpp>
+#include <eventbroker/history.hpp>
+#include <eventbroker/pending_record.hpp>
+#include <eventbroker/topic_status.hpp>
+#include <eventbroker/record_status.hpp>
+#include <eventbroker/problem.hpp>
+
+namespace eventbroker {
+
+// cpp_event.cpp defines these.
+static void to_json(adapter::json &json, const ConsumerRecord &record);
+static void to_json(adapter::json &json, Order order);
+
+template <typename Value>
+static adapter::json field_of(const Value &value) { return value; }
+
+static adapter::json field_of(const std::string &text) { return adapter::text(text); }
+
+static adapter::json field_of(std::chrono::milliseconds duration) { return duration.count(); }
+
+/// Returns 0 for a missing time, like the protocol. A time of 0 is wrong, because it must be missing.
+static adapter::json field_of(const detail::OptionalTime &time) {
+    const std::int64_t count = time ? time->time_since_epoch().count() : 0;
+    return time && count == 0 ? adapter::json() : adapter::json(count);
+}
+
+template <typename Value>
+static adapter::json field_of(const std::optional<Value> &value) { return value ? field_of(*value) : adapter::json(); }
+
+template <typename Value>
+static adapter::json field_of(const std::vector<Value> &values) {
+    adapter::json list = adapter::json::array();
+    for (const Value &value : values) {
+        list.push_back(field_of(value));
+    }
+    return list;
+}
+
+inline void to_json(adapter::json &json, const TopicHistory &value) {
+    json["duration"] = field_of(value.duration);
+    json["max_bytes"] = field_of(value.max_bytes);
+    json["records"] = field_of(value.records);
+    json["bytes"] = field_of(value.bytes);
+    json["oldest"] = field_of(value.oldest);
+    json["since"] = field_of(value.since);
+}
+
+inline void to_json(adapter::json &json, const PendingRecord &value) {
+    json["record"] = field_of(value.record);
+    json["member"] = field_of(value.member);
+    json["since"] = field_of(value.since);
+    json["rests_until"] = field_of(value.rests_until);
+    json["reason"] = field_of(value.reason);
+}
+
+inline void to_json(adapter::json &json, const GroupStatus &value) {
+    json["name"] = field_of(value.name);
+    json["order"] = field_of(value.order);
+    json["members"] = field_of(value.members);
+    json["lag"] = field_of(value.lag);
+    json["in_flight"] = field_of(value.in_flight);
+    json["retrying"] = field_of(value.retrying);
+    json["dead_letters"] = field_of(value.dead_letters);
+    json["oldest"] = field_of(value.oldest);
+    json["since"] = field_of(value.since);
+    json["acknowledged"] = field_of(value.acknowledged);
+    json["failed"] = field_of(value.failed);
+    json["reason"] = field_of(value.reason);
+    json["failed_at"] = field_of(value.failed_at);
+    json["damaged"] = field_of(value.damaged);
+    json["redeliveries"] = field_of(value.redeliveries);
+    json["waiting_since"] = field_of(value.waiting_since);
+    json["paused_since"] = field_of(value.paused_since);
+    json["replaying"] = field_of(value.replaying);
+    json["full_windows"] = field_of(value.full_windows);
+}
+
+inline void to_json(adapter::json &json, const Blocked &value) {
+    json["by_bytes"] = field_of(value.by_bytes);
+    json["by_batch"] = field_of(value.by_batch);
+    json["for_delays"] = field_of(value.for_delays);
+}
+
+inline void to_json(adapter::json &json, const TopicStatus &value) {
+    json["partitions"] = field_of(value.partitions);
+    json["capacity"] = field_of(value.capacity);
+    json["full"] = field_of(value.full);
+    json["retained"] = field_of(value.retained);
+    json["sent"] = field_of(value.sent);
+    json["delayed"] = field_of(value.delayed);
+    json["next_due"] = field_of(value.next_due);
+    json["groups"] = field_of(value.groups);
+    json["blocked"] = field_of(value.blocked);
+    json["ids"] = field_of(value.ids);
+    json["id_window"] = field_of(value.id_window);
+    json["history"] = field_of(value.history);
+    json["history_cut_at"] = field_of(value.history_cut_at);
+}
+
+inline void to_json(adapter::json &json, const GroupRecordStatus &value) {
+    json["name"] = field_of(value.name);
+    json["state"] = field_of(value.state);
+    json["attempt"] = field_of(value.attempt);
+    json["reason"] = field_of(value.reason);
+    json["delivery"] = field_of(value.delivery);
+}
+
+inline void to_json(adapter::json &json, const RecordStatus &value) {
+    json["state"] = field_of(value.state);
+    json["partition"] = field_of(value.partition);
+    json["offset"] = field_of(value.offset);
+    json["due"] = field_of(value.due);
+    json["groups"] = field_of(value.groups);
+}
+
+inline void to_json(adapter::json &json, const Problem &value) {
+    json["kind"] = field_of(value.kind);
+    json["topic"] = field_of(value.topic);
+    json["group"] = field_of(value.group);
+    json["text"] = field_of(value.text);
+    json["advice"] = field_of(value.advice);
+    json["records"] = field_of(value.records);
+    json["reason"] = field_of(value.reason);
+    json["record"] = field_of(value.record);
+}
+
+} // namespace eventbroker
