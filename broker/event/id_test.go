@@ -1,6 +1,7 @@
 package event
 
 import (
+	"context"
 	"strconv"
 	"testing"
 	"testing/synctest"
@@ -110,6 +111,45 @@ func TestSetIDWindow_MakesRoomEarlier(t *testing.T) {
 			assert.Equal(t, wait, time.Since(began))
 		})
 	}
+}
+
+// EX-52
+func TestID_ErrorsNameTheWayOut(t *testing.T) {
+	l := newLine(t, newBroker(t, 2), "t", 1)
+	latest := ProducerRecord{ID: "a", Delay: time.Hour, Latest: true}
+	must(l.SendMany(t.Context(), []ProducerRecord{latest}, SendManyOptions{}))
+	_, err := l.b.Forget("t", "a")
+	assert.ErrorContains(t, err, "cancel")
+	_, err = l.SendMany(t.Context(), []ProducerRecord{latest, latest}, SendManyOptions{})
+	assert.ErrorContains(t, err, "latest of record 1")
+	_, err = l.Send(t.Context(), "", SendOptions{ID: "a", Replace: true, Latest: true})
+	assert.ErrorContains(t, err, "latest: needs a delay")
+}
+
+// EX-53. The records need several steps.
+func TestEndDelays_ReachesALongDelayWithoutSleeping(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const count, days = 2100, 24 * time.Hour
+		b := must(New(count, Options{KafkaLimits: true}))
+		defer b.Close() //nolint:errcheck // always nil
+		must(b.Create("t", 1))
+		var want, handled []string
+		service := must(b.Serve("t", "g", func(_ context.Context, r *HeldRecord) error {
+			handled = append(handled, r.Payload)
+			return nil
+		}, ServeOptions{}))
+		defer service.Close() //nolint:errcheck // WaitIdle has the result
+		for i := range count {
+			want = append(want, strconv.Itoa(count-1-i))
+			must(b.Send(t.Context(), "t", strconv.Itoa(i), SendOptions{Delay: 3*days - time.Duration(i)*time.Second}))
+		}
+		synctest.Wait()
+		began := time.Now()
+		assert.Equal(t, count, must(b.EndDelays("t")))
+		require.NoError(t, service.WaitIdle(t.Context()))
+		assert.Zero(t, time.Since(began))
+		assert.Equal(t, want, handled)
+	})
 }
 
 // EX-40

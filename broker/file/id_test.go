@@ -109,6 +109,28 @@ func TestSalvage_ForgetsTheIDsOfLostRecords(t *testing.T) {
 	}
 }
 
+// EX-52. The records get new offsets, and the old ones with the freed ids are still kept.
+func TestSalvage_GivesNoFreedIDBack(t *testing.T) {
+	path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+		for _, id := range []string{"forgotten", "sent again", "cancelled"} {
+			must(b.Send(t.Context(), "t", "old", event.SendOptions{ID: id}))
+			require.True(t, must(b.Forget("t", id)))
+		}
+		must(b.Send(t.Context(), "t", "new", event.SendOptions{ID: "sent again"}))
+		must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "cancelled", Delay: time.Hour}))
+		require.True(t, must(b.CancelKeepingID("t", "cancelled")))
+		sendIDs(b, 60, event.SendOptions{})
+	})
+	require.NotEmpty(t, must(salvageTo(path, path+".new")).Renumbered)
+	b := openQuietly(t, path+".new")
+	send := func(id string) event.Receipt {
+		return must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: id}))
+	}
+	assert.False(t, send("forgotten").Duplicate)
+	assert.Equal(t, event.Receipt{Offset: event.Delayed, Duplicate: true}, send("cancelled"))
+	assert.Equal(t, "new", must(b.Peek("t", "", 0, send("sent again").Offset, 1))[0].Payload)
+}
+
 // MV-06
 func TestSalvage_OfADamagedBlockOfIDs(t *testing.T) {
 	path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {

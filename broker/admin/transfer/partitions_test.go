@@ -411,6 +411,28 @@ func TestCopy_ToOtherPartitionsKeepsIDs(t *testing.T) {
 	assert.True(t, must(b.Cancel("t", "delayed")))
 }
 
+// EX-52
+func TestCopy_ToOtherPartitionsGivesNoFreedIDBack(t *testing.T) {
+	groups := map[string]event.Order{"g": event.ByKey}
+	source, b := withTopic(t, file.Options{}, 3, groups)
+	send := func(id string, partition int, delay time.Duration) event.Receipt {
+		o := event.SendOptions{ID: id, Partition: &partition, Delay: delay}
+		return must(b.SendWithReceipt(t.Context(), "t", fmt.Sprint(partition), o))
+	}
+	for _, id := range []string{"forgotten", "sent again", "cancelled"} {
+		send(id, 2, 0)
+		require.True(t, must(b.Forget("t", id)))
+	}
+	send("sent again", 0, 0)
+	send("cancelled", 2, time.Hour)
+	require.True(t, must(b.CancelKeepingID("t", "cancelled")))
+
+	b = withPartitions(t, source, 1, groups)
+	assert.False(t, send("forgotten", 0, 0).Duplicate)
+	assert.Equal(t, event.Receipt{Partition: 2, Offset: event.Delayed, Duplicate: true}, send("cancelled", 0, 0))
+	assert.Equal(t, "0", must(b.Peek("t", "", 0, send("sent again", 0, 0).Offset, 1))[0].Payload)
+}
+
 // The second copy must know as well as the first which records have come from the history.
 func TestCopy_ToOtherPartitionsKeepsNoIDOfTheHistory(t *testing.T) {
 	groups := map[string]event.Order{"g": event.ByKey}

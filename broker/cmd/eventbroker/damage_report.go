@@ -116,7 +116,8 @@ func describeLoss(loss transfer.Loss) string {
 	case transfer.LostIDs:
 		return "at most " + figure.Count(loss.Count, "id") + ", with which a record can be sent again"
 	case transfer.LostDeadLetters:
-		return figure.Count(loss.Count, "dead letter")
+		return figure.Count(loss.Count, "dead letter") +
+			"; the salvage cannot free their ids, so call forget for each id before you send its record again"
 	}
 	text := records + ", offsets " + someOf(ranges, shownRanges)
 	if loss.Count == 1 {

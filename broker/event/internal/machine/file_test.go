@@ -178,6 +178,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			e.NoRoom = r.IntN(15) == 0
 			c := drawCall(r, snapshot.Image, e.Session, step)
 			drawRejection(r, snapshot.Image, &c)
+			varyIDCall(r, &c)
 			if c.Rules != nil { // not in drawCall, because that also makes calls of lower levels
 				c.Rules.RetryFor = time.Duration(step%3) * 5 * time.Second
 				c.Rules.Backoff = time.Duration(step%2) * time.Second

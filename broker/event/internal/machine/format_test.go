@@ -41,6 +41,7 @@ func TestReleasedLayout(t *testing.T) {
 		"stop_send":    base.Position{},
 
 		"delayed":       base.DelayedRecord{},
+		"end_delays":    base.DelayEnding{},
 		"repair_delete": remote.DeleteResult{},
 		"repair_seek":   remote.SeekResult{},
 	})

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -28,6 +29,26 @@ func encodedIDs(m remote.Machine) []byte {
 	return codec.Latest.Append(nil, stored.Topic{IDs: stateOf(m).Topics["t"].IDs})
 }
 
+// idOperations have results that depend on the ids and the delayed records, but not on the numbers of calls.
+var idOperations = []string{"send", "send_many", "delayed", "cancel", "cancel_keeping_id", "forget", "end_delay"}
+
+// varyIDCall may turn a result of drawCall into a similar call of level 6.
+func varyIDCall(r *rand.Rand, c *protocol.Call) {
+	switch {
+	case c.Op == "cancel":
+		c.Op = oneOf(r, "cancel", "cancel_keeping_id", "forget", "end_delay")
+	case c.Op == "delayed" && r.IntN(3) == 0:
+		c.Op = "end_delays"
+	case c.Send != nil && c.Send.ID != "" && r.IntN(8) == 0:
+		*c = protocol.Call{Op: "forget", Topic: c.Topic, ID: c.Send.ID}
+	case c.Send != nil:
+		c.Send.Latest = c.Send.Replace && r.IntN(2) == 0
+	}
+	for i := range c.Records {
+		c.Records[i].Latest = c.Records[i].Replace && r.IntN(2) == 0
+	}
+}
+
 // A replica, a replica that often restores its snapshot, a file, and the file's backups must remember the same ids,
 // while the window and the clock change.
 func TestIDs_AreTheSameInAllCopies(t *testing.T) {
@@ -48,14 +69,15 @@ func TestIDs_AreTheSameInAllCopies(t *testing.T) {
 				window := time.Duration(r.IntN(4)*r.IntN(9)) * time.Second
 				c = protocol.Call{Op: "set_id_window", Topic: "t", Window: window}
 			}
+			varyIDCall(r, &c)
 			at := fmt.Sprintf("seed %d, step %d: %s", seed, step, c.Op)
 			call := codec.Latest.Append(nil, &c)
 			want := steady.Apply(1, now, codec.Latest, call)
 			require.Equal(t, want, restored.Apply(1, now, codec.Latest, call), at)
 			got := file.Try(remote.Entry{Session: 1, Time: now, Level: codec.Latest, Call: call}).Result
 			require.Equal(t, want.Error == nil, got.Error == nil, at)
-			if c.Op == "send" || c.Op == "send_many" || c.Op == "cancel" || c.Op == "delayed" {
-				require.Equal(t, want.Value, got.Value, at) // other results have the numbers of calls
+			if slices.Contains(idOperations, c.Op) {
+				require.Equal(t, want.Value, got.Value, at)
 			}
 			if r.IntN(100) == 0 {
 				by := time.Duration(r.IntN(100)-70) * time.Second

@@ -29,11 +29,12 @@ func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Dama
 		for _, group := range groups { // before the logs, because they may get new offsets
 			s.salvageGroup(group)
 		}
+		moves := make([]offsetMove, len(s.topic.Partitions))
 		for i := range s.blocks.Records {
-			s.salvageLog(i, groups)
+			moves[i] = s.salvageLog(i, groups)
 		}
 		s.salvageDelays()
-		s.salvageIDs(report.Losses[losses:], firstKept)
+		s.salvageIDs(report.Losses[losses:], firstKept, moves)
 		file.Image.Topics[name] = s.topic
 		file.Shelved[name] = s.blocks
 	}
@@ -134,11 +135,11 @@ func endAt(q *block.Queue, end int64) {
 
 // salvageLog keeps the offsets of the partition if it loses only its first records. That also holds for the history:
 // to close a hole, its older records would need offsets that windows, dead letters and users know for other records.
-func (s *salvager) salvageLog(partition int, groups []string) {
+func (s *salvager) salvageLog(partition int, groups []string) offsetMove {
 	old := s.blocks.Records[partition]
 	log, lost := s.salvageQueue(&old)
 	if len(lost) == 0 {
-		return
+		return offsetMove{}
 	}
 	sent := remote.Period{
 		From:  s.timeAt(partition, lost[0].First-1),
@@ -170,6 +171,7 @@ func (s *salvager) salvageLog(partition int, groups []string) {
 		loss.Group = name
 		s.loseRecords(loss, s.moveGroup(name, partition, move))
 	}
+	return move
 }
 
 // An offsetMove says how the offsets of a partition change.

@@ -2,56 +2,94 @@ package snapshot
 
 import (
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// salvageIDs follows the salvage of the topic's records, which has had these losses. firstKept is from before that.
+// salvageIDs follows the salvage of the topic's records, which has had these losses, and has moved the offsets of each
+// partition. firstKept is from before that.
 //
 // The topic forgets the ids of lost records, so that their senders can send them again. It gets the ids of a damaged
-// block back from the records that it still keeps.
-func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64) {
+// block back from the records that it still keeps. Nothing tells which ids the lost dead letters had, so these stay.
+// But the place of each record that is not kept becomes Gone, and no longer suggests that the record was handled.
+func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []offsetMove) {
 	ids := s.topic.IDs
 	if ids == nil {
 		return
 	}
-	inDamaged, isIntact := s.checkIDs()
+	damaged, isIntact := s.checkIDs()
 	hasLostRecords := make([]bool, len(s.topic.Partitions))
 	for _, loss := range losses {
-		if loss.Kind == remote.LostRecords || loss.Kind == remote.LostHeldBack {
+		switch loss.Kind {
+		case remote.LostRecords, remote.LostHeldBack:
 			hasLostRecords[loss.Partition] = true
 			isIntact = false
+		case remote.LostHistory, remote.LostDeadLetters: // after the first, the retained records may have new offsets
+			isIntact = false
 		}
-		isIntact = isIntact && loss.Kind != remote.LostHistory // the retained records may have new offsets
 	}
 	if isIntact {
 		return
 	}
 	s.readIDs(firstKept, func(b stored.IDBlock) bool { return s.isDamaged(b.Block) })
-	lost, restored := relocateIDs(ids, s.keptIDs(), func(p stored.IDPlace) bool {
+	kept := s.keptIDs(func(id stored.ID, at position) bool {
+		moved := id
+		moved.Place.Offset = moves[at.partition].newOffset(id.Place.Offset)
+		return isAt(id, at) || isAt(moved, at) || damaged.mayHave(id.Hash) // a window keeps the old offsets
+	})
+	lost, restored := relocateIDs(ids, kept, func(p stored.IDPlace) bool {
 		return !p.Gone && hasLostRecords[p.Partition] && p.Offset >= firstKept[p.Partition]
 	})
 	s.addDelayedIDs()
-	s.lose(remote.Loss{Kind: remote.LostIDs, Count: lost + max(inDamaged-restored, 0)})
+	s.lose(remote.Loss{Kind: remote.LostIDs, Count: lost + max(damaged.count-restored, 0)})
 }
 
-// checkIDs reads all blocks of the ids, and returns how many ids the damaged ones had.
-func (s *salvager) checkIDs() (inDamaged int64, isIntact bool) {
+// damagedIDs describes the damaged blocks of a topic's ids.
+type damagedIDs struct {
+	count  int64
+	ranges map[int64][]hashRange // by node of the tree
+}
+
+// A hashRange includes both its ends.
+type hashRange struct{ first, last stored.IDHash }
+
+// mayHave reports whether a damaged block may have had the id.
+func (d *damagedIDs) mayHave(hash stored.IDHash) bool {
+	includes := func(r hashRange) bool { return r.first.Compare(hash) <= 0 && hash.Compare(r.last) <= 0 }
+	for depth := 0; d.count > 0 && depth <= stored.MaxNodeDepth; depth++ {
+		if slices.ContainsFunc(d.ranges[hash.Node(depth)], includes) {
+			return true
+		}
+	}
+	return false
+}
+
+// checkIDs reads all blocks of the ids and their filters.
+func (s *salvager) checkIDs() (damaged damagedIDs, isIntact bool) {
 	isIntact = true
+	damaged.ranges = map[int64][]hashRange{}
 	runs := s.topic.IDs.Runs
 	for _, node := range slices.Sorted(maps.Keys(runs)) {
 		for _, run := range runs[node] {
 			isIntact = !s.isDamaged(run.Filter) && isIntact
-			for b := range run.AllBlocks {
-				if s.isDamaged(b.Block) {
-					inDamaged += int64(b.Len())
+			blocks := slices.Collect(run.AllBlocks)
+			for i, b := range blocks {
+				if !s.isDamaged(b.Block) {
+					continue
 				}
+				r := hashRange{b.First, stored.IDHash{High: math.MaxUint64, Low: math.MaxUint64}}
+				if i+1 < len(blocks) {
+					r.last = blocks[i+1].First
+				}
+				damaged.ranges[node] = append(damaged.ranges[node], r)
+				damaged.count += int64(b.Len())
 			}
 		}
 	}
-	return inDamaged, isIntact && inDamaged == 0
+	return damaged, isIntact && damaged.count == 0
 }
 
 // addDelayedIDs adds the ids of the delayed records in runs to the recent ids, because readIDs has left them out.

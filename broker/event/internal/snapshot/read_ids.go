@@ -81,15 +81,30 @@ func newestIDs(all []stored.ID) []stored.ID {
 	return slices.CompactFunc(all, func(a, b stored.ID) bool { return a.Hash == b.Hash })
 }
 
-// keptIDs returns the positions of the records that keep their ids.
-func (r *topicReader) keptIDs() map[stored.IDHash]position {
+// keptIDs returns the positions of the records that keep their ids, which must all be in memory. A kept record has lost
+// its id if a call has freed that, so owns says whether the id belongs to the record at a position. Its place is Gone
+// if the topic has none.
+func (r *topicReader) keptIDs(owns func(stored.ID, position) bool) map[stored.IDHash]position {
 	positions := map[stored.IDHash]position{}
+	if r.topic.IDs == nil {
+		return positions
+	}
+	ids := r.topic.IDs.Recent
 	for at, record := range r.keptRecords {
-		if hash := record.IDHash(); !hash.IsZero() {
-			positions[hash] = at
+		id := stored.ID{Hash: record.IDHash(), Place: stored.IDPlace{Gone: true}}
+		if i, found := slices.BinarySearchFunc(ids, id, stored.CompareIDs); found {
+			id = ids[i]
+		}
+		if !id.Hash.IsZero() && owns(id, at) {
+			positions[id.Hash] = at
 		}
 	}
 	return positions
+}
+
+// isAt reports whether the id's record is at the position.
+func isAt(id stored.ID, at position) bool {
+	return !id.Place.Gone && at == position{int(id.Place.Partition), id.Place.Offset}
 }
 
 // relocateIDs gives the ids, which must all be in memory, the positions that their records have after a move or a loss.
@@ -103,6 +118,7 @@ func relocateIDs(
 		id.Place.Partition = int32(at.partition)
 		id.Place.Offset = at.offset
 		id.Place.Gone = false
+		id.Place.Cancelled = false
 		all = append(all, id)
 		delete(positions, id.Hash)
 	}

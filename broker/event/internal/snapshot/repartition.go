@@ -150,7 +150,7 @@ func newTopicMove(r *Repartitioning, source *topicReader, partitions int) *topic
 }
 
 func (m *topicMove) run() (stored.Topic, error) {
-	ids := m.source.keptIDs()
+	ids := m.source.keptIDs(isAt)
 	m.listRecords(ids)
 	t := stored.Topic{Groups: map[string]stored.Group{}, Delays: m.moveDelayed(), IDs: m.source.topic.IDs}
 	t.Overfull = m.source.topic.Overfull
