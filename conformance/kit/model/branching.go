@@ -28,18 +28,18 @@ func (t *EventTopic) copy() *EventTopic {
 	to := &EventTopic{
 		Partitions: make([]*EventPartition, len(t.Partitions)), Groups: make(map[string]*EventGroup, len(t.Groups)),
 		Turn: t.Turn, IDWindow: t.IDWindow, RecentIDs: maps.Clone(t.RecentIDs), Sequence: t.Sequence,
-		Retention: t.Retention, Entered: slices.Clone(t.Entered),
+		Retention: t.Retention, Entered: slices.Clone(t.Entered), IsCut: t.IsCut,
 	}
 	for p, partition := range t.Partitions {
 		to.Partitions[p] = &EventPartition{
 			slices.Clone(partition.History), partition.Open, slices.Clone(partition.Retained), partition.Next,
-			slices.Clone(partition.Delayed), partition.Overdue,
+			slices.Clone(partition.Delayed), partition.Overdue, slices.Clone(partition.Arrivals),
 		}
 	}
 	for name, group := range t.Groups {
 		to.Groups[name] = &EventGroup{slices.Clone(group.Members), slices.Clone(group.Cursors), maps.Clone(group.First),
 			slices.Clone(group.DeadLetters), slices.Clone(group.Again), maps.Clone(group.MemberRules),
-			slices.Clone(group.Windows), group.Counters, group.Paused}
+			slices.Clone(group.Windows), group.Counters, group.Paused, maps.Clone(group.Handled)}
 		for p, window := range group.Windows {
 			to.Groups[name].Windows[p] = slices.Clone(window)
 		}
@@ -51,7 +51,7 @@ func (t *EventTopic) copy() *EventTopic {
 func (e *Event) Same(other Branching) bool {
 	return e.Deliveries == other.(*Event).Deliveries && maps.EqualFunc(e.Topics, other.(*Event).Topics, func(a, b *EventTopic) bool {
 		return a.Turn == b.Turn && a.IDWindow == b.IDWindow && a.Sequence == b.Sequence &&
-			a.Retention == b.Retention && slices.Equal(a.Entered, b.Entered) &&
+			a.Retention == b.Retention && slices.Equal(a.Entered, b.Entered) && a.IsCut == b.IsCut &&
 			maps.Equal(a.RecentIDs, b.RecentIDs) && slices.EqualFunc(a.Partitions, b.Partitions, samePartition) &&
 			maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)
 	})
@@ -59,13 +59,15 @@ func (e *Event) Same(other Branching) bool {
 
 func samePartition(a, b *EventPartition) bool {
 	return a.Next == b.Next && slices.Equal(a.History, b.History) && a.Open == b.Open &&
-		slices.Equal(a.Retained, b.Retained) && slices.Equal(a.Delayed, b.Delayed) && a.Overdue == b.Overdue
+		slices.Equal(a.Retained, b.Retained) && slices.Equal(a.Delayed, b.Delayed) && a.Overdue == b.Overdue &&
+		slices.Equal(a.Arrivals, b.Arrivals)
 }
 
 func sameEventGroup(a, b *EventGroup) bool {
 	return slices.Equal(a.Members, b.Members) && slices.Equal(a.Cursors, b.Cursors) && maps.Equal(a.First, b.First) &&
 		slices.Equal(a.DeadLetters, b.DeadLetters) && slices.Equal(a.Again, b.Again) && maps.Equal(a.MemberRules, b.MemberRules) &&
-		slices.EqualFunc(a.Windows, b.Windows, slices.Equal) && a.Counters == b.Counters && a.Paused == b.Paused
+		slices.EqualFunc(a.Windows, b.Windows, slices.Equal) && a.Counters == b.Counters && a.Paused == b.Paused &&
+		maps.Equal(a.Handled, b.Handled)
 }
 
 // Copy returns a copy of the broker.

@@ -27,6 +27,9 @@ func TestBranching(t *testing.T) {
 			{"pause", "t", "g"}, {"resume", "t", "g"}, {"retain", "t", int64(0), int64(1000)},
 			{"seek_to", "t", "g", model.End}, {"seek_to", "t", "h", model.End},
 			{"create_group_at", "t", "i", int64(0)}, {"retain", "t", int64(0), int64(0)}, {"delete_group", "t", "i"},
+			{"send", "t", "x", map[string]any{"time": int64(0), "id": "c"}}, {"forget", "t", "c"},
+			{"send", "t", "x", map[string]any{"time": int64(0), "id": "d", "delay": int64(1)}}, {"end_delay", "t", "d"},
+			{"reject", "u", "g", int64(0), int64(0)},
 		},
 		"message": {
 			{"create_topic", "t"}, {"poll", "t", "g"}, {"publish", "t", "x"}, {"poll", "t", "g"}, {"nack", "t", "g", int64(0), int64(1)},

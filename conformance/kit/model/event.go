@@ -36,6 +36,7 @@ type EventTopic struct {
 
 	Retention EventRetention
 	Entered   []int // the partition of each record of the history, in the order in which they entered (EX-45)
+	IsCut     bool  // the history has given way to max_bytes, and has dropped nothing for its limits since (EX-57)
 }
 
 // An EventPartition has the retained records, oldest first, and the next offset.
@@ -46,6 +47,7 @@ type EventPartition struct {
 	Next     int64
 	Delayed  []EventDelayed // in the order in which they will be published (EX-28)
 	Overdue  bool           // a delayed record was due, and has found no room
+	Arrivals []EventArrival // the delayed records that were published (EX-57)
 }
 
 // An EventRecord is a retained record.
@@ -58,8 +60,15 @@ type EventRecord struct {
 
 	AttributesSize int64 // what the attributes count towards max_bytes (OP-03)
 
-	ID  string // "" is none (EX-35)
-	Due int64  // 0 unless the record is delayed, or was delayed (EX-27)
+	ID        string // "" is none (EX-35)
+	Forgotten bool   // this copy of the record no longer keeps its id (EX-52)
+	Due       int64  // 0 unless the record is delayed, or was delayed (EX-27)
+}
+
+// An EventPosition is the place of a record in its topic.
+type EventPosition struct {
+	Partition int
+	Offset    int64 // Delayed if the record has not entered the log
 }
 
 // An EventGroup has sorted members, and a cursor for each partition.
@@ -78,6 +87,9 @@ type EventGroup struct {
 
 	Counters EventCounters
 	Paused   bool // EX-42
+
+	// Handled has the records with an id whose last ending in the group was an ack (EX-55).
+	Handled map[EventPosition]bool
 }
 
 // Order returns "partition" or "key" (EX-22).
@@ -100,7 +112,7 @@ func (g *EventGroup) window(partition int) EventWindow {
 }
 
 // An EventLetter is a dead letter as next_at returned it the last time. If it is offered
-// again, Attempt is that of its next delivery.
+// again, Attempt is that of its next delivery, and Cause has only the reason of EX-30.
 type EventLetter struct {
 	Partition int
 	EventRecord
@@ -118,6 +130,7 @@ type EventCursor struct {
 	Delivery  int64  // the number of the delivery in flight, or 0 if poll began it (EX-03)
 	Since     int64  // when next_at began it
 	Attempts  int64  // failed attempts of the record at Committed (EX-05)
+	Reason    string // of the last of them (EX-30)
 	Rest      int64  // until when next_at takes nothing (EX-06)
 	Replays   bool   // EX-50
 }
@@ -146,6 +159,10 @@ func (e *Event) Call(op string, args []any) (any, error) {
 	switch op {
 	case "wait_idle":
 		return nil, e.checkIdle(c)
+	case "reject", "reject_id":
+		if err := e.checkRoomToReject(c); err != nil {
+			return nil, err
+		}
 	case "send":
 		return e.replacing(c, []eventCall{c}, e.send)
 	case "send_many":
@@ -191,14 +208,21 @@ var eventOperations = map[string]func(*Event, eventCall) any{
 	"failures_after": (*Event).failuresAfter,
 	"delayed":        (*Event).delayed,
 
-	"cancel":        (*Event).cancel,
-	"set_id_window": (*Event).setIDWindow,
+	"cancel":            (*Event).cancel,
+	"cancel_keeping_id": (*Event).cancelKeepingID,
+	"set_id_window":     (*Event).setIDWindow,
+	"forget":            (*Event).forget,
+	"find":              (*Event).find,
+	"end_delay":         (*Event).endDelay,
+	"end_delays":        (*Event).endDelays,
 
 	"pause":            (*Event).pause,
 	"resume":           (*Event).resume,
 	"is_paused":        (*Event).isPaused,
 	"retry_now":        (*Event).retryNow,
 	"retry_record_now": (*Event).retryRecordNow,
+	"reject":           (*Event).reject,
+	"reject_id":        (*Event).reject,
 
 	"retain":          (*Event).retain,
 	"history":         (*Event).history,
@@ -255,6 +279,7 @@ func (e *Event) addGroup(c eventCall, start func(*EventPartition) int64) bool {
 		return false
 	}
 	group := &EventGroup{First: map[string]int{}, MemberRules: map[string]MemberRules{}}
+	group.Handled = map[EventPosition]bool{}
 	for p, partition := range topic.Partitions {
 		cursor := EventCursor{Committed: start(partition), InFlight: NoDelivery}
 		cursor.Replays = e.Rules.BeginsReplay(e, topic, p, cursor.Committed)
@@ -340,7 +365,7 @@ func (e *Event) poll(c eventCall) any {
 		return records
 	}
 	if slices.Contains(group.Members, c.member) {
-		e.publishDue(topic, later)
+		e.publishDue(topic, Now)
 	}
 	for _, p := range e.Rules.Reserve(topic, group, c.member, c.maxRecords) {
 		cursor := &group.Cursors[p]
@@ -359,8 +384,10 @@ func (e *Event) ack(c eventCall) any {
 	if cursor == nil || !e.Rules.MayAck(*cursor, c.member, c.offset) {
 		return false
 	}
+	group := topic.Groups[c.group]
+	group.noteHandled(group.inFlight(topic, c.partition))
+	group.Counters.Acknowledged++
 	*cursor = e.Rules.Acked(*cursor)
-	topic.Groups[c.group].Counters.Acknowledged++
 	e.RemoveAcknowledged(topic)
 	return true
 }
@@ -390,6 +417,11 @@ func (e *Event) seek(c eventCall) any {
 
 // move sets the committed offset. Only dead letters stay in the window (EX-24).
 func (e *Event) move(topic *EventTopic, group *EventGroup, p int, offset int64) {
+	for _, record := range group.unsettled(topic, p) {
+		if record.Offset < offset {
+			group.noteDropped(p, record)
+		}
+	}
 	group.Cursors[p] = e.Rules.Sought(group.Cursors[p], offset)
 	if e.Rules.BeginsReplay(e, topic, p, offset) {
 		group.Cursors[p].Replays = true

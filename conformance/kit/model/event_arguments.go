@@ -29,7 +29,7 @@ type eventCall struct {
 	rules                         MemberRules
 	order                         string
 	id                            string
-	replace                       bool
+	replace, latest               bool // latest implies replace
 	window, afterDue, start       int64
 	retention                     EventRetention
 }
@@ -109,8 +109,12 @@ func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
 		}
 	case "create_group", "create_group_at":
 		return sameOrder("order", c.order, topic.Groups[c.group])
-	case "wait_idle", "pause", "resume", "is_paused", "retry_now", "retry_record_now":
+	case "wait_idle", "pause", "resume", "is_paused", "retry_now", "retry_record_now", "reject", "reject_id":
 		return judgeGroup(c, topic)
+	case "forget":
+		if _, _, found := topic.delayedByID(c.id); found {
+			return &InvalidArgument{"id", "belongs to a delayed record; use cancel"}
+		}
 	case "seek_to":
 		return e.judgeSeekTo(c, topic)
 	case "send_many":
@@ -232,7 +236,7 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 		c.timeout, err = integer(name, value, e.Rules.Timeout)
 	case "now":
 		if c.op == "settle_with" && value == nil {
-			value = int64(later)
+			value = Now
 		}
 		c.now, err = integer(name, value, e.Rules.Now)
 	case "deliveries":

@@ -27,7 +27,7 @@ func (e *Event) judgeDue(options map[string]any) (int64, error) {
 	case notBefore != 0:
 		return 0, &InvalidArgument{"delay", "is given together with not_before"}
 	}
-	return later + delay, nil
+	return Now + delay, nil
 }
 
 // hasRoomBeside reports whether a partition takes a delayed record (EX-27).
@@ -35,15 +35,64 @@ func (e *Event) hasRoomBeside(topic *EventTopic, partition int) bool {
 	return int64(len(topic.Partitions[partition].Delayed)) < e.Capacity && !e.IsFull()
 }
 
-// delay keeps the records sorted by the time at which they are due, and then by the order of sending (EX-28).
+// delay adds a delayed record. The sequence begins again if it is the only one (EX-41).
 func (t *EventTopic) delay(partition int, record EventRecord) {
 	if !slices.ContainsFunc(t.Partitions, func(p *EventPartition) bool { return len(p.Delayed) > 0 }) {
 		t.Sequence = 0
 	}
+	t.enqueue(t.Partitions[partition], record)
+}
+
+// enqueue gives the record the next sequence. It keeps the records sorted by the time at which they are due, and then
+// by their sequence (EX-28).
+func (t *EventTopic) enqueue(p *EventPartition, record EventRecord) {
 	t.Sequence++
-	p := t.Partitions[partition]
 	p.Delayed = append(p.Delayed, EventDelayed{record, t.Sequence})
 	slices.SortStableFunc(p.Delayed, func(a, b EventDelayed) int { return cmp.Compare(a.Due, b.Due) })
+}
+
+// A placedDelayed is a delayed record with its partition.
+type placedDelayed struct {
+	EventDelayed
+	partition int
+}
+
+func byDue(a, b placedDelayed) int {
+	return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Sequence, b.Sequence))
+}
+
+// allDelayed returns the delayed records of all partitions, in the order of EX-41.
+func (t *EventTopic) allDelayed() (records []placedDelayed) {
+	for p, partition := range t.Partitions {
+		for _, record := range partition.Delayed {
+			records = append(records, placedDelayed{record, p})
+		}
+	}
+	slices.SortFunc(records, byDue)
+	return records
+}
+
+// endDelay reports whether it has made the record with the id due (EX-53).
+func (e *Event) endDelay(c eventCall) any {
+	return e.Topics[c.topic].makeDue(func(r placedDelayed) bool { return r.ID == c.id }) > 0
+}
+
+func (e *Event) endDelays(c eventCall) any {
+	return e.Topics[c.topic].makeDue(func(placedDelayed) bool { return true })
+}
+
+// makeDue makes the chosen records due at the current time, unless they are due already. It returns their number.
+func (t *EventTopic) makeDue(isChosen func(placedDelayed) bool) (n int64) {
+	for _, r := range t.allDelayed() {
+		if r.Due > Now && isChosen(r) {
+			p := t.Partitions[r.partition]
+			p.Delayed = slices.DeleteFunc(p.Delayed, func(d EventDelayed) bool { return d.Sequence == r.Sequence })
+			r.Due = Now
+			t.enqueue(p, r.EventRecord)
+			n++
+		}
+	}
+	return n
 }
 
 // publishDue publishes the records that are due, as far as one call does (EX-28).
@@ -75,6 +124,7 @@ func (e *Event) publishOverdue(topic *EventTopic) (published bool) {
 
 func (e *Event) publishDelayed(t *EventTopic, partition int) {
 	p := t.Partitions[partition]
+	p.Arrivals = append(p.Arrivals, EventArrival{p.Next, p.Delayed[0].Due})
 	e.append(t, partition, p.Delayed[0].EventRecord)
 	p.Delayed, p.Overdue = p.Delayed[1:], false
 }

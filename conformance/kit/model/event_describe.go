@@ -74,7 +74,7 @@ func (e *Event) details(c eventCall) any {
 	for _, name := range slices.Sorted(maps.Keys(topic.Groups)) {
 		groups = append(groups, topic.Groups[name].details(name))
 	}
-	return map[string]any{"delayed": delayed, "next_due": nextDue, "groups": groups}
+	return map[string]any{"delayed": delayed, "next_due": timeValue(nextDue), "groups": groups}
 }
 
 func (g *EventGroup) details(name string) map[string]any {

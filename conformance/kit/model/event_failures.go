@@ -25,7 +25,10 @@ func (e *Event) failures(c eventCall) any {
 }
 
 func failureValue(topic string, l EventLetter) map[string]any {
-	return map[string]any{"record": letterValue(topic, l), "reason": l.Cause.Reason, "member": l.Cause.Member, "time": l.Cause.Time}
+	return map[string]any{
+		"record": letterValue(topic, l), "reason": l.Cause.Reason, "member": l.Cause.Member,
+		"time": timeValue(l.Cause.Time),
+	}
 }
 
 // wholeCharacters returns the whole characters within the first 512 bytes, with a ? for each byte

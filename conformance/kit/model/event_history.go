@@ -56,7 +56,7 @@ func (e *Event) history(c eventCall) any {
 	return map[string]any{
 		"duration": topic.Retention.Duration, "max_bytes": topic.Retention.MaxBytes,
 		"records": records, "bytes": e.SettledBytes(topic), "oldest": oldest,
-		"since": earliest(times),
+		"since": timeValue(earliest(times)),
 	}
 }
 
@@ -93,6 +93,7 @@ func (e *Event) trim(topic *EventTopic) {
 			return
 		}
 		topic.drop(p)
+		topic.IsCut = false
 	}
 }
 
@@ -112,6 +113,7 @@ func (e *Event) giveWay() {
 			return
 		}
 		largest.drop(partition)
+		largest.IsCut = true
 	}
 }
 

@@ -37,13 +37,32 @@ func (e *Event) inspect(c eventCall) any {
 	}
 	groups := []any{}
 	for _, name := range slices.Sorted(maps.Keys(topic.Groups)) {
-		groups = append(groups, topic.Groups[name].inspect(topic, name))
+		group := topic.Groups[name].inspect(topic, name)
+		maps.Copy(group, e.causesOfLag(topic, topic.Groups[name]))
+		groups = append(groups, group)
 	}
 	details := e.details(c).(map[string]any)
 	return map[string]any{
 		"partitions": int64(len(topic.Partitions)), "capacity": e.Capacity, "full": full, "retained": retained, "sent": sent,
 		"delayed": details["delayed"], "next_due": details["next_due"], "groups": groups,
+		"blocked": e.blocked(topic), "ids": int64(len(topic.RecentIDs)), "id_window": topic.IDWindow,
+		"history": e.history(c), "history_cut_at": nowIf(topic.IsCut),
 	}
+}
+
+// blocked counts the partitions that refuse records for another cause than their capacity (EX-57). No batch waits in
+// the model.
+func (e *Event) blocked(topic *EventTopic) map[string]any {
+	var byBytes, forDelays int64
+	for p, log := range topic.Partitions {
+		if !e.Rules.IsFull(e, topic, p) && !e.HasRoom(topic, p) {
+			byBytes++
+		}
+		if int64(len(log.Delayed)) >= e.Capacity {
+			forDelays++
+		}
+	}
+	return map[string]any{"by_bytes": byBytes, "by_batch": int64(0), "for_delays": forDelays}
 }
 
 func (g *EventGroup) inspect(topic *EventTopic, name string) map[string]any {
@@ -67,6 +86,66 @@ func (g *EventGroup) inspect(topic *EventTopic, name string) map[string]any {
 		"oldest": earliest(times), "since": earliest(since),
 		"acknowledged": g.Counters.Acknowledged, "failed": g.Counters.Failed, "reason": g.Counters.Reason, "failed_at": g.Counters.FailedAt,
 	}
+}
+
+// causesOfLag returns the fields that EX-57 adds to a group. The model has no file, so no block is damaged.
+func (e *Event) causesOfLag(topic *EventTopic, g *EventGroup) map[string]any {
+	redeliveries := int64(len(g.Again))
+	var fullWindows int64
+	var waits []int64
+	var isReplaying, isUncertain bool
+	for p, log := range topic.Partitions {
+		redeliveries += g.window(p).Count(EventEntry.isLetter)
+		if e.hasFullWindow(log, g, p) {
+			fullWindows++
+		}
+		isReplaying = isReplaying || g.isInHistory(log, p)
+		if records := g.unsettled(topic, p); len(records) > 0 && records[0].Attributes != "" {
+			since, isCertain := log.waitingSince(records[0])
+			waits = append(waits, since)
+			isUncertain = isUncertain || !isCertain
+		}
+	}
+	fields := map[string]any{
+		"damaged": int64(0), "redeliveries": redeliveries, "paused_since": nowIf(g.Paused), "replaying": isReplaying,
+		"full_windows": fullWindows,
+	}
+	if !isUncertain { // the kit compares a later field only if the expected result has it
+		fields["waiting_since"] = timeValue(earliest(waits))
+	}
+	return fields
+}
+
+// hasFullWindow reports whether a record of the log waits only because the group's window has no room.
+func (e *Event) hasFullWindow(log *EventPartition, g *EventGroup, p int) bool {
+	w := g.window(p)
+	isFree := func(front int) bool { return !w[front].InFlight() && !w[front].Rests() }
+	if !g.ByKey() || g.Cursors[p].Committed == log.Next || slices.ContainsFunc(w.Fronts(), isFree) {
+		return false
+	}
+	isCrowded := e.Rules.Fronts(w) >= mostFronts && w.Count(EventEntry.Rests) > 0
+	return int64(len(w))-w.Count(EventEntry.isLetter) >= e.Capacity || isCrowded
+}
+
+// isInHistory reports whether the first record that the group has not settled comes from the history.
+func (g *EventGroup) isInHistory(log *EventPartition, p int) bool {
+	isReplayed := func(entry EventEntry) bool { return entry.Replayed }
+	return g.Cursors[p].Committed < earliestRetained(log) || slices.ContainsFunc(g.window(p), isReplayed)
+}
+
+// An EventArrival is the offset that a delayed record has got, and the time at which it was due.
+type EventArrival struct{ Offset, Due int64 }
+
+// waitingSince returns from when a record has waited, and whether the contract allows only this time. A partition with
+// several arrivals may leave out any of them.
+func (p *EventPartition) waitingSince(record EventRecord) (since int64, isCertain bool) {
+	since = record.Time
+	for _, arrival := range p.Arrivals {
+		if arrival.Offset <= record.Offset {
+			since = max(since, arrival.Due)
+		}
+	}
+	return since, since == record.Time || len(p.Arrivals) == 1
 }
 
 // earliest returns 0, which stands for a missing time, if the list is empty.

@@ -54,14 +54,10 @@ func (e *Event) take(c eventCall) (records []any, unfinished bool) {
 	return records, unfinished
 }
 
-// later is the current time of the model, in milliseconds. It is later than the times that
-// cases pass to next_at, unless they stand for the future.
-const later = 1 << 42
-
 // next does the same as next_at. If it takes nothing, it tries again when that may have
 // changed within the timeout (EX-12, EX-20, EX-23, EX-28).
 func (e *Event) next(c eventCall) any {
-	c.now = later
+	c.now = Now
 	settled := e.settleAll(c)
 	for {
 		records, unfinished := e.take(c)
@@ -69,7 +65,7 @@ func (e *Event) next(c eventCall) any {
 			if published := e.publishOverdue(e.Topics[c.topic]); unfinished || published && c.timeout > 0 {
 				continue
 			}
-			if c.now = e.waking(c); c.now <= later+c.timeout {
+			if c.now = e.waking(c); c.now <= Now+c.timeout {
 				continue
 			}
 		}
@@ -116,10 +112,11 @@ func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int
 	cursor.Rest = endOfRest(c.now, s.rest)
 	switch {
 	case again:
-		group.settleAgain(s)
+		group.settleAgain(s.partition, s.outcome, e.Rules.Reason(c.reason))
 		*cursor = clearDelivery(*cursor)
 	case s.outcome == "retry":
 		*cursor = e.Rules.Retried(*cursor)
+		cursor.Reason = e.Rules.Reason(c.reason)
 	case s.outcome == "release":
 		*cursor = clearDelivery(*cursor)
 	default:
@@ -139,7 +136,10 @@ func (e *Event) resolve(group *EventGroup, c, s eventCall, record EventLetter, a
 		s.outcome, s.rest, result = "retry", max(s.rest, leastRest), -1
 	}
 	group.Counters.count(s.outcome, e.Rules.Reason(c.reason), c.now)
-	if s.outcome == "reject" {
+	switch s.outcome {
+	case "ack":
+		group.noteHandled(record)
+	case "reject":
 		record.Cause = EventCause{e.Rules.Reason(c.reason), c.member, c.now}
 		group.DeadLetters = append(group.DeadLetters, record)
 	}
@@ -156,13 +156,14 @@ func endOfRest(now, rest int64) int64 {
 
 // settleAgain settles a dead letter that was offered again. It moves no committed offset
 // (EX-08).
-func (g *EventGroup) settleAgain(s eventCall) {
-	i := g.firstAgain(s.partition)
-	switch s.outcome {
+func (g *EventGroup) settleAgain(partition int, outcome, reason string) {
+	i := g.firstAgain(partition)
+	switch outcome {
 	case "ack", "reject":
 		g.Again = slices.Delete(g.Again, i, i+1)
 	case "retry":
 		g.Again[i].Attempt++
+		g.Again[i].Cause.Reason = reason
 	}
 }
 
@@ -220,18 +221,24 @@ func (e *Event) deadLetters(c eventCall) any {
 	return letters
 }
 
-// redeliver offers dead letters again, and counts their attempts from 1 (EX-08).
+// redeliver offers dead letters again, and counts their attempts from 1 (EX-08). They keep their ids (EX-36).
 func (e *Event) redeliver(c eventCall) any {
 	letters := e.takeOff(c)
 	for _, letter := range letters {
-		letter.Attempt, letter.Cause = 1, EventCause{}
+		letter.Attempt, letter.Cause, letter.Forgotten = 1, EventCause{}, false
 		group := e.Topics[c.topic].Groups[c.group]
 		group.Again = append(group.Again, letter)
 	}
 	return int64(len(letters))
 }
 
-func (e *Event) discard(c eventCall) any { return int64(len(e.takeOff(c))) }
+func (e *Event) discard(c eventCall) any {
+	letters := e.takeOff(c)
+	for _, letter := range letters {
+		e.Topics[c.topic].Groups[c.group].noteDropped(letter.Partition, letter.EventRecord)
+	}
+	return int64(len(letters))
+}
 
 // takeOff removes dead letters from the list and returns them in the order of the list.
 func (e *Event) takeOff(c eventCall) (letters []EventLetter) {

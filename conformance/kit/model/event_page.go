@@ -63,24 +63,13 @@ func (e *Event) failuresAfter(c eventCall) any {
 
 // delayed returns a page of the delayed records of all partitions (EX-41).
 func (e *Event) delayed(c eventCall) any {
-	type placed struct {
-		EventDelayed
-		partition int
-	}
-	compare := func(a, b placed) int { return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Sequence, b.Sequence)) }
-	after := placed{EventDelayed: EventDelayed{EventRecord{Due: c.afterDue}, c.after}}
-	var records []placed
-	for p, partition := range e.Topics[c.topic].Partitions {
-		for _, record := range partition.Delayed {
-			records = append(records, placed{record, p})
-		}
-	}
-	records = slices.DeleteFunc(records, func(r placed) bool { return compare(r, after) <= 0 })
-	slices.SortFunc(records, compare)
-	return page(records, c.maxRecords, func(r placed) map[string]any {
+	after := placedDelayed{EventDelayed: EventDelayed{EventRecord{Due: c.afterDue}, c.after}}
+	isBefore := func(r placedDelayed) bool { return byDue(r, after) <= 0 }
+	records := slices.DeleteFunc(e.Topics[c.topic].allDelayed(), isBefore)
+	return page(records, c.maxRecords, func(r placedDelayed) map[string]any {
 		r.Offset = Delayed
 		record := letterValue(c.topic, EventLetter{Partition: r.partition, EventRecord: r.EventRecord})
-		return map[string]any{"record": record, "due": r.Due, "sequence": r.Sequence}
+		return map[string]any{"record": record, "due": timeValue(r.Due), "sequence": r.Sequence}
 	})
 }
 
@@ -90,16 +79,22 @@ type pendingRecord struct {
 	partition int
 }
 
+// begunRecords returns the result of begun for all partitions.
+func (g *EventGroup) begunRecords(topic *EventTopic) (records []pendingRecord) {
+	for p := range g.Cursors {
+		for _, entry := range g.begun(topic, p) {
+			records = append(records, pendingRecord{entry, p})
+		}
+	}
+	return records
+}
+
 // pending returns the records that have been in flight longest, and then those that have failed most often (EX-30).
 func (e *Event) pending(c eventCall) any {
 	topic := e.Topics[c.topic]
 	var records []pendingRecord
 	if group := topic.Groups[c.group]; group != nil {
-		for p := range group.Cursors {
-			for _, entry := range group.begun(topic, p) {
-				records = append(records, pendingRecord{entry, p})
-			}
-		}
+		records = group.begunRecords(topic)
 	}
 	first, others := choosePending(records, c.maxRecords, EventEntry.InFlight, func(r pendingRecord) int64 {
 		if !r.hasSince() {
@@ -112,18 +107,26 @@ func (e *Event) pending(c eventCall) any {
 		if r.InFlight() {
 			r.Rest = 0
 		}
-		return map[string]any{"record": letterValue(c.topic, r.letter(r.partition)), "member": r.Holder, "since": r.Since, "rests_until": r.Rest}
+		return map[string]any{
+			"record": letterValue(c.topic, r.letter(r.partition)), "member": r.Holder, "since": r.Since,
+			"rests_until": r.Rest, "reason": r.Reason,
+		}
 	})
 }
 
 // hasSince is false for a delivery of poll, and true for one that next_at has begun at the time 0.
 func (e EventEntry) hasSince() bool { return e.Delivery > 0 }
 
+// byTies orders records by their position, and a dead letter before its record (EX-30).
+func byTies(a, b pendingRecord) int {
+	lettersFirst := map[bool]int{true: 0, false: 1}
+	return cmp.Or(a.partition-b.partition, cmp.Compare(a.Offset, b.Offset), lettersFirst[a.Again]-lettersFirst[b.Again])
+}
+
 // choosePending chooses up to limit of the records for which is returns true, those of the lowest rank first.
 func choosePending(records []pendingRecord, limit int64, is func(EventEntry) bool, rank func(pendingRecord) int64) (chosen, others []pendingRecord) {
-	lettersFirst := map[bool]int{true: 0, false: 1}
 	for _, r := range slices.SortedStableFunc(slices.Values(records), func(a, b pendingRecord) int {
-		return cmp.Or(cmp.Compare(rank(a), rank(b)), a.partition-b.partition, cmp.Compare(a.Offset, b.Offset), lettersFirst[a.Again]-lettersFirst[b.Again])
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), byTies(a, b))
 	}) {
 		if is(r.EventEntry) && int64(len(chosen)) < limit {
 			chosen = append(chosen, r)
@@ -149,10 +152,12 @@ func (g *EventGroup) begun(topic *EventTopic, p int) (entries []EventEntry) {
 		entries = append(entries, entry)
 	}
 	if i := g.firstAgain(p); i >= 0 {
-		add(EventEntry{EventRecord: g.Again[i].EventRecord, Again: true, Attempts: g.Again[i].Attempt - 1}, LetterInFlight)
+		l := g.Again[i]
+		entry := EventEntry{EventRecord: l.EventRecord, Again: true, Attempts: l.Attempt - 1, Reason: l.Cause.Reason}
+		add(entry, LetterInFlight)
 	}
 	if record, found := topic.Partitions[p].At(cursor.Committed); found {
-		add(EventEntry{EventRecord: record, Attempts: cursor.Attempts}, record.Offset)
+		add(EventEntry{EventRecord: record, Attempts: cursor.Attempts, Reason: cursor.Reason}, record.Offset)
 	}
 	return entries
 }

@@ -254,13 +254,14 @@ func holdsDelivery(cursor EventCursor, member string, offset int64) bool {
 // commit moves the group to the next offset (EB-13).
 func commit(cursor EventCursor) EventCursor {
 	cursor.Committed++
-	cursor.Attempts = 0
+	cursor.Attempts, cursor.Reason = 0, ""
 	return clearDelivery(cursor)
 }
 
-// countFailure ends the delivery, and counts a failed attempt (EX-05).
+// countFailure ends the delivery, and counts a failed attempt without a reason (EX-05).
 func countFailure(cursor EventCursor) EventCursor {
 	cursor.Attempts++
+	cursor.Reason = ""
 	return clearDelivery(cursor)
 }
 
@@ -314,6 +315,6 @@ func moveTo(cursor EventCursor, offset int64) EventCursor {
 	if cursor.InFlight != LetterInFlight {
 		cursor = clearDelivery(cursor)
 	}
-	cursor.Committed, cursor.Attempts, cursor.Rest = offset, 0, 0
+	cursor.Committed, cursor.Attempts, cursor.Reason, cursor.Rest = offset, 0, "", 0
 	return cursor
 }

@@ -88,7 +88,7 @@ func inWords(text string) int { return (len(text) + 7) / 8 * 8 }
 // because no other call can make room meanwhile (EX-17, EX-27).
 func (e *Event) send(c eventCall) (any, error) {
 	topic := e.Topics[c.topic]
-	if first, duplicate := e.firstSend(topic, c.id); duplicate {
+	if first, duplicate := e.firstSend(topic, c); duplicate {
 		return first.value(true), nil
 	}
 	hasRoom := e.HasRoom
@@ -109,12 +109,15 @@ func (e *Event) send(c eventCall) (any, error) {
 
 // store publishes or delays the record of a send that has a partition.
 func (e *Event) store(t *EventTopic, c eventCall) EventReceipt {
+	if c.latest {
+		t.forget(c.id)
+	}
 	e.giveWay()
 	if c.due > 0 {
 		t.delay(c.partition, c.record())
-		return EventReceipt{c.partition, Delayed}
+		return delayedReceipt(c.partition)
 	}
-	return EventReceipt{c.partition, e.append(t, c.partition, c.record())}
+	return EventReceipt{Partition: c.partition, Offset: e.append(t, c.partition, c.record())}
 }
 
 // choose returns the partition for a key. Without a key, partitions take turns, and those that

@@ -20,7 +20,7 @@ func (e *Event) judgeRecords(value any) ([]eventCall, error) {
 			err = e.judgeSend(&batch[i], record)
 		}
 		if err == nil && batch[i].replace && repeatsID(batch, i) {
-			err = &InvalidArgument{"replace", "an earlier record has the same id"}
+			err = &InvalidArgument{batch[i].replaceOption(), "an earlier record has the same id"}
 		}
 		if err != nil {
 			return nil, ofElement(err, "records", fmt.Sprint("record ", i))
@@ -99,7 +99,7 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 	topic := e.Topics[c.topic]
 	var fresh []eventCall
 	for i, r := range c.batch {
-		if _, duplicate := e.firstSend(topic, r.id); !duplicate && !repeatsID(c.batch, i) {
+		if _, duplicate := e.firstSend(topic, r); !duplicate && !repeatsID(c.batch, i) {
 			fresh = append(fresh, r)
 		}
 	}
@@ -109,7 +109,7 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 	}
 	results := []any{}
 	for _, r := range c.batch {
-		if first, duplicate := e.firstSend(topic, r.id); duplicate {
+		if first, duplicate := e.firstSend(topic, r); duplicate {
 			results = append(results, first.value(true))
 			continue
 		}

@@ -43,7 +43,7 @@ func (e *Event) judgeSeekTo(c eventCall, topic *EventTopic) error {
 			continue
 		}
 		isAskedFor := func(r EventRecord) bool { return e.Rules.AsksFor(c.start, r) }
-		isOldest := e.Rules.StartOffset(log, c.start) == e.Rules.StartOffset(log, 0) && c.start <= later
+		isOldest := e.Rules.StartOffset(log, c.start) == e.Rules.StartOffset(log, 0) && c.start <= Now
 		if isOldest || slices.ContainsFunc(copies, isAskedFor) {
 			return &InvalidArgument{"start", "would lose records that only the window has"}
 		}
@@ -93,7 +93,7 @@ func firstSince(log *EventPartition, start int64) int64 {
 // attributes has arrived at the current time, also in the history.
 func (r EventRecord) Arrival() int64 {
 	if r.Attributes == "" {
-		return later
+		return Now
 	}
 	return max(r.Time, r.Due)
 }

@@ -22,6 +22,7 @@ type EventEntry struct {
 	Again    bool   // it is a dead letter that is offered again
 	Replayed bool   // it has entered from the history (EX-44)
 	Attempts int64  // failed attempts
+	Reason   string // of the last of them (EX-30)
 	Rest     int64  // until when it is not taken, or 0
 	Holder   string // the member that has it in flight, or ""
 	Delivery int64  // the number of that delivery
@@ -181,6 +182,7 @@ func (e *Event) settleByKey(group *EventGroup, c, s eventCall) int64 {
 		entry.Rest = endOfRest(c.now, s.rest)
 		if s.outcome == "retry" {
 			entry.Attempts++
+			entry.Reason = e.Rules.Reason(c.reason)
 		}
 	}
 	return result

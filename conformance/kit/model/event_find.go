@@ -1,0 +1,134 @@
+package model
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+)
+
+// recordStates has the states of EX-55 in the order in which they decide the state of the whole result.
+var recordStates = []string{"delayed", "dead_letter", "retrying", "running", "waiting", "dropped", "handled", "unknown"}
+
+// nowhere is the position of a record that is unknown.
+var nowhere = EventPosition{-1, -1}
+
+// A finding is the state of a record in one group.
+type finding struct {
+	state, reason     string
+	attempt, delivery int64
+}
+
+// find says what has become of the record with the id (EX-55).
+func (e *Event) find(c eventCall) any {
+	topic := e.Topics[c.topic]
+	receipt, isRemembered := e.Rules.Remembers(topic, c.id)
+	at := EventPosition{receipt.Partition, receipt.Offset}
+	var due int64
+	var common string // the state of every group, if the record is not in the log
+	switch p, i, isDelayed := topic.delayedByID(c.id); {
+	case isDelayed:
+		common, due = "delayed", topic.Partitions[p].Delayed[i].Due
+	case !isRemembered:
+		at = topic.lastLetter(c.id)
+	case at.Offset == Delayed:
+		common = "dropped"
+	}
+	groups := []any{}
+	var states []string
+	for _, name := range slices.Sorted(maps.Keys(topic.Groups)) {
+		f := finding{state: common}
+		if common == "" {
+			f = topic.Groups[name].find(topic, at, isRemembered)
+		}
+		states = append(states, f.state)
+		groups = append(groups, map[string]any{
+			"name": name, "state": f.state, "attempt": f.attempt, "reason": f.reason, "delivery": f.delivery,
+		})
+	}
+	return map[string]any{
+		"state":     cmp.Or(common, topic.sumUp(states, at)),
+		"partition": int64(at.Partition), "offset": at.Offset, "due": timeValue(due), "groups": groups,
+	}
+}
+
+// sumUp returns the state of a published or unknown record from its states in the groups.
+func (t *EventTopic) sumUp(states []string, at EventPosition) string {
+	for _, state := range recordStates {
+		if slices.Contains(states, state) {
+			return state
+		}
+	}
+	if at.Offset >= 0 && at.Offset >= earliestRetained(t.Partitions[at.Partition]) {
+		return "waiting"
+	}
+	return "unknown"
+}
+
+// lastLetter returns the position of the dead letter with the id that has the highest delivery number in any group.
+func (t *EventTopic) lastLetter(id string) EventPosition {
+	at := nowhere
+	var highest int64
+	for _, group := range t.Groups {
+		for _, letter := range group.DeadLetters {
+			if letter.ID == id && letter.Delivery > highest {
+				at, highest = letter.position(), letter.Delivery
+			}
+		}
+	}
+	return at
+}
+
+// find returns the first state that holds for the record. If its id is not remembered, only dead letters count.
+func (g *EventGroup) find(topic *EventTopic, at EventPosition, isRemembered bool) finding {
+	if !isRemembered {
+		return cmp.Or(g.findLetter(at), finding{state: "unknown"})
+	}
+	ending := finding{state: "dropped"}
+	if g.Handled[at] {
+		ending.state = "handled"
+	}
+	return cmp.Or(g.findUnsettled(topic, at), g.findLetter(at), ending)
+}
+
+// findUnsettled returns the zero finding if the group has settled the record, and offers no dead letter of it again.
+func (g *EventGroup) findUnsettled(topic *EventTopic, at EventPosition) finding {
+	copies := slices.DeleteFunc(g.begunRecords(topic), func(r pendingRecord) bool {
+		return EventPosition{r.partition, r.Offset} != at
+	})
+	slices.SortStableFunc(copies, byTies)
+	if i := slices.IndexFunc(copies, pendingRecord.InFlight); i >= 0 {
+		return finding{state: "running", attempt: copies[i].Attempts + 1, reason: copies[i].Reason}
+	}
+	if i := slices.IndexFunc(copies, pendingRecord.hasFailed); i >= 0 {
+		return finding{state: "retrying", attempt: copies[i].Attempts + 1, reason: copies[i].Reason}
+	}
+	isOffered := slices.ContainsFunc(g.Again, func(l EventLetter) bool { return l.position() == at })
+	if len(copies) > 0 || isOffered || at.Offset >= g.Cursors[at.Partition].Committed {
+		return finding{state: "waiting"}
+	}
+	return finding{}
+}
+
+// findLetter returns the dead letter at the position with the highest delivery number, or the zero finding.
+func (g *EventGroup) findLetter(at EventPosition) (f finding) {
+	for _, l := range g.DeadLetters {
+		if l.position() == at && l.Delivery > f.delivery {
+			f = finding{"dead_letter", l.Cause.Reason, l.Attempt, l.Delivery}
+		}
+	}
+	return f
+}
+
+func (l EventLetter) position() EventPosition { return EventPosition{l.Partition, l.Offset} }
+
+// noteHandled follows an ack. A record without an id cannot be found.
+func (g *EventGroup) noteHandled(record EventLetter) {
+	if record.ID != "" {
+		g.Handled[record.position()] = true
+	}
+}
+
+// noteDropped follows each ending of a record without an ack, except a reject, whose dead letter ends later.
+func (g *EventGroup) noteDropped(partition int, record EventRecord) {
+	delete(g.Handled, EventPosition{partition, record.Offset})
+}
