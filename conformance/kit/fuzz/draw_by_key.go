@@ -76,8 +76,11 @@ func timesOf(topic *model.EventTopic, group *model.EventGroup) (times []int64) {
 	}
 	for _, partition := range topic.Partitions {
 		for _, record := range partition.Delayed {
+			if record.Due == model.Now { // a broker's clock is earlier, so a time beside it would tell them apart
+				record.Due = soon
+			}
 			times = append(times, record.Due)
 		}
 	}
-	return slices.DeleteFunc(times, func(time int64) bool { return time == 0 || time == future })
+	return slices.DeleteFunc(times, func(time int64) bool { return time == 0 || time >= future })
 }

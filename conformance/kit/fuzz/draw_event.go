@@ -48,7 +48,11 @@ func eventOp(d drawer, e *model.Event, op string) string {
 	case usesHistory(e) && d.oneIn(2):
 		return historyOp(d, e)
 	case usesIDs(e) && d.oneIn(3):
-		return idOp(d)
+		return idOp(d, e)
+	case anyTopic(e, hasPublishedIDs) && d.oneIn(2):
+		return followingOp(d, e)
+	case len(pendingPlaces(e)) > 0 && d.oneIn(24):
+		return "reject"
 	case anyGroup(e, hasFailed) && d.oneIn(10):
 		return pick(d, "inspect", "pending", "pending", "peek", "failures_after")
 	case anyGroup(e, isByKey) && !d.oneIn(4):
@@ -191,8 +195,9 @@ func drawEvent(d drawer, e *model.Event, op string) arguments {
 	}
 	d.drawOrder(args, e, p)
 	d.drawPage(args, e, op)
-	d.drawIDArguments(args, e.Topics[p.topic])
+	d.drawIDArguments(args, e.Topics[p.topic], op)
 	d.drawHistoryArguments(args, e, e.Topics[p.topic])
+	d.drawRejectArguments(args, e, op)
 	return args
 }
 

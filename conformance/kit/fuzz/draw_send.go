@@ -11,6 +11,9 @@ import (
 // traces are in the past for both. For the same reason, a trace has no valid delay but 0.
 const future int64 = 1 << 43
 
+// soon is a time after the clocks of brokers and of the model, and before the future.
+const soon int64 = 3 << 41
+
 // sendOptions draws a time, and sometimes the other options of send. A timeout is rare and short,
 // because no other call makes room meanwhile.
 func (d drawer) sendOptions(e *model.Event, partitions int64) map[string]any {

@@ -89,10 +89,13 @@ func some(length int) string {
 	return several
 }
 
-// mapOutcome distinguishes duplicates, the states of a subscription, and what next_at did.
+// mapOutcome distinguishes duplicates, the states of a record and of a subscription, and what next_at did.
 func mapOutcome(object map[string]any) string {
 	if results, is := object["settled"].([]any); is {
 		return takenOutcome(results, object["records"].([]any))
+	}
+	if state, is := object["state"].(string); is {
+		return state
 	}
 	switch {
 	case object["duplicate"] == true:
@@ -136,7 +139,9 @@ func possible(system surface.System, op surface.Operation) []string {
 	switch {
 	case op.Name == "wait_idle":
 		outcomes = append(outcomes, timedOut)
-	case op.Name == "send", op.Name == "send_many", op.Name == "publish" && system.Name == "message":
+	case slices.Contains([]string{"send", "send_many", "reject", "reject_id"}, op.Name):
+		outcomes = append(outcomes, full)
+	case op.Name == "publish" && system.Name == "message":
 		outcomes = append(outcomes, full)
 	}
 	if op.Name == "calls_of" { // the adapter implements it
@@ -146,7 +151,7 @@ func possible(system surface.System, op surface.Operation) []string {
 	switch op.Name { // their errors name an option
 	case "send":
 		params = slices.Concat(params[:2], surface.SendOptions.Fields)
-		outcomes = append(outcomes, duplicate, invalid(surface.Replace))
+		outcomes = append(outcomes, duplicate, invalid(surface.Replace), invalid(surface.Latest))
 	case "send_many":
 		params = slices.Concat(params[:2], surface.SendManyOptions.Fields)
 	case "join_with":
@@ -165,6 +170,7 @@ var never = map[pair]bool{
 	{"message", "publish", negative}: true, {"pubsub", "drain", negative}: true, {"pubsub", "redeliver", negative}: true,
 	{"event", "redeliver", negative}: true, {"event", "discard", negative}: true,
 	{"event", "retry_now", negative}: true, {"event", "seek_to", negative}: true,
+	{"event", "end_delays", negative}: true,
 }
 
 func outcomesOf(t surface.Type) []string {
@@ -176,6 +182,9 @@ func outcomesOf(t surface.Type) []string {
 	case *surface.Struct:
 		if t == surface.SubscriptionStatus {
 			return []string{subscribed, ended, unheardOf}
+		}
+		if t == surface.RecordStatus {
+			return model.RecordStates
 		}
 		if t == surface.Taken {
 			return []string{none, took, late, settled, lastAttempt, noRoom}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // The subject for ids, and its situations.
@@ -13,10 +14,12 @@ const (
 	onlyRecent, onlyKept, inBatch     = "duplicate of a handled record", "without a window", "in a batch"
 	replaced, replacedInBatch         = "replaced", "replaced in a batch"
 	cancelledOverdue, windowEndsForID = "cancelled when due", "window ended"
+	onlyRedelivered, takenOver        = "of a redelivery", "taken by the latest"
 )
 
 var idSituations = row{withID, []string{
 	onlyRecent, onlyKept, inBatch, replaced, replacedInBatch, cancelledOverdue, windowEndsForID,
+	onlyRedelivered, takenOver,
 }}
 
 // idSituationsOf returns the situations that the call reaches in this state, if it succeeds.
@@ -43,7 +46,13 @@ func idSituationsOf(e *model.Event, call corpus.Call) map[string]bool {
 	switch call.Op {
 	case "send":
 		recent, kept := remembered(call.Args[2])
-		return map[string]bool{onlyRecent: recent && !kept, onlyKept: kept && !recent, replaced: replaces(call.Args[2])}
+		if call.Args[2].(map[string]any)[surface.Latest] == true {
+			return map[string]bool{takenOver: recent}
+		}
+		return map[string]bool{
+			onlyRecent: recent && !kept, onlyKept: kept && !recent, replaced: replaces(call.Args[2]),
+			onlyRedelivered: !recent && !kept && sendsRedeliveredID(e, call),
+		}
 	case "send_many":
 		records := call.Args[1].([]any)
 		isRecent := func(record any) bool {

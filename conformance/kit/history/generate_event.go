@@ -41,6 +41,25 @@ var eventMixes = [][]weight{
 		{"set_id_window", 1},
 	},
 
+	// What becomes of an id: of delayed records, and of records that fail, in both orders.
+	{
+		{"send", 8}, {"cancel_keeping_id", 2}, {"end_delay", 3}, {"end_delays", 1}, {"forget", 2}, {"find", 3},
+		{"delayed", 1}, {"poll", 3}, {"ack", 2},
+	},
+	{
+		{"send", 5}, {"next_at", 10}, {"reject_id", 2}, {"redeliver", 3}, {"discard", 1}, {"forget", 1}, {"find", 4},
+		{"set_id_window", 1}, {"seek", 1},
+	},
+	{
+		{"send", 5}, {"next_at", 10}, {"reject_id", 2}, {"redeliver", 3}, {"forget", 1}, {"find", 4},
+		{"set_id_window", 1}, {"details", 1},
+	},
+	// An operator who rejects the records that workers settle.
+	{
+		{"publish", 4}, {"next_at", 8}, {"settle_with", 3}, {"reject", 4}, {"pending", 2}, {"failures", 1},
+		{"redeliver", 1}, {"discard", 1},
+	},
+
 	// Pauses and rests, in both orders.
 	{{"publish", 4}, {"next_at", 8}, {"poll", 2}, {"pause", 2}, {"resume", 3}, {"is_paused", 1}, {"retry_now", 2}},
 	{
@@ -80,9 +99,12 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		groups:     pick(d, []string{"g"}, []string{"g", "h"}),
 		members:    []string{"a", "b", "c"}[:1+d.IntN(3)],
 		byKey:      d.draws("details") && !d.draws("poll") && d.has(surface.JoinWith, surface.Order),
-		delays:     d.draws("details") || d.draws("cancel"),
-		ids:        d.draws("set_id_window"),
+		delays:     d.draws("details") || d.draws("cancel") || d.draws("end_delay"),
+		ids:        d.draws("set_id_window") || d.draws("forget"),
 		reserves:   d.draws("send_many") && !d.draws("publish"),
+	}
+	if g.ids && !d.has(surface.RedeliveredIDs) { // then a redelivery keeps no id, unlike in the model
+		d.mix = slices.DeleteFunc(slices.Clone(d.mix), func(w weight) bool { return w.op == "redeliver" })
 	}
 	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey && d.has(surface.JoinWith, surface.Next)
 	if g.ruled {
@@ -232,11 +254,14 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 	}
 	if g.delays && g.chance(40) {
 		options[surface.NotBefore] = 1 + g.Int64N(3) // among the times of next_at, and long ago for poll
+		if g.draws("end_delay") && g.hasOperation("end_delay") && g.chance(70) {
+			options[surface.NotBefore] = 2 * model.Now // only end_delay makes it due
+		}
 	}
 	if g.ids && g.chance(70) {
 		options[surface.ID] = g.id()
 		if options[surface.NotBefore] != nil {
-			options[surface.Replace] = g.chance(50)
+			options[surface.Replace], options[surface.Latest] = g.chance(50), g.chance(25)
 		}
 	}
 	if g.chance(30) {

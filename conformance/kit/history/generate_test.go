@@ -149,7 +149,10 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 	for seed := range uint64(400) {
 		histories = append(histories, simulate(t, "event", seed, reached))
 	}
-	for _, op := range []string{"pause", "resume", "is_paused", "retry_record_now", "retain", "create_group_at"} {
+	for _, op := range []string{
+		"pause", "resume", "is_paused", "retry_record_now", "retain", "create_group_at", "reject", "reject_id", "forget",
+		"cancel_keeping_id", "end_delay",
+	} {
 		assert.True(t, reached[op], "%s was never true", op)
 	}
 	for name, change := range map[string]func(*model.EventRules){
@@ -167,6 +170,14 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 			r.Remembers = func(t *model.EventTopic, id string) (model.EventReceipt, bool) {
 				receipt, recent := t.RecentIDs[id]
 				return receipt, recent
+			}
+		},
+		"id of a redelivery": func(r *model.EventRules) {
+			r.Remembers = func(t *model.EventTopic, id string) (model.EventReceipt, bool) {
+				if receipt, recent := t.RecentIDs[id]; recent {
+					return receipt, true
+				}
+				return t.Kept(id)
 			}
 		},
 		"order of dropping": func(r *model.EventRules) {

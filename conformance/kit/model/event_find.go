@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// recordStates has the states of EX-55 in the order in which they decide the state of the whole result.
-var recordStates = []string{"delayed", "dead_letter", "retrying", "running", "waiting", "dropped", "handled", "unknown"}
+// RecordStates has the states of EX-55 in the order in which they decide the state of the whole result.
+var RecordStates = []string{"delayed", "dead_letter", "retrying", "running", "waiting", "dropped", "handled", "unknown"}
 
 // nowhere is the position of a record that is unknown.
 var nowhere = EventPosition{-1, -1}
@@ -53,7 +53,7 @@ func (e *Event) find(c eventCall) any {
 
 // sumUp returns the state of a published or unknown record from its states in the groups.
 func (t *EventTopic) sumUp(states []string, at EventPosition) string {
-	for _, state := range recordStates {
+	for _, state := range RecordStates {
 		if slices.Contains(states, state) {
 			return state
 		}
@@ -92,18 +92,18 @@ func (g *EventGroup) find(topic *EventTopic, at EventPosition, isRemembered bool
 
 // findUnsettled returns the zero finding if the group has settled the record, and offers no dead letter of it again.
 func (g *EventGroup) findUnsettled(topic *EventTopic, at EventPosition) finding {
-	copies := slices.DeleteFunc(g.begunRecords(topic), func(r pendingRecord) bool {
-		return EventPosition{r.partition, r.Offset} != at
+	copies := slices.DeleteFunc(g.Pending(topic), func(r EventPending) bool {
+		return EventPosition{r.Partition, r.Offset} != at
 	})
-	slices.SortStableFunc(copies, byTies)
-	if i := slices.IndexFunc(copies, pendingRecord.InFlight); i >= 0 {
+	if i := slices.IndexFunc(copies, EventPending.InFlight); i >= 0 {
 		return finding{state: "running", attempt: copies[i].Attempts + 1, reason: copies[i].Reason}
 	}
-	if i := slices.IndexFunc(copies, pendingRecord.hasFailed); i >= 0 {
-		return finding{state: "retrying", attempt: copies[i].Attempts + 1, reason: copies[i].Reason}
+	if len(copies) > 0 {
+		return finding{state: "retrying", attempt: copies[0].Attempts + 1, reason: copies[0].Reason}
 	}
 	isOffered := slices.ContainsFunc(g.Again, func(l EventLetter) bool { return l.position() == at })
-	if len(copies) > 0 || isOffered || at.Offset >= g.Cursors[at.Partition].Committed {
+	isInWindow := slices.ContainsFunc(g.window(at.Partition), func(e EventEntry) bool { return e.Offset == at.Offset })
+	if isOffered || isInWindow || at.Offset >= g.Cursors[at.Partition].Committed {
 		return finding{state: "waiting"}
 	}
 	return finding{}

@@ -73,42 +73,45 @@ func (e *Event) delayed(c eventCall) any {
 	})
 }
 
-// A pendingRecord is a record that is not settled. In a group ordered by partition, it has the rest of its partition.
-type pendingRecord struct {
+// An EventPending is a record that is not settled. In a group ordered by partition, it has the rest of its partition.
+type EventPending struct {
 	EventEntry
-	partition int
+	Partition int
 }
 
-// begunRecords returns the result of begun for all partitions.
-func (g *EventGroup) begunRecords(topic *EventTopic) (records []pendingRecord) {
+// Pending returns the records that are in flight or have a failed attempt, in the order of the ties of EX-30.
+func (g *EventGroup) Pending(topic *EventTopic) (records []EventPending) {
 	for p := range g.Cursors {
 		for _, entry := range g.begun(topic, p) {
-			records = append(records, pendingRecord{entry, p})
+			if entry.InFlight() || entry.hasFailed() {
+				records = append(records, EventPending{entry, p})
+			}
 		}
 	}
+	slices.SortStableFunc(records, byTies)
 	return records
 }
 
 // pending returns the records that have been in flight longest, and then those that have failed most often (EX-30).
 func (e *Event) pending(c eventCall) any {
 	topic := e.Topics[c.topic]
-	var records []pendingRecord
+	var records []EventPending
 	if group := topic.Groups[c.group]; group != nil {
-		records = group.begunRecords(topic)
+		records = group.Pending(topic)
 	}
-	first, others := choosePending(records, c.maxRecords, EventEntry.InFlight, func(r pendingRecord) int64 {
+	first, others := choosePending(records, c.maxRecords, EventEntry.InFlight, func(r EventPending) int64 {
 		if !r.hasSince() {
 			return -1
 		}
 		return r.Since
 	})
-	second, _ := choosePending(others, c.maxRecords, EventEntry.hasFailed, func(r pendingRecord) int64 { return -r.Attempts })
-	return page(slices.Concat(first, second), 2*c.maxRecords, func(r pendingRecord) map[string]any {
+	second, _ := choosePending(others, c.maxRecords, EventEntry.hasFailed, func(r EventPending) int64 { return -r.Attempts })
+	return page(slices.Concat(first, second), 2*c.maxRecords, func(r EventPending) map[string]any {
 		if r.InFlight() {
 			r.Rest = 0
 		}
 		return map[string]any{
-			"record": letterValue(c.topic, r.letter(r.partition)), "member": r.Holder, "since": r.Since,
+			"record": letterValue(c.topic, r.letter(r.Partition)), "member": r.Holder, "since": r.Since,
 			"rests_until": r.Rest, "reason": r.Reason,
 		}
 	})
@@ -118,14 +121,14 @@ func (e *Event) pending(c eventCall) any {
 func (e EventEntry) hasSince() bool { return e.Delivery > 0 }
 
 // byTies orders records by their position, and a dead letter before its record (EX-30).
-func byTies(a, b pendingRecord) int {
+func byTies(a, b EventPending) int {
 	lettersFirst := map[bool]int{true: 0, false: 1}
-	return cmp.Or(a.partition-b.partition, cmp.Compare(a.Offset, b.Offset), lettersFirst[a.Again]-lettersFirst[b.Again])
+	return cmp.Or(a.Partition-b.Partition, cmp.Compare(a.Offset, b.Offset), lettersFirst[a.Again]-lettersFirst[b.Again])
 }
 
 // choosePending chooses up to limit of the records for which is returns true, those of the lowest rank first.
-func choosePending(records []pendingRecord, limit int64, is func(EventEntry) bool, rank func(pendingRecord) int64) (chosen, others []pendingRecord) {
-	for _, r := range slices.SortedStableFunc(slices.Values(records), func(a, b pendingRecord) int {
+func choosePending(records []EventPending, limit int64, is func(EventEntry) bool, rank func(EventPending) int64) (chosen, others []EventPending) {
+	for _, r := range slices.SortedStableFunc(slices.Values(records), func(a, b EventPending) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), byTies(a, b))
 	}) {
 		if is(r.EventEntry) && int64(len(chosen)) < limit {

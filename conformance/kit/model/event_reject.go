@@ -10,26 +10,21 @@ import (
 const operatorsReason = "rejected by an operator"
 
 // toReject returns the first pending record that a call of reject or reject_id names (EX-54).
-func (e *Event) toReject(c eventCall) (pendingRecord, bool) {
+func (e *Event) toReject(c eventCall) (EventPending, bool) {
 	topic := e.Topics[c.topic]
-	records := slices.DeleteFunc(topic.Groups[c.group].begunRecords(topic), func(r pendingRecord) bool {
-		isNamed := r.partition == c.partition && r.Offset == c.offset
-		if c.op == "reject_id" {
-			isNamed = r.ID == c.id
+	for _, r := range topic.Groups[c.group].Pending(topic) {
+		if c.op == "reject_id" && r.ID == c.id || c.op == "reject" && r.Partition == c.partition && r.Offset == c.offset {
+			return r, true
 		}
-		return !isNamed || !r.InFlight() && !r.hasFailed()
-	})
-	if len(records) == 0 {
-		return pendingRecord{}, false
 	}
-	return slices.MinFunc(records, byTies), true
+	return EventPending{}, false
 }
 
 // checkRoomToReject returns an error if the group cannot keep the dead letter. One that is offered again has its room.
 func (e *Event) checkRoomToReject(c eventCall) error {
 	r, found := e.toReject(c)
-	if found && !r.Again && !e.Rules.HasRoom(e, e.Topics[c.topic].Groups[c.group], r.partition) {
-		return &NoRoom{fmt.Sprintf("the dead letters of partition %d of group %s", r.partition, c.group)}
+	if found && !r.Again && !e.Rules.HasRoom(e, e.Topics[c.topic].Groups[c.group], r.Partition) {
+		return &NoRoom{fmt.Sprintf("the dead letters of partition %d of group %s", r.Partition, c.group)}
 	}
 	return nil
 }
@@ -43,7 +38,7 @@ func (e *Event) reject(c eventCall) any {
 	topic := e.Topics[c.topic]
 	group := topic.Groups[c.group]
 	e.Deliveries++
-	letter := EventLetter{r.partition, r.EventRecord, r.Attempts, e.Deliveries, EventCause{Time: Now}}
+	letter := EventLetter{r.Partition, r.EventRecord, r.Attempts, e.Deliveries, EventCause{Time: Now}}
 	letter.Cause.Reason = cmp.Or(r.Reason, operatorsReason)
 	if r.InFlight() {
 		letter.Attempt++
@@ -56,19 +51,19 @@ func (e *Event) reject(c eventCall) any {
 }
 
 // remove settles a pending record, and ends its delivery and its rest. Another record of the partition stays in flight.
-func (g *EventGroup) remove(r pendingRecord) {
+func (g *EventGroup) remove(r EventPending) {
 	if g.ByKey() {
-		i := slices.Index(g.Windows[r.partition], r.EventEntry)
-		g.Windows[r.partition] = slices.Delete(g.Windows[r.partition], i, i+1)
+		i := slices.Index(g.Windows[r.Partition], r.EventEntry)
+		g.Windows[r.Partition] = slices.Delete(g.Windows[r.Partition], i, i+1)
 		return
 	}
-	cursor := &g.Cursors[r.partition]
+	cursor := &g.Cursors[r.Partition]
 	if r.InFlight() {
 		*cursor = clearDelivery(*cursor)
 	}
 	cursor.Rest = 0
 	if r.Again {
-		g.settleAgain(r.partition, "reject", "")
+		g.settleAgain(r.Partition, "reject", "")
 	} else {
 		cursor.Committed, cursor.Attempts, cursor.Reason = cursor.Committed+1, 0, ""
 	}
