@@ -68,6 +68,8 @@ var affectedBy = map[string][]string{
 	surface.SafeReplay:    {surface.Retain, surface.CreateGroupAt, surface.SeekTo, surface.Services},
 	surface.RestingFronts: {surface.Order},
 	surface.RetainByTime:  {surface.Retain},
+
+	surface.RedeliveredIDs: {surface.ID},
 }
 
 // deriveNeeds adds the features that the case uses. The file need not name them, so it stays

@@ -24,7 +24,28 @@ func needs(c *corpus.Case) []string {
 			needed[feature] = true
 		}
 	}
+	if needed[surface.ID] && needsRedeliveredIDs(c) {
+		needed[surface.RedeliveredIDs] = true
+	}
 	return inOrder(needed)
+}
+
+// needsRedeliveredIDs runs the case on the model, because the calls alone do not show whether a dead letter keeps an id.
+func needsRedeliveredIDs(c *corpus.Case) bool {
+	if !slices.ContainsFunc(c.Steps, func(s corpus.Step) bool { return s.Call.Op == "redeliver" }) {
+		return false
+	}
+	m, err := model.New(c.System, c.New, c.Options)
+	if err != nil {
+		return false
+	}
+	for _, step := range c.Steps {
+		if sendsRedeliveredID(m, step.Call) {
+			return true
+		}
+		corpus.Answer(m, step.Call)
+	}
+	return false
 }
 
 func needsOfCall(c corpus.Case, call corpus.Call) []string {

@@ -7,6 +7,7 @@ package fuzz
 import (
 	"hash/fnv"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -104,6 +105,9 @@ func newTeller(c *corpus.Case, features []string, reached *Reached) *teller {
 // results for it or for later calls.
 func (t *teller) ask(call corpus.Call) bool {
 	if dependsOnTimeOrHome(t.model, call) || mayHavePieces(t.model) {
+		return false
+	}
+	if !slices.Contains(t.features, surface.RedeliveredIDs) && sendsRedeliveredID(t.model, call) {
 		return false
 	}
 	countSituations, countHistory := t.reached.watch(t.model, call), t.reached.watchHistory(t.model, call)

@@ -163,10 +163,8 @@ func (e *Event) Call(op string, args []any) (any, error) {
 		if err := e.checkRoomToReject(c); err != nil {
 			return nil, err
 		}
-	case "send":
-		return e.replacing(c, []eventCall{c}, e.send)
-	case "send_many":
-		return e.replacing(c, c.batch, e.sendMany)
+	case "send", "send_many":
+		return e.sendOrReplace(c)
 	}
 	result := eventOperations[op](e, c)
 	if topic := e.Topics[c.topic]; topic != nil {

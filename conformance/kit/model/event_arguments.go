@@ -30,6 +30,7 @@ type eventCall struct {
 	order                         string
 	id                            string
 	replace, latest               bool // latest implies replace
+	hasReplaced                   bool // it has cancelled a delayed record, so it is no duplicate
 	window, afterDue, start       int64
 	retention                     EventRetention
 }

@@ -131,7 +131,7 @@ func recentOrKept(topic *EventTopic, id string) (EventReceipt, bool) {
 
 // firstSend returns the result of the first send if the record is a duplicate (EX-35, EX-52).
 func (e *Event) firstSend(topic *EventTopic, record eventCall) (EventReceipt, bool) {
-	if record.id == "" || record.latest {
+	if record.id == "" || record.latest || record.hasReplaced {
 		return EventReceipt{}, false
 	}
 	return e.Rules.Remembers(topic, record.id)
@@ -196,20 +196,35 @@ func (t *EventTopic) delayedByID(id string) (partition, index int, found bool) {
 	return 0, 0, false
 }
 
-// replacing cancels the records that are replaced, and then calls send. If that fails, they stay (EX-39, EX-40).
-func (e *Event) replacing(c eventCall, records []eventCall, send func(eventCall) (any, error)) (any, error) {
-	if !slices.ContainsFunc(records, func(r eventCall) bool { return r.replace }) {
+// sendOrReplace performs send or send_many. It first cancels the records that are replaced. If the call then fails,
+// they stay (EX-39, EX-40).
+func (e *Event) sendOrReplace(c eventCall) (any, error) {
+	send, records := e.send, []*eventCall{&c}
+	if c.op == "send_many" {
+		send, records = e.sendMany, nil
+		for i := range c.batch {
+			records = append(records, &c.batch[i])
+		}
+	}
+	if !slices.ContainsFunc(records, func(r *eventCall) bool { return r.replace }) {
 		return send(c)
 	}
 	before := e.Topics[c.topic].copy()
 	for _, r := range records {
-		if r.replace {
-			e.Topics[c.topic].cancel(r.id)
-		}
+		r.hasReplaced = r.replace && e.Topics[c.topic].cancel(r.id)
 	}
 	result, err := send(c)
 	if err != nil {
 		e.Topics[c.topic] = before
 	}
 	return result, err
+}
+
+// forgetForLatest frees the ids of the records with the option latest, after they have found room (EX-52).
+func (t *EventTopic) forgetForLatest(records ...eventCall) {
+	for _, r := range records {
+		if r.latest && !r.hasReplaced {
+			t.forget(r.id)
+		}
+	}
 }

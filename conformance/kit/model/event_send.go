@@ -104,14 +104,12 @@ func (e *Event) send(c eventCall) (any, error) {
 	if c.wanted == nil && c.key == "" {
 		topic.Turn = (c.partition + 1) % len(topic.Partitions)
 	}
+	topic.forgetForLatest(c)
 	return e.store(topic, c).value(false), nil
 }
 
 // store publishes or delays the record of a send that has a partition.
 func (e *Event) store(t *EventTopic, c eventCall) EventReceipt {
-	if c.latest {
-		t.forget(c.id)
-	}
 	e.giveWay()
 	if c.due > 0 {
 		t.delay(c.partition, c.record())

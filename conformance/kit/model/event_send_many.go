@@ -107,6 +107,7 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 	if !free.take(fresh) {
 		return nil, &NoRoom{fmt.Sprintf("topic %s, for %d records", c.topic, len(fresh))}
 	}
+	topic.forgetForLatest(fresh...)
 	results := []any{}
 	for _, r := range c.batch {
 		if first, duplicate := e.firstSend(topic, r); duplicate {

@@ -185,6 +185,8 @@ const (
 	RestingFronts = "resting_fronts"
 	// RetainByTime says that a history needs no max_bytes if the broker has that option (EX-46).
 	RetainByTime = "retain_by_time"
+	// RedeliveredIDs says that a dead letter keeps its id while it is offered again (EX-36).
+	RedeliveredIDs = "redelivered_ids"
 )
 
 // Features of the operations for watching. Each has the name of its operation.
@@ -212,7 +214,8 @@ var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, R
 // OperationFeatures lists the features of modelled operations and their results. The project's own
 // surfaces have all of them, and their adapters must name them. Some options are features, too.
 var OperationFeatures = slices.Concat(
-	operationFeatures(), optionFeatures, []string{BatchOptions, SafeReplay, RestingFronts, RetainByTime},
+	operationFeatures(), optionFeatures,
+	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs},
 )
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be
