@@ -49,9 +49,9 @@ func eventOp(d drawer, e *model.Event, op string) string {
 		return historyOp(d, e)
 	case usesIDs(e) && d.oneIn(3):
 		return idOp(d, e)
-	case anyTopic(e, hasPublishedIDs) && d.oneIn(2):
+	case d.oneIn(2) && anyTopic(e, hasPublishedIDs):
 		return followingOp(d, e)
-	case len(pendingPlaces(e)) > 0 && d.oneIn(24):
+	case d.oneIn(32) && len(pendingPlaces(e)) > 0:
 		return "reject"
 	case anyGroup(e, hasFailed) && d.oneIn(10):
 		return pick(d, "inspect", "pending", "pending", "peek", "failures_after")

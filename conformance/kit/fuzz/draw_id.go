@@ -56,13 +56,15 @@ func followingOp(d drawer, e *model.Event) string {
 	case d.oneIn(3):
 		return "find"
 	case !anyGroup(e, hasMembers):
-		return "join_with"
+		return pick(d, "join", "join_with")
+	case slices.ContainsFunc(pendingPlaces(e), pendingPlace.hasID) && d.oneIn(2):
+		return pick(d, "reject_id", "ack", "retry", "settle_with", "next_at")
 	case anyGroup(e, hasLetters) && d.oneIn(2):
 		return pick(d, "redeliver", "redeliver", "redeliver", "discard", "set_id_window", "forget")
 	case anyGroup(e, func(g *model.EventGroup) bool { return len(g.Again) > 0 }) && d.oneIn(2):
 		return pick(d, "send", "send", "send_many", "set_id_window")
 	}
-	return pick(d, "next_at", "next_at", "next_at", "settle_with", "settle_with", "reject_id", "forget", "seek")
+	return pick(d, "next_at", "next_at", "next_at", "next_at", "poll", "forget", "seek")
 }
 
 func hasDelayedIDs(t *model.EventTopic) bool { return len(delayedIDs(t)) > 0 }
@@ -111,7 +113,7 @@ func sendsRedeliveredID(m model.System, call corpus.Call) bool {
 
 // addID sometimes gives a record an id, and lets it replace a delayed record or be the latest.
 func (d drawer) addID(options map[string]any, e *model.Event) {
-	if usesIDs(e) && d.oneIn(4) || !usesIDs(e) && !d.oneIn(24) {
+	if usesIDs(e) && d.oneIn(4) || !usesIDs(e) && !d.oneIn(12) {
 		return
 	}
 	options[surface.ID] = pick(d, recordIDs...)

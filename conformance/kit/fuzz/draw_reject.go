@@ -13,6 +13,8 @@ type pendingPlace struct {
 	id string // "" is none
 }
 
+func (p pendingPlace) hasID() bool { return p.id != "" }
+
 func pendingPlaces(e *model.Event) (places []pendingPlace) {
 	for _, topic := range slices.Sorted(maps.Keys(e.Topics)) {
 		t := e.Topics[topic]
@@ -30,7 +32,7 @@ func (d drawer) drawRejectArguments(args arguments, e *model.Event, op string) {
 	if op != "reject" && op != "reject_id" || d.oneIn(8) {
 		return
 	}
-	places := slices.DeleteFunc(pendingPlaces(e), func(p pendingPlace) bool { return op == "reject_id" && p.id == "" })
+	places := slices.DeleteFunc(pendingPlaces(e), func(p pendingPlace) bool { return op == "reject_id" && !p.hasID() })
 	if len(places) > 0 {
 		p := pick(d, places...)
 		args["topic"], args["group"], args["id"] = p.topic, p.group, p.id

@@ -36,7 +36,7 @@ type EventTopic struct {
 
 	Retention EventRetention
 	Entered   []int // the partition of each record of the history, in the order in which they entered (EX-45)
-	IsCut     bool  // the history has given way to max_bytes, and has dropped nothing for its limits since (EX-57)
+	IsCut     bool  // the history has given way to max_bytes, and has dropped nothing for its limits since (EX-29)
 }
 
 // An EventPartition has the retained records, oldest first, and the next offset.
@@ -47,7 +47,7 @@ type EventPartition struct {
 	Next     int64
 	Delayed  []EventDelayed // in the order in which they will be published (EX-28)
 	Overdue  bool           // a delayed record was due, and has found no room
-	Arrivals []EventArrival // the delayed records that were published (EX-57)
+	Arrivals []EventArrival // the delayed records that were published (EX-29)
 }
 
 // An EventRecord is a retained record.

@@ -50,7 +50,7 @@ func (e *Event) inspect(c eventCall) any {
 	}
 }
 
-// blocked counts the partitions that refuse records for another cause than their capacity (EX-57). No batch waits in
+// blocked counts the partitions that refuse records for another cause than their capacity (EX-29). No batch waits in
 // the model.
 func (e *Event) blocked(topic *EventTopic) map[string]any {
 	var byBytes, forDelays int64
@@ -88,7 +88,7 @@ func (g *EventGroup) inspect(topic *EventTopic, name string) map[string]any {
 	}
 }
 
-// causesOfLag returns the fields that EX-57 adds to a group. The model has no file, so no block is damaged.
+// causesOfLag returns the fields that EX-29 adds to a group. The model has no file, so no block is damaged.
 func (e *Event) causesOfLag(topic *EventTopic, g *EventGroup) map[string]any {
 	redeliveries := int64(len(g.Again))
 	var fullWindows int64
