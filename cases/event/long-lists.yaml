@@ -528,3 +528,20 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
       - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [1, {for: i, from: 1, to: 63, each: [0]}], since: 0}}
+
+  - id: long-list-of-groups-of-a-record
+    spec: [EX-55]
+    why: find returns all groups, sorted
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {for: i, from: 256, to: 0, digits: 3, each: [{call: [join, t, g$(i), m], returns: [0]}]}
+      - {call: [find, t, x], returns: {state: unknown, partition: -1, offset: -1, due: 0, groups: [{for: i, from: 0, to: 256, digits: 3, each: [{name: g$(i), state: unknown, attempt: 0, reason: "", delivery: 0}]}]}}
+
+  - id: long-list-of-inspected-oldest-offsets
+    spec: [EX-29]
+    why: the history of inspect has an offset for all 64 partitions
+    new: [1]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [inspect, t], returns: {partitions: 64, capacity: 1, full: 0, retained: 0, sent: 0, delayed: 0, next_due: 0, groups: [], history: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [{for: i, from: 0, to: 63, each: [0]}], since: 0}}}

@@ -296,3 +296,21 @@ cases:
         returns:
           - {record: {topic: t, partition: 0, offset: 0, payload: {hex: ff00}, attempt: 2, delivery: 5, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}, reason: "", member: m, time: 7}
           - {record: {topic: t, partition: 1, offset: 0, payload: {hex: c080}, attempt: 2, delivery: 6}, reason: "", member: m, time: 7}
+
+  - id: calls-for-one-record-of-a-closed-broker-fail-as-closed
+    spec: [EX-52, EX-53, EX-54, EX-55, EX-56]
+    why: each call fails, also one that would change nothing
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [close], returns: null}
+      - {call: [reject, t, g, 0, 0], raises: closed}
+      - {call: [reject_id, t, g, x], raises: closed}
+      - {call: [find, t, x], raises: closed}
+      - {call: [forget, t, x], raises: closed}
+      - {call: [cancel_keeping_id, t, x], raises: closed}
+      - {call: [end_delay, t, x], raises: closed}
+      - {call: [end_delays, t], raises: closed}
+      - {call: [problems], raises: closed}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 100, latest: true}], raises: closed}

@@ -123,3 +123,30 @@ cases:
       - {call: [seek_to, t, g, 253402300800000], returns: 0}
       - {call: [create_group_at, t, h, 0, key], returns: true}
       - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0, 0], since: 0}}
+
+  - id: reject-wrong-arguments
+    spec: [EB-04]
+    why: reject and reject_id accept good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [send, t, b, {time: 5, id: x, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [poll, t, g, m, 2], returns: [{topic: t, partition: 0, offset: 0, payload: a}, {topic: t, partition: 1, offset: 0, payload: b}]}
+      - {call: [reject, t, g, 0, 0], returns: true}
+      - {call: [reject_id, t, g, x], returns: true}
+
+  - id: one-id-wrong-arguments
+    spec: [EB-04]
+    why: latest, end_delay, end_delays, cancel_keeping_id, find and forget accept good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 8796093022208, latest: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 8796093022208, latest: true}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
+      - {call: [end_delay, t, x], returns: true}
+      - {call: [end_delays, t], returns: 1}
+      - {call: [cancel_keeping_id, t, x], returns: true}
+      - {call: [find, t, x], returns: {state: dropped, partition: 0, offset: -2, due: 0, groups: []}}
+      - {call: [forget, t, x], returns: true}

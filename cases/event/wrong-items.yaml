@@ -186,3 +186,15 @@ cases:
       - {call: [create, t, 3], returns: true}
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: {hex: ff}}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: w}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 2, offset: -2}]}
+
+  - id: wrong-latest-between-good-records-in-send-many
+    spec: [EX-52, EB-04]
+    why: a refused batch frees no id
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, id: w, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, not_before: 100, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, id: x, not_before: 100, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0, duplicate: true}}

@@ -61,6 +61,7 @@ final class Features {
             "safe_replay",
             "resting_fronts",
             "retain_by_time",
+            "redelivered_ids",
             "services",
             "close_warning",
             "cancellation",

@@ -62,6 +62,7 @@ inline const char *const features[] = {
     "safe_replay",
     "resting_fronts",
     "retain_by_time",
+    "redelivered_ids",
     "services",
     "close_warning",
     "batches",

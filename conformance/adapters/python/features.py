@@ -58,6 +58,7 @@ FEATURES = (
     "safe_replay",
     "resting_fronts",
     "retain_by_time",
+    "redelivered_ids",
     "services",
     "close_warning",
     "batches",

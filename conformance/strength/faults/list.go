@@ -48,6 +48,7 @@ func listFault(system surface.System, op surface.Operation, what string, perform
 var byPartition = []string{
 	"join result", "join_with result", "poll result", "next_at result.records", "next result.records",
 	"describe result.partitions", "describe result.groups.*.partitions", "history result.oldest",
+	"inspect result.history.oldest",
 }
 
 // toFill has the features that a case may use to fill the list of an operation. Only a settlement makes a dead
@@ -80,6 +81,9 @@ func ShortLists(most int) (all []ListFault) {
 				})
 				if strings.Contains(at.path, "attributes") {
 					fault.features = append(fault.features, "send")
+				}
+				if strings.HasPrefix(at.path, "result.history") {
+					fault.features = append(fault.features, surface.InspectMore)
 				}
 				fault.features = append(fault.features, toFill[op.Name]...)
 				all = append(all, fault)
