@@ -455,6 +455,8 @@ const Operations<Broker> operations = with_plain_operations<Broker>({
     {"describe", method(&EventBroker::describe)},
     {"details", method(&EventBroker::details)},
     {"inspect", method(&EventBroker::inspect)},
+    {"find", method(&EventBroker::find)},
+    {"problems", method(&EventBroker::problems)},
     {"pending", method(&EventBroker::pending)},
     {"peek", method(&EventBroker::peek)},
     {"delayed", method(&EventBroker::delayed)},

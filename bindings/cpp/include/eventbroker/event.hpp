@@ -580,15 +580,32 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Returns the totals of the topic and of each group at one instant.
     ///
-    /// inspect(), pending(), peek(), delayed() and failures_after() change nothing and add no group. On a cluster they
-    /// may miss the latest calls of other connections. max_records is from 1 through 1,000. A list also ends when its
-    /// records reach 4 MiB. A group that does not exist has no records.
+    /// inspect(), find(), problems(), pending(), peek(), delayed() and failures_after() change nothing and add no
+    /// group. On a cluster they may miss the latest calls of other connections. max_records is from 1 through 1,000. A
+    /// list also ends when its records reach 4 MiB. A group that does not exist has no records.
     [[nodiscard]] TopicStatus inspect(Text topic) {
         return detail::with_buffer<std::int64_t>(
             [&](std::int64_t *frame, std::int64_t size) {
                 return eb_event_inspect(handle(), topic.data(), topic.size(), frame, size);
             },
             detail::read_topic_status);
+    }
+
+    /// Returns what has become of the record with this id, in each group. It finds a record while the topic remembers
+    /// the id, and a dead letter for as long as that exists. Otherwise the state is "unknown".
+    [[nodiscard]] RecordStatus find(Text topic, Text id) {
+        return detail::with_buffer<std::int64_t>(
+            [&](std::int64_t *frame, std::int64_t size) {
+                return eb_event_find(handle(), topic.data(), topic.size(), id.data(), id.size(), frame, size);
+            },
+            detail::read_record_status);
+    }
+
+    /// Returns what an operator should look at, in all topics, the worst kind first. A healthy broker has none.
+    [[nodiscard]] std::vector<Problem> problems() {
+        return detail::with_buffer<std::int64_t>(
+            [&](std::int64_t *frame, std::int64_t size) { return eb_event_problems(handle(), frame, size); },
+            detail::read_problems);
     }
 
     /// Returns the records that the group is working on. First come the max_records records that have been in flight

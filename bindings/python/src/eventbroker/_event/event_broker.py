@@ -72,7 +72,13 @@ from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
-from eventbroker._values.results import read_history, read_pending_records, read_topic_status
+from eventbroker._values.results import (
+    read_history,
+    read_pending_records,
+    read_problems,
+    read_record_status,
+    read_topic_status,
+)
 from eventbroker._values.rules import (
     OMITTED_ATTEMPTS,
     OMITTED_JITTER,
@@ -115,7 +121,13 @@ if TYPE_CHECKING:
     from eventbroker._values.description import TopicDescription
     from eventbroker._values.details import TopicDetails
     from eventbroker._values.file import FileOptions, FilePath, Sync
-    from eventbroker._values.results import PendingRecord, TopicHistory, TopicStatus
+    from eventbroker._values.results import (
+        PendingRecord,
+        Problem,
+        RecordStatus,
+        TopicHistory,
+        TopicStatus,
+    )
     from eventbroker._values.rules import Order
     from eventbroker._values.start import Start
 
@@ -1814,9 +1826,9 @@ class EventBroker(Broker[Payload]):
     def inspect(self, topic: str) -> TopicStatus:
         """Return the totals of a topic and of each group, at one instant. Raises like groups().
 
-        Like pending, peek, delayed, failures_after, history and is_paused, it changes nothing and
-        adds no group. On a cluster, these add nothing to the log, so they may miss the latest calls
-        of other clients.
+        Like find, problems, pending, peek, delayed, failures_after, history and is_paused, it
+        changes nothing and adds no group. On a cluster, these add nothing to the log, so they may
+        miss the latest calls of other clients.
 
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
@@ -1830,6 +1842,38 @@ class EventBroker(Broker[Payload]):
         """
         frame = call_with_buffer(abi.event_inspect, self._encode(topic), read_bytes)
         return read_topic_status(frame)
+
+    def find(self, topic: str, id: str) -> RecordStatus:
+        """Return what has become of the record with this id, in each group. Raises like cancel.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", groups=["billing"])
+        ...     position = broker.send("orders", "a book", id="order 7")
+        ...     [broker.find("orders", name).state for name in ("order 7", "order 8")]
+        True
+        ['waiting', 'unknown']
+
+        It finds a record while the topic remembers the id, and a dead letter for as long as that
+        exists; see set_id_window.
+        """
+        arguments = (*self._encode(topic), *_encode_id(id))
+        return read_record_status(call_with_buffer(abi.event_find, arguments, read_bytes))
+
+    def problems(self) -> list[Problem[Payload]]:
+        """Return what an operator should look at, in all topics, the worst kind first.
+
+        The command `eventbroker status` shows the same. A healthy broker has none.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders")
+        ...     position = broker.send("orders", "a book")
+        ...     [(problem.kind, problem.topic) for problem in broker.problems()]
+        True
+        [('no_groups', 'orders')]
+        """
+        handle = self._handle or raise_closed()
+        frame = call_with_buffer(abi.event_problems, (handle,), read_bytes)
+        return read_problems(frame, self._binary)
 
     def pending(
         self, topic: str, group: str, max_records: int = 100
@@ -1991,6 +2035,8 @@ class EventBroker(Broker[Payload]):
     adescribe = awaitable(describe)
     adetails = awaitable(details)
     ainspect = awaitable(inspect)
+    afind = awaitable(find)
+    aproblems = awaitable(problems)
     apending = awaitable(pending)
     apeek = awaitable(peek)
     adelayed = awaitable(delayed)

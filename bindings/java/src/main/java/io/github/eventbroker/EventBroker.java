@@ -343,13 +343,26 @@ public final class EventBroker implements AutoCloseable {
     /**
      * Returns the totals of the topic and of each group.
      *
-     * <p>This method, {@link #pending}, {@link #peek}, {@link #delayed}, {@link #failuresAfter}, {@link #history} and
-     * {@link #isPaused} change nothing and add no group. On a cluster they may miss the latest calls of other
-     * connections. {@code maxRecords} is from 1 through 1,000. A list also ends when its records reach 4 MiB. A group
-     * that does not exist has no records.
+     * <p>This method, {@link #find}, {@link #problems}, {@link #pending}, {@link #peek}, {@link #delayed}, {@link
+     * #failuresAfter}, {@link #history} and {@link #isPaused} change nothing and add no group. On a cluster they may
+     * miss the latest calls of other connections. {@code maxRecords} is from 1 through 1,000. A list also ends when its
+     * records reach 4 MiB. A group that does not exist has no records.
      */
     public TopicStatus inspect(String topic) {
         return handle.call(c -> Results.readTopicStatus(new ResultReader(c.eventInspect(topic), c)));
+    }
+
+    /**
+     * Returns what has become of the record with this id, in each group. It finds a record while the topic remembers
+     * the id, and a dead letter for as long as that exists. Otherwise the state is "unknown".
+     */
+    public RecordStatus find(String topic, String id) {
+        return handle.call(c -> Results.readRecordStatus(new ResultReader(c.eventFind(topic, id), c)));
+    }
+
+    /** Returns what an operator should look at, in all topics, the worst kind first. A healthy broker has none. */
+    public List<Problem> problems() {
+        return handle.call(c -> Results.readProblems(new ResultReader(c.eventProblems(), c)));
     }
 
     /** Returns the same records as {@link #deadLetters}, each with its reason, its member and its time. */
