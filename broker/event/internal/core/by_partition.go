@@ -151,7 +151,7 @@ func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause,
 		t.keepReason(g, ended.retries, why.reason)
 	case outcome == base.Release: // counts no attempt
 	case isRedelivery:
-		t.countDeadLetters(-t.dropRedelivery(d, s.Partition))
+		t.settleRedelivery(g, s.Partition)
 	default:
 		t.partitions[s.Partition].commit(g)
 	}
@@ -196,7 +196,7 @@ func (t *topicState) removePendingByPartition(g *group, p *Pending) {
 		g.revoke(base.Bit(p.Partition), 0)
 	}
 	if p.IsRedelivery {
-		t.countDeadLetters(-t.dropRedelivery(d, p.Partition))
+		t.settleRedelivery(g, p.Partition)
 	} else {
 		t.partitions[p.Partition].commit(g)
 	}

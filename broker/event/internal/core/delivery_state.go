@@ -15,6 +15,8 @@ type deliveryState struct {
 	dead       deadLetterList           // the dead letters in memory
 	deadOnDisk *stored.DeadLetterBlocks // the older dead letters and redeliveries of a file, or nil
 
+	redeliveredIDs redeliveredIDs
+
 	// Sets of partitions.
 	numbered            uint64 // the record in flight has a delivery number, because Next returned it
 	redelivering        uint64 // the record in flight is a redelivery
@@ -97,10 +99,18 @@ func (t *topicState) firstRedelivery(d *deliveryState, partition int) base.Consu
 	return onDisk
 }
 
-// dropRedelivery removes the partition's first redelivery, and returns the bytes that the budget counts for it.
-func (t *topicState) dropRedelivery(d *deliveryState, partition int) int {
+// settleRedelivery removes the partition's first redelivery for good.
+func (t *topicState) settleRedelivery(g *group, partition int) {
+	offset, size := t.dropRedelivery(g.deliveries, partition)
+	t.countDeadLetters(-size)
+	g.releaseID(partition, offset)
+}
+
+// dropRedelivery removes the partition's first redelivery, and returns its offset and the bytes that the budget counts
+// for it.
+func (t *topicState) dropRedelivery(d *deliveryState, partition int) (offset int64, size int) {
 	first := t.firstRedelivery(d, partition)
-	size := base.BudgetSize(&first)
+	size = base.BudgetSize(&first)
 	p := &d.progress[partition]
 	p.redeliveries[0] = base.ConsumerRecord{} // frees the payload, or is the placeholder of the next redelivery
 	if !d.deadOnDisk.DropRedelivery(partition, size) {
@@ -112,5 +122,5 @@ func (t *topicState) dropRedelivery(d *deliveryState, partition int) int {
 	if len(p.redeliveries) == 0 {
 		d.toRedeliver &^= base.Bit(partition)
 	}
-	return size
+	return first.Offset, size
 }

@@ -31,6 +31,7 @@ func (b *Broker) Forget(topic, id string) (bool, error) {
 // forgetID frees an id that the topic remembers, and that no delayed record has. The caller must hand the bytes that
 // this frees to the waiting senders.
 func (t *topicState) forgetID(id stored.IDHash) {
+	t.forgetHeldID(id)
 	place, found := t.findPlace(id)
 	if !found || place.Delayed {
 		return

@@ -104,6 +104,7 @@ func (t *topicState) endPeriods(now int64) bool {
 		ids.Periods = ids.Periods[1:]
 		ids.Ended++
 	}
+	t.pruneAllDropped()
 	switch {
 	case t.replicated.isFile():
 		t.dropEndedRuns()

@@ -95,6 +95,9 @@ func (t *topicState) findID(id stored.IDHash) (base.Receipt, *delayedRecord) {
 	} else if found && t.isRemembered(place) {
 		return place.Receipt(), nil
 	}
+	if at, isHeld := t.findHeldID(id); isHeld {
+		return base.Receipt{Partition: at.Partition, Offset: at.Offset, Duplicate: true}, nil
+	}
 	return base.Receipt{}, nil
 }
 

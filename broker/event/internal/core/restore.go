@@ -206,6 +206,7 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 	g.pausedSince = saved.PausedSince
 	g.replaying = saved.Replaying & base.FirstPartitions(len(t.partitions))
 	t.wasReplayed = t.wasReplayed || g.replaying != 0
+	g.dropped = cloneDropped(saved.Dropped)
 	g.deliveries = restoreDeliveries(&saved)
 	for member, partitions := range saved.Kept {
 		for _, i := range base.Partitions(partitions) {
@@ -234,10 +235,15 @@ func restoreDeliveries(saved *stored.Group) *deliveryState {
 	for _, record := range saved.Dead {
 		dead.add(saved.Causes[record.Delivery].Failure(record))
 	}
+	var ids redeliveredIDs
+	for _, id := range saved.RedeliveredIDs {
+		ids.put(id)
+	}
 	return &deliveryState{
 		progress,
 		dead,
 		nil, // RestoreFile sets deadOnDisk
+		ids,
 		saved.Numbered,
 		saved.Redelivered,
 		saved.Offered,

@@ -85,6 +85,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 // because a history must not drop a later position to make room. The caller must call finish.
 func (t *topicState) seek(g *group, to ...base.Position) {
 	for _, p := range to {
+		t.noteSeek(g, p.Partition, p.Offset)
 		t.move(g, &t.partitions[p.Partition], p.Offset)
 	}
 	t.closeAllSettled()

@@ -136,6 +136,8 @@ func (g *group) snapshot() stored.Group {
 		PausedSince:    g.pausedSince,
 		Replaying:      g.replaying,
 		Widened:        g.keys != nil && g.keys.isWidened,
+		Dropped:        cloneDropped(g.dropped),
+		RedeliveredIDs: d.redeliveredIDs.snapshot(),
 	}
 	if g.claims != nil {
 		copied.Claims = *g.claims

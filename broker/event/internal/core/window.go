@@ -257,6 +257,7 @@ func (t *topicState) removeHead(g *group, e *entry) bool {
 		w.redeliveries--
 		g.deliveries.progress[e.partition].deadLetters--
 		t.countDeadLetters(-e.Size)
+		g.releaseID(e.partition, e.Offset)
 	} else {
 		w.records--
 		w.bytes -= e.Size

@@ -1,13 +1,103 @@
 package inspect
 
 import (
-	"errors"
+	"cmp"
+	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 )
 
+// urgentFirst has the states in the order in which they decide the state of a whole result.
+var urgentFirst = []base.RecordState{
+	base.StateDelayed, base.StateDeadLetter, base.StateRetrying, base.StateRunning, base.StateWaiting,
+	base.StateDropped, base.StateHandled, base.StateUnknown,
+}
+
 // Find returns what has become of the record with this id (EX-55).
 func Find(b *core.Broker, topic, id string) (base.RecordStatus, error) {
-	return base.RecordStatus{}, errors.ErrUnsupported
+	if err := cmp.Or(b.CheckOpen(), base.CheckNamedID(id)); err != nil {
+		return base.RecordStatus{}, err
+	}
+	v, err := b.View(topic)
+	if err != nil {
+		return base.RecordStatus{}, err
+	}
+	defer v.Close()
+	groups := v.Groups()
+	found, isRemembered := v.FindID(id)
+	status := base.RecordStatus{State: base.StateUnknown}
+	switch {
+	case !isRemembered:
+		found.Position = lastDeadLetter(groups, id)
+	case found.Due != 0:
+		status.State = base.StateDelayed
+		status.Due = time.UnixMilli(found.Due)
+	case found.Offset == base.Delayed:
+		status.State = base.StateDropped
+	case len(groups) == 0 && v.IsRetained(found.Position):
+		status.State = base.StateWaiting
+	}
+	status.Partition = found.Partition
+	status.Offset = found.Offset
+	common := status.State
+	for _, g := range groups {
+		inGroup := base.GroupRecordStatus{State: common}
+		if found.Offset >= 0 && isRemembered {
+			inGroup = findRemembered(g, id, found.Position)
+		} else if found.Offset >= 0 {
+			inGroup = cmp.Or(findDeadLetter(g, id, found.Position), inGroup)
+		}
+		inGroup.Name = g.Name()
+		status.Groups = append(status.Groups, inGroup)
+		if slices.Index(urgentFirst, inGroup.State) < slices.Index(urgentFirst, status.State) {
+			status.State = inGroup.State
+		}
+	}
+	return status, nil
+}
+
+// lastDeadLetter returns the position of the id's dead letter with the highest delivery number, or -1 and -1.
+func lastDeadLetter(groups []core.GroupView, id string) base.Position {
+	last := base.ConsumerRecord{Partition: -1, Offset: -1}
+	for _, g := range groups {
+		for f := range g.DeadLettersWithID(id) {
+			if f.Record.Delivery > last.Delivery {
+				last = f.Record
+			}
+		}
+	}
+	return base.Position{Partition: last.Partition, Offset: last.Offset}
+}
+
+// findRemembered returns the first state that holds for a published record.
+func findRemembered(g core.GroupView, id string, at base.Position) base.GroupRecordStatus {
+	copies := g.PendingAt(at)
+	if i := slices.IndexFunc(copies, func(p *core.Pending) bool { return p.Member != "" }); i >= 0 {
+		return pendingStatus(base.StateRunning, copies[i])
+	}
+	if len(copies) > 0 {
+		return pendingStatus(base.StateRetrying, copies[0])
+	}
+	if g.IsUnsettled(at) {
+		return base.GroupRecordStatus{State: base.StateWaiting}
+	}
+	return cmp.Or(findDeadLetter(g, id, at), base.GroupRecordStatus{State: g.Ending(at)})
+}
+
+func pendingStatus(state base.RecordState, p *core.Pending) base.GroupRecordStatus {
+	return base.GroupRecordStatus{State: state, Attempt: p.Failures + 1, Reason: p.Reason}
+}
+
+// findDeadLetter returns the record's dead letter with the highest delivery number, or the zero value.
+func findDeadLetter(g core.GroupView, id string, at base.Position) (last base.GroupRecordStatus) {
+	for f := range g.DeadLettersWithID(id) {
+		if r := &f.Record; r.Partition == at.Partition && r.Offset == at.Offset && r.Delivery > last.Delivery {
+			last = base.GroupRecordStatus{
+				State: base.StateDeadLetter, Attempt: r.Attempt, Reason: f.Reason, Delivery: r.Delivery,
+			}
+		}
+	}
+	return last
 }

@@ -205,6 +205,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			if got.NeedsCheckpoint && got.Effect != remote.Nothing {
 				require.Contains(t, mayLackNotes, c.Op, "seed %d, step %d", seed, step)
 			}
+			requireSameFinds(t, whole, others[0], e, &c, step)
 			require.NoError(t, machine.CheckInvariants(whole), "seed %d, step %d: %+v", seed, step, c)
 			snapshot = machine.CoreOf(whole).SnapshotFile() // only one in a step, because they take most of the time
 			if options.MaxBytes != 0 {

@@ -88,6 +88,7 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 			return fmt.Errorf("group %q: %w", name, err)
 		}
 		t.Groups[name] = g
+		(&topicReader{topic: *t}).recountRedelivered(name)
 	}
 	for i := range t.Partitions {
 		if err := checkPartition(&topicReader{topic: *t, blocks: blocks}, i); err != nil {
@@ -208,6 +209,9 @@ func adoptGroup(g *stored.Group, s scope) error {
 	}
 	if !areCounts(g.PausedSince) {
 		return malformed("pause")
+	}
+	if !validDropped(g.Dropped, s.partitions) {
+		return malformed("range of dropped records")
 	}
 	return nil
 }

@@ -170,6 +170,7 @@ func (s *salvager) salvageLog(partition int, groups []string) offsetMove {
 	for _, name := range groups {
 		loss.Group = name
 		s.loseRecords(loss, s.moveGroup(name, partition, move))
+		s.doubtEndings(name, partition)
 	}
 	return move
 }

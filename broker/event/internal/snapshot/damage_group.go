@@ -19,8 +19,13 @@ func (s *salvager) salvageGroup(name string) {
 		hasLost = s.salvageWindow(name, &g, i) || hasLost
 	}
 	s.topic.Groups[name] = g
-	if hasLost {
-		s.recountDeadLetters(name)
+	if !hasLost {
+		return
+	}
+	s.recountDeadLetters(name)
+	s.recountRedelivered(name)
+	for i := range g.Places {
+		s.doubtEndings(name, i)
 	}
 }
 
@@ -35,6 +40,11 @@ func (s *salvager) salvageDeadLetters(name string, g *stored.Group) (hasLost boo
 		Dead:    slices.DeleteFunc(slices.Clone(old.Dead), isDamaged),
 		Offered: map[int]*block.Queue{},
 		Bytes:   old.Bytes,
+	}
+	for i, b := range left.Dead {
+		if b.Filter != nil && b.Filter.Size > 0 && s.isDamaged(*b.Filter) {
+			left.Dead[i].Filter = nil
+		}
 	}
 	s.blocks.Letters[name] = left
 	hasLost = len(left.Dead) < len(old.Dead)

@@ -79,6 +79,7 @@ func (m *topicMove) moveGroup(name string) (stored.Group, error) {
 	for i := range g.old.Places {
 		g.moveRedeliveries(i)
 	}
+	g.moveEndings()
 	move := g.moveProgress
 	if len(g.old.Windows) > 0 {
 		move = g.moveWindows

@@ -69,23 +69,47 @@ func writeDead(
 	var blocks []stored.DeadLetterBlock
 	for _, b := range old {
 		b.Block = w.Keep(b.Block)
+		if b.Filter != nil && b.Filter.Size > 0 {
+			b.Filter = new(w.Keep(*b.Filter))
+		}
 		blocks = append(blocks, b)
 	}
 	var deliveries []int64 // of the block that is being filled
+	var ids []stored.ID    // likewise
+	addID := func(id string) {
+		if id != "" {
+			ids = append(ids, stored.ID{Hash: stored.HashID(id)})
+		}
+	}
 	w.Write(len(rewritten)+len(g.Dead), func(dst []byte, i int) []byte {
 		if i < len(rewritten) {
 			deliveries = append(deliveries, rewritten[i].Delivery())
+			addID(rewritten[i].ID())
 			return append(dst, rewritten[i]...)
 		}
 		record := g.Dead[i-len(rewritten)]
 		deliveries = append(deliveries, record.Delivery)
+		addID(record.ID())
 		item := stored.DeadLetter{Record: record, Cause: g.Causes[record.Delivery]}
 		return item.AppendItem(dst, level)
 	}, func(b remote.Block, items int) {
 		blocks = append(blocks, stored.DeadLetterBlock{
 			Block: b, Count: items, Left: items, Low: slices.Min(deliveries), High: slices.Max(deliveries),
+			Filter: writeFilter(ids, w, level),
 		})
 		deliveries = deliveries[:0]
+		ids = ids[:0]
 	})
 	return blocks
+}
+
+// writeFilter returns a [stored.DeadLetterBlock.Filter]. It has a block of its own, so that checkpoints stay short.
+func writeFilter(ids []stored.ID, w *block.Writer, level codec.Level) *remote.Block {
+	switch {
+	case level < stored.FindLevel:
+		return nil
+	case len(ids) == 0:
+		return &remote.Block{}
+	}
+	return new(block.Must(w.To.Put(stored.NewFilter(ids))))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -61,6 +62,9 @@ type EncodedDeadLetter string
 // Delivery returns the number of the dead letter's delivery.
 func (e EncodedDeadLetter) Delivery() int64 { return decodeNumber(string(e)) }
 
+// ID returns the id of the dead letter, or "".
+func (e EncodedDeadLetter) ID() string { return decodeDeadLetter(string(e)).Record.ID() }
+
 // Before implements [pqueue.Element].
 func (e EncodedDeadLetter) Before(other EncodedDeadLetter) bool {
 	return e.Delivery() < other.Delivery()
@@ -85,6 +89,10 @@ type DeadLetterBlock struct {
 	Low, High int64  // the range of their delivery numbers
 	Left      int    // number of items that are not removed
 	Removed   []byte // a bit for each item; empty if no item is removed
+
+	// Filter is the block with the result of [NewFilter] for the ids of the items. It is empty if no item has an id, and
+	// nil if that is unknown.
+	Filter *remote.Block `level:"6"`
 }
 
 // Items yields the dead letters that are not removed, with their indexes in the block.
@@ -111,6 +119,15 @@ func (b *DeadLetterBlock) find(from remote.BlockReader, deliveries []int64) stri
 		}
 		return string(indexes)
 	})
+}
+
+// mayHave reports whether an item may have the id. A damaged filter only costs the time to read the items.
+func (b *DeadLetterBlock) mayHave(from remote.BlockReader, id IDHash) bool {
+	if b.Filter == nil || b.Filter.Size == 0 {
+		return b.Filter == nil
+	}
+	filter, err := remote.Hold(from, *b.Filter)
+	return err != nil || filterMayHave(filter, id)
 }
 
 func mustReadDeadLetters(content string, err error) string {
@@ -164,6 +181,27 @@ func (d *DeadLetterBlocks) After(from remote.BlockReader, delivery int64) iter.S
 				}
 			}
 			unread = unread[1:]
+		}
+	}
+}
+
+// WithID yields the dead letters that have this id. It reads only the blocks that may have one.
+func (d *DeadLetterBlocks) WithID(from remote.BlockReader, id string) iter.Seq[base.Failure] {
+	return func(yield func(base.Failure) bool) {
+		if d == nil {
+			return
+		}
+		hash := HashID(id)
+		for i := range d.Dead {
+			if !d.Dead[i].mayHave(from, hash) {
+				continue
+			}
+			for _, item := range d.Dead[i].Items(from) {
+				// Searching the bytes is much faster than decoding them.
+				if strings.Contains(string(item), id) && item.ID() == id && !yield(decodeDeadLetter(string(item))) {
+					return
+				}
+			}
 		}
 	}
 }
@@ -250,6 +288,9 @@ func (d *DeadLetterBlocks) Size() int64 {
 	var size int64
 	for i := range d.Dead {
 		size += d.Dead[i].Size
+		if filter := d.Dead[i].Filter; filter != nil {
+			size += filter.Size
+		}
 	}
 	for _, q := range d.Offered {
 		size += q.Size()

@@ -21,6 +21,9 @@ const (
 	countersBytes   = base.MaxReason + 40 // the counters of a group, with their reason
 	deadLetterBytes = 128                 // a dead letter in a block
 	idsBytes        = 1024                // the periods of a topic's ids, and a new run of them
+	rangeBytes      = 32                  // a range of dropped records
+	filterBytes     = lineBytes + 32      // the shortest filter of a block of dead letters, and its place
+	redeliveryBytes = 48                  // the id of a redelivery
 
 	// IDOverhead is the most bytes that an [ID] takes in a run, with its part of the filter.
 	IDOverhead = IDItemBytes + 6
@@ -82,6 +85,12 @@ func (e *Estimate) AddCounters() { e.Growth += countersBytes }
 // AddReason counts the reason of a record that is retried.
 func (e *Estimate) AddReason(reason string) { e.Growth += int64(numberBytes + len(reason)) }
 
+// AddRanges counts ranges of dropped records.
+func (e *Estimate) AddRanges(n int) { e.Growth += int64(rangeBytes * n) }
+
+// AddRedeliveredID counts a [RedeliveredID].
+func (e *Estimate) AddRedeliveredID() { e.Growth += redeliveryBytes }
+
 // AddWindows counts a first entry for each window of a group.
 func (e *Estimate) AddWindows(partitions int) { e.Growth += int64(entryBytes * partitions) }
 
@@ -122,6 +131,9 @@ func (e *Estimate) AddDeadLetter(f *base.Failure) {
 	r := &f.Record
 	texts := len(r.Topic) + len(r.Payload) + len(r.Attributes) + len(f.Reason) + len(f.Member)
 	e.Unsaved += int64(deadLetterBytes + texts)
+	if r.ID() != "" { // a long record has a block of its own
+		e.Unsaved += filterBytes
+	}
 }
 
 // Exceeds reports whether e needs more disk than an earlier estimate.

@@ -65,6 +65,7 @@ const (
 	startNote                      // the offset of a log's last block, and a [Start] => the result of [Start.Find]
 	deadLetterNote                 // the offset of a block => the indexes of the dead letters that the call names
 	dueNote                        // the offset of a run's last block, and a [DueTime] => the result of [Run.Search]
+	numbersNote                    // the offset of a backlog's last block, and a limit => the result of [NumbersBelow]
 )
 
 // NewNotebook returns a closed notebook, which only forwards.

@@ -193,3 +193,31 @@ func appendNumber(dst []byte, n int64) []byte {
 func decodeNumber(item string) int64 {
 	return int64(binary.LittleEndian.Uint64([]byte(item[:numberBytes])))
 }
+
+// NumbersBelow returns the numbers below the limit from a sorted queue of [Numbered] records. If it cannot read a
+// block, it returns false. A replay gets the same result, even if the damage differs by then.
+func NumbersBelow(from remote.BlockReader, q *block.Queue, limit int64) (numbers []int64, isComplete bool) {
+	if q.Len() == 0 {
+		return nil, true
+	}
+	const unreadable = "?" // is shorter than a number
+	key := noteKey{kind: numbersNote, a: lastBlockOf(q), b: uint64(limit)}
+	encoded := recall(from, key, func(blocks remote.BlockReader) string {
+		var found []byte
+		for i := q.First; i < q.End; i++ {
+			item, err := q.At(blocks, i)
+			if err != nil {
+				return unreadable
+			}
+			if decodeNumber(item) >= limit {
+				break
+			}
+			found = append(found, item[:numberBytes]...)
+		}
+		return string(found)
+	})
+	for ; len(encoded) >= numberBytes; encoded = encoded[numberBytes:] {
+		numbers = append(numbers, decodeNumber(encoded))
+	}
+	return numbers, encoded != unreadable
+}

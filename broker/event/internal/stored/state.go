@@ -72,6 +72,9 @@ type Group struct {
 
 	// Reasons has each reason of the windows' entries once, because in an outage most entries have the same.
 	Reasons []string `level:"6"`
+
+	Dropped        []Dropped       `level:"6"` // by partition; empty until it drops a record of a topic with ids
+	RedeliveredIDs []RedeliveredID `level:"6"` // of its redeliveries, also in windows
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.

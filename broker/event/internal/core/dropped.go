@@ -1,0 +1,169 @@
+package core
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// A group notes which records it drops, and not which it handles, because an acknowledgement must stay cheap. So a
+// settled record counts as handled unless [stored.Dropped] says otherwise (EX-55).
+
+// keptRanges is the number of a partition's last ranges that a group keeps however old they are. A redelivery makes
+// the topic remember an old id again, and the other groups can then still tell what they have done with its record.
+const keptRanges = 64
+
+// notesDrops is false for a topic without ids, because only an id finds a record.
+func (t *topicState) notesDrops() bool {
+	return t.ids != nil && t.replicated.hasLevel(stored.FindLevel)
+}
+
+func (g *group) ensureDropped(partition int) *stored.Dropped {
+	if g.dropped == nil {
+		g.dropped = make([]stored.Dropped, len(g.committed))
+	}
+	return &g.dropped[partition]
+}
+
+// noteDropped adds ranges of settled records. notesDrops must be true.
+func (t *topicState) noteDropped(g *group, partition int, ranges []stored.DroppedRange) {
+	if len(ranges) == 0 {
+		return
+	}
+	d := g.ensureDropped(partition)
+	if t.replicated.isDiskFull() { // a seek and a discard must work, because they make room
+		for _, r := range ranges {
+			d.DoubtBelow(r.End)
+		}
+		return
+	}
+	for i := range ranges {
+		ranges[i].Period = t.ids.LastPeriod()
+	}
+	before := len(d.Ranges)
+	d.Add(ranges)
+	if t.replicated != nil {
+		t.replicated.Estimate.AddRanges(max(len(d.Ranges)-before, 1)) // a range that grows may get longer numbers
+	}
+	t.pruneDropped(d, partition)
+}
+
+// pruneDropped removes the first ranges once the ids of all records up to their end have expired.
+func (t *topicState) pruneDropped(d *stored.Dropped, partition int) {
+	earliest := t.partitions[partition].earliest()
+	n := 0
+	for n < len(d.Ranges)-keptRanges && d.Ranges[n].Period <= t.ids.Ended && d.Ranges[n].End <= earliest {
+		d.DoubtBelow(d.Ranges[n].End)
+		n++
+	}
+	if d.Ranges = d.Ranges[n:]; n > len(d.Ranges) {
+		d.Ranges = slices.Clone(d.Ranges) // frees the old array
+	}
+}
+
+// pruneAllDropped follows the end of a period of ids.
+func (t *topicState) pruneAllDropped() {
+	for _, g := range t.groupList {
+		for i := range g.dropped {
+			t.pruneDropped(&g.dropped[i], i)
+		}
+	}
+}
+
+// noteStart notes that a new group begins behind the records before its committed offset.
+func (t *topicState) noteStart(g *group, partition int) {
+	if start := g.committed[partition]; start > 0 && t.notesDrops() {
+		t.noteDropped(g, partition, []stored.DroppedRange{{End: start}})
+	}
+}
+
+// noteSeek precedes a move of the group to this offset. The records from there on will end anew, and the unsettled
+// records before it are dropped.
+func (t *topicState) noteSeek(g *group, partition int, to int64) {
+	if g.dropped != nil {
+		g.dropped[partition].RemoveFrom(to)
+	}
+	if !t.notesDrops() {
+		return
+	}
+	var skipped []stored.DroppedRange
+	skip := func(first, end int64) {
+		if first < to {
+			skipped = append(skipped, stored.DroppedRange{First: first, End: end})
+		}
+	}
+	skip(g.committed[partition], to)
+	for _, e := range g.window(partition).entries {
+		if !e.Letter {
+			skip(e.Offset, e.Offset+1)
+		}
+		if e.lowest >= to || e.backlog.len() == 0 {
+			continue
+		}
+		offsets, isComplete := stored.NumbersBelow(t.replicated.blockReader(), &e.backlog.onDisk, to)
+		if !isComplete { // a seek is the way past a damaged block, so it must not fail
+			g.ensureDropped(partition).DoubtBelow(min(to, g.committed[partition]))
+		}
+		for _, offset := range offsets {
+			skip(offset, offset+1)
+		}
+		for i := e.backlog.onDisk.Len(); i < e.backlog.len(); i++ {
+			offset := t.heldBackAt(e, i).Number
+			skip(offset, offset+1)
+		}
+	}
+	t.noteDropped(g, partition, skipped)
+}
+
+// noteDiscards notes the discarded dead letters that have ids. It leaves out a record that a seek has given to the
+// group again, because the end of that copy will count.
+func (t *topicState) noteDiscards(g *group, discarded []base.ConsumerRecord) {
+	if !t.notesDrops() {
+		return
+	}
+	offsets := make([]map[int64]bool, len(t.partitions))
+	for i := range discarded {
+		r := &discarded[i]
+		if r.ID() == "" || r.Offset >= g.committed[r.Partition] || t.isHeldBack(g.window(r.Partition), r) {
+			continue
+		}
+		if offsets[r.Partition] == nil {
+			offsets[r.Partition] = map[int64]bool{}
+		}
+		offsets[r.Partition][r.Offset] = true
+	}
+	for partition, settled := range offsets {
+		if settled == nil {
+			continue
+		}
+		for _, e := range g.window(partition).entries { // once for all records, because a window may be large
+			if !e.Letter {
+				delete(settled, e.Offset)
+			}
+		}
+		var ranges []stored.DroppedRange
+		for offset := range settled {
+			ranges = append(ranges, stored.DroppedRange{First: offset, End: offset + 1})
+		}
+		t.noteDropped(g, partition, ranges)
+	}
+}
+
+// isHeldBack reports whether the window has a copy of the record in the backlog of its key.
+func (t *topicState) isHeldBack(w *window, r *base.ConsumerRecord) bool {
+	if r.Offset < w.firstOffset() {
+		return false
+	}
+	head := w.heads[stored.RecordOf(r).KeyHash()]
+	return head != nil && head.lowest <= r.Offset && t.holdsBack(head, r.Offset)
+}
+
+// cloneDropped gives equal lists the same form, whether they were emptied or restored.
+func cloneDropped(all []stored.Dropped) (cloned []stored.Dropped) {
+	for _, d := range all {
+		d.Ranges = append([]stored.DroppedRange(nil), d.Ranges...)
+		cloned = append(cloned, d)
+	}
+	return cloned
+}

@@ -1,0 +1,145 @@
+package core
+
+import (
+	"iter"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// A Found is the record of an id that a topic remembers.
+type Found struct {
+	base.Position       // its offset is [base.Delayed] if the record is delayed or was cancelled
+	Due           int64 // 0 unless it is delayed
+}
+
+// FindID returns the record for which a send with this id would be a duplicate (EX-36). It returns false if there is
+// none, or if a salvage or a copy to other partitions has left the record without a position.
+func (v View) FindID(id string) (Found, bool) {
+	t := v.topic
+	if t.ids == nil {
+		return Found{}, false
+	}
+	hash := stored.HashID(id)
+	if t.delays != nil && t.delays.byID[hash] != nil {
+		return foundDelayed(t.delays.byID[hash]), true
+	}
+	switch place, found := t.findPlace(hash); {
+	case !found:
+	case place.Delayed:
+		if d := t.findInDelayRuns(hash, place); d != nil {
+			return foundDelayed(d), true
+		}
+	case place.Cancelled && t.isInIDWindow(place):
+		return Found{Position: base.Position{Partition: int(place.Partition), Offset: base.Delayed}}, true
+	case !place.Gone && (t.isInIDWindow(place) || t.isKept(int(place.Partition), place.Offset)):
+		return Found{Position: base.Position{Partition: int(place.Partition), Offset: place.Offset}}, true
+	}
+	at, isHeld := t.findHeldID(hash)
+	return Found{Position: at}, isHeld
+}
+
+func foundDelayed(d *delayedRecord) Found {
+	return Found{base.Position{Partition: d.partition, Offset: base.Delayed}, d.Time.Due}
+}
+
+// isInIDWindow asks the clock, because in a file or a cluster only the next change ends a period that is over.
+func (t *topicState) isInIDWindow(place stored.IDPlace) bool {
+	i := place.Number - t.ids.Ended - 1
+	return 0 <= i && i < int64(len(t.ids.Periods)) && t.ids.endOf(t.ids.Periods[i]) > t.broker.callTime()
+}
+
+// IsRetained reports whether the topic retains the record at a position that it has given out.
+func (v View) IsRetained(at base.Position) bool {
+	return at.Offset >= v.topic.partitions[at.Partition].earliest()
+}
+
+// Groups returns the views of all groups, sorted by name.
+func (v View) Groups() (groups []GroupView) {
+	for _, g := range v.topic.sortedGroups() {
+		groups = append(groups, GroupView{v.topic, g})
+	}
+	return groups
+}
+
+// Name returns the name of the group.
+func (v GroupView) Name() string { return v.group.name }
+
+// PendingAt returns the pending copies of a record, in the order of [Pending.ComparePosition].
+func (v GroupView) PendingAt(at base.Position) (copies []*Pending) {
+	add := func(p Pending) {
+		if p.Offset == at.Offset && (p.Member != "" || p.Failures > 0) {
+			copies = append(copies, new(p))
+		}
+	}
+	if v.group.keys == nil {
+		d := v.group.ensureDeliveries()
+		add(v.pendingOf(at.Partition, false))
+		if v.isRedelivered(at) && d.toRedeliver&base.Bit(at.Partition) != 0 {
+			add(v.pendingOf(at.Partition, true))
+		}
+	}
+	for _, e := range v.mayHave(at) {
+		if e.Offset == at.Offset {
+			var p Pending
+			p.setEntry(e)
+			add(p)
+		}
+	}
+	slices.SortFunc(copies, (*Pending).ComparePosition)
+	return copies
+}
+
+// mayHave returns the entries of the window, or nil if it is certain that none of them has the record.
+func (v GroupView) mayHave(at base.Position) []*entry {
+	w := v.group.window(at.Partition)
+	if w.firstOffset() <= at.Offset && at.Offset < v.group.committed[at.Partition] || v.isRedelivered(at) {
+		return w.entries
+	}
+	return nil
+}
+
+func (v GroupView) isRedelivered(at base.Position) bool {
+	d := v.group.deliveries
+	return d != nil && d.redeliveredIDs.byPosition[at].Count > 0
+}
+
+// IsUnsettled reports whether the group has yet to settle a record with an id, or a redelivery of it.
+func (v GroupView) IsUnsettled(at base.Position) bool {
+	if at.Offset >= v.group.committed[at.Partition] || v.isRedelivered(at) {
+		return true
+	}
+	entries := v.mayHave(at)
+	isEntry := func(e *entry) bool { return e.Offset == at.Offset }
+	holdsBack := func(e *entry) bool { return e.lowest <= at.Offset && v.topic.holdsBack(e, at.Offset) }
+	return slices.ContainsFunc(entries, isEntry) || slices.ContainsFunc(entries, holdsBack) // the latter may read blocks
+}
+
+// DeadLettersWithID yields the dead letters that have this id, in no order.
+func (v GroupView) DeadLettersWithID(id string) iter.Seq[base.Failure] {
+	return func(yield func(base.Failure) bool) {
+		d := v.group.deliveries
+		if d == nil {
+			return
+		}
+		for _, delivery := range d.dead.byID[id] {
+			if i, _ := d.dead.find(delivery); !yield(d.dead.items[i].listed.Failure) {
+				return
+			}
+		}
+		d.deadOnDisk.WithID(v.topic.replicated.blockReader(), id)(yield)
+	}
+}
+
+// Ending returns how the group has ended a settled record with an id: handled, dropped or unknown.
+func (v GroupView) Ending(at base.Position) base.RecordState {
+	switch all := v.group.dropped; {
+	case all == nil:
+	case all[at.Partition].Find(at.Offset) != nil:
+		return base.StateDropped
+	case at.Offset < all[at.Partition].UnknownBelow:
+		return base.StateUnknown
+	}
+	return base.StateHandled
+}

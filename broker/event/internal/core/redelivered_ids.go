@@ -1,0 +1,123 @@
+package core
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// redeliveredIDs has the ids of a group's redeliveries, from Redeliver until they are settled (EX-36). It is apart from
+// the topic's table, because an id may belong to a newer record there. The zero value is empty.
+type redeliveredIDs struct {
+	byPosition map[base.Position]stored.RedeliveredID // so that a settlement need not read its record
+	held       map[stored.IDHash][]base.Position      // those that are not forgotten, sorted
+}
+
+func comparePositions(a, b base.Position) int {
+	return cmp.Or(cmp.Compare(a.Partition, b.Partition), cmp.Compare(a.Offset, b.Offset))
+}
+
+// put adds or replaces the element at the id's position.
+func (r *redeliveredIDs) put(id stored.RedeliveredID) {
+	if r.byPosition == nil {
+		r.byPosition = map[base.Position]stored.RedeliveredID{}
+		r.held = map[stored.IDHash][]base.Position{}
+	}
+	at := base.Position{Partition: id.Partition, Offset: id.Offset}
+	r.byPosition[at] = id
+	held := r.held[id.Hash]
+	if i, isHeld := slices.BinarySearchFunc(held, at, comparePositions); !isHeld && !id.Forgotten {
+		r.held[id.Hash] = slices.Insert(held, i, at)
+	}
+}
+
+// settle counts a settled redelivery, and reports whether it had an id and was the last one at its position.
+func (r *redeliveredIDs) settle(at base.Position) (wasLast bool) {
+	id, found := r.byPosition[at]
+	if !found {
+		return false
+	}
+	if id.Count--; id.Count > 0 {
+		r.byPosition[at] = id
+		return false
+	}
+	delete(r.byPosition, at)
+	held := r.held[id.Hash]
+	if i, isHeld := slices.BinarySearchFunc(held, at, comparePositions); isHeld && len(held) > 1 {
+		r.held[id.Hash] = slices.Delete(held, i, i+1)
+	} else if isHeld {
+		delete(r.held, id.Hash)
+	}
+	if len(r.byPosition) == 0 {
+		*r = redeliveredIDs{} // a map never shrinks
+	}
+	return true
+}
+
+func (r *redeliveredIDs) forget(hash stored.IDHash) {
+	for _, at := range r.held[hash] {
+		id := r.byPosition[at]
+		id.Forgotten = true
+		r.byPosition[at] = id
+	}
+	delete(r.held, hash)
+}
+
+func (r *redeliveredIDs) snapshot() (ids []stored.RedeliveredID) {
+	for _, at := range slices.SortedFunc(maps.Keys(r.byPosition), comparePositions) {
+		ids = append(ids, r.byPosition[at])
+	}
+	return ids
+}
+
+// holdID makes the topic remember the id of a new redelivery, if it has one. The caller must call finish.
+func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
+	hash := stored.HashID(record.ID())
+	if hash.IsZero() || !t.replicated.hasLevel(stored.FindLevel) {
+		return
+	}
+	t.ensureIDs()
+	ids := &g.deliveries.redeliveredIDs
+	count := ids.byPosition[base.Position{Partition: record.Partition, Offset: record.Offset}].Count + 1
+	ids.put(stored.RedeliveredID{Hash: hash, Partition: record.Partition, Offset: record.Offset, Count: count})
+	if t.replicated != nil {
+		t.replicated.Estimate.AddRedeliveredID()
+	}
+	// A sender waits only with an id that the topic does not remember, so no other record has it.
+	t.endWaitsFor(hash, base.Receipt{Partition: record.Partition, Offset: record.Offset})
+}
+
+// releaseID follows the settlement of a redelivery. That is now the last ending of its record.
+func (g *group) releaseID(partition int, offset int64) {
+	wasLast := g.deliveries.redeliveredIDs.settle(base.Position{Partition: partition, Offset: offset})
+	if wasLast && g.dropped != nil {
+		g.dropped[partition].Remove(offset) // needs no disk, because a second range is shorter than the id was
+	}
+}
+
+// findHeldID returns the first position of the redeliveries that hold the id.
+func (t *topicState) findHeldID(id stored.IDHash) (first base.Position, found bool) {
+	for _, g := range t.groupList {
+		if g.deliveries == nil || len(g.deliveries.redeliveredIDs.held) == 0 {
+			continue
+		}
+		held := g.deliveries.redeliveredIDs.held[id]
+		if len(held) > 0 && (!found || comparePositions(held[0], first) < 0) {
+			first = held[0]
+			found = true
+		}
+	}
+	return first, found
+}
+
+// forgetHeldID ends the hold of all redeliveries on the id (EX-52).
+func (t *topicState) forgetHeldID(id stored.IDHash) {
+	for _, g := range t.groupList {
+		if g.deliveries != nil {
+			g.deliveries.redeliveredIDs.forget(id)
+		}
+	}
+}
