@@ -85,7 +85,10 @@ func (r result) comment(link string) string {
 // comment returns the field's comment with the language's word for a missing value. The first paragraph is start and
 // the phrase. Each known value follows in a paragraph of its own, in the format item.
 func (f field) comment(start, missing, item string) []string {
-	first := start + missingWord.ReplaceAllString(f.doc, missing) + "."
+	first := start + f.doc + "."
+	if f.optional || f.kind == timeKind || f.kind == durationKind || f.kind == numberKind {
+		first = missingWord.ReplaceAllString(first, missing)
+	}
 	if f.choices == nil {
 		return []string{capitalize(first)}
 	}

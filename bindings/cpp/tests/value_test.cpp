@@ -5,6 +5,7 @@
 #include <eventbroker/pubsub.hpp>
 #include <gtest/gtest.h>
 
+#include <cstring>
 #include <sstream>
 #include <type_traits>
 
@@ -134,22 +135,30 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
     std::tie(g.oldest, g.since, g.acknowledged, g.failed, g.reason, g.failed_at) =
         std::tuple(time(5), time(6), 7, 8, "no", time(9));
     g.members = {"m"};
+    g.paused_since = time(10);
+    g.replaying = true;
     expect_extensible(g, &G::name, &G::order, &G::members, &G::lag, &G::in_flight, &G::retrying, &G::dead_letters,
-                      &G::oldest, &G::since, &G::acknowledged, &G::failed, &G::reason, &G::failed_at);
+                      &G::oldest, &G::since, &G::acknowledged, &G::failed, &G::reason, &G::failed_at, &G::paused_since,
+                      &G::replaying);
     EXPECT_EQ(printed(g),
               R"(GroupStatus("g", order=key, members=["m"], lag=1, in_flight=2, retrying=3, dead_letters=4, )"
-              R"(oldest=5, since=6, acknowledged=7, failed=8, reason="no", failed_at=9))");
+              R"(oldest=5, since=6, acknowledged=7, failed=8, reason="no", failed_at=9, damaged=0, )"
+              R"(redeliveries=0, waiting_since=null, paused_since=10, replaying=true, full_windows=0))");
 
     using T = TopicStatus;
     T t;
     std::tie(t.partitions, t.capacity, t.full, t.retained, t.sent, t.delayed, t.next_due) =
         std::tuple(1, 2, 3, 4, 5, 6, time(7));
     t.groups = {g};
+    t.blocked.by_batch = 8;
+    t.id_window = 9ms;
     expect_extensible(t, &T::partitions, &T::capacity, &T::full, &T::retained, &T::sent, &T::delayed, &T::next_due,
-                      &T::groups);
+                      &T::groups, &T::blocked, &T::id_window);
     EXPECT_EQ(printed(t),
               "TopicStatus(partitions=1, capacity=2, full=3, retained=4, sent=5, delayed=6, next_due=7, groups=[" +
-                  printed(g) + "])");
+                  printed(g) +
+                  "], blocked=Blocked(by_bytes=0, by_batch=8, for_delays=0), ids=0, id_window=9, history=" +
+                  printed(t.history) + ", history_cut_at=null)");
 
     using P = PendingRecord;
     P p;
@@ -157,8 +166,33 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
         std::tuple(ConsumerRecord{"t", 0, 17, "a", 1, 42}, "m", time(5), time(6));
     expect_extensible(p, &P::record, &P::member, &P::since, &P::rests_until);
     p.rests_until.reset();
-    EXPECT_EQ(printed(p),
-              R"(PendingRecord(ConsumerRecord("t", 0, 17, "a", 1, 42), member="m", since=5, rests_until=null))");
+    EXPECT_EQ(
+        printed(p),
+        R"(PendingRecord(ConsumerRecord("t", 0, 17, "a", 1, 42), member="m", since=5, rests_until=null, reason=""))");
+}
+
+TEST(Value, ReaderSkipsUnknownFieldsAndLeavesMissingOnesEmpty) {
+    const auto frame = [](const auto &...values) {
+        detail::WordWriter words;
+        const auto write = [&](const auto &value) {
+            if constexpr (std::is_integral_v<std::decay_t<decltype(value)>>) {
+                words.number(value);
+            } else {
+                words.string(value);
+            }
+        };
+        (write(values), ...);
+        return std::string(static_cast<const char *>(words.data()), static_cast<std::size_t>(words.size()));
+    };
+    const std::string longer = frame("a", "retrying", 2, "boom", 0, "unknown field", 9);
+    const std::string shorter = frame("b", "handled");
+    const std::string bytes = frame("retrying", 1, 5, 0, 2, longer, shorter, 9);
+    std::vector<std::int64_t> words(bytes.size() / 8);
+    std::memcpy(words.data(), bytes.data(), bytes.size());
+    EXPECT_EQ(printed(detail::read_record_status(words.data(), static_cast<std::int64_t>(bytes.size()))),
+              R"(RecordStatus(state="retrying", partition=1, offset=5, due=null, groups=[)"
+              R"(GroupRecordStatus("a", state="retrying", attempt=2, reason="boom", delivery=0), )"
+              R"(GroupRecordStatus("b", state="handled", attempt=0, reason="", delivery=0)]))");
 }
 
 TEST(Value, PrintsOnlyTheBeginningOfLongTexts) {

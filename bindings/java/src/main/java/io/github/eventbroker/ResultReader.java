@@ -14,7 +14,7 @@ final class ResultReader {
         this(c.read(), length);
     }
 
-    private ResultReader(FrameReader in, long length) {
+    ResultReader(FrameReader in, long length) {
         this.in = in;
         this.end = in.address() + length;
     }
