@@ -8,7 +8,8 @@ import (
 // adapterLayoutsFile belongs to the kit's adapter for C. Its name is relative to cabi.
 const adapterLayoutsFile = "../conformance/adapters/native/c_layouts.hpp"
 
-const adapterLayoutsHead = `// c_layouts.hpp - the frames that grow. Generated from the Go structs by cabi/generate; do not edit.
+const adapterLayoutsHead = `// c_layouts.hpp - the frames that grow.
+// Generated from the Go structs by cabi/generate; do not edit.
 // clang-format off
 #pragma once
 

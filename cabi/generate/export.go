@@ -104,7 +104,7 @@ func (f function) export() (string, error) {
 		return strings.HasSuffix(p.name, "_len") || p.name == "buf" || p.name == "cap"
 	})
 	if want := method.Type.NumIn() - 1; len(inputs) != want {
-		return "", fmt.Errorf("it has %d arguments, but %s has %d", len(inputs), method.Name, want)
+		return "", fmt.Errorf("%s takes %d arguments, not %d", method.Name, want, len(inputs))
 	}
 	params := []string{"handle C.uint64_t"}
 	var args []string

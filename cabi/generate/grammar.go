@@ -6,7 +6,9 @@ import (
 )
 
 // grammarHead begins the comment of the header that this file writes.
-const grammarHead = "/*\n * The frames that grow. cabi/generate writes this comment from the Go structs; do not edit it.\n"
+const grammarHead = `/*
+ * The frames that grow. cabi/generate writes this comment from the Go structs; do not edit it.
+`
 
 // The columns of that comment.
 const (

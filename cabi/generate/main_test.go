@@ -49,7 +49,7 @@ func TestOperationsThatAreNotPlainAreRefused(t *testing.T) {
 	const topic = "(uint64_t broker, const char *topic, int64_t topic_len)"
 	for declaration, problem := range map[string]string{
 		"eb_event_unheard_of" + topic:                           "handwritten shim_go_event_unheard_of: no Go method",
-		"eb_event_pause" + topic:                                "it has 1 arguments, but Pause has 2",
+		"eb_event_pause" + topic:                                "Pause takes 2 arguments, not 1",
 		"eb_event_inspect" + topic:                              "there is no buffer",
 		"eb_event_backup" + topic:                               "does not return a result and an error",
 		"eb_event_delete_topic(uint64_t broker, int64_t topic)": "topic has the type int64_t in C, but string in Go",

@@ -1,4 +1,5 @@
-// c_layouts.hpp - the frames that grow. Generated from the Go structs by cabi/generate; do not edit.
+// c_layouts.hpp - the frames that grow.
+// Generated from the Go structs by cabi/generate; do not edit.
 // clang-format off
 #pragma once
 
