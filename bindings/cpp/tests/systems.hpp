@@ -58,6 +58,8 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { (void)broker.pending("t", "g", 1); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.peek("t", "g", 0, 0, 1); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.failures_after("t", "g", 0, 1); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.find("t", "i"); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.problems(); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.backup("copy"); }), "");
     }
 };

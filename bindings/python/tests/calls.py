@@ -13,7 +13,7 @@ _folder = tempfile.TemporaryDirectory(prefix="eventbroker-")  # until the interp
 
 GOOD: dict[str, Any] = {
     "topic": "t",
-    "group": "g",
+    "group": "joined",
     "member": "m",
     "name": "t",
     "payload": "x",
@@ -42,6 +42,8 @@ _NOT_CALLED = (
     *("at", "close", "connect", "from_handle", "subscriber"),  # they use no broker at once
     *("consume", "serve", "aserve", "wait_idle"),  # what they do goes on, and needs a group
 )
+# These get a group of their own, so that the group of the other calls stays as it is.
+_CHANGE_GROUPS = ("create_group", "delete_group", "join", "join_with", "leave")
 _WANTED = (("retain", "max_bytes"), ("send", "payload"), ("create", "partition_count"))  # optional
 _NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
 
@@ -54,7 +56,7 @@ def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
     methods = inspect.getmembers(kind, inspect.isroutine)
     return {
         name: {
-            p.name: GOOD[p.name]
+            p.name: "g" if p.name == "group" and name in _CHANGE_GROUPS else GOOD[p.name]
             for p in inspect.signature(method).parameters.values()
             if (p.name != "self" and (p.default is p.empty or kind is Consumer))
             or (name, p.name) in _WANTED
@@ -73,7 +75,7 @@ CALLS = [
 
 
 def make(kind: type) -> Any:
-    """Return an object of the class, on whose broker the topic t exists, and perhaps m is in g."""
+    """Return an object of the class, on whose broker the topic t exists."""
     if kind is PubSub or kind is MessageBroker:
         broker = PubSub() if kind is PubSub else MessageBroker(1)
         broker.create_topic("t")
@@ -81,6 +83,6 @@ def make(kind: type) -> Any:
     events = EventBroker(2)
     events.create("t", 2)
     if kind is EventBroker:
-        events.join("t", "g", "m")
+        events.join("t", "joined", "m")
         return events
     return events.topic("t") if kind is Topic else events.topic("t").join("g", "m")
