@@ -15,7 +15,7 @@ var (
 	style = read("page.css")
 	// The scripts share one scope. Only the last one starts anything.
 	script = read("elements.js", "format.js", "client.js", "chart.js", "records.js", "overview.js", "group.js",
-		"repair.js", "pause.js", "page.js")
+		"repair.js", "pause.js", "find.js", "page.js")
 
 	// document has the style and the script inside, so that it works at any path. It has no data.
 	document = []byte(strings.NewReplacer("/*style*/", style, "/*script*/", script).Replace(read("page.html")))

@@ -1,6 +1,6 @@
-// Package web serves a live page that shows what is stuck in an event broker. It also redelivers and discards dead
-// letters, cancels delayed records, pauses and resumes groups, and ends back-offs. It works with every broker: in
-// memory, in a file or in a cluster.
+// Package web serves a live page that shows what is stuck in an event broker. It also finds and forgets ids, rejects
+// failing records, redelivers and discards dead letters, cancels delayed records or makes them due, pauses and resumes
+// groups, and ends back-offs. It works with every broker: in memory, in a file or in a cluster.
 //
 //	page, err := web.NewHandler(b, web.Options{Title: "shop"})
 //	if err != nil {
@@ -109,6 +109,7 @@ var endpoints = map[string]endpoint{
 	"waiting":   {false, bounded((*Handler).waiting)},
 	"delayed":   {false, bounded((*Handler).delayed)},
 	"letters":   {false, bounded((*Handler).deadLetters)},
+	"find":      {false, bounded((*Handler).find)},
 	"count":     {true, bounded((*Handler).count)},
 	"redeliver": {true, bounded((*Handler).redeliver)},
 	"discard":   {true, bounded((*Handler).discard)},
@@ -116,6 +117,9 @@ var endpoints = map[string]endpoint{
 	"pause":     {true, bounded((*Handler).pause)},
 	"resume":    {true, bounded((*Handler).resume)},
 	"retry":     {true, bounded((*Handler).retry)},
+	"reject":    {true, bounded((*Handler).reject)},
+	"forget":    {true, bounded((*Handler).forget)},
+	"end-delay": {true, bounded((*Handler).endDelay)},
 }
 
 // ServeHTTP serves the page, or the data that the page asks for.

@@ -77,6 +77,7 @@ type answer struct {
 	Records      []admin.Record
 	Next, Ticket string
 	Count        int
+	State        event.RecordState
 }
 
 func (s site) ask(method, query string) (a answer) {
@@ -192,6 +193,10 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 		"pause":     "POST",
 		"resume":    "POST",
 		"retry":     "POST",
+		"find":      "GET",
+		"reject":    "POST",
+		"forget":    "POST",
+		"end-delay": "POST",
 	} {
 		for _, wrong := range []string{"", token[1:], token + "0", strings.ToUpper(token)} {
 			w := s.do(method, "/?id=secret&delivery=1&token="+token+"&api="+api+billing, "Eventbroker-Token", wrong)
@@ -254,7 +259,9 @@ func TestReadOnly(t *testing.T) {
 	s := newSite(t, 1, web.Options{ReadOnly: true})
 	s.reject(s.take(0, "a"), "")
 	s.delay("a", time.Hour)
-	for _, api := range []string{"count", "redeliver", "discard", "cancel", "resume", "pause", "retry"} {
+	for _, api := range []string{
+		"count", "redeliver", "discard", "cancel", "resume", "pause", "retry", "reject", "forget", "end-delay",
+	} {
 		assert.Equal(t, http.StatusForbidden, s.do("POST", "/?id=a&delivery=1&api="+api+billing).Code)
 	}
 	assert.Len(t, s.delayed(), 1)
@@ -284,6 +291,11 @@ func TestBadRequests(t *testing.T) {
 		"POST /?api=pause&topic=orders&group=x":           "400 .*does not exist",
 		"POST /?api=retry&offset=1" + billing:             "400 .*needs a partition",
 		"POST /?api=retry&partition=0&offset=x" + billing: "400 .*offset must",
+		"POST /?api=reject" + billing:                     "400 .*needs a partition",
+		"POST /?api=forget" + billing:                     "400 .*: id",
+		"POST /?api=end-delay&id=" + billing:              "400 .*: id",
+		"POST /?api=end-delay&id=&all=true" + billing:     "400 .*excludes",
+		"GET /?api=find" + billing:                        "400 .*: id",
 		"POST /?api=discard" + billing:                    "400 .*a ticket or a delivery",
 		"POST /?api=discard&ticket=" + billing:            "410 .*nothing was changed",
 		"GET /?" + strings.Repeat("x", 4097):              "414 .*4096",

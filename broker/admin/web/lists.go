@@ -117,6 +117,11 @@ func (h *Handler) delayed(ctx context.Context, query url.Values) (any, error) {
 	return page, nil
 }
 
+// find says what has become of the record with the parameter "id".
+func (h *Handler) find(_ context.Context, query url.Values) (any, error) {
+	return admin.Find(h.broker, query.Get("topic"), query.Get("id"))
+}
+
 // deadLetters lists the dead letters whose reason contains the parameter "reason".
 // "from" is the delivery number after which the page begins.
 func (h *Handler) deadLetters(ctx context.Context, query url.Values) (any, error) {

@@ -78,10 +78,33 @@ func (h *Handler) discard(ctx context.Context, query url.Values) (any, error) {
 	return h.repair(ctx, query, admin.Discard)
 }
 
-// cancel cancels the delayed record with the parameter "id", and counts 1 if it has found the record.
+// cancel cancels the delayed record with the parameter "id", and counts 1 if it has found the record. With
+// "keep_id=true", the topic remembers the id.
 func (h *Handler) cancel(_ context.Context, query url.Values) (any, error) {
 	defer h.overviewCache.invalidate()
+	if query.Get("keep_id") == "true" {
+		return countOne(h.broker.CancelKeepingID(query.Get("topic"), query.Get("id")))
+	}
 	return countOne(h.broker.Cancel(query.Get("topic"), query.Get("id")))
+}
+
+// endDelay makes the delayed record with the parameter "id" due now, or all with "all=true", and counts them.
+func (h *Handler) endDelay(_ context.Context, query url.Values) (any, error) {
+	defer h.overviewCache.invalidate()
+	if query.Get("all") != "true" {
+		return countOne(h.broker.EndDelay(query.Get("topic"), query.Get("id")))
+	}
+	if query.Has("id") {
+		return nil, invalid("all excludes an id")
+	}
+	n, err := h.broker.EndDelays(query.Get("topic"))
+	return counted{Count: n}, err
+}
+
+// forget forgets the parameter "id", and counts 1 if the topic has remembered it.
+func (h *Handler) forget(_ context.Context, query url.Values) (any, error) {
+	defer h.overviewCache.invalidate()
+	return countOne(h.broker.Forget(query.Get("topic"), query.Get("id")))
 }
 
 // pause pauses the group, and counts 1 if it was not paused.
@@ -103,15 +126,31 @@ func (h *Handler) retry(_ context.Context, query url.Values) (any, error) {
 		n, err := h.broker.RetryNow(query.Get("topic"), query.Get("group"))
 		return counted{Count: n}, err
 	}
+	partition, offset, err := position(query)
+	if err != nil {
+		return nil, err
+	}
+	return countOne(h.broker.RetryRecordNow(query.Get("topic"), query.Get("group"), partition, offset))
+}
+
+// reject makes a dead letter of the pending record at "partition" and "offset", and counts 1 if there was one.
+func (h *Handler) reject(_ context.Context, query url.Values) (any, error) {
+	defer h.overviewCache.invalidate()
+	partition, offset, err := position(query)
+	if err != nil {
+		return nil, err
+	}
+	return countOne(h.broker.Reject(query.Get("topic"), query.Get("group"), partition, offset))
+}
+
+// position returns the parameters "partition" and "offset". Both must be given.
+func position(query url.Values) (int, int64, error) {
 	if query.Get("partition") == "" || query.Get("offset") == "" {
-		return nil, invalid("a record needs a partition and an offset")
+		return 0, 0, invalid("a record needs a partition and an offset")
 	}
 	partition, partitionErr := number("partition", query.Get("partition"), event.MaxPartitions-1)
 	offset, offsetErr := number("offset", query.Get("offset"), math.MaxInt64)
-	if err := cmp.Or(partitionErr, offsetErr); err != nil {
-		return nil, err
-	}
-	return countOne(h.broker.RetryRecordNow(query.Get("topic"), query.Get("group"), int(partition), offset))
+	return int(partition), offset, cmp.Or(partitionErr, offsetErr)
 }
 
 // countOne counts 1 if a call has changed something.

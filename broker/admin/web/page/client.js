@@ -71,6 +71,16 @@
  * @property {BrokerRecord?} [record]
  */
 
+/**
+ * @typedef {object} RecordStatus
+ * @property {string} id
+ * @property {string} state
+ * @property {number?} partition
+ * @property {number?} offset
+ * @property {string?} due
+ * @property {{name: string, state: string, attempt?: number, reason?: string, delivery?: number}[]} groups
+ */
+
 /** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
 /** @typedef {{records: BrokerRecord[], next: string}} List */
 /** @typedef {Record<string, string | undefined>} Query */

@@ -16,7 +16,9 @@ function tabOf({ problems }, { topic, group, tab = "" }) {
 function pendingRow(scope, record) {
   const { member, since, attempt = 1 } = record;
   const status = member ? `${member}${since ? ` · for ${duration(age(since))}` : ""}` : "waits for a retry";
-  return recordRow(record, [attempt > 1 && chip("warning", `attempt ${number(attempt)}`), status], buttonRow(retryButton(scope, record)));
+  const reason = record.reason && html("span", { class: "reason" }, visible(record.reason));
+  const buttons = buttonRow(retryButton(scope, record), rejectButton(scope, record));
+  return recordRow(record, [reason, attempt > 1 && chip("warning", `attempt ${number(attempt)}`), status], buttons);
 }
 
 /** @param {BrokerRecord} record */
@@ -34,9 +36,13 @@ function delayedList(topic, route) {
   const row = (/** @type {BrokerRecord} */ record) => {
     const late = age(record.due ?? "");
     const status = late >= 0 ? chip("warning", `overdue by ${duration(late)}`) : `due in ${duration(-late)}`;
-    return recordRow(record, status, cancelButton(topic.name, record));
+    return recordRow(record, status, delayedButtons(topic.name, record));
   };
-  return recordList(route, row, emptyState("No delayed records", "A record that is sent with a delay waits here until it enters its partition."));
+  const all = topic.delayed > 0 && buttonRow(button("All due now…", () => endDelays(topic)));
+  return [
+    all && html("div", { class: "tools" }, all),
+    recordList(route, row, emptyState("No delayed records", "A record that is sent with a delay waits here until it enters its partition.")),
+  ];
 }
 
 /** @type {(topic: Topic, route: Query) => Child} */
@@ -101,12 +107,12 @@ function figures(topic, group) {
 }
 
 /**
- * tabbed shows the list of the current tab, below the links to all tabs. A tab has a name, a count and a list.
+ * tabbed shows the list of the current tab, below the links to all tabs. A tab has a name, perhaps a count, and a list.
  * @type {(route: Query, current: string, tabs: Record<string, [string, string, () => Child]>) => Child}
  */
 function tabbed({ topic, group }, current, tabs) {
   const links = Object.entries(tabs).map(([tab, [name, count]]) =>
-    html("a", { href: address({ topic, group, tab }), "aria-current": tab === current && "page" }, name, " ", chip("plain", count)),
+    html("a", { href: address({ topic, group, tab }), "aria-current": tab === current && "page" }, name, count && [" ", chip("plain", count)]),
   );
   return [html("nav", { class: "tabs", "aria-label": "Lists" }, links), html("section", { class: "list", "data-key": current }, tabs[current][2]())];
 }
@@ -125,9 +131,10 @@ function historyFacts({ history, history_cut: cut }) {
 
 /** @type {(topic: Topic, route: Query) => Child} */
 const topicLists = (topic, route) =>
-  tabbed(route, route.tab === "delayed" ? "delayed" : "waiting", {
+  tabbed(route, route.tab === "delayed" || route.tab === "find" ? route.tab : "waiting", {
     waiting: [topic.history ? "History and retained" : "Retained", number(topic.retained + (topic.history?.records ?? 0)), () => waitingList(topic, route)],
     delayed: ["Delayed", number(topic.delayed), () => delayedList(topic, route)],
+    find: ["Find an id", "", () => findTab(topic, route)],
   });
 
 /** @type {(topic: Topic, group: Group, route: Query) => Child} */

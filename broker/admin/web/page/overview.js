@@ -44,7 +44,8 @@ function problemFacts({ kind, topic, group, reason, record }) {
 /** @type {(scope: Query, problem: Problem) => Child} */
 function problemButtons(scope, { kind, record }) {
   if (kind === "dead_letters") return repairButtons(scope);
-  return kind === "failing" && buttonRow(record && retryButton(scope, record), pauseButton(scope));
+  if (kind === "stuck") return buttonRow(record && rejectButton(scope, record));
+  return kind === "failing" && buttonRow(record && retryButton(scope, record), record && rejectButton(scope, record), pauseButton(scope));
 }
 
 /** @type {(problem: Problem, linked: boolean) => HTMLElement} */

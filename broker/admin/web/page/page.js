@@ -9,7 +9,7 @@ const state = {
   overview: null,
   /** @type {RequestError | null} why the last request for the overview has failed */
   error: null,
-  /** @type {List | RequestError | null} the records of the route; null while they load */
+  /** @type {List | RecordStatus | RequestError | null} the records of the route; null while they load */
   list: null,
   listTime: 0, // when the list has arrived
   problems: FEW_PROBLEMS, // how many are shown
@@ -29,7 +29,8 @@ const currentRoute = () => Object.fromEntries(new URLSearchParams(location.hash.
  * @returns {Query | null}
  */
 function listQuery() {
-  const { topic, group, tab, reason, pages, partition } = currentRoute();
+  const { topic, group, tab, reason, pages, partition, id } = currentRoute();
+  if (topic && !group && tab === "find") return id ? { api: "find", topic, id } : null;
   const api = group || tab === "delayed" ? tab : "waiting";
   if (!topic || !api || api === "members") return null;
   return { api, topic, group, reason, from: pages?.split(",").at(-1) ?? partition };
@@ -139,7 +140,7 @@ function navigate({ oldURL }) {
 
 /** @param {Event} event */
 function search({ target }) {
-  if (!(target instanceof HTMLInputElement)) return;
+  if (!(target instanceof HTMLInputElement) || target.type !== "search") return;
   history.replaceState(null, "", address({ ...currentRoute(), pages: "", [target.name]: target.value }));
   render();
   if (!listQuery()) return;

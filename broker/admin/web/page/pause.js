@@ -35,12 +35,15 @@ const pauseButton = (scope) => button("Pause group…", () => pause(scope), { cl
 /** @param {Query} scope */
 const resumeButton = (scope) => button("Resume group", () => resume(scope), { class: "pause" });
 
+/** @type {(scope: Query, record: BrokerRecord) => Query} */
+const positionIn = (scope, { partition, offset }) => ({ ...scope, partition: String(partition), offset: String(offset) });
+
 /**
  * retryButton returns a button if the record is in a back-off.
  * @type {(scope: Query, record: BrokerRecord) => Leaf}
  */
 function retryButton(scope, record) {
-  const position = { ...scope, partition: String(record.partition), offset: String(record.offset) };
+  const position = positionIn(scope, record);
   return record.rests_until && button("Retry now", () => retry(position), { class: "retry", "aria-label": `Retry now ${placeOf(record)}` });
 }
 

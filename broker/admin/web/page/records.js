@@ -90,7 +90,7 @@ function pager(route, next) {
  */
 function recordList(route, row, empty) {
   const { list } = state;
-  if (!list) return emptyState("Loading…");
+  if (!list || "id" in list) return emptyState("Loading…");
   if (list instanceof RequestError) return emptyState("The list cannot be shown", visible(list.message));
   const nothing = route.pages ? emptyState("No records are left on this page") : empty;
   return [list.records.length > 0 ? html("ul", { class: "records" }, list.records.map(row)) : nothing, pager(route, list.next)];

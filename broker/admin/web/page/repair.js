@@ -1,9 +1,10 @@
-// Redelivers and discards dead letters, and cancels delayed records.
+// Rejects pending records, redelivers and discards dead letters, and cancels delayed records or makes them due.
 
 const VERBS = {
   redeliver: { word: "Redeliver", done: "Redelivered", effect: "The group's workers get them again, with new attempts." },
   discard: { word: "Discard", done: "Discarded", effect: "This cannot be undone." },
 };
+const RESEND = "While the topic remembers an id, a send with it is a duplicate. To send a record again, forget its id under “Find an id” on the topic’s page, or send with the option latest.";
 const TOAST_TIME = 6000; // milliseconds
 
 let repairing = false;
@@ -30,6 +31,7 @@ function ask(question, details, answer, danger, refusal = "Cancel") {
     button(refusal, () => dialog.close(), { autofocus: true }),
     button(answer, () => dialog.close("yes"), { class: "primary", "data-tone": danger ? "bad" : "accent" }),
   ];
+  show(dialog); // otherwise the nodes of the last question would stay, and with them a ticked box
   show(dialog, html("h2", { id: "question" }, question), details, html("div", { class: "buttons" }, buttons));
   dialog.returnValue = "";
   dialog.showModal();
@@ -51,13 +53,16 @@ async function choose(verb, scope, record) {
     return null;
   }
   show(byId("toast"));
+  const hasIDs = state.overview?.topics.find(({ name }) => name === scope.topic)?.ids && (!record || record.id);
   const details = [
     facts({
       Group: `${scope.topic} / ${scope.group}`,
       Record: record && placeOf(record),
+      Id: code(record?.id),
       Reason: record ? reasonOf(record.reason) : scope.reason ? ["contains ", html("code", {}, visible(scope.reason))] : "any",
     }),
     html("p", {}, effect, !one && " Dead letters that arrive from now on are not affected."),
+    verb === "discard" && Boolean(hasIDs) && html("p", {}, RESEND),
   ];
   const agreed = await ask(`${word} ${plural(count, "dead letter")}?`, details, `${word} ${number(count)}`, verb === "discard");
   return agreed ? (one ?? { ticket }) : null;
@@ -80,7 +85,7 @@ async function change(verb, parameters, describe) {
   } catch (error) {
     const { status, message } = asRequestError(error);
     const unsure = chosen && (status === 0 || status >= 500);
-    toast("bad", `Could not ${verb}: ${message}.${unsure ? " The change may still have happened, so check the list." : ""}`);
+    toast("bad", `Could not ${verb.replace("-", " the ")}: ${message}.${unsure ? " The change may still have happened, so check the list." : ""}`);
   } finally {
     repairing = false;
   }
@@ -96,15 +101,58 @@ const repair = (verb, scope, record) =>
     (count) => ["good", count > 0 ? `${VERBS[verb].done} ${plural(count, "dead letter")}.` : "Nothing was changed: the dead letters were already gone."],
   );
 
-/** @type {(topic: string, record: BrokerRecord) => Promise<void>} */
+/** @type {(scope: Query, record: BrokerRecord) => Promise<void>} */
+function reject(scope, record) {
+  const { Attempt, Reason, Id, Key, Payload } = recordFacts(record);
+  const details = [
+    facts({ Group: nameOf(scope), Record: placeOf(record), Attempt, Reason, Id, Key, Payload }),
+    html("p", {}, "It becomes a dead letter, and the records behind it go on. A handler that has it is cancelled, but may have done its work."),
+  ];
+  return change(
+    "reject",
+    async () => ((await ask("Reject this record?", details, "Reject the record", true)) ? positionIn(scope, record) : null),
+    (count) =>
+      count > 0
+        ? ["good", "Rejected 1 record. You can redeliver or discard it under “Dead letters”."]
+        : ["bad", "Nothing was changed: the group is no longer retrying or running the record."],
+  );
+}
+
+/** @typedef {BrokerRecord | {id: string, due?: string}} DelayedRecord from the list, or found by its id */
+
+/** @type {(topic: string, record: DelayedRecord) => HTMLElement} */
+const delayedFacts = (topic, record) =>
+  facts({ Topic: topic, Id: code(record.id), Due: record.due && moment(record.due), Payload: "payload" in record && payloadOf(record) });
+
+/** @type {(topic: string, record: DelayedRecord) => Promise<void>} */
 function cancel(topic, record) {
-  const { id, due } = record;
-  const details = [facts({ Topic: topic, Id: code(id), Due: due && moment(due), Payload: payloadOf(record) }), html("p", {}, "No group gets the record. This cannot be undone.")];
+  const keepID = /** @type {HTMLInputElement} */ (html("input", { type: "checkbox" }));
+  const details = [
+    delayedFacts(topic, record),
+    html("p", {}, "No group gets the record. This cannot be undone."),
+    html("label", {}, keepID, " Remember its id, so that a repeated send does not bring it back"),
+    html("p", { class: "faint" }, RESEND),
+  ];
+  const parameters = () => ({ topic, id: record.id, keep_id: String(keepID.checked) });
   return change(
     "cancel",
-    async () => ((await ask("Cancel this delayed record?", details, "Cancel the record", true, "Keep it")) ? { topic, id } : null),
+    async () => ((await ask("Cancel this delayed record?", details, "Cancel the record", true, "Keep it")) ? parameters() : null),
     (count) => (count > 0 ? ["good", "Cancelled 1 delayed record."] : ["bad", "Nothing was changed: the record was published or cancelled already."]),
   );
+}
+
+/** @type {(question: string, details: Child, parameters: Query) => Promise<void>} */
+const endDelay = (question, details, parameters) =>
+  change(
+    "end-delay",
+    async () => ((await ask(question, details, "Make due now", true)) ? parameters : null),
+    (count) => (count > 0 ? ["good", `Made ${plural(count, "delayed record")} due now.`] : ["bad", "Nothing was changed: no such record was waiting for its time."]),
+  );
+
+/** @param {Topic} topic */
+function endDelays({ name, delayed }) {
+  const details = [facts({ Topic: name }), html("p", {}, "Every group gets them now, in their order, and also any that arrive before you answer. This cannot be undone.")];
+  return endDelay(`Make ${plural(delayed, "delayed record")} due now?`, details, { topic: name, all: "true" });
 }
 
 /**
@@ -113,14 +161,21 @@ function cancel(topic, record) {
  */
 const buttonRow = (...buttons) => !state.overview?.read_only && buttons.some(Boolean) && html("div", { class: "buttons" }, buttons);
 
+/** @type {(scope: Query, record: BrokerRecord) => Leaf} */
+const rejectButton = (scope, record) => button("Reject…", () => reject(scope, record), { class: "discard", "aria-label": `Reject ${placeOf(record)}` });
+
 /**
- * cancelButton returns the button for a delayed record. Only a record with an id can be cancelled.
- * @type {(topic: string, record: BrokerRecord) => Child}
+ * delayedButtons returns the buttons for a delayed record. They need its id.
+ * @type {(topic: string, record: DelayedRecord) => Child}
  */
-function cancelButton(topic, record) {
-  if (!record.id) return null;
-  const attributes = { class: "discard", "aria-label": `Cancel ${visible(record.id)}` };
-  return buttonRow(button("Cancel…", () => cancel(topic, record), attributes));
+function delayedButtons(topic, record) {
+  const { id, due } = record;
+  if (!id) return null;
+  const makeDue = () => endDelay("Make this record due now?", [delayedFacts(topic, record), html("p", {}, "Every group gets it now. This cannot be undone.")], { topic, id });
+  return buttonRow(
+    age(due ?? "") < 0 && button("Due now…", makeDue, { class: "due", "aria-label": `Due now ${visible(id)}` }),
+    button("Cancel…", () => cancel(topic, record), { class: "discard", "aria-label": `Cancel ${visible(id)}` }),
+  );
 }
 
 /**

@@ -139,7 +139,7 @@ def test_delayed_records_come_in_pages(page: Page, shop: Shop) -> None:
     click(page, "Next", "link")
     expect(rows).to_have_count(5)
     expect(rows.last.locator("code")).to_contain_text("<img src=x onerror=alert(1)>")
-    rows.last.get_by_role("button").click()
+    rows.last.get_by_role("button", name="Cancel").click()
     expect(page.locator("dialog code")).to_contain_text(r"\u202etxet +&#%\r")
     expect(page.locator("img")).to_have_count(0)
     click(page, "Cancel the record")
@@ -165,6 +165,67 @@ def test_cancel_asks_and_tells_the_truth(page: Page, shop: Shop) -> None:
     expect(page.locator(".place").nth(1)).to_have_text("call-3")
 
 
+def test_due_now_and_a_kept_id(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("reminders").link + DELAYED)
+    status = page.get_by_role("status")
+    click(page, "Cancel call-1")
+    page.get_by_label("Remember its id").check()
+    expect(page.get_by_text("To send a record again")).to_be_visible()
+    page.screenshot(path=SCREENSHOTS / "web-keep-id.png")
+    click(page, "Cancel the record")
+    expect(status).to_have_text("Cancelled 1 delayed record.")
+    click(page, "Cancel call-2")
+    expect(page.get_by_label("Remember its id")).not_to_be_checked()
+    click(page, "Cancel the record")
+    expect(page.get_by_role("link", name="Delayed 28")).to_be_visible()
+    click(page, "Due now call-3")
+    click(page, "Make due now")
+    expect(status).to_have_text("Made 1 delayed record due now.")
+    click(page, "All due now…")
+    click(page, "Make due now")
+    expect(status).to_have_text("Made 26 delayed records due now.")
+
+    click(page, "Find an id", "link")
+    page.get_by_label("The whole id").fill("call-1")
+    expect(page.locator(".found")).to_contain_text(re.compile("call-1.*dropped.*cancelled"))
+    page.get_by_label("The whole id").fill("call-2")
+    expect(page.locator(".empty b")).to_have_text("This id is unknown")
+
+
+def test_reject_find_and_forget(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("poison").link)
+    status, reasons = page.get_by_role("status"), page.locator(".status .reason")
+    poison = re.compile("no such currency.*order-0")
+    expect(page.locator("article")).to_contain_text(poison)
+    click(page, "Reject partition 0, offset 0")
+    page.keyboard.press("Enter")  # on Cancel
+    click(page, "orders / billing", "link")
+    expect(reasons).to_have_text(["no such currency", "bank: timeout"])
+    page.screenshot(path=SCREENSHOTS / "web-poison.png")
+    click(page, "Reject partition 0, offset 0")
+    expect(page.locator("dialog")).to_contain_text(poison)
+    click(page, "Reject the record")
+    expect(status).to_contain_text("Rejected 1 record.")
+    expect(reasons).to_have_text(["bank: timeout"])
+
+    click(page, "orders", "link")
+    click(page, "Find an id", "link")
+    page.get_by_label("The whole id").press_sequentially("order-0")
+    groups = [re.compile("billing dead letter.*no such currency"), re.compile("mail handled")]
+    expect(page.locator(".members li")).to_have_text(groups)
+    page.screenshot(path=SCREENSHOTS / "web-find.png")
+    page.locator(".members a").first.click()
+    click(page, "Discard partition 0, offset 0")
+    expect(page.locator("dialog")).to_contain_text("To send a record again")
+    click(page, "Discard 1")
+    expect(status).to_have_text("Discarded 1 dead letter.")
+    page.go_back()
+    expect(page.locator(".members .chip")).to_have_text(["dropped", "handled"])
+    click(page, "Forget id…")
+    click(page, "Forget the id")
+    expect(page.locator(".empty b")).to_have_text("This id is unknown")
+
+
 def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     page.get_by_label("Filter by reason").press_sequentially("declined")
@@ -185,6 +246,7 @@ def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> No
 
     click(page, "Dead letters 21", "link")
     click(page, "Discard partition 0, offset 2")
+    expect(page.locator("dialog")).not_to_contain_text("To send a record again")
     click(page, "Discard 1")
     expect(page.get_by_role("status")).to_have_text("Discarded 1 dead letter.")
     click(page, "Redeliver partition 0, offset 5")
@@ -207,7 +269,7 @@ def test_pause_retry_and_resume(page: Page, shop: Shop) -> None:
     click(page, "orders / billing", "link")
     click(page, "Retry now partition 0, offset 0")
     expect(status).to_have_text("Ended 1 back-off.")
-    expect(page.locator(".records button")).to_have_count(2)
+    expect(page.locator(".records .retry")).to_have_count(2)
     page.screenshot(path=SCREENSHOTS / "web-paused-group.png")
     click(page, "Retry all now")
     expect(status).to_have_text("Ended 2 back-offs.")
@@ -291,6 +353,11 @@ def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     expect(page.get_by_role("button")).to_have_text(["Freeze page"])
     page.goto(shop.do("reminders").link + DELAYED)
     expect(page.locator(".place").nth(1)).to_have_text("call-1")
+    expect(page.get_by_role("button")).to_have_text(["Freeze page"])
+    shop.do("hostile")
+    page.goto(shop.link + "&topic=inbox&tab=find")
+    page.get_by_label("The whole id").fill("<img src=x onerror=alert(1)></script>\x1b[2J\u202etxet")
+    expect(page.locator(".found code")).to_contain_text(r"<img src=x onerror=alert(1)></script>")
     expect(page.get_by_role("button")).to_have_text(["Freeze page"])
 
 

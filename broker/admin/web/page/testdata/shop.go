@@ -28,6 +28,7 @@ var commands = map[string]func(){
 	"trouble": trouble,
 	"traffic": traffic,
 	"outage":  outage,
+	"poison":  poison,
 	"replay":  replay,
 	"close":   func() { _ = b.Close() },
 	"reject":  func() { reject("payments", "ledger", 1, "card declined", event.SendOptions{}, "late") },
@@ -151,6 +152,26 @@ func outage() {
 		settlement.Rest = time.Hour
 		must(b.SettleWith("orders", "billing", "web-1", settlement, "no database", time.Now()))
 	}
+}
+
+// poison lets two records of a group fail, each for its own reason. Another group has handled the first.
+func poison() {
+	must(b.Create("orders", 1))
+	must(b.CreateGroup("orders", "billing", event.ByKey))
+	must(b.CreateGroup("orders", "mail"))
+	must(b.JoinWith("orders", "billing", "web-1", event.Rules{Order: event.ByKey}))
+	for i, reason := range []string{"no such currency", "bank: timeout"} {
+		send("orders", "a book", event.SendOptions{ID: fmt.Sprint("order-", i), Key: fmt.Sprint("customer-", i)})
+		for attempt := 1; attempt <= 3-i; attempt++ {
+			record := must(b.NextAt("orders", "billing", "web-1", nil, 1, time.Now())).Records[0]
+			settlement := record.Settle(event.Retry)
+			if attempt == 3-i {
+				settlement.Rest = time.Hour
+			}
+			must(b.SettleWith("orders", "billing", "web-1", settlement, reason, time.Now()))
+		}
+	}
+	settle("orders", "mail", "mail-1", event.Ack, "", time.Now())
 }
 
 // replay moves a group back to yesterday's records.

@@ -1,0 +1,68 @@
+// Finds the record with an id, and forgets ids.
+
+/** @type {Record<string, [tone: string, meaning: string]>} maps the state of a record to its appearance */
+const STATES = {
+  delayed: ["plain", "It has not entered its partition."],
+  waiting: ["plain", "It waits for a worker, or behind an earlier record."],
+  running: ["accent", "A worker has it."],
+  retrying: ["warning", "It has failed, and gets another attempt."],
+  dead_letter: ["bad", "The group has given it up."],
+  dropped: ["warning", "It was cancelled, discarded or skipped. To send it again, forget its id, or send with the option latest."],
+  handled: ["good", "The group has acknowledged it."],
+  unknown: ["plain", "The topic has forgotten the id."],
+};
+
+/** @type {(topic: string, id: string) => Promise<void>} */
+function forget(topic, id) {
+  const effect = "The next send with this id is no duplicate, so every group gets its record. The earlier record stays as it is.";
+  const details = [facts({ Topic: topic, Id: code(id) }), html("p", {}, effect)];
+  return change(
+    "forget",
+    async () => ((await ask("Forget this id?", details, "Forget the id", true)) ? { topic, id } : null),
+    (count) => ["good", count > 0 ? "Forgot 1 id." : "Nothing was changed: the topic did not remember the id."],
+  );
+}
+
+/** @param {string} name */
+const stateChip = (name) => chip(STATES[name]?.[0] ?? "plain", name.replace("_", " "));
+
+/** @type {(topic: string, group: RecordStatus["groups"][number]) => HTMLElement} */
+function groupState(topic, { name, state, attempt, reason }) {
+  const tab = state === "dead_letter" ? "letters" : state === "waiting" ? "waiting" : "pending";
+  return html(
+    "li",
+    { "data-key": name },
+    html("a", { href: address({ topic, group: name, tab }) }, name),
+    " ",
+    stateChip(state),
+    " ",
+    html("span", { class: "faint" }, STATES[state]?.[1]),
+    facts({ Attempt: attempt ? number(attempt) : null, Reason: reasonOf(reason) }),
+  );
+}
+
+/** @type {(topic: string, found: RecordStatus) => Child} */
+function foundRecord(topic, { id, state, partition, offset, due, groups }) {
+  if (partition === null) return emptyState("This id is unknown", "It was never sent to this topic, or the topic has forgotten it.");
+  const place = `partition ${partition}, ${offset !== null ? `offset ${offset}` : state === "delayed" ? "delayed" : "cancelled"}`;
+  const buttons =
+    state === "delayed" // the broker refuses to forget the id of a delayed record
+      ? delayedButtons(topic, { id, due: due ?? undefined })
+      : buttonRow(button("Forget id…", () => forget(topic, id), { class: "discard" }));
+  return [
+    html("div", { class: "found" }, facts({ Id: code(id), State: stateChip(state), Record: place, Due: due && moment(due) }), buttons),
+    groups.length > 0 && html("ul", { class: "members" }, groups.map((group) => groupState(topic, group))),
+  ];
+}
+
+/** @type {(topic: Topic, route: Query) => Child} */
+function findTab(topic, route) {
+  const { list } = state;
+  const result = () => {
+    if (!route.id) return emptyState("Type an id", "The topic finds a record while it remembers the id, and a dead letter as long as that exists.");
+    if (list instanceof RequestError) return emptyState("The record cannot be shown", visible(list.message));
+    // While the reader types, the answer may be that for an earlier text.
+    return list && "id" in list && list.id === route.id ? foundRecord(topic.name, list) : emptyState("Loading…");
+  };
+  return [html("div", { class: "tools" }, searchField(route, "id", "The whole id of a record")), result()];
+}
