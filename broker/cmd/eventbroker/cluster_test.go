@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
@@ -63,5 +64,11 @@ func TestCluster_Commands(t *testing.T) {
 	ok(t, "send", f.home, "orders", `{"n": 1}`, `{"n": 2}`, `{"n": 1}`, "--id-field", "n", "--delay", "1h")
 	ok(t, "cancel", f.home, "orders", "1", "--yes")
 	assert.Equal(t, []string{"2"}, f.delayedIDs())
+	ok(t, f.on("end-delay", "2", "--yes")...)
+	f.then = time.Now().Add(time.Minute)
+	f.settle("billing", event.Retry, "declined")
+	ok(t, f.on("reject", "billing", "--id", "2", "--yes")...)
+	assert.Regexp(t, `billing: dead_letter, .*declined`, ok(t, f.on("find", "2")...))
+	assert.Equal(t, "Forgot 1 id.\n", ok(t, f.on("forget", "2", "--yes")...))
 	assert.Equal(t, []string{"billing", "mail", "shipping"}, groupNames(f.status()))
 }

@@ -128,8 +128,10 @@ func TestCancel_SaysHowFarItGot(t *testing.T) {
 	} {
 		f, m := newMetered(t)
 		f.delay(time.Now().Add(time.Hour), "a", "b", "c")
-		done, err := failingTarget(m, 1, cause).cancelEach(t.Context(), []string{"a", "b", "c"})
-		assert.Equal(t, cancelResult{[]string{"a"}, []string{}}, done)
+		var out strings.Builder
+		a := &app{out: &out, yes: true, json: true}
+		err := a.cancel(t.Context(), failingTarget(m, 1, cause), []string{"a", "b", "c"}, false)
+		assert.JSONEq(t, `{"cancelled": ["a"], "not_delayed": []}`, out.String())
 		assert.ErrorIs(t, err, cause)
 		assert.ErrorContains(t, err, message)
 	}

@@ -61,6 +61,9 @@ func (a *app) delete(ctx context.Context, t *target) error {
 			"Stop the senders and try again, or add --yes to delete whatever is there.")
 	}
 	a.report(lost, "Deleted %s", lost)
+	if t.group != "" && lost.Lag+lost.DeadLetters > 0 && t.status.IDs > 0 {
+		a.noteHowToResend(t)
+	}
 	return nil
 }
 

@@ -16,8 +16,8 @@ func TestSend_WithAnID(t *testing.T) {
 	f.send("", "without")
 	assert.Equal(t, "Sent 1 record to orders: partition 0, offset 1.\n",
 		ok(t, "send", f.home, "orders", "first", "--id", "a"))
-	assert.Equal(t, result{out: "Sent 0 records to orders; skipped 1 duplicate of partition 0, offset 1.\n"},
-		run(t, "send", f.home, "orders", "second", "--id", "a"))
+	assert.Equal(t, "Sent 0 records to orders; skipped 1 duplicate of partition 0, offset 1.\n",
+		ok(t, "send", f.home, "orders", "second", "--id", "a"))
 	assert.JSONEq(t, `{"sent": 0, "duplicates": 1, "empty_lines": 0, "partition": 0, "offset": 1,
 		"stopped_at": null, "uncertain": false}`,
 		f.pipe(strings.NewReader("third"), "--whole", "--id", "a", "--json").out)

@@ -75,21 +75,6 @@ func TestStatus_NamesTheCauses(t *testing.T) {
 	assert.NotContains(t, printed, "mail")
 }
 
-func TestStatus_SuggestsNoSeekThatAffectsOtherRecords(t *testing.T) {
-	f := newFixture(t, 1, "billing")
-	ok(t, "create", f.home, "orders", "mail", "--order", "key")
-	f.deadLetters("declined")
-	f.send("", "next")
-	ok(t, "redeliver", f.home, "orders", "billing")
-	for range 3 {
-		f.settle("billing", event.Retry, "")
-		f.settle("mail", event.Retry, "")
-	}
-	printed := ok(t, "status", f.home)
-	assert.Equal(t, 2, strings.Count(printed, "FAILING"))
-	assert.NotContains(t, printed, "seek")
-}
-
 func TestStatus_ManyProblems(t *testing.T) {
 	var groups []string
 	for i := range shownProblems + 2 {
@@ -176,6 +161,8 @@ func TestUsersTextStaysText(t *testing.T) {
 		{"status"}, {"status", text}, {"peek", "orders"}, {"peek", "orders", "mail", "--pending"},
 		{"dead-letters", "orders", "billing"}, {"dead-letters", "orders", "billing", "--count"},
 		{"discard", "orders", "billing", "--reason", text},
+		{"find", "orders", text}, {"reject", "orders", "mail", "--id", text}, {"forget", "orders", text},
+		{"reject", "orders", "billing", "--id", text}, {"end-delay", "orders", text, "--yes"},
 		{"delayed", "orders"}, {"cancel", "orders", text}, {"cancel", "orders", text, "--yes"},
 	} {
 		for _, format := range []string{"--json=false", "--json"} {

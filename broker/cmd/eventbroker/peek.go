@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -22,12 +23,19 @@ func (a *app) peekCommand() *cobra.Command {
 		Long: `peek shows the first records of each partition: those that the topic keeps, beginning
 with its history, or with a GROUP those that the group has not settled. With --pending
 it shows the group's records in flight, the longest first, and then those that wait
-for another attempt. With --json it prints one line for each record.
+for another attempt, each with the reason of its own last failure. With --json it
+prints one line for each record.
+
+With --until, peek reports on a period: it shows only the records that were sent
+from --since on and before --until, in whatever order their times are. A delayed
+record then counts from when it was sent. peek reads up to the end that each partition
+had at the start, so it ends although records arrive.
 
 ` + timeHelp,
 		Example: `  eventbroker peek orders.db orders billing             what the group gets next
   eventbroker peek orders.db orders billing --pending   which member has which record
   eventbroker peek orders.db orders --since 2h          what was sent from then on
+  eventbroker peek orders.db orders --since yesterday --until today --limit 0 --json
   eventbroker peek orders.db orders --partition 2 --offset 17 --limit 1 --full`,
 		GroupID:           groupInspect,
 		Args:              arguments,
@@ -37,8 +45,10 @@ for another attempt. With --json it prints one line for each record.
 	pending := flags.Bool("pending", false, "show the group's records that are in flight or have failed")
 	partition := flags.Int("partition", 0, "show only the partition `P`")
 	offset := flags.Int64("offset", 0, "begin at this `OFFSET`")
-	since := flags.String("since", "", "begin at the first record that was sent or due at this `TIME` or later")
+	flags.String("since", "", "begin at the first record that was sent or due at this `TIME` or later")
+	flags.String("until", "", "show only records that were sent before this `TIME`, and not before --since")
 	_ = cmd.RegisterFlagCompletionFunc("since", cobra.NoFileCompletions)
+	_ = cmd.RegisterFlagCompletionFunc("until", cobra.NoFileCompletions)
 	list := a.newListing(cmd, 5, "show `N` records of each partition, or of each kind with --pending")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
@@ -48,15 +58,14 @@ for another attempt. With --json it prints one line for each record.
 			return usagef("--pending excludes --partition and --offset")
 		case flags.Changed("since") && (*pending || flags.Changed("offset")):
 			return usagef("--since excludes --pending and --offset")
+		case flags.Changed("until") && (*pending || flags.Changed("offset")):
+			return usagef("--until excludes --pending and --offset")
 		case *offset < 0:
 			return usagef("--offset must be at least 0")
 		}
-		var from time.Time
-		if flags.Changed("since") {
-			var err error
-			if from, err = a.readInstant("--since", *since); err != nil {
-				return usagef("--since: %w", err)
-			}
+		period, err := a.readPeriod(flags)
+		if err != nil {
+			return err
 		}
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
 			if *pending {
@@ -68,15 +77,15 @@ for another attempt. With --json it prints one line for each record.
 				first = *partition
 				last = *partition
 			}
-			if !from.IsZero() && t.group == "" {
-				a.warnOfGap(t, event.StartAt(from))
+			if !period.since.IsZero() && t.group == "" {
+				a.warnOfGap(t, event.StartAt(period.since))
 			}
-			err := t.checkPartition(first)
+			err := cmp.Or(t.checkPartition(first), period.fixEnds(t))
 			for p := first; p <= last && err == nil; p++ {
-				err = a.peekPartition(cmd.Context(), t, list, p, *offset, from)
+				err = a.peekPartition(cmd.Context(), t, list, p, *offset, period)
 			}
 			if err == nil {
-				a.printUnlisted(t, list)
+				a.printUnlisted(t, list, period)
 			}
 			return err
 		})
@@ -84,10 +93,13 @@ for another attempt. With --json it prints one line for each record.
 	return cmd
 }
 
-// printUnlisted tells of the records that wait outside the partitions, which peek cannot list.
-func (a *app) printUnlisted(t *target, list *listing) {
+// printUnlisted tells of the records that peek cannot list, because they have no time or wait outside the partitions.
+func (a *app) printUnlisted(t *target, list *listing, p *period) {
 	if list.printed == 0 {
 		fmt.Fprintln(a.err, "No records.")
+	}
+	if p.untimed > 0 {
+		fmt.Fprintf(a.err, "Not listed: %s without a time, from publish.\n", figure.Count(p.untimed, "record"))
 	}
 	if n := t.groupStatus.Redeliveries; n > 0 {
 		fmt.Fprintf(a.err, "Not listed: %s that the group gets again.\n", figure.Count(n, "dead letter"))
@@ -98,24 +110,31 @@ func (a *app) printUnlisted(t *target, list *listing) {
 	}
 }
 
-// peekPartition prints the records from the offset on, or from the time on unless that is zero.
+// peekPartition prints the records from the offset on, or those of the period.
 func (a *app) peekPartition(
-	ctx context.Context, t *target, list *listing, partition int, offset int64, from time.Time,
+	ctx context.Context, t *target, list *listing, partition int, offset int64, p *period,
 ) (err error) {
-	if !from.IsZero() {
-		if offset, err = t.offsetAt(partition, from); err != nil {
+	if !p.since.IsZero() {
+		if offset, err = t.offsetAt(partition, p.since); err != nil {
 			return err
 		}
 	}
+	records := t.records(ctx, partition, offset, list.pageSize())
+	if p.hasEnd() { // it may leave out most records, so small pages would be slow
+		records = p.filter(t.records(ctx, partition, offset, event.MaxPage))
+	}
 	n := 0
-	for record, err := range t.records(ctx, partition, offset, list.pageSize()) {
+	for record, err := range records {
 		if err != nil {
 			return err
 		}
 		n++
 		if list.limit > 0 && n > list.limit {
-			fmt.Fprintf(a.err, "More: %s\n\n", a.commandLine("peek", t.home, t.names(),
-				"--partition", strconv.Itoa(partition), "--offset", strconv.FormatInt(record.Offset, 10)))
+			more := positionFlags(partition, record.Offset)
+			if p.hasEnd() {
+				more = append(p.flags(), "--partition", strconv.Itoa(partition), "--limit", "0")
+			}
+			fmt.Fprintf(a.err, "More: %s\n\n", a.commandLine("peek", t.home, t.names(), more...))
 			break
 		}
 		if err := list.print("", admin.NewRecord(record, list.cut())); err != nil {
@@ -137,19 +156,23 @@ func (a *app) peekPending(t *target, list *listing) error {
 		return err
 	}
 	for _, p := range records {
-		title := "waits for another attempt: "
-		if p.Member != "" {
-			title = "in flight: "
-		}
-		if err := list.print(title, admin.NewPending(p, list.cut())); err != nil {
+		if err := list.print(pendingTitle(p), admin.NewPending(p, list.cut())); err != nil {
 			return err
 		}
 	}
 	g := t.groupStatus
 	fmt.Fprintf(a.err, "The group has %s in flight, and is retrying %s.\n", figure.Count(g.InFlight, "record"),
 		figure.Number(g.Retrying))
-	if g.Retrying > 0 && g.Reason != "" {
-		fmt.Fprintf(a.err, "The reason of its last failed attempt: %s\n", admin.Printable(g.Reason))
+	hasReason := func(p event.PendingRecord) bool { return p.Reason != "" }
+	if g.Retrying > 0 && g.Reason != "" && !slices.ContainsFunc(records, hasReason) { // an earlier release stored none
+		fmt.Fprintf(a.err, "The group's last reason, perhaps of another record: %s\n", admin.Printable(g.Reason))
 	}
 	return nil
+}
+
+func pendingTitle(p event.PendingRecord) string {
+	if p.Member != "" {
+		return "in flight: "
+	}
+	return "waits for another attempt: "
 }

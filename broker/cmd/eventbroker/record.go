@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -62,8 +63,7 @@ func (l *listing) print(title string, r admin.Record) error {
 		return a.printJSON(r)
 	}
 	fmt.Fprintln(a.out, title+position(&r, now))
-	a.printDetails(&r, now)
-	_, err := fmt.Fprintln(a.out)
+	_, err := fmt.Fprintln(a.out, details(&r, now))
 	return err
 }
 
@@ -88,28 +88,34 @@ func dueTime(due, now time.Time) string {
 	return fmt.Sprintf("due at %s (%s)", due.Format(time.RFC3339), distance)
 }
 
-// printDetails prints what a record has, apart from its position.
-func (a *app) printDetails(r *admin.Record, now time.Time) {
-	a.printField("attempt", attempt(r, now))
-	a.printField("member", r.Member)
-	a.printField("reason", r.Reason)
-	a.printField("id", r.ID)
-	a.printField("key", r.Key)
-	for _, h := range r.Headers {
-		a.printField("header", h.Name+"="+h.Value)
+// details returns lines with what a record has, apart from its position.
+func details(r *admin.Record, now time.Time) string {
+	var lines strings.Builder
+	add := func(label, text string) {
+		if text != "" {
+			fmt.Fprintln(&lines, field(label, text))
+		}
 	}
-	a.printField("payload", r.Payload)
+	add("attempt", attempt(r, now))
+	add("member", r.Member)
+	add("reason", r.Reason)
+	add("id", r.ID)
+	add("key", r.Key)
+	for _, h := range r.Headers {
+		add("header", h.Name+"="+h.Value)
+	}
+	add("payload", r.Payload)
 	if r.Encoding == "base64" {
-		a.printField("encoding", "the key, the values of headers and the payload are in base64")
+		add("encoding", "the key, the values of headers and the payload are in base64")
 	}
 	if r.Cut {
 		commands := "peek and dead-letters show"
 		if r.Due != nil {
 			commands = "delayed shows"
 		}
-		a.printField("cut", "the whole payload has "+figure.Count(r.Size, "byte")+
-			"; "+commands+" all with --full")
+		add("cut", "the whole payload has "+figure.Count(r.Size, "byte")+"; "+commands+" all with --full")
 	}
+	return lines.String()
 }
 
 // attempt describes the attempt of a pending record or a dead letter. It is empty for other records.
@@ -128,9 +134,14 @@ func attempt(r *admin.Record, now time.Time) string {
 	return figure.Number(r.Attempt)
 }
 
-// printField prints a label and any text on one line, unless the text is empty.
+// field returns a label and any text as one line, without a line feed.
+func field(label, text string) string {
+	return fmt.Sprintf("    %-11s%s", label+":", admin.Printable(text))
+}
+
+// printField prints a [field], unless its text is empty.
 func (a *app) printField(label, text string) {
 	if text != "" {
-		fmt.Fprintf(a.out, "    %-11s%s\n", label+":", admin.Printable(text))
+		fmt.Fprintln(a.out, field(label, text))
 	}
 }

@@ -54,9 +54,27 @@ arrive after the count stay. After an interruption, run it again for the rest.`,
 				return err
 			}
 		}
+		ids, mayHaveIDs := t.idsOfLetters(numbers)
 		done, err := admin.Discard(ctx, t.Broker, t.topic, t.group, numbers)
+		if done > 0 && mayHaveIDs {
+			defer a.noteHowToResend(t, ids...)
+		}
 		return a.reportDeadLetters("discarded", done, len(numbers), err)
 	})
+}
+
+// idsOfLetters reports whether the topic may remember an id of these dead letters. For a single dead letter, it also
+// returns that id.
+func (t *target) idsOfLetters(numbers []int64) (ids []string, mayHaveIDs bool) {
+	if t.status.IDs == 0 || len(numbers) != 1 {
+		return nil, t.status.IDs > 0
+	}
+	page, err := t.FailuresAfter(t.topic, t.group, numbers[0]-1, 1)
+	if err != nil || len(page) == 0 || page[0].Record.Delivery != numbers[0] {
+		return nil, true
+	}
+	id := page[0].Record.ID()
+	return []string{id}, id != ""
 }
 
 // withDeadLetters completes a command that acts on the chosen dead letters. act gets their numbers and, as which, words

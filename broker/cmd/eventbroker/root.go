@@ -28,9 +28,13 @@ const (
 var otherNames = map[string]string{
 	"status":       "topics groups ls list info describe lag",
 	"peek":         "consume read get tail cat",
+	"find":         "lookup search job",
 	"dead-letters": "dlq failed",
 	"delayed":      "scheduled",
 	"cancel":       "unschedule revoke",
+	"end-delay":    "promote",
+	"forget":       "free",
+	"reject":       "skip nack fail",
 	"redeliver":    "requeue redrive",
 	"pause":        "stop suspend hold",
 	"resume":       "unpause continue start",
@@ -86,10 +90,11 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 		&cobra.Group{ID: groupMove, Title: "Keep and move:"},
 		&cobra.Group{ID: groupCluster, Title: "Run a cluster:"},
 	)
-	root.AddCommand(a.statusCommand(), a.peekCommand(), a.delayedCommand(), a.deadLettersCommand(), a.checkCommand(),
-		a.metricsCommand())
-	root.AddCommand(a.pauseCommand(), a.resumeCommand(), a.retryCommand(), a.redeliverCommand(), a.discardCommand(),
-		a.sendCommand(), a.cancelCommand(), a.seekCommand(), a.createCommand(), a.deleteCommand(), a.salvageCommand())
+	root.AddCommand(a.statusCommand(), a.peekCommand(), a.findCommand(), a.delayedCommand(), a.deadLettersCommand(),
+		a.checkCommand(), a.metricsCommand())
+	root.AddCommand(a.pauseCommand(), a.resumeCommand(), a.retryCommand(), a.rejectCommand(), a.redeliverCommand(),
+		a.discardCommand(), a.sendCommand(), a.cancelCommand(), a.endDelayCommand(), a.forgetCommand(),
+		a.seekCommand(), a.createCommand(), a.deleteCommand(), a.salvageCommand())
 	root.AddCommand(a.versionCommand())
 
 	root.AddCommand(a.retainCommand(), a.backupCommand(), a.restoreCommand(), a.copyCommand())
@@ -100,7 +105,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
 		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "id", "id-field")
-		if cmd.Name() == "retry" {
+		if cmd.Name() == "retry" || cmd.Name() == "reject" {
 			cmdline.RefuseLists(cmd.Flags(), "offset")
 		}
 		cmd.SuggestFor = strings.Fields(otherNames[cmd.Name()])

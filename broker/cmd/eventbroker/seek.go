@@ -29,10 +29,12 @@ func (a *app) seekCommand() *cobra.Command {
 group will skip or get again, and asks. A skipped record does not become a dead
 letter. Delayed records and redelivered dead letters are never skipped. You can go
 back only to records that the topic keeps in its history, or for another group.
+For one record that keeps failing, use reject: in a group that is ordered by key,
+a seek also skips or repeats the records of other keys.
 
 ` + timeHelp,
-		Example: `  eventbroker seek orders.db orders billing --partition 2 --to 18   skip up to offset 17
-  eventbroker seek orders.db orders billing --to end                skip all that wait now
+		Example: `  eventbroker seek orders.db orders billing --to end                skip all that wait now
+  eventbroker seek orders.db orders billing --partition 2 --to 18   continue at offset 18
   eventbroker seek orders.db orders billing --to oldest             repeat all that are kept
   eventbroker seek orders.db orders billing --to 2h                 repeat the last two hours
   eventbroker seek orders.db orders billing --to '2026-03-01 14:00'`,
@@ -164,14 +166,20 @@ func (a *app) reportSeek(t *target, s remote.Seek, done remote.SeekResult) {
 		}
 	}
 	a.report(result, "%s", text+notSkipped(s, done))
+	if skipsRecords(done) && t.status.IDs > 0 {
+		a.noteHowToResend(t)
+	}
 	a.notePause(t)
+}
+
+func skipsRecords(r remote.SeekResult) bool {
+	return slices.ContainsFunc(r.Steps, func(step remote.SeekStep) bool { return step.Skipped > 0 })
 }
 
 // notSkipped returns a line for each kind of record that a seek to the end, or forwards to a time, leaves to the
 // group. Each line begins with a line feed.
 func notSkipped(s remote.Seek, r remote.SeekResult) (text string) {
-	skips := slices.ContainsFunc(r.Steps, func(step remote.SeekStep) bool { return step.Skipped > 0 })
-	onlyRewinds := len(r.Steps) > 0 && !skips
+	onlyRewinds := len(r.Steps) > 0 && !skipsRecords(r)
 	if s.To != remote.ToEnd && (s.To != remote.ToTime || onlyRewinds) {
 		return ""
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"iter"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -39,11 +40,13 @@ has sent and where to continue. Put -- before a PAYLOAD that begins with -, or t
 is the name of a file or a group.
 
 A record whose id the topic remembers is a duplicate: send skips and counts it.
-So with --id or --id-field, you can repeat the command after a failure.`,
+So with --id or --id-field, you can repeat the command after a failure.
+With --latest, a record is never a duplicate: it replaces a delayed record with
+its id, and otherwise is sent as a new record. Without --delay, it is due at once.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
   eventbroker send orders.db orders --header source=import < orders.jsonl
   eventbroker send orders.db orders --id-field id < orders.jsonl
-  eventbroker send orders.db reminders 'call back' --delay 2h --id call-17 --replace
+  eventbroker send orders.db reminders 'call back' --delay 2h --id call-17 --latest
   eventbroker send orders.db orders --whole < order.json`,
 		GroupID:           groupRepair,
 		Args:              arguments,
@@ -69,8 +72,9 @@ So with --id or --id-field, you can repeat the command after a failure.`,
 	flags.StringVar(&f.options.ID, "id", "", "the `ID` of the one record")
 	flags.StringVar(&f.idField, "id-field", "", "take each record's id from the field `NAME` of its JSON payload")
 	flags.BoolVar(&f.options.Replace, "replace", false, "replace a delayed record with the same id; needs --delay")
+	flags.BoolVar(&f.options.Latest, "latest", false, "let the latest record with an id count; it is never a duplicate")
 	flags.IntVar(&f.partition, "partition", 0, "send to the partition `P` (default: by key, or in turn)")
-	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room in a full partition; not with --delay")
+	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room in a full partition; not if delayed")
 	flags.IntVar(&f.fromLine, "from-line", 1, "begin at line `N` of standard input")
 	flags.BoolVar(&f.whole, "whole", false, "send all of standard input as one record, unchanged")
 	return cmd
@@ -116,21 +120,30 @@ func (f *sendFlags) checkIDs(cmd *cobra.Command, payloads int) error {
 		return usagef("--id names one record, so it needs one PAYLOAD or --whole; for more records, see --id-field")
 	case f.options.Replace && (!f.hasIDs() || f.options.Delay == 0):
 		return usagef("--replace needs --delay, and --id or --id-field")
+	case f.options.Latest && !f.hasIDs():
+		return usagef("--latest needs --id or --id-field")
 	}
 	return nil
 }
 
 func (f *sendFlags) hasIDs() bool { return f.options.ID != "" || f.idField != "" }
 
-// sendOne sends a record with the options of the flags.
-func (f *sendFlags) sendOne(ctx context.Context, t *target, payload string) (receipt event.Receipt, err error) {
+// sendOne sends a record with the options of the flags, and adds it to the result.
+func (f *sendFlags) sendOne(ctx context.Context, t *target, payload string, result *sendResult) (err error) {
 	options := f.options
 	if f.idField != "" {
 		if options.ID, err = idOf(payload, f.idField); err != nil {
-			return receipt, err
+			return err
 		}
 	}
-	return t.SendWithReceipt(ctx, t.topic, payload, options)
+	if options.Latest && options.Delay == 0 { // Latest needs a time, and a time that has passed means at once
+		options.NotBefore = time.Now().Truncate(time.Millisecond)
+	}
+	receipt, err := t.SendWithReceipt(ctx, t.topic, payload, options)
+	if err == nil {
+		result.add(receipt, options.ID)
+	}
+	return err
 }
 
 func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) error {
@@ -172,24 +185,24 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		if err == nil && len(args) == 0 {
 			err = checkInput(payload, unit == "line" && result.accepted == 0 && f.fromLine == 1, t.Options().Binary)
 		}
-		var receipt event.Receipt
 		if err == nil {
-			receipt, err = f.sendOne(ctx, t, payload)
+			err = f.sendOne(ctx, t, payload, &result)
 		}
 		if err != nil {
-			mayWait := errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && f.options.Timeout == 0
+			mayWait := errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && !f.options.Latest &&
+				f.options.Timeout == 0
 			if err = a.sendFailed(result, unit, n, max(n, f.fromLine), err); mayWait {
 				err = fmt.Errorf("%w\nTo wait for room, add for example --wait 1m", err)
 			}
 			return err
 		}
-		result.add(receipt)
 	}
 	if n < f.fromLine-1 {
 		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.fromLine,
 			figure.Count(n, "line"))
 	}
 	a.report(result, "%s", result.describe(t.topic, f, len(args)))
+	a.noteDuplicates(t, &result)
 	a.warnOfDoubts(f, args, result.accepted)
 	return nil
 }

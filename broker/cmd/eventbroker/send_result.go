@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
@@ -19,13 +20,15 @@ type sendResult struct {
 	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
 	Uncertain  bool   `json:"uncertain"`  // whether that line or argument may have been sent
 
-	accepted int // the records that were sent or are duplicates
+	accepted    int    // the records that were sent or are duplicates
+	duplicateID string // the id of the last duplicate
 }
 
-func (r *sendResult) add(receipt event.Receipt) {
+func (r *sendResult) add(receipt event.Receipt, id string) {
 	r.accepted++
 	if receipt.Duplicate {
 		*r.Duplicates++
+		r.duplicateID = id
 	} else {
 		r.Sent++
 	}
@@ -41,6 +44,8 @@ func (r *sendResult) describe(topic string, f *sendFlags, payloads int) string {
 	text := fmt.Sprintf("Sent %s to %s", figure.Count(r.Sent, "record"), topic)
 	if r.Sent > 0 && f.options.Delay > 0 {
 		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
+	} else if r.Sent > 0 && f.options.Latest {
+		text += ", due now"
 	} else if r.Sent == 1 && r.accepted == 1 {
 		text += fmt.Sprintf(": partition %d, offset %d", *r.Partition, *r.Offset)
 	}
@@ -57,6 +62,28 @@ func (r *sendResult) describe(topic string, f *sendFlags, payloads int) string {
 		text += "; skipped " + figure.Count(r.EmptyLines, "empty line")
 	}
 	return text + "."
+}
+
+// noteDuplicates says how to send the duplicates anyway. For a single duplicate, it also says what has become of the
+// first record.
+func (a *app) noteDuplicates(t *target, r *sendResult) {
+	switch r.accepted - r.Sent {
+	case 0:
+		return
+	case 1:
+	default:
+		a.noteHowToResend(t)
+		return
+	}
+	first, err := admin.Find(t.Broker, t.topic, r.duplicateID)
+	if err == nil { // an error costs only a hint
+		fmt.Fprintln(a.err, a.describeFound(t, first))
+	}
+	if first.State == event.StateDelayed { // forget refuses its id
+		fmt.Fprintln(a.err, "To replace it, use send --latest.")
+	} else {
+		a.noteHowToResend(t, r.duplicateID)
+	}
 }
 
 // sendFailed returns the error for line or payload n. next is the first line or payload that is still to be sent.

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -102,7 +101,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	problems := []problem{}
 	for _, p := range o.Problems {
 		topic, g := subjectOf(o, p)
-		problems = append(problems, problem{p, a.suggest(t, p, &topic, g.Order), g.Members})
+		problems = append(problems, problem{p, a.suggest(t, p, &topic), g.Members})
 	}
 	if a.json {
 		_ = a.printJSON(map[string]any{"time": o.Time, "problems": problems, "topics": o.Topics}) // execute reports it
@@ -202,28 +201,25 @@ func subjectOf(o admin.Overview, p admin.Problem) (admin.Topic, admin.Group) {
 }
 
 // suggest returns the commands for a problem. The first one changes nothing.
-func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic, order event.Order) []suggestion {
+func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggestion {
 	names := (&target{topic: p.Topic, group: p.Group}).names()
 	line := func(purpose, command string, flags ...string) suggestion {
 		return suggestion{purpose, a.commandLine(command, t.home, names, flags...)}
 	}
 	switch p.Kind {
-	case admin.Stuck:
-		return []suggestion{line("see more", "peek", "--pending")}
-	case admin.Failing:
+	case admin.Stuck, admin.Failing:
 		commands := []suggestion{line("see more", "peek", "--pending")}
 		if r := p.Record; r != nil {
-			partition := strconv.Itoa(r.Partition)
-			if t.seekSkipsOnly(p, order) {
-				commands = append(commands,
-					line("skip it", "seek", "--partition", partition, "--to", fmt.Sprint(r.Offset+1)))
-			}
+			place := positionFlags(r.Partition, r.Offset)
+			commands = append(commands, line("set aside", "reject", place...))
 			if r.Member == "" {
-				commands = append(commands,
-					line("try now", "retry", "--partition", partition, "--offset", fmt.Sprint(r.Offset)))
+				commands = append(commands, line("try now", "retry", place...))
 			}
 		}
-		return append(commands, line("pause", "pause"))
+		if p.Kind == admin.Failing {
+			commands = append(commands, line("pause", "pause"))
+		}
+		return commands
 	case admin.Full:
 		commands := []suggestion{line("see more", "peek")}
 		for _, g := range topic.PausedCauses() {
@@ -243,17 +239,6 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic, order even
 	return []suggestion{line("see more", "peek")}
 }
 
-// seekSkipsOnly reports whether a seek past the problem's record affects that record and no other. In a group that is
-// ordered by key, it would skip or repeat the records of other keys. A redelivered dead letter lies behind the group's
-// offset.
-func (t *target) seekSkipsOnly(p admin.Problem, order event.Order) bool {
-	if order != event.ByPartition {
-		return false
-	}
-	next, err := t.Peek(p.Topic, p.Group, p.Record.Partition, 0, 1)
-	return err == nil && len(next) == 1 && next[0].Offset == p.Record.Offset
-}
-
 func (a *app) printProblem(p problem, now time.Time) {
 	heading := strings.ToUpper(strings.ReplaceAll(string(p.Kind), "_", " "))
 	if p.Topic != "" {
@@ -266,7 +251,7 @@ func (a *app) printProblem(p problem, now time.Time) {
 	a.printWrapped(p.Text)
 	if p.Record != nil {
 		a.printField("record", position(p.Record, now))
-		a.printDetails(p.Record, now)
+		fmt.Fprint(a.out, details(p.Record, now))
 	}
 	if p.Record == nil || p.Record.Reason == "" {
 		a.printField("reason", p.Reason)

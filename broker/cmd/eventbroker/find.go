@@ -1,0 +1,126 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+func (a *app) findCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "find BROKER TOPIC ID",
+		Short: "show what has become of the record with an id",
+		Long: `find shows the state of the record with this ID in each group, and the commands
+that repair it. It finds a record while the topic remembers the id, and a dead
+letter as long as that exists. Put -- before an ID that begins with -.
+
+  delayed      it has not entered its partition
+  waiting      it waits for a worker, or behind an earlier record
+  running      a member has it
+  retrying     it has failed, and gets another attempt
+  dead_letter  the group has given it up
+  dropped      it was cancelled, discarded or skipped
+  handled      the group has acknowledged it
+  unknown      it was never sent, or the topic has forgotten its id`,
+		Example: `  eventbroker find orders.db orders order-17
+  eventbroker find orders.db orders order-17 --json   for a script`,
+		GroupID:           groupInspect,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := checkID(args[2]); err != nil {
+				return err
+			}
+			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
+				found, err := admin.Find(t.Broker, t.topic, args[2])
+				if err == nil {
+					a.report(found, "%s", a.describeFound(t, found))
+				}
+				return err
+			})
+		},
+	}
+}
+
+// describeFound returns a line about the record, and a line for each group with its commands. If the target has a
+// group, it leaves out the other groups.
+func (a *app) describeFound(t *target, s admin.RecordStatus) string {
+	if s.Partition == nil {
+		return fmt.Sprintf("The id %q is unknown: it was never sent to %s, or the topic has forgotten it.", s.ID,
+			t.topic)
+	}
+	place := fmt.Sprintf("was cancelled before it entered partition %d", *s.Partition)
+	if s.Offset != nil {
+		place = fmt.Sprintf("has partition %d, offset %d", *s.Partition, *s.Offset)
+	} else if s.State == event.StateDelayed && s.Due != nil {
+		place = fmt.Sprintf("is %s, in partition %d", dueTime(*s.Due, time.Now()), *s.Partition)
+	}
+	lines := []string{fmt.Sprintf("The record with the id %q %s.", s.ID, place)}
+	if len(s.Groups) == 0 {
+		lines = append(lines, "  The topic has no group.")
+	}
+	for _, g := range s.Groups {
+		if t.group != "" && g.Name != t.group {
+			continue
+		}
+		lines = append(lines, "  "+describeGroupState(g))
+		for _, next := range a.suggestForRecord(t, s, g) {
+			lines = append(lines, field(next.Purpose, next.Command))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func describeGroupState(g admin.GroupRecordStatus) string {
+	text := fmt.Sprintf("%s: %s", g.Name, g.State)
+	if g.Delivery > 0 {
+		text += fmt.Sprintf(", number %d", g.Delivery)
+	}
+	if g.Attempt > 0 {
+		text += fmt.Sprintf(", attempt %d", g.Attempt)
+	}
+	if g.Reason != "" {
+		text += ", reason: " + admin.Printable(g.Reason)
+	}
+	return text
+}
+
+// suggestForRecord returns the commands that repair the record in the group.
+func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRecordStatus) []suggestion {
+	names := []string{t.topic, g.Name}
+	switch g.State {
+	case event.StateDeadLetter:
+		return a.suggestForLetter(t.home, names, g.Delivery)
+	case event.StateRetrying:
+		place := positionFlags(*s.Partition, *s.Offset)
+		return []suggestion{
+			{"set aside", a.commandLine("reject", t.home, names, place...)},
+			{"try now", a.commandLine("retry", t.home, names, place...)},
+		}
+	case event.StateDropped:
+		return []suggestion{{"free id", a.forgetLine(t, s.ID)}}
+	default:
+		return nil
+	}
+}
+
+// suggestForLetter returns the commands for one dead letter. The names are those of its topic and its group.
+func (a *app) suggestForLetter(h home, names []string, number int64) []suggestion {
+	names = append(slices.Clone(names), strconv.FormatInt(number, 10))
+	return []suggestion{
+		{"try again", a.commandLine("redeliver", h, names)},
+		{"delete", a.commandLine("discard", h, names)},
+	}
+}
+
+// positionFlags returns the flags that name one record.
+func positionFlags(partition int, offset int64) []string {
+	return []string{"--partition", strconv.Itoa(partition), "--offset", strconv.FormatInt(offset, 10)}
+}

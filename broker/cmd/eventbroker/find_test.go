@@ -1,0 +1,141 @@
+package main
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+func TestFind(t *testing.T) {
+	f := newFixture(t, 1, "audit", "billing", "mail", "report", "shipping").withShortHome()
+	f.sendJobs("a")
+	f.settle("billing", event.Reject, "declined")
+	f.settle("mail", event.Retry, "no such\naddress")
+	f.settle("shipping", event.Ack, "")
+	f.moveGroup("report", 0, 1)
+	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
+  audit: waiting
+  billing: dead_letter, number 1, attempt 1, reason: declined
+    try again: eventbroker redeliver orders.db orders billing 1
+    delete:    eventbroker discard orders.db orders billing 1
+  mail: retrying, attempt 2, reason: no such\naddress
+    set aside: eventbroker reject orders.db orders mail --partition 0 --offset 0
+    try now:   eventbroker retry orders.db orders mail --partition 0 --offset 0
+  report: dropped
+    free id:   eventbroker forget orders.db orders a
+  shipping: handled
+`, ok(t, f.on("find", "a")...))
+	assert.Contains(t, ok(t, f.on("find", "a", "--json")...),
+		`{"id":"a","state":"dead_letter","partition":0,"offset":0,"due":null,"groups":[{"name":"audit","state":`+
+			`"waiting"},{"name":"billing","state":"dead_letter","attempt":1,"reason":"declined","delivery":1},`)
+
+	f.delay(time.Now().Add(150*time.Minute), "b")
+	assert.Regexp(t, `"b" is due at \S+ \(in 2 h\), in partition 0.\n  audit: delayed\n`, ok(t, f.on("find", "b")...))
+	assert.Contains(t, ok(t, f.on("find", "c")...), `The id "c" is unknown`)
+	assert.Contains(t, ok(t, f.on("find", "c", "--json")...), `"state":"unknown","partition":null,"offset":null`)
+}
+
+func TestForget(t *testing.T) {
+	f := newFixture(t, 1)
+	f.sendJobs("a", "b")
+	f.delay(time.Now().Add(time.Hour), "later")
+	assert.Contains(t, run(t, f.on("forget", "a")...).err, `This makes orders forget the id "a"`)
+	assert.Equal(t, exitUsage, run(t, f.on("forget", "a", "", "--yes")...).code)
+	assert.JSONEq(t, `{"forgotten": ["a"], "not_remembered": ["c"]}`,
+		ok(t, f.on("forget", "a", "c", "--yes", "--json")...))
+	r := run(t, f.on("forget", "later", "b", "--yes")...)
+	assert.Equal(t, exitUsage, r.code)
+	assert.Regexp(t, `cancel .*\nNothing was forgotten from "later" on`, r.err)
+	f.sendJobs("a", "b")
+	assert.Equal(t, []string{"a", "b", "a"}, f.payloads())
+}
+
+func TestAnUnhandledRecordCanBeSentAgain(t *testing.T) {
+	for name, end := range map[string]func(f *fixture) []string{
+		"discard": func(f *fixture) []string {
+			f.settle("billing", event.Reject, "")
+			return f.on("discard", "billing", "--yes")
+		},
+		"seek":   func(f *fixture) []string { return f.on("seek", "billing", "--to", "end", "--yes") },
+		"delete": func(f *fixture) []string { return f.on("delete", "billing", "--yes") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, 1, "billing").withShortHome()
+			f.send("", "without an id")
+			assert.Empty(t, run(t, end(f)...).err)
+
+			ok(t, f.on("create", "billing", "--start", "end", "--yes")...)
+			f.sendJobs("a")
+			note := run(t, end(f)...).err
+			assert.Contains(t, note, "send --latest")
+			assert.Equal(t, name == "discard", strings.HasSuffix(note, " a\n"), note)
+			ok(t, append(paste(t, strings.Replace(note, " ID\n", " a\n", 1), "forget"), "--yes")...)
+			assert.Contains(t, ok(t, f.on("send", "again", "--id", "a")...), "Sent 1 record")
+		})
+	}
+}
+
+func TestCancel_KeepsTheID(t *testing.T) {
+	f := newFixture(t, 1, "billing").withShortHome()
+	f.delay(time.Now().Add(time.Hour), "a", "b")
+	r := run(t, f.on("cancel", "a", "--keep-id", "--yes")...)
+	assert.Equal(t, "Cancelled 1 delayed record.\n", r.out)
+	duplicate := run(t, f.on("send", "again", "--id", "a")...)
+	assert.Contains(t, duplicate.err, "was cancelled before it entered partition 0.\n  billing: dropped\n")
+	ok(t, append(paste(t, r.err, "forget"), "--yes")...)
+	assert.Contains(t, ok(t, f.on("send", "again", "--id", "a")...), "Sent 1 record")
+
+	ok(t, f.on("create", "--id-window", "0", "--yes")...)
+	assert.Contains(t, run(t, f.on("cancel", "b", "--keep-id", "--yes")...).err, "keeps no id")
+}
+
+func TestSend_TheLatestCounts(t *testing.T) {
+	f := newFixture(t, 1, "billing").withShortHome()
+	f.sendJobs("a")
+	f.settle("billing", event.Ack, "")
+	r := run(t, f.on("send", "v2", "--id", "a")...)
+	assert.Regexp(t, `(?s)billing: handled\n.*send --latest, or first: eventbroker forget orders.db orders a\n`, r.err)
+
+	assert.Equal(t, result{out: "Sent 1 record to orders, delayed by 1h0m0s.\n"},
+		run(t, f.on("send", "v2", "--id", "a", "--latest", "--delay", "1h")...))
+	r = run(t, f.on("send", "v3", "--id", "a")...)
+	assert.Contains(t, r.err, "billing: delayed\nTo replace it, use send --latest.\n")
+	assert.NotContains(t, r.err, "forget")
+	assert.Equal(t, result{out: "Sent 1 record to orders, due now.\n"},
+		run(t, f.on("send", "v3", "--id", "a", "--latest")...))
+	f.then = time.Now()
+	assert.Equal(t, "v3", f.take("billing").Payload)
+	assert.Zero(t, f.status().Delayed)
+
+	twice := run(t, f.on("send", `{"n": "a"}`, `{"n": "a"}`, "--id-field", "n")...)
+	assert.Regexp(t, "^While the topic .*\n.*forget orders.db orders ID\n$", twice.err)
+}
+
+func TestForgetLine_NamesNoOtherID(t *testing.T) {
+	orders := &target{home: home{shown: "orders.db"}, topic: "orders"}
+	assert.Equal(t, "eventbroker forget orders.db orders ID", (&app{}).forgetLine(orders, "a\x00b"))
+	assert.Equal(t, "eventbroker forget -- orders.db orders "+shellWord("-a; b"), (&app{}).forgetLine(orders, "-a; b"))
+}
+
+func TestEndDelay(t *testing.T) {
+	f := newFixture(t, 1)
+	assert.Equal(t, "Made 0 delayed records due now.\n", ok(t, f.on("end-delay", "--all")...))
+	f.delay(time.Now().Add(time.Hour), "a", "", "c")
+	assert.Contains(t, run(t, f.on("end-delay", "c")...).err, `up to 1 delayed record of orders due now`)
+	assert.Contains(t, run(t, f.on("end-delay", "--all")...).err, "This makes 3 delayed records of orders due now")
+	for _, wrong := range [][]string{nil, {""}, {"", "--all"}, {"a", "--all"}, {"a", ""}} {
+		assert.Equal(t, exitUsage, run(t, f.on("end-delay", append(wrong, "--yes")...)...).code, wrong)
+	}
+	require.True(t, f.status().NextDue.After(time.Now()))
+
+	r := run(t, f.on("end-delay", "c", "typo", "--yes", "--json")...)
+	assert.Equal(t, exitFailed, r.code)
+	assert.JSONEq(t, `{"ended": 1, "not_delayed": ["typo"]}`, r.out)
+	assert.Equal(t, []string{"c", "a", ""}, f.delayedIDs())
+	assert.Equal(t, "Made 2 delayed records due now.\n", ok(t, f.on("end-delay", "--all", "--yes")...))
+}

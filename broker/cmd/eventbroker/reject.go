@@ -1,0 +1,221 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// A recordName names a record by its id, or by its position if the id is empty.
+type recordName struct {
+	id        string
+	partition int
+	offset    int64
+}
+
+func (n recordName) matches(r event.ConsumerRecord) bool {
+	if n.id != "" {
+		return r.ID() == n.id
+	}
+	return r.Partition == n.partition && r.Offset == n.offset
+}
+
+func (n recordName) String() string {
+	if n.id != "" {
+		return fmt.Sprintf("with the id %q", n.id)
+	}
+	return fmt.Sprintf("at partition %d, offset %d", n.partition, n.offset)
+}
+
+// A rejectResult says whether reject has made a dead letter.
+type rejectResult struct {
+	Rejected int           `json:"rejected"`
+	Record   *admin.Record `json:"record"` // the dead letter; nil if there is none, or if it is gone already
+}
+
+func (a *app) rejectCommand() *cobra.Command {
+	var name recordName
+	cmd := &cobra.Command{
+		Use:   "reject BROKER TOPIC GROUP",
+		Short: "set one failing record aside as a dead letter",
+		Long: `reject makes a dead letter of one record that the group is retrying or running, so
+that the records behind it go on. It touches no other record. It shows the record
+with its reason, and asks. status and peek --pending show such records. If the group
+is neither retrying nor running the record, reject says why, and exits with 1.`,
+		Example: `  eventbroker reject orders.db orders billing --id order-17
+  eventbroker reject orders.db orders billing --partition 2 --offset 17`,
+		GroupID:           groupRepair,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&name.id, "id", "", "the `ID` of the record")
+	flags.IntVar(&name.partition, "partition", 0, "the partition `P` of the record")
+	flags.Int64Var(&name.offset, "offset", 0, "the `OFFSET` of the record")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		given := flags.Changed
+		switch {
+		case given("id") && (given("partition") || given("offset")):
+			return usagef("--id excludes --partition and --offset")
+		case given("id"):
+			if err := checkID(name.id); err != nil {
+				return err
+			}
+		case !given("offset"):
+			return usagef("name the record with --id or --offset; status and peek --pending show both")
+		case name.offset < 0:
+			return usagef("--offset must be at least 0")
+		}
+		return a.withTarget(cmd.Context(), args, func(t *target) error {
+			if given("offset") && !given("partition") && t.status.Partitions > 1 {
+				return usagef("--offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
+			}
+			if err := t.checkPartition(name.partition); err != nil {
+				return err
+			}
+			return a.reject(cmd.Context(), t, name)
+		})
+	}
+	return cmd
+}
+
+func (a *app) reject(ctx context.Context, t *target, name recordName) error {
+	pending, err := t.Pending(t.topic, t.group, event.MaxPage)
+	if err != nil {
+		return err
+	}
+	shown := "The group has too many pending records to show this one."
+	if i := slices.IndexFunc(pending, func(p event.PendingRecord) bool { return name.matches(p.Record) }); i >= 0 {
+		r := admin.NewPending(pending[i], shownBytes)
+		shown = pendingTitle(pending[i]) + position(&r, time.Now()) + "\n" + details(&r, time.Now())
+		// By the time of the answer, the id may belong to a later record.
+		name = recordName{partition: r.Partition, offset: r.Offset}
+	} else if t.hasOnly(pending) {
+		return a.notPending(ctx, t, name)
+	}
+	err = a.confirm(ctx, fmt.Sprintf("%s\nThis makes the record %s a dead letter of the group %s.\n%s",
+		strings.TrimSuffix(shown, "\n"), name, t.group,
+		"A handler that has it is cancelled, but may have done its work."))
+	if err != nil {
+		return err
+	}
+	found, err := t.rejectRecord(name)
+	switch {
+	case errors.Is(err, broker.ErrUnknownOutcome):
+		return fmt.Errorf("%w\nWhether the record was rejected is unknown; it is safe to run the command again", err)
+	case errors.Is(err, broker.ErrFull):
+		return fmt.Errorf("%w\nNothing was changed. To make room, redeliver or discard dead letters: %s", err,
+			a.commandLine("dead-letters", t.home, t.names()))
+	case err != nil:
+		return err
+	case !found:
+		return a.notPending(ctx, t, name)
+	}
+	a.reportRejected(ctx, t, name)
+	return nil
+}
+
+// hasOnly reports whether the list has all pending records of the group. Pending returns only one page.
+func (t *target) hasOnly(pending []event.PendingRecord) bool {
+	inFlight := 0
+	retrying := 0
+	for _, p := range pending {
+		if p.Member != "" {
+			inFlight++
+		}
+		if p.Record.Attempt > 1 {
+			retrying++
+		}
+	}
+	return inFlight >= t.groupStatus.InFlight && retrying >= t.groupStatus.Retrying
+}
+
+func (t *target) rejectRecord(name recordName) (bool, error) {
+	if name.id != "" {
+		return t.RejectID(t.topic, t.group, name.id)
+	}
+	return t.Reject(t.topic, t.group, name.partition, name.offset)
+}
+
+// lastLetter returns the group's latest dead letter with this name, or nil if it finds none.
+func (t *target) lastLetter(ctx context.Context, name recordName, limit int) (last *admin.Record) {
+	for letter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, "", 0) {
+		if err != nil { // it costs only a hint, and an earlier dead letter would be the wrong one
+			return nil
+		}
+		if name.matches(letter.Record) {
+			last = new(admin.NewLetter(letter, limit))
+		}
+	}
+	return last
+}
+
+func (a *app) reportRejected(ctx context.Context, t *target, name recordName) {
+	limit := shownBytes
+	if a.json {
+		limit = 0
+	}
+	letter := t.lastLetter(ctx, name, limit)
+	text := fmt.Sprintf("Rejected the record %s.", name)
+	if letter == nil { // without a number, redeliver and discard would take all dead letters
+		text += "\n" + field("see more", a.commandLine("dead-letters", t.home, t.names()))
+	} else {
+		text += fmt.Sprintf(" It is now dead letter %d.\n", letter.Delivery)
+		if a.yes { // otherwise the question has shown it
+			text += details(letter, time.Now())
+		}
+		text += a.letterCommands(t, letter)
+	}
+	a.report(rejectResult{1, letter}, "%s", text)
+	a.notePause(t)
+}
+
+// letterCommands returns the lines with the commands for a dead letter.
+func (a *app) letterCommands(t *target, letter *admin.Record) string {
+	var lines []string
+	for _, next := range a.suggestForLetter(t.home, t.names(), letter.Delivery) {
+		lines = append(lines, field(next.Purpose, next.Command))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// notPending returns the error for a record that the group is neither retrying nor running.
+func (a *app) notPending(ctx context.Context, t *target, name recordName) error {
+	if a.json {
+		_ = a.printJSON(rejectResult{}) // the error is more important
+	}
+	return fmt.Errorf("nothing was changed, because %s is neither retrying nor running a record %s\n%s"+
+		"To see its pending records: %s", t.group, name, a.whereIs(ctx, t, name),
+		a.commandLine("peek", t.home, t.names(), "--pending"))
+}
+
+// whereIs returns lines that say what has become of a record that is not pending, or nothing if a query fails.
+func (a *app) whereIs(ctx context.Context, t *target, name recordName) string {
+	if name.id != "" {
+		found, err := admin.Find(t.Broker, t.topic, name.id)
+		if err != nil {
+			return ""
+		}
+		return a.describeFound(t, found) + "\n"
+	}
+	next, err := t.Peek(t.topic, t.group, name.partition, name.offset, 1)
+	if err != nil {
+		return ""
+	}
+	if len(next) == 1 && name.matches(next[0]) {
+		return "That record waits for its first attempt.\n"
+	}
+	if letter := t.lastLetter(ctx, name, shownBytes); letter != nil {
+		return fmt.Sprintf("That record is dead letter %d already.\n%s\n", letter.Delivery, a.letterCommands(t, letter))
+	}
+	return "The group has settled that record, or the record does not exist.\n"
+}
