@@ -117,6 +117,7 @@ cases:
   - id: forget-ends-the-hold-of-a-redelivered-dead-letter
     spec: [EX-52, EX-36]
     why: the dead letter is still delivered
+    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -230,6 +231,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [join, t, g, m], returns: [0]}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [seek, t, g, 0, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: z}], returns: {partition: 0, offset: 1}}
       - {call: [seek, t, g, 0, 2], returns: true}
       - {call: [send, t, b, {time: 5, id: x, not_before: 2000, latest: true}], raises: full}
@@ -261,6 +263,7 @@ cases:
   - id: latest-ends-the-hold-of-a-redelivered-dead-letter
     spec: [EX-52, EX-36]
     why: the dead letter does not get the id back
+    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
