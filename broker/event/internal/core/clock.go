@@ -85,6 +85,7 @@ func (d *delays) moveWaits(step int64) {
 		q.runs.Reorder()
 	}
 	d.blocked = 0 // a first record may not be due any more
+	d.ending = nil
 	d.findFirst()
 }
 

@@ -1,9 +1,11 @@
 package core
 
 import (
+	"iter"
 	"sync/atomic"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -65,23 +67,63 @@ func (b *Broker) EndDelays(topic string, step base.DelayEnding) (base.DelayEndin
 	return step, nil
 }
 
-// takeStep returns the records whose delay the step ends, and moves the step behind them. Later records count for its
-// limits, too, because it must read them.
+// takeStep returns the records whose delay the step ends, and moves the step behind them. A file must read the later
+// records among them, too, so these count for the limits.
 func (t *topicState) takeStep(step *base.DelayEnding) (records []*delayedRecord) {
+	from := stored.DueTime{Due: step.FromDue, Number: step.FromSequence}
+	var candidates iter.Seq[*delayedRecord]
+	if t.replicated.isFile() {
+		candidates = t.delayedFrom(from, maxEndedRecords)
+	} else {
+		candidates = t.delays.takeForEnding(from, step.Last)
+	}
 	var read moveCount
-	step.HasMore = false
-	for d := range t.delayedFrom(stored.DueTime{Due: step.FromDue, Number: step.FromSequence}, maxEndedRecords) {
+	for d := range candidates {
 		if d.Time.Number <= step.Last {
 			records = append(records, d)
 		}
-		step.FromDue = d.Time.Due
-		step.FromSequence = d.Time.Number + 1
+		step.FromDue, step.FromSequence = d.Time.Due, d.Time.Number+1
 		if read.add(d.Record.Size()); read.records == maxEndedRecords || read.bytes >= maxEndedBytes {
 			step.HasMore = true
-			break
+			return records
 		}
 	}
+	step.HasMore = false
 	return records
+}
+
+// An endingQueue has the records in memory that the next steps of EndDelays may end. Without it, each step would pass
+// all records that are due, because they are at the top of their heaps. It changes no result, and is not stored.
+type endingQueue struct {
+	records pqueue.Queue[*delayedRecord] // some may be published or cancelled by now
+	from    stored.DueTime               // where the next step begins
+	last    int64                        // no record has a higher number
+}
+
+// takeForEnding yields the records from this time on whose number is at most last, in their order. All records must be
+// in memory.
+func (d *delays) takeForEnding(from stored.DueTime, last int64) iter.Seq[*delayedRecord] {
+	if d.ending == nil || d.ending.from != from || d.ending.last != last {
+		d.ending = &endingQueue{from: from, last: last}
+		for i := range d.partitions {
+			for _, record := range d.partitions[i].inMemory {
+				if record.Time.Number <= last && record.Time.Compare(from) >= 0 {
+					d.ending.records = append(d.ending.records, record)
+				}
+			}
+		}
+		d.ending.records.Reorder()
+	}
+	return func(yield func(*delayedRecord) bool) {
+		for q := d.ending; len(q.records) > 0; {
+			record := q.records.RemoveFirst()
+			q.from = stored.DueTime{Due: record.Time.Due, Number: record.Time.Number + 1}
+			if d.partitions[record.partition].inMemory.has(record) && !yield(record) {
+				return
+			}
+		}
+		d.ending = nil
+	}
 }
 
 // lastSeries is the last result of newSeries for any broker in memory.

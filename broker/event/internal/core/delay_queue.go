@@ -121,6 +121,8 @@ func (q *delayQueue) remove(from remote.BlockReader, d *delayedRecord) {
 // A delayHeap implements [heap.Interface], and keeps the index of each record up to date.
 type delayHeap []*delayedRecord
 
+func (h delayHeap) has(d *delayedRecord) bool { return d.index < int64(len(h)) && h[d.index] == d }
+
 func (h delayHeap) Len() int { return len(h) }
 
 func (h delayHeap) Less(i, j int) bool { return h[i].Before(h[j]) }

@@ -22,7 +22,8 @@ type delays struct {
 	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
 	quarantined uint64 // set of the partitions whose first record is in a damaged block of a file
 
-	byID delayIndex // the records in memory that have an id
+	byID   delayIndex   // the records in memory that have an id
+	ending *endingQueue // between two steps of EndDelays, or nil
 }
 
 // firstDue returns when the earliest record is due, or the zero time if d is nil.

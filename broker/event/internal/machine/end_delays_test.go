@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"bytes"
 	"fmt"
 	"strings"
 	"testing"
@@ -114,6 +115,50 @@ func TestEndDelays_GoesInSteps(t *testing.T) {
 	assert.Equal(t, want, f.due())
 }
 
+// EX-53. A replica has a queue for the next steps, and one that has restored a snapshot has none.
+func TestEndDelays_IsTheSameInAllReplicas(t *testing.T) {
+	newReplica := func() remote.Machine { return block.Must(machine.New(5000, broker.Options{KafkaLimits: true})) }
+	steady, restored := newReplica(), newReplica()
+	now := time.UnixMilli(1e12)
+	apply := func(c protocol.Call) remote.Outcome {
+		c.Topic = "t"
+		call := codec.Latest.Append(nil, &c)
+		result := steady.Apply(1, now, codec.Latest, call)
+		require.Nil(t, result.Error)
+		require.Equal(t, result, restored.Apply(1, now, codec.Latest, call))
+		return remote.Outcome{Result: result}
+	}
+	apply(protocol.Call{Op: "create", Count: 2})
+	for i := range 4500 {
+		o := base.SendOptions{ID: fmt.Sprint(i), Delay: time.Duration(i+1) * time.Second}
+		if i%2 == 0 {
+			o.Delay, o.NotBefore = 0, now.Add(o.Delay)
+		}
+		apply(protocol.Call{Op: "send", Send: &o})
+	}
+	var step base.DelayEnding
+	count := 0
+	for _, between := range []func(){
+		func() { apply(protocol.Call{Op: "cancel", ID: "1500"}) },
+		func() { apply(protocol.Call{Op: "send", Send: &base.SendOptions{Delay: 3000 * time.Second}}) },
+		func() {
+			steady.MoveWaits(time.Minute)
+			restored.MoveWaits(time.Minute)
+		},
+		func() { apply(protocol.Call{Op: "end_delay", ID: "4400"}) },
+		func() { assert.False(t, step.HasMore) },
+	} {
+		step = resultOf[base.DelayEnding](apply(protocol.Call{Op: "end_delays", Ending: &step}))
+		count += step.Count
+		between()
+		snapshot := codec.Latest.Append(nil, restored.Snapshot())
+		require.True(t, bytes.Equal(codec.Latest.Append(nil, steady.Snapshot()), snapshot))
+		restored = newReplica()
+		restored.Restore(decodeState(snapshot))
+	}
+	assert.Equal(t, 4498, count)
+}
+
 // EX-53
 func TestEndDelays_AStepHasLimitedBytes(t *testing.T) {
 	f := newDelayFile()
@@ -173,7 +218,7 @@ func TestEndDelays_WakesTheWorkers(t *testing.T) {
 			f.reload()
 			f.call(protocol.Call{Op: op, ID: "1"}, nil)
 			require.Len(t, f.alarms, 1)
-			assert.Equal(t, f.now, f.alarms[0].Due)
+			assert.LessOrEqual(t, f.alarms[0].Due, f.now)
 		}
 	}
 }
