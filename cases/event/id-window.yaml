@@ -129,7 +129,7 @@ cases:
 
   - id: dead-letter-does-not-keep-its-id
     spec: [EX-36]
-    why: it does not when it is offered again either, and its end leaves the id of the new record
+    why: a new record gets the id, and keeps it when the dead letter is offered again and ends
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -138,15 +138,15 @@ cases:
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: x}}]}}
       - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [send, t, b, {time: 5, id: x}], returns: {partition: 0, offset: 1}}
       - {call: [redeliver, t, g, [1]], returns: 1}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: [], id: x}}]}}
-      - {call: [send, t, b, {time: 5, id: x}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
 
   - id: dead-letter-does-not-keep-its-id-by-key
     spec: [EX-36]
-    why: it does not when it is offered again either, and its end leaves the id of the new record
+    why: a new record gets the id, and keeps it when the dead letter is offered again and ends
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -155,9 +155,9 @@ cases:
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: x}}]}}
       - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
-      - {call: [redeliver, t, g, [1]], returns: 1}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: [], id: x}}]}}
       - {call: [send, t, b, {time: 5, id: x}], returns: {partition: 0, offset: 1}}
+      - {call: [redeliver, t, g, [1]], returns: 1}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: [], id: x}}]}}
       - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
 

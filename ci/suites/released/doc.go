@@ -25,12 +25,13 @@
 // In that release, a start by time skipped delayed records and those of publish (EX-47), a history dropped records
 // before they were settled (EX-49), a replay stopped the senders (EX-50), and wait went on after stop had given up
 // (SV-10). Records in a back-off kept other keys out of a window (EX-23), and a broker with max_bytes refused a history
-// with only a duration (EX-46). The kit's users need these steps:
+// with only a duration (EX-46). A redelivered dead letter did not hold its id (EX-36). The kit's users need these
+// steps:
 //
 //   - An adapter needs no change. Add safe_replay to its hello when its broker follows the first four clauses,
-//     resting_fronts for EX-23, and retain_by_time for EX-46. Until then, the cases with the corrected results do not
-//     run, and random calls avoid these results.
-//   - If you run a copy of that release's cases, replace it. Eight of them demand the wrong results; kitReleases lists
+//     resting_fronts for EX-23, retain_by_time for EX-46, and redelivered_ids for EX-36. Until then, the cases with the
+//     corrected results do not run, and random calls avoid these results.
+//   - If you run a copy of that release's cases, replace it. Ten of them demand the wrong results; kitReleases lists
 //     them. The kit also computes the results of concurrent cases and of wrong arguments by today's clauses.
 //
 // # Two releases with the version 0.1.0

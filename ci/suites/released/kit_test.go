@@ -68,6 +68,8 @@ start-among-times-that-are-not-in-order mine fail a start in the past skipped a 
 history-wrong-arguments mine fail a start in the past skipped a record of publish (EX-47)
 history-takes-records-as-they-enter-a-window mine fail the history dropped unsettled records (EX-49)
 replay-gets-the-history-and-then-the-retained-records mine fail a replay stopped the senders (EX-50)
+dead-letter-does-not-keep-its-id mine fail a redelivered dead letter did not hold its id (EX-36)
+dead-letter-does-not-keep-its-id-by-key mine fail a redelivered dead letter did not hold its id (EX-36)
 `,
 	},
 }
