@@ -42,7 +42,8 @@ func goResults(results []result) string {
 func goChoices(r result, f field) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "\n// A %s is a string for the field %s of a [%s].\n", f.of, f.name, r.name)
-	fmt.Fprintf(&out, "type %s = base.%[1]s\n\n// The values of a [%[1]s]. A later version may add some.\nconst (\n", f.of)
+	fmt.Fprintf(&out, "type %s = base.%[1]s\n\n", f.of)
+	fmt.Fprintf(&out, "// The values of a [%s]. A later version may add some.\nconst (\n", f.of)
 	for _, c := range f.choices {
 		fmt.Fprintf(&out, "\t// %s is %s: %s.\n\t%[1]s %[4]s = base.%[1]s\n", c.name, c.value, c.doc, f.of)
 	}

@@ -16,6 +16,14 @@ final class Results {
 %s}
 `
 
+const javaPublicRecord = `%spublic record %s(
+        %s) {
+    /** Copies the lists. */
+    public %[2]s {
+%[4]s    }
+}
+`
+
 const javaHiddenRecord = `
     record %s(
             %s)
@@ -124,7 +132,7 @@ func javaRecord(r result, doc string) (string, error) {
 	copies := ""
 	for _, f := range r.fields {
 		if f.later {
-			return "", fmt.Errorf("%s: Java has released %s as a record, and a new component would break record patterns",
+			return "", fmt.Errorf("%s: Java has released %s as a record, which cannot grow",
 				r.path(f), publicName(r.name))
 		}
 		paragraphs = append(paragraphs, javaComment(r, f, "@param "+javaName(f)+" ")...)
@@ -132,9 +140,9 @@ func javaRecord(r result, doc string) (string, error) {
 			copies += fmt.Sprintf("        %s = Check.list(%[1]q, %[1]s);\n", javaName(f))
 		}
 	}
-	const format = "%spublic record %s(\n        %s) {\n    /** Copies the lists. */\n    public %[2]s {\n%[4]s    }\n}\n"
+	doc = javadoc("", paragraphs...)
 	components := javaComponents(r, ",\n        ", "")
-	return javaFile(fmt.Sprintf(format, javadoc("", paragraphs...), publicName(r.name), components, copies)), nil
+	return javaFile(fmt.Sprintf(javaPublicRecord, doc, publicName(r.name), components, copies)), nil
 }
 
 func javaComponents(r result, separator, prefix string) string {
@@ -151,7 +159,9 @@ func javaResults(results []result) string {
 		if !slices.Contains(javaRecords, r.name) {
 			fmt.Fprintf(&out, javaHiddenRecord, publicName(r.name), javaComponents(r, ",\n            ", public))
 		}
-		arguments := eachField(r.fields, ",\n                ", func(f field) string { return javaSpelling(r, f, "").read })
+		arguments := eachField(r.fields, ",\n                ", func(f field) string {
+			return javaSpelling(r, f, "").read
+		})
 		fmt.Fprintf(&out, javaReader, publicName(r.name), r.name, arguments)
 		if slices.Contains(listsOfCalls, r.name) {
 			list := javaSpelling(r, field{kind: resultKind, of: r.name, list: true}, public)

@@ -10,7 +10,7 @@ import (
 const pythonResultsHead = "# " + resultsNote + `
 """The results that can grow, and the readers of their frames."""
 
-# ruff: noqa: D205 - a comment is one paragraph, however long
+# ruff: noqa: D205, D415 - a comment is one paragraph, however long
 from typing import TYPE_CHECKING, Any
 
 from .consumer_record import ConsumerRecord
@@ -44,6 +44,9 @@ class %[1]s(GrowingTuple, _%[1]s%[4]s):
         return self
 `
 
+const pythonPropertiesNote = "It is a named tuple. Its properties are no items of the tuple, so unpacking, == and " +
+	"_asdict leave them out. repr shows those that differ from their defaults."
+
 const pythonProperty = `
     @property
     def %[1]s(self) -> %[2]s:
@@ -59,9 +62,9 @@ def _read_%s(frame: ResultReader) -> %s:
 
 const pythonCallReader = `
 
-def read_%s(data: bytes%s) -> %s:
+def read_%s(data: bytes, binary: bool) -> %s:
     """Return the result in the frame that the library has written."""
-    frame = ResultReader(data%s)
+    frame = ResultReader(data, binary)
     return %s
 `
 
@@ -159,8 +162,7 @@ func (m *pythonModule) writeClass(r result) {
 		doc = docstring("    ", doc, "", "It is a named tuple.")
 		fmt.Fprintf(m, "\n\nclass %s(NamedTuple%s):\n%s\n%s", name, generic, doc, m.attributes(r, r.fields))
 	default:
-		doc = docstring("    ", doc, "", "It is a named tuple. Its properties are no items of the tuple, so unpacking, == "+
-			"and _asdict leave them out. repr shows those that differ from their defaults.")
+		doc = docstring("    ", doc, "", pythonPropertiesNote)
 		m.writeGrowingTuple(r, doc, r.fields[:firstLater], r.fields[firstLater:])
 	}
 }
@@ -210,8 +212,7 @@ func (m *pythonModule) writeReaders(r result) {
 		typeName = "list[" + typeName + "]"
 		read = m.spell(r, field{kind: resultKind, of: r.name, list: true}).read
 	}
-	fmt.Fprintf(m, pythonCallReader, snakeCase(r.readerName()), m.forPayload(r.name, ", binary: bool"), typeName,
-		m.forPayload(r.name, ", binary"), read)
+	fmt.Fprintf(m, pythonCallReader, snakeCase(r.readerName()), typeName, read)
 }
 
 func pythonName(r result, f field) string { return cmp.Or(pythonNames[r.path(f)], snakeCase(f.name)) }

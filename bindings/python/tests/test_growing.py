@@ -100,7 +100,8 @@ def test_a_constructor_names_the_wrong_field() -> None:
 def test_a_reader_skips_unknown_fields_and_leaves_missing_ones_empty() -> None:
     longer = frame("a", "retrying", 2, "boom", 0, "unknown field", 9)
     shorter = frame("b", "handled")
-    found = results.read_record_status(frame("retrying", 1, 5, 0, 2, longer, shorter, 9))
+    data = frame("retrying", 1, 5, 0, 2, longer, shorter, 9)
+    found = results.read_record_status(data, binary=False)
     groups = [
         GroupRecordStatus(name="a", state="retrying", attempt=2, reason="boom", delivery=0),
         GroupRecordStatus(name="b", state="handled", attempt=0, reason="", delivery=0),

@@ -1489,7 +1489,8 @@ class EventBroker(Broker[Payload]):
 
     def history(self, topic: str) -> TopicHistory:
         """For operators: return the history's limits and its size. Raises like groups()."""
-        return read_history(call_with_buffer(abi.event_history, self._encode(topic), read_bytes))
+        frame = call_with_buffer(abi.event_history, self._encode(topic), read_bytes)
+        return read_history(frame, self._binary)
 
     def pause(self, topic: str, group: str) -> bool:
         """For operators: deliver no more records to a group until resume.
@@ -1841,7 +1842,7 @@ class EventBroker(Broker[Payload]):
         [('billing', 1, 1800000000.0, None)]
         """
         frame = call_with_buffer(abi.event_inspect, self._encode(topic), read_bytes)
-        return read_topic_status(frame)
+        return read_topic_status(frame, self._binary)
 
     def find(self, topic: str, id: str) -> RecordStatus:
         """Return what has become of the record with this id, in each group. Raises like cancel.
@@ -1857,7 +1858,8 @@ class EventBroker(Broker[Payload]):
         exists; see set_id_window.
         """
         arguments = (*self._encode(topic), *_encode_id(id))
-        return read_record_status(call_with_buffer(abi.event_find, arguments, read_bytes))
+        frame = call_with_buffer(abi.event_find, arguments, read_bytes)
+        return read_record_status(frame, self._binary)
 
     def problems(self) -> list[Problem[Payload]]:
         """Return what an operator should look at, in all topics, the worst kind first.

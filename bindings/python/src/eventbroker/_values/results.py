@@ -1,7 +1,7 @@
 # Code generated from package base by cabi/generate. DO NOT EDIT.
 """The results that can grow, and the readers of their frames."""
 
-# ruff: noqa: D205 - a comment is one paragraph, however long
+# ruff: noqa: D205, D415 - a comment is one paragraph, however long
 from typing import TYPE_CHECKING, Any
 
 from .consumer_record import ConsumerRecord
@@ -47,9 +47,9 @@ def _read_history(frame: ResultReader) -> TopicHistory:
     )
 
 
-def read_history(data: bytes) -> TopicHistory:
+def read_history(data: bytes, binary: bool) -> TopicHistory:
     """Return the result in the frame that the library has written."""
-    frame = ResultReader(data)
+    frame = ResultReader(data, binary)
     return _read_history(frame)
 
 
@@ -412,9 +412,9 @@ def _read_topic_status(frame: ResultReader) -> TopicStatus:
     )
 
 
-def read_topic_status(data: bytes) -> TopicStatus:
+def read_topic_status(data: bytes, binary: bool) -> TopicStatus:
     """Return the result in the frame that the library has written."""
-    frame = ResultReader(data)
+    frame = ResultReader(data, binary)
     return _read_topic_status(frame)
 
 
@@ -498,9 +498,9 @@ def _read_record_status(frame: ResultReader) -> RecordStatus:
     )
 
 
-def read_record_status(data: bytes) -> RecordStatus:
+def read_record_status(data: bytes, binary: bool) -> RecordStatus:
     """Return the result in the frame that the library has written."""
-    frame = ResultReader(data)
+    frame = ResultReader(data, binary)
     return _read_record_status(frame)
 
 
