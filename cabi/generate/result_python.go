@@ -10,7 +10,7 @@ import (
 const pythonResultsHead = "# " + resultsNote + `
 """The results that can grow, and the readers of their frames."""
 
-# ruff: noqa: D205, D415 - a comment is one paragraph, however long
+# ruff: noqa: D205, D415, RUF100 - a comment is one paragraph, however long
 from typing import TYPE_CHECKING, Any
 
 from .consumer_record import ConsumerRecord

@@ -30,7 +30,8 @@ def make_plain_values() -> Iterator[object]:
     for name in eventbroker.__all__:
         kind = getattr(eventbroker, name)
         if isinstance(kind, type) and issubclass(kind, tuple):
-            yield kind(**{name: name for name in inspect.signature(kind).parameters})
+            names = inspect.signature(kind).parameters
+            yield kind(**{name: name for name in names if name != "json"})  # it excludes a payload
         elif isinstance(kind, type) and hasattr(kind, "_asdict"):  # a result that is no tuple
             yield kind(**{name: name for name in kind.__annotations__})
         elif isinstance(kind, type) and issubclass(kind, Exception):

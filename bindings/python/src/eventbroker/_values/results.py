@@ -1,7 +1,7 @@
 # Code generated from package base by cabi/generate. DO NOT EDIT.
 """The results that can grow, and the readers of their frames."""
 
-# ruff: noqa: D205, D415 - a comment is one paragraph, however long
+# ruff: noqa: D205, D415, RUF100 - a comment is one paragraph, however long
 from typing import TYPE_CHECKING, Any
 
 from .consumer_record import ConsumerRecord
