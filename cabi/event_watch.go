@@ -10,6 +10,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
+//export shim_go_event_inspect_frames
+func shim_go_event_inspect_frames(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		status, err := b.Inspect(topic)
+		return putBytes(buf, room, resultFrame(status), err)
+	})
+}
+
+//export shim_go_event_inspect
+func shim_go_event_inspect(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		status, err := b.Inspect(topic)
+		return putBytes(buf, room, firstStatusFrame(status), err)
+	})
+}
+
 //export shim_go_event_pending_frames
 func shim_go_event_pending_frames(
 	handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,

@@ -156,14 +156,6 @@ func shim_go_event_consumer_retry(handle C.uint64_t, partition C.int64_t, offset
 	})
 }
 
-//export shim_go_event_inspect
-func shim_go_event_inspect(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(v *event.Broker) (int64, error) {
-		result, err := v.Inspect(topic)
-		return putBytes(buf, room, resultFrame(result), err)
-	})
-}
-
 //export shim_go_event_problems
 func shim_go_event_problems(handle C.uint64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(v *event.Broker) (int64, error) {

@@ -24,7 +24,7 @@ import (
 //
 // So every struct has a length, and a reader skips the fields that were appended after it was built.
 func resultFrame(result any) []byte {
-	var w wordWriter
+	var w resultWriter
 	if v := reflect.ValueOf(result); v.Kind() == reflect.Struct {
 		w.addFields(v)
 	} else {
@@ -33,13 +33,28 @@ func resultFrame(result any) []byte {
 	return w.bytes
 }
 
-func (w *wordWriter) addFields(v reflect.Value) {
+// firstStatusFrame is resultFrame without the fields that have a level. Programs that call eb_event_inspect may have a
+// buffer of a fixed size, or check that they have read every byte.
+func firstStatusFrame(status event.TopicStatus) []byte {
+	w := resultWriter{omitsLaterFields: true}
+	w.addFields(reflect.ValueOf(status))
+	return w.bytes
+}
+
+type resultWriter struct {
+	wordWriter
+	omitsLaterFields bool
+}
+
+func (w *resultWriter) addFields(v reflect.Value) {
 	for i := range v.NumField() {
-		w.addValue(v.Field(i))
+		if !w.omitsLaterFields || v.Type().Field(i).Tag.Get("level") == "" {
+			w.addValue(v.Field(i))
+		}
 	}
 }
 
-func (w *wordWriter) addValue(v reflect.Value) {
+func (w *resultWriter) addValue(v reflect.Value) {
 	switch value := v.Interface().(type) {
 	case time.Time:
 		w.addNumber(milliseconds(value))
@@ -55,7 +70,7 @@ func (w *wordWriter) addValue(v reflect.Value) {
 	}
 }
 
-func (w *wordWriter) addByKind(v reflect.Value) {
+func (w *resultWriter) addByKind(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.String:
 		w.addText(v.String())

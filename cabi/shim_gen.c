@@ -483,6 +483,14 @@ int64_t eb_event_failures(uint64_t broker, const char *topic, int64_t topic_len,
     return shim_go_event_failures(broker, SHIM_STRING(topic), SHIM_STRING(group), (void *)buf, cap);
 }
 
+int64_t eb_event_inspect_frames(uint64_t broker, const char *topic, int64_t topic_len, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_inspect_frames(broker, SHIM_STRING(topic), (void *)buf, cap);
+}
+
 int64_t eb_event_inspect(uint64_t broker, const char *topic, int64_t topic_len, void *buf, int64_t cap) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));

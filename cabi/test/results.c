@@ -29,9 +29,14 @@ static void status_only_grows(uint64_t broker) {
     static const int64_t topic[] = {2, 4, 0, 2, 2, 0, 0, 1};
     static const int64_t group[] = {1, 'g', EB_EVENT_BY_PARTITION, 1, 1, 'm', 2, 1, 1, 0, 7, 10, 0, 1, 1, 'r', 20};
     int64_t buf[128];
-    CHECK(eb_event_inspect(broker, S("t"), buf, sizeof buf) > 0);
+    CHECK_EQ(eb_event_inspect(broker, S("t"), buf, sizeof buf), (int64_t)(sizeof topic + 8 + sizeof group));
     CHECK(memcmp(buf, topic, sizeof topic) == 0);
-    CHECK(buf[WORDS(topic)] >= (int64_t)sizeof group);
+    CHECK_EQ(buf[WORDS(topic)], (int64_t)sizeof group);
+    CHECK(memcmp(buf + WORDS(topic) + 1, group, sizeof group) == 0);
+
+    CHECK(eb_event_inspect_frames(broker, S("t"), buf, sizeof buf) > 0);
+    CHECK(memcmp(buf, topic, sizeof topic) == 0);
+    CHECK(buf[WORDS(topic)] > (int64_t)sizeof group);
     CHECK(memcmp(buf + WORDS(topic) + 1, group, sizeof group) == 0);
 }
 

@@ -488,7 +488,7 @@ const Operations<Broker> operations = with_plain_operations<Broker>({
     {"groups", function(eb_event_groups, decoded<names>)},
     {"describe", function(eb_event_describe, decoded<description>)},
     {"details", function(eb_event_details, decoded<details>)},
-    {"inspect", function(eb_event_inspect, decoded<layout::topic_status>)},
+    {"inspect", function(eb_event_inspect_frames, decoded<layout::topic_status>)},
     {"find", function(eb_event_find, decoded<layout::record_status>)},
     {"problems", problems},
     {"pending", function(eb_event_pending_frames, decoded<pending_records>)},

@@ -586,7 +586,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     [[nodiscard]] TopicStatus inspect(Text topic) {
         return detail::with_buffer<std::int64_t>(
             [&](std::int64_t *frame, std::int64_t size) {
-                return eb_event_inspect(handle(), topic.data(), topic.size(), frame, size);
+                return eb_event_inspect_frames(handle(), topic.data(), topic.size(), frame, size);
             },
             detail::read_topic_status);
     }

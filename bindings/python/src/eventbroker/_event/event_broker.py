@@ -1841,7 +1841,7 @@ class EventBroker(Broker[Payload]):
         >>> [(group.name, group.lag, group.oldest, group.since) for group in status.groups]
         [('billing', 1, 1800000000.0, None)]
         """
-        frame = call_with_buffer(abi.event_inspect, self._encode(topic), read_bytes)
+        frame = call_with_buffer(abi.event_inspect_frames, self._encode(topic), read_bytes)
         return read_topic_status(frame, self._binary)
 
     def find(self, topic: str, id: str) -> RecordStatus:

@@ -742,6 +742,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_inspect_frames = Library.function("eb_event_inspect_frames");
+    final long eventInspectFrames(String topic) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_inspect_frames, handle(), copy("topic", topic), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_inspect = Library.function("eb_event_inspect");
     final long eventInspect(String topic) throws Throwable {
         long result;

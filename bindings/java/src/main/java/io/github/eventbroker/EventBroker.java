@@ -349,7 +349,7 @@ public final class EventBroker implements AutoCloseable {
      * records reach 4 MiB. A group that does not exist has no records.
      */
     public TopicStatus inspect(String topic) {
-        return handle.call(c -> Results.readTopicStatus(new ResultReader(c.eventInspect(topic), c)));
+        return handle.call(c -> Results.readTopicStatus(new ResultReader(c.eventInspectFrames(topic), c)));
     }
 
     /**
