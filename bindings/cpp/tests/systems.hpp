@@ -55,6 +55,8 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { (void)broker.groups("t"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.describe("t"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.inspect("t"); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.find("t", "i"); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.problems(); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.pending("t", "g", 1); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.peek("t", "g", 0, 0, 1); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.failures_after("t", "g", 0, 1); }), "");
