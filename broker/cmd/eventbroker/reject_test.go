@@ -56,10 +56,11 @@ func TestStatus_SetsThePoisonRecordAsideInTwoCommands(t *testing.T) {
 	var mutex sync.Mutex
 	paid := map[string]int{}
 	isPoisonKnown := make(chan struct{})
+	markPoisonKnown := sync.OnceFunc(func() { close(isPoisonKnown) })
 	pay := func(_ context.Context, order *event.HeldRecord) error {
 		switch {
-		case order.ID() == poison && order.Attempt == 6:
-			close(isPoisonKnown)
+		case order.ID() == poison && order.Attempt >= 6:
+			markPoisonKnown()
 			fallthrough
 		case order.ID() == poison:
 			return errors.New("no such currency")

@@ -130,7 +130,7 @@ function cancel(topic, record) {
   const details = [
     delayedFacts(topic, record),
     html("p", {}, "No group gets the record. This cannot be undone."),
-    html("label", {}, keepID, " Remember its id, so that a repeated send does not bring it back"),
+    html("label", {}, keepID, " Remember its id, so that a repeated send is a duplicate"),
     html("p", { class: "faint" }, RESEND),
   ];
   const parameters = () => ({ topic, id: record.id, keep_id: String(keepID.checked) });
