@@ -112,7 +112,7 @@ func TestPendingRecordsHaveTheirOwnReasons(t *testing.T) {
 	for range 2 {
 		f.settle("billing", event.Retry, "no such currency")
 	}
-	f.rest("billing")
+	f.rest()
 	f.settle("billing", event.Retry, "bank: timeout")
 
 	r := run(t, f.on("peek", "billing", "--pending")...)
@@ -127,7 +127,7 @@ func TestReject(t *testing.T) {
 	f := withKeyedBilling(t, 1)
 	f.sendJobs("old", "a", "b", "c")
 	f.settle("billing", event.Reject, "earlier")
-	f.rest("billing")
+	f.rest()
 	f.take("billing")
 	reject := func(flags ...string) []string { return f.on("reject", append([]string{"billing"}, flags...)...) }
 

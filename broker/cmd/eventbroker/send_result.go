@@ -42,11 +42,12 @@ func (r *sendResult) add(receipt event.Receipt, id string) {
 // describe returns the result of a send that has succeeded, for this number of arguments.
 func (r *sendResult) describe(topic string, f *sendFlags, payloads int) string {
 	text := fmt.Sprintf("Sent %s to %s", figure.Count(r.Sent, "record"), topic)
-	if r.Sent > 0 && f.options.Delay > 0 {
+	switch {
+	case r.Sent > 0 && f.options.Delay > 0:
 		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
-	} else if r.Sent > 0 && f.options.Latest {
+	case r.Sent > 0 && f.options.Latest:
 		text += ", due now"
-	} else if r.Sent == 1 && r.accepted == 1 {
+	case r.Sent == 1 && r.accepted == 1:
 		text += fmt.Sprintf(": partition %d, offset %d", *r.Partition, *r.Offset)
 	}
 	if payloads > 1 && r.Sent == payloads {
