@@ -437,7 +437,9 @@ def test_screens(page: Page, shop: Shop) -> None:
     line = page.get_by_role("row", name="ranking").locator("polyline").first
     expect(line).to_have_attribute("points", re.compile(r"(\S+ ){14}"))
     shoot("overview")
-    page.screenshot(path=PICTURES / "page.png", clip={"x": 0, "y": 0, "width": 1200, "height": 878})
+    row = page.get_by_role("row", name="ranking").bounding_box()
+    top = {"x": 0, "y": 0, "width": 1200, "height": row["y"] + row["height"]}
+    page.screenshot(path=PICTURES / "page.png", clip=top, full_page=True)
     click(page, "ranking", "link")
     shoot("group")
     page.goto(shop.link + LEDGER)
