@@ -13,15 +13,6 @@ type receipt = model.EventReceipt
 
 var ids = []fault{
 	{
-		What: "A dead letter that is offered again keeps its id.",
-		Rules: remembersIn(func(t *topic) {
-			for _, g := range t.Groups {
-				for _, letter := range g.Again {
-					t.RecentIDs[letter.ID] = receipt{Partition: letter.Partition, Offset: letter.Offset}
-				}
-			}
-		}),
-	}, {
 		What: "A duplicate of a delayed record gets its offset after it is published.",
 		Rules: remembersIn(func(t *topic) {
 			for p, log := range t.Partitions {

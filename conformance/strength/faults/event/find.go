@@ -1,0 +1,124 @@
+package event
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+)
+
+type fields = map[string]any
+
+var findings = append(wrongPrecedences(), []fault{
+	{
+		What:   "find calls a record handled if its dead letter was discarded.",
+		Around: handlesIn("discard"),
+	}, {
+		What:   "find calls a record handled if a seek has skipped it.",
+		Around: handlesIn("seek"),
+	}, {
+		What:   "find calls a record handled if seek_to has skipped it.",
+		Around: handlesIn("seek_to"),
+	}, {
+		What:   "find calls a record handled if the group began behind it.",
+		Around: handlesIn("create_group_at"),
+	}, {
+		What:   "A seek back and forth leaves a record handled.",
+		Around: aroundInGroup(func(before, after *group, _ any) { after.Handled = before.Handled }, "seek"),
+	}, {
+		What:   "A seek drops the records that are handled.",
+		Around: afterInGroup(func(g *group) { clear(g.Handled) }, "seek"),
+	}, {
+		What:   "The operation ack leaves a record dropped.",
+		Around: aroundInGroup(func(before, after *group, _ any) { after.Handled = before.Handled }, "ack"),
+	}, {
+		What:   "find does not see the dead letters that wait to be offered again.",
+		Around: findsIn(changesGroups(func(g *group) { g.Again = nil })),
+	}, {
+		What: "find does not see the records that are held back.",
+		Around: findsIn(changesGroups(func(g *group) {
+			g.Windows = slices.Clone(g.Windows)
+			for p, window := range g.Windows {
+				g.Windows[p] = nil
+				for _, i := range window.Fronts() {
+					g.Windows[p] = append(g.Windows[p], window[i])
+				}
+			}
+		})),
+	}, {
+		What: "Of several dead letters, find takes the one with the lowest delivery number.",
+		Around: findsIn(changesGroups(func(g *group) {
+			g.DeadLetters = slices.CompactFunc(slices.Clone(g.DeadLetters), func(a, b model.EventLetter) bool {
+				return a.ID == b.ID
+			})
+		})),
+	}, {
+		What: "find returns the offset -2 for a record that was delayed and is published.",
+		Around: faults.After(func(e *model.Event, c call, found any) any {
+			if first, _ := correct.Remembers(placeOf(e, c).topic, c.Text("id")); first.WasDelayed {
+				found.(fields)["offset"] = model.Delayed
+			}
+			return found
+		}, "find"),
+	}, {
+		What: "In a topic without groups, find calls each published record waiting.",
+		Around: faults.After(func(e *model.Event, c call, found any) any {
+			if len(placeOf(e, c).topic.Groups) == 0 && found.(fields)["offset"].(int64) >= 0 {
+				found.(fields)["state"] = "waiting"
+			}
+			return found
+		}, "find"),
+	},
+}...)
+
+// wrongPrecedences returns a fault for each two neighbours in the order in which the groups decide the state. All
+// groups have the state delayed at once, and unknown occurs only beside dead_letter.
+func wrongPrecedences() (all []fault) {
+	states := model.RecordStates[1 : len(model.RecordStates)-1]
+	for i, later := range states[1:] {
+		all = append(all, fault{
+			What: "The state " + later + " of one group hides the state " + states[i] + " of another.",
+			Around: faults.After(func(_ *model.Event, _ call, found any) any {
+				for _, g := range found.(fields)["groups"].([]any) {
+					if found.(fields)["state"] == states[i] && g.(fields)["state"] == later {
+						found.(fields)["state"] = later
+					}
+				}
+				return found
+			}, "find"),
+		})
+	}
+	return all
+}
+
+// handlesIn marks all records as handled by the group after each call of the operation.
+func handlesIn(op string) func(*model.Event) perform {
+	return faults.After(func(e *model.Event, c call, result any) any {
+		if at := placeOf(e, c); at.group != nil {
+			for p, log := range at.topic.Partitions {
+				for offset := range log.Next {
+					at.group.Handled[model.EventPosition{Partition: p, Offset: offset}] = true
+				}
+			}
+		}
+		return result
+	}, op)
+}
+
+// findsIn performs find in a changed copy of the topic.
+func findsIn(change func(*topic)) func(*model.Event) perform {
+	return func(e *model.Event) perform {
+		return func(c call) (any, error) {
+			t := placeOf(e, c).topic
+			if c.Op != "find" || t == nil {
+				return faults.Do(e, c)
+			}
+			changed := *e
+			changed.Topics = maps.Clone(e.Topics)
+			changed.Topics[c.Text("topic")] = new(*t)
+			change(changed.Topics[c.Text("topic")])
+			return faults.Do(&changed, c)
+		}
+	}
+}
