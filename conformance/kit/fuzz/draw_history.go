@@ -130,13 +130,30 @@ func startOf(call corpus.Call) int64 {
 }
 
 // dependsOnTimeOrHome reports whether the call is a retain whose duration could end during the trace, or that only
-// a file accepts (EX-46). A start near the current time depends on the clock, too (EX-47).
+// a file accepts (EX-46). A time near the current one depends on the clock, too (EX-47, EX-53).
 func dependsOnTimeOrHome(m model.System, call corpus.Call) bool {
 	if call.Op != "retain" {
-		return past < startOf(call) && startOf(call) < future
+		return hasTimeNearNow(call.Args)
 	}
 	duration, _ := call.Args[1].(int64)
 	return 0 < duration && duration < longDuration || retainsByTime(call) && m.(*model.Event).MaxBytes == 0
+}
+
+// hasTimeNearNow reports whether an argument has a number that may be between the clocks of a broker and of the model.
+func hasTimeNearNow(argument any) bool {
+	switch v := argument.(type) {
+	case int64:
+		return past < v && v < model.Now+past
+	case []any:
+		return slices.ContainsFunc(v, hasTimeNearNow)
+	case map[string]any:
+		for _, field := range v {
+			if hasTimeNearNow(field) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // retainsByTime reports whether the call is a retain with a duration, and without max_bytes.
