@@ -330,3 +330,31 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [retain, t, 0, 4294972296], returns: true}
       - {call: [history, t], returns: {duration: 0, max_bytes: 4294972296, records: 0, bytes: 0, oldest: [0], since: 0}}
+
+  - id: latest-arrives-on-every-way
+    spec: [EX-52]
+    why: only the records with the option are no duplicates, with and without a timeout
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, a, {time: 5, id: z}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {time: 5, id: w}], returns: {partition: 0, offset: 2}}
+      - {call: [send, t, b, {time: 5, id: x, not_before: 100, latest: false, timeout: 1}], returns: {partition: 0, offset: 0, duplicate: true}}
+      - {call: [send, t, b, {time: 5, id: x, not_before: 100, latest: true, timeout: 1}], returns: {partition: 0, offset: -2}}
+      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 100, latest: false}], {timeout: 1}], returns: [{partition: 0, offset: 1, duplicate: true}]}
+      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 100, latest: true}], {timeout: 1}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 100, latest: false}], {timeout: 0}], returns: [{partition: 0, offset: 2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 100, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+
+  - id: reject-and-find-keep-the-position
+    spec: [EX-54, EX-55]
+    why: the partition is above 1, and an offset with the same lower 32 bits is another
+    new: [9]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2]}
+      - {call: [send, t, a, {time: 5, id: x, partition: 2}], returns: {partition: 2, offset: 0}}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 2, offset: 0, payload: a}]}
+      - {call: [reject, t, g, 2, 4294967296], returns: false}
+      - {call: [find, t, x], returns: {state: running, partition: 2, offset: 0, due: 0, groups: [{name: g, state: running, attempt: 1, reason: "", delivery: 0}]}}

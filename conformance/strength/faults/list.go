@@ -59,6 +59,7 @@ var toFill = map[string][]string{
 	"pending":        {surface.Batch, surface.Next, surface.JoinWith, surface.Order},
 	"peek":           {surface.Batch},
 	"delayed":        {"send", surface.NotBefore},
+	"find":           {surface.ID},
 }
 
 // ShortLists returns brokers that return only the last items of a list, at most this number.
