@@ -36,12 +36,12 @@ cases:
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [join_with, t, g, m, {}], returns: [0]}
+      - {call: [join_with, t, g, m, {max_attempts: 0}], returns: [0]}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
       - {call: [settle_with, t, g, m, [0, 1, retry, 0], why, 0], returns: 1}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}]}}
-      - {call: [join_with, t, g, a, {}], returns: [0]}
+      - {call: [join_with, t, g, a, {max_attempts: 0}], returns: [0]}
       - {call: [reject, t, g, 0, 0], returns: true}
       - {call: [failures, t, g], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 3}, reason: why, member: "", time: {set: true}}]}
       - {call: [next_at, t, g, a, [], 1, 7], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 4}]}}
