@@ -131,6 +131,24 @@ func TestSalvage_GivesNoFreedIDBack(t *testing.T) {
 	assert.Equal(t, "new", must(b.Peek("t", "", 0, send("sent again").Offset, 1))[0].Payload)
 }
 
+// MV-06, EX-52
+func TestSalvage_KeepsTheIDsOfLostDeadLetters(t *testing.T) {
+	path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+		sendIDs(b, 60, event.SendOptions{})
+		must(b.Join("t", "g", "m"))
+		for range 60 {
+			record := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+			must(b.SettleWith("t", "g", "m", record.Settle(event.Reject), "", time.Now()))
+		}
+	})
+	require.Positive(t, lostOf(must(salvageTo(path, path+".new")), remote.LostDeadLetters))
+	b := openQuietly(t, path+".new")
+	assert.Equal(t, event.StateUnknown, must(b.Find("t", "0/020")).State)
+	assert.Equal(t, event.StateDeadLetter, must(b.Find("t", "0/059")).State)
+	assert.True(t, must(b.Forget("t", "0/020")))
+	assert.Equal(t, []int{20}, sendIDs(b, 60, event.SendOptions{}))
+}
+
 // MV-06
 func TestSalvage_OfADamagedBlockOfIDs(t *testing.T) {
 	path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
@@ -226,5 +244,28 @@ func TestFullDisk_WithIDs(t *testing.T) {
 		for _, i := range rand.New(rand.NewPCG(1, 1)).Perm(count) {
 			require.True(t, must(b.Cancel("t", fmt.Sprint(i))))
 		}
+	}
+}
+
+// FI-06. These calls store ids and records anew, but must leave the room that cancelling needs.
+func TestFullDisk_WithCallsThatStoreAnIDAnew(t *testing.T) {
+	b, _ := connect(t, tempPath(t), Options{}, small(&fakeDisk{limit: 200_000}))
+	must(b.Create("t", 2))
+	count := 0
+	var err error
+	for ; err == nil; count++ {
+		_, err = b.Send(t.Context(), "t", "", event.SendOptions{ID: fmt.Sprint(count), Delay: time.Hour})
+	}
+	require.ErrorIs(t, err, broker.ErrDiskFull)
+	ended, err := b.EndDelays("t")
+	require.ErrorIs(t, err, broker.ErrDiskFull)
+	assert.Zero(t, ended)
+	for i := range count - 1 {
+		cancelled, err := b.CancelKeepingID("t", fmt.Sprint(i))
+		if err != nil {
+			require.ErrorIs(t, err, broker.ErrDiskFull)
+			cancelled = must(b.Cancel("t", fmt.Sprint(i)))
+		}
+		require.True(t, cancelled)
 	}
 }

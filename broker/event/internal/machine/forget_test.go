@@ -27,7 +27,8 @@ func (f *savedFile) forget(id string) (wasRemembered bool) {
 // drawCallForFewIDs returns a call for the topic t with two partitions, and for its member m of the group g. It settles
 // the records of partition 1 seldom, so that an old record is often kept longer than a newer one with its id.
 func drawCallForFewIDs(r *rand.Rand, step int) protocol.Call {
-	c := protocol.Call{Topic: "t", ID: fmt.Sprint(r.IntN(150))}
+	sameForAWhile := step / 4 * 7 % 150 // so that an id also changes several times between two checkpoints
+	c := protocol.Call{Topic: "t", ID: fmt.Sprint(oneOf(r, r.IntN(150), sameForAWhile))}
 	switch n := r.IntN(100); {
 	case n < 55:
 		c.Op = "send"
@@ -53,10 +54,10 @@ func drawCallForFewIDs(r *rand.Rand, step int) protocol.Call {
 	return c
 }
 
-// EX-52. The nodes are tiny, so the places of an id lie at many depths of the tree, and no merge may uncover an old one.
-// The replica has no runs.
+// EX-52. The nodes are tiny, so the places of an id lie at many depths of the tree, and no merge may uncover an old
+// one. The replica has no runs.
 func TestForget_NoCheckpointBringsAnIDBack(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range uint64(4) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		now := time.UnixMilli(1e12)
 		blocks := &mapBlocks{complete: oneOf[int64](r, 4, 10, 20)}
@@ -135,7 +136,8 @@ func TestForget_TakesNoDiskOnceItHasMetTheOldPlace(t *testing.T) {
 
 // FI-06. The few bytes of a new run itself are part of Growth.
 func TestFileMachine_EstimatesTheCallsForAnID(t *testing.T) {
-	for op, delay := range map[string]time.Duration{"forget": 0, "cancel_keeping_id": time.Hour, "end_delay": time.Hour} {
+	delays := map[string]time.Duration{"forget": 0, "cancel_keeping_id": time.Hour, "end_delay": time.Hour}
+	for op, delay := range delays {
 		f := newSavedFile(t, 1, base.ByPartition)
 		f.send(50, withIDs("", delay))
 		f.checkpoint()

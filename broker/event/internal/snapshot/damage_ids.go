@@ -14,7 +14,6 @@ import (
 //
 // The topic forgets the ids of lost records, so that their senders can send them again. It gets the ids of a damaged
 // block back from the records that it still keeps. Nothing tells which ids the lost dead letters had, so these stay.
-// But the place of each record that is not kept becomes Gone, and no longer suggests that the record was handled.
 func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []offsetMove) {
 	ids := s.topic.IDs
 	if ids == nil {
@@ -23,13 +22,11 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []o
 	damaged, isIntact := s.checkIDs()
 	hasLostRecords := make([]bool, len(s.topic.Partitions))
 	for _, loss := range losses {
-		switch loss.Kind {
-		case remote.LostRecords, remote.LostHeldBack:
+		if loss.Kind == remote.LostRecords || loss.Kind == remote.LostHeldBack {
 			hasLostRecords[loss.Partition] = true
 			isIntact = false
-		case remote.LostHistory, remote.LostDeadLetters: // after the first, the retained records may have new offsets
-			isIntact = false
 		}
+		isIntact = isIntact && loss.Kind != remote.LostHistory // the retained records may have new offsets
 	}
 	if isIntact {
 		return
