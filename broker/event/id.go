@@ -35,7 +35,8 @@ func (b *Broker) Cancel(topic, id string) (bool, error) {
 }
 
 // CancelKeepingID is [Broker.Cancel], but the topic remembers the ID for its ID window from now on. So a repeated
-// request does not bring the record back.
+// request does not bring the record back. Unlike Cancel, it needs room in a file, and may fail with
+// [broker.ErrDiskFull].
 func (b *Broker) CancelKeepingID(topic, id string) (bool, error) {
 	if b.remote != nil {
 		return client.Ask[bool](b.remote, protocol.CancelKeepingID, protocol.Call{Topic: topic, ID: id})
@@ -44,7 +45,7 @@ func (b *Broker) CancelKeepingID(topic, id string) (bool, error) {
 }
 
 // Forget frees the ID for another record, and reports whether the topic has remembered it. The ID's record stays as it
-// is. Forget fails like [Broker.Cancel], and with [broker.ErrInvalidArgument] if the record is delayed.
+// is. Forget fails like [Broker.CancelKeepingID], and with [broker.ErrInvalidArgument] if the record is delayed.
 func (b *Broker) Forget(topic, id string) (bool, error) {
 	if b.remote != nil {
 		return client.Ask[bool](b.remote, protocol.Forget, protocol.Call{Topic: topic, ID: id})

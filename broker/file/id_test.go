@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -260,12 +261,14 @@ func TestFullDisk_WithCallsThatStoreAnIDAnew(t *testing.T) {
 	ended, err := b.EndDelays("t")
 	require.ErrorIs(t, err, broker.ErrDiskFull)
 	assert.Zero(t, ended)
+	cancel := b.CancelKeepingID
 	for i := range count - 1 {
-		cancelled, err := b.CancelKeepingID("t", fmt.Sprint(i))
-		if err != nil {
-			require.ErrorIs(t, err, broker.ErrDiskFull)
-			cancelled = must(b.Cancel("t", fmt.Sprint(i)))
+		cancelled, err := cancel("t", fmt.Sprint(i))
+		if errors.Is(err, broker.ErrDiskFull) {
+			cancel = b.Cancel
+			cancelled, err = cancel("t", fmt.Sprint(i))
 		}
+		require.NoError(t, err)
 		require.True(t, cancelled)
 	}
 }

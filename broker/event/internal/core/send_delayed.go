@@ -48,7 +48,8 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 	case when.replaces && o.ID == "":
 		return when, base.Invalid(when.option(), "needs an id")
 	case when.replaces && when.due == 0:
-		return when, base.Invalid(when.option(), "needs a delay or a not_before above 0; the current time means at once")
+		return when, base.Invalid(when.option(),
+			"needs a delay or a not_before above 0; the current time means at once")
 	}
 	return when, nil
 }

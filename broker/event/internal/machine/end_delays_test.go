@@ -162,8 +162,9 @@ func TestEndDelays_IsTheSameInAllReplicas(t *testing.T) {
 // EX-53
 func TestEndDelays_AStepHasLimitedBytes(t *testing.T) {
 	f := newDelayFile()
+	payload := strings.Repeat("x", 1<<20)
 	for range 5 {
-		f.call(protocol.Call{Op: "send", Payload: strings.Repeat("x", 1<<20), Send: &base.SendOptions{Delay: time.Hour}})
+		f.call(protocol.Call{Op: "send", Payload: payload, Send: &base.SendOptions{Delay: time.Hour}})
 	}
 	first := f.step(base.DelayEnding{})
 	assert.Equal(t, 4, first.Count)

@@ -70,8 +70,8 @@ type idTree struct {
 	scratch      []stored.ID               // is reused for the ids of a run
 }
 
-// merge merges two sorted lists into the memory of the first, and leaves out what is forgotten and hides nothing. Of two
-// places of an id, it takes the newer one.
+// merge merges two sorted lists into the memory of the first, and leaves out what is forgotten and hides nothing. Of
+// two places of an id, it takes the newer one.
 func (t *idTree) merge(newer, older []stored.ID) []stored.ID {
 	merged := slices.Grow(newer, len(older))[:len(newer)+len(older)]
 	copy(merged[len(older):], newer)
