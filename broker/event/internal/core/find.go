@@ -113,7 +113,8 @@ func (v GroupView) IsUnsettled(at base.Position) bool {
 	entries := v.mayHave(at)
 	isEntry := func(e *entry) bool { return e.Offset == at.Offset }
 	holdsBack := func(e *entry) bool { return e.lowest <= at.Offset && v.topic.holdsBack(e, at.Offset) }
-	return slices.ContainsFunc(entries, isEntry) || slices.ContainsFunc(entries, holdsBack) // the latter may read blocks
+	// The backlogs come last, because they may be in blocks.
+	return slices.ContainsFunc(entries, isEntry) || slices.ContainsFunc(entries, holdsBack)
 }
 
 // DeadLettersWithID yields the dead letters that have this id, in no order.

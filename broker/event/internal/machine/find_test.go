@@ -221,6 +221,28 @@ func TestFind_DoesNotGuessAfterDamage(t *testing.T) {
 	}
 }
 
+// EX-55, MV-06. The group "slow" keeps the id, while the group "g" loses the dead letter, or has it at an old offset.
+func TestFind_DoesNotGuessAboutARecordThatASalvageKeeps(t *testing.T) {
+	for _, damaged := range []string{"the reason", "second"} {
+		f := newFailingFile(t, &base.Rules{Order: base.ByKey})
+		f.call(protocol.Call{Op: "create_group", Group: "slow"}, nil)
+		for _, id := range []string{"first", "second", "third"} {
+			f.call(protocol.Call{Op: "send", Payload: id, Send: &base.SendOptions{Partition: new(0), ID: id}}, nil)
+		}
+		records := f.take().Records
+		reject := nextCall(0, base.Reject, records[0])
+		reject.Reason = "the reason"
+		f.call(reject, nil)
+		f.take(records[1:]...)
+		f.damaged = damaged
+		f.machine.DropDamaged(&remote.Damage{})
+		var status base.RecordStatus
+		f.call(protocol.Call{Op: "find", ID: "first"}, &status)
+		want := []base.GroupRecordStatus{{Name: "g", State: "unknown"}, {Name: "slow", State: "waiting"}}
+		assert.Equal(t, want, status.Groups, damaged)
+	}
+}
+
 // MV-06. Only the time is lost.
 func TestFind_NeedsNoFilter(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)

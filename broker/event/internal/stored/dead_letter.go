@@ -90,8 +90,8 @@ type DeadLetterBlock struct {
 	Left      int    // number of items that are not removed
 	Removed   []byte // a bit for each item; empty if no item is removed
 
-	// Filter is the block with the result of [NewFilter] for the ids of the items. It is empty if no item has an id, and
-	// nil if that is unknown.
+	// Filter is the block with the result of [NewFilter] for the ids of the items. It is empty if no item has an id,
+	// and nil if that is unknown.
 	Filter *remote.Block `level:"6"`
 }
 
