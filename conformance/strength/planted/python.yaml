@@ -244,7 +244,7 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: next timeout is too short, at: 'self._wait(limit, «timeout»,', to: «» and «» / 1000}
   - {what: next that waits drops max_records, at: 'self._take_more(«limit», wait', to: '1'}
   - {what: next that waits loses settled, at: 'limit, wait, «settled»)', to: '[]'}
-  - {what: next that times out loses settled, at: 'return taken return Taken([], «settled»)', to: '[]'}
+  - {what: next that times out loses settled, at: 'end) return Taken([], «settled»)', to: '[]'}
   - {what: async next drops settlements, at: 'taken = self.next(«settlements», limit', to: '()', on: python-async}
   - {what: async next drops max_records, at: 'self.next(settlements, «limit»', to: 'min(«», 1)', on: python-async}
   - {what: async next has two max_records by default, after: 'def anext(', at: 'max_records: int = «1»', to: '2', test: tests/test_values.py::test_one_record}
