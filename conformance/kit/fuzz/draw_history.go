@@ -65,7 +65,7 @@ func historyOp(d drawer, e *model.Event) string {
 	case anyTopic(e, isUsedUp) && d.oneIn(2):
 		return pick(d, "retain", "retain", "retain", "publish")
 	case anyGroup(e, replays) && !d.oneIn(3):
-		return pick(d, "publish", "publish", "publish", "publish", "send", "send_many", "inspect", "retain")
+		return pick(d, "publish", "publish", "publish", "publish", "send", "send_many", "inspect", "retain", "seek")
 	case anyTopic(e, hasDueRecords) && d.oneIn(2):
 		return pick(d, "join", "poll", "poll")
 	case anyTopic(e, hasArrivals) && d.oneIn(3):

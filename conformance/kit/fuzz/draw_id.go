@@ -53,12 +53,12 @@ func idOp(d drawer, e *model.Event) string {
 // followingOp returns an operation that takes a record with an id through its states, or shows its state.
 func followingOp(d drawer, e *model.Event) string {
 	switch {
-	case d.oneIn(3):
+	case d.oneIn(4), anyGroup(e, func(g *model.EventGroup) bool { return len(g.Handled) > 0 }) && d.oneIn(2):
 		return "find"
 	case !anyGroup(e, hasMembers):
 		return pick(d, "join", "join_with")
-	case slices.ContainsFunc(pendingPlaces(e), pendingPlace.hasID) && d.oneIn(2):
-		return pick(d, "reject_id", "ack", "retry", "settle_with", "next_at")
+	case slices.ContainsFunc(pendingPlaces(e), pendingPlace.hasID) && !d.oneIn(3):
+		return pick(d, "reject_id", "reject_id", "ack", "ack", "retry", "settle_with", "next_at")
 	case anyGroup(e, hasLetters) && d.oneIn(2):
 		return pick(d, "redeliver", "redeliver", "redeliver", "discard", "set_id_window", "forget")
 	case anyGroup(e, func(g *model.EventGroup) bool { return len(g.Again) > 0 }) && d.oneIn(2):
@@ -144,6 +144,6 @@ func (d drawer) drawIDArguments(args arguments, topic *model.EventTopic, op stri
 	}
 	if records := delayedRecords(topic); len(records) > 0 && d.oneIn(2) {
 		record := pick(d, records...)
-		args["after_due"], args["after_sequence"] = record.Due, record.Sequence-d.Int64N(2)
+		args["after_due"], args["after_sequence"] = record.Due, record.Sequence+pick[int64](d, 0, -1, 1<<32-1)
 	}
 }

@@ -22,6 +22,9 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 	if d.oneIn(2) {
 		outcomes = []string{"reject"} // until there is no room for another dead letter
 	}
+	if d.oneIn(4) && hasPublishedIDs(topic) {
+		outcomes = []string{"ack"} // so that find gets to see handled records
+	}
 	if topic.Groups[p.group].HasRules(p.member) && d.oneIn(2) || d.oneIn(40) {
 		outcomes = []string{"fail", "fail", "retry"}
 	}
