@@ -97,6 +97,21 @@ cases:
       - {call: [retain, t, 0, 65], returns: true}
       - {call: [inspect, t], returns: {partitions: 1, capacity: 9, full: 0, retained: 1, sent: 4, delayed: 0, next_due: 0, groups: [], history_cut_at: 0}}
 
+  - id: inspect-shows-no-cut-of-a-history-that-has-ended
+    spec: [EX-29, EX-45]
+    why: the history had no record left to drop for its limits
+    new: [9, {max_bytes: 33}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [delete_group, t, g], returns: true}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [inspect, t], returns: {partitions: 1, capacity: 9, full: 0, retained: 1, sent: 2, delayed: 0, next_due: 0, groups: [], history_cut_at: {set: true}}}
+      - {call: [retain, t, 0, 0], returns: true}
+      - {call: [inspect, t], returns: {partitions: 1, capacity: 9, full: 0, retained: 1, sent: 2, delayed: 0, next_due: 0, groups: [], history_cut_at: 0}}
+
   - id: inspect-counts-redeliveries
     spec: [EX-29, EX-08]
     why: they are part of the lag until they are settled, also in flight

@@ -30,7 +30,7 @@ func needs(c *corpus.Case) []string {
 	return inOrder(needed)
 }
 
-// needsRedeliveredIDs runs the case on the model, because the calls alone do not show whether a dead letter keeps an id.
+// needsRedeliveredIDs runs the case on the model, because only its state shows whether a dead letter keeps an id.
 func needsRedeliveredIDs(c *corpus.Case) bool {
 	if !slices.ContainsFunc(c.Steps, func(s corpus.Step) bool { return s.Call.Op == "redeliver" }) {
 		return false

@@ -150,8 +150,8 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 		histories = append(histories, simulate(t, "event", seed, reached))
 	}
 	for _, op := range []string{
-		"pause", "resume", "is_paused", "retry_record_now", "retain", "create_group_at", "reject", "reject_id", "forget",
-		"cancel_keeping_id", "end_delay",
+		"pause", "resume", "is_paused", "retry_record_now", "retain", "create_group_at", "reject", "reject_id",
+		"forget", "cancel_keeping_id", "end_delay",
 	} {
 		assert.True(t, reached[op], "%s was never true", op)
 	}

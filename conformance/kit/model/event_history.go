@@ -36,6 +36,9 @@ func (e *Event) retain(c eventCall) any {
 	changed := topic.Retention != c.retention
 	topic.Retention = c.retention
 	e.trim(topic)
+	if !topic.Retention.IsOn() && len(topic.Entered) == 0 {
+		topic.IsCut = false
+	}
 	return changed
 }
 

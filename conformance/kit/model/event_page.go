@@ -105,7 +105,8 @@ func (e *Event) pending(c eventCall) any {
 		}
 		return r.Since
 	})
-	second, _ := choosePending(others, c.maxRecords, EventEntry.hasFailed, func(r EventPending) int64 { return -r.Attempts })
+	mostFailed := func(r EventPending) int64 { return -r.Attempts }
+	second, _ := choosePending(others, c.maxRecords, EventEntry.hasFailed, mostFailed)
 	return page(slices.Concat(first, second), 2*c.maxRecords, func(r EventPending) map[string]any {
 		if r.InFlight() {
 			r.Rest = 0
@@ -127,7 +128,9 @@ func byTies(a, b EventPending) int {
 }
 
 // choosePending chooses up to limit of the records for which is returns true, those of the lowest rank first.
-func choosePending(records []EventPending, limit int64, is func(EventEntry) bool, rank func(EventPending) int64) (chosen, others []EventPending) {
+func choosePending(
+	records []EventPending, limit int64, is func(EventEntry) bool, rank func(EventPending) int64,
+) (chosen, others []EventPending) {
 	for _, r := range slices.SortedStableFunc(slices.Values(records), func(a, b EventPending) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), byTies(a, b))
 	}) {

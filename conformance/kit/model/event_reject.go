@@ -13,7 +13,8 @@ const operatorsReason = "rejected by an operator"
 func (e *Event) toReject(c eventCall) (EventPending, bool) {
 	topic := e.Topics[c.topic]
 	for _, r := range topic.Groups[c.group].Pending(topic) {
-		if c.op == "reject_id" && r.ID == c.id || c.op == "reject" && r.Partition == c.partition && r.Offset == c.offset {
+		isAtPosition := r.Partition == c.partition && r.Offset == c.offset
+		if c.op == "reject" && isAtPosition || c.op == "reject_id" && r.ID == c.id {
 			return r, true
 		}
 	}

@@ -25,10 +25,11 @@ var unnoticeable = map[string]string{
 	`(event|message) new .*: (capacity_per_partition|max_attempts) is 0`:                          "0 is refused",
 	`event (create|poll|pending|peek|failures_after|delayed): (partition_count|max_records) is 0`: "0 is refused",
 	`(event|message) .*: (settlement.*delivery|deliveries.\*|attempt) is 0`:                       "0 is refused",
-	`event (cancel|cancel_keeping_id|forget|find|reject_id|end_delay): id is empty`:               "an empty id is refused",
 	`assign decode_.*: bytes is empty`:                                                            "a message without bytes is refused",
 	`assign range_assign: members.\*.(id|instance_id) is empty`:                                   "an empty id is refused",
 	`(event|pubsub) seek: offset has 32 bits`:                                                     "a larger offset is refused, because no case has 2^32 records",
+
+	`event (cancel|cancel_keeping_id|forget|find|reject_id|end_delay): id is empty`: "an empty id is refused",
 
 	// Orders without a meaning.
 	`event (redeliver|discard): deliveries is reversed`:     "the numbers are a set",
@@ -38,11 +39,13 @@ var unnoticeable = map[string]string{
 	`event send.*: options.timeout .*`:                                             "no other call makes room; see time-limits.yaml",
 	`event next .*: timeout has whole seconds`:                                     "a case must leave seconds to a slow machine",
 	`event settle_with without a time: reason is empty`:                            "failures has the current time; see every-way.yaml",
-	`event inspect: result.blocked.by_batch .*`:                                    "no batch waits; see EX-29",
-	`event inspect: result.groups.\*.damaged .*`:                                   "only a file has damaged blocks; see EX-29",
-	`event inspect: result.(groups.\*.paused_since|history_cut_at) .*`:             "a case knows only that the time is set",
 	`pubsub new .*: block_timeout .*`:                                              "no other call makes room; see whole-values.yaml",
 	`pubsub new .*: (workers .*|dispatcher takes (lanes for pool|pool for lanes))`: "only the number of threads differs",
+
+	// The tests that EX-29 names have these values.
+	`event inspect: result.blocked.by_batch .*`:                        "no batch waits",
+	`event inspect: result.groups.\*.damaged .*`:                       "only a file has damaged blocks",
+	`event inspect: result.(groups.\*.paused_since|history_cut_at) .*`: "a case knows only that the time is set",
 }
 
 func TestEveryBentValueIsNoticed(t *testing.T) {

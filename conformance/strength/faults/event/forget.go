@@ -38,10 +38,10 @@ var freedIDs = []fault{
 			}
 		},
 	}, {
-		What: "Of several dead letters that are offered again, the id belongs to the one that redeliver has offered first.",
+		What: "Of several dead letters with one id, the one that was offered again first has it.",
 		Rules: remembersIn(func(t *topic) {
-			for _, g := range t.Groups {
-				for _, letter := range g.Again {
+			for _, name := range slices.Sorted(maps.Keys(t.Groups)) {
+				for _, letter := range t.Groups[name].Again {
 					_, isRecent := t.RecentIDs[letter.ID]
 					if _, isKept := t.Kept(letter.ID); !isKept && !isRecent && !letter.Forgotten {
 						t.RecentIDs[letter.ID] = receipt{Partition: letter.Partition, Offset: letter.Offset}
