@@ -76,7 +76,8 @@ func (t *Topic) PausedCauses() (paused []Group) {
 		s.Groups = append(s.Groups, status)
 	}
 	for _, cause := range problem.PausedCauses(&s) {
-		paused = append(paused, t.Groups[slices.IndexFunc(t.Groups, func(g Group) bool { return g.Name == cause.Name })])
+		i := slices.IndexFunc(t.Groups, func(g Group) bool { return g.Name == cause.Name })
+		paused = append(paused, t.Groups[i])
 	}
 	return paused
 }

@@ -42,7 +42,8 @@ func (f *savedFile) failEach(records []base.ConsumerRecord, reason func(i int) s
 	for i := range records {
 		s := records[i].Settle(base.Retry)
 		s.Rest = time.Second
-		f.call(protocol.Call{Op: "next", Group: "g", Member: "m", Reason: reason(i), Settlements: []base.Settlement{s}}, nil)
+		c := protocol.Call{Op: "next", Group: "g", Member: "m", Reason: reason(i), Settlements: []base.Settlement{s}}
+		f.call(c, nil)
 	}
 	f.now += time.Second.Milliseconds()
 }
