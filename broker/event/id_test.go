@@ -122,8 +122,14 @@ func TestID_ErrorsNameTheWayOut(t *testing.T) {
 	assert.ErrorContains(t, err, "cancel")
 	_, err = l.SendMany(t.Context(), []ProducerRecord{latest, latest}, SendManyOptions{})
 	assert.ErrorContains(t, err, "latest of record 1")
-	_, err = l.Send(t.Context(), "", SendOptions{ID: "a", Replace: true, Latest: true})
-	assert.ErrorContains(t, err, "latest: needs a delay")
+	_, err = l.Send(t.Context(), "", SendOptions{Replace: true, Latest: true})
+	assert.ErrorContains(t, err, "latest: needs an id")
+
+	must(l.SendMany(t.Context(), make([]ProducerRecord, 2), SendManyOptions{}))
+	_, err = l.Send(t.Context(), "", SendOptions{ID: "a", Latest: true, Timeout: Forever})
+	assert.ErrorContains(t, err, "a send with latest does not wait for room")
+	_, err = l.SendMany(t.Context(), []ProducerRecord{{ID: "a", Latest: true}}, SendManyOptions{Timeout: Forever})
+	assert.ErrorContains(t, err, "a batch with latest does not wait for room")
 }
 
 // EX-53. The records need several steps.
@@ -265,7 +271,7 @@ func TestID_OfARecordInAWindowOutlastsManyOthers(t *testing.T) {
 	sendOthers()
 	assert.True(t, isDuplicate("held back", "a"), "behind the dead letter")
 	assert.False(t, isDuplicate("in flight", "a"))
-	assert.False(t, isDuplicate("dead letter", "a"))
+	assert.True(t, isDuplicate("dead letter", "a"), "it is redelivered")
 }
 
 // EX-39. The call has slept without a timer, because the first record waited for room.

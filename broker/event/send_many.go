@@ -17,8 +17,8 @@ type SendManyOptions struct {
 // all records or none. In a file or on a cluster, the batch is one call.
 //
 // SendMany waits like [Broker.Send] until there is room for all records. Meanwhile, later calls of Send,
-// SendMany and Publish do not get the room that the batch needs. A batch with a delayed record does not wait.
-// Duplicates need no room, and a record is one also if an earlier record of the batch has its ID.
+// SendMany and Publish do not get the room that the batch needs. A batch does not wait if a record is delayed or
+// has Latest. Duplicates need no room, and a record is one also if an earlier record of the batch has its ID.
 //
 // SendMany fails like Send. It also fails with [broker.ErrInvalidArgument] if the batch can never fit,
 // because it exceeds the capacity of a partition or of the topic, or Options.MaxBytes.

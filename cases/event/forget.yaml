@@ -198,14 +198,13 @@ cases:
       - {call: [cancel, t, x], returns: true}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 1}}
 
-  - id: latest-needs-an-id-and-a-time
+  - id: latest-needs-an-id
     spec: [EX-52]
     why: the old id stays
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {time: 5, id: x, latest: true}], raises: invalid_argument}
       - {call: [send, t, b, {time: 5, not_before: 100, latest: true}], raises: invalid_argument}
       - {call: [send, t, b, {time: 5, latest: true}], raises: invalid_argument}
       - {call: [send, t, b, {time: 5, id: x}], returns: {partition: 0, offset: 0, duplicate: true}}
@@ -255,10 +254,66 @@ cases:
       - {call: [send, t, a, {time: 5, id: z, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 2000, replace: true}, {payload: c, time: 5, id: x, not_before: 2000, latest: true}, {payload: d, time: 5, id: z, not_before: 2000, latest: true}, {payload: e, time: 5, id: x}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: -2}, {partition: 0, offset: -2}, {partition: 0, offset: -2, duplicate: true}]}
       - {call: [send_many, t, [{payload: f, time: 5, id: v}, {payload: f, time: 5, id: v, not_before: 2000, latest: true}], {timeout: 0}], raises: invalid_argument}
-      - {call: [send_many, t, [{payload: f, time: 5, id: w, latest: true}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: f, time: 5, latest: true}], {timeout: 0}], raises: invalid_argument}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 2000, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 2000, sequence: 2}]}
       - {call: [cancel, t, x], returns: true}
       - {call: [send, t, g, {time: 5, id: x}], returns: {partition: 0, offset: 2}}
+
+  - id: latest-without-a-delay-publishes-in-order
+    spec: [EX-52, EX-16]
+    why: it takes the id of a published record, and the place of a delayed one in any partition
+    new: [9]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [send, t, a, {time: 5, id: x, partition: 0, latest: true}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {time: 5, id: x, partition: 0, latest: true, timeout: 60000}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
+      - {call: [send, t, d, {time: 5, id: z, partition: 1, not_before: 100}], returns: {partition: 1, offset: -2}}
+      - {call: [send, t, e, {time: 5, id: z, replace: true, latest: true}], returns: {partition: 0, offset: 2}}
+      - {call: [delayed, t, 0, 0, 1000], returns: []}
+      - {call: [send, t, f, {time: 5, id: z}], returns: {partition: 0, offset: 2, duplicate: true}}
+      - {call: [send, t, g, {time: 5}], returns: {partition: 1, offset: 0}}
+      - {call: [forget, t, x], returns: true}
+      - {call: [send, t, h, {time: 5, id: x}], returns: {partition: 0, offset: 3}}
+
+  - id: latest-without-a-delay-never-waits
+    spec: [EX-52, EX-40]
+    why: the old id and the delayed record stay
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {time: 5, id: z, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, id: x, latest: true}], raises: full}
+      - {call: [send, t, c, {time: 5, id: z, latest: true, timeout: 3600000}], raises: full}
+      - {call: [send_many, t, [{payload: c, time: 5, id: x, latest: true}], {timeout: 3600000}], raises: full}
+      - {call: [send_many, t, [{payload: c, time: 5, id: z, latest: true}], {timeout: 0}], raises: full}
+      - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 0, duplicate: true}}
+      - {call: [cancel, t, z], returns: true}
+
+  - id: latest-without-a-delay-in-a-full-broker
+    spec: [EX-52, EX-38]
+    why: it uses the bytes of the delayed record, but not those of an id
+    new: [9, {max_bytes: 256}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, {repeat: b, times: 200}, {time: 5, id: z, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, id: x, latest: true}], raises: full}
+      - {call: [send, t, c, {time: 5, id: z, latest: true}], returns: {partition: 0, offset: 1}}
+
+  - id: latest-without-a-delay-in-a-batch
+    spec: [EX-52, EX-40]
+    why: the records keep their order, and a later one with the id is a duplicate of the new record
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, a, {time: 5, id: z, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send_many, t, [{payload: b, time: 5, id: z, latest: true}, {payload: c, time: 5}, {payload: d, time: 5, id: x, latest: true}, {payload: e, time: 5, id: x}], {timeout: 60000}], returns: [{partition: 0, offset: 1}, {partition: 0, offset: 2}, {partition: 0, offset: 3}, {partition: 0, offset: 3, duplicate: true}]}
+      - {call: [send_many, t, [{payload: f, time: 5, id: x, latest: true}, {payload: f, time: 5, id: x, latest: true}], {timeout: 0}], raises: invalid_argument}
+      - {call: [delayed, t, 0, 0, 1000], returns: []}
+      - {call: [send, t, g, {time: 5, id: z}], returns: {partition: 0, offset: 1, duplicate: true}}
 
   - id: latest-ends-the-hold-of-a-redelivered-dead-letter
     spec: [EX-52, EX-36]
@@ -285,7 +340,7 @@ cases:
       - {call: [join, t, g, m], returns: [0]}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
     threads:
-      - [[send, t, b, {time: 5, id: x, not_before: 100, latest: true}], [send, t, c, {time: 5, id: x, not_before: 100, latest: true}]]
+      - [[send, t, b, {time: 5, id: x, not_before: 100, latest: true}], [send, t, c, {time: 5, id: x, latest: true}], [send, t, c, {time: 5, id: x, not_before: 100, latest: true}]]
       - [[send, t, d, {time: 5, id: x}], [send, t, d, {time: 5, id: x}]]
       - [[next_at, t, g, m, [], 1, 100], [details, t]]
     rounds: 30

@@ -194,7 +194,7 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
-      - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, id: w, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, id: w, replace: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, not_before: 100, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, id: x, not_before: 100, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0, duplicate: true}}

@@ -2,6 +2,7 @@ package core
 
 import (
 	"encoding/binary"
+	"fmt"
 	"time"
 	"unsafe"
 
@@ -63,15 +64,36 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 			return receipt, nil, nil
 		}
 	}
-	if when.due == 0 {
-		receipt, queued = t.sendOrEnqueue(s)
-	} else {
+	switch {
+	case when.due != 0:
 		receipt, err = t.sendDelayed(s, when, &old)
+	case when.isLatest:
+		receipt, err = t.sendLatest(s, &old)
+	default:
+		receipt, queued = t.sendOrEnqueue(s)
 	}
 	if !s.id.IsZero() && (t.hasBatches || when.replaces) { // it may have freed room
 		t.sendWaiting()
 	}
 	return receipt, queued, err
+}
+
+// sendLatest publishes the sender's record in place of the old one (EX-52). It never waits, because the call that makes
+// room would then have to search for the id, which may be on a disk.
+func (t *topicState) sendLatest(s *Sender, old *replacement) (base.Receipt, error) {
+	var r room
+	err := t.asIfCancelled(old.delayed, func() error {
+		r = t.roomFor(nil)
+		if r.fits(s) {
+			return nil
+		}
+		return fmt.Errorf("%w; a send with latest does not wait for room", s.fullError())
+	})
+	if err != nil {
+		return base.Receipt{}, err
+	}
+	t.replace(old)
+	return t.publishAt(t.takeTurn(s.partition, &r), s.record, s.id), nil
 }
 
 // sendOrEnqueue publishes the sender's record, or else returns a copy of the sender that waits.

@@ -41,7 +41,7 @@ func (t *Topic) StartSendMany(records []base.ProducerRecord, timeout time.Durati
 func (t *topicState) sendBatch(s *Sender, mayWait bool) error {
 	old := t.findDuplicates(s)
 	if s.batch.timings != nil {
-		return t.sendWithDelays(s, &old)
+		return t.sendTimed(s, &old)
 	}
 	switch r := t.roomFor(nil); {
 	case r.fits(s):
@@ -60,7 +60,7 @@ type sendBatch struct {
 	records    []stored.Record
 	partitions []int           // the partition in which the record must be, anyPartition, or a mark of a duplicate
 	ids        []stored.IDHash // nil if no record has an id
-	timings    []timing        // nil if no record is delayed
+	timings    []timing        // nil if no record is delayed or has the option Latest
 	receipts   []base.Receipt  // nil until the first is known
 
 	need need // of the records that enter the log
@@ -249,8 +249,8 @@ func (b *sendBatch) needOf(delayed bool) (d need) {
 	return d
 }
 
-// publishBatch publishes a batch that fits the rooms, and uses them up. inDelays is only for a batch with delayed
-// records, and their shares must be set aside in it.
+// publishBatch publishes a batch that fits the rooms, and uses them up. inDelays is only for a batch with timings,
+// and the shares of its delayed records must be set aside in it.
 func (t *topicState) publishBatch(b *sendBatch, inLog, inDelays *room) {
 	inLog.setAside(&b.need)
 	if b.receipts == nil {

@@ -2,13 +2,14 @@ package core
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
-// A timing says whether and how a record is delayed.
+// A timing says whether and how a record is delayed, and whether it replaces another.
 type timing struct {
 	due        int64 // 0 if the record is not delayed
 	isRelative bool  // it has the option Delay
@@ -47,9 +48,8 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 	switch {
 	case when.replaces && o.ID == "":
 		return when, base.Invalid(when.option(), "needs an id")
-	case when.replaces && when.due == 0:
-		return when, base.Invalid(when.option(),
-			"needs a delay or a not_before above 0; the current time means at once")
+	case when.replaces && !when.isLatest && when.due == 0:
+		return when, base.Invalid("replace", "needs a delay or a not_before above 0; the current time means at once")
 	}
 	return when, nil
 }
@@ -71,8 +71,9 @@ func (t *topicState) sendDelayed(s *Sender, when timing, old *replacement) (base
 	return t.delay(t.takeTurn(s.partition, &r), s.record, s.id, when), nil
 }
 
-// sendWithDelays sends a batch that has delayed records, in place of the old ones. It never waits (EX-40).
-func (t *topicState) sendWithDelays(s *Sender, old *replacement) error {
+// sendTimed sends a batch that has delayed records or the option Latest, in place of the old records. It never waits
+// (EX-40).
+func (t *topicState) sendTimed(s *Sender, old *replacement) error {
 	b := s.batch
 	delayed := b.needOf(true)
 	var inLog, inDelays room
@@ -83,7 +84,7 @@ func (t *topicState) sendWithDelays(s *Sender, old *replacement) error {
 		case !inDelays.holds(&delayed):
 			return t.delayedBatchError(&inDelays, &delayed)
 		case !inLog.fits(s):
-			return fmt.Errorf("%w; a batch with delayed records does not wait for room", s.fullError())
+			return fmt.Errorf("%w; a batch with %s does not wait for room", s.fullError(), b.whyTimed())
 		}
 		return nil
 	})
@@ -93,6 +94,14 @@ func (t *topicState) sendWithDelays(s *Sender, old *replacement) error {
 		t.publishBatch(b, &inLog, &inDelays)
 	}
 	return err
+}
+
+// whyTimed names what gives the batch its timings.
+func (b *sendBatch) whyTimed() string {
+	if slices.ContainsFunc(b.timings, func(when timing) bool { return when.due != 0 }) {
+		return "delayed records"
+	}
+	return "latest"
 }
 
 // asIfCancelled calls check while the budget does not count the records.

@@ -33,7 +33,7 @@ func drawCallForFewIDs(r *rand.Rand, step int) protocol.Call {
 	case n < 55:
 		c.Op = "send"
 		c.Send = &base.SendOptions{ID: c.ID, Partition: new(r.IntN(2)), Latest: n < 15}
-		if n < 20 {
+		if 7 < n && n < 20 {
 			c.Send.Delay = oneOf(r, time.Millisecond, time.Minute)
 		}
 	case n < 85:
