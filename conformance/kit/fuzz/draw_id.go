@@ -124,8 +124,11 @@ func (d drawer) addID(options map[string]any, e *model.Event) {
 			options[surface.Latest], options[surface.Replace] = !d.oneIn(8), d.oneIn(4)
 		}
 	}
-	if d.oneIn(50) {
-		options[surface.Latest] = true // mostly without a delay, which is invalid
+	if d.oneIn(10) {
+		options[surface.Latest] = true // mostly without a delay
+		if d.oneIn(5) {
+			delete(options, surface.ID) // which is invalid
+		}
 	}
 }
 

@@ -262,6 +262,8 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 		options[surface.ID] = g.id()
 		if options[surface.NotBefore] != nil {
 			options[surface.Replace], options[surface.Latest] = g.chance(50), g.chance(25)
+		} else if g.draws("forget") {
+			options[surface.Latest] = g.chance(25)
 		}
 	}
 	if g.chance(30) {

@@ -49,8 +49,8 @@ func (e *Event) judgeIDOptions(c *eventCall, options map[string]any) (err error)
 	c.id, err = judgeID(cmp.Or[any](options["id"], ""), Range{0, e.Rules.MaxID})
 	c.latest = options["latest"] == true
 	c.replace = options["replace"] == true || c.latest
-	if err == nil && c.replace && (c.id == "" || c.due == 0) {
-		err = &InvalidArgument{c.replaceOption(), "needs an id, and delay or not_before"}
+	if err == nil && c.replace && (c.id == "" || c.due == 0 && !c.latest) {
+		err = &InvalidArgument{c.replaceOption(), "needs an id, and without latest also delay or not_before"}
 	}
 	return err
 }
