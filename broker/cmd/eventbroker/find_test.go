@@ -106,7 +106,7 @@ func TestSend_TheLatestCounts(t *testing.T) {
 	r = run(t, f.on("send", "v3", "--id", "a")...)
 	assert.Contains(t, r.err, "billing: delayed\nTo replace it, use send --latest.\n")
 	assert.NotContains(t, r.err, "forget")
-	assert.Equal(t, result{out: "Sent 1 record to orders, due now.\n"},
+	assert.Equal(t, result{out: "Sent 1 record to orders: partition 0, offset 1.\n"},
 		run(t, f.on("send", "v3", "--id", "a", "--latest")...))
 	f.then = time.Now()
 	assert.Equal(t, "v3", f.take("billing").Payload)

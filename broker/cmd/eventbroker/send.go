@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"iter"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -42,7 +41,7 @@ is the name of a file or a group.
 A record whose id the topic remembers is a duplicate: send skips and counts it.
 So with --id or --id-field, you can repeat the command after a failure.
 With --latest, a record is never a duplicate: it replaces a delayed record with
-its id, and otherwise is sent as a new record. Without --delay, it is due at once.`,
+its id, and otherwise is sent as a new record. It does not wait for room.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
   eventbroker send orders.db orders --header source=import < orders.jsonl
   eventbroker send orders.db orders --id-field id < orders.jsonl
@@ -136,9 +135,6 @@ func (f *sendFlags) sendOne(ctx context.Context, t *target, payload string, resu
 			return err
 		}
 	}
-	if options.Latest && options.Delay == 0 { // Latest needs a time, and a time that has passed means at once
-		options.NotBefore = time.Now().Truncate(time.Millisecond)
-	}
 	receipt, err := t.SendWithReceipt(ctx, t.topic, payload, options)
 	if err == nil {
 		result.add(receipt, options.ID)
@@ -191,7 +187,7 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		if err != nil {
 			mayWait := errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && !f.options.Latest &&
 				f.options.Timeout == 0
-			if err = a.sendFailed(result, unit, n, max(n, f.fromLine), err); mayWait {
+			if err = a.sendFailed(result, f, unit, n, max(n, f.fromLine), err); mayWait {
 				err = fmt.Errorf("%w\nTo wait for room, add for example --wait 1m", err)
 			}
 			return err

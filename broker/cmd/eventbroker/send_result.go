@@ -45,8 +45,6 @@ func (r *sendResult) describe(topic string, f *sendFlags, payloads int) string {
 	switch {
 	case r.Sent > 0 && f.options.Delay > 0:
 		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
-	case r.Sent > 0 && f.options.Latest:
-		text += ", due now"
 	case r.Sent == 1 && r.accepted == 1:
 		text += fmt.Sprintf(": partition %d, offset %d", *r.Partition, *r.Offset)
 	}
@@ -88,19 +86,19 @@ func (a *app) noteDuplicates(t *target, r *sendResult) {
 }
 
 // sendFailed returns the error for line or payload n. next is the first line or payload that is still to be sent.
-func (a *app) sendFailed(result sendResult, unit string, n, next int, cause error) error {
+func (a *app) sendFailed(result sendResult, f *sendFlags, unit string, n, next int, cause error) error {
 	result.StoppedAt = &next
 	result.Uncertain = errors.Is(cause, broker.ErrUnknownOutcome)
 	if a.json {
 		_ = a.printJSON(result) // the cause is more important
 	}
-	hasIDs := result.Duplicates != nil
+	mayRepeat := f.hasIDs() && !f.options.Latest
 	progress := "Sent " + figure.Count(result.Sent, "record")
 	if result.accepted > result.Sent {
 		progress += " (skipped " + figure.Count(*result.Duplicates, "duplicate") + ")"
 	}
 	switch {
-	case result.Uncertain && hasIDs:
+	case result.Uncertain && mayRepeat:
 		progress += fmt.Sprintf(". Whether %s %d was sent is unknown, but its id makes it safe to send again "+
 			"within the id window; nothing after it was sent.", unit, n)
 	case result.Uncertain:
@@ -111,7 +109,7 @@ func (a *app) sendFailed(result sendResult, unit string, n, next int, cause erro
 	}
 	if unit == "line" && next > 1 {
 		progress += fmt.Sprintf("\nTo continue with the same lines, add --from-line %d", next)
-		if result.Uncertain && !hasIDs {
+		if result.Uncertain && !mayRepeat {
 			progress += fmt.Sprintf(", or %d if that line was sent", next+1)
 		}
 	}
