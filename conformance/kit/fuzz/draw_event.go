@@ -60,7 +60,8 @@ func eventOp(d drawer, e *model.Event, op string) string {
 	case anyGroup(e, canHandOverLetter) && d.oneIn(2):
 		return pick(d, "redeliver", "next_at", "join_with")
 	case anyGroup(e, hasHandOver) && d.oneIn(2):
-		return pick(d, "next_at", "next_at", "next_at", "settle_with", "ack", "retry", "poll", "join", "join_with", "leave", "leave", "seek", "describe", "pending")
+		return pick(d, "next_at", "next_at", "next_at", "settle_with", "ack", "retry", "poll", "join", "join", "join",
+			"join_with", "leave", "leave", "seek", "describe", "pending")
 	case anyGroup(e, canHandOver) && d.oneIn(3):
 		return pick(d, "join_with", "join_with", "next_at")
 	case anyGroup(e, hasRetries) && d.oneIn(2):
