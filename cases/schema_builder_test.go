@@ -245,7 +245,7 @@ var optionOf = map[string]string{
 	"order":           "The order of the group: partition or key. Another word if the call must fail.",
 	"id":              "The id, with which a second send is a duplicate. An empty string for none.",
 	"replace":         "Whether the record replaces the delayed record with its id.",
-	"latest":          "Like replace, but the record is never a duplicate.",
+	"latest":          "Like replace, but it needs no delay, and the record is never a duplicate.",
 	"block_timeout":   "How many milliseconds a publisher waits for subscriptions with the policy block. 0 for the default.",
 	"dispatcher":      "synchronous, lanes or pool. Another word if the call must fail.",
 	"workers":         "The number of workers of a pool or a service. 0 for the default.",

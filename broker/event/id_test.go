@@ -132,6 +132,20 @@ func TestID_ErrorsNameTheWayOut(t *testing.T) {
 	assert.ErrorContains(t, err, "a batch with latest does not wait for room")
 }
 
+// EX-52. The removal of the delayed record would make room for both.
+func TestLatest_OvertakesNoSenderThatWaitsForBytes(t *testing.T) {
+	l := newLine(t, must(New(10, Options{MaxBytes: 300})), "t", 1)
+	must(l.Send(t.Context(), "", SendOptions{})) // an empty partition would always have room
+	must(l.Send(t.Context(), string(make([]byte, 300)), SendOptions{ID: "a", Delay: time.Hour}))
+	waiting := must(l.StartSend("", SendOptions{Key: "k"}))
+	_, err := l.Send(t.Context(), "", SendOptions{Key: "k", ID: "a", Latest: true})
+	assert.ErrorContains(t, err, "max_bytes")
+	_, err = l.SendMany(t.Context(), []ProducerRecord{{Key: "k", ID: "a", Latest: true}}, SendManyOptions{})
+	assert.ErrorContains(t, err, "max_bytes")
+	assert.True(t, must(l.b.Cancel("t", "a")))
+	assert.Equal(t, Position{Offset: 1}, must(waiting.Stop()))
+}
+
 // EX-53. The records need several steps.
 func TestEndDelays_ReachesALongDelayWithoutSleeping(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {

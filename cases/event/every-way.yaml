@@ -346,6 +346,10 @@ cases:
       - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 100, latest: true}], {timeout: 1}], returns: [{partition: 0, offset: -2}]}
       - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 100, latest: false}], {timeout: 0}], returns: [{partition: 0, offset: 2, duplicate: true}]}
       - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 100, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send, t, c, {time: 5, id: x, latest: true, timeout: 1}], returns: {partition: 0, offset: 3}}
+      - {call: [send, t, c, {time: 5, id: x, latest: true}], returns: {partition: 0, offset: 4}}
+      - {call: [send_many, t, [{payload: c, time: 5, id: z, latest: true}], {timeout: 1}], returns: [{partition: 0, offset: 5}]}
+      - {call: [send_many, t, [{payload: c, time: 5, id: z, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: 6}]}
 
   - id: reject-and-find-keep-the-position
     spec: [EX-54, EX-55]

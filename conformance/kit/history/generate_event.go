@@ -262,7 +262,7 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 		options[surface.ID] = g.id()
 		if options[surface.NotBefore] != nil {
 			options[surface.Replace], options[surface.Latest] = g.chance(50), g.chance(25)
-		} else if g.draws("forget") {
+		} else if g.draws("forget") && !g.limited { // the model does not know whether a call waits for bytes (EX-52)
 			options[surface.Latest] = g.chance(25)
 		}
 	}

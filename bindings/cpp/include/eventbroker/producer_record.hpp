@@ -60,8 +60,9 @@ class ProducerRecord {
         return *this;
     }
 
-    /// Does the same as set_replace(), but the record is never a duplicate. If the earlier record with the id is
-    /// published already, both are handled.
+    /// Does the same as set_replace(), but needs no delay, and the record is never a duplicate. If the earlier record
+    /// with the id is published already, both are handled. So a repeated call sends the record again. A call with such
+    /// a record never waits for room.
     ProducerRecord &set_latest(bool on = true) noexcept {
         latest_ = on;
         return *this;

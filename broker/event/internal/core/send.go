@@ -82,7 +82,7 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 // room would then have to search for the id, which may be on a disk.
 func (t *topicState) sendLatest(s *Sender, old *replacement) (base.Receipt, error) {
 	var r room
-	err := t.asIfCancelled(old.delayed, func() error {
+	err := t.asIfCancelled(t.freedForLatest(old), func() error {
 		r = t.roomFor(nil)
 		if r.fits(s) {
 			return nil
@@ -94,6 +94,15 @@ func (t *topicState) sendLatest(s *Sender, old *replacement) (base.Receipt, erro
 	}
 	t.replace(old)
 	return t.publishAt(t.takeTurn(s.partition, &r), s.record, s.id), nil
+}
+
+// freedForLatest returns the replaced records whose bytes a record with Latest and without a delay may use. It returns
+// none while senders wait, because the record would overtake them, and they may have its key.
+func (t *topicState) freedForLatest(old *replacement) []*delayedRecord {
+	if len(t.senders) > 0 {
+		return nil
+	}
+	return old.delayed
 }
 
 // sendOrEnqueue publishes the sender's record, or else returns a copy of the sender that waits.

@@ -76,15 +76,19 @@ func (t *topicState) sendDelayed(s *Sender, when timing, old *replacement) (base
 func (t *topicState) sendTimed(s *Sender, old *replacement) error {
 	b := s.batch
 	delayed := b.needOf(true)
+	freed, cause := old.delayed, "delayed records"
+	if slices.ContainsFunc(b.timings, func(when timing) bool { return when.isLatest && when.due == 0 }) {
+		freed, cause = t.freedForLatest(old), "latest"
+	}
 	var inLog, inDelays room
-	err := t.asIfCancelled(old.delayed, func() error {
+	err := t.asIfCancelled(freed, func() error {
 		inLog = t.roomFor(nil)
 		inDelays = t.delayRoom(old.delayed)
 		switch {
 		case !inDelays.holds(&delayed):
 			return t.delayedBatchError(&inDelays, &delayed)
 		case !inLog.fits(s):
-			return fmt.Errorf("%w; a batch with %s does not wait for room", s.fullError(), b.whyTimed())
+			return fmt.Errorf("%w; a batch with %s does not wait for room", s.fullError(), cause)
 		}
 		return nil
 	})
@@ -94,14 +98,6 @@ func (t *topicState) sendTimed(s *Sender, old *replacement) error {
 		t.publishBatch(b, &inLog, &inDelays)
 	}
 	return err
-}
-
-// whyTimed names what gives the batch its timings.
-func (b *sendBatch) whyTimed() string {
-	if slices.ContainsFunc(b.timings, func(when timing) bool { return when.due != 0 }) {
-		return "delayed records"
-	}
-	return "latest"
 }
 
 // asIfCancelled calls check while the budget does not count the records.

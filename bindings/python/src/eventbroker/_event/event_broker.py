@@ -857,7 +857,7 @@ class EventBroker(Broker[Payload]):
             time: the time of the record. The default is now.
             partition: the partition, if the key should not decide.
             timeout: how many seconds to wait for room if the partition is full, up to 86,400.
-                None means without limit. A delayed record never waits for room.
+                None means without limit. A record with a delay or latest never waits for room.
             delay: deliver the record only after this many seconds, up to 3,650 days. Until then it
                 holds back no other record, and has no offset: the position has the offset DELAYED.
                 None or 0 means no delay.
@@ -869,8 +869,9 @@ class EventBroker(Broker[Payload]):
                 id waits for a late answer until its timeout is over.
             replace: if a delayed record has this id, cancel it and send this record, in one step.
                 It needs an id, and delay or not_before.
-            latest: the same as replace, but the record is never a duplicate. If the earlier record
-                is published already, both are handled.
+            latest: the same as replace, but it needs no delay, and the record is never a duplicate.
+                If the earlier record is published already, both are handled. So a repeated call
+                sends the record again.
 
         Raises:
             FullError: there is no room. The message says which group is behind.
@@ -986,7 +987,7 @@ class EventBroker(Broker[Payload]):
         needs one more call for its result, and in a file it is transferred a second time.
 
         A record is a duplicate as in send, or if an earlier record of the batch has its id. A batch
-        with a delayed record never waits for room.
+        with a delayed record or with latest never waits for room.
 
         Args:
             topic: name of the topic.

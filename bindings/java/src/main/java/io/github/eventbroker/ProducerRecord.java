@@ -120,7 +120,10 @@ public final class ProducerRecord {
         return this;
     }
 
-    /** Does the same as {@link #replace}, but the record is never a duplicate. The default is false. */
+    /**
+     * Does the same as {@link #replace}, but needs no delay, and the record is never a duplicate. A batch with such a
+     * record never waits for room. The default is false.
+     */
     public ProducerRecord latest(boolean latest) {
         this.latest = latest;
         return this;

@@ -91,8 +91,9 @@ public final class SendOptions {
     }
 
     /**
-     * Does the same as {@link #replace}, but the record is never a duplicate. If the old record is published already,
-     * both are handled. The default is false.
+     * Does the same as {@link #replace}, but needs no delay, and the record is never a duplicate. If the old record is
+     * published already, both are handled. So a repeated call sends the record again. A call with this option never
+     * waits for room. The default is false.
      */
     public SendOptions latest(boolean latest) {
         this.latest = latest;
