@@ -295,6 +295,7 @@ func TestBadRequests(t *testing.T) {
 		"POST /?api=forget" + billing:                     "400 .*: id",
 		"POST /?api=end-delay&id=" + billing:              "400 .*: id",
 		"POST /?api=end-delay&id=&all=true" + billing:     "400 .*excludes",
+		"POST /?api=cancel&id=a&keep_id=1" + billing:      "400 .*keep_id",
 		"GET /?api=find" + billing:                        "400 .*: id",
 		"POST /?api=discard" + billing:                    "400 .*a ticket or a delivery",
 		"POST /?api=discard&ticket=" + billing:            "410 .*nothing was changed",

@@ -82,10 +82,14 @@ func (h *Handler) discard(ctx context.Context, query url.Values) (any, error) {
 // "keep_id=true", the topic remembers the id.
 func (h *Handler) cancel(_ context.Context, query url.Values) (any, error) {
 	defer h.overviewCache.invalidate()
-	if query.Get("keep_id") == "true" {
+	switch keepID := query.Get("keep_id"); keepID {
+	case "true":
 		return countOne(h.broker.CancelKeepingID(query.Get("topic"), query.Get("id")))
+	case "false", "":
+		return countOne(h.broker.Cancel(query.Get("topic"), query.Get("id")))
+	default:
+		return nil, invalid("keep_id must be true or false, not %.40q", keepID)
 	}
-	return countOne(h.broker.Cancel(query.Get("topic"), query.Get("id")))
 }
 
 // endDelay makes the delayed record with the parameter "id" due now, or all with "all=true", and counts them.

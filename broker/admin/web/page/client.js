@@ -67,6 +67,7 @@
  * @property {string} [group]
  * @property {string} text
  * @property {string} advice
+ * @property {number} [records]
  * @property {string} [reason]
  * @property {BrokerRecord?} [record]
  */
@@ -81,6 +82,7 @@
  * @property {{name: string, state: string, attempt?: number, reason?: string, delivery?: number}[]} groups
  */
 
+/** @typedef {Omit<BrokerRecord, "payload" | "size">} RecordOutline what a search by id knows of a record */
 /** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
 /** @typedef {{records: BrokerRecord[], next: string}} List */
 /** @typedef {Record<string, string | undefined>} Query */

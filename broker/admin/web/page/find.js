@@ -26,8 +26,15 @@ function forget(topic, id) {
 /** @param {string} name */
 const stateChip = (name) => chip(STATES[name]?.[0] ?? "plain", name.replace("_", " "));
 
-/** @type {(topic: string, group: RecordStatus["groups"][number]) => HTMLElement} */
-function groupState(topic, { name, state, attempt, reason }) {
+/** @type {(scope: Query, state: string, record: RecordOutline) => Child} */
+function stateButtons(scope, state, record) {
+  if (state === "dead_letter") return repairButtons(scope, record);
+  return (state === "retrying" || state === "running") && buttonRow(rejectButton(scope, record));
+}
+
+/** @type {(topic: string, found: RecordStatus, group: RecordStatus["groups"][number]) => HTMLElement} */
+function groupState(topic, { id, partition, offset }, { name, state, attempt, reason, delivery }) {
+  const record = partition !== null && offset !== null && { id, partition, offset, attempt, reason, delivery };
   const tab = state === "dead_letter" ? "letters" : state === "waiting" ? "waiting" : "pending";
   return html(
     "li",
@@ -37,12 +44,18 @@ function groupState(topic, { name, state, attempt, reason }) {
     stateChip(state),
     " ",
     html("span", { class: "faint" }, STATES[state]?.[1]),
-    facts({ Attempt: attempt ? number(attempt) : null, Reason: reasonOf(reason) }),
+    html(
+      "div",
+      { class: "progress" },
+      facts({ Attempt: attempt ? number(attempt) : null, Reason: reasonOf(reason) }),
+      record && stateButtons({ topic, group: name }, state, record),
+    ),
   );
 }
 
 /** @type {(topic: string, found: RecordStatus) => Child} */
-function foundRecord(topic, { id, state, partition, offset, due, groups }) {
+function foundRecord(topic, found) {
+  const { id, state, partition, offset, due, groups } = found;
   if (partition === null) return emptyState("This id is unknown", "It was never sent to this topic, or the topic has forgotten it.");
   const place = `partition ${partition}, ${offset !== null ? `offset ${offset}` : state === "delayed" ? "delayed" : "cancelled"}`;
   const buttons =
@@ -51,7 +64,7 @@ function foundRecord(topic, { id, state, partition, offset, due, groups }) {
       : buttonRow(button("Forget id…", () => forget(topic, id), { class: "discard" }));
   return [
     html("div", { class: "found" }, facts({ Id: code(id), State: stateChip(state), Record: place, Due: due && moment(due) }), buttons),
-    groups.length > 0 && html("ul", { class: "members" }, groups.map((group) => groupState(topic, group))),
+    groups.length > 0 && html("ul", { class: "members" }, groups.map((group) => groupState(topic, found, group))),
   ];
 }
 

@@ -42,10 +42,11 @@ function problemFacts({ kind, topic, group, reason, record }) {
 }
 
 /** @type {(scope: Query, problem: Problem) => Child} */
-function problemButtons(scope, { kind, record }) {
+function problemButtons(scope, { kind, record, records = 0 }) {
   if (kind === "dead_letters") return repairButtons(scope);
   if (kind === "stuck") return buttonRow(record && rejectButton(scope, record));
-  return kind === "failing" && buttonRow(record && retryButton(scope, record), record && rejectButton(scope, record), pauseButton(scope));
+  if (kind !== "failing") return null;
+  return buttonRow(record && retryButton(scope, record), records > 1 && retryAllButton(scope), record && rejectButton(scope, record), pauseButton(scope));
 }
 
 /** @type {(problem: Problem, linked: boolean) => HTMLElement} */

@@ -35,7 +35,7 @@ const pauseButton = (scope) => button("Pause group…", () => pause(scope), { cl
 /** @param {Query} scope */
 const resumeButton = (scope) => button("Resume group", () => resume(scope), { class: "pause" });
 
-/** @type {(scope: Query, record: BrokerRecord) => Query} */
+/** @type {(scope: Query, record: RecordOutline) => Query} */
 const positionIn = (scope, { partition, offset }) => ({ ...scope, partition: String(partition), offset: String(offset) });
 
 /**
@@ -47,9 +47,12 @@ function retryButton(scope, record) {
   return record.rests_until && button("Retry now", () => retry(position), { class: "retry", "aria-label": `Retry now ${placeOf(record)}` });
 }
 
+/** @param {Query} scope */
+const retryAllButton = (scope) => button("Retry all now", () => retry(scope), { class: "retry" });
+
 /** @type {(scope: Query, group: Group) => Child} */
 const groupButtons = (scope, { retrying, paused_since: since }) =>
-  buttonRow(retrying > 0 && button("Retry all now", () => retry(scope), { class: "retry" }), since ? resumeButton(scope) : pauseButton(scope));
+  buttonRow(retrying > 0 && retryAllButton(scope), since ? resumeButton(scope) : pauseButton(scope));
 
 /**
  * pausedCards shows the first of these groups that are paused. The table of groups marks all of them.

@@ -1,6 +1,6 @@
 // Shows records, and lists of them.
 
-/** @param {BrokerRecord} record */
+/** @param {RecordOutline} record */
 const placeOf = ({ partition, offset, due }) => `partition ${partition}, ${due ? "delayed" : `offset ${offset}`}`;
 
 /** @param {BrokerRecord} record */

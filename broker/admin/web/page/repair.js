@@ -40,7 +40,7 @@ function ask(question, details, answer, danger, refusal = "Cancel") {
 
 /**
  * choose counts and asks. It returns the parameters of the change, or null if the reader has declined.
- * @type {(verb: keyof typeof VERBS, scope: Query, record?: BrokerRecord) => Promise<Query | null>}
+ * @type {(verb: keyof typeof VERBS, scope: Query, record?: RecordOutline) => Promise<Query | null>}
  */
 async function choose(verb, scope, record) {
   const { word, effect } = VERBS[verb];
@@ -93,7 +93,7 @@ async function change(verb, parameters, describe) {
   if (document.activeElement === document.body) byId("main").focus({ preventScroll: true }); // the button is gone
 }
 
-/** @type {(verb: keyof typeof VERBS, scope: Query, record?: BrokerRecord) => Promise<void>} */
+/** @type {(verb: keyof typeof VERBS, scope: Query, record?: RecordOutline) => Promise<void>} */
 const repair = (verb, scope, record) =>
   change(
     verb,
@@ -101,11 +101,18 @@ const repair = (verb, scope, record) =>
     (count) => ["good", count > 0 ? `${VERBS[verb].done} ${plural(count, "dead letter")}.` : "Nothing was changed: the dead letters were already gone."],
   );
 
-/** @type {(scope: Query, record: BrokerRecord) => Promise<void>} */
+/** @type {(scope: Query, record: RecordOutline) => Promise<void>} */
 function reject(scope, record) {
-  const { Attempt, Reason, Id, Key, Payload } = recordFacts(record);
   const details = [
-    facts({ Group: nameOf(scope), Record: placeOf(record), Attempt, Reason, Id, Key, Payload }),
+    facts({
+      Group: nameOf(scope),
+      Record: placeOf(record),
+      Attempt: record.attempt ? number(record.attempt) : null,
+      Reason: reasonOf(record.reason),
+      Id: code(record.id),
+      Key: code(record.key),
+      Payload: "payload" in record && payloadOf(/** @type {BrokerRecord} */ (record)),
+    }),
     html("p", {}, "It becomes a dead letter, and the records behind it go on. A handler that has it is cancelled, but may have done its work."),
   ];
   return change(
@@ -161,7 +168,7 @@ function endDelays({ name, delayed }) {
  */
 const buttonRow = (...buttons) => !state.overview?.read_only && buttons.some(Boolean) && html("div", { class: "buttons" }, buttons);
 
-/** @type {(scope: Query, record: BrokerRecord) => Leaf} */
+/** @type {(scope: Query, record: RecordOutline) => Leaf} */
 const rejectButton = (scope, record) => button("Reject…", () => reject(scope, record), { class: "discard", "aria-label": `Reject ${placeOf(record)}` });
 
 /**
@@ -180,7 +187,7 @@ function delayedButtons(topic, record) {
 
 /**
  * repairButtons returns the buttons for one record, or, without a record, for all dead letters in the scope.
- * @type {(scope: Query, record?: BrokerRecord) => Child}
+ * @type {(scope: Query, record?: RecordOutline) => Child}
  */
 function repairButtons(scope, record) {
   const make = (/** @type {keyof typeof VERBS} */ verb) =>

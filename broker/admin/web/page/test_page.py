@@ -197,6 +197,7 @@ def test_reject_find_and_forget(page: Page, shop: Shop) -> None:
     status, reasons = page.get_by_role("status"), page.locator(".status .reason")
     poison = re.compile("no such currency.*order-0")
     expect(page.locator("article")).to_contain_text(poison)
+    expect(page.locator("article").get_by_role("button", name="Retry all now")).to_be_visible()
     click(page, "Reject partition 0, offset 0")
     page.keyboard.press("Enter")  # on Cancel
     click(page, "orders / billing", "link")
@@ -214,16 +215,20 @@ def test_reject_find_and_forget(page: Page, shop: Shop) -> None:
     groups = [re.compile("billing dead letter.*no such currency"), re.compile("mail handled")]
     expect(page.locator(".members li")).to_have_text(groups)
     page.screenshot(path=SCREENSHOTS / "web-find.png")
-    page.locator(".members a").first.click()
     click(page, "Discard partition 0, offset 0")
     expect(page.locator("dialog")).to_contain_text("To send a record again")
     click(page, "Discard 1")
     expect(status).to_have_text("Discarded 1 dead letter.")
-    page.go_back()
     expect(page.locator(".members .chip")).to_have_text(["dropped", "handled"])
     click(page, "Forget id…")
     click(page, "Forget the id")
     expect(page.locator(".empty b")).to_have_text("This id is unknown")
+
+    page.get_by_label("The whole id").fill("order-1")
+    page.locator(".members").get_by_role("button", name="Reject").click()
+    expect(page.locator("dialog")).to_contain_text(re.compile("bank: timeout.*order-1"))
+    click(page, "Reject the record")
+    expect(page.locator(".members .chip").first).to_have_text("dead letter")
 
 
 def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
