@@ -77,17 +77,15 @@ had at the start, so it ends although records arrive.
 				first = *partition
 				last = *partition
 			}
-			if !period.since.IsZero() && t.group == "" {
-				a.warnOfGap(t, event.StartAt(period.since))
-			}
 			err := cmp.Or(t.checkPartition(first), period.fixEnds(t))
 			for p := first; p <= last && err == nil; p++ {
 				err = a.peekPartition(cmd.Context(), t, list, p, *offset, period)
 			}
-			if err == nil {
-				a.printUnlisted(t, list, period)
+			if err != nil {
+				return err
 			}
-			return err
+			a.printUnlisted(t, list, period)
+			return a.warnOfLostPast(t, period)
 		})
 	}
 	return cmd

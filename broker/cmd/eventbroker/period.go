@@ -78,3 +78,16 @@ func (p *period) flags() []string {
 	}
 	return append([]string{"--since", p.since.UTC().Format(time.RFC3339Nano)}, flags...)
 }
+
+// warnOfLostPast warns if the topic no longer keeps the start of the period. Call it after the records are read,
+// because the history may drop records while a long report runs.
+func (a *app) warnOfLostPast(t *target, p *period) (err error) {
+	if t.group != "" || (p.since.IsZero() && !p.hasEnd()) {
+		return nil
+	}
+	if t.status, err = t.Inspect(t.topic); err != nil {
+		return err
+	}
+	a.warnOfGap(t, max(event.StartAt(p.since), event.Oldest+1)) // Oldest asks only for what is kept
+	return nil
+}

@@ -44,3 +44,20 @@ func TestPeek_APeriodEndsAlthoughRecordsArrive(t *testing.T) {
 	assert.Equal(t, 2, printed)
 	assert.Empty(t, f.status().Groups)
 }
+
+func TestPeek_APeriodWarnsOfRecordsThatGoWhileItRuns(t *testing.T) {
+	for _, period := range [][]string{{"--until", "9999-01-01"}, {"--since", "2020-01-01", "--until", "9999-01-01"}} {
+		f := newFixture(t, 2, "billing")
+		for _, partition := range []string{"0", "1"} {
+			ok(t, f.on("send", "a", "--partition", partition)...)
+		}
+		assert.NotContains(t, run(t, f.on("peek", period...)...).err, "gone")
+		settleAll := writerFunc(func(p []byte) (int, error) {
+			f.moveGroup("billing", 1, 1)
+			return len(p), nil
+		})
+		r := runWith(t.Context(), &app{out: settleAll}, f.on("peek", append(period, "--json")...)...)
+		require.Zero(t, r.code, r.err)
+		assert.Contains(t, r.err, "are gone", period)
+	}
+}
