@@ -3,6 +3,7 @@ package admin
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -116,6 +117,27 @@ func TestLook_FindsARecordThatKeepsFailing(t *testing.T) {
 		p = must(Look(s.Broker)).Problems[0]
 		assert.Equal(t, []string{"give up", "yacht"}, []string{p.Reason, p.Record.Payload})
 	})
+}
+
+func TestLook_TellsAnOutageFromAPoisonRecord(t *testing.T) {
+	for failures, isOutage := range map[int]bool{2: true, 3: true, 4: false} {
+		s := newShop(t, 10)
+		must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour}))
+		s.send("yacht")
+		for i := range failures {
+			must(s.RetryNow("t", "g"))
+			s.settle("g", event.Fail, "no credit")
+			if i == failures-2 {
+				s.send("book")
+			}
+			if i >= failures-2 { // so the book fails twice
+				s.settle("g", event.Fail, "no credit")
+			}
+		}
+		p := must(Look(s.Broker)).Problems[0]
+		assert.Equal(t, "yacht", p.Record.Payload)
+		assert.Equal(t, isOutage, strings.Contains(p.Advice, "may be healthy"), failures)
+	}
 }
 
 func TestLook_FindsALongBackoff(t *testing.T) {

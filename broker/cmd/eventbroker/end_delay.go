@@ -71,7 +71,7 @@ func (a *app) endDelays(ctx context.Context, t *target, ids []string) error {
 func (a *app) endAllDelays(ctx context.Context, t *target) error {
 	result := endDelayResult{NotDelayed: []string{}}
 	if t.status.Delayed > 0 {
-		err := a.confirm(ctx, fmt.Sprintf("This makes %s of %s due now, and any that arrive before you answer.",
+		err := a.confirm(ctx, fmt.Sprintf("This makes up to %s of %s due now, and any that arrive before you answer.",
 			figure.Count(t.status.Delayed, "delayed record"), t.topic))
 		if err != nil {
 			return err

@@ -63,19 +63,37 @@ func (a *app) describeFound(t *target, s admin.RecordStatus) string {
 		place = fmt.Sprintf("is %s, in partition %d", dueTime(*s.Due, time.Now()), *s.Partition)
 	}
 	lines := []string{fmt.Sprintf("The record with the id %q %s.", s.ID, place)}
+	lines = append(lines, commandFields(a.suggestForDelayed(t, s))...)
 	if len(s.Groups) == 0 {
 		lines = append(lines, "  The topic has no group.")
 	}
 	for _, g := range s.Groups {
-		if t.group != "" && g.Name != t.group {
-			continue
-		}
-		lines = append(lines, "  "+describeGroupState(g))
-		for _, next := range a.suggestForRecord(t, s, g) {
-			lines = append(lines, field(next.Purpose, next.Command))
+		if t.group == "" || g.Name == t.group {
+			lines = append(lines, "  "+describeGroupState(g))
+			lines = append(lines, commandFields(a.suggestForRecord(t, s, g))...)
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// commandFields returns a line for each command.
+func commandFields(commands []suggestion) (lines []string) {
+	for _, next := range commands {
+		lines = append(lines, field(next.Purpose, next.Command))
+	}
+	return lines
+}
+
+// suggestForDelayed returns the commands for a delayed record, which change it for all groups.
+func (a *app) suggestForDelayed(t *target, s admin.RecordStatus) (commands []suggestion) {
+	if s.State != event.StateDelayed || !fitsCommandLine(s.ID) {
+		return nil
+	}
+	names := []string{t.topic, s.ID}
+	if s.Due != nil && s.Due.After(time.Now()) {
+		commands = append(commands, suggestion{"due now", a.commandLine("end-delay", t.home, names)})
+	}
+	return append(commands, suggestion{"delete", a.commandLine("cancel", t.home, names)})
 }
 
 func describeGroupState(g admin.GroupRecordStatus) string {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
@@ -35,7 +36,11 @@ func TestFind(t *testing.T) {
 			`"waiting"},{"name":"billing","state":"dead_letter","attempt":1,"reason":"declined","delivery":1},`)
 
 	f.delay(time.Now().Add(150*time.Minute), "b")
-	assert.Regexp(t, `"b" is due at \S+ \(in 2 h\), in partition 0.\n  audit: delayed\n`, ok(t, f.on("find", "b")...))
+	delayed := ok(t, f.on("find", "b")...)
+	assert.Regexp(t, `"b" is due at \S+ \(in 2 h\), in partition 0.\n.*\n.*\n  audit: delayed\n`, delayed)
+	ok(t, append(paste(t, delayed, "end-delay"), "--yes")...)
+	assert.NotContains(t, ok(t, f.on("find", "b")...), "end-delay")
+	ok(t, append(paste(t, delayed, "cancel"), "--yes")...)
 	assert.Contains(t, ok(t, f.on("find", "c")...), `The id "c" is unknown`)
 	assert.Contains(t, ok(t, f.on("find", "c", "--json")...), `"state":"unknown","partition":null,"offset":null`)
 }
@@ -116,9 +121,10 @@ func TestSend_TheLatestCounts(t *testing.T) {
 	assert.Regexp(t, "^While the topic .*\n.*forget orders.db orders ID\n$", twice.err)
 }
 
-func TestForgetLine_NamesNoOtherID(t *testing.T) {
+func TestSuggestionsNameNoOtherID(t *testing.T) {
 	orders := &target{home: home{shown: "orders.db"}, topic: "orders"}
 	assert.Equal(t, "eventbroker forget orders.db orders ID", (&app{}).forgetLine(orders, "a\x00b"))
+	assert.Empty(t, (&app{}).suggestForDelayed(orders, admin.RecordStatus{ID: "a\x00b", State: event.StateDelayed}))
 	assert.Equal(t, "eventbroker forget -- orders.db orders "+shellWord("-a; b"), (&app{}).forgetLine(orders, "-a; b"))
 }
 
@@ -127,7 +133,7 @@ func TestEndDelay(t *testing.T) {
 	assert.Equal(t, "Made 0 delayed records due now.\n", ok(t, f.on("end-delay", "--all")...))
 	f.delay(time.Now().Add(time.Hour), "a", "", "c")
 	assert.Contains(t, run(t, f.on("end-delay", "c")...).err, `up to 1 delayed record of orders due now`)
-	assert.Contains(t, run(t, f.on("end-delay", "--all")...).err, "This makes 3 delayed records of orders due now")
+	assert.Contains(t, run(t, f.on("end-delay", "--all")...).err, "up to 3 delayed records of orders due now")
 	for _, wrong := range [][]string{nil, {""}, {"", "--all"}, {"a", "--all"}, {"a", ""}} {
 		assert.Equal(t, exitUsage, run(t, f.on("end-delay", append(wrong, "--yes")...)...).code, wrong)
 	}

@@ -58,8 +58,7 @@ func (a *app) forget(ctx context.Context, t *target, ids []string) error {
 // forgetLine returns the command that forgets the ids. It has a placeholder if they are missing or too many.
 func (a *app) forgetLine(t *target, ids ...string) string {
 	const shownIDs = 20
-	// A shell would end an id at a zero byte, so the command would forget another id.
-	if len(ids) == 0 || len(ids) > shownIDs || strings.ContainsRune(strings.Join(ids, ""), 0) {
+	if len(ids) == 0 || len(ids) > shownIDs || !fitsCommandLine(strings.Join(ids, "")) {
 		ids = []string{"ID"}
 	}
 	return a.commandLine("forget", t.home, append([]string{t.topic}, ids...))

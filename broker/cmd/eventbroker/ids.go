@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -22,6 +23,10 @@ func checkID(id string) error {
 	}
 	return nil
 }
+
+// fitsCommandLine reports whether a suggested command can name the id. A shell would end it at a zero byte, so the
+// command would change another id.
+func fitsCommandLine(id string) bool { return !strings.ContainsRune(id, 0) }
 
 // distinctIDs returns each id once. It validates all, so that a wrong id does not end the work in the middle.
 func distinctIDs(args []string) (ids []string, err error) {

@@ -170,8 +170,9 @@ func (a *app) reportRejected(ctx context.Context, t *target, name recordName) {
 		text += "\n" + field("see more", a.commandLine("dead-letters", t.home, t.names()))
 	} else {
 		text += fmt.Sprintf(" It is now dead letter %d.\n", letter.Delivery)
-		if a.yes { // otherwise the question has shown it
+		if a.yes { // otherwise the question has shown this
 			text += details(letter, time.Now())
+			text += "If a handler was running it, that handler may have done its work.\n"
 		}
 		text += a.letterCommands(t, letter)
 	}
@@ -181,11 +182,7 @@ func (a *app) reportRejected(ctx context.Context, t *target, name recordName) {
 
 // letterCommands returns the lines with the commands for a dead letter.
 func (a *app) letterCommands(t *target, letter *admin.Record) string {
-	var lines []string
-	for _, next := range a.suggestForLetter(t.home, t.names(), letter.Delivery) {
-		lines = append(lines, field(next.Purpose, next.Command))
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(commandFields(a.suggestForLetter(t.home, t.names(), letter.Delivery)), "\n")
 }
 
 // notPending returns the error for a record that the group is neither retrying nor running.

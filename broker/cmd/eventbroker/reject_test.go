@@ -106,6 +106,18 @@ func TestStatus_SetsThePoisonRecordAsideInTwoCommands(t *testing.T) {
 	assert.Equal(t, poison, letters[0].ID)
 }
 
+func TestStatus_InAnOutageSuggestsToRetryTheGroup(t *testing.T) {
+	f := withKeyedBilling(t, 1)
+	f.sendJobs("a", "b")
+	f.rest()
+	assert.NotContains(t, ok(t, "status", f.home), "try all")
+	f.rest()
+	status := ok(t, "status", f.home)
+	assert.Contains(t, status, "This record may be healthy")
+	_, all, _ := strings.Cut(status, "try all:")
+	assert.Contains(t, ok(t, paste(t, all, "retry")...), "2 back-offs")
+}
+
 func TestPendingRecordsHaveTheirOwnReasons(t *testing.T) {
 	f := withKeyedBilling(t, 1)
 	f.sendJobs("poison", "healthy")
@@ -138,7 +150,7 @@ func TestReject(t *testing.T) {
 	assert.Equal(t, []string{"earlier"}, f.reasons())
 
 	printed := ok(t, reject("--id", "a", "--yes")...)
-	assert.Regexp(t, `reason: +no database\n`, printed)
+	assert.Regexp(t, `(?s)reason: +no database\n.*may have done its work.*redeliver`, printed)
 	var running rejectResult
 	require.NoError(t, json.Unmarshal([]byte(ok(t, reject("--offset", "2", "--yes", "--json")...)), &running))
 	require.NotNil(t, running.Record)

@@ -216,6 +216,9 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 				commands = append(commands, line("try now", "retry", place...))
 			}
 		}
+		if p.Kind == admin.Failing && p.Records > 1 {
+			commands = append(commands, line("try all", "retry"))
+		}
 		if p.Kind == admin.Failing {
 			commands = append(commands, line("pause", "pause"))
 		}

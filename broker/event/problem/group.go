@@ -142,40 +142,51 @@ func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord) base.P
 	return p
 }
 
+// failing returns the problem of the record that has failed most often, and whether there is one.
 func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRecord) (base.Problem, bool) {
+	failing := slices.DeleteFunc(slices.Clone(pending), func(r base.PendingRecord) bool {
+		return failures(r) < failingAfter && (failures(r) == 0 || r.RestsUntil.Sub(f.now) < longBackoff)
+	})
+	slices.SortStableFunc(failing, func(a, b base.PendingRecord) int { return cmp.Compare(failures(b), failures(a)) })
 	p := base.Problem{
 		Kind:    base.ProblemFailing,
 		Records: g.Retrying,
 		Text:    fmt.Sprintf("The group is retrying %s.", figure.Count(g.Retrying, "record")),
-		Advice: "Mend the cause. If the record itself is at fault, reject makes it a dead letter. " +
-			"Otherwise that happens when its service's retry_for or max_attempts is used up.",
+		Advice:  failingAdvice(t, g, failing),
 	}
-	if g.DeadLetters >= t.Capacity {
-		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. " +
-			"Redeliver or discard them."
-	}
-	if pending == nil { // the record is unknown, and may be harmless
+	if len(failing) == 0 { // unless the finder has read too much to see the records, they are harmless
 		return p, g.Retrying > 0 && f.reads > maxReads
 	}
-	pending = slices.DeleteFunc(slices.Clone(pending), func(r base.PendingRecord) bool {
-		return r.Record.Attempt <= failingAfter && (r.Record.Attempt == 1 || r.RestsUntil.Sub(f.now) < longBackoff)
-	})
-	if len(pending) == 0 {
-		return p, false
-	}
-	worst := slices.MaxFunc(pending, func(a, b base.PendingRecord) int {
-		return cmp.Compare(a.Record.Attempt, b.Record.Attempt)
-	})
-	p.Record = &worst
+	worst := &failing[0]
+	p.Record = worst
 	p.Reason = worst.Reason
 	behind := "later records of its partition"
 	if g.Order == base.ByKey {
 		behind = "later records of its key"
 	}
 	p.Text = fmt.Sprintf("A record has had %s, and %s wait for it.",
-		figure.Count(worst.Record.Attempt-1, "failed attempt"), behind)
+		figure.Count(failures(*worst), "failed attempt"), behind)
 	if g.Retrying > 1 {
 		p.Text += fmt.Sprintf(" The group is retrying %s in all.", figure.Count(g.Retrying, "record"))
 	}
 	return p, true
 }
+
+// failingAdvice returns the advice for failing records, of which the first has failed most often.
+func failingAdvice(t *topic, g *base.GroupStatus, failing []base.PendingRecord) string {
+	switch {
+	case g.DeadLetters >= t.Capacity:
+		return "The dead letters of its partition may be full, so that it cannot become one. Redeliver or discard them."
+	// A poison record soon stands out, but in an outage the first record is as healthy as the others. Their reasons
+	// cannot tell the two apart, because a reason may name its record, or be the same for every failure.
+	case len(failing) > 1 && 2*failures(failing[1]) > failures(failing[0]):
+		return "This record may be healthy, because others fail about as often. Look for a common cause, such as an " +
+			"outage, and retry the group when it is mended. Use reject only for a record that is itself at fault, " +
+			"because later records then overtake it."
+	}
+	return "Mend the cause. If the record itself is at fault, reject makes it a dead letter. " +
+		"Otherwise that happens when its service's retry_for or max_attempts is used up."
+}
+
+// failures returns the number of the record's failed attempts.
+func failures(r base.PendingRecord) int { return r.Record.Attempt - 1 }
