@@ -185,7 +185,9 @@ func (t *topicState) publishFirst(partition int) int {
 	}
 	offset := t.partitions[partition].append(record)
 	if !first.id.IsZero() {
-		t.rememberID(first.id, stored.IDPlace{Partition: int32(partition), Offset: offset, WasDelayed: true})
+		t.rememberID(first.id, stored.IDPlace{
+			Partition: int32(partition), Offset: offset, WasDelayed: true, Key: t.keyHint(record),
+		})
 	}
 	return first.Record.Size()
 }

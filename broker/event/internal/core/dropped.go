@@ -14,24 +14,28 @@ import (
 // the topic remember an old id again, and the other groups can then still tell what they have done with its record.
 const keptRanges = 64
 
-// notesDrops is false for a topic without ids, because only an id finds a record.
-func (t *topicState) notesDrops() bool {
-	return t.ids != nil && t.replicated.hasLevel(stored.FindLevel)
+// beginNotes makes the group note what it drops, if a call of [stored.FindLevel] adds or joins it. Earlier releases have
+// noted nothing, so the records that it has read until then are in doubt. The calls of their clients are noted from now
+// on, too.
+func (t *topicState) beginNotes(g *group) {
+	if g.dropped != nil || !t.replicated.hasLevel(stored.FindLevel) {
+		return
+	}
+	g.dropped = make([]stored.Dropped, len(g.committed))
+	for i, committed := range g.committed {
+		g.dropped[i].DoubtBelow(committed)
+	}
 }
 
-func (g *group) ensureDropped(partition int) *stored.Dropped {
-	if g.dropped == nil {
-		g.dropped = make([]stored.Dropped, len(g.committed))
-	}
-	return &g.dropped[partition]
-}
+// notesDrops is false for a topic without ids, because only an id finds a record.
+func (t *topicState) notesDrops(g *group) bool { return t.ids != nil && g.dropped != nil }
 
 // noteDropped adds ranges of settled records. notesDrops must be true.
 func (t *topicState) noteDropped(g *group, partition int, ranges []stored.DroppedRange) {
 	if len(ranges) == 0 {
 		return
 	}
-	d := g.ensureDropped(partition)
+	d := &g.dropped[partition]
 	if t.replicated.isDiskFull() { // a seek and a discard must work, because they make room
 		for _, r := range ranges {
 			d.DoubtBelow(r.End)
@@ -73,7 +77,7 @@ func (t *topicState) pruneAllDropped() {
 
 // noteStart notes that a new group begins behind the records before its committed offset.
 func (t *topicState) noteStart(g *group, partition int) {
-	if start := g.committed[partition]; start > 0 && t.notesDrops() {
+	if start := g.committed[partition]; start > 0 && t.notesDrops(g) {
 		t.noteDropped(g, partition, []stored.DroppedRange{{End: start}})
 	}
 }
@@ -84,7 +88,7 @@ func (t *topicState) noteSeek(g *group, partition int, to int64) {
 	if g.dropped != nil {
 		g.dropped[partition].RemoveFrom(to)
 	}
-	if !t.notesDrops() {
+	if !t.notesDrops(g) {
 		return
 	}
 	var skipped []stored.DroppedRange
@@ -103,7 +107,7 @@ func (t *topicState) noteSeek(g *group, partition int, to int64) {
 		}
 		offsets, isComplete := stored.NumbersBelow(t.replicated.blockReader(), &e.backlog.onDisk, to)
 		if !isComplete { // a seek is the way past a damaged block, so it must not fail
-			g.ensureDropped(partition).DoubtBelow(min(to, g.committed[partition]))
+			g.dropped[partition].DoubtBelow(min(to, g.committed[partition]))
 		}
 		for _, offset := range offsets {
 			skip(offset, offset+1)
@@ -119,7 +123,7 @@ func (t *topicState) noteSeek(g *group, partition int, to int64) {
 // noteDiscards notes the discarded dead letters that have ids. It leaves out a record that a seek has given to the
 // group again, because the end of that copy will count.
 func (t *topicState) noteDiscards(g *group, discarded []base.ConsumerRecord) {
-	if !t.notesDrops() {
+	if !t.notesDrops(g) {
 		return
 	}
 	offsets := make([]map[int64]bool, len(t.partitions))

@@ -12,6 +12,8 @@ import (
 type Found struct {
 	base.Position       // its offset is [base.Delayed] if the record is delayed or was cancelled
 	Due           int64 // 0 unless it is delayed
+
+	key stored.KeyHint
 }
 
 // FindID returns the record for which a send with this id would be a duplicate (EX-36). It returns false if there is
@@ -33,15 +35,14 @@ func (v View) FindID(id string) (Found, bool) {
 		}
 	case place.Cancelled && t.isInIDWindow(place):
 		return Found{Position: base.Position{Partition: int(place.Partition), Offset: base.Delayed}}, true
-	case !place.Gone && (t.isInIDWindow(place) || t.isKept(int(place.Partition), place.Offset)):
-		return Found{Position: base.Position{Partition: int(place.Partition), Offset: place.Offset}}, true
+	case !place.Gone && (t.isInIDWindow(place) || t.isKept(place)):
+		return Found{Position: base.Position{Partition: int(place.Partition), Offset: place.Offset}, key: place.Key}, true
 	}
-	at, isHeld := t.findHeldID(hash)
-	return Found{Position: at}, isHeld
+	return t.findHeldID(hash)
 }
 
 func foundDelayed(d *delayedRecord) Found {
-	return Found{base.Position{Partition: d.partition, Offset: base.Delayed}, d.Time.Due}
+	return Found{Position: base.Position{Partition: d.partition, Offset: base.Delayed}, Due: d.Time.Due}
 }
 
 // isInIDWindow asks the clock, because in a file or a cluster only the next change ends a period that is over.
@@ -106,13 +107,16 @@ func (v GroupView) isRedelivered(at base.Position) bool {
 }
 
 // IsUnsettled reports whether the group has yet to settle a record with an id, or a redelivery of it.
-func (v GroupView) IsUnsettled(at base.Position) bool {
+func (v GroupView) IsUnsettled(record Found) bool {
+	at := record.Position
 	if at.Offset >= v.group.committed[at.Partition] || v.isRedelivered(at) {
 		return true
 	}
 	entries := v.mayHave(at)
 	isEntry := func(e *entry) bool { return e.Offset == at.Offset }
-	holdsBack := func(e *entry) bool { return e.lowest <= at.Offset && v.topic.holdsBack(e, at.Offset) }
+	holdsBack := func(e *entry) bool {
+		return e.lowest <= at.Offset && record.key.Fits(e.Key) && v.topic.holdsBack(e, at.Offset)
+	}
 	// The backlogs come last, because they may be in blocks.
 	return slices.ContainsFunc(entries, isEntry) || slices.ContainsFunc(entries, holdsBack)
 }
@@ -137,6 +141,7 @@ func (v GroupView) DeadLettersWithID(id string) iter.Seq[base.Failure] {
 func (v GroupView) Ending(at base.Position) base.RecordState {
 	switch all := v.group.dropped; {
 	case all == nil:
+		return base.StateUnknown
 	case all[at.Partition].Find(at.Offset) != nil:
 		return base.StateDropped
 	case at.Offset < all[at.Partition].UnknownBelow:

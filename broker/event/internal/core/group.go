@@ -34,7 +34,7 @@ type group struct {
 	counters    stored.Counters
 	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
 
-	dropped []stored.Dropped // by partition; nil until it drops a record of a topic with ids
+	dropped []stored.Dropped // by partition; nil until beginNotes
 }
 
 // revoke ends every delivery of the partitions in the set ended. moved is the set of partitions

@@ -133,11 +133,12 @@ func (t *topicState) findInDelayRuns(id stored.IDHash, place stored.IDPlace) *de
 
 // isRemembered reports whether the window of a published record's id is not over, or the record is kept.
 func (t *topicState) isRemembered(place stored.IDPlace) bool {
-	return place.Number > t.ids.Ended || !place.Gone && t.isKept(int(place.Partition), place.Offset)
+	return place.Number > t.ids.Ended || !place.Gone && t.isKept(place)
 }
 
 // isKept reports whether the record is retained, or in a window that it has entered while it was retained.
-func (t *topicState) isKept(partition int, offset int64) bool {
+func (t *topicState) isKept(place stored.IDPlace) bool {
+	partition, offset := int(place.Partition), place.Offset
 	if offset >= t.partitions[partition].earliest() {
 		return true
 	}
@@ -151,7 +152,8 @@ func (t *topicState) isKept(partition int, offset int64) bool {
 			continue
 		}
 		for _, e := range w.entries {
-			if !e.Letter && e.Offset == offset || (e.Letter || e.Offset < offset) && t.holdsBack(e, offset) {
+			mayHoldBack := (e.Letter || e.Offset < offset) && place.Key.Fits(e.Key)
+			if !e.Letter && e.Offset == offset || mayHoldBack && t.holdsBack(e, offset) {
 				return true
 			}
 		}
@@ -163,6 +165,14 @@ func (t *topicState) isKept(partition int, offset int64) bool {
 func (t *topicState) holdsBack(e *entry, offset int64) bool {
 	_, found := sort.Find(e.backlog.len(), func(i int) int { return int(offset - t.heldBackAt(e, i).Number) })
 	return found
+}
+
+// keyHint returns 0 in memory, where it would slow down a send, and save no reading of blocks.
+func (t *topicState) keyHint(record stored.Record) stored.KeyHint {
+	if t.replicated == nil || !t.replicated.hasLevel(stored.FindLevel) {
+		return 0
+	}
+	return stored.HintOf(record.KeyHash())
 }
 
 // rememberID begins the window of an id whose record has entered the log at this place.

@@ -151,8 +151,9 @@ func TestIDs_ASnapshotHasOnlyThoseThatAreRemembered(t *testing.T) {
 		}
 	})
 	r.topic.rememberID(stored.HashID("gone"), stored.IDPlace{Offset: 5, Gone: true})
+	want := []stored.ID{{Hash: stored.HashID("in flight"), Place: stored.IDPlace{Key: stored.HintOf(0)}}}
 	for range 5 {
-		assert.Equal(t, []stored.ID{{Hash: stored.HashID("in flight")}}, r.Snapshot().Topics["t"].IDs.Recent)
+		assert.Equal(t, want, r.Snapshot().Topics["t"].IDs.Recent)
 	}
 }
 

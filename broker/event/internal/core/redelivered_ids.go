@@ -73,21 +73,31 @@ func (r *redeliveredIDs) snapshot() (ids []stored.RedeliveredID) {
 	return ids
 }
 
-// holdID makes the topic remember the id of a new redelivery, if it has one. The caller must call finish.
+// holdID makes the topic remember the id of a new redelivery, if it has one. A call of an earlier level only notes
+// the position, so that the record does not look settled. The caller must call finish.
 func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 	hash := stored.HashID(record.ID())
-	if hash.IsZero() || !t.replicated.hasLevel(stored.FindLevel) {
+	holds := t.replicated.hasLevel(stored.FindLevel)
+	if hash.IsZero() || !holds && g.dropped == nil {
 		return
 	}
 	t.ensureIDs()
 	ids := &g.deliveries.redeliveredIDs
-	count := ids.byPosition[base.Position{Partition: record.Partition, Offset: record.Offset}].Count + 1
-	ids.put(stored.RedeliveredID{Hash: hash, Partition: record.Partition, Offset: record.Offset, Count: count})
+	id, found := ids.byPosition[base.Position{Partition: record.Partition, Offset: record.Offset}]
+	if !found {
+		id = stored.RedeliveredID{Partition: record.Partition, Offset: record.Offset, Forgotten: true}
+	}
+	id.Hash = hash
+	id.Key = t.keyHint(stored.Record{Text: string(record.Attributes), Attributes: int32(len(record.Attributes))})
+	id.Count++
+	id.Forgotten = id.Forgotten && !holds
+	ids.put(id)
 	if t.replicated != nil {
 		t.replicated.Estimate.AddRedeliveredID()
 	}
-	// A sender waits only with an id that the topic does not remember, so no other record has it.
-	t.endWaitsFor(hash, base.Receipt{Partition: record.Partition, Offset: record.Offset})
+	if holds { // a sender waits only with an id that the topic does not remember, so no other record has it
+		t.endWaitsFor(hash, base.Receipt{Partition: record.Partition, Offset: record.Offset})
+	}
 }
 
 // releaseID follows the settlement of a redelivery. That is now the last ending of its record.
@@ -98,15 +108,15 @@ func (g *group) releaseID(partition int, offset int64) {
 	}
 }
 
-// findHeldID returns the first position of the redeliveries that hold the id.
-func (t *topicState) findHeldID(id stored.IDHash) (first base.Position, found bool) {
+// findHeldID returns the first record whose redeliveries hold the id.
+func (t *topicState) findHeldID(id stored.IDHash) (first Found, found bool) {
 	for _, g := range t.groupList {
 		if g.deliveries == nil || len(g.deliveries.redeliveredIDs.held) == 0 {
 			continue
 		}
 		held := g.deliveries.redeliveredIDs.held[id]
-		if len(held) > 0 && (!found || comparePositions(held[0], first) < 0) {
-			first = held[0]
+		if len(held) > 0 && (!found || comparePositions(held[0], first.Position) < 0) {
+			first = Found{Position: held[0], key: g.deliveries.redeliveredIDs.byPosition[held[0]].Key}
 			found = true
 		}
 	}

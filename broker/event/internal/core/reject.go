@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 const reasonRejected = "rejected by an operator"
@@ -21,7 +22,7 @@ func (b *Broker) Reject(topic, group string, partition int, offset int64) (bool,
 	if err := t.checkPosition(partition, offset); err != nil {
 		return false, err
 	}
-	found := t.sortedPending(g, func(p *Pending) bool { return p.Partition == partition && p.Offset == offset })
+	found := t.sortedPending(g, isAt(base.Position{Partition: partition, Offset: offset}))
 	if len(found) == 0 {
 		return false, nil
 	}
@@ -39,12 +40,28 @@ func (b *Broker) RejectID(topic, group, id string) (bool, error) {
 		return false, err
 	}
 	defer t.mu.Unlock()
-	for _, p := range t.sortedPending(g, func(*Pending) bool { return true }) {
-		if (GroupView{t, g}).Read(p).ID() == id {
-			return t.reject(g, p)
+	firstAmong := func(chosen func(*Pending) bool) *Pending {
+		for _, p := range t.sortedPending(g, chosen) {
+			if (GroupView{t, g}).Read(p).ID() == id {
+				return p
+			}
 		}
+		return nil
+	}
+	at := stored.RecallPending(t.replicated.blockReader(), func() base.Position {
+		if p := firstAmong(func(*Pending) bool { return true }); p != nil {
+			return base.Position{Partition: p.Partition, Offset: p.Offset}
+		}
+		return base.Position{Offset: -1}
+	})
+	if p := firstAmong(isAt(at)); p != nil { // after a salvage, a redelivery may have the position of another record
+		return t.reject(g, p)
 	}
 	return false, nil
+}
+
+func isAt(at base.Position) func(*Pending) bool {
+	return func(p *Pending) bool { return p.Partition == at.Partition && p.Offset == at.Offset }
 }
 
 // sortedPending returns the chosen pending records by their positions.

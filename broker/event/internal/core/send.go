@@ -166,7 +166,7 @@ func (t *topicState) publishAt(partition int, record stored.Record, id stored.ID
 	receipt := base.Receipt{Partition: partition, Offset: t.partitions[partition].append(record)}
 	if !id.IsZero() {
 		t.ensureIDs()
-		t.rememberID(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset})
+		t.rememberID(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset, Key: t.keyHint(record)})
 		t.endWaitsFor(id, receipt)
 	}
 	return receipt

@@ -45,7 +45,7 @@ func Find(b *core.Broker, topic, id string) (base.RecordStatus, error) {
 	for _, g := range groups {
 		inGroup := base.GroupRecordStatus{State: common}
 		if found.Offset >= 0 && isRemembered {
-			inGroup = findRemembered(g, id, found.Position)
+			inGroup = findRemembered(g, id, found)
 		} else if found.Offset >= 0 {
 			inGroup = cmp.Or(findDeadLetter(g, id, found.Position), inGroup)
 		}
@@ -72,7 +72,8 @@ func lastDeadLetter(groups []core.GroupView, id string) base.Position {
 }
 
 // findRemembered returns the first state that holds for a published record.
-func findRemembered(g core.GroupView, id string, at base.Position) base.GroupRecordStatus {
+func findRemembered(g core.GroupView, id string, record core.Found) base.GroupRecordStatus {
+	at := record.Position
 	copies := g.PendingAt(at)
 	if i := slices.IndexFunc(copies, func(p *core.Pending) bool { return p.Member != "" }); i >= 0 {
 		return pendingStatus(base.StateRunning, copies[i])
@@ -80,7 +81,7 @@ func findRemembered(g core.GroupView, id string, at base.Position) base.GroupRec
 	if len(copies) > 0 {
 		return pendingStatus(base.StateRetrying, copies[0])
 	}
-	if g.IsUnsettled(at) {
+	if g.IsUnsettled(record) {
 		return base.GroupRecordStatus{State: base.StateWaiting}
 	}
 	return cmp.Or(findDeadLetter(g, id, at), base.GroupRecordStatus{State: g.Ending(at)})

@@ -330,3 +330,62 @@ func TestImport_ChecksWhatFindNeeds(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, want, stateOf(m).Topics["t"].Groups["p"].RedeliveredIDs)
 }
+
+// EX-55. In an outage, each of very many keys has a backlog in a block of its own.
+func TestFind_ReadsOnlyTheBacklogOfItsKey(t *testing.T) {
+	const keys = 20
+	f := newSavedFile(t, 1, base.ByKey)
+	f.sendIDs(0, 3*keys, func(id int) string { return ownKey(id % keys) })
+	f.sendIDs(3*keys, 2, ownKey)
+	records := f.take()
+	f.settle(records[keys:], base.Reject)
+	f.call(protocol.Call{Op: "create_group", Group: "late"}, nil)
+	f.checkpoint()
+	backlogsRead := func(want string, id int) int {
+		read := map[remote.Block]bool{}
+		reader := readerFunc(func(b remote.Block) (string, error) {
+			if content := f.blocks.blocks[b.Offset]; strings.Contains(content, "xxx") { // it has a payload
+				read[b] = true
+			}
+			return f.blocks.Get(b)
+		})
+		f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, f.level, f.state))
+		assert.Equal(t, want, f.states(id, id+1))
+		return len(read)
+	}
+	assert.Equal(t, 1, backlogsRead("waiting", 3*keys-1))
+	assert.Equal(t, 1, backlogsRead("dead_letter", 3*keys), "only the dead letter")
+	f.now += 2 * time.Hour.Milliseconds() // only the window keeps the id now
+	assert.Equal(t, 1, backlogsRead("waiting", 3*keys-1))
+}
+
+// EX-55. The calls of earlier releases note nothing until a client of this level has joined the group.
+func TestFind_DoesNotGuessAboutTheCallsOfAnEarlierLevel(t *testing.T) {
+	for _, order := range []base.Order{base.ByPartition, base.ByKey} {
+		f := newSavedFileAt(t, stored.FindLevel-1, 1, order)
+		// It gives 4 records the states dropped, handled, waiting and dropped.
+		endRecords := func(first int) {
+			f.level = stored.FindLevel - 1
+			f.sendIDs(first, 3, ownKey)
+			deliveries := f.rejectEveryOther()
+			f.sendIDs(first+3, 1, ownKey)
+			f.call(protocol.Call{Op: "seek", Group: "g", Offset: int64(first + 4)}, nil)
+			f.call(protocol.Call{Op: "discard", Group: "g", Deliveries: deliveries[len(deliveries)-2:][:1]}, nil)
+			f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: deliveries[len(deliveries)-1:]}, nil)
+		}
+		endRecords(0)
+		f.checkpoint()
+		f.level = codec.Latest
+		assert.Equal(t, "unknown unknown unknown unknown", f.states(0, 4), order)
+		f.call(protocol.Call{Op: "join_with", Group: "g", Member: "new", Rules: &base.Rules{Order: order}}, nil)
+		f.call(protocol.Call{Op: "leave", Group: "g", Member: "new"}, nil)
+		assert.Equal(t, "unknown unknown unknown unknown", f.states(0, 4), order)
+
+		endRecords(4) // as an old client of a cluster can
+		f.level = codec.Latest
+		f.checkpoint()
+		assert.Equal(t, "dropped handled waiting dropped", f.states(4, 8), order)
+		f.call(protocol.Call{Op: "set_id_window"}, nil)
+		assert.False(t, f.isDuplicate("6"), "the old call holds no id")
+	}
+}

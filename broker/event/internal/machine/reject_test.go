@@ -10,9 +10,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // drawRejection varies the reason of a call of next, or replaces the call by a rejection or by pending.
@@ -85,4 +89,24 @@ func TestFileMachine_AFullDiskKeepsNoNewReason(t *testing.T) {
 		assert.Equal(t, []string{""}, f.reasons())
 		assert.Equal(t, growth, f.saved.Growth())
 	}
+}
+
+// The notes of all pending records would need a checkpoint, and each other process would repeat the search.
+func TestRejectID_NotesOnlyItsRecord(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByKey)
+	f.sendIDs(0, 40, ownKey)
+	f.failEach(f.take(), func(int) string { return "why" })
+	f.checkpoint()
+	e := remote.Entry{Session: 1, Time: time.UnixMilli(f.now), Level: f.level}
+	e.Call = f.level.Append(nil, &protocol.Call{Op: "reject_id", Topic: "t", Group: "g", ID: "39"})
+	out := f.saved.Try(e)
+	require.Equal(t, remote.DeadLettered, out.Effect)
+	assert.False(t, out.NeedsCheckpoint)
+	assert.Less(t, len(out.Notes), 1000, "a record has 500 bytes")
+
+	unreadable := readerFunc(func(remote.Block) (string, error) { return "", &remote.DamageError{} })
+	other := block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, unreadable, f.level, f.state))
+	e.Notes = out.Notes
+	other.Replay(e)
+	assert.Equal(t, machine.CoreOf(f.saved).SnapshotFile(), machine.CoreOf(other).SnapshotFile())
 }

@@ -32,6 +32,11 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []o
 		return
 	}
 	s.readIDs(firstKept, func(b stored.IDBlock) bool { return s.isDamaged(b.Block) })
+	for i := range ids.Recent {
+		if id := &ids.Recent[i]; damaged.mayHave(id.Hash) { // so the place may be that of an earlier record
+			id.Place.Key = 0
+		}
+	}
 	kept := s.keptIDs(func(id stored.ID, at position) bool {
 		moved := id
 		moved.Place.Offset = moves[at.partition].newOffset(id.Place.Offset)

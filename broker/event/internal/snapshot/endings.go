@@ -71,17 +71,11 @@ func (r *topicReader) redeliveredPositions(name string) iter.Seq[position] {
 }
 
 // doubtEndings follows a loss in the partition. Any record that the group has read may be lost now, or may be in its
-// window or among its dead letters under an old offset.
+// window or among its dead letters under an old offset. The ranges have old offsets, too.
 func (s *salvager) doubtEndings(name string, partition int) {
-	if s.topic.IDs == nil {
-		return
+	if g := s.topic.Groups[name]; len(g.Dropped) > 0 {
+		g.Dropped[partition] = stored.Dropped{UnknownBelow: g.Places[partition].Committed}
 	}
-	g := s.topic.Groups[name]
-	if len(g.Dropped) == 0 {
-		g.Dropped = make([]stored.Dropped, len(g.Places))
-	}
-	g.Dropped[partition].DoubtBelow(g.Places[partition].Committed)
-	s.topic.Groups[name] = g
 }
 
 // moveEndings gives the dropped records and the ids of the redeliveries their new positions.

@@ -58,9 +58,6 @@ func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level c
 	}
 	for _, name := range groups {
 		g := t.Groups[name]
-		if level < stored.FindLevel { // a salvage may have set it
-			g.Dropped = nil
-		}
 		if blocks := writeDeadLetters(&g, old.Letters[name], w, level); blocks != nil {
 			written.Letters[name] = blocks
 		}

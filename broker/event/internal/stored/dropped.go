@@ -108,4 +108,5 @@ type RedeliveredID struct {
 	Offset    int64
 	Count     int  // of the redeliveries; a seek can make several dead letters of one record
 	Forgotten bool // they no longer make the topic remember the id (EX-52)
+	Key       KeyHint
 }

@@ -92,7 +92,19 @@ type IDPlace struct {
 	// Hides says that an older run may have a place of the id that a call has made the topic forget. That place must
 	// never be found again, so a newer place inherits the flag, and stays stored as long as an older one may exist.
 	Hides bool `level:"6"`
+
+	Key KeyHint `level:"6"` // of the published record; a broker in memory sets none
 }
+
+// A KeyHint has 16 bits of [Record.KeyHash], or is 0 if that is unknown. It tells which backlogs of a window may have
+// a record, so that a search need not read the blocks of all keys.
+type KeyHint int32
+
+// HintOf returns the hint for a result of [Record.KeyHash].
+func HintOf(keyHash uint64) KeyHint { return KeyHint(max(uint16(keyHash>>32^keyHash), 1)) }
+
+// Fits reports whether the record may have the key with this hash.
+func (h KeyHint) Fits(keyHash uint64) bool { return h == 0 || h == HintOf(keyHash) }
 
 // Receipt returns the result of a duplicate.
 func (p IDPlace) Receipt() base.Receipt {

@@ -154,15 +154,23 @@ func (b IDBlock) AppendIDs(dst []ID, from remote.BlockReader) []ID {
 	return dst
 }
 
+// hintShift puts [IDPlace.Key] into the highest bits of the number, because items have one size at all levels.
+const hintShift = 48
+
 // AppendItem appends the id as an item of an [IDBlock].
 func (id *ID) AppendItem(dst []byte) []byte {
 	p := &id.Place
 	dst = binary.LittleEndian.AppendUint64(dst, id.Hash.High)
 	dst = binary.LittleEndian.AppendUint64(dst, id.Hash.Low)
 	dst = appendNumber(dst, p.Offset)
-	dst = appendNumber(dst, p.Number)
+	number := p.Number
+	hasHint := p.Key != 0 && number>>hintShift == 0 && p.Key>>16 == 0
+	if hasHint {
+		number |= int64(p.Key) << hintShift
+	}
+	dst = appendNumber(dst, number)
 	flags := bit(p.Delayed) | bit(p.Relative)<<1 | bit(p.WasDelayed)<<2 | bit(p.Gone)<<3
-	flags |= bit(p.Cancelled)<<4 | bit(p.Hides)<<5
+	flags |= bit(p.Cancelled)<<4 | bit(p.Hides)<<5 | bit(hasHint)<<6
 	return append(dst, byte(p.Partition), flags)
 }
 
@@ -182,7 +190,7 @@ func decodeHash(item string) IDHash {
 // decodePlace takes an item without its hash.
 func decodePlace(rest string) IDPlace {
 	flags := rest[2*numberBytes+1]
-	return IDPlace{
+	p := IDPlace{
 		Offset:     decodeNumber(rest),
 		Number:     decodeNumber(rest[numberBytes:]),
 		Partition:  int32(rest[2*numberBytes]),
@@ -193,4 +201,9 @@ func decodePlace(rest string) IDPlace {
 		Cancelled:  flags&16 != 0,
 		Hides:      flags&32 != 0,
 	}
+	if flags&64 != 0 {
+		p.Key = KeyHint(uint64(p.Number) >> hintShift)
+		p.Number &= 1<<hintShift - 1
+	}
+	return p
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"unsafe"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -66,6 +67,7 @@ const (
 	deadLetterNote                 // the offset of a block => the indexes of the dead letters that the call names
 	dueNote                        // the offset of a run's last block, and a [DueTime] => the result of [Run.Search]
 	numbersNote                    // the offset of a backlog's last block, and a limit => the result of [NumbersBelow]
+	pendingNote                    // nothing => the result of [RecallPending]
 )
 
 // NewNotebook returns a closed notebook, which only forwards.
@@ -266,6 +268,20 @@ func recallNumber(from remote.BlockReader, key noteKey, search func(blocks remot
 	return decodeNumber(recall(from, key, func(blocks remote.BlockReader) string {
 		return string(appendNumber(nil, search(blocks)))
 	}))
+}
+
+// RecallPending returns the result of the call's one search among the pending records. Only that result gets a note,
+// although the search reads through from, because it may read very many records.
+func RecallPending(from remote.BlockReader, search func() base.Position) base.Position {
+	encoded := recall(from, noteKey{kind: pendingNote}, func(remote.BlockReader) string {
+		if n, _ := notebookOf(from); n != nil {
+			defer func(mode notebookMode) { n.mode = mode }(n.mode)
+			n.mode = notebookClosed
+		}
+		at := search()
+		return string(appendNumber(appendNumber(nil, int64(at.Partition)), at.Offset))
+	})
+	return base.Position{Partition: int(decodeNumber(encoded)), Offset: decodeNumber(encoded[numberBytes:])}
 }
 
 // readItem returns an item of a block with this many items. payload is as in a note.

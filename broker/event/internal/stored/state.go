@@ -73,7 +73,7 @@ type Group struct {
 	// Reasons has each reason of the windows' entries once, because in an outage most entries have the same.
 	Reasons []string `level:"6"`
 
-	Dropped        []Dropped       `level:"6"` // by partition; empty until it drops a record of a topic with ids
+	Dropped        []Dropped       `level:"6"` // by partition; empty if only earlier levels have joined it
 	RedeliveredIDs []RedeliveredID `level:"6"` // of its redeliveries, also in windows
 }
 
