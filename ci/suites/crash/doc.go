@@ -11,6 +11,8 @@
 // The tests of ids have programs of their own, the tasks in task_test.go. In pipeline_test.go they repeat their sends,
 // in a file and on a cluster. In reminder_test.go they send, replace and cancel delayed records.
 //
+// In mend_test.go, a task rejects records, frees ids and ends delays beside the workers of a file.
+//
 // In history_test.go, tasks send, read and replay records, while another pauses groups, ends their rests, and changes
 // the limits of the history. That also runs in a file and on a cluster.
 //

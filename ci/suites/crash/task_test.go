@@ -41,6 +41,9 @@ var roles = map[string]func(task, *event.Broker) error{
 	"reader":   task.read,
 	"replayer": task.replay,
 	"operator": task.operate,
+	"buyer":    task.buy,
+	"biller":   task.bill,
+	"mender":   task.mend,
 }
 
 // inputEnded is only set in the process of a task.
