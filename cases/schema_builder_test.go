@@ -1,6 +1,7 @@
 package cases_test
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -144,7 +145,7 @@ func definition(t surface.Type, side side) string {
 	return strings.ReplaceAll(t.String(), " ", "_") + "_" + string(side)
 }
 
-// fieldOf describes the fields of structs.
+// fieldOf describes the fields of structs, except for later fields.
 var fieldOf = map[string]string{
 	"topic":            "The topic's name.",
 	"partition":        "The partition. The first is 0.",
@@ -207,20 +208,9 @@ var fieldOf = map[string]string{
 	"failed":           "The number of attempts that have failed.",
 	"failed_at":        "The time of the last failed attempt with a reason, or 0.",
 	"rests_until":      "When the rest of the record ends or has ended, or 0.",
-	"blocked":          "The partitions that refuse records below their capacity.",
 	"by_bytes":         "The number of partitions that refuse records because of max_bytes.",
 	"by_batch":         "The number of partitions whose room a waiting batch has reserved.",
 	"for_delays":       "The number of partitions that refuse only delayed records.",
-	"ids":              "The number of ids whose window is not over.",
-	"id_window":        "For how many milliseconds the topic remembers an id.",
-	"history":          "The result of history.",
-	"history_cut_at":   "When the history has last dropped records early, or 0.",
-	"damaged":          "The number of partitions in which a damaged block holds up the group.",
-	"redeliveries":     "The part of lag that is dead letters.",
-	"waiting_since":    "Like oldest, but a record that was delayed counts from when it was due.",
-	"paused_since":     "When the group was paused, or 0.",
-	"replaying":        "Whether the group has yet to settle records from the history.",
-	"full_windows":     "The number of partitions in which a full window holds up records.",
 	"state":            "What has become of the record, for example retrying.",
 	"kind":             "The kind of the problem, for example failing.",
 	"group":            "The group's name, or an empty string.",
@@ -291,10 +281,10 @@ func structure(t *surface.Struct, side side) object {
 		if side == returned && surface.MayBeSet(f.Type) {
 			values = object{"anyOf": list{values, ref("set")}}
 		}
-		properties[f.Name] = describe(values, fieldOf[f.Name])
+		later, isLater := f.Type.(surface.Later)
+		properties[f.Name] = describe(values, cmp.Or(later.Doc, fieldOf[f.Name]))
 		_, optional := f.Type.(surface.Optional)
-		_, later := f.Type.(surface.Later)
-		if _, extra := f.Type.(surface.Extra); !extra && !later && (!optional || side == returned) {
+		if _, extra := f.Type.(surface.Extra); !extra && !isLater && (!optional || side == returned) {
 			required = append(required, f.Name)
 		}
 	}

@@ -169,12 +169,6 @@ const (
 	EndDelay        = "end_delay" // also of end_delays
 )
 
-// Features of [Later] fields.
-const (
-	InspectMore   = "inspect_more"
-	PendingReason = "pending_reason"
-)
-
 // Features of rules. Without one, the same operations have other results. So the calls of a case do not show that it
 // needs the feature.
 const (

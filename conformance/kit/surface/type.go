@@ -59,6 +59,7 @@ type Extra struct{ Of Type }
 type Later struct {
 	Of      Type
 	Feature string
+	Doc     string // a sentence for the schema of the cases
 }
 
 // A Tuple is written as a list of exactly these elements.
