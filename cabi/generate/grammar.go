@@ -10,11 +10,8 @@ const grammarHead = `/*
  * The frames that grow. cabi/generate writes this comment from the Go structs; do not edit it.
 `
 
-// The columns of that comment.
-const (
-	grammarDocColumn = 41
-	grammarWidth     = 120
-)
+// grammarDocColumn is the column of that comment at which the text for a field begins.
+const grammarDocColumn = 41
 
 // grammarTypes are the header's words for the kinds. The comment before the grammar explains them.
 var grammarTypes = map[kind]string{
@@ -33,14 +30,13 @@ func withGrammar(header string, results []result) (string, error) {
 	listed := map[string]bool{} // the string types whose values an earlier field lists
 	for _, r := range results {
 		name := snakeCase(r.name)
-		out.WriteString(" *\n")
-		writeGrammarLine(&out, " *", len(" * "), strings.Replace(r.doc, r.name, `"`+name+`"`, 1))
+		out.WriteString(commentLines(" * ", 120, "", strings.Replace(r.doc, r.name, `"`+name+`"`, 1)))
 		for _, f := range r.fields {
 			doc := strings.ReplaceAll(f.doc, "; nil ", "; missing ")
-			writeGrammarLine(&out, " *   "+f.grammarType()+" "+snakeCase(f.name), grammarDocColumn, doc)
+			out.WriteString(grammarLines(" *   "+f.grammarType()+" "+snakeCase(f.name), grammarDocColumn, doc))
 			if !listed[f.of] {
 				for _, c := range f.choices {
-					writeGrammarLine(&out, " *       "+c.value, grammarDocColumn+2, c.doc)
+					out.WriteString(grammarLines(" *       "+c.value, grammarDocColumn+2, c.doc))
 				}
 				listed[f.of] = true
 			}
@@ -63,15 +59,7 @@ func (f field) grammarType() string {
 	return name
 }
 
-// writeGrammarLine writes the label, and then the text from the column on. The text continues in further lines.
-func writeGrammarLine(out *strings.Builder, label string, column int, text string) {
-	line := fmt.Sprintf("%-*s", column-1, label)
-	for word := range strings.FieldsSeq(text) {
-		if len(line)+1+len(word) > grammarWidth {
-			out.WriteString(line + "\n")
-			line = fmt.Sprintf("%-*s", column-1, " *")
-		}
-		line += " " + word
-	}
-	out.WriteString(strings.TrimRight(line, " ") + "\n")
+// grammarLines returns the label, and then the text from the column on.
+func grammarLines(label string, column int, text string) string {
+	return wrap(fmt.Sprintf("%-*s ", column-1, label), fmt.Sprintf("%-*s", column, " *"), 120, text)
 }

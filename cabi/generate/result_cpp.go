@@ -41,20 +41,12 @@ inline std::ostream &operator<<(std::ostream &out, const %[1]s &value) {
 
 namespace detail {
 
-inline %[1]s %[6]s_from(ResultReader frame) {
+inline %[1]s read_%[6]s(ResultReader frame) {
     %[1]s value;
 %[7]s    return value;
 }
-%[8]s
-} // namespace detail
-`
 
-const cppCallReader = `
-/// Returns the result in the frame that the library has written.
-inline %s read_%s(const std::int64_t *words, std::int64_t bytes) {
-    ResultReader frame(words, bytes);
-    return %s;
-}
+} // namespace detail
 `
 
 const cppAdapterHead = "// " + resultsNote + `
@@ -62,40 +54,9 @@ const cppAdapterHead = "// " + resultsNote + `
 // clang-format off
 #pragma once
 
-#include "values.hpp"
+#include "cpp_fields.hpp"
 
-#include <eventbroker/event.hpp>
-%s
 namespace eventbroker {
-
-// cpp_event.cpp defines these.
-static void to_json(adapter::json &json, const ConsumerRecord &record);
-static void to_json(adapter::json &json, Order order);
-
-template <typename Value>
-static adapter::json field_of(const Value &value) { return value; }
-
-static adapter::json field_of(const std::string &text) { return adapter::text(text); }
-
-static adapter::json field_of(std::chrono::milliseconds duration) { return duration.count(); }
-
-/// Returns 0 for a missing time, like the protocol. A time of 0 is wrong, because it must be missing.
-static adapter::json field_of(const detail::OptionalTime &time) {
-    const std::int64_t count = time ? time->time_since_epoch().count() : 0;
-    return time && count == 0 ? adapter::json() : adapter::json(count);
-}
-
-template <typename Value>
-static adapter::json field_of(const std::optional<Value> &value) { return value ? field_of(*value) : adapter::json(); }
-
-template <typename Value>
-static adapter::json field_of(const std::vector<Value> &values) {
-    adapter::json list = adapter::json::array();
-    for (const Value &value : values) {
-        list.push_back(field_of(value));
-    }
-    return list;
-}
 %s
 } // namespace eventbroker
 `
@@ -114,7 +75,7 @@ var cppKinds = map[kind]spelling{
 func cppSpelling(f field) spelling {
 	s := cppKinds[f.kind]
 	if f.kind == resultKind {
-		s = spelling{publicName(f.of), snakeCase(f.of) + "_from(frame.frame())", ""}
+		s = spelling{publicName(f.of), "read_" + snakeCase(f.of) + "(frame.frame())", ""}
 	}
 	switch {
 	case f.list:
@@ -151,12 +112,17 @@ func cppResult(r result) string {
 	if slices.ContainsFunc(r.fields, func(f field) bool { return f.kind == timeKind }) {
 		doc += " Each time is an optional time point of std::chrono::system_clock."
 	}
+	// A program may compare a result with a value that it has built from the fields that it knows.
+	compared, later := r.split()
+	if later != nil {
+		doc += " == ignores the fields after " + snakeCase(compared[len(compared)-1].name) + "."
+	}
 	members := eachField(r.fields, "\n", func(f field) string {
 		s := cppSpelling(f)
 		doc := commentLines("    /// ", 120, f.comment("", s.zero, "- %s: %s")...)
 		return fmt.Sprintf("%s    %s %s{};\n", doc, s.typeName, snakeCase(f.name))
 	})
-	equal := eachField(r.fields, " &&\n           ", func(f field) string {
+	equal := eachField(compared, " &&\n           ", func(f field) string {
 		return fmt.Sprintf("a.%s == b.%[1]s", snakeCase(f.name))
 	})
 	printed := eachField(r.fields, "", func(f field) string { return cppPrint(f, f.name == r.fields[0].name) })
@@ -164,7 +130,7 @@ func cppResult(r result) string {
 		return fmt.Sprintf("    value.%s = %s;\n", snakeCase(f.name), cppSpelling(f).read)
 	})
 	return fmt.Sprintf(cppStruct, publicName(r.name), commentLines("/// ", 120, doc), members, equal, printed,
-		snakeCase(r.name), read, cppReaderOfCall(r))
+		snakeCase(r.name), read)
 }
 
 // cppPrint returns the statement that prints a field. As in all results, a name or record at the beginning has no
@@ -184,23 +150,8 @@ func cppPrint(f field, first bool) string {
 	return fmt.Sprintf("    out << %sdetail::%s{value.%s};\n", label, printer, snakeCase(f.name))
 }
 
-func cppReaderOfCall(r result) string {
-	if !slices.Contains(resultsOfCalls, r.name) {
-		return ""
-	}
-	s := spelling{typeName: publicName(r.name), read: snakeCase(r.name) + "_from(frame)"}
-	if slices.Contains(listsOfCalls, r.name) {
-		s = cppSpelling(field{kind: resultKind, of: r.name, list: true})
-	}
-	return fmt.Sprintf(cppCallReader, s.typeName, snakeCase(r.readerName()), s.read)
-}
-
 // cppAdapter returns the header with which the kit's adapter converts the results.
 func cppAdapter(results []result) string {
-	includes := ""
-	for _, root := range resultsOfCalls {
-		includes += cppInclude(root)
-	}
 	var functions strings.Builder
 	for _, r := range results {
 		fmt.Fprintf(&functions, "\ninline void to_json(adapter::json &json, const %s &value) {\n", publicName(r.name))
@@ -209,5 +160,5 @@ func cppAdapter(results []result) string {
 		}
 		functions.WriteString("}\n")
 	}
-	return fmt.Sprintf(cppAdapterHead, includes, functions.String())
+	return fmt.Sprintf(cppAdapterHead, functions.String())
 }

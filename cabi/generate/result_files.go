@@ -24,9 +24,6 @@ var (
 	}
 )
 
-// listsOfCalls are the resultsOfCalls that a call returns as a list.
-var listsOfCalls = []string{"PendingRecord", "Problem"}
-
 var (
 	missingWord = regexp.MustCompile(`\b(zero|nil)\b`)
 	callName    = regexp.MustCompile(`\b(result of|see) (\w+)`)
@@ -69,12 +66,12 @@ func publicName(name string) string {
 // path returns a name such as "History.Duration".
 func (r result) path(f field) string { return r.name + "." + f.name }
 
-// readerName returns the name of what a call returns, such as "TopicStatus" or "Problems".
-func (r result) readerName() string {
-	if slices.Contains(listsOfCalls, r.name) {
-		return r.name + "s"
+// split returns the fields of the result's first release, and the later ones.
+func (r result) split() (first, later []field) {
+	if i := slices.IndexFunc(r.fields, func(f field) bool { return f.later }); i >= 0 {
+		return r.fields[:i], r.fields[i:]
 	}
-	return r.name
+	return r.fields, nil
 }
 
 // comment returns the result's comment for a binding. link is the format for the name of a call.
@@ -103,19 +100,24 @@ func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:
 
 // commentLines wraps each paragraph into lines of at most width columns, which begin with the prefix.
 func commentLines(prefix string, width int, paragraphs ...string) string {
-	var out strings.Builder
+	lines := ""
 	for _, paragraph := range paragraphs {
-		line := ""
-		for word := range strings.FieldsSeq(paragraph) {
-			if line != "" && len(prefix+line+word) > width {
-				out.WriteString(strings.TrimRight(prefix+line, " ") + "\n")
-				line = ""
-			}
-			line += word + " "
-		}
-		out.WriteString(strings.TrimRight(prefix+line, " ") + "\n")
+		lines += wrap(prefix, prefix, width, paragraph)
 	}
-	return out.String()
+	return lines
+}
+
+// wrap returns the text in lines of at most width columns. The first begins with label, and the others with prefix.
+func wrap(label, prefix string, width int, text string) string {
+	lines, line := "", label
+	for word := range strings.FieldsSeq(text) {
+		if len(line+word) > width {
+			lines += strings.TrimRight(line, " ") + "\n"
+			line = prefix
+		}
+		line += word + " "
+	}
+	return lines + strings.TrimRight(line, " ") + "\n"
 }
 
 // eachField returns the text for each of the fields, joined by the separator.

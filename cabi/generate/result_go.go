@@ -25,8 +25,7 @@ func goResults(results []result) string {
 		})
 		out.WriteString("\n" + commentLines("// ", 120, doc+" A later version may add to its fields:", ""))
 		for _, f := range r.fields {
-			item := commentLines("//     ", 120, fmt.Sprintf("%s %s: %s.", f.name, f.goType, f.doc))
-			out.WriteString(strings.Replace(item, "//     ", "//   - ", 1))
+			out.WriteString(wrap("//   - ", "//     ", 120, fmt.Sprintf("%s %s: %s.", f.name, f.goType, f.doc)))
 		}
 		fmt.Fprintf(&out, "type %s = base.%[1]s\n", r.name)
 		for _, f := range r.fields {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -37,12 +38,6 @@ const javaReader = `
     }
 `
 
-const javaListReader = `
-    static %s read%s(ResultReader frame) {
-        return %s;
-    }
-`
-
 var (
 	javaKinds = map[kind]spelling{
 		numberKind:   {"long", "frame.number()", "0"},
@@ -55,6 +50,7 @@ var (
 		recordKind:   {"ConsumerRecord", "frame.record()", ""},
 	}
 
+	javaBoxes   = map[string]string{"long": "Long", "boolean": "Boolean"}
 	javaImports = []string{"java.time.Duration", "java.time.Instant", "java.util.List"}
 )
 
@@ -69,10 +65,7 @@ func javaSpelling(r result, f field, prefix string) spelling {
 	}
 	switch {
 	case f.list:
-		boxed := s.typeName
-		if f.kind == numberKind || f.kind == boolKind {
-			boxed = capitalize(boxed)
-		}
+		boxed := cmp.Or(javaBoxes[s.typeName], s.typeName)
 		return spelling{"List<" + boxed + ">", "frame.list(() -> " + s.read + ")", "empty"}
 	case f.optional:
 		return spelling{s.typeName, "frame.number() == 0 ? null : " + s.read, "null"}
@@ -163,10 +156,6 @@ func javaResults(results []result) string {
 			return javaSpelling(r, f, "").read
 		})
 		fmt.Fprintf(&out, javaReader, publicName(r.name), r.name, arguments)
-		if slices.Contains(listsOfCalls, r.name) {
-			list := javaSpelling(r, field{kind: resultKind, of: r.name, list: true}, public)
-			fmt.Fprintf(&out, javaListReader, list.typeName, r.readerName(), list.read)
-		}
 	}
 	return javaFile(fmt.Sprintf(javaReaders, out.String()))
 }

@@ -11,16 +11,16 @@ const pythonResultsHead = "# " + resultsNote + `
 """The results that can grow, and the readers of their frames."""
 
 # ruff: noqa: D205, D415, RUF100 - a comment is one paragraph, however long
-from typing import TYPE_CHECKING, Any
+# ruff: noqa: B006, B008, RUF012 - the default of a later field is what an empty frame has
+# ruff: noqa: PYI034 - get_type_hints cannot find Self in Python 3.10
+from functools import cached_property
+from typing import Any
 
 from .consumer_record import ConsumerRecord
 from .growing import GrowingTuple, Result
 from .payload import Generic, NamedTuple, Payload
 from .result_reader import ResultReader
 from .rules import Order
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 `
 
 // pythonGrowingTuple is a released named tuple with later fields. Its properties follow.
@@ -34,7 +34,7 @@ class %[1]s(GrowingTuple, _%[1]s%[4]s):
     def __new__(
         cls,
 %[6]s        *,
-%[7]s    ) -> "Self":
+%[7]s    ) -> "%[1]s%[4]s":
         """Make a result, for example for a test."""
         items = (
 %[8]s        )
@@ -48,24 +48,17 @@ const pythonPropertiesNote = "It is a named tuple. Its properties are no items o
 	"_asdict leave them out. repr shows those that differ from their defaults."
 
 const pythonProperty = `
-    @property
+    @cached_property
     def %[1]s(self) -> %[2]s:
-%[3]s        return self._get_later(%[1]q, default=%[4]s)
+%[3]s        return %[4]s
 `
 
 const pythonReader = `
 
-def _read_%s(frame: ResultReader) -> %s:
+def read_%s(frame: ResultReader) -> %s:
+    """Return the result in the frame."""
     return %s(
 %s    )
-`
-
-const pythonCallReader = `
-
-def read_%s(data: bytes, binary: bool) -> %s:
-    """Return the result in the frame that the library has written."""
-    frame = ResultReader(data, binary)
-    return %s
 `
 
 var pythonKinds = map[kind]spelling{
@@ -92,9 +85,8 @@ func pythonResults(results []result) string {
 		m.withPayload[r.name] = slices.ContainsFunc(r.fields, func(f field) bool {
 			return f.kind == recordKind || m.withPayload[f.of]
 		})
-		m.writeDefaults(r)
 		m.writeClass(r)
-		m.writeReaders(r)
+		m.writeReader(r)
 	}
 	return m.String()
 }
@@ -110,7 +102,7 @@ func (m *pythonModule) forPayload(name, text string) string {
 func (m *pythonModule) spell(r result, f field) spelling {
 	s := pythonKinds[f.kind]
 	if f.kind == resultKind {
-		read := "_read_" + snakeCase(f.of)
+		read := "read_" + snakeCase(f.of)
 		s = spelling{publicName(f.of) + m.forPayload(f.of, "[Payload]"), read + "(frame.frame())",
 			read + `(ResultReader(b""))`}
 	}
@@ -125,27 +117,6 @@ func (m *pythonModule) spell(r result, f field) spelling {
 	return s
 }
 
-// defaultOf returns the value of a later field that is not given. Unless it is a literal, it is a constant's name.
-func (m *pythonModule) defaultOf(r result, f field) string {
-	if zero := m.spell(r, f).zero; !strings.ContainsAny(zero, "([") {
-		return zero
-	}
-	return "_" + strings.ToUpper(snakeCase(r.name+f.name))
-}
-
-func (m *pythonModule) writeDefaults(r result) {
-	constants := ""
-	for _, f := range r.fields {
-		if s := m.spell(r, f); f.later && m.defaultOf(r, f) != s.zero {
-			typeName := strings.ReplaceAll(s.typeName, "[Payload]", "[Any]")
-			constants += fmt.Sprintf("%s: %s = %s\n", m.defaultOf(r, f), typeName, s.zero)
-		}
-	}
-	if constants != "" {
-		m.WriteString("\n\n" + constants)
-	}
-}
-
 func (m *pythonModule) writeClass(r result) {
 	name := publicName(r.name)
 	generic := m.forPayload(r.name, ", Generic[Payload]")
@@ -153,17 +124,17 @@ func (m *pythonModule) writeClass(r result) {
 	if slices.ContainsFunc(r.fields, func(f field) bool { return f.kind == timeKind || f.kind == durationKind }) {
 		doc += " Times are like time.time(), and durations are seconds."
 	}
-	firstLater := slices.IndexFunc(r.fields, func(f field) bool { return f.later })
+	items, later := r.split()
 	switch {
 	case !slices.Contains(pythonTuples, r.name):
 		doc = docstring("    ", doc, "", "It is immutable and no tuple, so a later version may add attributes.")
 		fmt.Fprintf(m, "\n\nclass %s(Result%s):\n%s\n%s", name, generic, doc, m.attributes(r, r.fields))
-	case firstLater < 0:
+	case later == nil:
 		doc = docstring("    ", doc, "", "It is a named tuple.")
 		fmt.Fprintf(m, "\n\nclass %s(NamedTuple%s):\n%s\n%s", name, generic, doc, m.attributes(r, r.fields))
 	default:
 		doc = docstring("    ", doc, "", pythonPropertiesNote)
-		m.writeGrowingTuple(r, doc, r.fields[:firstLater], r.fields[firstLater:])
+		m.writeGrowingTuple(r, doc, items, later)
 	}
 }
 
@@ -171,7 +142,7 @@ func (m *pythonModule) writeGrowingTuple(r result, doc string, items, later []fi
 	// lines fills the format with the name, the type and the default of each field.
 	lines := func(fields []field, format string) string {
 		return eachField(fields, "", func(f field) string {
-			return fmt.Sprintf(format+",\n", pythonName(r, f), m.spell(r, f).typeName, m.defaultOf(r, f))
+			return fmt.Sprintf(format+",\n", pythonName(r, f), m.spell(r, f).typeName, m.spell(r, f).zero)
 		})
 	}
 	fmt.Fprintf(m, pythonGrowingTuple, publicName(r.name), m.forPayload(r.name, ", Generic[Payload]"),
@@ -180,7 +151,7 @@ func (m *pythonModule) writeGrowingTuple(r result, doc string, items, later []fi
 		lines(items, "            %[1]s"), lines(later, "            %[1]s=%[1]s"))
 	for _, f := range later {
 		doc := docstring("        ", m.comment(r, f)...)
-		fmt.Fprintf(m, pythonProperty, pythonName(r, f), m.spell(r, f).typeName, doc, m.defaultOf(r, f))
+		fmt.Fprintf(m, pythonProperty, pythonName(r, f), m.spell(r, f).typeName, doc, m.spell(r, f).zero)
 	}
 }
 
@@ -188,7 +159,7 @@ func (m *pythonModule) attributes(r result, fields []field) string {
 	return eachField(fields, "", func(f field) string {
 		line := "    " + pythonName(r, f) + ": " + m.spell(r, f).typeName
 		if f.later {
-			line += " = " + m.defaultOf(r, f)
+			line += " = " + m.spell(r, f).zero
 		}
 		return line + "\n" + docstring("    ", m.comment(r, f)...)
 	})
@@ -198,21 +169,12 @@ func (m *pythonModule) comment(r result, f field) []string {
 	return f.comment("", m.spell(r, f).zero, "- %s: %s")
 }
 
-func (m *pythonModule) writeReaders(r result) {
+func (m *pythonModule) writeReader(r result) {
 	typeName := publicName(r.name) + m.forPayload(r.name, "[Any]")
 	arguments := eachField(r.fields, "", func(f field) string {
 		return "        " + pythonName(r, f) + "=" + m.spell(r, f).read + ",\n"
 	})
 	fmt.Fprintf(m, pythonReader, snakeCase(r.name), typeName, publicName(r.name), arguments)
-	if !slices.Contains(resultsOfCalls, r.name) {
-		return
-	}
-	read := "_read_" + snakeCase(r.name) + "(frame)"
-	if slices.Contains(listsOfCalls, r.name) {
-		typeName = "list[" + typeName + "]"
-		read = m.spell(r, field{kind: resultKind, of: r.name, list: true}).read
-	}
-	fmt.Fprintf(m, pythonCallReader, snakeCase(r.readerName()), typeName, read)
 }
 
 func pythonName(r result, f field) string { return cmp.Or(pythonNames[r.path(f)], snakeCase(f.name)) }

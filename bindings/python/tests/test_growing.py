@@ -20,6 +20,7 @@ from eventbroker import (
     TopicStatus,
 )
 from eventbroker._values import results
+from eventbroker._values.result_reader import ResultReader
 
 RECORD = ConsumerRecord("t", 1, 2, "x", 3, 4)
 PENDING = PendingRecord(RECORD, "m", 0.5, None, reason="boom")
@@ -81,13 +82,24 @@ def test_a_result_is_immutable_and_its_copies_have_all_fields(value: Any, name: 
         delattr(value, name)
 
 
-def test_a_subclass_of_a_released_tuple_can_have_attributes() -> None:
+def test_a_subclass_of_a_released_tuple_can_have_attributes_with_any_name() -> None:
     class Noted(TopicStatus):
         note = ""
 
+        def history(self) -> str:  # type: ignore[override]
+            return repr(self)
+
     status = Noted(*STATUS)
+    assert status._replace(sent=0).history().endswith("groups=[])")
     status.note = "seen"
-    assert status.note == "seen"
+    status.ids = 3
+    assert (status.note, status.ids) == ("seen", 3)
+
+
+@pytest.mark.parametrize("kind", [TopicStatus, PendingRecord])
+def test_a_serializer_finds_the_types_of_a_released_tuple(kind: Any) -> None:
+    assert (*kind.__annotations__,) == kind._fields
+    assert get_type_hints(kind.__new__).items() >= get_type_hints(kind).items()
 
 
 def test_a_constructor_names_the_wrong_field() -> None:
@@ -101,7 +113,7 @@ def test_a_reader_skips_unknown_fields_and_leaves_missing_ones_empty() -> None:
     longer = frame("a", "retrying", 2, "boom", 0, "unknown field", 9)
     shorter = frame("b", "handled")
     data = frame("retrying", 1, 5, 0, 2, longer, shorter, 9)
-    found = results.read_record_status(data, binary=False)
+    found = results.read_record_status(ResultReader(data))
     groups = [
         GroupRecordStatus(name="a", state="retrying", attempt=2, reason="boom", delivery=0),
         GroupRecordStatus(name="b", state="handled", attempt=0, reason="", delivery=0),

@@ -299,7 +299,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
             [&](std::int64_t *frame, std::int64_t size) {
                 return eb_event_history(handle(), topic.data(), topic.size(), frame, size);
             },
-            detail::read_history);
+            detail::read_result<detail::read_history>);
     }
 
     /// Makes the group deliver no records until resume(), in all processes, and returns true. It returns false if the
@@ -588,7 +588,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
             [&](std::int64_t *frame, std::int64_t size) {
                 return eb_event_inspect_frames(handle(), topic.data(), topic.size(), frame, size);
             },
-            detail::read_topic_status);
+            detail::read_result<detail::read_topic_status>);
     }
 
     /// Returns what has become of the record with this id, in each group. It finds a record while the topic remembers
@@ -598,14 +598,14 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
             [&](std::int64_t *frame, std::int64_t size) {
                 return eb_event_find(handle(), topic.data(), topic.size(), id.data(), id.size(), frame, size);
             },
-            detail::read_record_status);
+            detail::read_result<detail::read_record_status>);
     }
 
     /// Returns what an operator should look at, in all topics, the worst kind first. A healthy broker has none.
     [[nodiscard]] std::vector<Problem> problems() {
         return detail::with_buffer<std::int64_t>(
             [&](std::int64_t *frame, std::int64_t size) { return eb_event_problems(handle(), frame, size); },
-            detail::read_problems);
+            detail::read_results<detail::read_problem>);
     }
 
     /// Returns the records that the group is working on. First come the max_records records that have been in flight
@@ -618,7 +618,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
                 return eb_event_pending_frames(handle(), topic.data(), topic.size(), group.data(), group.size(), limit,
                                                frame, size);
             },
-            detail::read_pending_records);
+            detail::read_results<detail::read_pending_record>);
     }
 
     /// Returns the partition's records from the offset on, without taking them. If group is "", these are the history

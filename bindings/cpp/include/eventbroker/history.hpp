@@ -61,7 +61,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicHistory &value) {
 
 namespace detail {
 
-inline TopicHistory history_from(ResultReader frame) {
+inline TopicHistory read_history(ResultReader frame) {
     TopicHistory value;
     value.duration = std::chrono::milliseconds(frame.number());
     value.max_bytes = frame.number();
@@ -70,12 +70,6 @@ inline TopicHistory history_from(ResultReader frame) {
     value.oldest = frame.list([&] { return frame.number(); });
     value.since = optional_time(frame.number());
     return value;
-}
-
-/// Returns the result in the frame that the library has written.
-inline TopicHistory read_history(const std::int64_t *words, std::int64_t bytes) {
-    ResultReader frame(words, bytes);
-    return history_from(frame);
 }
 
 } // namespace detail

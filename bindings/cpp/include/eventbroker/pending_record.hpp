@@ -16,7 +16,7 @@ namespace eventbroker {
 
 /// A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. It is a result of
 /// EventBroker::pending. A later version may add fields. Each time is an optional time point of
-/// std::chrono::system_clock.
+/// std::chrono::system_clock. == ignores the fields after rests_until.
 struct PendingRecord : private detail::Extensible {
     /// The record, with the attempt of its current or next delivery. Its delivery is 0 if it is not in flight, or if
     /// poll has returned it.
@@ -39,8 +39,7 @@ struct PendingRecord : private detail::Extensible {
     return a.record == b.record &&
            a.member == b.member &&
            a.since == b.since &&
-           a.rests_until == b.rests_until &&
-           a.reason == b.reason;
+           a.rests_until == b.rests_until;
 }
 
 [[nodiscard]] inline bool operator!=(const PendingRecord &a, const PendingRecord &b) { return !(a == b); }
@@ -58,7 +57,7 @@ inline std::ostream &operator<<(std::ostream &out, const PendingRecord &value) {
 
 namespace detail {
 
-inline PendingRecord pending_record_from(ResultReader frame) {
+inline PendingRecord read_pending_record(ResultReader frame) {
     PendingRecord value;
     value.record = frame.record();
     value.member = frame.string();
@@ -66,12 +65,6 @@ inline PendingRecord pending_record_from(ResultReader frame) {
     value.rests_until = optional_time(frame.number());
     value.reason = frame.string();
     return value;
-}
-
-/// Returns the result in the frame that the library has written.
-inline std::vector<PendingRecord> read_pending_records(const std::int64_t *words, std::int64_t bytes) {
-    ResultReader frame(words, bytes);
-    return frame.list([&] { return pending_record_from(frame.frame()); });
 }
 
 } // namespace detail

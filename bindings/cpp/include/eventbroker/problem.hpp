@@ -83,7 +83,7 @@ inline std::ostream &operator<<(std::ostream &out, const Problem &value) {
 
 namespace detail {
 
-inline Problem problem_from(ResultReader frame) {
+inline Problem read_problem(ResultReader frame) {
     Problem value;
     value.kind = frame.string();
     value.topic = frame.string();
@@ -92,14 +92,8 @@ inline Problem problem_from(ResultReader frame) {
     value.advice = frame.string();
     value.records = frame.number();
     value.reason = frame.string();
-    value.record = frame.optional([&] { return pending_record_from(frame.frame()); });
+    value.record = frame.optional([&] { return read_pending_record(frame.frame()); });
     return value;
-}
-
-/// Returns the result in the frame that the library has written.
-inline std::vector<Problem> read_problems(const std::int64_t *words, std::int64_t bytes) {
-    ResultReader frame(words, bytes);
-    return frame.list([&] { return problem_from(frame.frame()); });
 }
 
 } // namespace detail

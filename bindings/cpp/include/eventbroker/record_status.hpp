@@ -65,7 +65,7 @@ inline std::ostream &operator<<(std::ostream &out, const GroupRecordStatus &valu
 
 namespace detail {
 
-inline GroupRecordStatus group_record_status_from(ResultReader frame) {
+inline GroupRecordStatus read_group_record_status(ResultReader frame) {
     GroupRecordStatus value;
     value.name = frame.string();
     value.state = frame.string();
@@ -128,20 +128,14 @@ inline std::ostream &operator<<(std::ostream &out, const RecordStatus &value) {
 
 namespace detail {
 
-inline RecordStatus record_status_from(ResultReader frame) {
+inline RecordStatus read_record_status(ResultReader frame) {
     RecordStatus value;
     value.state = frame.string();
     value.partition = frame.number();
     value.offset = frame.number();
     value.due = optional_time(frame.number());
-    value.groups = frame.list([&] { return group_record_status_from(frame.frame()); });
+    value.groups = frame.list([&] { return read_group_record_status(frame.frame()); });
     return value;
-}
-
-/// Returns the result in the frame that the library has written.
-inline RecordStatus read_record_status(const std::int64_t *words, std::int64_t bytes) {
-    ResultReader frame(words, bytes);
-    return record_status_from(frame);
 }
 
 } // namespace detail

@@ -75,4 +75,17 @@ class ResultReader {
     const std::int64_t *end_;
 };
 
+/// Returns what Read makes of the frame that the library has written.
+template <auto Read>
+auto read_result(const std::int64_t *words, std::int64_t bytes) {
+    return Read(ResultReader(words, bytes));
+}
+
+/// Does the same for a list of frames.
+template <auto Read>
+auto read_results(const std::int64_t *words, std::int64_t bytes) {
+    ResultReader frame(words, bytes);
+    return frame.list([&] { return Read(frame.frame()); });
+}
+
 } // namespace eventbroker::detail

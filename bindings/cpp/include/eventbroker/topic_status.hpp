@@ -16,7 +16,7 @@
 namespace eventbroker {
 
 /// A GroupStatus sums up a group in all partitions. A later version may add fields. Each time is an optional time point
-/// of std::chrono::system_clock.
+/// of std::chrono::system_clock. == ignores the fields after failed_at.
 struct GroupStatus : private detail::Extensible {
     /// The name of the group.
     std::string name{};
@@ -92,13 +92,7 @@ struct GroupStatus : private detail::Extensible {
            a.acknowledged == b.acknowledged &&
            a.failed == b.failed &&
            a.reason == b.reason &&
-           a.failed_at == b.failed_at &&
-           a.damaged == b.damaged &&
-           a.redeliveries == b.redeliveries &&
-           a.waiting_since == b.waiting_since &&
-           a.paused_since == b.paused_since &&
-           a.replaying == b.replaying &&
-           a.full_windows == b.full_windows;
+           a.failed_at == b.failed_at;
 }
 
 [[nodiscard]] inline bool operator!=(const GroupStatus &a, const GroupStatus &b) { return !(a == b); }
@@ -130,7 +124,7 @@ inline std::ostream &operator<<(std::ostream &out, const GroupStatus &value) {
 
 namespace detail {
 
-inline GroupStatus group_status_from(ResultReader frame) {
+inline GroupStatus read_group_status(ResultReader frame) {
     GroupStatus value;
     value.name = frame.string();
     value.order = static_cast<Order>(frame.number());
@@ -188,7 +182,7 @@ inline std::ostream &operator<<(std::ostream &out, const Blocked &value) {
 
 namespace detail {
 
-inline Blocked blocked_from(ResultReader frame) {
+inline Blocked read_blocked(ResultReader frame) {
     Blocked value;
     value.by_bytes = frame.number();
     value.by_batch = frame.number();
@@ -199,7 +193,7 @@ inline Blocked blocked_from(ResultReader frame) {
 } // namespace detail
 
 /// A TopicStatus sums up a topic at one instant. It is the result of EventBroker::inspect. A later version may add
-/// fields. Each time is an optional time point of std::chrono::system_clock.
+/// fields. Each time is an optional time point of std::chrono::system_clock. == ignores the fields after groups.
 struct TopicStatus : private detail::Extensible {
     /// The number of partitions.
     std::int64_t partitions{};
@@ -250,12 +244,7 @@ struct TopicStatus : private detail::Extensible {
            a.sent == b.sent &&
            a.delayed == b.delayed &&
            a.next_due == b.next_due &&
-           a.groups == b.groups &&
-           a.blocked == b.blocked &&
-           a.ids == b.ids &&
-           a.id_window == b.id_window &&
-           a.history == b.history &&
-           a.history_cut_at == b.history_cut_at;
+           a.groups == b.groups;
 }
 
 [[nodiscard]] inline bool operator!=(const TopicStatus &a, const TopicStatus &b) { return !(a == b); }
@@ -281,7 +270,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicStatus &value) {
 
 namespace detail {
 
-inline TopicStatus topic_status_from(ResultReader frame) {
+inline TopicStatus read_topic_status(ResultReader frame) {
     TopicStatus value;
     value.partitions = frame.number();
     value.capacity = frame.number();
@@ -290,19 +279,13 @@ inline TopicStatus topic_status_from(ResultReader frame) {
     value.sent = frame.number();
     value.delayed = frame.number();
     value.next_due = optional_time(frame.number());
-    value.groups = frame.list([&] { return group_status_from(frame.frame()); });
-    value.blocked = blocked_from(frame.frame());
+    value.groups = frame.list([&] { return read_group_status(frame.frame()); });
+    value.blocked = read_blocked(frame.frame());
     value.ids = frame.number();
     value.id_window = std::chrono::milliseconds(frame.number());
-    value.history = history_from(frame.frame());
+    value.history = read_history(frame.frame());
     value.history_cut_at = optional_time(frame.number());
     return value;
-}
-
-/// Returns the result in the frame that the library has written.
-inline TopicStatus read_topic_status(const std::int64_t *words, std::int64_t bytes) {
-    ResultReader frame(words, bytes);
-    return topic_status_from(frame);
 }
 
 } // namespace detail

@@ -72,10 +72,11 @@ from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
+from eventbroker._values.result_reader import ResultReader
 from eventbroker._values.results import (
     read_history,
-    read_pending_records,
-    read_problems,
+    read_pending_record,
+    read_problem,
     read_record_status,
     read_topic_status,
 )
@@ -1490,8 +1491,10 @@ class EventBroker(Broker[Payload]):
 
     def history(self, topic: str) -> TopicHistory:
         """For operators: return the history's limits and its size. Raises like groups()."""
-        frame = call_with_buffer(abi.event_history, self._encode(topic), read_bytes)
-        return read_history(frame, self._binary)
+        return read_history(self._call_for_frame(abi.event_history, *self._encode(topic)))
+
+    def _call_for_frame(self, function: Callable[..., int], *arguments: Any) -> ResultReader:
+        return ResultReader(call_with_buffer(function, arguments, read_bytes), self._binary)
 
     def pause(self, topic: str, group: str) -> bool:
         """For operators: deliver no more records to a group until resume.
@@ -1842,8 +1845,8 @@ class EventBroker(Broker[Payload]):
         >>> [(group.name, group.lag, group.oldest, group.since) for group in status.groups]
         [('billing', 1, 1800000000.0, None)]
         """
-        frame = call_with_buffer(abi.event_inspect_frames, self._encode(topic), read_bytes)
-        return read_topic_status(frame, self._binary)
+        frame = self._call_for_frame(abi.event_inspect_frames, *self._encode(topic))
+        return read_topic_status(frame)
 
     def find(self, topic: str, id: str) -> RecordStatus:
         """Return what has become of the record with this id, in each group. Raises like cancel.
@@ -1858,9 +1861,8 @@ class EventBroker(Broker[Payload]):
         It finds a record while the topic remembers the id, and a dead letter for as long as that
         exists; see set_id_window.
         """
-        arguments = (*self._encode(topic), *_encode_id(id))
-        frame = call_with_buffer(abi.event_find, arguments, read_bytes)
-        return read_record_status(frame, self._binary)
+        frame = self._call_for_frame(abi.event_find, *self._encode(topic), *_encode_id(id))
+        return read_record_status(frame)
 
     def problems(self) -> list[Problem[Payload]]:
         """Return what an operator should look at, in all topics, the worst kind first.
@@ -1875,8 +1877,7 @@ class EventBroker(Broker[Payload]):
         [('no_groups', 'orders')]
         """
         handle = self._handle or raise_closed()
-        frame = call_with_buffer(abi.event_problems, (handle,), read_bytes)
-        return read_problems(frame, self._binary)
+        return self._call_for_frame(abi.event_problems, handle).results(read_problem)
 
     def pending(
         self, topic: str, group: str, max_records: int = 100
@@ -1907,8 +1908,8 @@ class EventBroker(Broker[Payload]):
                 out of range.
         """
         arguments = (*self._encode(topic, group), check_int("max_records", max_records))
-        frame = call_with_buffer(abi.event_pending_frames, arguments, read_bytes)
-        return read_pending_records(frame, self._binary)
+        frame = self._call_for_frame(abi.event_pending_frames, *arguments)
+        return frame.results(read_pending_record)
 
     def peek(
         self, topic: str, group: str, partition: int, offset: int = 0, max_records: int = 100

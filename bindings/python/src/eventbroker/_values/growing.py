@@ -6,7 +6,7 @@ Result. They are no dataclasses, because importing that module takes long.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
+from typing import TYPE_CHECKING, Any, NoReturn
 
 if TYPE_CHECKING:
     from typing_extensions import Self, dataclass_transform
@@ -15,9 +15,6 @@ else:
     def dataclass_transform(**_: bool) -> Any:
         """Return a decorator that changes nothing."""
         return lambda kind: kind
-
-
-_T = TypeVar("_T")
 
 
 @dataclass_transform(kw_only_default=True, frozen_default=True)
@@ -77,41 +74,49 @@ class GrowingTuple:
     """Gives a released named tuple later fields beside its items, as os.stat_result has them.
 
     They are in __dict__, which copies and pickles keep. The pickle of an earlier version and the
-    result of _make lack them, so each property has a default.
+    result of _make lack them, so each has a cached_property that returns its default. Unlike a
+    property, that lets a program's subclass have an attribute with the same name.
     """
 
     if TYPE_CHECKING:
-        _later_fields: tuple[str, ...]
+        _later_fields: dict[str, Any]  # name to default
 
     def __init_subclass__(cls, **options: Any) -> None:
         super().__init_subclass__(**options)
         if GrowingTuple in cls.__bases__:
-            members = vars(cls).items()
-            cls._later_fields = tuple(name for name, m in members if isinstance(m, property))
+            cls._later_fields = cls.__new__.__kwdefaults__ or {}
+            # Serializers look for the types of the items here, and a class does not inherit them.
+            cls.__annotations__ = cls.__bases__[-1].__annotations__
 
-    def _get_later(self, name: str, default: _T) -> _T:
-        value: _T = vars(self).get(name, default)
-        return value
+    def _find_later(self) -> dict[str, Any]:
+        """Return the later fields that differ from their defaults."""
+        return {
+            name: value
+            for name, default in self._later_fields.items()
+            if (value := vars(self).get(name, default)) != default
+        }
 
     def _replace(self, **changes: Any) -> Self:
         """Return a copy with other values for these fields."""
-        later = {name: changes.pop(name, getattr(self, name)) for name in self._later_fields}
+        later = {name: changes.pop(name) for name in self._later_fields if name in changes}
         changed: Self = super()._replace(**changes)  # type: ignore[misc]
-        vars(changed).update(later)
+        vars(changed).update(self._find_later() | later)
         return changed
 
     __replace__ = _replace  # for copy.replace
 
     def __repr__(self) -> str:
-        defaults = self._make(self)  # type: ignore[attr-defined]
-        later = "".join(
-            f", {name}={value!r}"
-            for name in self._later_fields
-            if (value := getattr(self, name)) != getattr(defaults, name)
-        )
+        later = "".join(f", {name}={value!r}" for name, value in self._find_later().items())
         return f"{super().__repr__().removesuffix(')')}{later})"
 
     def __setattr__(self, name: str, value: object) -> None:
+        self._check_changeable()
+        super().__setattr__(name, value)
+
+    def __delattr__(self, name: str) -> None:
+        self._check_changeable()
+        super().__delattr__(name)
+
+    def _check_changeable(self) -> None:
         if GrowingTuple in type(self).__bases__:  # a program's subclass may have attributes
             raise AttributeError(f"a {type(self).__name__} cannot be changed")
-        super().__setattr__(name, value)

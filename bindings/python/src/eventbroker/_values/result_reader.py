@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from eventbroker._native.constants import ORDER_NAMES
 
@@ -10,7 +10,11 @@ from .consumer_record import ConsumerRecord
 from .words import WordReader
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from .rules import Order
+
+_T = TypeVar("_T")
 
 
 class ResultReader(WordReader):
@@ -28,6 +32,10 @@ class ResultReader(WordReader):
     def frame(self) -> ResultReader:
         """Return a reader for an inner frame, and skip all of that frame."""
         return ResultReader(self.octets(), self._binary)
+
+    def results(self, read: Callable[[ResultReader], _T]) -> list[_T]:
+        """Read a list of inner frames."""
+        return [read(self.frame()) for _ in range(self.number())]
 
     def order(self) -> Order:
         """Read the order of a group."""

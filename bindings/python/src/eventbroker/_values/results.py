@@ -2,16 +2,16 @@
 """The results that can grow, and the readers of their frames."""
 
 # ruff: noqa: D205, D415, RUF100 - a comment is one paragraph, however long
-from typing import TYPE_CHECKING, Any
+# ruff: noqa: B006, B008, RUF012 - the default of a later field is what an empty frame has
+# ruff: noqa: PYI034 - get_type_hints cannot find Self in Python 3.10
+from functools import cached_property
+from typing import Any
 
 from .consumer_record import ConsumerRecord
 from .growing import GrowingTuple, Result
 from .payload import Generic, NamedTuple, Payload
 from .result_reader import ResultReader
 from .rules import Order
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 
 class TopicHistory(NamedTuple):
@@ -36,7 +36,8 @@ class TopicHistory(NamedTuple):
     """The earliest time of the partitions' first records in it; None if none has a time."""
 
 
-def _read_history(frame: ResultReader) -> TopicHistory:
+def read_history(frame: ResultReader) -> TopicHistory:
+    """Return the result in the frame."""
     return TopicHistory(
         seconds=frame.number() / 1000 or None,
         max_bytes=frame.number() or None,
@@ -45,12 +46,6 @@ def _read_history(frame: ResultReader) -> TopicHistory:
         oldest=[frame.number() for _ in range(frame.number())],
         since=frame.number() / 1000 or None,
     )
-
-
-def read_history(data: bytes, binary: bool) -> TopicHistory:
-    """Return the result in the frame that the library has written."""
-    frame = ResultReader(data, binary)
-    return _read_history(frame)
 
 
 class _PendingRecord(NamedTuple, Generic[Payload]):
@@ -82,7 +77,7 @@ class PendingRecord(GrowingTuple, _PendingRecord[Payload]):
         rests_until: float | None,
         *,
         reason: str = "",
-    ) -> "Self":
+    ) -> "PendingRecord[Payload]":
         """Make a result, for example for a test."""
         items = (
             record,
@@ -96,13 +91,14 @@ class PendingRecord(GrowingTuple, _PendingRecord[Payload]):
         )
         return self
 
-    @property
+    @cached_property
     def reason(self) -> str:
         """The reason of its last failed attempt; empty if none was given."""
-        return self._get_later("reason", default="")
+        return ""
 
 
-def _read_pending_record(frame: ResultReader) -> PendingRecord[Any]:
+def read_pending_record(frame: ResultReader) -> PendingRecord[Any]:
+    """Return the result in the frame."""
     return PendingRecord(
         record=frame.record(),
         member=frame.text(),
@@ -110,12 +106,6 @@ def _read_pending_record(frame: ResultReader) -> PendingRecord[Any]:
         rests_until=frame.number() / 1000 or None,
         reason=frame.text(),
     )
-
-
-def read_pending_records(data: bytes, binary: bool) -> list[PendingRecord[Any]]:
-    """Return the result in the frame that the library has written."""
-    frame = ResultReader(data, binary)
-    return [_read_pending_record(frame.frame()) for _ in range(frame.number())]
 
 
 class _GroupStatus(NamedTuple):
@@ -183,7 +173,7 @@ class GroupStatus(GrowingTuple, _GroupStatus):
         paused_since: float | None = None,
         replaying: bool = False,
         full_windows: int = 0,
-    ) -> "Self":
+    ) -> "GroupStatus":
         """Make a result, for example for a test."""
         items = (
             name,
@@ -211,42 +201,43 @@ class GroupStatus(GrowingTuple, _GroupStatus):
         )
         return self
 
-    @property
+    @cached_property
     def damaged(self) -> int:
         """The number of partitions in which a damaged block of a file holds up the group."""
-        return self._get_later("damaged", default=0)
+        return 0
 
-    @property
+    @cached_property
     def redeliveries(self) -> int:
         """The number of dead letters that are delivered again. The lag includes them."""
-        return self._get_later("redeliveries", default=0)
+        return 0
 
-    @property
+    @cached_property
     def waiting_since(self) -> float | None:
         """The earliest time of the records at the committed offsets, where a record that was
         delayed counts from when it was due. It is None if none has a time.
         """
-        return self._get_later("waiting_since", default=None)
+        return None
 
-    @property
+    @cached_property
     def paused_since(self) -> float | None:
         """When the group was paused. It is None if the group is not paused."""
-        return self._get_later("paused_since", default=None)
+        return None
 
-    @property
+    @cached_property
     def replaying(self) -> bool:
         """Whether the group has yet to settle records that have come from the history."""
-        return self._get_later("replaying", default=False)
+        return False
 
-    @property
+    @cached_property
     def full_windows(self) -> int:
         """The number of partitions in which records wait although a worker could take them,
         because the group is ordered by key and has reached its limit of unsettled records.
         """
-        return self._get_later("full_windows", default=0)
+        return 0
 
 
-def _read_group_status(frame: ResultReader) -> GroupStatus:
+def read_group_status(frame: ResultReader) -> GroupStatus:
+    """Return the result in the frame."""
     return GroupStatus(
         name=frame.text(),
         order=frame.order(),
@@ -289,16 +280,13 @@ class Blocked(Result):
     """
 
 
-def _read_blocked(frame: ResultReader) -> Blocked:
+def read_blocked(frame: ResultReader) -> Blocked:
+    """Return the result in the frame."""
     return Blocked(
         by_bytes=frame.number(),
         by_batch=frame.number(),
         for_delays=frame.number(),
     )
-
-
-_TOPIC_STATUS_BLOCKED: Blocked = _read_blocked(ResultReader(b""))
-_TOPIC_STATUS_HISTORY: TopicHistory = _read_history(ResultReader(b""))
 
 
 class _TopicStatus(NamedTuple):
@@ -339,12 +327,12 @@ class TopicStatus(GrowingTuple, _TopicStatus):
         next_due: float | None,
         groups: list[GroupStatus],
         *,
-        blocked: Blocked = _TOPIC_STATUS_BLOCKED,
+        blocked: Blocked = read_blocked(ResultReader(b"")),
         ids: int = 0,
         id_window: float = 0.0,
-        history: TopicHistory = _TOPIC_STATUS_HISTORY,
+        history: TopicHistory = read_history(ResultReader(b"")),
         history_cut_at: float | None = None,
-    ) -> "Self":
+    ) -> "TopicStatus":
         """Make a result, for example for a test."""
         items = (
             partitions,
@@ -366,35 +354,36 @@ class TopicStatus(GrowingTuple, _TopicStatus):
         )
         return self
 
-    @property
+    @cached_property
     def blocked(self) -> Blocked:
         """The partitions that refuse records below their capacity."""
-        return self._get_later("blocked", default=_TOPIC_STATUS_BLOCKED)
+        return read_blocked(ResultReader(b""))
 
-    @property
+    @cached_property
     def ids(self) -> int:
         """The number of ids whose window is not over."""
-        return self._get_later("ids", default=0)
+        return 0
 
-    @property
+    @cached_property
     def id_window(self) -> float:
         """How long the topic remembers an id at least."""
-        return self._get_later("id_window", default=0.0)
+        return 0.0
 
-    @property
+    @cached_property
     def history(self) -> TopicHistory:
         """The limits and the size of the history."""
-        return self._get_later("history", default=_TOPIC_STATUS_HISTORY)
+        return read_history(ResultReader(b""))
 
-    @property
+    @cached_property
     def history_cut_at(self) -> float | None:
         """When a full disk or a full broker has last made the history drop records early. It is
         None if the history has all the records that its limits allow.
         """
-        return self._get_later("history_cut_at", default=None)
+        return None
 
 
-def _read_topic_status(frame: ResultReader) -> TopicStatus:
+def read_topic_status(frame: ResultReader) -> TopicStatus:
+    """Return the result in the frame."""
     return TopicStatus(
         partitions=frame.number(),
         capacity=frame.number(),
@@ -403,19 +392,13 @@ def _read_topic_status(frame: ResultReader) -> TopicStatus:
         sent=frame.number(),
         delayed=frame.number(),
         next_due=frame.number() / 1000 or None,
-        groups=[_read_group_status(frame.frame()) for _ in range(frame.number())],
-        blocked=_read_blocked(frame.frame()),
+        groups=[read_group_status(frame.frame()) for _ in range(frame.number())],
+        blocked=read_blocked(frame.frame()),
         ids=frame.number(),
         id_window=frame.number() / 1000,
-        history=_read_history(frame.frame()),
+        history=read_history(frame.frame()),
         history_cut_at=frame.number() / 1000 or None,
     )
-
-
-def read_topic_status(data: bytes, binary: bool) -> TopicStatus:
-    """Return the result in the frame that the library has written."""
-    frame = ResultReader(data, binary)
-    return _read_topic_status(frame)
 
 
 class GroupRecordStatus(Result):
@@ -449,7 +432,8 @@ class GroupRecordStatus(Result):
     """The number with which a dead letter is redelivered or discarded. In other states it is 0."""
 
 
-def _read_group_record_status(frame: ResultReader) -> GroupRecordStatus:
+def read_group_record_status(frame: ResultReader) -> GroupRecordStatus:
+    """Return the result in the frame."""
     return GroupRecordStatus(
         name=frame.text(),
         state=frame.text(),
@@ -488,20 +472,15 @@ class RecordStatus(Result):
     """What has become of the record in each group, sorted by name."""
 
 
-def _read_record_status(frame: ResultReader) -> RecordStatus:
+def read_record_status(frame: ResultReader) -> RecordStatus:
+    """Return the result in the frame."""
     return RecordStatus(
         state=frame.text(),
         partition=frame.number(),
         offset=frame.number(),
         due=frame.number() / 1000 or None,
-        groups=[_read_group_record_status(frame.frame()) for _ in range(frame.number())],
+        groups=[read_group_record_status(frame.frame()) for _ in range(frame.number())],
     )
-
-
-def read_record_status(data: bytes, binary: bool) -> RecordStatus:
-    """Return the result in the frame that the library has written."""
-    frame = ResultReader(data, binary)
-    return _read_record_status(frame)
 
 
 class Problem(Result, Generic[Payload]):
@@ -541,7 +520,8 @@ class Problem(Result, Generic[Payload]):
     """The record that is stuck or has failed most often; None for other kinds."""
 
 
-def _read_problem(frame: ResultReader) -> Problem[Any]:
+def read_problem(frame: ResultReader) -> Problem[Any]:
+    """Return the result in the frame."""
     return Problem(
         kind=frame.text(),
         topic=frame.text(),
@@ -550,11 +530,5 @@ def _read_problem(frame: ResultReader) -> Problem[Any]:
         advice=frame.text(),
         records=frame.number(),
         reason=frame.text(),
-        record=_read_pending_record(frame.frame()) if frame.number() else None,
+        record=read_pending_record(frame.frame()) if frame.number() else None,
     )
-
-
-def read_problems(data: bytes, binary: bool) -> list[Problem[Any]]:
-    """Return the result in the frame that the library has written."""
-    frame = ResultReader(data, binary)
-    return [_read_problem(frame.frame()) for _ in range(frame.number())]

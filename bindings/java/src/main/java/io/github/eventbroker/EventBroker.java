@@ -363,7 +363,7 @@ public final class EventBroker implements AutoCloseable {
 
     /** Returns what an operator should look at, in all topics, the worst kind first. A healthy broker has none. */
     public List<Problem> problems() {
-        return handle.call(c -> Results.readProblems(new ResultReader(c.eventProblems(), c)));
+        return handle.call(c -> new ResultReader(c.eventProblems(), c).results(Results::readProblem));
     }
 
     /** Returns the same records as {@link #deadLetters}, each with its reason, its member and its time. */
@@ -693,7 +693,7 @@ public final class EventBroker implements AutoCloseable {
     public List<PendingRecord> pending(String topic, String group, int maxRecords) {
         return handle.call(c -> {
             long length = c.eventPendingFrames(topic, group, maxRecords);
-            return Results.readPendingRecords(new ResultReader(length, c));
+            return new ResultReader(length, c).results(Results::readPendingRecord);
         });
     }
 

@@ -2,6 +2,7 @@ package io.github.eventbroker;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads a frame that may have fewer or more fields than this version knows. A missing field is empty. */
@@ -37,6 +38,11 @@ final class ResultReader {
 
     <T> List<T> list(Supplier<T> element) {
         return FrameReader.repeat(number(), element);
+    }
+
+    /** Reads a list of inner frames. */
+    <T> List<T> results(Function<ResultReader, T> read) {
+        return list(() -> read.apply(frame()));
     }
 
     /** Returns a reader for an inner frame, and skips all of that frame. */

@@ -39,10 +39,6 @@ final class Results {
                 frame.string());
     }
 
-    static List<io.github.eventbroker.PendingRecord> readPendingRecords(ResultReader frame) {
-        return frame.list(() -> readPendingRecord(frame.frame()));
-    }
-
     record GroupStatus(
             String name,
             EventBroker.Order order,
@@ -189,9 +185,5 @@ final class Results {
                 frame.number(),
                 frame.string(),
                 frame.number() == 0 ? null : readPendingRecord(frame.frame()));
-    }
-
-    static List<io.github.eventbroker.Problem> readProblems(ResultReader frame) {
-        return frame.list(() -> readProblem(frame.frame()));
     }
 }
