@@ -73,7 +73,7 @@ its id, and otherwise is sent as a new record. It does not wait for room.`,
 	flags.BoolVar(&f.options.Replace, "replace", false, "replace a delayed record with the same id; needs --delay")
 	flags.BoolVar(&f.options.Latest, "latest", false, "let the latest record with an id count; it is never a duplicate")
 	flags.IntVar(&f.partition, "partition", 0, "send to the partition `P` (default: by key, or in turn)")
-	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room in a full partition; not if delayed")
+	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room; not with a delay or --latest")
 	flags.IntVar(&f.fromLine, "from-line", 1, "begin at line `N` of standard input")
 	flags.BoolVar(&f.whole, "whole", false, "send all of standard input as one record, unchanged")
 	return cmd

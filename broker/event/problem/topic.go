@@ -34,7 +34,8 @@ func (f *finder) checkTopic(t *topic) {
 		p.Advice = strings.Join(advice, " ")
 	case len(t.Groups) == 0 && (t.Retained > 0 || isOverdue):
 		p.Kind = base.ProblemNoGroups
-		p.Text = fmt.Sprintf("The topic has %s, but no group.", figure.Count(p.Records, "record")) + f.overdueSentence(t)
+		p.Text = fmt.Sprintf("The topic has %s, but no group.", figure.Count(p.Records, "record"))
+		p.Text += f.overdueSentence(t)
 		p.Advice = "Start a worker, and check that it uses the same topic as the sender."
 	default:
 		return
@@ -45,7 +46,8 @@ func (f *finder) checkTopic(t *topic) {
 // PausedCauses returns the paused groups that keep enough records to make partitions refuse records.
 func PausedCauses(t *base.TopicStatus) (paused []base.GroupStatus) {
 	for _, g := range t.Groups {
-		takesRoom := !isHarmlessReplay(t, g) && (t.Full > 0 && g.Lag >= t.Capacity || t.Blocked.ByBatch > 0 && g.Lag > 0)
+		isBehind := t.Full > 0 && g.Lag >= t.Capacity || t.Blocked.ByBatch > 0 && g.Lag > 0
+		takesRoom := isBehind && !isHarmlessReplay(t, g)
 		if !g.PausedSince.IsZero() && (takesRoom || t.Blocked.ByBytes > 0 && g.Lag > 0) {
 			paused = append(paused, g)
 		}
