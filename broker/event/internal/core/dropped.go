@@ -14,9 +14,9 @@ import (
 // the topic remember an old id again, and the other groups can then still tell what they have done with its record.
 const keptRanges = 64
 
-// beginNotes makes the group note what it drops, if a call of [stored.FindLevel] adds or joins it. Earlier releases have
-// noted nothing, so the records that it has read until then are in doubt. The calls of their clients are noted from now
-// on, too.
+// beginNotes makes the group note what it drops, if a call of [stored.FindLevel] adds or joins it. Earlier releases
+// have noted nothing, so the records that it has read until then are in doubt. The calls of their clients are noted
+// from now on, too.
 func (t *topicState) beginNotes(g *group) {
 	if g.dropped != nil || !t.replicated.hasLevel(stored.FindLevel) {
 		return

@@ -36,7 +36,8 @@ func (v View) FindID(id string) (Found, bool) {
 	case place.Cancelled && t.isInIDWindow(place):
 		return Found{Position: base.Position{Partition: int(place.Partition), Offset: base.Delayed}}, true
 	case !place.Gone && (t.isInIDWindow(place) || t.isKept(place)):
-		return Found{Position: base.Position{Partition: int(place.Partition), Offset: place.Offset}, key: place.Key}, true
+		at := base.Position{Partition: int(place.Partition), Offset: place.Offset}
+		return Found{Position: at, key: place.Key}, true
 	}
 	return t.findHeldID(hash)
 }

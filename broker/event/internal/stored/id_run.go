@@ -39,7 +39,7 @@ type IDRun struct {
 }
 
 // An IDBlock is a block of an [IDRun]. It has only items of [IDItemBytes]: the two halves of the hash, the offset and
-// the number with 64 bits each, a byte for the partition, and a byte with the flags.
+// the number with 64 bits each, a byte for the partition, and a byte with the flags. See also hintShift.
 type IDBlock struct {
 	remote.Block
 	First IDHash // of its first item
