@@ -32,7 +32,7 @@ func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
 		b := must(Connect(t.Context(), &fakeTransport{world: w}, 1000, Options{}))
 		defer func() { _ = b.Close() }()
 		must(b.Create("t", 8))
-		for bytes, entries := range map[int]int{100: 1, 1000: 4} {
+		for bytes, entries := range map[int]int{100: 1, 900: 4} {
 			records := make([]event.ProducerRecord, event.MaxBatch)
 			for i := range records {
 				records[i] = event.ProducerRecord{Payload: strings.Repeat("x", bytes), Key: string(rune('a' + i%26))}

@@ -80,13 +80,16 @@ func declaredMembers(shown *doc.Type) []string {
 	return members
 }
 
-// listedMembers returns the indented lines of a comment, without their remarks and their alignment.
+// listedMembers returns the indented lines and the items of a comment, without their remarks and their alignment.
 func listedMembers(text string) []string {
 	var members []string
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, "\t") {
 			code, _, _ := strings.Cut(line, "//")
 			members = append(members, strings.Join(strings.Fields(code), " "))
+		} else if item, isItem := strings.CutPrefix(line, "  - "); isItem {
+			code, _, _ := strings.Cut(item, ":")
+			members = append(members, code)
 		}
 	}
 	return members

@@ -18,6 +18,8 @@ broker/docs/recipes.md:
     wrap: clock.py
     prints: 1 waiting
   - starts: import time
+    prints: a pen
+  - starts: import time
     prints: a new code
   - starts: import time
     prints: "True"
