@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -72,6 +73,13 @@ var cppKinds = map[kind]spelling{
 	recordKind:   {"ConsumerRecord", "frame.record()", ""},
 }
 
+// cppInitializers spell out the defaults that {} would hide.
+var cppInitializers = map[string]string{
+	"std::int64_t":              " = 0",
+	"std::chrono::milliseconds": "{0}",
+	"Order":                     " = Order::partition",
+}
+
 func cppSpelling(f field) spelling {
 	s := cppKinds[f.kind]
 	if f.kind == resultKind {
@@ -120,7 +128,8 @@ func cppResult(r result) string {
 	members := eachField(r.fields, "\n", func(f field) string {
 		s := cppSpelling(f)
 		doc := commentLines("    /// ", 120, f.comment("", s.zero, "- %s: %s")...)
-		return fmt.Sprintf("%s    %s %s{};\n", doc, s.typeName, snakeCase(f.name))
+		initializer := cmp.Or(cppInitializers[s.typeName], "{}")
+		return fmt.Sprintf("%s    %s %s%s;\n", doc, s.typeName, snakeCase(f.name), initializer)
 	})
 	equal := eachField(compared, " &&\n           ", func(f field) string {
 		return fmt.Sprintf("a.%s == b.%[1]s", snakeCase(f.name))

@@ -128,7 +128,7 @@ def test_subscriber(options: dict[str, Any], expected: dict[str, Any]) -> None:
     [("failures_after", [], [0, 100]), ("pending", [], [100]), ("peek", [1], [1, 0, 100])],
 )
 def test_pages(broker: EventBroker, method: str, given: list[int], expected: list[int]) -> None:
-    with intercept(f"event_{method}") as call:
+    with intercept(f"event_{method}", "event_pending_frames") as call:
         getattr(broker, method)("t", "g", *given)
     assert call[6:-2] == expected  # between the names and the buffer
 

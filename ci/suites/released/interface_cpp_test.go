@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -99,7 +100,8 @@ func (l cppLister) declare(name string, n cppNode) {
 	case "Class", "Struct":
 		l.api.add(name, "class")
 		// Programs unpack results, so a new field breaks them. Options may grow at the end.
-		if fields := l.declareMembers(name, n, false); fields > 0 && !strings.HasSuffix(name, "Options") {
+		fields := l.declareMembers(name, n, false)
+		if fields > 0 && !strings.HasSuffix(name, "Options") && !l.isExtensible(n) {
 			l.api.add(name, fmt.Sprintf("has exactly %d public fields", fields))
 		}
 	case "Enumeration":
@@ -114,6 +116,13 @@ func (l cppLister) declare(name string, n cppNode) {
 	case "Function", "Method", "Constructor", "OperatorFunction", "OperatorMethod", "Converter":
 		l.declareFunction(name, n)
 	}
+}
+
+// isExtensible reports whether the struct has the private base that forbids unpacking it.
+func (l cppLister) isExtensible(n cppNode) bool {
+	return slices.ContainsFunc(n.Children, func(base cppNode) bool {
+		return !base.public() && l.spell(base.Type) == "eventbroker::detail::Extensible"
+	})
 }
 
 // declareMembers adds the public members, also the inherited ones, and returns the number of fields.

@@ -2,6 +2,7 @@ package released_test
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -45,7 +46,8 @@ var (
 )
 
 func listJava(t *testing.T, tr tree) api {
-	files, err := filepath.Glob(filepath.Join(javaClasses(t, tr), "io/github/eventbroker/*.class"))
+	folder := filepath.Join(javaClasses(t, tr), "io/github/eventbroker")
+	files, err := filepath.Glob(filepath.Join(folder, "*.class"))
 	require.NoError(t, err)
 	text := tr.run(t, "javap", append([]string{"-J-XX:TieredStopAtLevel=1", "-private", "-constants"}, files...)...)
 	a := api{}
@@ -64,10 +66,19 @@ func listJava(t *testing.T, tr tree) api {
 		}
 		abstract := submatches(`abstract (.*);`, members)
 		slices.Sort(abstract)
-		a.add(name, fmt.Sprint("has exactly the abstract methods ", abstract))
+		if !isSealedClass(t, filepath.Join(folder, name+".class")) { // no program can implement a sealed type
+			a.add(name, fmt.Sprint("has exactly the abstract methods ", abstract))
+		}
 		for _, member := range submatches(`(?m)^  ((?:public|protected) .*)$`, members) {
 			a.add(name+"."+javaMember.FindStringSubmatch(member)[1], member)
 		}
 	}
 	return a
+}
+
+// isSealedClass reads the class file, because javap does not print that modifier.
+func isSealedClass(t *testing.T, path string) bool {
+	class, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return strings.Contains(string(class), "PermittedSubclasses")
 }

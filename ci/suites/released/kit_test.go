@@ -61,7 +61,7 @@ var kitReleases = map[string]kitRelease{
 			"cancel,set_id_window,delayed,pause,resume,is_paused,retry_now,retry_record_now,retain,history,create_group_at,seek_to," +
 			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,id,replace,batch_options," +
 			"services,close_warning,cancellation,batches,whole_records,prefetch",
-		ownCases: 2189, floor: 2197,
+		ownCases: 2187, floor: 2197,
 		ownFailures: waitAfterStop + fullWindow + `
 start-of-a-delayed-record-is-its-time mine fail a start before the due time skipped the record (EX-47)
 start-among-times-that-are-not-in-order mine fail a start in the past skipped a record of publish (EX-47)

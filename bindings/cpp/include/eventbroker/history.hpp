@@ -18,16 +18,16 @@ namespace eventbroker {
 /// keeps none. A later version may add fields. Each time is an optional time point of std::chrono::system_clock.
 struct TopicHistory : private detail::Extensible {
     /// How long the history keeps a record; 0 without this limit.
-    std::chrono::milliseconds duration{};
+    std::chrono::milliseconds duration{0};
 
     /// How many bytes the history keeps; 0 without this limit.
-    std::int64_t max_bytes{};
+    std::int64_t max_bytes = 0;
 
     /// The number of records in the history.
-    std::int64_t records{};
+    std::int64_t records = 0;
 
     /// The size of these records, as it counts for the limit.
-    std::int64_t bytes{};
+    std::int64_t bytes = 0;
 
     /// The offset in each partition at which a group begins if it starts at the oldest record.
     std::vector<std::int64_t> oldest{};

@@ -45,7 +45,7 @@ struct Problem : private detail::Extensible {
     std::string advice{};
 
     /// The number of records that the problem is about; 0 if it is about none.
-    std::int64_t records{};
+    std::int64_t records = 0;
 
     /// Why the record or the first dead letter has failed; may be empty.
     std::string reason{};

@@ -32,14 +32,14 @@ struct GroupRecordStatus : private detail::Extensible {
 
     /// The current or next attempt of a record that is running or retrying, or the last attempt of a dead letter. In
     /// other states it is 0.
-    std::int64_t attempt{};
+    std::int64_t attempt = 0;
 
     /// The reason of the last failed attempt, if the record is running, retrying or a dead letter. In other states it
     /// is empty.
     std::string reason{};
 
     /// The number with which a dead letter is redelivered or discarded. In other states it is 0.
-    std::int64_t delivery{};
+    std::int64_t delivery = 0;
 };
 
 [[nodiscard]] inline bool operator==(const GroupRecordStatus &a, const GroupRecordStatus &b) {
@@ -93,10 +93,10 @@ struct RecordStatus : private detail::Extensible {
     std::string state{};
 
     /// The record's partition; -1 if the record is unknown.
-    std::int64_t partition{};
+    std::int64_t partition = 0;
 
     /// The record's offset; -1 if it is unknown, and -2 if it is delayed or was cancelled.
-    std::int64_t offset{};
+    std::int64_t offset = 0;
 
     /// When the record is due; empty if it is not delayed.
     detail::OptionalTime due{};

@@ -22,22 +22,22 @@ struct GroupStatus : private detail::Extensible {
     std::string name{};
 
     /// Which records the group handles one after the other.
-    Order order{};
+    Order order = Order::partition;
 
     /// The names of the members, sorted.
     std::vector<std::string> members{};
 
     /// The number of records that are not settled, including dead letters that are delivered again.
-    std::int64_t lag{};
+    std::int64_t lag = 0;
 
     /// The number of records in flight.
-    std::int64_t in_flight{};
+    std::int64_t in_flight = 0;
 
     /// The number of records that have a failed attempt and are not settled.
-    std::int64_t retrying{};
+    std::int64_t retrying = 0;
 
     /// The number of dead letters.
-    std::int64_t dead_letters{};
+    std::int64_t dead_letters = 0;
 
     /// The earliest time of the records at the committed offsets. It is empty if none has a time, as after publish.
     detail::OptionalTime oldest{};
@@ -47,10 +47,10 @@ struct GroupStatus : private detail::Extensible {
     detail::OptionalTime since{};
 
     /// The number of deliveries that the group has ever acknowledged.
-    std::int64_t acknowledged{};
+    std::int64_t acknowledged = 0;
 
     /// The number of attempts that have ever failed.
-    std::int64_t failed{};
+    std::int64_t failed = 0;
 
     /// The reason of the last failed attempt that had one; empty if none had.
     std::string reason{};
@@ -59,10 +59,10 @@ struct GroupStatus : private detail::Extensible {
     detail::OptionalTime failed_at{};
 
     /// The number of partitions in which a damaged block of a file holds up the group.
-    std::int64_t damaged{};
+    std::int64_t damaged = 0;
 
     /// The number of dead letters that are delivered again. The lag includes them.
-    std::int64_t redeliveries{};
+    std::int64_t redeliveries = 0;
 
     /// The earliest time of the records at the committed offsets, where a record that was delayed counts from when it
     /// was due. It is empty if none has a time.
@@ -76,7 +76,7 @@ struct GroupStatus : private detail::Extensible {
 
     /// The number of partitions in which records wait although a worker could take them, because the group is ordered
     /// by key and has reached its limit of unsettled records.
-    std::int64_t full_windows{};
+    std::int64_t full_windows = 0;
 };
 
 [[nodiscard]] inline bool operator==(const GroupStatus &a, const GroupStatus &b) {
@@ -154,13 +154,13 @@ inline GroupStatus read_group_status(ResultReader frame) {
 /// version may add fields.
 struct Blocked : private detail::Extensible {
     /// The number of partitions that are blocked because the broker has reached its limit of bytes.
-    std::int64_t by_bytes{};
+    std::int64_t by_bytes = 0;
 
     /// The number of partitions whose room is reserved for a batch that waits.
-    std::int64_t by_batch{};
+    std::int64_t by_batch = 0;
 
     /// The number of partitions that refuse only delayed records, because those fill the capacity.
-    std::int64_t for_delays{};
+    std::int64_t for_delays = 0;
 };
 
 [[nodiscard]] inline bool operator==(const Blocked &a, const Blocked &b) {
@@ -196,22 +196,22 @@ inline Blocked read_blocked(ResultReader frame) {
 /// fields. Each time is an optional time point of std::chrono::system_clock. == ignores the fields after groups.
 struct TopicStatus : private detail::Extensible {
     /// The number of partitions.
-    std::int64_t partitions{};
+    std::int64_t partitions = 0;
 
     /// The number of records that a partition can hold.
-    std::int64_t capacity{};
+    std::int64_t capacity = 0;
 
     /// The number of partitions that have reached the capacity.
-    std::int64_t full{};
+    std::int64_t full = 0;
 
     /// The number of records in all partitions, without the history.
-    std::int64_t retained{};
+    std::int64_t retained = 0;
 
     /// The number of records that were ever published.
-    std::int64_t sent{};
+    std::int64_t sent = 0;
 
     /// The number of delayed records, which are not published yet.
-    std::int64_t delayed{};
+    std::int64_t delayed = 0;
 
     /// When the earliest delayed record is due; empty if no record is delayed.
     detail::OptionalTime next_due{};
@@ -223,10 +223,10 @@ struct TopicStatus : private detail::Extensible {
     Blocked blocked{};
 
     /// The number of ids whose window is not over.
-    std::int64_t ids{};
+    std::int64_t ids = 0;
 
     /// How long the topic remembers an id at least.
-    std::chrono::milliseconds id_window{};
+    std::chrono::milliseconds id_window{0};
 
     /// The limits and the size of the history.
     TopicHistory history{};

@@ -16,8 +16,8 @@ const FindLevel codec.Level = 6
 type Dropped struct {
 	Ranges []DroppedRange // sorted; they do not touch
 
-	// UnknownBelow is the offset below which Ranges may be incomplete. It takes no room, so it stands in for ranges that
-	// are too old, that do not fit on a full disk, or that damage has made uncertain.
+	// UnknownBelow is the offset below which Ranges may be incomplete. It takes no room, so it stands in for ranges
+	// that are too old, that do not fit on a full disk, or that damage has made uncertain.
 	UnknownBelow int64
 }
 

@@ -31,7 +31,8 @@ func TestDropped_AgreesWithASet(t *testing.T) {
 			d.Add(added)
 		}
 		for offset, period := range periods {
-			if found := d.Find(int64(offset)); (found != nil) != (period != 0) || found != nil && found.Period < period {
+			found := d.Find(int64(offset))
+			if (found != nil) != (period != 0) || found != nil && found.Period < period {
 				t.Fatalf("step %d: offset %d with the period %d is in %v", step, offset, period, found)
 			}
 		}
