@@ -48,8 +48,8 @@ func foundDelayed(d *delayedRecord) Found {
 
 // isInIDWindow asks the clock, because in a file or a cluster only the next change ends a period that is over.
 func (t *topicState) isInIDWindow(place stored.IDPlace) bool {
-	i := place.Number - t.ids.Ended - 1
-	return 0 <= i && i < int64(len(t.ids.Periods)) && t.ids.endOf(t.ids.Periods[i]) > t.broker.callTime()
+	p := t.ids.Period(place.Number)
+	return p != nil && t.ids.endOf(*p) > t.broker.callTime()
 }
 
 // IsRetained reports whether the topic retains the record at a position that it has given out.

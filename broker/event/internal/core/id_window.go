@@ -63,15 +63,13 @@ func (t *topicState) joinPeriod() int64 {
 	p.Last = max(p.Last, now)
 	p.Count++
 	t.countIDs(1)
-	return ids.Ended + int64(len(ids.Periods))
+	return ids.LastPeriod()
 }
 
 // leavePeriod undoes joinPeriod for the period with this number, unless its window is over.
 func (t *topicState) leavePeriod(number int64) {
-	periods := t.ids.Periods
-	i := number - t.ids.Ended - 1
-	if 0 <= i && i < int64(len(periods)) && periods[i].Count > 0 { // a salvage adds ids that no period counts
-		periods[i].Count--
+	if p := t.ids.Period(number); p != nil && p.Count > 0 { // a salvage adds ids that no period counts
+		p.Count--
 		t.countIDs(-1)
 	}
 }

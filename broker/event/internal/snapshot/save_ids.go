@@ -32,7 +32,7 @@ func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
 	tree := idTree{
 		w:            w,
 		ended:        ids.Ended,
-		lastPeriod:   ids.Ended + int64(len(ids.Periods)),
+		lastPeriod:   ids.LastPeriod(),
 		mayBeNeeded:  t.mayBeRemembered(t.firstKept()),
 		runs:         maps.Clone(ids.Runs),
 		unsaved:      map[int64][]stored.ID{},

@@ -117,12 +117,15 @@ func (r *Run) cancelledFrom(number int64) uint64 {
 }
 
 // AddCancellation precedes the removal of the record with this number in the run. It counts the bits of
-// [Run.Cancelled] for a run without ids; [Estimate.AddLoaded] has counted those of the others.
+// [Run.Cancelled] for a run without ids. For a run with ids, [Estimate.AddLoaded] has counted them.
 func (e *Estimate) AddCancellation(r *Run, number int64) {
 	if r.High == 0 && len(r.Cancelled) == 0 && number != r.Records.First {
-		e.Growth += r.Records.End/8 + 2*numberBytes
+		e.Growth += r.cancelledBytes()
 	}
 }
+
+// cancelledBytes returns the most bytes that Cancelled and Gaps add to a checkpoint.
+func (r *Run) cancelledBytes() int64 { return r.Records.End/8 + 2*numberBytes }
 
 // SearchOnce is [Run.Search] with a note, so that a replay does not repeat it.
 func (r *Run) SearchOnce(from remote.BlockReader, at DueTime) int64 {

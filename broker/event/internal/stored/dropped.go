@@ -93,14 +93,6 @@ func (d *Dropped) RemoveFrom(offset int64) {
 // DoubtBelow says that the group may have dropped any record below the offset.
 func (d *Dropped) DoubtBelow(offset int64) { d.UnknownBelow = max(d.UnknownBelow, offset) }
 
-// LastPeriod returns the number of the newest period. ids may be nil.
-func (ids *IDs) LastPeriod() int64 {
-	if ids == nil {
-		return 0
-	}
-	return ids.Ended + int64(len(ids.Periods))
-}
-
 // A RedeliveredID is the id of a group's redeliveries at one position.
 type RedeliveredID struct {
 	Hash      IDHash

@@ -59,7 +59,7 @@ func (e *Estimate) addCancellations(d *Delays) {
 	for _, q := range d.Partitions {
 		for _, run := range q.Runs {
 			if run.High != 0 && len(run.Cancelled) == 0 {
-				e.Growth += run.Records.End/8 + 2*numberBytes
+				e.Growth += run.cancelledBytes()
 			}
 		}
 	}

@@ -41,6 +41,22 @@ func (ids *IDs) Count() (n int64) {
 	return n
 }
 
+// LastPeriod returns the number of the newest period. ids may be nil.
+func (ids *IDs) LastPeriod() int64 {
+	if ids == nil {
+		return 0
+	}
+	return ids.Ended + int64(len(ids.Periods))
+}
+
+// Period returns the period with this number, or nil if it has ended or does not exist.
+func (ids *IDs) Period(number int64) *IDPeriod {
+	if number <= ids.Ended || number > ids.LastPeriod() {
+		return nil
+	}
+	return &ids.Periods[number-ids.Ended-1]
+}
+
 // An IDHash stands for an id: it is the first half of its SHA-256. The zero value means none.
 type IDHash struct{ High, Low uint64 }
 
