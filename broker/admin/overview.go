@@ -62,10 +62,10 @@ type Blocked struct {
 
 // Overdue returns for how long a delayed record has been due without entering its partition, and whether one has.
 func (t *Topic) Overdue(now time.Time) (time.Duration, bool) {
-	if t.NextDue == nil || t.NextDue.After(now) {
+	if t.NextDue == nil {
 		return 0, false
 	}
-	return now.Sub(*t.NextDue), true
+	return problem.Overdue(*t.NextDue, now)
 }
 
 // A Group is an [event.GroupStatus].

@@ -88,7 +88,7 @@ func windowFull(t *topic, g *base.GroupStatus) base.Problem {
 // checkWaiting returns the problem of the records that wait for the group, and whether there is one. hasCause says
 // that another problem explains a long wait.
 func (f *finder) checkWaiting(t *topic, g *base.GroupStatus, hasCause bool) (base.Problem, bool) {
-	late, isOverdue := overdue(&t.TopicStatus, f.now)
+	late, isOverdue := Overdue(t.NextDue, f.now)
 	since := WaitingSince(&t.TopicStatus, g, f.now)
 	switch {
 	case len(g.Members) == 0 && (g.Lag > 0 || isOverdue):

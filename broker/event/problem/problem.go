@@ -113,12 +113,13 @@ func read[Item any](f *finder, call func() ([]Item, error)) []Item {
 	return items
 }
 
-// overdue returns for how long a delayed record has been due without entering its partition, and whether one has.
-func overdue(t *base.TopicStatus, now time.Time) (time.Duration, bool) {
-	if t.NextDue.IsZero() || t.NextDue.After(now) {
+// Overdue returns for how long a topic's next delayed record has been due without entering its partition, and whether
+// it has. nextDue is zero if no record is delayed.
+func Overdue(nextDue, now time.Time) (time.Duration, bool) {
+	if nextDue.IsZero() || nextDue.After(now) {
 		return 0, false
 	}
-	return now.Sub(t.NextDue), true
+	return now.Sub(nextDue), true
 }
 
 // WaitingSince returns when the group's longest wait began. It also counts a due record that has not entered its
@@ -128,7 +129,7 @@ func WaitingSince(t *base.TopicStatus, g *base.GroupStatus, now time.Time) time.
 		return time.Time{}
 	}
 	since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
-	_, isOverdue := overdue(t, now)
+	_, isOverdue := Overdue(t.NextDue, now)
 	// In a full partition, the record may wait only for the slowest group, whose lag shows that.
 	if isOverdue && t.Full == 0 && (since.IsZero() || t.NextDue.Before(since)) {
 		return t.NextDue

@@ -26,7 +26,7 @@ func (f *finder) checkTopic(t *topic) {
 		advice = append(advice, "An id makes room when its window is over. The command create --id-window shortens "+
 			"the window of a topic, and the command copy can raise max_bytes.")
 	}
-	_, isOverdue := overdue(&t.TopicStatus, f.now)
+	_, isOverdue := Overdue(t.NextDue, f.now)
 	switch {
 	case len(causes) > 0:
 		p.Kind = base.ProblemFull
@@ -132,7 +132,7 @@ func (f *finder) describeIDs(t *topic) string {
 
 // overdueSentence returns a space and a sentence if a delayed record of the topic is overdue.
 func (f *finder) overdueSentence(t *topic) string {
-	late, isOverdue := overdue(&t.TopicStatus, f.now)
+	late, isOverdue := Overdue(t.NextDue, f.now)
 	if !isOverdue {
 		return ""
 	}
