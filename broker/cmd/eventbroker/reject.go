@@ -76,10 +76,7 @@ is neither retrying nor running the record, reject says why, and exits with 1.`,
 			return usagef("--offset must be at least 0")
 		}
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
-			if given("offset") && !given("partition") && t.status.Partitions > 1 {
-				return usagef("--offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
-			}
-			if err := t.checkPartition(name.partition); err != nil {
+			if err := t.checkPositionFlags(flags, name.partition); err != nil {
 				return err
 			}
 			return a.reject(cmd.Context(), t, name)

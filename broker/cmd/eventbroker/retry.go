@@ -33,11 +33,11 @@ see redeliver.`,
 			return usagef("--offset must be at least 0")
 		}
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
-			switch {
-			case !flags.Changed("offset"):
+			if !flags.Changed("offset") {
 				return a.retryAll(t)
-			case !flags.Changed("partition") && t.status.Partitions > 1:
-				return usagef("--offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
+			}
+			if err := t.checkPositionFlags(flags, *partition); err != nil {
+				return err
 			}
 			return a.retryOne(t, *partition, *offset)
 		})
@@ -54,9 +54,6 @@ func (a *app) retryAll(t *target) error {
 }
 
 func (a *app) retryOne(t *target, partition int, offset int64) error {
-	if err := t.checkPartition(partition); err != nil {
-		return err
-	}
 	found, err := t.RetryRecordNow(t.topic, t.group, partition, offset)
 	if err != nil {
 		return err

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/pflag"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
@@ -151,4 +153,12 @@ func sharedPrefix(x, y string) (n int) {
 func (t *target) isOnlyInWindow(partition int, offset int64) bool {
 	oldest := t.status.History.Oldest // empty from a replica of an earlier version
 	return partition < len(oldest) && offset < oldest[partition]
+}
+
+// checkPositionFlags validates --partition and --offset, with which a command names one record.
+func (t *target) checkPositionFlags(flags *pflag.FlagSet, partition int) error {
+	if flags.Changed("offset") && !flags.Changed("partition") && t.status.Partitions > 1 {
+		return usagef("--offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
+	}
+	return t.checkPartition(partition)
 }
