@@ -149,7 +149,7 @@ const (
 	ProblemDiskFull ProblemKind = base.ProblemDiskFull
 	// ProblemStuck is "stuck": a record has been in flight for 10 seconds.
 	ProblemStuck ProblemKind = base.ProblemStuck
-	// ProblemWindowFull is "window_full": failing or stuck records hold up those of other keys.
+	// ProblemWindowFull is "window_full": failing or stuck records hold up other keys.
 	ProblemWindowFull ProblemKind = base.ProblemWindowFull
 	// ProblemFailing is "failing": a record has failed twice, or waits 5 more seconds.
 	ProblemFailing ProblemKind = base.ProblemFailing

@@ -71,7 +71,7 @@ func hasDelayedIDs(t *model.EventTopic) bool { return len(delayedIDs(t)) > 0 }
 
 func hasPublishedIDs(t *model.EventTopic) bool { return len(publishedIDs(t)) > 0 }
 
-// publishedIDs returns the ids whose window is not over, and those of the records in the log and of dead letters.
+// publishedIDs returns the ids in their window, the ids of the records in the log, and the ids of dead letters.
 func publishedIDs(t *model.EventTopic) []string {
 	ids := slices.Collect(maps.Keys(t.RecentIDs))
 	for _, log := range t.Partitions {

@@ -23,7 +23,7 @@ const (
 	ProblemDamaged        ProblemKind = "damaged"          // a damaged block of a file holds up a group
 	ProblemDiskFull       ProblemKind = "disk_full"        // the disk of a file may refuse a record
 	ProblemStuck          ProblemKind = "stuck"            // a record has been in flight for 10 seconds
-	ProblemWindowFull     ProblemKind = "window_full"      // failing or stuck records hold up those of other keys
+	ProblemWindowFull     ProblemKind = "window_full"      // failing or stuck records hold up other keys
 	ProblemFailing        ProblemKind = "failing"          // a record has failed twice, or waits 5 more seconds
 	ProblemNoMembers      ProblemKind = "no_members"       // records wait or are overdue, and the group has no members
 	ProblemFull           ProblemKind = "full"             // a partition refuses records

@@ -495,7 +495,7 @@ class Problem(Result, Generic[Payload]):
     - "damaged": a damaged block of a file holds up a group
     - "disk_full": the disk of a file may refuse a record
     - "stuck": a record has been in flight for 10 seconds
-    - "window_full": failing or stuck records hold up those of other keys
+    - "window_full": failing or stuck records hold up other keys
     - "failing": a record has failed twice, or waits 5 more seconds
     - "no_members": records wait or are overdue, and the group has no members
     - "full": a partition refuses records

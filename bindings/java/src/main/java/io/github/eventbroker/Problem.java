@@ -14,7 +14,7 @@ public sealed interface Problem permits Results.Problem {
      * <li>{@code "damaged"}: a damaged block of a file holds up a group
      * <li>{@code "disk_full"}: the disk of a file may refuse a record
      * <li>{@code "stuck"}: a record has been in flight for 10 seconds
-     * <li>{@code "window_full"}: failing or stuck records hold up those of other keys
+     * <li>{@code "window_full"}: failing or stuck records hold up other keys
      * <li>{@code "failing"}: a record has failed twice, or waits 5 more seconds
      * <li>{@code "no_members"}: records wait or are overdue, and the group has no members
      * <li>{@code "full"}: a partition refuses records
