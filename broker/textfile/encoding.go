@@ -69,6 +69,11 @@ func DecodeMarked(source *bufio.Reader) (*bufio.Reader, error) {
 	case len(first) == 0 || first[0] < 0xFE:
 		return source, nil
 	}
+	return Decode(source)
+}
+
+// Decode returns the text in UTF-8, and keeps a byte order mark. It passes on invalid UTF-8.
+func Decode(source *bufio.Reader) (*bufio.Reader, error) {
 	text, _, err := decode(source)
 	return text, err
 }

@@ -18,21 +18,42 @@ type loss struct {
 }
 
 func (a *app) deleteCommand() *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:   "delete BROKER TOPIC [GROUP]",
 		Short: "delete a group, or a whole topic",
-		Long: `delete deletes a group with its progress and its dead letters. Without a GROUP, it
-deletes the topic with all records, its history and its groups. It says how much
-that is, and asks. If more has arrived by the time you answer, it deletes nothing.`,
-		Example: `  eventbroker delete orders.db orders old-report   a group that only holds back records
-  eventbroker delete orders.db trial --yes         a topic, without a question`,
+		Long: `delete --group deletes a group with its progress and its dead letters. --whole-topic
+deletes the topic with all records, its history and its groups. delete says how much
+that is, and asks. If more has arrived by the time you answer, it deletes nothing.
+
+Without either flag, it deletes the GROUP, or the topic if the GROUP is missing.
+Avoid that form in scripts, because a variable may be empty.`,
+		Example: `  eventbroker delete orders.db orders --group old-report
+  eventbroker delete orders.db trial --whole-topic --yes`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return a.withTarget(cmd.Context(), args, func(t *target) error { return a.delete(cmd.Context(), t) })
-		},
 	}
+	flags := cmd.Flags()
+	group := flags.String("group", "", "delete only this `GROUP`")
+	wholeTopic := flags.Bool("whole-topic", false, "delete the topic with all its groups")
+	_ = cmd.RegisterFlagCompletionFunc("group", a.complete)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if flags.Changed("group") {
+			args = append(args, *group)
+		}
+		switch groups := args[2:]; {
+		case flags.Changed("group") && *group == "":
+			return usagef("--group is empty; nothing was changed")
+		case len(groups) > 1:
+			return usagef("--group excludes a GROUP; run the command once for each group")
+		case *wholeTopic && len(groups) > 0:
+			return usagef("--whole-topic excludes a group")
+		case flags.Changed("whole-topic") && !*wholeTopic && len(groups) == 0:
+			return usagef("--whole-topic=false needs --group")
+		}
+		return a.withTarget(cmd.Context(), args, func(t *target) error { return a.delete(cmd.Context(), t) })
+	}
+	return cmd
 }
 
 func (a *app) delete(ctx context.Context, t *target) error {

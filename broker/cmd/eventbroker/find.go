@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -131,10 +130,10 @@ func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRec
 
 // suggestForLetter returns the commands for one dead letter. The names are those of its topic and its group.
 func (a *app) suggestForLetter(h home, names []string, number int64) []suggestion {
-	names = append(slices.Clone(names), strconv.FormatInt(number, 10))
+	flags := []string{"--number", strconv.FormatInt(number, 10)}
 	return []suggestion{
-		{"try again", a.commandLine("redeliver", h, names)},
-		{"delete", a.commandLine("discard", h, names)},
+		{"try again", a.commandLine("redeliver", h, names, flags...)},
+		{"delete", a.commandLine("discard", h, names, flags...)},
 	}
 }
 

@@ -94,9 +94,9 @@ func TestSend_TakesNoIDUnasked(t *testing.T) {
 
 func TestSend_SaysThatAnUnknownOutcomeWithAnIDIsSafeToRepeat(t *testing.T) {
 	_, m := newMetered(t)
-	a := &app{in: strings.NewReader(`{"n": 1}` + "\n" + `{"n": 2}`)}
-	err := a.send(t.Context(), failingTarget(m, 1, broker.ErrUnknownOutcome), &sendFlags{idField: "n", fromLine: 1},
-		nil)
+	f := &sendFlags{idField: "n", input: sendInput{fromLine: 1, limits: broker.Options{MaxPayload: 100}}}
+	lines := strings.NewReader(`{"n": 1}` + "\n" + `{"n": 2}`)
+	err := (&app{}).send(t.Context(), failingTarget(m, 1, broker.ErrUnknownOutcome), f, lines)
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 	assert.Regexp(t, "Whether line 2 was sent is unknown, but its id makes it safe.*\n.*--from-line 2$", err.Error())
 }

@@ -7,50 +7,25 @@ import (
 	"io"
 	"iter"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
-	"github.com/eventbroker/eventbroker/broker/textfile"
 )
 
-var (
-	errBinary = errors.New("the input is not text: it is compressed, binary, or UTF-16 without a byte order mark; " +
-		"convert it to UTF-8, or add --whole for a broker with binary payloads")
-	errLegacy = errors.New("it is not UTF-8, and the broker lacks the option binary; " +
-		"convert the input, for example from Windows-1252 with " + toUTF8)
-	errIndented = errors.New("the input looks like indented JSON, but send makes a record of each line; " +
-		"to send it as one record, add --whole")
-)
-
-// checkInput refuses a payload from standard input that would become a broken record.
-func checkInput(payload string, isFirstLine, allowsBinary bool) error {
-	switch {
-	case isFirstLine && strings.Trim(payload, "[{ \t") == "":
-		return errIndented
-	case !allowsBinary && !utf8.ValidString(payload):
-		return errLegacy
-	}
-	return nil
-}
+var errBinary = errors.New("the input is not text: it is compressed, binary, or UTF-16 without a byte order mark; " +
+	"unpack it, add --encoding utf-16le, or add --whole for a broker with binary payloads")
 
 // lines returns the lines of a text, which may end with LF, CRLF or CR. It drops a byte order mark before any line,
 // because files get concatenated. A line of more than limit bytes gives a longLineError. After any other error the
 // sequence ends.
-func lines(in io.Reader, limit int) iter.Seq2[string, error] {
-	const mark = "\ufeff"
+func lines(text *bufio.Reader, limit int) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
-		text, err := textfile.DecodeMarked(bufio.NewReaderSize(in, 64<<10))
-		if err != nil {
-			yield("", err)
-			return
-		}
 		reader := lineReader{Reader: text}
 		for first := true; ; first = false {
-			line, err := reader.read(limit + len(mark) + 1)
+			line, err := reader.read(limit + len(byteOrderMark) + 1)
 			if errors.Is(err, io.EOF) {
 				return
 			}
-			line = strings.TrimPrefix(line, mark)
+			line = strings.TrimPrefix(line, byteOrderMark)
 			if first && strings.Contains(line, "\x00") {
 				err = errBinary
 			}
@@ -103,15 +78,17 @@ func (r *lineReader) read(limit int) (string, error) {
 	return line.String(), nil
 }
 
-// whole returns all bytes of the input as one payload.
-func whole(in io.Reader, limit int) iter.Seq2[string, error] {
-	return func(yield func(string, error) bool) {
-		payload, err := io.ReadAll(io.LimitReader(in, int64(limit)+1))
-		if len(payload) > limit {
-			err = longLineError(limit)
-		}
-		yield(string(payload), err)
+// readWhole returns all of the input as one payload. A text loses its byte order mark.
+func readWhole(in io.Reader, limit int, isText bool) (string, error) {
+	content, err := io.ReadAll(io.LimitReader(in, int64(limit+len(byteOrderMark))+1))
+	payload := string(content)
+	if isText {
+		payload = strings.TrimPrefix(payload, byteOrderMark)
 	}
+	if len(payload) > limit {
+		return "", longLineError(limit)
+	}
+	return payload, err
 }
 
 // A longLineError has the limit that a payload exceeds.

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -91,7 +92,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		started = true
 		a.inspects = cmd.GroupID == groupInspect
-		return a.checkFlags(cmd, args)
+		return cmp.Or(a.checkWords(cmd, args), a.checkGlobalFlags())
 	}
 	root.SetArgs(args)
 	root.SetOut(a.out)
@@ -109,6 +110,9 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		return int(code)
 	case isClosedPipe(err) && errors.Is(err, out.err):
 		return exitClosedPipe
+	}
+	if !started || errors.As(err, new(*nameError)) { // half a value may be the cause
+		err = cmp.Or(checkValuesAreWhole(cmd, args), err)
 	}
 	message := address.WithoutPasswords(err.Error(), args)
 	message = strings.ReplaceAll(message, "\t", "  ") // cobra indents with tabs

@@ -97,7 +97,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"send DB orders billing x":             "send takes no GROUP",
 		"send DB orders @DB":                   "is a file",
 		"send DB orders @-":                    "leave out the @-",
-		"discard DB orders billing -y 1,001":   "separate numbers with spaces",
+		"discard DB orders billing -y 1,001":   "its own --number",
 		"redeliver DB orders billing declined": "with --reason",
 		"backup DB me:secret@host:4222":        `"***@host:4222" looks like an address`,
 		"status nats://host/":                  "lacks the name of the cluster",
@@ -112,7 +112,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"create DB pay 3":                                   "the topic pay with the groups 3, add --partitions",
 		"send DB orders -5":                                 "put -- before it",
 		"send DB orders -":                                  "leave out the -",
-		"send DB orders DB":                                 "is a file",
+		"send DB orders DB":                                 "write --file",
 		"send DB orders --from-line 2":                      "the input has only 0 lines",
 		"status http://host/shop":                           "http:// is not supported",
 		"status nats://host":                                "lacks the name of the cluster",
@@ -173,11 +173,6 @@ func TestWrongCommandLines(t *testing.T) {
 		"create DB orders mail --start 17":                  "must be oldest, end, or a time such as",
 		"seek DB orders billing --to 2026-02-30":            "not in the calendar",
 		"seek DB orders billing --to 1.000":                 "as an offset",
-		"create DB orders --retain-bytes 10 GB":             "write --retain-bytes '10 GB'",
-		"create DB orders --retain=1h 30m":                  "write --retain '1h 30m'",
-		"create DB orders mail --start 2h ago":              "write --start '2h ago'",
-		"create DB orders mail --start 2:30 pm":             "write --start '2:30 pm'",
-		"create DB orders mail --start yesterday 2pm":       "write --start 'yesterday 2pm'",
 		"peek DB orders --since 17":                         "must be a time such as",
 		"peek DB orders --since 1h --offset 3":              "--since excludes",
 		"peek DB orders --until 17":                         "--until: ",
@@ -195,6 +190,20 @@ func TestWrongCommandLines(t *testing.T) {
 		"reject DB orders billing -y --id a --offset 0":     "--id excludes",
 		"reject DB orders billing --offset 0 --offset 1":    "is a second value",
 		"reject DB orders billing --partition 2 --offset 0": "only 0 through 1",
+		"seek DB orders billing --to 1798616628":            "@1798616628",
+		"seek DB orders billing --to 1798616628000":         "looks like a Unix time",
+		"peek DB orders --since yesterday 2pm":              "--since takes one word",
+		"send DB orders --file=":                            "--file is empty",
+		"send DB orders --file .":                           "is a folder",
+		"send DB orders --file DB.typo":                     "--file: open",
+		"send DB orders --file a b":                         "--file takes one file",
+		"send DB orders --file a --file b":                  "is a second value",
+		"send DB orders --encoding ansi":                    "such as windows-1252",
+		"delete DB orders billing -y --whole-topic":         "excludes a group",
+		"delete DB orders -y --whole-topic=false":           "needs --group",
+		"delete DB orders -y --group a --group billing":     "is a second value",
+		"discard DB orders billing -y --all --number 1":     "--all excludes",
+		"discard DB orders billing -y --all=false":          "needs --number",
 		"metrics DB --listen 9464":                          "HOST:PORT",
 	} {
 		args := strings.Fields(line)
@@ -289,6 +298,7 @@ func TestCompletion(t *testing.T) {
 	assert.Equal(t, "orders\n:4\n", ok(t, "__complete", "peek", f.home, ""))
 	assert.Equal(t, "mail\n:4\n", ok(t, "__complete", "peek", f.home, "orders", "m"))
 	assert.Equal(t, "mail\n:4\n", ok(t, "__complete", "pause", f.home, "orders", "m"))
+	assert.Equal(t, "mail\n:4\n", ok(t, "__complete", "delete", f.home, "orders", "--group", "m"))
 	assert.Contains(t, ok(t, "__complete", "create", f.home, "orders", "--start", ""), "oldest\n")
 	assert.Equal(t, ":4\n", ok(t, "__complete", "cancel", f.home, "orders", ""))
 	assert.Equal(t, ":4\n", ok(t, "__complete", "send", f.home, "orders", ""))

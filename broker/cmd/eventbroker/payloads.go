@@ -30,7 +30,7 @@ func (a *app) checkPayloads(t *target, payloads []string) error {
 		}
 		path = cmdline.Path(path)
 		if info, err := os.Stat(path); err == nil && !info.IsDir() {
-			return usagef("%s is a file; to send its lines, "+fromFile+"; to send its name, put -- before it",
+			return usagef("%s is a file; to send its lines, write --file %[1]s; to send its name, put -- before it",
 				shellWord(path))
 		}
 	}
@@ -58,12 +58,12 @@ func checkSplit(payloads []string) error {
 var optionWord = regexp.MustCompile(`^(payload|key|routing_key|header|partition|delay)=`)
 
 // warnOfDoubts names what send has done as it was told, but what often comes from a mistake.
-func (a *app) warnOfDoubts(f *sendFlags, payloads []string, records int) {
+func (a *app) warnOfDoubts(f *sendFlags, records int) {
 	if records == 0 {
-		a.warn("no PAYLOAD is given, and standard input has no record to send")
+		a.warn("no PAYLOAD is given, and the input has no record to send")
 		return
 	}
-	if slices.Contains(payloads, "") {
+	if slices.Contains(f.input.args, "") {
 		a.warn("a PAYLOAD is empty, so its record is empty")
 	}
 	if f.hasEmptyKey {

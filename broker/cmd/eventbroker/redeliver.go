@@ -16,17 +16,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
+const choiceHelp = `Choose the dead letters with --number, --reason or --all. Without these flags, the
+command takes the NUMBERs, or all dead letters if the NUMBER is missing. Avoid that
+form in scripts, because a variable may be empty.`
+
 func (a *app) redeliverCommand() *cobra.Command {
 	return a.withDeadLetters(&cobra.Command{
 		Use:   "redeliver BROKER TOPIC GROUP [NUMBER...]",
 		Short: "deliver dead letters again",
 		Long: `redeliver gives dead letters back to the workers of their group, before other
-records and with fresh attempts. Fix the cause first. It takes all dead letters,
-those with --reason, or those with the NUMBERs that dead-letters shows. Dead letters
-that arrive meanwhile stay. After an interruption, run it again for the rest.`,
-		Example: `  eventbroker redeliver orders.db orders billing
+records and with fresh attempts. Fix the cause first. Dead letters that arrive
+meanwhile stay. After an interruption, run it again for the rest.
+
+` + choiceHelp,
+		Example: `  eventbroker redeliver orders.db orders billing --all
   eventbroker redeliver orders.db orders billing --reason 'timed out'
-  eventbroker redeliver orders.db orders billing 17 23`,
+  eventbroker redeliver orders.db orders billing --number 17 --number 23`,
 	}, func(ctx context.Context, t *target, numbers []int64, _ string) error {
 		done, err := admin.Redeliver(ctx, t.Broker, t.topic, t.group, numbers)
 		if done > 0 {
@@ -41,11 +46,13 @@ func (a *app) discardCommand() *cobra.Command {
 	return a.withDeadLetters(&cobra.Command{
 		Use:   "discard BROKER TOPIC GROUP [NUMBER...]",
 		Short: "delete dead letters",
-		Long: `discard deletes all dead letters of a group, those with --reason, or those with the
-NUMBERs that dead-letters shows. It counts them, and asks. Dead letters that
-arrive after the count stay. After an interruption, run it again for the rest.`,
+		Long: `discard deletes dead letters of a group. It counts them, and asks. Dead letters that
+arrive after the count stay. After an interruption, run it again for the rest.
+
+` + choiceHelp,
 		Example: `  eventbroker discard orders.db orders billing --reason 'no such customer'
-  eventbroker discard orders.db orders billing 17 --yes`,
+  eventbroker discard orders.db orders billing --number 17 --yes
+  eventbroker discard orders.db orders billing --all`,
 	}, func(ctx context.Context, t *target, numbers []int64, which string) error {
 		if len(numbers) > 0 {
 			err := a.confirm(ctx, fmt.Sprintf("This deletes %s of the group %s of %s%s.",
@@ -82,19 +89,33 @@ func (t *target) idsOfLetters(numbers []int64) (ids []string, mayHaveIDs bool) {
 func (a *app) withDeadLetters(
 	cmd *cobra.Command, act func(ctx context.Context, t *target, numbers []int64, which string) error,
 ) *cobra.Command {
-	reason := cmd.Flags().String("reason", "", "only dead letters whose reason contains this `TEXT`")
+	flags := cmd.Flags()
+	all := flags.Bool("all", false, "take all dead letters of the group")
+	named := flags.StringArray("number", nil, "take the dead letter `N`, as dead-letters shows it; may be repeated")
+	reason := flags.String("reason", "", "only dead letters whose reason contains this `TEXT`")
 	cmd.GroupID = groupRepair
 	cmd.Args = arguments
 	cmd.ValidArgsFunction = a.complete
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		named := slices.Concat(*named, args[3:])
+		switch takesAll := len(named) == 0 && *reason == ""; {
+		case flags.Changed("reason") && *reason == "": // perhaps a variable of the shell that is not set
+			return usagef("--reason is empty; to take all dead letters, write --all instead")
+		case slices.Contains(named, ""):
+			return usagef("--number is empty; nothing was changed")
+		case flags.Changed("number") && len(args) > 3:
+			return usagef("--number takes one number, but %q is left over; repeat the flag for each", args[3])
+		case *all && !takesAll:
+			return usagef("--all excludes a number and --reason")
+		case flags.Changed("all") && !*all && takesAll:
+			return usagef("--all=false needs --number or --reason")
+		}
 		which := ""
 		if *reason != "" {
 			which = ", whose reason contains " + strconv.Quote(*reason)
-		} else if cmd.Flags().Changed("reason") { // perhaps a variable of the shell that is not set
-			return usagef("--reason is empty; leave it out to take all dead letters")
 		}
 		return a.withTarget(cmd.Context(), args[:3], func(t *target) error {
-			numbers, err := t.chooseNumbers(cmd.Context(), args[3:], *reason, which)
+			numbers, err := t.chooseNumbers(cmd.Context(), named, *reason, which)
 			if err != nil {
 				return err
 			}
@@ -117,8 +138,8 @@ func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which
 	for _, arg := range args {
 		n, err := cmdline.Number(arg)
 		if err != nil || strings.Contains(arg, ",") { // "101,102" is probably a list
-			return nil, usagef("%q is not the number of a dead letter; separate numbers with spaces, and give a "+
-				"reason with --reason", arg)
+			return nil, usagef("%q is not the number of a dead letter; give each number with its own "+
+				"--number, or a reason with --reason", arg)
 		}
 		chosen = append(chosen, n)
 	}

@@ -170,11 +170,11 @@ func TestReject_SaysWhyARecordIsNotPending(t *testing.T) {
 	before := f.status()
 	for flag, want := range map[string]string{
 		"--id=done":   "billing: handled",
-		"--id=dead":   "redeliver orders.db orders billing 2\n",
+		"--id=dead":   "redeliver orders.db orders billing --number 2\n",
 		"--id=waits":  "billing: waiting",
 		"--id=typo":   `The id "typo" is unknown`,
 		"--offset=0":  "has settled that record",
-		"--offset=1":  "redeliver orders.db orders billing 2\n",
+		"--offset=1":  "redeliver orders.db orders billing --number 2\n",
 		"--offset=2":  "waits for its first attempt",
 		"--offset=99": "does not exist",
 	} {

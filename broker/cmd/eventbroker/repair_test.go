@@ -161,7 +161,7 @@ func TestSend_StopsAtTheFirstFailure(t *testing.T) {
 		assert.Contains(t, r.err, message)
 	}
 	check(f.pipe(strings.NewReader("a\x00\n\x00")), "UTF-16 without a byte order mark")
-	check(f.pipe(strings.NewReader("caf\xe9\n")), "convert the input, for example from Windows-1252")
+	check(f.pipe(strings.NewReader("caf\xe9\n")), "--encoding windows-1252")
 	check(f.pipe(strings.NewReader("\n{\n  \"id\": 7\n}\n")), "add --whole")
 	check(f.pipe(strings.NewReader("\xff\xfe\x00\xd8a\x00\n\x00")), "begins as UTF-16, but is damaged")
 	check(f.pipe(io.MultiReader(strings.NewReader("a\nhalf"), iotest.ErrReader(io.ErrUnexpectedEOF))),

@@ -78,6 +78,6 @@ func (a *app) reportRetry(t *target, ended int, whyNone string) {
 	a.report(result, "Nothing to do: %s.", whyNone)
 	if n := t.groupStatus.DeadLetters; n > 0 {
 		fmt.Fprintf(a.err, "The group has %s. To try again: %s\n", figure.Count(n, "dead letter"),
-			a.commandLine("redeliver", t.home, t.names()))
+			a.commandLine("redeliver", t.home, t.names(), "--all"))
 	}
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -65,9 +64,9 @@ BROKER is the path of a file, or the address and name of a cluster:
 
 Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 3 check or status --check has found a problem, 130 interrupted, 141 closed pipe.`,
-		Example: `  eventbroker status orders.db                        what is stuck, and why
-  eventbroker dead-letters orders.db orders billing   what a group has given up
-  eventbroker redeliver orders.db orders billing      try these records again`,
+		Example: `  eventbroker status orders.db                           what is stuck, and why
+  eventbroker dead-letters orders.db orders billing      what a group has given up
+  eventbroker redeliver orders.db orders billing --all   try these records again`,
 		Version:       version.Number,
 		SilenceErrors: true,
 		SilenceUsage:  true,
@@ -104,7 +103,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	cmdline.UseReaders(flags)
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
-		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "id", "id-field")
+		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "id", "id-field", "file", "group")
 		if cmd.Name() == "retry" || cmd.Name() == "reject" {
 			cmdline.RefuseLists(cmd.Flags(), "offset")
 		}
@@ -114,21 +113,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	return root
 }
 
-// checkFlags validates the words of the command line, and the global flags.
-func (a *app) checkFlags(cmd *cobra.Command, words []string) error {
-	values := []string{"true", "false"}
-	if cmd.Name() == "create" { // elsewhere these are ordinary payloads, but a new group would keep all records
-		values = append(values, "yes", "no", "on", "off", "0", "1")
-		instant := func(text string) (time.Time, error) { return cmdline.Instant(text, time.Now()) }
-		err := cmp.Or(cmdline.CheckQuoted(words, "--retain", cmdline.Duration),
-			cmdline.CheckQuoted(words, "--retain-bytes", cmdline.Size), cmdline.CheckQuoted(words, "--start", instant))
-		if err != nil {
-			return usageError{err}
-		}
-	}
-	if err := cmdline.CheckWords(cmd.Flags(), words, values); err != nil {
-		return usageError{err}
-	}
+func (a *app) checkGlobalFlags() error {
 	switch {
 	case a.timeout <= 0:
 		return usagef("--timeout must be more than 0")
@@ -195,17 +180,4 @@ func (a *app) versionCommand() *cobra.Command {
 			a.report(map[string]string{"version": version.Number}, "eventbroker version %s", version.Number)
 		},
 	}
-}
-
-// arguments checks the number of arguments against the command's Use, such as "peek BROKER [TOPIC] [MORE...]".
-func arguments(cmd *cobra.Command, args []string) error {
-	names := strings.Fields(cmd.Use)[1:]
-	usage := strings.Join(append([]string{cmd.CommandPath()}, names...), " ")
-	switch {
-	case len(args) < len(names) && !strings.HasPrefix(names[len(args)], "["):
-		return fmt.Errorf("%s is missing in: %s", strings.TrimSuffix(names[len(args)], "..."), usage)
-	case len(args) > len(names) && !strings.Contains(cmd.Use, "..."):
-		return fmt.Errorf("too many arguments for: %s%s", usage, listFlags(cmd))
-	}
-	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -48,10 +49,10 @@ a seek also skips or repeats the records of other keys.
 			}
 			return a.withTarget(cmd.Context(), args, func(t *target) error {
 				s, err := a.readSeek(t, only, to)
-				if err != nil {
-					return err
+				if err == nil {
+					err = a.seek(cmd.Context(), t, s)
 				}
-				return a.seek(cmd.Context(), t, s)
+				return suggestTime(err, to)
 			})
 		},
 	}
@@ -73,7 +74,7 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 	to = strings.TrimSpace(to)
 	offset, notOffset := cmdline.Number(to)
 	_, notTime := cmdline.Instant(to, time.Now())
-	isOffset := notOffset == nil && notTime != nil // 5m is five minutes
+	isOffset := notOffset == nil && (notTime != nil || isNumeric(to)) // 5m is five minutes
 	switch {
 	case to == "":
 		return s, usagef(choices)
@@ -81,7 +82,7 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 		return s, usagef("an offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
 	case isOffset:
 		s.Offset = offset
-	case strings.Trim(to, "0123456789.,") == "":
+	case isNumeric(to) && notTime != nil && strings.Count(to, ".") != 2: // with two dots, it is meant as a date
 		return s, usagef("%s; as an offset, %q %w", choices, to, notOffset)
 	default:
 		start, err := a.readStart("--to", to, "oldest, end, an offset")
@@ -92,6 +93,21 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 		a.warnOfGap(t, start)
 	}
 	return s, nil
+}
+
+func isNumeric(text string) bool { return strings.Trim(text, "0123456789., ") == "" }
+
+// suggestTime adds advice to the refusal of an offset that could be meant as a time.
+func suggestTime(err error, to string) error {
+	_, notOffset := cmdline.Number(to)
+	t, notTime := cmdline.Instant(to, time.Now())
+	isRefused := errors.As(err, new(usageError)) || errors.Is(err, broker.ErrInvalidArgument)
+	if !isRefused || !isNumeric(to) || notOffset != nil || notTime != nil {
+		return err
+	}
+	seconds := strconv.FormatFloat(float64(t.UnixMilli())/1e3, 'f', -1, 64)
+	return fmt.Errorf("%w\nA number is an offset, but %s looks like a Unix time or a date. For %s, write --to %s", err,
+		to, t.Format(cmdline.InstantLayout), shellWord("@"+seconds))
 }
 
 // seekTarget returns the fields To and Offset of a seek to the start.

@@ -174,3 +174,15 @@ func TestSeekAndDelete_AreOneCall(t *testing.T) {
 	assert.ErrorContains(t, a.seek(t.Context(), found, toEnd), `"billing" does not exist`)
 	assert.ErrorContains(t, a.delete(t.Context(), found), `"billing" does not exist`)
 }
+
+func TestSeek_AUnixTimeNeedsItsMark(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	f.then = time.Unix(1_700_000_000, 0)
+	f.send("", "early")
+	f.then = f.then.Add(time.Second)
+	f.send("", "late")
+	seek := func(to string) result { return run(t, "seek", f.home, "orders", "billing", "--yes", "--to", to) }
+	assert.Contains(t, seek("1700000001000").err, "write --to "+shellWord("@1700000001"))
+	assert.Zero(t, seek("@1700000001").code)
+	assert.Equal(t, []string{"late"}, f.payloads("billing"))
+}

@@ -24,6 +24,13 @@ type sendResult struct {
 	duplicateID string // the id of the last duplicate
 }
 
+func (f *sendFlags) newResult() (r sendResult) {
+	if f.hasIDs() {
+		r.Duplicates = new(0)
+	}
+	return r
+}
+
 func (r *sendResult) add(receipt event.Receipt, id string) {
 	r.accepted++
 	if receipt.Duplicate {
@@ -39,8 +46,8 @@ func (r *sendResult) add(receipt event.Receipt, id string) {
 	}
 }
 
-// describe returns the result of a send that has succeeded, for this number of arguments.
-func (r *sendResult) describe(topic string, f *sendFlags, payloads int) string {
+// describe returns the result of a send that has succeeded.
+func (r *sendResult) describe(topic string, f *sendFlags) string {
 	text := fmt.Sprintf("Sent %s to %s", figure.Count(r.Sent, "record"), topic)
 	switch {
 	case r.Sent > 0 && f.options.Delay > 0:
@@ -48,7 +55,7 @@ func (r *sendResult) describe(topic string, f *sendFlags, payloads int) string {
 	case r.Sent == 1 && r.accepted == 1:
 		text += fmt.Sprintf(": partition %d, offset %d", *r.Partition, *r.Offset)
 	}
-	if payloads > 1 && r.Sent == payloads {
+	if r.Sent > 1 && r.Sent == len(f.input.args) {
 		text += ", one for each argument"
 	}
 	if r.accepted > r.Sent {
@@ -86,7 +93,8 @@ func (a *app) noteDuplicates(t *target, r *sendResult) {
 }
 
 // sendFailed returns the error for line or payload n. next is the first line or payload that is still to be sent.
-func (a *app) sendFailed(result sendResult, f *sendFlags, unit string, n, next int, cause error) error {
+func (a *app) sendFailed(result sendResult, f *sendFlags, n, next int, cause error) error {
+	unit := f.input.unit()
 	result.StoppedAt = &next
 	result.Uncertain = errors.Is(cause, broker.ErrUnknownOutcome)
 	if a.json {
@@ -107,7 +115,7 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, unit string, n, next i
 	default:
 		progress += fmt.Sprintf(", and nothing from %s %d on.", unit, next)
 	}
-	if unit == "line" && next > 1 {
+	if f.input.hasLines() && next > 1 {
 		progress += fmt.Sprintf("\nTo continue with the same lines, add --from-line %d", next)
 		if result.Uncertain && !mayRepeat {
 			progress += fmt.Sprintf(", or %d if that line was sent", next+1)

@@ -14,10 +14,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
-const timeHelp = `A time is 90min or 2h (ago), yesterday, 14:00, 2026-03-01, '2026-03-01 14:00' or
-RFC 3339. It is local, unless a zone such as UTC or +01:00 follows. In each partition,
-it means the first record that was sent then or later. A delayed record counts from
-when it was due.`
+const timeHelp = `A time is 90min or 2h (ago), yesterday, 14:00, '2026-03-01 14:00', @SECONDS of Unix
+time, or a date from a log. It is local, unless a zone such as UTC, +01:00 or
+Europe/Berlin follows. In each partition, it means the first record that was sent then
+or later. A delayed record counts from when it was due.`
 
 var completeStart = cobra.FixedCompletions([]string{"end", "oldest", "earliest", "today", "yesterday"},
 	cobra.ShellCompDirectiveNoFileComp)

@@ -17,8 +17,6 @@ import (
 // The parts of messages that depend on the system.
 const (
 	endOfInput  = "Ctrl-D"
-	toUTF8      = "iconv -f WINDOWS-1252 -t UTF-8"
-	fromFile    = "write < %[1]s"
 	moveCommand = "mv"
 )
 

@@ -19,8 +19,6 @@ import (
 // The parts of messages that depend on the system.
 const (
 	endOfInput  = "Ctrl-Z and Enter"
-	toUTF8      = "PowerShell's Get-Content OLD | Set-Content -Encoding UTF8 NEW"
-	fromFile    = "write < %[1]s in cmd, or pipe Get-Content %[1]s in PowerShell"
 	moveCommand = "move"
 )
 

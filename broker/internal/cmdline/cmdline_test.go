@@ -1,7 +1,9 @@
 package cmdline
 
 import (
+	"errors"
 	"os"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -56,7 +58,9 @@ func TestDuration(t *testing.T) {
 		"1d12h": 36 * time.Hour, "1 hour 30 minutes": 90 * time.Minute, "3,650 days": 3650 * day, "2w": 14 * day,
 		"1M": "minutes or months", "1M 30s": "minutes or months", "5MIN": 5 * time.Minute, "999999d": "too large",
 		"": malformed, "5": malformed, "1h30": malformed, "1,5h": malformed, "1y": malformed, "1:30": malformed,
-		"0x10": malformed,
+		"0x10": malformed, "PT": malformed, "P1M": malformed, "1h and": malformed, "1h team3M": malformed,
+		"PT2H": 2 * time.Hour, "P1DT1M": day + time.Minute, "PT1.500S": 1500 * time.Millisecond, "p2w": 14 * day,
+		"1:30:00": 90 * time.Minute, "1 day, 2:00:00": 26 * time.Hour, "1 hour and 30 minutes": 90 * time.Minute,
 	})
 }
 
@@ -118,6 +122,54 @@ func TestCheckWords(t *testing.T) {
 			assert.NoError(t, err, line)
 		} else {
 			assert.ErrorContains(t, err, message, line)
+		}
+	}
+}
+
+func TestCheckWhole(t *testing.T) {
+	flags := newFlags()
+	flags.String("start", "", "a `PLACE`")
+	for line, whole := range map[string]string{
+		"--size 10 GB mail":                    "10 GB",
+		"--size=10 G":                          "10 G",
+		"--size 10 g":                          "10 g",
+		"--size 10 gigabytes":                  "10 gigabytes",
+		"a -y --count 1 000 000 b --key k":     "1 000 000",
+		"--count 1000 000":                     "1000 000",
+		"--count 1 million":                    "1 million",
+		"--delay 1h 30 min":                    "1h 30 min",
+		"--delay 1h and 30M":                   "1h and 30M",
+		"--start yesterday at 2 pm mail":       "yesterday at 2 pm",
+		"--start 2h ago":                       "2h ago",
+		"--start 2:30 pm":                      "2:30 pm",
+		"--start yesterday 14":                 "yesterday 14",
+		"--start yesterday evening":            "yesterday evening",
+		"--start 14:00 EST":                    "14:00 EST",
+		"--start Wed Dec 30 02:00:00 UTC 2026": "Wed Dec 30 02:00:00 UTC 2026",
+
+		"--size 10 -- GB":         "",
+		"--size 10 -y GB":         "",
+		"--size 4096 g":           "",
+		"--key --size 10 GB":      "",
+		"--key a b":               "",
+		"--delay 1h 30":           "",
+		"--delay 1.500s x":        "",
+		`--delay 1h {"by":"3M"}`:  "",
+		"--start oldest 14":       "",
+		"--start yesterday mon":   "",
+		"--start yesterday ETL":   "",
+		"--start 14:00 west":      "",
+		"--start 14:00 2026":      "",
+		"--start 2026-02-30 mail": "",
+	} {
+		var err error
+		for _, use := range FlagsBeforeArguments(flags, strings.Fields(line)) {
+			err = errors.Join(err, use.CheckWhole(strconv.Quote))
+		}
+		if whole == "" {
+			assert.NoError(t, err, line)
+		} else {
+			assert.ErrorContains(t, err, strconv.Quote(whole), line)
 		}
 	}
 }

@@ -31,11 +31,10 @@ func (v readValue) Set(text string) error {
 	return err
 }
 
-// UseReaders gives each flag the reader of its kind. The kind follows from the flag's type, and from the word for its
-// value in the help: BYTES, FILE or HOST:PORT.
+// UseReaders gives each flag the reader of its kind.
 func UseReaders(flags *pflag.FlagSet) {
 	flags.VisitAll(func(flag *pflag.Flag) {
-		read := readerOf(flag)
+		read := kindOf(flag).read
 		if read == nil {
 			return
 		}
@@ -46,23 +45,39 @@ func UseReaders(flags *pflag.FlagSet) {
 	})
 }
 
-func readerOf(flag *pflag.Flag) reader {
+// A kind says how people write the value of a flag. Free text has the zero kind.
+type kind struct {
+	read       reader                 // nil if the command reads the value
+	isOneValue func(text string) bool // reports whether several words are meant as one value, even a wrong one
+}
+
+// kindOf derives the kind from the flag's type, and from the word for its value in the help.
+func kindOf(flag *pflag.Flag) kind {
 	word, _ := pflag.UnquoteUsage(flag)
-	switch kind := flag.Value.Type(); {
+	switch valueType := flag.Value.Type(); {
 	case word == "BYTES":
-		return spelled(Size)
+		return kind{spelled(Size), size.looksLike}
 	case word == "FILE":
-		return func(text string) (string, error) { return Path(text), nil }
+		return kind{func(text string) (string, error) { return Path(text), nil }, exists}
 	case word == "HOST:PORT":
-		return func(text string) (string, error) { return listenAddress(text, flag.DefValue == "") }
-	case kind == "int", kind == "int64":
-		return spelled(Number)
-	case kind == "duration":
-		return spelled(Duration)
-	case kind == "bool":
-		return spelled(Switch)
+		return kind{read: func(text string) (string, error) { return listenAddress(text, flag.DefValue == "") }}
+	case valueType == "int", valueType == "int64":
+		return kind{spelled(Number), count.looksLike}
+	case word == "TOPIC=N":
+		return kind{isOneValue: func(text string) bool { return count.looksLike(text[strings.Index(text, "=")+1:]) }}
+	case valueType == "duration":
+		return kind{spelled(Duration), looksLikeDuration}
+	case word == "TIME", word == "PLACE":
+		return kind{isOneValue: func(text string) bool { return looksLikeInstant(text) || count.looksLike(text) }}
+	case valueType == "bool":
+		return kind{read: spelled(Switch)}
 	}
-	return nil
+	return kind{}
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(Path(path))
+	return err == nil
 }
 
 func spelled[Value any](read func(string) (Value, error)) reader {

@@ -3,7 +3,6 @@ package cmdline
 import (
 	"testing"
 	"time"
-	_ "time/tzdata" // for machines without zones
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -45,6 +44,23 @@ func TestInstant(t *testing.T) {
 		"2026-03-01 14:00 America/New_York": "2026-03-01 14:00:00 -05:00",
 		"2026-03-29 03:00":                  "2026-03-29 03:00:00 +02:00",
 		"2026-10-25 02:30 +01:00":           "2026-10-25 02:30:00 +01:00",
+		"PT2H":                              "2026-03-29 22:30:00 +02:00",
+		"now-2h":                            "2026-03-29 22:30:00 +02:00",
+		"an hour ago":                       "2026-03-29 23:30:00 +02:00",
+		"02:00:00":                          "2026-03-30 02:00:00 +02:00",
+		"midnight":                          "2026-03-30 00:00:00 +02:00",
+		"tomorrow noon":                     "2026-03-31 12:00:00 +02:00",
+		"yesterday at 14:00":                "2026-03-29 14:00:00 +02:00",
+		"2pm yesterday":                     "2026-03-29 14:00:00 +02:00",
+		"09:00+10:00":                       "2026-03-30 09:00:00 +10:00",
+		"09:00 -10:00":                      "2026-03-29 09:00:00 -10:00",
+		"2026/12/30":                        "2026-12-30 00:00:00 +01:00",
+		"3/3/2026":                          "2026-03-03 00:00:00 +01:00",
+		"Mar  1 14:00:30":                   "2026-03-01 14:00:30 +01:00",
+		"2026-10-25 02:30 CEST":             "2026-10-25 02:30:00 +02:00",
+		"@0":                                "1970-01-01 01:00:00 +01:00",
+		"@1772370000.5":                     "2026-03-01 14:00:00.5 +01:00",
+		"1772370000025":                     "2026-03-01 14:00:00.025 +01:00",
 		"1970-01-01 UTC":                    "1970-01-01 00:00:00 +00:00",
 	} {
 		got, err := Instant(text, now)
@@ -56,11 +72,42 @@ func TestInstant(t *testing.T) {
 	}
 }
 
+func TestInstant_AsPeopleAndToolsWriteIt(t *testing.T) {
+	now := afterTheChange(t)
+	for _, text := range []string{
+		"2026-12-30 2:00 p.m.", "30.12.2026 14:00", "30th of December 2026, 2pm", "2026年12月30日 14:00",
+		"@1798635600", "1798635600", "1798635600000", "1798635600000000000", "20261230T130000Z", "20261230-140000",
+		"2026-12-30 13:00:00 +0000 UTC",             // Go
+		"2026-12-30 16:00:00 +0300 +03 m=+0.000012", // Go
+		"2026/12/30 14:00:00",                       // Go's log
+		"2026-12-30 14:00:00,000",                   // Python's logging
+		"2026-12-30 08:00:00-05",                    // PostgreSQL
+		"2026-12-30T14:00+01:00[Europe/Berlin]",     // Java
+		"Wed Dec 30 14:00:00 CET 2026",              // date
+		"Wed 30 Dec 2026 10:00:00 PM JST",           // date
+		"Wed 2026-12-30 13:00:00 UTC",               // systemd
+		"Wed Dec 30 08:00:00 2026 -0500",            // Git
+		"Wed, 30 Dec 2026 13:00:00 GMT",             // HTTP
+		"30/Dec/2026:13:00:00 +0000",                // nginx
+		"Wednesday, December 30, 2026 2:00:00 PM",   // PowerShell
+		"Dec 30, 2026 @ 14:00:00.000",               // Kibana
+		"12/30/2026, 2:00:00\u202fPM",               // JavaScript
+		"Wed Dec 30 2026 14:00:00 GMT+0100 (Central European Standard Time)",
+	} {
+		got, err := Instant(text, now)
+		assert.NoError(t, err, text)
+		assert.Equal(t, time.Date(2026, 12, 30, 13, 0, 0, 0, time.UTC), got.UTC(), text)
+	}
+	got, err := Instant("2026-12-30 21:00 CST", now.In(time.FixedZone("CST", 8*3600)))
+	require.NoError(t, err, "the local abbreviation")
+	assert.Equal(t, 13, got.UTC().Hour())
+}
+
 func TestInstant_Refuses(t *testing.T) {
 	now := afterTheChange(t)
 	for message, texts := range map[string][]string{
 		"must be a time such as": {
-			"", "0", "17", "1772370000", "+2h", "--2h", "in 2h", "03/01/2026", "1.3.2026", "2026-03-01-14:00", "UTC",
+			"", "0", "17", "2026", "+2h", "--2h", "in 2h", "2026-03-01-14:00", "2026-03-011", "UTC", "Mon 14:00",
 		},
 		"minutes or months":   {"1M"},
 		"is too large":        {"999999999d"},
@@ -68,8 +115,15 @@ func TestInstant_Refuses(t *testing.T) {
 		"1970 through 9999":   {"1969-12-31", "1970-01-01", "9999-12-31 23:00 -05:00", "3000w"},
 		"the clocks skip it":  {"2026-03-29 02:30", "yesterday 2:00"},
 		"must end with": {
-			"2026-03-01 14", "2026-03-011", "14:00 pm", "14:00 EST", "14:00-15:00", "14:00 Mars/Base",
+			"2026-03-01 14", "14:00 pm", "14:00-15:00", "yesterday midnight", "today yesterday", "14:00 UTC UTC",
 		},
+		"looks like a period":      {"09:00-10:00", "yesterday 9:00-10", "9am-10"},
+		"unknown zone Mars/Base":   {"14:00 Mars/Base"},
+		"several meanings":         {"2026-01-01 14:00 EST", "14:00 IST"},
+		"not in force":             {"2026-07-01 14:00 CET"},
+		"is a Wednesday":           {"Thu, 30 Dec 2026"},
+		"add the year":             {"Dec 30"},
+		"2026-03-01 or 2026-01-03": {"01/03/2026", "1.3.2026"},
 		"write '2026-10-25 02:30:00 +02:00' or '2026-10-25 02:30:00 +01:00'": {"2026-10-25 02:30"},
 	} {
 		for _, text := range texts {

@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 	"unicode"
 )
 
@@ -18,7 +17,7 @@ type quantity struct {
 
 var (
 	count = quantity{
-		units: map[string]int64{"": 1, "k": 1e3, "m": 1e6},
+		units: map[string]int64{"": 1, "k": 1e3, "thousand": 1e3, "m": 1e6, "million": 1e6},
 		form:  errors.New("must be a whole number such as 12 or 1,000,000"),
 	}
 	size = quantity{
@@ -30,28 +29,7 @@ var (
 		},
 		form: errors.New("must be a whole number of bytes such as 4096, 64KiB (65,536) or 10MB (10,000,000)"),
 	}
-	duration = quantity{
-		units: withNames(map[time.Duration]string{
-			time.Millisecond:   "ms msec millisecond milliseconds",
-			time.Second:        "s sec secs second seconds",
-			time.Minute:        "m min mins minute minutes",
-			time.Hour:          "h hr hrs hour hours",
-			24 * time.Hour:     "d day days",
-			7 * 24 * time.Hour: "w week weeks",
-		}),
-		form: errors.New("must be a time with its unit, such as 500ms, 90s, 5min, 1h30m or 7d"),
-	}
 )
-
-func withNames(names map[time.Duration]string) map[string]int64 {
-	units := map[string]int64{}
-	for unit, list := range names {
-		for name := range strings.FieldsSeq(list) {
-			units[name] = int64(unit)
-		}
-	}
-	return units
-}
 
 var (
 	errTooLarge  = errors.New("is too large")
@@ -63,8 +41,11 @@ var term = regexp.MustCompile(`^([1-9]\d{0,2}(?:[,' ]\d{3})+|\d+(?:_\d+)*)(\.\d+
 
 var (
 	otherBase       = regexp.MustCompile(`^[+-]?0[xXoObB][0-9A-Fa-f_]+$`)
-	capitalM        = regexp.MustCompile(`\d\s*M([^A-Za-z]|$)`)
 	dottedThousands = regexp.MustCompile(`^[1-9]\d{0,2}\.\d{3}$`)
+	// nearNumber matches a number whose second word no reader takes: more zeros, or a unit such as G. After a long
+	// number, a small letter is more likely a name.
+	nearNumber = regexp.MustCompile(`^[\d.,]+ (?:0\d+|[KMGT]|(?i:[kmgt](?:bs|bytes?|bits?)|megs?|gigs?|mio|billion|` +
+		`(?:kilo|mega|giga|tera|kibi|mebi|gibi|tebi)(?:bytes?)?))$|^\d{1,3} [kmgt]$|^\d+[kKmMgGtT]i? (?:B|bytes)$`)
 )
 
 // Number reads a whole number such as 12, 010 (ten), 1,000,000 or 10k. Its error completes a sentence about the text.
@@ -73,19 +54,13 @@ func Number(text string) (int64, error) { return count.read(text, 1) }
 // Size reads a number of bytes such as 4096, 64KiB or 1.5 MB. It refuses 1M, which has two meanings.
 func Size(text string) (int64, error) { return size.read(text, 1) }
 
-// Duration reads what [time.ParseDuration] reads, and times such as 7d, 90min or "1 hour 30 minutes".
-func Duration(text string) (time.Duration, error) {
-	if d, err := time.ParseDuration(strings.TrimSpace(text)); err == nil {
-		return d, nil
-	}
-	if capitalM.MatchString(text) {
-		return 0, errors.New("may be minutes or months, so write min or days")
-	}
-	d, err := duration.read(text, len(duration.units))
-	return time.Duration(d), err
+// looksLike reports whether the text is meant as one number, even if read refuses it.
+func (q quantity) looksLike(text string) bool {
+	_, err := q.read(text, 1)
+	return !errors.Is(err, q.form) || nearNumber.MatchString(text)
 }
 
-// read returns the sum of at most maxTerms terms.
+// read returns the sum of at most maxTerms terms. If the text has any other word, the error is q.form.
 func (q quantity) read(text string, maxTerms int) (int64, error) {
 	text = strings.TrimSpace(strings.Map(plain, text))
 	if _, isPlain := q.units[""]; isPlain && otherBase.MatchString(text) {
@@ -98,8 +73,12 @@ func (q quantity) read(text string, maxTerms int) (int64, error) {
 		rest = strings.TrimPrefix(rest, "+")
 	}
 	sum := new(big.Rat)
+	isAmbiguous := false
 	for terms := 0; terms == 0 || rest != ""; terms++ {
 		parts := term.FindStringSubmatch(rest)
+		if isAmbiguous && strings.HasPrefix(rest, ".") { // 1.000.000
+			break
+		}
 		if parts == nil || terms == maxTerms {
 			return 0, q.form
 		}
@@ -108,12 +87,15 @@ func (q quantity) read(text string, maxTerms int) (int64, error) {
 			return 0, err
 		}
 		sum.Add(sum, value)
+		isAmbiguous = isAmbiguous || dottedThousands.MatchString(parts[1]+parts[2])
 		rest = rest[len(parts[0]):]
 	}
 	if isNegative {
 		sum.Neg(sum)
 	}
 	switch {
+	case isAmbiguous:
+		return 0, errAmbiguous
 	case !sum.IsInt():
 		return 0, q.form
 	case !sum.Num().IsInt64():
@@ -124,11 +106,8 @@ func (q quantity) read(text string, maxTerms int) (int64, error) {
 
 func (q quantity) readTerm(whole, fraction, unit string) (*big.Rat, error) {
 	factor, isKnown := q.units[strings.ToLower(unit)]
-	switch {
-	case !isKnown:
+	if !isKnown {
 		return nil, q.form
-	case dottedThousands.MatchString(whole + fraction):
-		return nil, errAmbiguous
 	}
 	digits := strings.NewReplacer(",", "", "'", "", " ", "", "_", "").Replace(whole)
 	value, isValid := new(big.Rat).SetString(digits + fraction)

@@ -39,26 +39,6 @@ func CheckWords(flags *pflag.FlagSet, words, values []string) error {
 	return nil
 }
 
-// CheckQuoted refuses a command line on which the value of this flag goes on in the next word, as in --size 10 GB.
-// read is the reader of the value.
-func CheckQuoted[Value any](words []string, flag string, read func(string) (Value, error)) error {
-	for i := 0; i+1 < len(words) && words[i] != "--"; i++ {
-		value, hasValue := strings.CutPrefix(words[i], flag+"=")
-		next := words[i+1]
-		if words[i] == flag && i+2 < len(words) {
-			value = next
-			next = words[i+2]
-		} else if !hasValue {
-			continue
-		}
-		if _, err := read(value + " " + next); err == nil && next != "" {
-			return fmt.Errorf("%s takes one word; write %[1]s '%s %s', or move %[3]s to another place", flag,
-				value, next)
-		}
-	}
-	return nil
-}
-
 func isDash(r rune) bool { return unicode.Is(unicode.Dash, r) }
 
 // flagOf returns the flag of a word such as --name, --name=value or -n, or nil.

@@ -1,0 +1,77 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/textfile/textfiletest"
+)
+
+// sendFile sends a file with this content, and returns the payloads that have arrived.
+func (f *fixture) sendFile(content string, flags ...string) (result, []string) {
+	path := filepath.Join(f.t.TempDir(), "my orders.txt")
+	require.NoError(f.t, os.WriteFile(path, []byte(content), 0o600))
+	earlier := len(f.payloads("--limit", "0"))
+	r := run(f.t, append([]string{"send", f.home, "orders", "--file", path}, flags...)...)
+	return r, f.payloads("--limit", "0")[earlier:]
+}
+
+func TestSendFile_AsPeopleSaveIt(t *testing.T) {
+	f := newFixture(t, 1)
+	for name, content := range textfiletest.Copies("Zoë\n\n注文 😀\n\x1a") {
+		r, sent := f.sendFile(content)
+		assert.Equal(t, []string{"Zoë", "注文 😀"}, sent, name)
+		assert.Empty(t, r.err, name)
+	}
+	for _, c := range []struct{ encoding, content, want string }{
+		{"Windows-1252", "Zo\xeb \x80\r\n", "Zoë €"},
+		{"cp850", "Zo\x89\r\n", "Zoë"},
+		{"macintosh", "Zo\x91\r", "Zoë"},
+		{"cp932", "\x92\x8d\x95\xb6", "注文"},
+		{"utf-16le", "\xe8\x6c\x87\x65\n\x00", "注文"},
+		{"utf-8", "Zoë\ufffd", "Zoë\ufffd"},
+		{"latin-1", "\ufeffZoë", "Zoë"},
+	} {
+		r, sent := f.sendFile(c.content, "--encoding", c.encoding)
+		assert.Equal(t, []string{c.want}, sent, "%s: %s", c.encoding, r.err)
+	}
+	f.pipe(strings.NewReader("caf\xe9"), "--encoding", "cp1252")
+	assert.Contains(t, f.payloads("--limit", "0"), "café")
+}
+
+func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
+	f := newFixture(t, 1)
+	for _, c := range []struct{ content, flags, message string }{
+		{"a\nZo\xeb\n", "", "line 2: it is not UTF-8; name the input's encoding"},
+		{"a\nb\x00\n\x00", "", "line 2: it has zero bytes"},
+		{"a\n\x92\n", "--encoding shift_jis", "line 2: it is not valid in --encoding shift_jis"},
+		{"a\nZoë\n", "--encoding cp1252", "is UTF-8, so leave out --encoding"},
+		{"{\"id\": 1}\n{}\n", "--id-field id", "line 2: it lacks the field"},
+		{"a\n" + strings.Repeat("x", 1<<20+1), "", "line 2: it is longer"},
+	} {
+		r, sent := f.sendFile(c.content, strings.Fields(c.flags)...)
+		assert.NotZero(t, r.code, c.message)
+		assert.Contains(t, r.err, c.message)
+		assert.NotContains(t, r.err, "--from-line", "that would skip the good lines")
+		assert.Empty(t, sent, c.message)
+	}
+	_, sent := f.sendFile("\xeb\nb\n", "--from-line", "2")
+	assert.Equal(t, []string{"b"}, sent)
+}
+
+func TestSendFile_Whole(t *testing.T) {
+	const content = "\xff\xfe{\x00\r\x00\n\x00}\x00"
+	binary := newFixture(t, 1, "billing")
+	binary.sendFile(content, "--whole")
+	assert.Equal(t, content, binary.take("billing").Payload)
+
+	text := &fixture{t: t, home: filepath.Join(t.TempDir(), "text.db")}
+	ok(t, "create", text.home, "orders", "--like-at", "--max-payload", "4")
+	r, sent := text.sendFile(content, "--whole")
+	assert.Equal(t, []string{"{\r\n}"}, sent, r.err)
+}

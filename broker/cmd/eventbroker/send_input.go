@@ -1,0 +1,165 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/spf13/pflag"
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/textfile"
+)
+
+var errIndented = errors.New("the input looks like indented JSON, but send makes a record of each line; " +
+	"to send it as one record, add --whole")
+
+// A sendInput says where the payloads of send are, and how they are written.
+type sendInput struct {
+	args         []string
+	path         string // empty or "-" for standard input
+	encodingName string
+	fromLine     int
+	whole        bool
+
+	encoding encoding.Encoding // nil for Unicode that textfile recognizes
+	limits   broker.Options
+}
+
+func (in *sendInput) addFlags(flags *pflag.FlagSet) {
+	flags.StringVar(&in.path, "file", "", "read this `FILE` instead of standard input")
+	flags.StringVar(&in.encodingName, "encoding", "", "the `NAME` of the input's encoding, such as windows-1252")
+	flags.IntVar(&in.fromLine, "from-line", 1, "begin at line `N` of the input")
+	flags.BoolVar(&in.whole, "whole", false, "send all of the input as one record, with its line ends")
+}
+
+// checkFlags validates the flags, and finds the encoding.
+func (in *sendInput) checkFlags(given func(flag string) bool) (err error) {
+	switch {
+	case in.fromLine < 1:
+		return usagef("--from-line must be at least 1")
+	case given("file") && in.path == "":
+		return usagef("--file is empty; leave it out to read standard input")
+	case len(in.args) > 0 && given("file"):
+		return usagef("--file takes one file and no PAYLOAD, but %q is left over; put a value with spaces in quotes",
+			in.args[0])
+	case len(in.args) > 0 && (in.whole || in.fromLine > 1 || given("encoding")):
+		return usagef("--whole, --from-line and --encoding are for --file or standard input, so they exclude a PAYLOAD")
+	case in.whole && in.fromLine > 1:
+		return usagef("--whole excludes --from-line")
+	case given("encoding"):
+		in.encoding, err = findEncoding(in.encodingName)
+	}
+	return err
+}
+
+func (in *sendInput) hasFile() bool { return in.path != "" && in.path != "-" }
+
+func (in *sendInput) hasLines() bool { return len(in.args) == 0 && !in.whole }
+
+// unit returns the word for a payload in messages.
+func (in *sendInput) unit() string {
+	if in.hasLines() {
+		return "line"
+	}
+	return "payload"
+}
+
+// isText reports whether the input must be text. Otherwise its bytes may be meant as they are.
+func (in *sendInput) isText() bool {
+	return in.encodingName != "" || in.path != "" && (!in.whole || !in.limits.Binary)
+}
+
+// forEach calls use for each payload, and stops at the first error. It returns the number of the last line or payload
+// that it has read, and how many blank lines it has skipped.
+func (in *sendInput) forEach(ctx context.Context, source io.Reader, use func(string) error) (n, blank int, _ error) {
+	for payload, err := range interruptible(ctx, in.payloads(source)) {
+		n++
+		switch {
+		case n < in.fromLine && (err == nil || errors.As(err, new(longLineError))):
+			continue
+		case err != nil:
+			return n, blank, err
+		case in.isBlank(payload):
+			blank++
+			continue
+		}
+		if err := in.checkPayload(payload, n == blank+1); err != nil {
+			return n, blank, err
+		}
+		if err := use(payload); err != nil {
+			return n, blank, err
+		}
+	}
+	return n, blank, nil
+}
+
+// payloads returns the arguments, the lines of the source, or the whole source. Only the sequence reads the source.
+func (in *sendInput) payloads(source io.Reader) iter.Seq2[string, error] {
+	return func(yield func(string, error) bool) {
+		for _, payload := range in.args {
+			if !yield(payload, nil) {
+				return
+			}
+		}
+		if len(in.args) > 0 {
+			return
+		}
+		switch text, err := in.decode(bufio.NewReaderSize(source, 64<<10)); {
+		case err != nil:
+			yield("", err)
+		case in.whole:
+			yield(readWhole(text, in.limits.MaxPayload, in.isText()))
+		default:
+			lines(text, in.limits.MaxPayload)(yield)
+		}
+	}
+}
+
+// decode converts the source to UTF-8, unless its bytes are meant as they are.
+func (in *sendInput) decode(source *bufio.Reader) (*bufio.Reader, error) {
+	switch {
+	case in.encoding != nil:
+		return bufio.NewReader(transform.NewReader(source, unicode.BOMOverride(in.encoding.NewDecoder()))), nil
+	case in.isText():
+		return textfile.Decode(source)
+	case in.whole:
+		return source, nil
+	}
+	return textfile.DecodeMarked(source)
+}
+
+func (in *sendInput) isBlank(payload string) bool {
+	const endOfFile = "\x1a" // Windows' copy appends it when it joins files
+	return in.hasLines() && (strings.Trim(payload, " \t") == "" || in.isText() && payload == endOfFile)
+}
+
+// checkPayload refuses a part of the input that would become a broken record.
+func (in *sendInput) checkPayload(payload string, isFirst bool) error {
+	hasZeros := in.isText() && strings.Contains(payload, "\x00")
+	isUTF8 := utf8.ValidString(payload)
+	switch {
+	case len(in.args) > 0:
+	case in.hasLines() && isFirst && strings.Trim(payload, "[{ \t") == "":
+		return errIndented
+	case hasZeros && in.whole:
+		return errors.New("it has zero bytes, so it is not text; a binary file needs a broker with the option binary")
+	case hasZeros:
+		return fmt.Errorf("it %w", textfile.ErrZeroBytes)
+	case in.encoding != nil && strings.ContainsRune(payload, utf8.RuneError): // the decoder replaces invalid bytes
+		return fmt.Errorf("it is not valid in --encoding %s", in.encodingName)
+	case !isUTF8 && in.isText():
+		return errors.New("it is not UTF-8; " + encodingAdvice)
+	case !isUTF8 && !in.limits.Binary:
+		return errors.New("it is not UTF-8, and the broker lacks the option binary; " + encodingAdvice)
+	}
+	return nil
+}

@@ -1,0 +1,124 @@
+package cmdline
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	_ "time/tzdata" // Windows and small containers have no zones that Go can read
+)
+
+// abbreviations maps a common abbreviation to a zone that uses it, or to "" if it has several meanings.
+var abbreviations = map[string]string{
+	"WET": "Europe/Lisbon", "WEST": "Europe/Lisbon", "CET": "Europe/Berlin", "CEST": "Europe/Berlin",
+	"EET": "Europe/Athens", "EEST": "Europe/Athens", "MSK": "Europe/Moscow",
+	"HKT": "Asia/Hong_Kong", "JST": "Asia/Tokyo", "KST": "Asia/Seoul",
+	"AEST": "Australia/Sydney", "AEDT": "Australia/Sydney", "NZST": "Pacific/Auckland", "NZDT": "Pacific/Auckland",
+	"EDT": "America/New_York", "MDT": "America/Denver", "PDT": "America/Los_Angeles",
+	"AST": "", "BST": "", "CDT": "", "CST": "", "EST": "", "IST": "", "MST": "", "PST": "",
+}
+
+var onlyOffset = regexp.MustCompile(`(?i)^` + utcOffset + `$`)
+
+// A wallClock returns what the clocks of a zone show, as a time in UTC. It gets the current time in that zone.
+type wallClock func(now time.Time) (time.Time, error)
+
+// inZone returns the only instant at which the clocks of the zone show this time.
+func inZone(zone string, now time.Time, wall wallClock) (time.Time, error) {
+	location, err := readZone(zone, now.Location())
+	if errors.Is(err, errEnding) {
+		return inAbbreviatedZone(zone, now, wall)
+	}
+	if err != nil {
+		return time.Time{}, err
+	}
+	found, err := wall.instants(now.In(location))
+	switch {
+	case err != nil:
+		return time.Time{}, err
+	case len(found) == 0:
+		return time.Time{}, errors.New("does not exist, because the clocks skip it; " +
+			"choose another time, or add an offset such as +01:00")
+	case len(found) > 1:
+		return time.Time{}, fmt.Errorf("occurs twice, because the clocks go back; write '%s' or '%s'",
+			found[0].Format(InstantLayout), found[1].Format(InstantLayout))
+	}
+	return found[0], nil
+}
+
+// readZone reads an offset or a full name. For another word, it returns errEnding.
+func readZone(zone string, local *time.Location) (*time.Location, error) {
+	if parts := onlyOffset.FindStringSubmatch(zone); parts != nil {
+		hours, _ := strconv.Atoi(parts[1] + parts[2])
+		minutes, _ := strconv.Atoi(parts[1] + cmp.Or(parts[3], "0"))
+		return time.FixedZone("", hours*3600+minutes*60), nil
+	}
+	switch strings.ToUpper(zone) {
+	case "":
+		return local, nil
+	case "Z", "UTC", "GMT":
+		return time.UTC, nil
+	}
+	if !strings.Contains(zone, "/") {
+		return nil, errEnding
+	}
+	location, err := time.LoadLocation(zone)
+	if err != nil {
+		return nil, fmt.Errorf("has the unknown zone %s; check its spelling and capitals, "+
+			"or write an offset such as +01:00", zone)
+	}
+	return location, nil
+}
+
+// inAbbreviatedZone accepts an abbreviation only while it is in force, because people also write CET in summer. The
+// local zone comes first, so that the output of this machine's tools is always read.
+func inAbbreviatedZone(word string, now time.Time, wall wallClock) (time.Time, error) {
+	if word == "west" { // more likely the name of a group
+		return time.Time{}, errEnding
+	}
+	abbreviation := strings.ToUpper(word)
+	name, isKnown := abbreviations[abbreviation]
+	usual, err := time.LoadLocation(name) // UTC without a name
+	if err != nil {
+		return time.Time{}, err
+	}
+	for _, location := range []*time.Location{now.Location(), usual} {
+		found, err := wall.instants(now.In(location))
+		if err != nil && isKnown {
+			return time.Time{}, err
+		}
+		for _, t := range found {
+			if inForce, _ := t.Zone(); inForce == abbreviation {
+				return t, nil
+			}
+		}
+	}
+	switch {
+	case !isKnown:
+		return time.Time{}, errEnding
+	case name == "":
+		return time.Time{}, fmt.Errorf("has the zone %s, which has several meanings; "+
+			"write a zone such as -05:00 or America/New_York", word)
+	}
+	return time.Time{}, fmt.Errorf("has the zone %s, which is not in force then; write %s or an offset", word, name)
+}
+
+// instants returns when the clocks in the zone of now show this time: never, once or twice.
+func (w wallClock) instants(now time.Time) (found []time.Time, _ error) {
+	wall, err := w(now)
+	if err != nil {
+		return nil, err
+	}
+	for _, days := range []int{-1, 0, 1} {
+		_, offset := wall.AddDate(0, 0, days).In(now.Location()).Zone()
+		t := wall.Add(-time.Duration(offset) * time.Second).In(now.Location())
+		if _, actual := t.Zone(); actual == offset && !slices.ContainsFunc(found, t.Equal) {
+			found = append(found, t)
+		}
+	}
+	return found, nil
+}
