@@ -46,7 +46,7 @@ func spin(try func() bool) bool {
 	if try() {
 		return true
 	}
-	for began := time.Now(); time.Since(began) < spinTime; {
+	for began := stopwatch(); stopwatch()-began < spinTime; {
 		if try() {
 			return true
 		}
@@ -66,19 +66,19 @@ func (c *client) isFarFrom(seg segment, end int64) bool {
 type timedDevice struct {
 	device
 	syncs     atomic.Int32 // in progress
-	slowUntil atomic.Int64 // since processStart; the first fast access after this time sets it to 0
+	slowUntil atomic.Int64 // by the stopwatch; the first fast access after this time sets it to 0
 }
 
 func (d *timedDevice) mayBlock() bool { return d.syncs.Load() > 0 || d.slowUntil.Load() != 0 }
 
 func (d *timedDevice) ReadAt(data []byte, offset int64) (int, error) {
-	began := time.Since(processStart)
+	began := stopwatch()
 	defer d.measure(began)
 	return d.device.ReadAt(data, offset)
 }
 
 func (d *timedDevice) WriteAt(data []byte, offset int64) (int, error) {
-	began := time.Since(processStart)
+	began := stopwatch()
 	defer d.measure(began)
 	return d.device.WriteAt(data, offset)
 }
@@ -90,7 +90,7 @@ func (d *timedDevice) Sync() error {
 }
 
 func (d *timedDevice) measure(began time.Duration) {
-	now := time.Since(processStart)
+	now := stopwatch()
 	if took := now - began; took >= slowAccess {
 		storeMax(&d.slowUntil, int64(now+slowFactor*took))
 	} else if until := d.slowUntil.Load(); until != 0 && until < int64(began) {

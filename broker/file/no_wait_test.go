@@ -252,3 +252,21 @@ func TestWithoutWaiting_DoesNotRepeatItself(t *testing.T) {
 	require.ErrorIs(t, err, broker.ErrWouldWait)
 	assert.Equal(t, "other", must(next(t.Context())).Records[0].Payload)
 }
+
+// A busy machine makes some steps long, but a coarse clock makes all of them long.
+func TestStopwatch_CanMeasureASpin(t *testing.T) {
+	eventually(t, "most steps are shorter than a spin", func() bool {
+		short := 0
+		for range 100 {
+			began := stopwatch()
+			now := began
+			for now == began {
+				now = stopwatch()
+			}
+			if now-began < spinTime {
+				short++
+			}
+		}
+		return short > 90
+	})
+}

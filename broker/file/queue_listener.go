@@ -40,9 +40,9 @@ func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 		if spurious > 8 {
 			time.Sleep(time.Millisecond)
 		}
-		began := time.Now()
+		began := stopwatch()
 		catchFault(func() { c.system.sleep(&queue.wakeCount, wakeCount, limit) })
-		isQuick = time.Since(began) < time.Millisecond/2
+		isQuick = stopwatch()-began < time.Millisecond/2
 	}
 }
 
