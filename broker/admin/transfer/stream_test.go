@@ -248,11 +248,11 @@ func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 		servers int
 		natstest.Options
 	}{
-		`2,000,\d+ bytes on 1 server, but the NATS account has only [\d,]+ of 1,500,000 free`: {
+		`2,000,\d+ bytes on 1 server, but the NATS account has at most [\d,]+ of 1,500,000 free`: {
 			1, natstest.Options{Config: fmt.Sprintf(quota, 1_500_000)}},
-		`6,00\d,\d+ bytes on 3 servers, but the NATS account has only [\d,]+ of 4,500,000 free`: {
+		`6,00\d,\d+ bytes on 3 servers, but the NATS account has at most [\d,]+ of 4,500,000 free`: {
 			3, natstest.Options{Config: fmt.Sprintf(quota, 4_500_000)}},
-		`2,000,\d+ bytes on 1 server, but the NATS server has only [\d,]+ of 1,500,000 free`: {
+		`2,000,\d+ bytes on 1 server, but the NATS server has at most [\d,]+ of 1,500,000 free`: {
 			1, natstest.Options{JetStream: "max_file_store: 1500000"}},
 	} {
 		target, _ := startReplica(t, natstest.New(t, c.servers, c.Options), "orders")
@@ -261,7 +261,8 @@ func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 		require.ErrorAs(t, err, new(*TargetError))
 		assert.Regexp(t, text, err.Error())
 		// The refused copy has taken no room, and a copy may take nearly all.
-		assert.Contains(t, copyWithLog(t, 1, target), "the copy and its snapshots may fill the NATS")
+		assert.Regexp(t, "the copy and its snapshots may fill the NATS.*other accounts.* free_at_most=",
+			copyWithLog(t, 1, target))
 	}
 }
 

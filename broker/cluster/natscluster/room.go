@@ -27,6 +27,7 @@ type quota struct {
 	limit, used    int64
 }
 
+// free is an upper bound, because an account cannot learn what other accounts store on its servers.
 func (q quota) free() int64 { return max(q.limit-q.used, 0) }
 
 // CheckRoom fails with [broker.ErrDiskFull] if an import of this size exceeds the quota of the account, or the
@@ -41,13 +42,14 @@ func (t *transport) CheckRoom(ctx context.Context, size int64) error {
 	case err != nil:
 		logger.Warn("cannot ask the servers for their room, so the copy goes on unchecked", "error", err)
 	case needed > q.free():
-		return fmt.Errorf("%w: the copy needs about %s bytes on %s, but %s has only %s of %s free; "+
+		return fmt.Errorf("%w: the copy needs about %s bytes on %s, but %s has at most %s of %s free; "+
 			"raise its %s by at least %s, to have room for snapshots, too",
 			broker.ErrDiskFull, figure.Number(needed), figure.Count(copies, "server"), q.owner,
 			figure.Number(q.free()), figure.Number(q.limit), q.setting, figure.Number(peakFactor*needed-q.free()))
 	case peakFactor*needed > q.free():
-		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all names there",
-			"free", q.free(), "needed", peakFactor*needed, "raise", q.setting)
+		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all names there; "+
+			"less is free if other accounts store data on the same servers",
+			"free_at_most", q.free(), "needed", peakFactor*needed, "raise", q.setting)
 	}
 	return nil
 }
