@@ -36,7 +36,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - uses: mamba-org/setup-micromamba@v2 # for the headers of Windows' Python
+      - uses: mamba-org/setup-micromamba@v3 # for the headers of Windows' Python
         with:
           init-shell: none
       - uses: actions/download-artifact@v8

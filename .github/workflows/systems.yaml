@@ -23,8 +23,9 @@ jobs:
       - name: Tools of MSYS2
         if: runner.os == 'Windows'
         run: |
-          C:/msys64/usr/bin/pacman -Sy --noconfirm --needed mingw-w64-ucrt-x86_64-{gcc,cmake,ninja,nlohmann-json,gtest}
+          C:/msys64/usr/bin/pacman -S --noconfirm --needed mingw-w64-ucrt-x86_64-{gcc,cmake,ninja,nlohmann-json,gtest}
           printf '%s\n' 'C:\msys64\ucrt64\bin' >>"$GITHUB_PATH"
+          echo "BASH_ENV=$PWD/ci/lib/system/windows_path.sh" >>"$GITHUB_ENV" # each later step sources it
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26.x"

@@ -33,11 +33,11 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - uses: mamba-org/setup-micromamba@v2 # for the linters, and Windows' Python and JDK
+      - uses: mamba-org/setup-micromamba@v3 # for the linters, and Windows' Python and JDK
         with:
           init-shell: none
       # Each run saves a new cache, because GitHub never updates one. ~/.cache has the builds of Go and Bazel.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cache

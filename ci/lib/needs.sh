@@ -1,6 +1,9 @@
 # Finds what the machine lacks and installs it; sourced by lib.sh.
 # shellcheck shell=bash disable=SC2154
 
+# The Go that a bare Linux gets, and the oldest for a release on any system. system/linux.sh has its hashes.
+go=1.26.6
+
 # Each file of ci/lib/system defines these names. Bash takes OSTYPE from the environment, which lets tests choose a file.
 # - for needs: install_packages, update_lists, use_own_go, offers_jdk, jdk_homes, $GSON_JAR and $python
 # - for kit.sh: for_target, run_kit, write_java_starter, $kit, $exe and $cmake_options

@@ -2,14 +2,11 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 source "$root/ci/lib/system/windows_kit.sh"
 source "$root/ci/lib/system/manual.sh"
+source "$root/ci/lib/system/windows_path.sh"
 
 python=python
 export CC=${CC:-gcc} CXX=${CXX:-g++}
 GSON_JAR=$(cygpath -m "$GSON_JAR")
-
-# Git Bash puts Git's DLLs first on the PATH, and the compiler needs its own DLLs of the same names.
-# Python stays in front, because the compiler's folder may have another.
-PATH=$(type -P "$python" gcc | sed 's|/[^/]*$|:|' | tr -d '\n' || true)$PATH
 
 for_target() { "$@"; }
 
