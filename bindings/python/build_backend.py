@@ -7,6 +7,7 @@ sources to the sdist.
 from __future__ import annotations
 
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -14,6 +15,13 @@ import sysconfig
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
+
+# pip compares requires-python only after the build. So an older Python must get as far as here.
+if sys.version_info < (3, 10):  # noqa: UP036
+    sys.exit(
+        f"eventbroker needs Python 3.10 or later, but this is {platform.python_version()}; "
+        "get one from python.org or Homebrew, and create the virtual environment with it"
+    )
 
 from hatchling import build as hatchling
 from hatchling.build import (

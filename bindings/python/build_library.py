@@ -23,8 +23,14 @@ if TYPE_CHECKING:
 
 _PROGRAM = "./broker/cmd/eventbroker"
 
+# The linker strips the debug information anyway.
+_NO_DEBUG = "-gcflags=all=-dwarf=false"
+
 # Go compiles every package again for each set of flags. These compile as for the library.
-_LIKE_LIBRARY = ("-trimpath", "-buildvcs=false", "-mod=readonly", "-buildmode=pie")
+_LIKE_LIBRARY = ("-trimpath", "-buildvcs=false", "-mod=readonly", _NO_DEBUG)
+
+# With more memory, Go's compiler collects garbage less often. The user's own values come first.
+_MORE_MEMORY = {"GOGC": "800", "GOMEMLIMIT": "512MiB"}
 
 
 class _Target:
@@ -35,6 +41,8 @@ class _Target:
     program = "eventbroker"
     build_folder = "build/lib"  # where the package looks for the library in a checkout
     compiler_macro = "__GNUC__"  # a gcc that fits defines it
+    build_mode = "pie"  # a program in this mode shares the library's compiled packages
+    build_mode_without_c = "default"
 
     def __init__(self, system: str, processor: str) -> None:
         """Take Go's names. An empty processor stands for this machine's."""
@@ -67,6 +75,9 @@ class _Windows(_Target):
 
 
 class _MacOS(_Target):
+    build_mode = "exe"
+    build_mode_without_c = "exe"
+
     def needs_zig(self) -> bool:
         """Return False, because only Apple's tools have the frameworks that Go links."""
         return False
@@ -176,22 +187,23 @@ class LibraryHook(BuildHookInterface[Any]):
         raise AssertionError  # abort does not return
 
     def _build_program(self, file: Path) -> None:
-        """Build it from the library's packages for this machine, and without C for any other."""
-        linker = "-s" if self._target.system == "darwin" else "-buildid= -s"  # macOS wants a UUID
-        variables = {"GOOS": self._target.system, "GOARCH": self._target.processor}
-        if self._target.has_own_gcc():
+        """Build it from the library's packages, except on a Linux without its own gcc."""
+        target = self._target
+        linker = "-s" if target.system == "darwin" else "-buildid= -s"  # macOS wants a UUID
+        variables = {"GOOS": target.system, "GOARCH": target.processor}
+        if target.has_own_gcc():
             # Only gcc knows where this machine has the loader that such a program needs.
-            flags = [f"-ldflags={linker} -linkmode=external"]
+            flags = [f"-ldflags={linker} -linkmode=external", f"-buildmode={target.build_mode}"]
             variables["CGO_ENABLED"] = "1"
         else:
-            flags = [f"-ldflags={linker}", "-buildmode=default"]
+            flags = [f"-ldflags={linker}", f"-buildmode={target.build_mode_without_c}"]
             variables["CGO_ENABLED"] = "0"
         built = self._run("go", "build", *_LIKE_LIBRARY, *flags, "-o", file, _PROGRAM, **variables)
         if built.returncode != 0:
             self.app.abort(f"eventbroker's program could not be built: {built.stderr.strip()}")
 
     def _build_library(self, folder: Path) -> None:
-        built = self._run_buildlib(folder)
+        built = self._run_buildlib(folder, _NO_DEBUG)
         if built.returncode != 0:
             self.app.abort(f"eventbroker's library could not be built: {built.stderr.strip()}")
 
@@ -212,7 +224,8 @@ class LibraryHook(BuildHookInterface[Any]):
 
     def _run_buildlib(self, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
         target = f"{self._target.system}/{self._target.processor}"
-        command = ("go", "run", *_LIKE_LIBRARY, "./cabi/buildlib", "-target", target, *arguments)
+        flags = (*_LIKE_LIBRARY, f"-buildmode={self._target.build_mode}")
+        command = ("go", "run", *flags, "./cabi/buildlib", "-target", target, *arguments)
         done = self._run(*command, GOOS="", GOARCH="")
         done.stderr = done.stderr.removesuffix("exit status 1\n")  # go run adds this line
         return done
@@ -236,7 +249,7 @@ def _run(
     return subprocess.run(
         (Path(program).absolute(), *command[1:]),
         cwd=folder,
-        env={**os.environ, "GOWORK": "off", **variables},
+        env={**_MORE_MEMORY, **os.environ, "GOWORK": "off", **variables},
         input="",
         capture_output=True,
         encoding="utf-8",  # whatever the locale is

@@ -19,7 +19,7 @@ find_python() {
     done
     case $1 in
         *t) package='python-freethreading' ;;
-        3.10) package=python ;; # it has only one build
+        3.9 | 3.10) package=python ;; # each has only one build
     esac
     command -v micromamba >/dev/null &&
         micromamba create --yes --quiet --prefix "$tool" --override-channels --channel conda-forge "$package=${1%t}" >&2 &&
@@ -53,6 +53,15 @@ python_interpreters() {
     [[ ${#tested[@]} -gt 0 ]] || { echo "needs Python ${missing[*]}, or micromamba to install them" && exit "$exit_skipped"; }
     python_headers "${with_gil[@]}"
     echo "tested with Python ${tested[*]}; left out: ${missing[*]:-none}"
+}
+
+# python_too_old tries the version that Apple ships.
+python_too_old() {
+    local python output folder=$build/python-too-old
+    python=$(find_python 3.9) || { echo 'needs Python 3.9, or micromamba to install it' && exit "$exit_skipped"; }
+    "$python" -m venv --clear "$folder"
+    ! output=$("$folder/bin/pip" install "$root/bindings/python" 2>&1) || die 'Python 3.9 installs the package'
+    [[ $output == *'needs Python 3.10 or later, but this is 3.9.'* && $output != *Traceback* ]] || die "$output"
 }
 
 # python_headers VERSION...: builds the accelerator with the headers of each version, and tests it with each.

@@ -219,13 +219,20 @@ def run(command, env, **options):
         commands = struct.pack("<4I6I", 0x19, 16, 0, 0, 0x32, 24, 1, 12 << 16, 0, 0)
         command[command.index("-o") + 1].write_bytes(bytes(32) + commands)
     elif command[1] == "run" and "-notices" not in command:
-        print(command[-2], env["MACOSX_DEPLOYMENT_TARGET"], env["ARCHFLAGS"])
+        print(command[-3], env["MACOSX_DEPLOYMENT_TARGET"], env["ARCHFLAGS"])
     return subprocess.CompletedProcess(command, 0, "", "")
 subprocess.run = run
 print(build_backend.build_wheel({str(tmp_path)!r}).partition("-py3-none-")[2])
 """
     output = subprocess.check_output([sys.executable, "-c", program], cwd=PROJECT, text=True)
     assert output.splitlines() == [target, f"{tag}.whl"]
+
+
+def test_an_old_python_is_named_before_hatchling_is_needed(tmp_path: Path) -> None:
+    """ci/prove tries a real Python 3.9."""
+    program = "import sys; sys.version_info = (3, 9, 6); sys.modules['hatchling'] = None\n"
+    [line] = build(PROJECT, tmp_path, program).splitlines()
+    assert line.startswith("eventbroker needs Python 3.10 or later, but this is ")
 
 
 def test_under_musl(tmp_path: Path) -> None:
