@@ -110,8 +110,9 @@ type wideReader struct {
 
 // appendedUTF8 matches a tail that has a word, a blank and a final LF when it is read as UTF-8. Such
 // bytes are also valid UTF-16, mostly Chinese characters, which a comment would hide. Real Chinese has
-// the bytes of a word and a blank now and then, so the LF is necessary.
-var appendedUTF8 = regexp.MustCompile(`(?s)[[:alpha:]]{3}:?[ \t].*\n$`)
+// the bytes of a word and a blank now and then, so the LF is necessary. With CR LF, as cmd appends it, two
+// characters are enough.
+var appendedUTF8 = regexp.MustCompile(`(?s)[[:alpha:]]{3}:?[ \t].*\n$|[ -~]{2}\r\n$`)
 
 // Read waits for the source only until it has one character.
 func (w *wideReader) Read(p []byte) (int, error) {

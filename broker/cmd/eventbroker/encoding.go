@@ -4,13 +4,14 @@ import (
 	"bufio"
 	"cmp"
 	"io"
+	"regexp"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/encoding/ianaindex"
-	"golang.org/x/text/encoding/unicode"
 )
 
 const (
@@ -19,31 +20,37 @@ const (
 	encodingAdvice   = "name the input's encoding, as in --encoding " + encodingExamples
 )
 
-// encodingAliases has the names of Python and Windows that the standards lack.
+// encodingAliases has common names that the standards lack.
 var encodingAliases = map[string]string{
-	"utf-8-sig": "utf-8", "latin-1": "latin1", "macroman": "macintosh", "mac-roman": "macintosh",
+	"utf-16-le": "utf-16le", "utf-16-be": "utf-16be", "latin-1": "latin1",
+	"macroman": "macintosh", "mac-roman": "macintosh",
 	"cp932": "shift_jis", "cp936": "gbk", "cp949": "euc-kr", "cp950": "big5",
 }
 
-// findEncoding reads the value of --encoding. It returns nil for UTF-8.
+// unicodeName matches the encodings that textfile recognizes by itself, with their byte order.
+var unicodeName = regexp.MustCompile(`^(utf-?(8|8-sig|8-?bom|16|32(-?[lb]e)?)|ucs-2|unicode|cp65001)$`)
+
+// findEncoding reads the value of --encoding. It returns nil for a [unicodeName].
 func findEncoding(text string) (encoding.Encoding, error) {
-	name := strings.ToLower(strings.TrimSpace(text))
+	name := strings.ReplaceAll(strings.ToLower(strings.TrimSpace(text)), "_", "-")
+	if _, err := strconv.Atoi(name); err == nil {
+		name = "cp" + name
+	}
+	if unicodeName.MatchString(name) {
+		return nil, nil
+	}
 	found, err := htmlindex.Get(cmp.Or(encodingAliases[name], name))
 	if err != nil {
 		found, _ = ianaindex.IANA.Encoding(name) // has the code pages of DOS
 	}
-	switch found {
-	case nil, encoding.Replacement:
-		return nil, usagef("--encoding %q must be a name such as %s; leave it out for UTF-8, UTF-16 and UTF-32", text,
-			encodingExamples)
-	case unicode.UTF8:
-		return nil, nil
+	if found == nil || found == encoding.Replacement {
+		return nil, usagef("--encoding %q must be a name such as %s", text, encodingExamples)
 	}
 	return found, nil
 }
 
 // isUnmarkedUTF8 reports whether the text is UTF-8 with more than ASCII, and without a byte order mark. Text in another
-// encoding is hardly ever that by chance.
+// encoding is that by chance only if it is very short.
 func isUnmarkedUTF8(text io.Reader) bool {
 	reader := bufio.NewReader(text)
 	if head, _ := reader.Peek(len(byteOrderMark)); string(head) == byteOrderMark {

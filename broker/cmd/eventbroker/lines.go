@@ -12,7 +12,7 @@ import (
 )
 
 var errBinary = errors.New("the input is not text: it is compressed, binary, or UTF-16 without a byte order mark; " +
-	"unpack it, add --encoding utf-16le, or add --whole for a broker with binary payloads")
+	"unpack it, add --encoding utf-16, or add --whole for a broker with binary payloads")
 
 // lines returns the lines of a text, which may end with LF, CRLF or CR. It drops a byte order mark before any line,
 // because files get concatenated. A line of more than limit bytes gives a longLineError. After any other error the

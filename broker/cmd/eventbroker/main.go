@@ -112,7 +112,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		return exitClosedPipe
 	}
 	if !started || errors.As(err, new(*nameError)) { // half a value may be the cause
-		err = cmp.Or(checkValuesAreWhole(cmd, args), err)
+		err = errors.Join(err, checkValuesAreWhole(cmd, args))
 	}
 	message := address.WithoutPasswords(err.Error(), args)
 	message = strings.ReplaceAll(message, "\t", "  ") // cobra indents with tabs

@@ -99,7 +99,7 @@ func (a *app) withDeadLetters(
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		named := slices.Concat(*named, args[3:])
 		switch takesAll := len(named) == 0 && *reason == ""; {
-		case flags.Changed("reason") && *reason == "": // perhaps a variable of the shell that is not set
+		case flags.Changed("reason") && strings.Trim(*reason, " ") == "": // perhaps empty variables of the shell
 			return usagef("--reason is empty; to take all dead letters, write --all instead")
 		case slices.Contains(named, ""):
 			return usagef("--number is empty; nothing was changed")

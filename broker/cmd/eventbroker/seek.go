@@ -82,7 +82,7 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 		return s, usagef("an offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
 	case isOffset:
 		s.Offset = offset
-	case isNumeric(to) && notTime != nil && strings.Count(to, ".") != 2: // with two dots, it is meant as a date
+	case isNumeric(to) && strings.Count(to, ".") != 2: // with two dots, it is meant as a date
 		return s, usagef("%s; as an offset, %q %w", choices, to, notOffset)
 	default:
 		start, err := a.readStart("--to", to, "oldest, end, an offset")

@@ -30,10 +30,12 @@ func TestSendFile_AsPeopleSaveIt(t *testing.T) {
 	}
 	for _, c := range []struct{ encoding, content, want string }{
 		{"Windows-1252", "Zo\xeb \x80\r\n", "Zoë €"},
-		{"cp850", "Zo\x89\r\n", "Zoë"},
+		{"850", "Zo\x89\r\n", "Zoë"},
 		{"macintosh", "Zo\x91\r", "Zoë"},
 		{"cp932", "\x92\x8d\x95\xb6", "注文"},
 		{"utf-16le", "\xe8\x6c\x87\x65\n\x00", "注文"},
+		{"utf-16", "\x00a\x00b\x00\n", "ab"},
+		{"Shift_JIS", "\x92\x8d\x1a", "注"},
 		{"utf-8", "Zoë\ufffd", "Zoë\ufffd"},
 		{"latin-1", "\ufeffZoë", "Zoë"},
 	} {
@@ -50,8 +52,11 @@ func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
 		{"a\nZo\xeb\n", "", "line 2: it is not UTF-8; name the input's encoding"},
 		{"a\nb\x00\n\x00", "", "line 2: it has zero bytes"},
 		{"a\n\x92\n", "--encoding shift_jis", "line 2: it is not valid in --encoding shift_jis"},
-		{"a\nZoë\n", "--encoding cp1252", "is UTF-8, so leave out --encoding"},
+		{"a\nZoë\n", "--encoding cp1252", "like UTF-8, so leave out --encoding"},
 		{"{\"id\": 1}\n{}\n", "--id-field id", "line 2: it lacks the field"},
+		{"a\nb\n" + strings.Repeat("x", 1<<20), "--key k --wait 1h", "line 3: invalid argument"},
+		{"\xff\xfea\x00\n\x00bcde\r\n", "", "goes on in another encoding"},
+		{"", "--whole", "the file is empty"},
 		{"a\n" + strings.Repeat("x", 1<<20+1), "", "line 2: it is longer"},
 	} {
 		r, sent := f.sendFile(c.content, strings.Fields(c.flags)...)

@@ -83,12 +83,15 @@ func (in *sendInput) isText() bool {
 func (in *sendInput) forEach(ctx context.Context, source io.Reader, use func(string) error) (n, blank int, _ error) {
 	for payload, err := range interruptible(ctx, in.payloads(source)) {
 		n++
+		if in.hasLines() && in.isText() {
+			payload = strings.TrimSuffix(payload, "\x1a") // Windows' copy appends Ctrl-Z when it joins files
+		}
 		switch {
 		case n < in.fromLine && (err == nil || errors.As(err, new(longLineError))):
 			continue
 		case err != nil:
 			return n, blank, err
-		case in.isBlank(payload):
+		case in.hasLines() && strings.Trim(payload, " \t") == "":
 			blank++
 			continue
 		}
@@ -137,11 +140,6 @@ func (in *sendInput) decode(source *bufio.Reader) (*bufio.Reader, error) {
 	return textfile.DecodeMarked(source)
 }
 
-func (in *sendInput) isBlank(payload string) bool {
-	const endOfFile = "\x1a" // Windows' copy appends it when it joins files
-	return in.hasLines() && (strings.Trim(payload, " \t") == "" || in.isText() && payload == endOfFile)
-}
-
 // checkPayload refuses a part of the input that would become a broken record.
 func (in *sendInput) checkPayload(payload string, isFirst bool) error {
 	hasZeros := in.isText() && strings.Contains(payload, "\x00")
@@ -150,6 +148,8 @@ func (in *sendInput) checkPayload(payload string, isFirst bool) error {
 	case len(in.args) > 0:
 	case in.hasLines() && isFirst && strings.Trim(payload, "[{ \t") == "":
 		return errIndented
+	case payload == "" && in.hasFile():
+		return errors.New("the file is empty")
 	case hasZeros && in.whole:
 		return errors.New("it has zero bytes, so it is not text; a binary file needs a broker with the option binary")
 	case hasZeros:

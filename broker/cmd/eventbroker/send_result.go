@@ -112,6 +112,8 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, n, next int, cause err
 	case result.Uncertain:
 		progress += fmt.Sprintf(". Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
 			unit, n)
+	case next == 1 && f.input.hasFile():
+		progress = "Nothing was sent."
 	default:
 		progress += fmt.Sprintf(", and nothing from %s %d on.", unit, next)
 	}

@@ -52,12 +52,24 @@ func (a *app) checkWords(cmd *cobra.Command, words []string) error {
 	if err := checkValuesAreWhole(cmd, words); err != nil {
 		return err
 	}
-	// Any word may continue a key or a header. But scripts may also put a flag there, so this is no error.
+	return a.checkStrayWords(cmd, words)
+}
+
+// checkStrayWords names a word that may continue a value, although no reader can tell, as in "x --key John Smith".
+// Scripts for earlier versions may mean that word as an argument. So it is an error only with --like-at, which those
+// versions lack.
+func (a *app) checkStrayWords(cmd *cobra.Command, words []string) error {
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
-		if interruptsList(cmd, use) {
-			a.warn("%.40q counts as another %s; if it belongs to --%s, put the whole value in quotes",
-				address.WithoutPasswords(use.Next[0], words), argumentName(cmd, use.Before), use.Flag.Name)
+		name := argumentName(cmd, use.Before-1)
+		if !interruptsList(cmd, use) && (use.Flag.Name != "reason" || name != "NUMBER") {
+			continue
 		}
+		doubt := fmt.Sprintf("%.40q counts as a separate %s; if it belongs to --%s, put the whole value in quotes",
+			address.WithoutPasswords(use.Next[0], words), name, use.Flag.Name)
+		if cmd.Flags().Changed("like-at") {
+			return usagef("%s; otherwise put it next to the other groups", doubt)
+		}
+		a.warn("%s", doubt)
 	}
 	return nil
 }
@@ -66,7 +78,8 @@ func (a *app) checkWords(cmd *cobra.Command, words []string) error {
 func checkValuesAreWhole(cmd *cobra.Command, words []string) error {
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
 		// There is no partition 1,100, so "--partition 1 100" sends the payload 100.
-		if strings.HasPrefix(use.Flag.Name, "partition") && !interruptsList(cmd, use) {
+		isSmall := use.Flag.Name == "partition" || use.Flag.Name == "partitions" && use.Next[0] != "000"
+		if isSmall && !interruptsList(cmd, use) {
 			continue
 		}
 		if err := use.CheckWhole(shellWord); err != nil {

@@ -49,13 +49,18 @@ func TestNoFlagTakesHalfAValue(t *testing.T) {
 			before := f.status()
 			r := run(t, slices.Concat(line, []string{"--" + flag.Name}, strings.Fields(value))...)
 			if slices.Contains(onlyWarns, name) {
-				assert.Contains(t, r.err, `warning: "Smith" counts as another PAYLOAD`, name)
+				assert.Contains(t, r.err, `warning: "Smith" counts as a separate PAYLOAD`, name)
 				return
 			}
 			assert.Equal(t, exitUsage, r.code, name)
 			assert.Equal(t, before, f.status(), name)
 			if isRead {
 				assert.Contains(t, r.err, "write --"+flag.Name+" "+shellWord(value), name)
+			}
+			if isRead && name != "send --partition" && len(line) > 2 { // the rest takes the place of the last argument
+				r = run(t, slices.Concat(line[:len(line)-1], []string{"--" + flag.Name}, strings.Fields(value))...)
+				assert.Equal(t, exitUsage, r.code, name)
+				assert.Equal(t, before, f.status(), name)
 			}
 		})
 	}
@@ -112,6 +117,7 @@ func TestAnEmptyVariableWidensNoRepair(t *testing.T) {
 			}
 		}
 	}
+	assert.Contains(t, run(t, "discard", f.home, "orders", "billing", "--reason", " ", "--yes").err, "is empty")
 	assert.Contains(t, run(t, "delete", f.home, "orders", "", "--yes").err, "GROUP is empty")
 	assert.Contains(t, run(t, "discard", f.home, "orders", "billing", "", "--yes").err, "NUMBER is empty")
 	assert.Equal(t, before, f.status())

@@ -32,6 +32,7 @@ var phrases = sync.OnceValue(func() (compiled []*regexp.Regexp) {
 	for _, pattern := range []string{
 		`(?P<day>today|yesterday|tomorrow)`,
 		`(?P<year>\d{4})[-/.年](?P<month>\d\d?|` + monthName + `)[-/.月](?P<day>\d\d?)日?`,
+		`(?P<year>\d{4}) (?P<month>` + monthName + `) (?P<day>\d\d?)`,
 		`(?P<year>\d{4})(?P<month>\d\d)(?P<day>\d\d)(?:[T_-]?(?P<hour>\d\d)(?P<minute>\d\d)` + second + `?)?`,
 		`(?P<day>\d\d?)(?P<swappable>[-/.])(?P<month>\d\d?)[-/.](?P<year>\d{4})`,
 		`(?P<day>\d\d?)` + ordinal + `(?:[-/ ]| of )?(?P<month>` + monthName + `)(?:[-/]?(?P<year>\d{4})|\b\.?)`,
@@ -39,13 +40,15 @@ var phrases = sync.OnceValue(func() (compiled []*regexp.Regexp) {
 		`(?P<year>(?:19|20)\d\d)`,
 
 		`(?:at )?(?P<hour>1[0-2]|0?[1-9])(?:[:.](?P<minute>\d\d)(?::` + second + `)?)?` + amOrPM,
+		`(?:at )?(?P<hour>1[3-9]|2[0-3]):(?P<minute>\d\d) ?pm\b`,
+		`[T_](?P<hour>\d\d)(?:-(?P<minute>\d\d)-` + second + `|(?P<zone>Z)|$)`,
 		`(?:at |@ |[T_:])?(?P<hour>\d\d?):(?P<minute>\d\d)(?::` + second + `)?`,
-		`(?:at )?(?P<hour>noon|midnight)\b`,
+		`(?:at )?(?:12 )?(?P<hour>noon|midnight)\b`,
 		`(?:at )?(?P<hour>(?P<vague>\d{1,4}(?:h\d*|\.\d\d| o'clock)?|morning|afternoon|evening|night))$`,
 
 		// Go, Java and JavaScript name the zone again after its offset.
 		`(?P<zone>[+-]\d{4}) (?-i:[A-Z]{3,5}|[+-]\d+)(?: m=[+-][\d.]+)?$`,
-		`(?P<zone>Z|` + utcOffset + `)\b(?: \([\pL -]+\)|\[[\w/+-]+\])?`,
+		`(?P<zone>Z|` + utcOffset + `)\b(?: \([\pL -]+\)|\[[\w/+-]+\]| [a-z]+/[\w/+-]+)?`,
 		`(?P<zone>[a-z]+(?:/[\w+-]+)*)`,
 	} {
 		compiled = append(compiled, regexp.MustCompile(`(?i)^,? ?`+pattern))
@@ -54,9 +57,9 @@ var phrases = sync.OnceValue(func() (compiled []*regexp.Regexp) {
 })
 
 var (
-	weekday = regexp.MustCompile(`(?i)^(mon|tue|wed|thu|fri|sat|sun)(?:s|nes|rs|ur)?(?:day)?[.,]? `)
-	// hourRange matches a minus that may also mean "until", because no date shows that a tool has written the text.
-	hourRange = regexp.MustCompile(`(?i)^[a-z ]*\d[\d:.]*(?: ?[ap]m)?-\d\d?(?::\d\d)?$`)
+	weekday   = regexp.MustCompile(`(?i)^(mon|tue|wed|thu|fri|sat|sun)(?:s|nes|rs|ur)?(?:day)?[.,]? `)
+	hourRange = regexp.MustCompile(`(?i)(?:^| )(\d\d?)(?::\d\d)?(?: ?[ap]m)?-(\d\d?)(?::\d\d)?(?: |$)`)
+	isoDate   = regexp.MustCompile(`^\d{4}-`)
 	twoDigits = regexp.MustCompile(`^\d\d`)
 )
 
@@ -69,10 +72,22 @@ func onCalendar(text string, now time.Time) (time.Time, error) {
 	if err != nil {
 		return time.Time{}, err
 	}
-	if hourRange.MatchString(text) && f["month"] == "" {
+	if f.looksLikePeriod(text) {
 		return time.Time{}, errors.New("looks like a period; give one time, or put UTC before an offset, as in UTC-5")
 	}
-	return inZone(f["zone"], now, f.wall)
+	return f.inZone(now)
+}
+
+// looksLikePeriod reports whether the minus of an offset may also mean "until". After a date of ISO 8601, that
+// standard decides.
+func (f timeFields) looksLikePeriod(text string) bool {
+	parts := hourRange.FindStringSubmatch(text)
+	if parts == nil || isoDate.MatchString(text) {
+		return false
+	}
+	from, _ := strconv.Atoi(parts[1])
+	until, _ := strconv.Atoi(parts[2])
+	return f["day"] == "" || from <= until
 }
 
 // scanTime divides the whole text into phrases.
@@ -137,7 +152,7 @@ func (f timeFields) wall(now time.Time) (time.Time, error) {
 	hour, _ := strconv.Atoi(f["hour"]) // 0 for a word
 	switch word := strings.ToLower(f["hour"]); {
 	case f["vague"] != "", word == "midnight" && f["day"] != "": // a day has two midnights
-		return time.Time{}, errors.New("must end with an exact time such as 14:00")
+		return time.Time{}, errors.New("must end with an exact time such as 14:00, and a year needs four digits")
 	case word == "noon", strings.EqualFold(f["half"], "p"):
 		hour = hour%12 + 12
 	case f["half"] != "":

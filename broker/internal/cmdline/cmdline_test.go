@@ -60,6 +60,7 @@ func TestDuration(t *testing.T) {
 		"": malformed, "5": malformed, "1h30": malformed, "1,5h": malformed, "1y": malformed, "1:30": malformed,
 		"0x10": malformed, "PT": malformed, "P1M": malformed, "1h and": malformed, "1h team3M": malformed,
 		"PT2H": 2 * time.Hour, "P1DT1M": day + time.Minute, "PT1.500S": 1500 * time.Millisecond, "p2w": 14 * day,
+		"1H30M":   90 * time.Minute,
 		"1:30:00": 90 * time.Minute, "1 day, 2:00:00": 26 * time.Hour, "1 hour and 30 minutes": 90 * time.Minute,
 	})
 }
@@ -132,6 +133,9 @@ func TestCheckWhole(t *testing.T) {
 	for line, whole := range map[string]string{
 		"--size 10 GB mail":                    "10 GB",
 		"--size=10 G":                          "10 G",
+		"--size 1024 m":                        "1024 m",
+		"--delay 2h from now":                  "2h from now",
+		"--start 9am ET":                       "9am ET",
 		"--size 10 g":                          "10 g",
 		"--size 10 gigabytes":                  "10 gigabytes",
 		"a -y --count 1 000 000 b --key k":     "1 000 000",
@@ -148,6 +152,9 @@ func TestCheckWhole(t *testing.T) {
 		"--start Wed Dec 30 02:00:00 UTC 2026": "Wed Dec 30 02:00:00 UTC 2026",
 
 		"--size 10 -- GB":         "",
+		"--count 10 g":            "",
+		"--delay 5s 3d":           "",
+		"--delay 7d 4821937d":     "",
 		"--size 10 -y GB":         "",
 		"--size 4096 g":           "",
 		"--key --size 10 GB":      "",

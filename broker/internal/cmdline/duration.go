@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"regexp"
 	"strings"
 	"time"
@@ -38,7 +39,8 @@ var (
 	isoDuration   = regexp.MustCompile(`^P([\d.]+W)?([\d.]+D)?(?:T([\d.]+H)?([\d.]+M)?(?:([\d.]+)S)?)?$`)
 	clockDuration = regexp.MustCompile(`^(\d+ days?,? )?(\d+):([0-5]\d):([0-5]\d(?:\.\d+)?)$`)
 	conjunction   = regexp.MustCompile(`([a-z])(?:,? and|,) (\d)`)
-	capitalM      = regexp.MustCompile(`\d\s*M([^A-Za-z]|$)`)
+	letters       = regexp.MustCompile(`[a-z]+`)
+	capitalM      = regexp.MustCompile(`^[^Hh]*\d\s*M([^A-Za-z]|$)`) // months would come before the hours
 )
 
 // Duration reads what [time.ParseDuration] reads, and times such as 7d, 90min, "1 hour 30 minutes", 1:30:00 or PT2H.
@@ -65,8 +67,16 @@ func asTerms(text string) string {
 	return conjunction.ReplaceAllString(text, "$1 $2")
 }
 
-// looksLikeDuration reports whether the text is meant as one duration, even if [Duration] refuses it.
-func looksLikeDuration(text string) bool {
+// joinDuration is the [joiner] of durations. People write the larger unit first, so "5s 3d" is a value and an argument.
+func joinDuration(text string) (bool, error) {
+	last := int64(math.MaxInt64)
+	for _, word := range letters.FindAllString(strings.ToLower(text), -1) {
+		unit := cmp.Or(duration.units[word], last)
+		if unit > last {
+			return false, nil
+		}
+		last = unit
+	}
 	_, err := Duration(text)
-	return !errors.Is(err, duration.form)
+	return strings.HasSuffix(text, " from now") || !errors.Is(err, duration.form) && !errors.Is(err, errTooLarge), err
 }

@@ -47,37 +47,40 @@ func UseReaders(flags *pflag.FlagSet) {
 
 // A kind says how people write the value of a flag. Free text has the zero kind.
 type kind struct {
-	read       reader                 // nil if the command reads the value
-	isOneValue func(text string) bool // reports whether several words are meant as one value, even a wrong one
+	read reader // nil if the command reads the value
+	join joiner // nil if a value has no spaces
 }
+
+// A joiner reports whether the words of the text are meant as one value. The error says why that value is refused.
+type joiner func(text string) (isOneValue bool, _ error)
 
 // kindOf derives the kind from the flag's type, and from the word for its value in the help.
 func kindOf(flag *pflag.Flag) kind {
 	word, _ := pflag.UnquoteUsage(flag)
 	switch valueType := flag.Value.Type(); {
 	case word == "BYTES":
-		return kind{spelled(Size), size.looksLike}
+		return kind{spelled(Size), size.join}
 	case word == "FILE":
-		return kind{func(text string) (string, error) { return Path(text), nil }, exists}
+		return kind{func(text string) (string, error) { return Path(text), nil }, joinPath}
 	case word == "HOST:PORT":
 		return kind{read: func(text string) (string, error) { return listenAddress(text, flag.DefValue == "") }}
 	case valueType == "int", valueType == "int64":
-		return kind{spelled(Number), count.looksLike}
+		return kind{spelled(Number), count.join}
 	case word == "TOPIC=N":
-		return kind{isOneValue: func(text string) bool { return count.looksLike(text[strings.Index(text, "=")+1:]) }}
+		return kind{join: func(text string) (bool, error) { return count.join(text[strings.Index(text, "=")+1:]) }}
 	case valueType == "duration":
-		return kind{spelled(Duration), looksLikeDuration}
+		return kind{spelled(Duration), joinDuration}
 	case word == "TIME", word == "PLACE":
-		return kind{isOneValue: func(text string) bool { return looksLikeInstant(text) || count.looksLike(text) }}
+		return kind{join: joinPlace}
 	case valueType == "bool":
 		return kind{read: spelled(Switch)}
 	}
 	return kind{}
 }
 
-func exists(path string) bool {
+func joinPath(path string) (bool, error) {
 	_, err := os.Stat(Path(path))
-	return err == nil
+	return err == nil, nil
 }
 
 func spelled[Value any](read func(string) (Value, error)) reader {

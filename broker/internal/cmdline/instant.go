@@ -21,10 +21,10 @@ var (
 	// unixTime matches the seconds of the years 2001 to 2032, also as milli-, micro- or nanoseconds. No date begins
 	// with these digits.
 	unixTime = regexp.MustCompile(`^@?(1[0-8]\d{8}|19[0-6]\d{7})(\.\d+|(?:\d{3}){0,3})$`)
-	// markedUnixTime matches any seconds, as the program date takes them.
-	markedUnixTime = regexp.MustCompile(`^@(\d{1,11})(\.\d+)?$`)
-	// beforeNow matches every text. Its parts are an article, and the rest of a duration.
-	beforeNow = regexp.MustCompile(`(?i)^(?:now ?- ?|-)?(an? )?(.*?)(?: ago)?$`)
+	// markedUnixTime matches any seconds, as the program date takes them, or milliseconds.
+	markedUnixTime = regexp.MustCompile(`^@(\d{1,11})(\.\d+|\d{3})?$`)
+	// beforeNow matches every text. Its parts are the unit in "an hour", and any other duration.
+	beforeNow = regexp.MustCompile(`(?i)^(?:now ?- ?|-)?(?:an? ([a-z]+)|(.*?))(?: ago)?$`)
 )
 
 // Instant reads a point in time, to the millisecond:
@@ -61,6 +61,9 @@ func readInstant(text string, now time.Time) (time.Time, error) {
 	if t, err := ago(text, now); !errors.Is(err, ErrInstant) {
 		return t, err
 	}
+	if strings.HasPrefix(text, "[") { // as in many logs
+		text = strings.TrimSuffix(text[1:], "]")
+	}
 	return onCalendar(text, now)
 }
 
@@ -68,7 +71,7 @@ func ago(text string, now time.Time) (time.Time, error) {
 	parts := beforeNow.FindStringSubmatch(text)
 	text = parts[2]
 	if parts[1] != "" {
-		text = "1 " + text
+		text = "1 " + parts[1]
 	}
 	d, err := Duration(text)
 	switch {
@@ -82,8 +85,10 @@ func ago(text string, now time.Time) (time.Time, error) {
 	return now.Add(-d), nil
 }
 
-// looksLikeInstant reports whether all words of the text belong to a time, even if [Instant] refuses that time.
-func looksLikeInstant(text string) bool {
-	_, err := Instant(text, time.Now())
-	return !errors.Is(err, ErrInstant) && !errors.Is(err, errEnding)
+// joinPlace is the [joiner] of a point in time or an offset.
+func joinPlace(text string) (bool, error) {
+	if _, err := Instant(text, time.Now()); !errors.Is(err, ErrInstant) && !errors.Is(err, errEnding) {
+		return true, err
+	}
+	return count.join(text)
 }

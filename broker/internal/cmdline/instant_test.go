@@ -58,6 +58,12 @@ func TestInstant(t *testing.T) {
 		"3/3/2026":                          "2026-03-03 00:00:00 +01:00",
 		"Mar  1 14:00:30":                   "2026-03-01 14:00:30 +01:00",
 		"2026-10-25 02:30 CEST":             "2026-10-25 02:30:00 +02:00",
+		"yesterday 14:00-05:00":             "2026-03-28 14:00:00 -05:00",
+		"2026-03-01 00:00-05:00":            "2026-03-01 00:00:00 -05:00",
+		"09:00:00-10:00":                    "2026-03-29 09:00:00 -10:00",
+		"2024-09-08 America/Santiago":       "2024-09-08 01:00:00 -03:00",
+		"2024-11-03 America/Havana":         "2024-11-03 00:00:00 -04:00",
+		"@2000000000000":                    "2033-05-18 05:33:20 +02:00",
 		"@0":                                "1970-01-01 01:00:00 +01:00",
 		"@1772370000.5":                     "2026-03-01 14:00:00.5 +01:00",
 		"1772370000025":                     "2026-03-01 14:00:00.025 +01:00",
@@ -76,6 +82,8 @@ func TestInstant_AsPeopleAndToolsWriteIt(t *testing.T) {
 	now := afterTheChange(t)
 	for _, text := range []string{
 		"2026-12-30 2:00 p.m.", "30.12.2026 14:00", "30th of December 2026, 2pm", "2026年12月30日 14:00",
+		"2026 Dec 30 14:00 pm", "2026-12-30_14-00-00", "2026-12-30T13Z", "2026-12-30 8:00 america/new_york",
+		"2026-12-30 23:00 AEST",
 		"@1798635600", "1798635600", "1798635600000", "1798635600000000000", "20261230T130000Z", "20261230-140000",
 		"2026-12-30 13:00:00 +0000 UTC",             // Go
 		"2026-12-30 16:00:00 +0300 +03 m=+0.000012", // Go
@@ -88,7 +96,7 @@ func TestInstant_AsPeopleAndToolsWriteIt(t *testing.T) {
 		"Wed 2026-12-30 13:00:00 UTC",               // systemd
 		"Wed Dec 30 08:00:00 2026 -0500",            // Git
 		"Wed, 30 Dec 2026 13:00:00 GMT",             // HTTP
-		"30/Dec/2026:13:00:00 +0000",                // nginx
+		"[30/Dec/2026:13:00:00 +0000]",              // nginx
 		"Wednesday, December 30, 2026 2:00:00 PM",   // PowerShell
 		"Dec 30, 2026 @ 14:00:00.000",               // Kibana
 		"12/30/2026, 2:00:00\u202fPM",               // JavaScript
@@ -108,6 +116,7 @@ func TestInstant_Refuses(t *testing.T) {
 	for message, texts := range map[string][]string{
 		"must be a time such as": {
 			"", "0", "17", "2026", "+2h", "--2h", "in 2h", "2026-03-01-14:00", "2026-03-011", "UTC", "Mon 14:00",
+			"a 100 ms ago",
 		},
 		"minutes or months":   {"1M"},
 		"is too large":        {"999999999d"},
@@ -115,9 +124,9 @@ func TestInstant_Refuses(t *testing.T) {
 		"1970 through 9999":   {"1969-12-31", "1970-01-01", "9999-12-31 23:00 -05:00", "3000w"},
 		"the clocks skip it":  {"2026-03-29 02:30", "yesterday 2:00"},
 		"must end with": {
-			"2026-03-01 14", "14:00 pm", "14:00-15:00", "yesterday midnight", "today yesterday", "14:00 UTC UTC",
+			"2026-03-01 14", "14:00 am", "14:00-15:00", "yesterday midnight", "today yesterday", "14:00 UTC UTC",
 		},
-		"looks like a period":      {"09:00-10:00", "yesterday 9:00-10", "9am-10"},
+		"looks like a period":      {"09:00-10:00", "yesterday 9:00-10", "9am-10", "Mar 1 09:00-10:00"},
 		"unknown zone Mars/Base":   {"14:00 Mars/Base"},
 		"several meanings":         {"2026-01-01 14:00 EST", "14:00 IST"},
 		"not in force":             {"2026-07-01 14:00 CET"},

@@ -44,8 +44,8 @@ func FlagsBeforeArguments(flags *pflag.FlagSet, words []string) (uses []FlagUse)
 
 // CheckWhole returns an error if the next arguments continue the value. It cannot tell for free text, such as a key.
 func (u FlagUse) CheckWhole(quote func(string) string) error {
-	isOneValue := kindOf(u.Flag).isOneValue
-	if isOneValue == nil {
+	join := kindOf(u.Flag).join
+	if join == nil {
 		return nil
 	}
 	next := u.Next[:min(len(u.Next), maxValueWords)]
@@ -53,10 +53,17 @@ func (u FlagUse) CheckWhole(quote func(string) string) error {
 		next = next[:i]
 	}
 	for n := len(next); n > 0; n-- {
-		if whole := u.Value + " " + strings.Join(next[:n], " "); isOneValue(whole) {
-			return fmt.Errorf("--%s takes one word; write --%[1]s %s, or move %s before the flag", u.Flag.Name,
-				quote(whole), quote(next[0]))
+		whole := u.Value + " " + strings.Join(next[:n], " ")
+		isOneValue, err := join(whole)
+		if !isOneValue {
+			continue
 		}
+		advice := fmt.Sprintf("write --%s %s", u.Flag.Name, quote(whole))
+		if err != nil {
+			advice = fmt.Sprintf("%q %s", whole, err)
+		}
+		return fmt.Errorf("--%s takes one word; %s\nIf %q is an argument, put it before the flag", u.Flag.Name, advice,
+			next[0])
 	}
 	return nil
 }

@@ -12,38 +12,43 @@ import (
 	_ "time/tzdata" // Windows and small containers have no zones that Go can read
 )
 
-// abbreviations maps a common abbreviation to a zone that uses it, or to "" if it has several meanings.
+// abbreviations maps a common abbreviation to a zone that uses it, or to "" if the database of zones gives it no
+// single meaning.
 var abbreviations = map[string]string{
 	"WET": "Europe/Lisbon", "WEST": "Europe/Lisbon", "CET": "Europe/Berlin", "CEST": "Europe/Berlin",
 	"EET": "Europe/Athens", "EEST": "Europe/Athens", "MSK": "Europe/Moscow",
 	"HKT": "Asia/Hong_Kong", "JST": "Asia/Tokyo", "KST": "Asia/Seoul",
-	"AEST": "Australia/Sydney", "AEDT": "Australia/Sydney", "NZST": "Pacific/Auckland", "NZDT": "Pacific/Auckland",
+	"AEST": "Australia/Brisbane", "AEDT": "Australia/Sydney", "NZST": "Pacific/Auckland", "NZDT": "Pacific/Auckland",
 	"EDT": "America/New_York", "MDT": "America/Denver", "PDT": "America/Los_Angeles",
 	"AST": "", "BST": "", "CDT": "", "CST": "", "EST": "", "IST": "", "MST": "", "PST": "",
+	"ET": "", "CT": "", "MT": "", "PT": "", "GST": "", "SGT": "", "BRT": "",
 }
 
-var onlyOffset = regexp.MustCompile(`(?i)^` + utcOffset + `$`)
-
-// A wallClock returns what the clocks of a zone show, as a time in UTC. It gets the current time in that zone.
-type wallClock func(now time.Time) (time.Time, error)
+var (
+	onlyOffset = regexp.MustCompile(`(?i)^` + utcOffset + `$`)
+	initial    = regexp.MustCompile(`(?:^|[/_])[a-z]`)
+)
 
 // inZone returns the only instant at which the clocks of the zone show this time.
-func inZone(zone string, now time.Time, wall wallClock) (time.Time, error) {
-	location, err := readZone(zone, now.Location())
+func (f timeFields) inZone(now time.Time) (time.Time, error) {
+	location, err := readZone(f["zone"], now.Location())
 	if errors.Is(err, errEnding) {
-		return inAbbreviatedZone(zone, now, wall)
+		return f.inAbbreviatedZone(now)
 	}
 	if err != nil {
 		return time.Time{}, err
 	}
-	found, err := wall.instants(now.In(location))
+	found, err := f.instants(now.In(location))
 	switch {
 	case err != nil:
 		return time.Time{}, err
+	case len(found) == 0 && f["hour"] == "": // some zones skip midnight, so that day begins later
+		f["hour"] = "1"
+		return f.inZone(now)
 	case len(found) == 0:
 		return time.Time{}, errors.New("does not exist, because the clocks skip it; " +
 			"choose another time, or add an offset such as +01:00")
-	case len(found) > 1:
+	case len(found) > 1 && f["hour"] != "":
 		return time.Time{}, fmt.Errorf("occurs twice, because the clocks go back; write '%s' or '%s'",
 			found[0].Format(InstantLayout), found[1].Format(InstantLayout))
 	}
@@ -68,6 +73,9 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 	}
 	location, err := time.LoadLocation(zone)
 	if err != nil {
+		location, err = time.LoadLocation(initial.ReplaceAllStringFunc(strings.ToLower(zone), strings.ToUpper))
+	}
+	if err != nil {
 		return nil, fmt.Errorf("has the unknown zone %s; check its spelling and capitals, "+
 			"or write an offset such as +01:00", zone)
 	}
@@ -76,23 +84,23 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 
 // inAbbreviatedZone accepts an abbreviation only while it is in force, because people also write CET in summer. The
 // local zone comes first, so that the output of this machine's tools is always read.
-func inAbbreviatedZone(word string, now time.Time, wall wallClock) (time.Time, error) {
-	if word == "west" { // more likely the name of a group
-		return time.Time{}, errEnding
+func (f timeFields) inAbbreviatedZone(now time.Time) (time.Time, error) {
+	word := f["zone"]
+	name, isKnown := abbreviations[strings.ToUpper(word)]
+	if word == strings.ToLower(word) && (f["hour"] == "" || len(word) == 2 || word == "west") {
+		return time.Time{}, errEnding // more likely the name of a group
 	}
-	abbreviation := strings.ToUpper(word)
-	name, isKnown := abbreviations[abbreviation]
 	usual, err := time.LoadLocation(name) // UTC without a name
 	if err != nil {
 		return time.Time{}, err
 	}
 	for _, location := range []*time.Location{now.Location(), usual} {
-		found, err := wall.instants(now.In(location))
+		found, err := f.instants(now.In(location))
 		if err != nil && isKnown {
 			return time.Time{}, err
 		}
 		for _, t := range found {
-			if inForce, _ := t.Zone(); inForce == abbreviation {
+			if inForce, _ := t.Zone(); strings.EqualFold(inForce, word) {
 				return t, nil
 			}
 		}
@@ -101,15 +109,15 @@ func inAbbreviatedZone(word string, now time.Time, wall wallClock) (time.Time, e
 	case !isKnown:
 		return time.Time{}, errEnding
 	case name == "":
-		return time.Time{}, fmt.Errorf("has the zone %s, which has several meanings; "+
-			"write a zone such as -05:00 or America/New_York", word)
+		return time.Time{}, fmt.Errorf("has the zone %s, which is not this machine's at that time, and may have "+
+			"several meanings; write an offset, or a zone such as America/New_York", word)
 	}
 	return time.Time{}, fmt.Errorf("has the zone %s, which is not in force then; write %s or an offset", word, name)
 }
 
 // instants returns when the clocks in the zone of now show this time: never, once or twice.
-func (w wallClock) instants(now time.Time) (found []time.Time, _ error) {
-	wall, err := w(now)
+func (f timeFields) instants(now time.Time) (found []time.Time, _ error) {
+	wall, err := f.wall(now)
 	if err != nil {
 		return nil, err
 	}
