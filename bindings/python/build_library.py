@@ -12,6 +12,7 @@ import struct
 import subprocess
 import sys
 import sysconfig
+from importlib.util import find_spec
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
@@ -58,9 +59,9 @@ class _Target:
         macros = _output("gcc", "-E", "-dM", "-include", "stdio.h", "-xc", "-")
         return self.compiler_macro not in macros.split()
 
-    def has_own_gcc(self) -> bool:
-        """Report whether this is Linux, and its own gcc builds the library."""
-        return self.system == "linux" and not os.environ.get("CC") and not self.needs_zig()
+    def is_this_linux(self) -> bool:
+        """Report whether the wheel is for this machine, and it runs Linux."""
+        return self.system == "linux" and not os.environ.get("CC")
 
     def follow(self, program: Path) -> None:
         """Take from the built program what the library and the tag must agree with."""
@@ -135,9 +136,9 @@ class LibraryHook(BuildHookInterface[Any]):
                 build_data["force_include"][str(file)] = f"go/{name}"
             return
         target = self._target = self._find_target()
-        if target.needs_zig() and shutil.which("python-zig"):
+        if target.needs_zig() and (zig := _find_zig()):
             # By default, Zig would compile for exactly this processor.
-            target.variables["CC"] = "python-zig cc -mcpu=baseline"
+            target.variables["CC"] = f'"{zig}" cc -mcpu=baseline'
         self._folder = TemporaryDirectory()
         built = Path(self._folder.name)
         editable = version == "editable"
@@ -187,12 +188,12 @@ class LibraryHook(BuildHookInterface[Any]):
         raise AssertionError  # abort does not return
 
     def _build_program(self, file: Path) -> None:
-        """Build it from the library's packages, except on a Linux without its own gcc."""
+        """Build it from the library's packages, unless CC may be for another Linux."""
         target = self._target
         linker = "-s" if target.system == "darwin" else "-buildid= -s"  # macOS wants a UUID
         variables = {"GOOS": target.system, "GOARCH": target.processor}
-        if target.has_own_gcc():
-            # Only gcc knows where this machine has the loader that such a program needs.
+        if target.is_this_linux():
+            # Only the C compiler knows where this machine has the loader that such a program needs.
             flags = [f"-ldflags={linker} -linkmode=external", f"-buildmode={target.build_mode}"]
             variables["CGO_ENABLED"] = "1"
         else:
@@ -232,6 +233,14 @@ class LibraryHook(BuildHookInterface[Any]):
 
     def _run(self, *command: str | Path, **variables: str) -> subprocess.CompletedProcess[str]:
         return _run(*command, folder=self._sources, variables=self._target.variables | variables)
+
+
+def _find_zig() -> str | None:
+    """Return the program itself, because python-zig would start Python for each of Go's calls."""
+    package = find_spec("ziglang")
+    if package is None or package.origin is None:
+        return None
+    return shutil.which("zig", path=str(Path(package.origin).parent))
 
 
 def _output(*command: str | Path) -> str:
