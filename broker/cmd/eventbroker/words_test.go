@@ -52,14 +52,14 @@ func TestNoFlagTakesHalfAValue(t *testing.T) {
 				assert.Contains(t, r.err, `warning: "Smith" counts as a separate PAYLOAD`, name)
 				return
 			}
-			assert.Equal(t, exitUsage, r.code, name)
+			require.Equal(t, exitUsage, r.code, name)
 			assert.Equal(t, before, f.status(), name)
 			if isRead {
 				assert.Contains(t, r.err, "write --"+flag.Name+" "+shellWord(value), name)
 			}
 			if isRead && name != "send --partition" && len(line) > 2 { // the rest takes the place of the last argument
 				r = run(t, slices.Concat(line[:len(line)-1], []string{"--" + flag.Name}, strings.Fields(value))...)
-				assert.Equal(t, exitUsage, r.code, name)
+				require.Equal(t, exitUsage, r.code, name)
 				assert.Equal(t, before, f.status(), name)
 			}
 		})
