@@ -183,6 +183,31 @@ func TestHistory_InPieces(t *testing.T) {
 	}
 }
 
+// EX-45, EX-46, EX-48
+func TestHistory_KeepsAPartlySettledPiece(t *testing.T) {
+	const size, records, limit = 256, 8, 3 * 256
+	b := must(New(10, Options{MaxPayload: 1 << 16}))
+	must(b.Create("t", 1))
+	must(b.Retain("t", Retention{MaxBytes: limit}))
+	must(b.JoinWith("t", "g", "m", Rules{Order: ByKey}))
+	must(b.Publish("t", 0, strings.Repeat("x", 1<<16))) // so large that the other records enter as one piece
+	for range records {
+		must(b.Publish("t", 0, strings.Repeat("x", size-32)))
+	}
+	taken := must(b.NextAt("t", "g", "m", nil, 1+records, time.Now())).Records
+	require.Len(t, taken, 1+records)
+	for settled, r := range taken {
+		must(b.NextAt("t", "g", "m", []Settlement{r.Settle(Ack)}, 0, time.Now()))
+		want := History{MaxBytes: limit, Oldest: []int64{1}}
+		if settled == records {
+			want.Oldest[0] += records
+		} else if settled > 0 {
+			want.Records, want.Bytes = int64(settled), records*size
+		}
+		assert.Equal(t, want, must(b.History("t")), "%d records of the piece are settled", settled)
+	}
+}
+
 // EX-46
 func TestHistory_KeepsItsPiecesShort(t *testing.T) {
 	payload := strings.Repeat("x", 32<<10-32)
