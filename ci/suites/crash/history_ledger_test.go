@@ -5,6 +5,7 @@ package crash
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -33,6 +34,9 @@ type historyLedger struct {
 	lastLook   look
 	sameLimits bool // since the last look
 	noReplays  bool // no group has been in the history since the operator began its look
+
+	inFile   bool
+	maxPiece map[event.Position]int64 // record => the most bytes of a piece of several records that ends with it
 }
 
 // An entry is the nth record of a key.
@@ -97,16 +101,19 @@ type look struct {
 	Next          []int64 // the ends of the partitions after that instant
 }
 
-func newHistoryLedger(base *ledger) *historyLedger {
+func newHistoryLedger(base *ledger, inFile bool) *historyLedger {
 	l := &historyLedger{
 		ledger: base,
 		log:    map[event.Position]entry{},
 		groups: map[string]*groupState{},
 		seen:   map[string]int{},
 		limits: []event.Retention{{}},
+
+		inFile:   inFile,
+		maxPiece: map[event.Position]int64{},
 	}
 	zeros := make([]int64, partitions)
-	l.lastLook.Oldest, l.lastLook.After = zeros, zeros
+	l.lastLook.Oldest, l.lastLook.Before, l.lastLook.After = zeros, zeros, zeros
 	for _, group := range slices.Concat(liveGroups, replayGroups) {
 		l.groups[group] = &groupState{paused: []bool{false}}
 		l.groups[group].begin(zeros)
@@ -251,10 +258,11 @@ func (l *historyLedger) found(now look) {
 	if unsettled < 0 || unsettled > now.Left || now.Bytes < least || now.Bytes > most {
 		l.complain("the history has a gap, or does not count %d to %d bytes: %+v", least, most, now)
 	}
-	// Only a group that is in the history may keep it above its size.
+	l.boundPieces(l.lastLook, now)
+	// Only a group that is in the history, or a partly settled piece, may keep the history above its size.
 	if l.noReplays && (now.MaxBytes > 0 || now.Duration == 0) {
 		l.seen[withinLimit]++
-		if now.Bytes > now.MaxBytes {
+		if now.Bytes > now.MaxBytes && (now.MaxBytes == 0 || !l.countsOnlyPartlySettledPieces(now, unsettled)) {
 			l.complain("the history is above its limit: %+v", now)
 		}
 	}
@@ -262,6 +270,50 @@ func (l *historyLedger) found(now look) {
 		l.explainDrop(l.lastLook, now)
 	}
 	l.lastLook, l.sameLimits = now, true
+}
+
+// boundPieces notes how large the pieces can be in which records have entered the history between two looks (EX-46).
+func (l *historyLedger) boundPieces(last, now look) {
+	history := l.bytes(last.Oldest, now.After) // at most
+	if history <= 16384 {
+		return
+	}
+	for i, first := range last.Before {
+		var block int64 // the records of a block enter at one instant
+		for at := (event.Position{Partition: i, Offset: first}); at.Offset < now.After[i]; at.Offset++ {
+			if l.inFile {
+				block += l.log[at].size()
+			}
+			l.maxPiece[at] = max(l.maxPiece[at], history/16, block)
+		}
+	}
+}
+
+// countsOnlyPartlySettledPieces reports whether the look fits a history that can drop nothing for its size, because the
+// first piece of each partition ends with an unsettled record (EX-45, EX-46). No call shows the pieces, so it tries
+// each possible end.
+func (l *historyLedger) countsOnlyPartlySettledPieces(now look, unsettled int64) bool {
+	sums := map[int64]int64{0: 0} // the bytes of some partitions' first pieces => the most settled records in them
+	var nonEmpty int64
+	for i, oldest := range now.Oldest {
+		if oldest < now.Before[i] {
+			nonEmpty++
+		}
+		earlier := maps.Clone(sums)
+		var piece int64
+		for last := (event.Position{Partition: i, Offset: oldest}); last.Offset < now.After[i]; last.Offset++ {
+			piece += l.log[last].size()
+			if last.Offset == oldest || piece > l.maxPiece[last] {
+				continue
+			}
+			for bytes, settled := range earlier {
+				if sum := bytes + piece; sum <= now.Bytes {
+					sums[sum] = max(sums[sum], settled+last.Offset-oldest)
+				}
+			}
+		}
+	}
+	return unsettled >= max(nonEmpty, 1) && 0 < now.Records && now.Records <= sums[now.Bytes]
 }
 
 // explainDrop finds the limit for which the history has dropped records between two looks.

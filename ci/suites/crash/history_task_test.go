@@ -201,8 +201,7 @@ func (t task) retain(b *event.Broker) {
 	t.report("retained", limits)
 }
 
-// look reports the history, and the records at the beginning of a partition.
-func (t task) look(b *event.Broker) {
+func lookAt(b *event.Broker) look {
 	before := describeOffsets(b, "")
 	status := must(b.Inspect(topic))
 	after := describeOffsets(b, "")
@@ -211,10 +210,16 @@ func (t task) look(b *event.Broker) {
 		left += int64(g.Lag)
 	}
 	removed := status.Sent - int64(status.Retained)
-	t.report("found", look{status.History, removed, left, before.earliest, after.earliest, after.next})
+	return look{status.History, removed, left, before.earliest, after.earliest, after.next}
+}
+
+// look reports the history, and the records at the beginning of a partition.
+func (t task) look(b *event.Broker) {
+	now := lookAt(b)
+	t.report("found", now)
 	records := must(b.Peek(topic, "", rand.N(partitions), 0, 8))
 	for i, r := range records {
-		if r.Offset != records[0].Offset+int64(i) || r.Offset < status.History.Oldest[r.Partition] {
+		if r.Offset != records[0].Offset+int64(i) || r.Offset < now.Oldest[r.Partition] {
 			log.Panicf("peek has a gap, or a dropped record: %v", records)
 		}
 		t.report("saw", entryOf(r))

@@ -30,11 +30,36 @@ func TestHistory_OnACluster(t *testing.T) {
 	r.testHistory(restartReplica)
 }
 
+// The tests with kills rarely reach this state.
+func TestHistory_AboveItsSizeWithAPartlySettledPiece(t *testing.T) {
+	r := newTaskRig(t)
+	b, l := r.connect(), newHistoryLedger(r.ledger, true)
+	must(b.Create(topic, partitions))
+	must(b.Retain(topic, event.Retention{MaxBytes: 4 << 10}))
+	l.limits[0].MaxBytes = 4 << 10
+	c := task{Key: byKey}.join(b)
+	// The first records are so large that the others enter in long pieces.
+	numbers := slices.Concat(slices.Repeat([]int{64}, 4), slices.Repeat([]int{19}, 40))
+	for i, n := range numbers {
+		key := fmt.Sprint("key-", i)
+		at := must(b.Send(t.Context(), topic, payload(key, n), event.SendOptions{Key: key, Partition: new(1)}))
+		l.saw(entry{Position: at, Key: key, N: n})
+	}
+	wasAbove := false
+	for _, record := range must(c.NextAt(nil, len(numbers), time.Now())).Records {
+		must(c.NextAt([]event.Settlement{record.Settle(event.Ack)}, 0, time.Now()))
+		l.looks(nil)
+		l.found(lookAt(b))
+		wasAbove = wasAbove || l.lastLook.Bytes > l.lastLook.MaxBytes
+	}
+	require.True(t, wasAbove)
+}
+
 // testHistory kills two senders, an operator, and the reader of each group. From time to time it kills them all, and
 // calls restartHome. Before that, it waits until the ledger has seen each situation that it checks.
 func (r *rig) testHistory(restartHome func()) {
 	began, kills := time.Now(), 0
-	l := newHistoryLedger(r.ledger)
+	l := newHistoryLedger(r.ledger, !isCluster(r.path))
 	r.createLiveGroups()
 	newJob := func(role, group string) *job { return &job{task: task{Role: role, Key: group}, lines: 150} }
 	readers := []*job{newJob("reader", liveGroups[0]), newJob("reader", liveGroups[1])}
