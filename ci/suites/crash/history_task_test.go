@@ -136,12 +136,25 @@ func (t task) restart(b *event.Broker) {
 
 // seekTo first empties the windows if they have records that the history has dropped (EX-47).
 func seekTo(b *event.Broker, group string, start event.Start) {
+	before := describeOffsets(b, group).committed
 	lag, err := b.SeekTo(topic, group, start)
-	if orderOf(group) == event.ByKey && errors.Is(err, broker.ErrInvalidArgument) {
+	hasKept := err == nil && start != event.Oldest && staysAtLastCopy(b, group, before)
+	if orderOf(group) == event.ByKey && (hasKept || errors.Is(err, broker.ErrInvalidArgument)) {
 		must(b.SeekTo(topic, group, event.End))
 		lag, err = b.SeekTo(topic, group, start)
 	}
 	must(lag, err)
+}
+
+// staysAtLastCopy reports whether the group still has one of these committed offsets, and the history has dropped it.
+func staysAtLastCopy(b *event.Broker, group string, before []int64) bool {
+	oldest := must(b.History(topic)).Oldest
+	for i, committed := range describeOffsets(b, group).committed {
+		if committed == before[i] && committed < oldest[i] {
+			return true
+		}
+	}
+	return false
 }
 
 // operate is the only process that pauses and resumes groups, ends their rests, and changes the limits.

@@ -55,6 +55,17 @@ func TestHistory_AboveItsSizeWithAPartlySettledPiece(t *testing.T) {
 	require.True(t, wasAbove)
 }
 
+// The ledger expects that a replay begins in the log, but a seek to a time may keep a window (EX-47).
+func TestHistory_AReplayerGivesUpItsLastCopies(t *testing.T) {
+	b := newTaskRig(t).connect()
+	must(b.Create(topic, partitions))
+	c, when := task{Key: byKey}.join(b), time.Now()
+	must(b.Send(t.Context(), topic, "x", event.SendOptions{Key: "key", Time: when}))
+	require.Len(t, must(c.NextAt(nil, 1, when)).Records, 1)
+	seekTo(b, byKey, event.StartAt(when.Add(-time.Second)))
+	require.Equal(t, must(b.History(topic)).Oldest, describeOffsets(b, byKey).committed)
+}
+
 // testHistory kills two senders, an operator, and the reader of each group. From time to time it kills them all, and
 // calls restartHome. Before that, it waits until the ledger has seen each situation that it checks.
 func (r *rig) testHistory(restartHome func()) {
