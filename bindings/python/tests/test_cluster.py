@@ -4,25 +4,22 @@ from __future__ import annotations
 
 import asyncio
 import copy
-import json
 import os
 import pickle
 import signal
 import socket
-import subprocess
 import threading
 import time
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, suppress
 from functools import partial
-from pathlib import Path
 from queue import Queue
-from tempfile import mkdtemp
 from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG, eventually, functions_of
+from homes import NEVER, Cluster
 from marks import needs_fork
-from systems import resume, send_signal, suspend
+from systems import resume, send_signal
 from test_no_wait import count_direct_calls
 from test_order import IN_EVERY_HOME, start_behind_a_call
 from test_pending_signals import AWAIT_STOP, MAKE_ROOM, interrupt_send
@@ -45,53 +42,11 @@ from eventbroker._native.error import OUTAGE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
+    from pathlib import Path
 
     from typing_extensions import assert_type
 
-NEVER = 3600  # seconds; a test that waits for this timeout or lease hangs
 SOON = 0.3
-
-
-class Cluster:
-    """A server with a replica."""
-
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
-        self.processes = ExitStack()
-        self.url = "nats://127.0.0.1:-1"
-
-    def start_empty(self) -> None:
-        """Start both with an empty log. A running server is replaced on the same port."""
-        self.processes.close()
-        folder = Path(mkdtemp(dir=self.folder))
-        where = ("-a", "127.0.0.1", "-p", self.url.rpartition(":")[2], "-sd", folder)
-        server = running("NATS_SERVER", "-js", *where, "--ports_file_dir", folder)
-        self.server = self.processes.enter_context(server)
-        eventually(lambda: any(file.read_text() for file in folder.glob("*.ports")))
-        [self.url] = json.loads(next(folder.glob("*.ports")).read_text())["nats"]
-        replica = running("EVENTBROKER_REPLICA", "--server", self.url, "--name", "n")
-        self.processes.enter_context(replica)
-
-    def connect(self, timeout: float = NEVER) -> EventBroker:
-        return EventBroker.connect(self.url, name="n", capacity=2, timeout=timeout, lease=NEVER)
-
-    @contextmanager
-    def silent(self) -> Iterator[None]:
-        suspend(self.server)
-        try:
-            yield
-        finally:
-            resume(self.server)
-
-
-@contextmanager
-def running(variable: str, *arguments: str | Path) -> Iterator[int]:
-    program = os.environ.get(variable) or pytest.skip(f"{variable} does not name a program")
-    with subprocess.Popen([program, *arguments]) as process:
-        try:
-            yield process.pid
-        finally:
-            process.kill()
 
 
 @pytest.fixture
