@@ -26,3 +26,6 @@ with_rounds() { EVENTBROKER_ROUNDS=$1 go_test -count=1 -v "${@:2}"; }
 
 # crashes ROUNDS OPTION...: each round has 100 kills. With 0 rounds, the tests have their short form.
 crashes() { with_rounds "$@" ./ci/suites/crash; }
+
+# in_watermill COMMAND...: runs a command in the module of the adapter for Watermill.
+in_watermill() { cd "$root/bindings/watermill" && "$@"; }

@@ -18,6 +18,7 @@ func TestVersion(t *testing.T) {
 		"broker/internal/version/version.go":          `const Number = "` + version[1] + `"`,
 		"conformance/cmd/conform/main.go":             `const version = "` + version[1] + `"`,
 		"bindings/java/pom.xml":                       "    <version>" + version[1] + "</version>",
+		"bindings/watermill/go.mod":                   "\tgithub.com/eventbroker/eventbroker v" + version[1],
 		"CHANGELOG.md":                                "## [" + version[1] + "]",
 	} {
 		assert.True(t, regexp.MustCompile("(?m)^"+regexp.QuoteMeta(line)).MatchString(read(t, name)), "%s lacks %s", name, line)

@@ -1,0 +1,150 @@
+package ebwatermill
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/ThreeDotsLabs/watermill/message"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// SubscriberConfig has the options of [NewSubscriber].
+type SubscriberConfig struct {
+	// Group is required. Each group gets every message of a topic, and its subscriptions share them.
+	Group string
+	// Serve has the options of each subscription. Its Workers is how many messages may be unacknowledged at a time.
+	// A Nack is a failed attempt, so by default the message is retried for an hour, and then becomes a dead letter.
+	Serve event.ServeOptions
+	// CloseTimeout is how long an ending subscription waits for the Ack or Nack of the messages that it has delivered.
+	// After that, they go back to the group. The default is 30 seconds.
+	CloseTimeout time.Duration
+}
+
+// A Subscriber is a [message.Subscriber]. Any number of goroutines may use it.
+type Subscriber struct {
+	broker  *event.Broker
+	config  SubscriberConfig
+	open    context.Context // ends with Close
+	close   context.CancelFunc
+	mu      sync.Mutex // guards failure, and keeps Subscribe from adding to running after Close
+	running sync.WaitGroup
+	failure error
+}
+
+// NewSubscriber returns a Subscriber. Subscribe validates the group's name and the options in Serve.
+func NewSubscriber(b *event.Broker, config SubscriberConfig) (*Subscriber, error) {
+	switch {
+	case b == nil:
+		return nil, fmt.Errorf("%w: the broker is nil", broker.ErrInvalidArgument)
+	case config.Group == "": // a temporary group would outlive a crash, and then keep every message
+		return nil, fmt.Errorf("%w: Group is required", broker.ErrInvalidArgument)
+	case config.CloseTimeout < 0:
+		return nil, fmt.Errorf("%w: CloseTimeout is negative", broker.ErrInvalidArgument)
+	}
+	s := &Subscriber{broker: b, config: config}
+	s.open, s.close = context.WithCancel(context.Background())
+	return s, nil
+}
+
+// SubscribeInitialize creates the topic and the group if they are missing. A new group begins with the oldest message
+// that the topic has, and the topic keeps all later messages for it.
+func (s *Subscriber) SubscribeInitialize(topic string) error {
+	if _, err := s.broker.CreateWith(topic, event.CreateOptions{}); err != nil {
+		return err
+	}
+	_, err := s.broker.CreateGroupAt(topic, s.config.Group, event.Oldest, s.config.Serve.Order)
+	return err
+}
+
+// Subscribe calls SubscribeInitialize, and joins the group. The subscription ends with ctx, the Subscriber or the
+// broker, or if its group is deleted. It then cancels the contexts of its messages, waits for their Ack or Nack as
+// CloseTimeout allows, and closes the channel.
+func (s *Subscriber) Subscribe(ctx context.Context, topic string) (<-chan *message.Message, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.open.Err() != nil {
+		return nil, fmt.Errorf("subscribe after Close: %w", broker.ErrClosed)
+	}
+	if err := s.SubscribeInitialize(topic); err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	sub := &subscription{ctx: ctx, out: make(chan *message.Message)}
+	service, err := s.broker.Serve(topic, s.config.Group, sub.deliver, s.config.Serve)
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+	s.running.Go(func() {
+		defer context.AfterFunc(s.open, cancel)()
+		if err := service.Wait(ctx); ctx.Err() == nil {
+			s.mu.Lock()
+			s.failure = errors.Join(s.failure, err)
+			s.mu.Unlock()
+		}
+		cancel()
+		limit, stopTimer := context.WithTimeout(context.Background(), cmp.Or(s.config.CloseTimeout, 30*time.Second))
+		defer stopTimer()
+		service.Stop(limit)
+		sub.sending.Lock()
+		defer sub.sending.Unlock()
+		close(sub.out)
+	})
+	return sub.out, nil
+}
+
+// Close ends all subscriptions, and returns the errors that have ended any before. The broker stays open.
+func (s *Subscriber) Close() error {
+	s.mu.Lock()
+	s.close()
+	s.mu.Unlock()
+	s.running.Wait()
+	return s.failure
+}
+
+type subscription struct {
+	ctx     context.Context // ends before out is closed
+	out     chan *message.Message
+	sending sync.RWMutex // guards the closing of out, because Stop may leave a handler running
+}
+
+// deliver is the service's handler. The context held ends if the service takes the record away.
+func (s *subscription) deliver(held context.Context, r *event.HeldRecord) error {
+	ctx, cancel := context.WithCancel(s.ctx)
+	defer cancel()
+	m := toMessage(r)
+	m.SetContext(ctx)
+	if s.send(held, m) {
+		select {
+		case <-m.Acked():
+			return nil
+		case <-m.Nacked():
+			if ctx.Err() == nil { // otherwise the end of the subscription may be the cause
+				r.RetryBecause("the subscriber called Nack")
+			}
+		case <-held.Done():
+		}
+	}
+	r.Release(0) // has no effect after a retry
+	return nil
+}
+
+func (s *subscription) send(held context.Context, m *message.Message) bool {
+	s.sending.RLock()
+	defer s.sending.RUnlock()
+	if s.ctx.Err() == nil {
+		select {
+		case s.out <- m:
+			return true
+		case <-s.ctx.Done():
+		case <-held.Done():
+		}
+	}
+	return false
+}
