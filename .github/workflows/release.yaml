@@ -66,7 +66,7 @@ jobs:
           path: build/dist
       - run: |
           python -m venv build/venv
-          build/venv/bin/pip install --constraint ci/lib/requirements.txt pytest pyinstaller
+          build/venv/bin/pip install --constraint ci/lib/requirements.txt dramatiq pytest pyinstaller
           bindings/python/tests/installed.sh build/venv build/dist/eventbroker-*linux*_x86_64.whl
   wheel-elsewhere:
     needs: build

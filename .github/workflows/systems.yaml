@@ -66,7 +66,7 @@ jobs:
         if: matrix.part == 'python'
         run: |
           python bindings/python/tests/first_use.py ./bindings/python
-          python -m pip install --constraint ci/lib/requirements.txt --editable ./bindings/python gevent eventlet pytest pytest-xdist
+          python -m pip install --constraint ci/lib/requirements.txt --editable ./bindings/python dramatiq gevent eventlet pytest pytest-xdist
           cd bindings/python
           EVENTBROKER_PURE=0 python -m pytest -n auto tests src
 

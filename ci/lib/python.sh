@@ -41,7 +41,7 @@ python_interpreters() {
     "$build/venv/bin/pip" wheel --quiet --no-build-isolation --no-deps --wheel-dir "$folder" .
     for version in "${python_versions[@]}"; do
         python=$(find_python "$version") || { missing+=("$version") && continue; }
-        python_environment "$python" "$folder/$version" pyinstaller pytest-xdist
+        python_environment "$python" "$folder/$version" dramatiq pyinstaller pytest-xdist
         tests/installed.sh "$folder/$version" "$folder"/eventbroker-*.whl
         case $version in
             # All tests, because only here threads run at once. gevent has no wheel for this build.
@@ -85,4 +85,21 @@ python_servers() {
 python_shop() {
     python_environment python3 "$build/venv-servers" gunicorn==27.0.1 fastapi httpx
     cd "$root/bindings/python" && "$build/venv-servers/bin/pytest" -qs examples/fastapi_in_gunicorn.py
+}
+
+# dramatiq_suite OPTION...: runs dramatiq's own tests with our broker; tests/dramatiq_suite.py has their fixtures.
+# It never unpacks dramatiq's conftest.py and common.py, because they connect to local servers, and empty a Redis.
+dramatiq_suite() {
+    local pin folder ours=$root/bindings/python
+    pin=$(grep '^dramatiq==' "$root/ci/lib/requirements.txt")
+    folder=$build/tools/${pin/==/-}
+    if [[ ! -e $folder/tests/common.py ]]; then
+        "$build/venv/bin/pip" download --quiet --disable-pip-version-check --no-deps --no-binary dramatiq --dest "$folder" "$pin"
+        tar -xf "$folder"/*.tar.gz -C "$folder" --strip-components 1 --wildcards '*/tests/test_*.py'
+        touch "$folder/tests/__init__.py"
+        echo 'from dramatiq_suite import *' >"$folder/tests/common.py"
+    fi
+    cd "$folder/tests" || return
+    PYTHONPATH=$ours/src:$ours/tests flock --shared --close "$build/python.lock" "$build/venv/bin/pytest" -q -p dramatiq_suite \
+        -p no:cacheprovider -o faulthandler_timeout=600 -o faulthandler_exit_on_timeout=true "$@"
 }

@@ -48,10 +48,10 @@ windows_format() {
 windows_python_tests() {
     local packages=$kit/python-packages
     local version=${wine_python_package#*=} only_on_windows=(cffi colorama)
-    [[ -e $packages/gevent ]] ||
+    [[ -e $packages/dramatiq ]] ||
         "$build/venv/bin/pip" install --quiet --constraint ci/lib/requirements.txt --target "$packages" --upgrade \
             --platform win_amd64 --python-version "$version" --only-binary :all: \
-            pytest pytest-xdist gevent eventlet "${only_on_windows[@]}"
+            pytest pytest-xdist dramatiq gevent eventlet "${only_on_windows[@]}"
     cd bindings/python || return
     EVENTBROKER_PURE=$1 PYTHONPATH=Z:$packages "$root/ci/wine" python -m pytest -q -p no:cacheprovider "${@:2}" </dev/null
 }

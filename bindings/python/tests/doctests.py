@@ -9,8 +9,8 @@ import sys
 
 import eventbroker
 
-# The first repeats the docstrings of other modules, and the second needs PyInstaller.
-LEFT_OUT = ("eventbroker._accel", "eventbroker.__pyinstaller")
+# The first repeats the docstrings of other modules, and the others need further packages.
+LEFT_OUT = ("eventbroker._accel", "eventbroker.__pyinstaller", "eventbroker.dramatiq")
 
 
 def main() -> int:

@@ -5,7 +5,7 @@
 # ci/lib/requirements.txt.
 #
 # installed.sh VENV WHEEL: tests this wheel instead, with the Python of VENV, which then needs
-# only pytest and PyInstaller.
+# only pytest, PyInstaller and dramatiq.
 set -euo pipefail
 
 # The tests that an installation may break.

@@ -25,6 +25,7 @@ LAYERS = [
     ["_exit"],
     ["_classes"],
     ["__init__"],
+    ["dramatiq"],
 ]
 LEVELS = {part: level for level, parts in enumerate(LAYERS) for part in parts}
 

@@ -28,3 +28,11 @@ broker/docs/testing.md:
       produced orders.created 1 1
       b'customer-7' b'a book' [('currency', b'EUR')]
       b'customer-7' b'a pen' None
+
+broker/docs/dramatiq.md:
+  - starts: import dramatiq
+    skip: it needs dramatiq, so bindings/python/tests/test_dramatiq_command.py runs it
+
+bindings/watermill/README.md:
+  - starts: package main
+    skip: it needs Watermill, so bindings/watermill/readme_test.go runs it

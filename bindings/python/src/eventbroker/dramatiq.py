@@ -1,0 +1,294 @@
+"""A broker for dramatiq that needs no server. It comes with the extra `dramatiq`.
+
+    dramatiq.set_broker(eventbroker.dramatiq.Broker("tasks.db"))
+
+Each queue is a topic with the group "dramatiq", so `eventbroker status tasks.db` shows the queues.
+"""
+
+from __future__ import annotations
+
+import logging
+import threading
+import traceback
+import uuid
+from contextlib import suppress
+from datetime import timedelta
+from functools import partial
+from queue import Empty, SimpleQueue
+from typing import TYPE_CHECKING, Any
+
+from eventbroker import EventBroker, HeldRecord, TimedOutError
+
+try:
+    import dramatiq
+except ModuleNotFoundError as error:
+    _CURE = 'eventbroker.dramatiq needs dramatiq: pip install "dramatiq>=2,<3"'
+    raise ModuleNotFoundError(_CURE, name="dramatiq") from error
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Iterator
+    from os import PathLike
+
+    from eventbroker import Records
+
+__all__ = ["Broker"]
+
+_GROUP = "dramatiq"
+_ROOM_TIMEOUT = 30  # seconds for which a message waits for room in a full queue
+_MAX_REST = 86_400  # seconds
+_RETRY_FOR = timedelta(days=3650)  # the maximum, because dramatiq ends the retries
+
+_log = logging.getLogger(__name__)
+
+
+class Broker(dramatiq.Broker):
+    """Keeps dramatiq's messages in memory, in a file or on a cluster.
+
+    Messages with the same key run one at a time and in order, also across retries. The option
+    `key` of an actor is a function of the actor's arguments; that of a message is the key itself:
+
+        @dramatiq.actor(key=lambda customer, item: customer)
+        def bill(customer, item): ...
+
+        bill.send("ann", "book")
+        bill.send_with_options(args=("ann", "pen"), key="family 7")
+
+    A key is a str, bytes or an int. None and "" mean no key.
+    """
+
+    def __init__(
+        self,
+        address: str | PathLike[str],
+        *,
+        middleware: list[dramatiq.Middleware] | None = None,
+        **options: Any,
+    ) -> None:
+        """Remember the address. The first use opens it, so the process may fork until then.
+
+        Args:
+            address: "memory:", the path of a file, or "nats://HOST/NAME"; see EventBroker.at.
+            middleware: replaces all of dramatiq's default middleware.
+            **options: those of EventBroker.at, such as sync. The broker is always binary.
+        """
+        self._address = address
+        self._options = options
+        self._opening = threading.Lock()  # guards _client
+        self._client: EventBroker[bytes] | None = None
+        self._created: set[str] = set()  # queues whose topic and group exist
+        super().__init__(middleware)
+        self.actor_options.add("key")
+
+    @property
+    def client(self) -> EventBroker[bytes]:
+        """The connection, for example for client.failures("default", "dramatiq")."""
+        with self._opening:
+            if self._client is None:
+                self._client = EventBroker.at(self._address, binary=True, **self._options)
+            return self._client
+
+    def declare_actor(self, actor: dramatiq.Actor[..., Any]) -> None:
+        """Add an actor. Raises TypeError if its key is no function."""
+        key = actor.options.get("key")
+        if key is not None and not callable(key):
+            raise TypeError(f"key of {actor.actor_name}: must be a function of its arguments")
+        super().declare_actor(actor)
+
+    def declare_queue(self, queue_name: str) -> None:
+        """Add a queue. It needs no second queue for delays, because its topic keeps them."""
+        if queue_name not in self.queues:
+            self.emit_before("declare_queue", queue_name)
+            self.queues[queue_name] = None
+            self.emit_after("declare_queue", queue_name)
+
+    def enqueue(
+        self, message: dramatiq.Message[Any], *, delay: int | None = None
+    ) -> dramatiq.Message[Any]:
+        """Send a message, after the delay in milliseconds. Raises like EventBroker.send."""
+        seconds = max(delay or 0, 0) / 1000
+        self.emit_before("enqueue", message, delay)
+        if isinstance(message, _Delivery) and message.reason and message.finish:
+            # A retry. dramatiq acknowledges the failed message next, even if this call raises.
+            # So the record stays until a copy is sent. With a key, it stays to keep its place.
+            message.rest = min(seconds, _MAX_REST)
+            if message.record.key is None:
+                self._send(message, None, seconds)
+                message.rest = None
+        else:
+            self._send(message, self._find_key(message), seconds)
+        self.emit_after("enqueue", message, delay)
+        return message
+
+    def consume(
+        self, queue_name: str, prefetch: int = 1, timeout: int = 30_000
+    ) -> dramatiq.Consumer:
+        """Return a consumer that holds at most prefetch messages."""
+        if queue_name not in self.queues:
+            raise dramatiq.QueueNotFound(queue_name)
+        self._created.discard(queue_name)  # dramatiq calls again if the topic is deleted
+        records = self._create(queue_name).consume(queue_name, _GROUP, retry_for=_RETRY_FOR)
+        return _Consumer(records, prefetch, timeout / 1000)
+
+    def join(self, queue_name: str, *, timeout: int | None = None) -> None:
+        """Wait until each message of a queue is done or a dead letter, also each delayed one.
+
+        Raises:
+            dramatiq.QueueJoinTimeout: the timeout in milliseconds is over.
+            dramatiq.QueueNotFound: the queue is neither declared nor in the broker.
+        """
+        client = self._find(queue_name)
+        try:
+            client.wait_idle(queue_name, _GROUP, timeout / 1000 if timeout else None)
+        except TimedOutError as error:
+            raise dramatiq.QueueJoinTimeout(str(error)) from None
+
+    def flush(self, queue_name: str) -> None:
+        """Drop the waiting and delayed messages of a queue, and its dead letters."""
+        client = self._find(queue_name)
+        last = None
+        while page := client.delayed(queue_name, last):
+            for delayed in page:
+                if delayed.record.id:
+                    client.cancel(queue_name, delayed.record.id)
+            last = page[-1]
+        client.seek_to(queue_name, _GROUP, "end")
+        while failures := client.failures_after(queue_name, _GROUP):
+            client.discard(queue_name, _GROUP, failures)
+
+    def flush_all(self) -> None:
+        """Flush each declared queue."""
+        for queue_name in self.get_declared_queues():
+            self.flush(queue_name)
+
+    def close(self) -> None:
+        """Close the connection if it is open. Unfinished messages go back to their queues."""
+        with self._opening:
+            if self._client is not None:
+                self._client.close()
+
+    def _create(self, queue_name: str) -> EventBroker[bytes]:
+        client = self.client
+        if queue_name not in self._created:
+            client.create(queue_name, groups=[_GROUP])
+            self._created.add(queue_name)
+        return client
+
+    def _find(self, queue_name: str) -> EventBroker[bytes]:
+        if queue_name in self.queues:
+            return self._create(queue_name)
+        if queue_name not in self.client.topics() or _GROUP not in self.client.groups(queue_name):
+            raise dramatiq.QueueNotFound(queue_name)
+        return self.client
+
+    def _find_key(self, message: dramatiq.Message[Any]) -> bytes | None:
+        key = message.options.get("key")
+        actor = self.actors.get(message.actor_name)
+        if "key" not in message.options and actor and actor.options.get("key"):
+            key = actor.options["key"](*message.args, **message.kwargs)
+        if key is None or isinstance(key, bytes):
+            return key
+        if isinstance(key, str | int):
+            return str(key).encode()
+        kind = type(key).__name__
+        raise TypeError(f"key of {message.actor_name}: must be str, bytes or int, not {kind}")
+
+    def _send(self, message: dramatiq.Message[Any], key: bytes | None, delay: float) -> None:
+        self._create(message.queue_name).send(
+            message.queue_name,
+            message.encode(),
+            key=key,
+            delay=delay,
+            id=uuid.uuid4().hex if delay else None,  # for flush; a retry repeats the message_id
+            timeout=_ROOM_TIMEOUT,
+        )
+
+
+class _Delivery(dramatiq.MessageProxy):
+    """A message with its record."""
+
+    def __init__(self, record: HeldRecord[bytes], finish: Callable[[], None]) -> None:
+        message = dramatiq.Message.decode(record.payload).copy(queue_name=record.topic)
+        if record.attempt > 1:  # a record cannot change, so its attempts count the retries
+            message.options["retries"] = message.options.get("retries", 0) + record.attempt - 1
+        super().__init__(message)
+        self.record = record
+        self.finish: Callable[[], None] | None = finish  # None after the settlement
+        self.reason = ""  # the actor's exception
+        self.rest: float | None = None  # if set, ack retries the record after these seconds
+
+    def stuff_exception(self, exception: BaseException) -> None:
+        super().stuff_exception(exception)
+        self.reason = "".join(traceback.format_exception_only(exception)).strip()
+
+    def settle(self, method: Callable[..., bool], *arguments: object) -> None:
+        if finish := self.finish:
+            self.finish = None
+            method(self.record, *arguments)
+            finish()
+
+
+class _Consumer(dramatiq.Consumer):
+    """Takes records on a thread of its own, because a loop cannot go on after a timeout.
+
+    Unlike the low-level calls, a loop can retry a record any number of times, and still give it up
+    after it has killed three processes. It also waits until an outage is over.
+    """
+
+    def __init__(self, records: Records[bytes], prefetch: int, timeout: float) -> None:
+        self._records = records
+        self._timeout = timeout
+        self._taken: SimpleQueue[_Delivery] = SimpleQueue()  # not yet passed to dramatiq
+        self._failure: Exception | None = None
+        self._is_closed = False
+        threading.Thread(target=self._take, args=[prefetch], daemon=True).start()
+
+    def _take(self, prefetch: int) -> None:
+        free: SimpleQueue[Iterator[HeldRecord[bytes]]] = SimpleQueue()  # a loop holds one record
+        try:
+            with self._records:
+                for _ in range(prefetch):
+                    free.put(iter(self._records))
+                # Each loop must end before the member leaves: a worker that pauses closes its
+                # consumers, but runs their messages when it resumes.
+                for _ in range(prefetch):
+                    while record := next(loop := free.get(), None):
+                        self._pass_on(record, partial(free.put, loop))
+        except Exception as error:
+            self._failure = error
+
+    def _pass_on(self, record: HeldRecord[bytes], finish: Callable[[], None]) -> None:
+        try:
+            self._taken.put(_Delivery(record, finish))
+        except (dramatiq.DecodeError, TypeError) as error:
+            reason = f"dramatiq cannot decode the message: {error.__cause__ or error}"
+            _log.error("dead letter in queue %s: %r", record.topic, reason)
+            record.reject(reason)
+            finish()
+        if self._is_closed:  # close may have missed this record
+            self.close()
+
+    def __next__(self) -> dramatiq.MessageProxy | None:
+        if self._failure:
+            raise self._failure  # dramatiq logs it, and makes a new consumer
+        with suppress(Empty):
+            return self._taken.get(timeout=self._timeout)
+        return None
+
+    def ack(self, message: dramatiq.MessageProxy) -> None:
+        if message.rest is None:
+            message.settle(HeldRecord.ack)
+        else:
+            message.settle(HeldRecord.retry, message.rest, message.reason)
+
+    def nack(self, message: dramatiq.MessageProxy) -> None:
+        message.settle(HeldRecord.reject, message.reason or "a middleware has failed the message")
+
+    def requeue(self, messages: Iterable[dramatiq.MessageProxy]) -> None:
+        for message in messages:
+            message.settle(HeldRecord.release)
+
+    def close(self) -> None:
+        self._is_closed = True
+        self._records.stop()
+        with suppress(Empty):
+            while True:
+                self._taken.get_nowait().settle(HeldRecord.release)

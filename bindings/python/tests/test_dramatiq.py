@@ -1,0 +1,232 @@
+"""What eventbroker.dramatiq adds to dramatiq. dramatiq_suite.py runs dramatiq's own tests."""
+
+from __future__ import annotations
+
+import os
+import threading
+import time
+from contextlib import closing
+from typing import TYPE_CHECKING, Any
+
+import dramatiq
+import pytest
+from handlers import HANG, eventually
+from homes import HOMES, new_home
+from marks import needs_fork
+
+from eventbroker.dramatiq import Broker
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+    from pathlib import Path
+
+QUEUE = ("default", "dramatiq")
+HOUR = 3_600_000
+
+
+class App:
+    """A broker with a worker that has not started."""
+
+    def __init__(self, broker: Broker) -> None:
+        self.broker = broker
+        self.client = broker.client
+        self.worker = dramatiq.Worker(broker, worker_timeout=10, worker_threads=2)
+        self.calls: list[Any] = []
+
+    def actor(self, then: Callable[[Any], object] = str, **options: Any) -> Any:
+        """Declare an actor that adds its argument to calls, and then calls a function with it."""
+
+        def work(argument: Any) -> None:
+            self.calls.append(argument)
+            then(argument)
+
+        return dramatiq.actor(broker=self.broker, **options)(work)
+
+    def finish(self) -> list[str]:
+        """Run all messages, and return the reasons of the dead letters."""
+        if not self.worker.workers:
+            self.worker.start()
+        self.broker.join("default", timeout=HANG * 1000)
+        return [failure.reason for failure in self.client.failures(*QUEUE)]
+
+    def members(self) -> list[str]:
+        return self.client.describe("default").groups[0].members
+
+
+@pytest.fixture(params=HOMES if "NATS_SERVER" in os.environ else HOMES[:2])
+def app(
+    request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[App]:
+    monkeypatch.setattr("dramatiq.worker.CONSUMER_RESTART_DELAY_SECS", 0.01)
+    with new_home(request.param, tmp_path) as address, closing(Broker(address)) as broker:
+        made = App(broker)
+        yield made
+        made.worker.stop()
+
+
+def fail_if_bad(argument: str) -> None:
+    if "bad" in argument:
+        raise ValueError("no credit")
+
+
+def test_a_key_keeps_its_order_across_retries(app: App) -> None:
+    work = app.actor(fail_if_bad, key=lambda name: name[0], max_retries=5, max_backoff=2)
+    for name in ("a1", "a2 bad", "a3"):
+        work.send(name)
+    assert app.finish() == ["ValueError: no credit"]
+    assert app.calls == ["a1", *["a2 bad"] * 6, "a3"]
+
+
+@pytest.mark.parametrize(("hours", "rest"), [(2, 2), (72, 24)])
+def test_a_retry_holds_back_only_its_key(app: App, hours: int, rest: int) -> None:
+    def postpone(name: str) -> None:
+        if name == "a1":
+            raise dramatiq.Retry("no stock", delay=hours * HOUR)
+
+    work = app.actor(postpone, key=lambda name: name[0])
+    work.send("a1")
+    work.send("a2")
+    app.worker.start()
+    eventually(lambda: any(one.rests_until for one in app.client.pending(*QUEUE)))
+    [resting] = app.client.pending(*QUEUE)
+    assert resting.reason == "dramatiq.errors.Retry: no stock"
+    assert resting.rests_until == pytest.approx(time.time() + rest * 3600, abs=600)
+    work.send("b1")
+    eventually(lambda: app.calls == ["a1", "b1"])
+
+
+def test_keys(app: App) -> None:
+    work = app.actor(key=lambda argument: argument)
+    work.send("ä")
+    work.send(argument=0)
+    work.send(None)
+    work.send_with_options(args=("a",), key="b")
+    work.send_with_options(args=("a",), key=None)
+    with pytest.raises(TypeError, match="key of work: must be str, bytes or int, not list"):
+        work.send([])
+    with pytest.raises(TypeError, match="key of other: must be a function"):
+        app.actor(actor_name="other", key="argument")
+    keys = [record.key for record in app.client.peek(*QUEUE, 0)]
+    assert keys == ["ä".encode(), b"0", None, b"b", None]
+
+
+def test_one_thread_runs_messages_in_the_order_of_sending(app: App) -> None:
+    work = app.actor()
+    for number in range(100):
+        work.send(number)
+    app.worker.worker_threads = 1
+    assert app.finish() == []
+    assert app.calls == list(range(100))
+
+
+def test_a_retry_without_a_key_has_the_changed_options(app: App) -> None:
+    app.actor(fail_if_bad, max_retries=2, max_backoff=2).send("bad")
+    assert app.finish() == ["ValueError: no credit"]
+    assert app.calls == ["bad"] * 3
+    assert "no credit" in app.client.dead_letters(*QUEUE)[0].json()["options"]["traceback"]
+
+
+def test_a_retry_that_cannot_be_sent_is_not_lost(app: App) -> None:
+    def fail(_: str) -> None:
+        raise ValueError("x" * 2**20)  # dramatiq adds the traceback to the message
+
+    app.actor(fail, max_retries=1, max_backoff=2).send("a")
+    assert app.finish() == ["ValueError: ".ljust(512, "x")]
+    assert app.calls == ["a", "a"]
+
+
+def test_wrong_records_become_dead_letters(app: App) -> None:
+    message = app.actor().send("a").asdict()
+    for _ in range(app.worker.queue_prefetch):
+        app.client.send("default", b"\xff")
+    for change in ({"options": 1}, {"actor_name": "gone"}, {"queue_name": "other"}):
+        app.client.send("default", json=message | change)
+    kinds = [reason.partition(":")[0] for reason in app.finish()]
+    assert kinds == [*["dramatiq cannot decode the message"] * 5, "dramatiq.errors.ActorNotFound"]
+    assert app.calls == ["a", "a"]
+
+
+def test_flush_drops_delayed_messages_and_dead_letters(app: App) -> None:
+    work = app.actor(fail_if_bad, max_retries=0)
+    work.send("bad")
+    assert len(app.finish()) == 1
+    app.client.pause(*QUEUE)
+    message = work.send("waiting")
+    for _ in range(101):  # more than a page
+        app.broker.enqueue(message, delay=HOUR)
+    assert app.client.details("default").delayed == 101
+    app.broker.flush_all()
+    assert app.finish() == []
+
+
+def test_sending_needs_no_actor(app: App) -> None:
+    with pytest.raises(dramatiq.QueueNotFound):
+        app.broker.flush("mail")
+    app.broker.enqueue(dramatiq.Message("mail", "greet", (), {}, {}))
+    with pytest.raises(dramatiq.QueueJoinTimeout):
+        app.broker.join("mail", timeout=1)
+
+
+def test_a_stop_gives_back_the_prefetched_messages(app: App) -> None:
+    work = app.actor()
+    for number in range(10):
+        work.send(number)
+    app.worker.worker_threads = 0
+    app.worker.start()
+    eventually(lambda: app.worker.work_queue.qsize() >= 4)
+    assert len(app.client.pending(*QUEUE)) == 4
+    app.worker.stop()
+    eventually(lambda: app.members() == [])
+    assert app.client.pending(*QUEUE) == []  # no attempt has failed
+    assert len(app.client.peek(*QUEUE, 0)) == 10
+
+
+def test_a_pause_repeats_no_message(app: App) -> None:
+    go_on = threading.Event()
+    work = app.actor(lambda _: go_on.wait(HANG))
+    for number in range(3):
+        work.send(number)
+    app.worker.start()
+    eventually(lambda: len(app.client.pending(*QUEUE)) == 3)
+    consumer = app.worker.consumers["default"]
+    consumer.pause()
+    assert consumer.paused_event.wait(HANG)
+    consumer.resume()
+    eventually(lambda: len(app.members()) == 2)
+    go_on.set()
+    assert app.finish() == []
+    assert sorted(app.calls) == [0, 1, 2]
+    eventually(lambda: len(app.members()) == 1)
+
+
+def test_a_worker_creates_a_deleted_queue_again(app: App) -> None:
+    work = app.actor()
+    work.send("a")
+    app.finish()
+    app.client.delete_topic("default")
+    eventually(app.client.topics)
+    work.send("b")
+    app.finish()
+    assert app.calls == ["a", "b"]
+
+
+@needs_fork
+def test_a_process_may_fork_after_it_has_declared_actors(run_python: Any) -> None:
+    result = run_python("""if True:
+        import os, dramatiq, eventbroker.dramatiq
+        work = dramatiq.actor(print, broker=eventbroker.dramatiq.Broker("memory:"))
+        print(work.send(1)) if os.fork() == 0 else os.wait()
+    """)
+    assert (result.stdout, result.stderr) == ("print(1)\n", "")
+
+
+def test_only_the_adapter_needs_dramatiq(run_python: Any) -> None:
+    result = run_python("""if True:
+        import sys
+        sys.modules["dramatiq"] = None
+        from eventbroker import *
+        print(EventBroker.at("memory:").topics())
+        import eventbroker.dramatiq
+    """)
+    assert result.stdout == "[]\n"
+    assert "needs dramatiq: pip install" in result.stderr
