@@ -44,10 +44,9 @@ async def plain_async(workers: int) -> None:
     await asyncio.gather(*(work() for _ in range(workers)), answer_async(send))
 
 
-def dramatiq(workers: int) -> None:
-    """Measures dramatiq with its only broker that needs no server."""
+def dramatiq(workers: int, broker: Any) -> None:
+    """Measures dramatiq with this broker."""
     library = import_module("dramatiq")
-    broker = import_module("dramatiq.brokers.stub").StubBroker()
     actor = library.actor(handle, broker=broker)
     library.Worker(broker, worker_threads=workers).start()
     answer_singly(actor.send)
@@ -169,7 +168,12 @@ def run(queue: str, workers: int, place: str) -> None:
         case "plain+async":
             asyncio.run(plain_async(workers))
         case "dramatiq":
-            dramatiq(workers)
+            dramatiq(workers, import_module("dramatiq.brokers.stub").StubBroker())
+        case "file+dramatiq":
+            dramatiq(workers, import_module("eventbroker.dramatiq").Broker(place))
+        case "redis+dramatiq":
+            brokers = import_module("dramatiq.brokers.redis")
+            dramatiq(workers, brokers.RedisBroker(unix_socket_path=place, protocol=2))
         case "huey":
             huey(workers, place)
         case "redis+batches":

@@ -119,7 +119,7 @@ def main(queue: str, workers: int, place: str) -> None:
     home, *ways = queue.split("+")
     if home in {"calls", "handles"}:
         calls(with_handles=home == "handles")
-    elif home not in {"memory", "file", "cluster"}:
+    elif home not in {"memory", "file", "cluster"} or "dramatiq" in ways:
         import peers
 
         peers.run(queue, workers, place)

@@ -66,6 +66,13 @@ tables:
       - {what: "Java, memory: CPU", ours: serve java memory 3 -> cpu, peer: serve a94940af/java memory 3 -> cpu, against: a94940af, at_most: 1.05}
       - {what: "Python, memory: CPU", ours: serve python memory 3 -> cpu, peer: serve a94940af/python memory 3 -> cpu, against: a94940af, at_most: 1.05}
 
+  # One process sends, and has dramatiq's default of 8 threads. Redis syncs once a second, like the file.
+  # broker/docs/dramatiq.md has the ratio.
+  - name: dramatiq
+    group: serve
+    rows:
+      - {what: "dramatiq on a file, CPU of all processes", ours: serve python file+dramatiq 8 -> total-cpu, peer: serve python redis+dramatiq 8 -> total-cpu, against: on Redis, at_most: 1}
+
   - name: memory
     page: broker/docs/performance.md
     group: serve

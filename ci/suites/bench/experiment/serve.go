@@ -30,6 +30,7 @@ import (
 //	jetstream+batches       the same with a stream of JetStream that has three copies
 //	QUEUE+async             with asyncio, for example asend and aserve; only in Python
 //	QUEUE+durable           a file with sync for sends, or Redis with appendfsync always
+//	QUEUE+dramatiq          an actor of dramatiq on a file or on Redis; only in Python
 //	calls, handles          publish, poll and ack in memory, without workers
 //	plain                   the queue of the standard library, for 6,000 records
 //	another library         see side/newer.go, and side.py of the binding
@@ -51,7 +52,7 @@ var ways = map[string][]string{
 	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable"},
 	"cpp":    {"keys", "bykey"},
 	"java":   {"keys", "bykey"},
-	"python": {"keys", "bykey", "async", "batches", "durable"},
+	"python": {"keys", "bykey", "async", "batches", "durable", "dramatiq"},
 	"ctypes": {"keys", "bykey", "async"},
 }
 
@@ -119,7 +120,7 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 	if err := s.warmUp(); err != nil {
 		return nil, err
 	}
-	if slices.Contains(words, "batches") || slices.Contains(words, "many") {
+	if slices.Contains(words, "batches") || slices.Contains(words, "many") || slices.Contains(words[1:], "dramatiq") {
 		return f, s.measure(f, batchesTime)
 	}
 	return f, s.measure(f, floodTime)
