@@ -53,6 +53,7 @@ chance_steps() {
     "$1" 5 python "kit venv" "Python: ends of a process" python_rounds 8 tests/test_exit.py
     "$1" 3 python "kit venv" "Python: members" python_rounds 20 tests/test_churn.py
     "$1" 1 python "kit venv" "Event file: FastAPI in gunicorn, with kills" python_shop
+    "$1" 1 python "kit venv" "dramatiq: 200 kills" python_rounds 2 tests/test_dramatiq_command.py
 
     "$1" 3 windows "kit wine" "Windows: 100 kills" figures 4 under_wine windows_kills 1
     "$1" 20 windows "wine cluster" "Windows: concurrent cases on a cluster" if_wine ci/conform --windows --surface cluster-r1 "${ten_rounds[@]}"
