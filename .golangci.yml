@@ -27,6 +27,9 @@ linters:
             - {pkg: github.com/eventbroker/eventbroker/conformance, desc: the product does not import its kit}
             - {pkg: github.com/eventbroker/eventbroker/cases, desc: the product does not import its cases}
             - {pkg: github.com/eventbroker/eventbroker/ci, desc: the product does not import its suites}
+        homes:
+          files: ["**/broker/file/**", "**/broker/cluster/**", "**/broker/pubsub/disk/**", "!$test"]
+          deny: [{pkg: math/rand, desc: forked processes draw the same numbers; use broker/internal/random}]
         # The packages of the event broker, from the bottom up.
         base:
           files: ["**/broker/event/internal/base/*.go", "!$test"]

@@ -2,10 +2,10 @@ package cluster
 
 import (
 	"context"
-	"math/rand/v2"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -41,7 +41,7 @@ func (r *Replica) expire(ctx context.Context) {
 		for _, e := range r.dueExpiries() {
 			r.sendExpiry(ctx, e)
 		}
-		sleep(ctx, expiryCheck/2+rand.N(expiryCheck))
+		sleep(ctx, expiryCheck/2+time.Duration(random.System.Int64N(int64(expiryCheck))))
 	}
 }
 

@@ -5,9 +5,9 @@ import (
 	"context"
 	"errors"
 	"io"
-	"math/rand/v2"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -92,7 +92,7 @@ func (r *Replica) startAnswer(p pending, id uint64, weight int, prepare func() f
 		return
 	}
 	ctx, drop := context.WithCancel(context.Background())
-	long := &longAnswer{source: rand.Uint64(), requests: make(chan partWanted, 4), drop: drop, weight: weight}
+	long := &longAnswer{source: random.System.Uint64(), requests: make(chan partWanted, 4), drop: drop, weight: weight}
 	long.requests <- partWanted{p, 0}
 	r.answers[id] = long
 	write := prepare()

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -46,7 +46,7 @@ func checkLevel(latest, found codec.Level) error {
 }
 
 // newID returns the ID of a client or a replica. Tests replace it.
-var newID = rand.Uint64
+var newID = random.System.Uint64
 
 const (
 	maxPart   = MaxMessage / 2 // most data in a request or an answer; longer data is cut into parts

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 )
 
 // longestAttempt is the time in which the slowest link carries a request and an answer of maxPart bytes.
@@ -55,7 +55,7 @@ func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 // query writes the answer, which may have any length. The timeout applies to each part. After
 // errAnswerLost, the caller may discard what was written and call query again.
 func (s *requestSender) query(ctx context.Context, q query, timeout time.Duration, to io.Writer) error {
-	for q.ID = rand.Uint64(); ; {
+	for q.ID = random.System.Uint64(); ; {
 		a, err := s.fetch(ctx, q, timeout)
 		if err == nil {
 			_, err = to.Write(a.Data)

@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 )
 
 func (c *client) inUseError() error {
@@ -115,7 +115,7 @@ func (c *client) fillSharedPage(h header, size int64) {
 	clear(c.mapping)
 	shared := c.shared
 	c.id = h.ID
-	c.token = firstToken + rand.Int64N(1<<62)
+	c.token = firstToken + random.System.Int64N(1<<62)
 	shared.id.Store(c.id)
 	shared.token.Store(c.token)
 	shared.inode.Store(inodeOf(c.file))

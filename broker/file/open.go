@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
-	"math/rand/v2"
 	"os"
 	"runtime"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -65,7 +65,7 @@ func (c *client) open() error {
 	}
 	first, err := c.attach(created)
 	for got := false; err == nil && !got; {
-		c.session = firstSession + rand.Uint32N(firstToken-firstSession-1)
+		c.session = firstSession + random.System.Uint32N(firstToken-firstSession-1)
 		got, err = c.system.lock(int64(c.session), false)
 	}
 	if err != nil {

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -36,7 +36,7 @@ func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, 
 	if err != nil {
 		return h, 0, err
 	}
-	h.ID = rand.Uint64() | 1
+	h.ID = random.System.Uint64() | 1
 	h.End = h.Segment.Start
 	h.IsBackup = isBackup
 	return h, to.size, s.setHeader(h)

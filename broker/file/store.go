@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
-	"math/rand/v2"
 	"os"
 
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -87,7 +87,7 @@ func sumOf(seed uint32, data []byte) uint64 {
 func isIntact(b remote.Block, data []byte) bool { return sumOf(uint32(b.Sum>>32), data) == b.Sum }
 
 func (s *store) writeBlock(data []byte, offset int64) (remote.Block, error) {
-	return remote.Block{Offset: offset, Size: int64(len(data)), Sum: sumOf(rand.Uint32(), data)}, s.write(data, offset)
+	return remote.Block{Offset: offset, Size: int64(len(data)), Sum: sumOf(random.System.Uint32(), data)}, s.write(data, offset)
 }
 
 func (s *store) readBlock(b remote.Block) ([]byte, error) {

@@ -534,6 +534,31 @@ def test_a_forked_child_leaves_the_connection_alone(cluster: Cluster, broker: Ev
     assert members(broker) == ["m"]
 
 
+@needs_fork
+def test_forked_siblings_are_different_clients(
+    cluster: Cluster, run_python: Callable[..., Any]
+) -> None:
+    """The siblings have the same seed for Go's math/rand, although each loads the library."""
+    ended = run_python(f"""
+import multiprocessing
+from eventbroker import EventBroker
+
+def send(number):
+    with EventBroker.at("{cluster.url}/n", timeout={HANG}) as broker:
+        broker.create("t")
+        connected.wait({HANG})
+        broker.send("t", str(number))
+
+fork = multiprocessing.get_context("fork")
+connected = fork.Barrier(8)
+for number in range(8):
+    fork.Process(target=send, args=[number]).start()
+""")
+    assert "Traceback" not in ended.stderr
+    with EventBroker.at(f"{cluster.url}/n") as broker:
+        assert sorted(record.payload for record in broker.peek("t", "", 0)) == list("01234567")
+
+
 @pytest.mark.parametrize("outage", [False, True])
 def test_exit(
     cluster: Cluster, broker: EventBroker, run_python: Callable[..., Any], outage: bool
