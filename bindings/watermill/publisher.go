@@ -1,6 +1,7 @@
 package ebwatermill
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"sync"
@@ -42,8 +43,8 @@ func NewPublisher(b *event.Broker, config PublisherConfig) (*Publisher, error) {
 }
 
 // Publish creates the topic if it is missing, and sends the messages in batches of [event.MaxBatch]. A batch is stored
-// whole or not at all. It waits for room for up to 30 seconds, or until the context of its first message ends.
-// Publish fails like [event.Broker.SendMany].
+// whole or not at all. It waits for room for up to 30 seconds. Publish fails like [event.Broker.SendMany].
+// It ignores the contexts of the messages, because middleware such as Timeout leaves them cancelled.
 func (p *Publisher) Publish(topic string, messages ...*message.Message) error {
 	if p.closed.Load() {
 		return fmt.Errorf("publish after Close: %w", broker.ErrClosed)
@@ -89,7 +90,7 @@ func (p *Publisher) send(topic string, batch []*message.Message) error {
 			records[i].Key = p.config.Key(topic, m)
 		}
 	}
-	_, err := p.broker.SendMany(batch[0].Context(), topic, records, event.SendManyOptions{Timeout: roomTimeout})
+	_, err := p.broker.SendMany(context.Background(), topic, records, event.SendManyOptions{Timeout: roomTimeout})
 	return err
 }
 

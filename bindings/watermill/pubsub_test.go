@@ -192,6 +192,17 @@ func TestSubscribe_EndsWithItsTopicOrBroker(t *testing.T) {
 	}
 }
 
+func TestPublish_TakesAMessageWhoseContextHasEnded(t *testing.T) {
+	inShop(t, func(s shop) {
+		s.publish("a1")
+		m := s.receive("a1")
+		m.Ack()
+		<-m.Context().Done()
+		require.NoError(s, s.publisher.Publish("orders", m))
+		s.receive("a1").Ack()
+	})
+}
+
 func TestPublish_SaysHowManyMessagesItHasSent(t *testing.T) {
 	inShop(t, func(s shop) {
 		good := slices.Repeat([]*message.Message{message.NewMessage("a", nil)}, 1030)

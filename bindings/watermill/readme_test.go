@@ -2,11 +2,13 @@ package ebwatermill_test
 
 import (
 	"bufio"
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -22,7 +24,9 @@ func TestReadme(t *testing.T) {
 	output, err := exec.Command("go", "build", "-ldflags=-s", "-o", path, path+".go").CombinedOutput()
 	require.NoError(t, err, "%s", output)
 
-	program := exec.CommandContext(t.Context(), path)
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer cancel()
+	program := exec.CommandContext(ctx, path)
 	program.Dir = filepath.Dir(path)
 	stdout, err := program.StdoutPipe()
 	require.NoError(t, err)
