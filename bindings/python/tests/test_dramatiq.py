@@ -10,10 +10,13 @@ from typing import TYPE_CHECKING, Any
 
 import dramatiq
 import pytest
+from dramatiq.results import ResultMissing, Results
+from dramatiq.results.backends.stub import StubBackend
 from handlers import HANG, eventually
 from homes import HOMES, new_home
 from marks import needs_fork
 
+from eventbroker import EventBroker
 from eventbroker.dramatiq import Broker
 
 if TYPE_CHECKING:
@@ -102,7 +105,7 @@ def test_keys(app: App) -> None:
     work.send(None)
     work.send_with_options(args=("a",), key="b")
     work.send_with_options(args=("a",), key=None)
-    with pytest.raises(TypeError, match="key of work: must be str, bytes or int, not list"):
+    with pytest.raises(TypeError, match="key of work: must be str, int or UUID, not list"):
         work.send([])
     with pytest.raises(TypeError, match="key of other: must be a function"):
         app.actor(actor_name="other", key="argument")
@@ -124,6 +127,7 @@ def test_a_retry_without_a_key_has_the_changed_options(app: App) -> None:
     assert app.finish() == ["ValueError: no credit"]
     assert app.calls == ["bad"] * 3
     assert "no credit" in app.client.dead_letters(*QUEUE)[0].json()["options"]["traceback"]
+    assert app.client.inspect("default").ids == 0  # they would take room for an hour
 
 
 def test_a_retry_that_cannot_be_sent_is_not_lost(app: App) -> None:
@@ -133,6 +137,29 @@ def test_a_retry_that_cannot_be_sent_is_not_lost(app: App) -> None:
     app.actor(fail, max_retries=1, max_backoff=2).send("a")
     assert app.finish() == ["ValueError: ".ljust(512, "x")]
     assert app.calls == ["a", "a"]
+
+
+def test_a_pipeline_that_cannot_go_on_is_a_dead_letter(app: App) -> None:
+    second = app.actor(actor_name="second", key=lambda _: 1.5)
+    dramatiq.pipeline([app.actor().message("a"), second.message()], broker=app.broker).run()
+    [reason] = app.finish()
+    assert reason.startswith("cannot send to second: key of second: must be")
+
+
+def test_a_prefetched_message_does_not_run_after_it_is_taken_away(app: App) -> None:
+    results = StubBackend()
+    app.broker.add_middleware(Results(backend=results, store_results=True))
+    go_on = threading.Event()
+    work = app.actor(lambda _: go_on.wait(HANG))
+    messages = [work.send(number) for number in range(3)]
+    app.worker.start()
+    eventually(lambda: len(app.calls) == 2 and app.worker.work_queue.qsize() == 1)
+    assert app.client.reject(*QUEUE, 0, 2)
+    go_on.set()
+    app.worker.join()
+    assert sorted(app.calls) == [0, 1]
+    with pytest.raises(ResultMissing):
+        results.get_result(messages[2])
 
 
 def test_wrong_records_become_dead_letters(app: App) -> None:
@@ -199,8 +226,10 @@ def test_a_pause_repeats_no_message(app: App) -> None:
     eventually(lambda: len(app.members()) == 1)
 
 
-def test_a_worker_creates_a_deleted_queue_again(app: App) -> None:
+def test_senders_and_workers_create_a_deleted_queue_again(app: App) -> None:
     work = app.actor()
+    work.send("deleted")
+    app.client.delete_topic("default")
     work.send("a")
     app.finish()
     app.client.delete_topic("default")
@@ -208,6 +237,14 @@ def test_a_worker_creates_a_deleted_queue_again(app: App) -> None:
     work.send("b")
     app.finish()
     assert app.calls == ["a", "b"]
+
+
+def test_wrong_arguments(path: Path) -> None:
+    EventBroker.at(path).close()
+    with pytest.raises(ValueError, match="holds text"):
+        Broker(path).flush("default")
+    with pytest.raises(TypeError, match="synk"):
+        Broker("memory:", synk=True)
 
 
 @needs_fork
@@ -226,7 +263,5 @@ def test_only_the_adapter_needs_dramatiq(run_python: Any) -> None:
         sys.modules["dramatiq"] = None
         from eventbroker import *
         print(EventBroker.at("memory:").topics())
-        import eventbroker.dramatiq
     """)
     assert result.stdout == "[]\n"
-    assert "needs dramatiq: pip install" in result.stderr

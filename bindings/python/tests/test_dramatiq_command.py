@@ -6,6 +6,7 @@ Each of EVENTBROKER_ROUNDS has 100 kills of workers. Without it, there are four.
 from __future__ import annotations
 
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -133,6 +134,7 @@ def test_kills_lose_no_message(tmp_path: Path) -> None:
         [failure] = shop.client.failures(*QUEUE)
 
     assert (failure.record.payload, failure.reason) == (killer.encode(), "the process was lost")
+    assert len(shop.read("killed")) == 3
     done = shop.read("done")
     assert set(done) == set(range(shop.sent))
     for first in range(0, 2 * KEYS, 2):
@@ -151,5 +153,6 @@ def test_the_program_of_the_page(tmp_path: Path) -> None:
         eventually(lambda: log.exists() and "a pen" in log.read_text())
         process.terminate()
         assert process.wait(HANG) == 0
+    assert re.findall("a book|a pen", log.read_text()) == ["a book", "a pen"]
     with closing(Broker(tmp_path / "tasks.db")) as broker:
         assert broker.client.inspect("default").groups[0].lag == 0

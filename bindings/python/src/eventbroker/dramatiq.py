@@ -1,59 +1,46 @@
-"""A broker for dramatiq that needs no server. It comes with the extra `dramatiq`.
-
-    dramatiq.set_broker(eventbroker.dramatiq.Broker("tasks.db"))
-
-Each queue is a topic with the group "dramatiq", so `eventbroker status tasks.db` shows the queues.
-"""
+"""A broker for dramatiq that needs no server. It comes with the extra `dramatiq`."""
 
 from __future__ import annotations
 
-import logging
 import threading
 import traceback
 import uuid
 from contextlib import suppress
-from datetime import timedelta
+from contextvars import ContextVar
 from functools import partial
+from inspect import signature
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any
 
-from eventbroker import EventBroker, HeldRecord, TimedOutError
+import dramatiq
 
-try:
-    import dramatiq
-except ModuleNotFoundError as error:
-    _CURE = 'eventbroker.dramatiq needs dramatiq: pip install "dramatiq>=2,<3"'
-    raise ModuleNotFoundError(_CURE, name="dramatiq") from error
+from eventbroker import EventBroker, HeldRecord, Position, Records, TimedOutError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
     from os import PathLike
-
-    from eventbroker import Records
 
 __all__ = ["Broker"]
 
 _GROUP = "dramatiq"
 _ROOM_TIMEOUT = 30  # seconds for which a message waits for room in a full queue
 _MAX_REST = 86_400  # seconds
-_RETRY_FOR = timedelta(days=3650)  # the maximum, because dramatiq ends the retries
+_RETRY_FOR = 3650 * 86_400  # the maximum, because dramatiq ends the retries
 
-_log = logging.getLogger(__name__)
+# The message after whose success middleware is running, for example to send a pipeline's next step.
+# dramatiq only logs the errors of middleware, and would then acknowledge the message.
+_succeeded: ContextVar[_Delivery | None] = ContextVar("succeeded", default=None)
 
 
 class Broker(dramatiq.Broker):
     """Keeps dramatiq's messages in memory, in a file or on a cluster.
 
-    Messages with the same key run one at a time and in order, also across retries. The option
-    `key` of an actor is a function of the actor's arguments; that of a message is the key itself:
+    Each queue is a topic with the group "dramatiq". Its messages with the same key run one at a
+    time and in order, also across retries. A key is a str, an int or a UUID; None is no key.
+    The option `key` of a message is the key itself, and that of an actor a function:
 
         @dramatiq.actor(key=lambda customer, item: customer)
         def bill(customer, item): ...
-
-        bill.send("ann", "book")
-        bill.send_with_options(args=("ann", "pen"), key="family 7")
-
-    A key is a str, bytes or an int. None and "" mean no key.
     """
 
     def __init__(
@@ -65,11 +52,9 @@ class Broker(dramatiq.Broker):
     ) -> None:
         """Remember the address. The first use opens it, so the process may fork until then.
 
-        Args:
-            address: "memory:", the path of a file, or "nats://HOST/NAME"; see EventBroker.at.
-            middleware: replaces all of dramatiq's default middleware.
-            **options: those of EventBroker.at, such as sync. The broker is always binary.
+        The address and the options are those of EventBroker.at, except that binary is always set.
         """
+        signature(EventBroker.at).bind(address, binary=True, **options)  # refuses unknown options
         self._address = address
         self._options = options
         self._opening = threading.Lock()  # guards _client
@@ -83,7 +68,7 @@ class Broker(dramatiq.Broker):
         """The connection, for example for client.failures("default", "dramatiq")."""
         with self._opening:
             if self._client is None:
-                self._client = EventBroker.at(self._address, binary=True, **self._options)
+                self._client = self._open()
             return self._client
 
     def declare_actor(self, actor: dramatiq.Actor[..., Any]) -> None:
@@ -107,34 +92,48 @@ class Broker(dramatiq.Broker):
         seconds = max(delay or 0, 0) / 1000
         self.emit_before("enqueue", message, delay)
         if isinstance(message, _Delivery) and message.reason and message.finish:
-            # A retry. dramatiq acknowledges the failed message next, even if this call raises.
-            # So the record stays until a copy is sent. With a key, it stays to keep its place.
+            # A retry. The record stays until a copy is sent, and with a key to keep its place.
             message.rest = min(seconds, _MAX_REST)
             if message.record.key is None:
                 self._send(message, None, seconds)
                 message.rest = None
         else:
-            self._send(message, self._find_key(message), seconds)
+            try:
+                self._send(message, self._find_key(message), seconds)
+            except Exception as error:
+                if cause := _succeeded.get():
+                    cause.reason = f"cannot send to {message.actor_name}: {error}"
+                    cause.fail()
+                raise
         self.emit_after("enqueue", message, delay)
         return message
+
+    def emit_before(self, signal: str, *args: Any, **kwargs: Any) -> None:
+        """Call the middleware, but skip a message that was taken away while it was prefetched."""
+        is_start = signal == "process_message" and isinstance(args[0], _Delivery)
+        if is_start and args[0].record.revoked:
+            args[0].settle(HeldRecord.release)
+            raise dramatiq.middleware.SkipMessage
+        super().emit_before(signal, *args, **kwargs)
+
+    def emit_after(self, signal: str, *args: Any, **kwargs: Any) -> None:
+        """Call the middleware, but not after that skip, because it would overwrite the result."""
+        if signal == "process_message" and "result" in kwargs:
+            _succeeded.set(args[0])
+            super().emit_after(signal, *args, **kwargs)
+            _succeeded.set(None)
+        elif signal != "skip_message" or args[0].finish:
+            super().emit_after(signal, *args, **kwargs)
 
     def consume(
         self, queue_name: str, prefetch: int = 1, timeout: int = 30_000
     ) -> dramatiq.Consumer:
         """Return a consumer that holds at most prefetch messages."""
-        if queue_name not in self.queues:
-            raise dramatiq.QueueNotFound(queue_name)
-        self._created.discard(queue_name)  # dramatiq calls again if the topic is deleted
-        records = self._create(queue_name).consume(queue_name, _GROUP, retry_for=_RETRY_FOR)
+        records = self._find(queue_name).consume(queue_name, _GROUP, retry_for=_RETRY_FOR)
         return _Consumer(records, prefetch, timeout / 1000)
 
     def join(self, queue_name: str, *, timeout: int | None = None) -> None:
-        """Wait until each message of a queue is done or a dead letter, also each delayed one.
-
-        Raises:
-            dramatiq.QueueJoinTimeout: the timeout in milliseconds is over.
-            dramatiq.QueueNotFound: the queue is neither declared nor in the broker.
-        """
+        """Wait until each message of a queue is done or a dead letter, also each delayed one."""
         client = self._find(queue_name)
         try:
             client.wait_idle(queue_name, _GROUP, timeout / 1000 if timeout else None)
@@ -142,7 +141,7 @@ class Broker(dramatiq.Broker):
             raise dramatiq.QueueJoinTimeout(str(error)) from None
 
     def flush(self, queue_name: str) -> None:
-        """Drop the waiting and delayed messages of a queue, and its dead letters."""
+        """Drop all messages and dead letters of a queue, except redelivered dead letters."""
         client = self._find(queue_name)
         last = None
         while page := client.delayed(queue_name, last):
@@ -165,17 +164,23 @@ class Broker(dramatiq.Broker):
             if self._client is not None:
                 self._client.close()
 
-    def _create(self, queue_name: str) -> EventBroker[bytes]:
-        client = self.client
-        if queue_name not in self._created:
-            client.create(queue_name, groups=[_GROUP])
-            self._created.add(queue_name)
-        return client
+    def _open(self) -> EventBroker[bytes]:
+        try:
+            return EventBroker.at(self._address, binary=True, **self._options)
+        except ValueError as error:
+            if not str(error).startswith("binary:"):
+                raise
+        raise ValueError("address: this broker holds text, but dramatiq needs bytes; use a new one")
+
+    def _create(self, queue_name: str) -> None:
+        if self.client.create(queue_name, groups=[_GROUP]):
+            self.client.set_id_window(queue_name, 0)  # ids are only for flush
+        self._created.add(queue_name)
 
     def _find(self, queue_name: str) -> EventBroker[bytes]:
         if queue_name in self.queues:
-            return self._create(queue_name)
-        if queue_name not in self.client.topics() or _GROUP not in self.client.groups(queue_name):
+            self._create(queue_name)
+        elif queue_name not in self.client.topics():
             raise dramatiq.QueueNotFound(queue_name)
         return self.client
 
@@ -184,22 +189,20 @@ class Broker(dramatiq.Broker):
         actor = self.actors.get(message.actor_name)
         if "key" not in message.options and actor and actor.options.get("key"):
             key = actor.options["key"](*message.args, **message.kwargs)
-        if key is None or isinstance(key, bytes):
-            return key
-        if isinstance(key, str | int):
-            return str(key).encode()
-        kind = type(key).__name__
-        raise TypeError(f"key of {message.actor_name}: must be str, bytes or int, not {kind}")
+        if not isinstance(key, str | int | uuid.UUID | None):
+            kind = type(key).__name__
+            raise TypeError(f"key of {message.actor_name}: must be str, int or UUID, not {kind}")
+        return None if key is None else str(key).encode()
 
-    def _send(self, message: dramatiq.Message[Any], key: bytes | None, delay: float) -> None:
-        self._create(message.queue_name).send(
-            message.queue_name,
-            message.encode(),
-            key=key,
-            delay=delay,
-            id=uuid.uuid4().hex if delay else None,  # for flush; a retry repeats the message_id
-            timeout=_ROOM_TIMEOUT,
-        )
+    def _send(self, message: dramatiq.Message[Any], key: bytes | None, delay: float) -> Position:
+        topic = message.queue_name
+        new_id = uuid.uuid4().hex if delay else None  # a retry repeats the message_id
+        send = partial(self.client.send, key=key, delay=delay, id=new_id, timeout=_ROOM_TIMEOUT)
+        if topic in self._created:
+            with suppress(ValueError):  # the topic may be deleted; any other error comes again
+                return send(topic, message.encode())
+        self._create(topic)
+        return send(topic, message.encode())
 
 
 class _Delivery(dramatiq.MessageProxy):
@@ -212,7 +215,7 @@ class _Delivery(dramatiq.MessageProxy):
         super().__init__(message)
         self.record = record
         self.finish: Callable[[], None] | None = finish  # None after the settlement
-        self.reason = ""  # the actor's exception
+        self.reason = ""  # why it has failed
         self.rest: float | None = None  # if set, ack retries the record after these seconds
 
     def stuff_exception(self, exception: BaseException) -> None:
@@ -260,7 +263,7 @@ class _Consumer(dramatiq.Consumer):
             self._taken.put(_Delivery(record, finish))
         except (dramatiq.DecodeError, TypeError) as error:
             reason = f"dramatiq cannot decode the message: {error.__cause__ or error}"
-            _log.error("dead letter in queue %s: %r", record.topic, reason)
+            dramatiq.get_logger(__name__).error("dead letter in %s: %r", record.topic, reason)
             record.reject(reason)
             finish()
         if self._is_closed:  # close may have missed this record
