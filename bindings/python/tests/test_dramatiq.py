@@ -214,7 +214,7 @@ def test_a_pause_repeats_no_message(app: App) -> None:
     for number in range(3):
         work.send(number)
     app.worker.start()
-    eventually(lambda: len(app.client.pending(*QUEUE)) == 3)
+    eventually(lambda: len(app.calls) == 2 and app.worker.work_queue.qsize() == 1)
     consumer = app.worker.consumers["default"]
     consumer.pause()
     assert consumer.paused_event.wait(HANG)
