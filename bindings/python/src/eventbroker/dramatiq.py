@@ -168,7 +168,7 @@ class Broker(dramatiq.Broker):
         try:
             return EventBroker.at(self._address, binary=True, **self._options)
         except ValueError as error:
-            if not str(error).startswith("binary:"):
+            if not str(error).startswith("invalid argument: binary:"):
                 raise
         raise ValueError("address: this broker holds text, but dramatiq needs bytes; use a new one")
 
