@@ -87,7 +87,8 @@ func sumOf(seed uint32, data []byte) uint64 {
 func isIntact(b remote.Block, data []byte) bool { return sumOf(uint32(b.Sum>>32), data) == b.Sum }
 
 func (s *store) writeBlock(data []byte, offset int64) (remote.Block, error) {
-	return remote.Block{Offset: offset, Size: int64(len(data)), Sum: sumOf(random.System.Uint32(), data)}, s.write(data, offset)
+	sum := sumOf(random.System.Uint32(), data)
+	return remote.Block{Offset: offset, Size: int64(len(data)), Sum: sum}, s.write(data, offset)
 }
 
 func (s *store) readBlock(b remote.Block) ([]byte, error) {
