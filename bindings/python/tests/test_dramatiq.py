@@ -113,13 +113,16 @@ def test_keys(app: App) -> None:
     assert keys == ["ä".encode(), b"0", None, b"b", None]
 
 
-def test_one_thread_runs_messages_in_the_order_of_sending(app: App) -> None:
+def test_a_consumer_returns_messages_in_the_order_of_sending(app: App) -> None:
     work = app.actor()
     for number in range(100):
         work.send(number)
-    app.worker.worker_threads = 1
-    assert app.finish() == []
-    assert app.calls == list(range(100))
+    with closing(app.broker.consume("default", prefetch=4, timeout=HANG * 1000)) as consumer:
+        for number in range(100):
+            message = next(consumer)
+            assert message is not None
+            assert message.args == (number,)
+            consumer.ack(message)
 
 
 def test_a_retry_without_a_key_has_the_changed_options(app: App) -> None:
@@ -151,15 +154,18 @@ def test_a_prefetched_message_does_not_run_after_it_is_taken_away(app: App) -> N
     app.broker.add_middleware(Results(backend=results, store_results=True))
     go_on = threading.Event()
     work = app.actor(lambda _: go_on.wait(HANG))
-    messages = [work.send(number) for number in range(3)]
+    work.send(0)
+    work.send(1)
     app.worker.start()
-    eventually(lambda: len(app.calls) == 2 and app.worker.work_queue.qsize() == 1)
+    eventually(lambda: len(app.calls) == 2)
+    prefetched = work.send(2)
+    eventually(app.worker.work_queue.qsize)
     assert app.client.reject(*QUEUE, 0, 2)
     go_on.set()
     app.worker.join()
     assert sorted(app.calls) == [0, 1]
     with pytest.raises(ResultMissing):
-        results.get_result(messages[2])
+        results.get_result(prefetched)
 
 
 def test_wrong_records_become_dead_letters(app: App) -> None:
