@@ -192,6 +192,14 @@ def test_flush_drops_delayed_messages_and_dead_letters(app: App) -> None:
     assert app.finish() == []
 
 
+def test_flush_leaves_a_topic_that_is_no_queue(app: App) -> None:
+    app.client.create("reminders", groups=["mail"])
+    app.client.send("reminders", b"pay", id="order 7", delay=3600)
+    with pytest.raises(dramatiq.QueueNotFound):
+        app.broker.flush("reminders")
+    assert app.client.details("reminders").delayed == 1
+
+
 def test_sending_needs_no_actor(app: App) -> None:
     with pytest.raises(dramatiq.QueueNotFound):
         app.broker.flush("mail")

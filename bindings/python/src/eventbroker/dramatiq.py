@@ -27,7 +27,7 @@ _ROOM_TIMEOUT = 30  # seconds for which a message waits for room in a full queue
 _MAX_REST = 86_400  # seconds
 _RETRY_FOR = 3650 * 86_400  # the maximum, because dramatiq ends the retries
 
-# The message after whose success middleware is running, for example to send a pipeline's next step.
+# Set while middleware handles the success of a message, for example to send a pipeline's next step.
 # dramatiq only logs the errors of middleware, and would then acknowledge the message.
 _succeeded: ContextVar[_Delivery | None] = ContextVar("succeeded", default=None)
 
@@ -180,7 +180,7 @@ class Broker(dramatiq.Broker):
     def _find(self, queue_name: str) -> EventBroker[bytes]:
         if queue_name in self.queues:
             self._create(queue_name)
-        elif queue_name not in self.client.topics():
+        elif queue_name not in self.client.topics() or _GROUP not in self.client.groups(queue_name):
             raise dramatiq.QueueNotFound(queue_name)
         return self.client
 
