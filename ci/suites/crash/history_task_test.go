@@ -146,7 +146,7 @@ func seekTo(b *event.Broker, group string, start event.Start) {
 	must(lag, err)
 }
 
-// staysAtLastCopy reports whether the group still has one of these committed offsets, and the history has dropped it.
+// staysAtLastCopy reports whether a seek has left the group at a record that the history has dropped.
 func staysAtLastCopy(b *event.Broker, group string, before []int64) bool {
 	oldest := must(b.History(topic)).Oldest
 	for i, committed := range describeOffsets(b, group).committed {
