@@ -8,7 +8,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// digestLevel is the level from which a log has an ID and a running digest.
+// digestLevel is the level from which a log has an ID and a running digest. The ID is part of the state, not of the
+// stream, so it survives a backup and needs no permission.
 const digestLevel codec.Level = 3
 
 // A LogDigest stands for the entries of a log through a position.

@@ -82,6 +82,9 @@ func (r *Replica) peerAhead() *Peer {
 }
 
 // checkEnd stops the replica if its batch has got a position that a peer had passed before.
+//
+// Only this order shows that the log has lost its end. Asking a server for the end would prove nothing, because a
+// server that is behind may answer.
 func (r *Replica) checkEnd(ahead *Peer, position uint64) {
 	if ahead != nil && position <= ahead.Digest.Position {
 		r.stop(fmt.Errorf("%w: the log ends at entry %d, but another replica, %q, has reached %d, "+

@@ -2,8 +2,13 @@ package message
 
 import "fmt"
 
-// check returns an error for the first invariant that does not hold. They are
-// listed in broker/ARCHITECTURE.md.
+// check returns an error for the first invariant that does not hold:
+//
+//  1. The position of a group is an offset of the log or its end.
+//  2. A delivery in flight is of the message at the position. Its attempt is from 1 through the limit (MB-01, MB-05).
+//  3. If nothing is in flight, the message at the position has had fewer deliveries than the limit (MB-07, MB-08).
+//  4. The dead letters are messages before the position, in the order of their offsets and without duplicates. Each had
+//     as many deliveries as the limit allows (MB-08).
 func (b *Broker) check() error {
 	b.mu.RLock()
 	defer b.mu.RUnlock()

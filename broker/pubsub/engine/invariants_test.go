@@ -6,9 +6,29 @@ import (
 	"slices"
 )
 
-// check returns an error if an invariant does not hold. They are listed in
-// broker/ARCHITECTURE.md. It may run during other calls, because it holds all
-// locks.
+// check returns an error if an invariant does not hold. It may run during other calls, because it holds all locks.
+//
+// A cursor is the progress of a subscription or of a group. Its dead letters include those that are being redelivered.
+// These invariants hold between any two calls; some need checkIdle or state:
+//
+//  1. The next offset of a cursor is at most the end of the log. The message at that offset has fewer failed attempts
+//     than the limit; at the end of the log, the number of failed attempts is 0 (PS-04, PS-07).
+//  2. The dead letters are in the order in which they were added, those being redelivered first. Each failed as often
+//     as the limit allows before it became a dead letter. A redelivery counts its failed attempts from 0 again, and
+//     they stay below the limit (PS-07, PS-17).
+//  3. Each subscription is found by its name and is a member of one cursor. The members of a group are in the order in
+//     which they subscribed; one of them is selected to get the next message (PS-02, PS-14).
+//  4. A topic with the option Retain keeps at most that many messages. It counts its subscriptions with the policy
+//     Block (PS-13).
+//  5. A cursor is busy if and only if a handler is running for it, even one that has timed out, or a walk is about to
+//     continue with it (PS-10).
+//  6. With Lanes and Pool, a cursor with members is in exactly one state: busy; once in the queue of its worker; in
+//     back-off; or idle, which means that it has no message. With Synchronous, it is busy or in no state (PS-11).
+//  7. The count of running calls equals the number of deliveries that are neither settled nor timed out. In a pool it
+//     is at most the number of workers; with a handler timeout, at least one more thread is waiting (PS-11).
+//  8. A topic keeps the reason for a disconnection only while the name is not subscribed (PS-17).
+//  9. The journal has the same state as the memory (PS-15).
+//  10. No call of WaitIdle waits for a cursor that has no message left (PS-18).
 func (e *Engine) check() error {
 	e.mu.RLock()
 	defer e.mu.RUnlock()

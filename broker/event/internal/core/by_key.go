@@ -9,7 +9,8 @@ import (
 )
 
 // A group ordered by key reads records from the log into its windows, and delivers the heads from there; see [window].
-// Any member takes any head, so a delivery belongs to an entry, not to a partition.
+// Any member takes any head, so a delivery belongs to an entry, not to a partition. Keys have no owners, because owners
+// would need a second kind of hand-over.
 
 // takeByKey takes one record from each partition in turn, so that a backlog in one starves no other (EX-23).
 func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand, now int64) []base.ConsumerRecord {

@@ -30,6 +30,8 @@ func (b *Broker) Forget(topic, id string) (bool, error) {
 
 // forgetID frees an id that the topic remembers, and that no delayed record has. The caller must hand the bytes that
 // this frees to the waiting senders.
+//
+// It stores a place that hides the older places of the id, until no older run can have the id.
 func (t *topicState) forgetID(id stored.IDHash) {
 	t.forgetHeldID(id)
 	place, found := t.findPlace(id)

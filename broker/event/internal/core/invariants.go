@@ -11,8 +11,33 @@ import (
 )
 
 // CheckInvariants returns an error for the first invariant that does not hold. It reads the whole state, and is only
-// for the tests of this package and of the packages above it. broker/ARCHITECTURE.md lists the invariants.
-// The broker must have no blocks.
+// for the tests of this package and of the packages above it. The broker must have no blocks.
+//
+// These invariants hold between any two calls:
+//
+//  1. The partitions of a topic never change. Each has at most as many queued records as the capacity, except after a
+//     replay (EB-02, EB-05, EX-50).
+//  2. In a group with members, each partition has exactly one owner: the member at p mod n of the sorted members
+//     (EB-08).
+//  3. If a group has a record of a partition in flight, the partition has an owner. The record is the one at the
+//     group's committed offset, or the partition's first redelivery (EB-12, EB-13, EX-08).
+//  4. A partition is ready for a group if and only if it has a record at the group's committed offset.
+//  5. Each record of a log counts the groups whose committed offset is its offset. The partition lists the groups that
+//     have acknowledged every record. Every group is in exactly one of these places.
+//  6. If a topic has groups, at least one is at or before the earliest queued record of each partition (EB-14).
+//  7. A group keeps at most as many dead letters of a partition as the capacity, including redeliveries (EX-07).
+//  8. A partition is watched if and only if a call of its owner has begun to sleep since the owner was last woken.
+//  9. No call of WaitIdle waits for a group that has settled every record (EX-13).
+//  10. A call of Send or SendMany waits only if it lacks room, after earlier batches have reserved theirs (EX-17,
+//     EX-34).
+//  11. A delivery in hand-over began with next. Exactly one member holds it; this member has rules, and does not own
+//     the partition (EX-20).
+//  12. The stored bytes of the budget are the sum over all records, dead letters and ids (OP-03, EX-38).
+//  13. Each piece of a history has the bytes of its records, and none of them has a later arrival than it says (EX-46).
+//  14. If a history has open records, some group has yet to settle the first of them, or an earlier record (EX-49).
+//
+// 2, 3, 8 and 11 are about groups ordered by partition. In a group ordered by key, the committed offset is the offset
+// of the record that enters the window next. In a file, 5 holds only for the records that are not in blocks yet.
 func (b *Broker) CheckInvariants() error {
 	slots := b.topics.slots.Load()
 	if slots == nil {

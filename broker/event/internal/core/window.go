@@ -12,7 +12,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/offsetlog"
 )
 
-// Limits of EX-23 and EX-28 for each partition. They keep each call short.
+// Limits of EX-23 and EX-28 for each partition. They keep each call short. They are in the contract, because every
+// replica and the model must agree on them.
 const (
 	maxMovedRecords = 256       // that one call holds back, or publishes because they are due
 	maxMovedBytes   = 256 << 10 // of these records
@@ -32,6 +33,10 @@ func (c *moveCount) isEnough() bool { return c.records >= maxMovedRecords || c.b
 // settled (EX-23). They need not stay in the log, so a record in a back-off does not make the partition full.
 //
 // The first record of each key is its head, and so is every record without a key. Only heads are delivered.
+// Only heads are in a queue, too, so a key with many records slows down no call.
+//
+// Heads in a back-off count only for the capacity. So in an outage a window can have a million entries, and no frequent
+// call may search them. A file's checkpoint has them all, about 55 bytes each, and each different reason once.
 type window struct {
 	entries entryHeap         // the heads, and the redeliveries behind them
 	heads   map[uint64]*entry // hash of a key => its head

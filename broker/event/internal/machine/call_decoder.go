@@ -11,6 +11,8 @@ import (
 
 // A callDecoder holds the current call of a file and its result. Each process decodes the calls of all others, so the
 // calls that every record needs allocate only what the core keeps.
+//
+// These calls borrow their strings from the journal, so the core must copy each string that it keeps.
 type callDecoder struct {
 	current  protocol.Direct
 	borrower *codec.Borrower // of current.Call

@@ -42,6 +42,9 @@ func PieceBytes(pieces []Piece) (bytes int64) {
 
 // A Piece is a part of a partition's history that is dropped whole. It has all that is needed to drop its records
 // without reading them, and to pass them in a search by time.
+//
+// Pieces belong to partitions, because a group that is stuck in one partition must not let the others grow. Their
+// periods give them one order in the topic.
 type Piece struct {
 	End     int64 // offset after its last record; for the last piece, that is the earliest retained offset
 	Bytes   int64 // that its records count (OP-03); they are not in [TopicBlocks.Bytes]
@@ -61,7 +64,7 @@ type HistoryPeriod struct {
 const PeriodsPerHistory = 16
 
 // MaxPeriodBytes returns the most bytes of a period with several records, in a history of this size. A small history
-// has a period for each record.
+// has a period for each record, so that cases can check it.
 func MaxPeriodBytes(historyBytes int64) int64 {
 	if historyBytes <= 16<<10 {
 		return 0

@@ -58,6 +58,9 @@ func (ids *IDs) Period(number int64) *IDPeriod {
 }
 
 // An IDHash stands for an id: it is the first half of its SHA-256. The zero value means none.
+//
+// Tables have the hash in place of the id, so their entries have one size. With SHA-256, no sender can forge a
+// collision.
 type IDHash struct{ High, Low uint64 }
 
 // HashID returns the hash of the id, or the zero value for the empty id.
