@@ -54,7 +54,8 @@ struct MovableNumber : std::atomic<std::int64_t> {
 /// while the member is not in the group.
 ///
 /// If you close a Consumer, the member does not leave the group. The Consumer keeps its topic in memory until you
-/// close it, even if the broker is closed. Any number of threads may use it.
+/// close it, even if the broker is closed. Any number of threads may use it, but must not move or destroy it during a
+/// call. To end a next() that waits, call close() first.
 class Consumer : public detail::DeprecatedConsumer {
   public:
     /// Adds the member to the group and returns its partitions, like EventBroker::join.
@@ -84,7 +85,7 @@ class Consumer : public detail::DeprecatedConsumer {
                1;
     }
 
-    /// Gives back a record, like EventBroker::retry.
+    /// Retries a record, like EventBroker::retry.
     bool retry(Integer partition, Integer offset) {
         return detail::check(eb_event_consumer_retry(handle(), partition.value("partition"), offset.value("offset"))) ==
                1;

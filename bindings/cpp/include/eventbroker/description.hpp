@@ -18,7 +18,7 @@ namespace eventbroker {
 struct PartitionDescription {
     std::int64_t earliest; ///< offset of the earliest record, or next if the partition is empty
     std::int64_t next;     ///< offset of the next record that will be published
-    std::int32_t retained; ///< number of records
+    std::int32_t retained; ///< number of queued records
 };
 
 [[nodiscard]] inline bool operator==(const PartitionDescription &a, const PartitionDescription &b) {

@@ -102,6 +102,9 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 /// If a group with a service or a loop has not handled all records, close(), the destructor or the end of the process
 /// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A broker in a file or on a
 /// cluster keeps its records.
+///
+/// Most warnings go to std::cerr. But the library writes the warnings of an open file, and of an outage in a loop,
+/// directly to standard error. To log these your own way, pass handle() to eb_next_log.
 class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker> {
   public:
     using Options = BrokerOptions;
@@ -112,6 +115,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     ///     a path                a file that the processes of one machine share; see open() for its errors
     ///     nats://HOST/NAME      a broker in a cluster, also with tls://, ws:// or wss://; see connect() for its errors
     ///     nats:///NAME          the same, with the servers in the environment variable NATS_URL
+    ///
+    /// For a std::filesystem::path, pass path.native(). On Windows, paths are UTF-8, so pass path.u8string(); from
+    /// C++20, copy that into a std::string.
     ///
     /// A new broker has the same limits in every home; see AtOptions. The returned object has its own defaults, also
     /// for a broker that exists: create_with(), serve() and consume() order a new group by key, and a failing record is
@@ -131,7 +137,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Opens the broker in the file at path, and creates it if the file is missing or empty. Any number of processes of
     /// this machine may open the same file, and share its topics and groups. A call that has returned survives the
-    /// death of any process. close() makes the members of this connection leave. It also creates PATH-lock, which holds
+    /// crash of any process. close() makes the members of this connection leave. It also creates PATH-lock, which holds
     /// no data.
     ///
     /// Throws std::invalid_argument if an option differs from the file's, if no file can be opened at path, if the file
@@ -264,10 +270,10 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Makes the group continue at the offset of the partition, and returns true. It returns false if the group does
-    /// not exist. The offset is that of a retained record, of a record in the history, or of the next record that will
+    /// not exist. The offset is that of a queued record, of a record in the history, or of the next record that will
     /// be published. If the group's current record is in flight, its delivery ends. Records that every group has passed
     /// are deleted, or enter the history; see retain(). To send a skipped record with its id again, call forget()
-    /// first, or use ProducerRecord::set_latest. To set one failing record aside, use reject() instead.
+    /// first, or use ProducerRecord::set_latest. To give up one failing record, use reject() instead.
     bool seek(Text topic, Text group, Integer partition, Integer offset) {
         return call(eb_event_seek, topic, group, partition.value("partition"), offset.value("offset")) == 1;
     }
@@ -534,7 +540,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
         });
     }
 
-    /// Gives back a record that poll() returned to the member, and returns true. The next poll delivers the
+    /// Retries a record that poll() returned to the member, and returns true. The next poll delivers the
     /// record again, and Consumer::next counts a failed attempt. retry() returns false and changes nothing if the
     /// record is not in flight or if the member does not own the partition.
     bool retry(Text topic, Text group, Text member, Integer partition, Integer offset) {
@@ -622,7 +628,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Returns the partition's records from the offset on, without taking them. If group is "", these are the history
-    /// and the retained records. Otherwise they are the records that the group has not settled, without dead letters.
+    /// and the queued records. Otherwise they are the records that the group has not settled, without dead letters.
     /// Their attempt and delivery are 0. See inspect() for the limits.
     [[nodiscard]] std::vector<ConsumerRecord> peek(Text topic, Text group, Integer partition, Integer offset,
                                                    Integer max_records) {
@@ -676,9 +682,12 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     ///     }
     ///
     /// When the body has finished, the record is acknowledged. If an exception leaves the loop, the attempt has failed.
-    /// After `break` and `return`, the record is given back, and no attempt counts: call HeldRecord::ack() before, if
+    /// After `break` and `return`, the record is released, and no attempt counts: call HeldRecord::ack() before, if
     /// your work is done. The loop ends after Records::stop(), after ConsumeOptions::timeout, and if the broker is
     /// closed. It throws std::invalid_argument if the member was removed or the topic deleted.
+    ///
+    /// The loop cannot see the text of an exception. To keep it as the reason, catch the exception and call
+    /// record.retry_because(error.what()).
     ///
     /// ConsumeOptions::handler_timeout needs a thread, so consume() then throws std::system_error if none is left.
     [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) {

@@ -3,7 +3,7 @@
 ///     for (const eventbroker::HeldRecord &record : broker.consume("orders", "billing")) {
 ///         bill(record.payload);
 ///         if (record.payload == "last") {
-///             record.ack(); // because break gives the record back
+///             record.ack(); // because break releases the record
 ///             break;
 ///         }
 ///     }
@@ -74,7 +74,7 @@ class HeldRecord {
     /// Does the same as reject(). EventBroker::failures returns the record with the reason.
     bool reject_because(Text reason) const { return settle(Outcome::reject, {}, reason); }
 
-    /// Gives the record back without counting an attempt. It is delivered again after the time `rest`, up to 24 h.
+    /// Releases the record without counting an attempt. It is delivered again after the time `rest`, up to 24 h.
     bool release(std::chrono::milliseconds rest = {}) const { return settle(Outcome::release, rest); }
 
   private:

@@ -137,6 +137,9 @@ inline std::ostream &operator<<(std::ostream &out, const Status &status) {
 /// Handlers may call all methods, even close() and the destructor, and no method waits inside a handler. A handler
 /// never runs twice at the same time.
 ///
+/// On Windows, a handler may close or destroy its own PubSub only with code in the DLL or program that has created it.
+/// Otherwise it waits for itself, because DLLs do not share which handler a thread is running.
+///
 /// Every call can throw these errors, and has then changed nothing:
 ///
 /// - std::invalid_argument if an argument is null, malformed or out of range; the message names the argument

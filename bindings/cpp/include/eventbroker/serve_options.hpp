@@ -17,6 +17,10 @@ namespace eventbroker {
 
 /// Handles a record. If it returns, the record is acknowledged. If it throws, or ends its thread, the attempt has
 /// failed. A returned future or coroutine is dropped, so wait for it inside the handler.
+///
+/// Handlers share threads, so undo your changes to thread_local variables, the signal mask and other settings. A
+/// handler may end its thread only on Linux, because other systems then run no destructors. With Microsoft's compiler,
+/// the reason of a failure has the exception's type only for a std::exception, and only with RTTI.
 using RecordHandler = std::function<void(const HeldRecord &)>;
 
 /// Options of EventBroker::serve.
@@ -65,7 +69,7 @@ struct ServeOptions {
     Order order = Order::partition;
 
     /// In a file or on a cluster: how many records the service may take before a worker is free, up to 1,024. Their
-    /// acknowledgements go out together, so more records come again after a crash. The default, 0, takes none ahead.
+    /// acknowledgements go out together, so more records come again after a crash. The default, 0, prefetches none.
     std::int64_t prefetch = 0;
 
     /// How long a failing record is retried before it becomes a dead letter, from 1 ms through 3,650 days. Its

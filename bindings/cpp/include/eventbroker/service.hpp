@@ -39,8 +39,11 @@ inline std::shared_ptr<Workers> workers_of(const Service &service);
 /// Handlers and callbacks may call all methods, also those of other services. If the caller would then wait for itself,
 /// stop(), drain(), close() and the destructor return at once, and the service leaves the group when its handlers have
 /// finished; wait() and wait_idle() throw timed_out_error. In on_assigned and on_revoked, stop() and drain() wait for
-/// the handlers. If a handler destroys its own Service, the records of all running handlers are given back, and the
+/// the handlers. If a handler destroys its own Service, the records of all running handlers are released, and the
 /// destructor waits for the other handlers.
+///
+/// On Windows, a handler may stop or destroy its own Service only with code in the DLL or program that has created it.
+/// Otherwise it waits for itself, because DLLs do not share which handler a thread is running.
 ///
 /// Any number of threads may use the same object. But do not move or destroy it during another call.
 class Service {

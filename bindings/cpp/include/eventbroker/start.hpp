@@ -15,7 +15,7 @@ namespace eventbroker {
 /// Where a group begins or continues in each partition: at the oldest record, at the end, or at a time.
 class Start {
   public:
-    /// Stands for the first record whose time is at least this time, in the history or retained. If there is no such
+    /// Stands for the first record whose time is at least this time, in the history or queued. If there is no such
     /// record, it stands for the end. The time is from 1970 through 9999. A delayed record counts from when it was
     /// due. A record from publish() has no time, so it counts from when it was settled, or else from now.
     Start(Time time) noexcept : value_(time.since_1970().count()) {}

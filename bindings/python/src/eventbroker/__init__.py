@@ -38,6 +38,59 @@ The other calls of EventBroker are for operators, or low-level. The package also
 The brokers are in a library written in Go. Importing this package finds and checks the library;
 if that fails, ImportError says why. The first call loads it. A process can fork until then, and
 each child can create its own brokers.
+
+Which library is loaded:
+    The package uses the first of these: the library that the process has already loaded, the file
+    that EVENTBROKER_LIBRARY names, the file in the package, or build/lib (on Windows
+    build/windows/lib) of the checkout around the package. So all languages in a process can share
+    a broker; see from_handle. An extension module that links the library must find the file by
+    itself, or be imported after the first call. On macOS, the import checks only the version.
+
+The accelerator:
+    This optional C extension is faster than ctypes, and EVENTBROKER_PURE=1 turns it off. It keeps
+    the GIL during a call to a file that need not wait. So a disk that suddenly hangs holds up all
+    threads for that one call.
+
+Ctrl-C interrupts a waiting call within 100 ms, with these effects:
+    - send and send_many may have published their record or their whole batch.
+    - run and `with broker.serve(...)` wait for running handlers. If one hangs, press Ctrl-C again.
+    - next releases its records, unless Ctrl-C comes just as it returns.
+    - After poll, records that you did not get may stay in flight. Call leave and join to get them.
+    - A call that waits for a busy file has no effect. But a settlement or a leave is done later.
+
+Other signals:
+    The first call installs the library's handlers, which eventbroker.h lists. Yours keep working,
+    except for SIGURG. With Popen(..., restore_signals=False), a child no longer inherits that
+    SIGPIPE is ignored. An idle main thread wakes for a record, for a signal, and once a second.
+    With your own signal.set_wakeup_fd, or on Windows, it wakes every 0.1 s.
+
+The end of the program:
+    Stop your services first. After your atexit functions, handlers get only one second. Python
+    ends its thread pools even earlier, so asyncio.to_thread and executors then fail in a handler.
+
+Windows:
+    - Ctrl-C ends the package's waits, but not your own Event.wait(). Use run or service.wait().
+    - Outside run, Ctrl-Break ends the process, unless you call
+      signal.signal(signal.SIGBREAK, signal.default_int_handler).
+    - Each event loop gets a helper thread, and its timeouts end up to 50 ms late.
+    - A waiting next takes max_payload bytes of memory for each record that it asks for.
+
+gevent and eventlet:
+    Async handlers, and the lanes and pools of PubSub, do not work, because they need real threads.
+    A call to a file or a cluster blocks all greenlets. PubSub.close does not wait for a handler in
+    another greenlet.
+
+Free-threaded Python:
+    It installs the same wheel and uses ctypes, and the GIL stays off. If a daemon thread creates
+    brokers while the process ends, weakref.finalize may print a harmless RuntimeError. A child that
+    is forked while other threads run may hang on a lock of the interpreter.
+
+Subinterpreters:
+    If they share the GIL, they can use everything. When one ends, its brokers are closed. Close a
+    PubSub with lanes or a pool before that, because the process crashes if a handler still runs one
+    second later. Python 3.10 and 3.11 cannot end a subinterpreter that has threads.
+
+    With their own GIL, they use ctypes and need Python 3.13. Lanes and pools raise RuntimeError.
 """
 
 from ._native.accelerate import accelerated

@@ -188,8 +188,8 @@ class EventBroker(Broker[Payload]):
     send_many with a timeout wait. A broker that you do not close is closed when it is
     garbage-collected or when the interpreter exits.
 
-    With ctypes, each call releases the GIL. The accelerator does so only for calls to a file or
-    with much data, because other calls take less time than releasing it.
+    With ctypes, each call releases the GIL. The accelerator keeps it during short calls, because
+    they take less time than releasing it; see help(eventbroker).
 
     The names of topics, groups and members have letters A-Z and a-z, digits, _ and -. A broker that
     at has created, or that has kafka_limits, allows dots and 249 characters; others allow 64.
@@ -402,8 +402,8 @@ class EventBroker(Broker[Payload]):
 
         If the file is missing or empty, open creates the broker. Any number of processes of this
         machine can open the same file, in any language, and share its topics and groups. A call
-        that has returned survives the death of any process. close makes the members of this
-        connection leave, and so does the death of this process.
+        that has returned survives a crash of any process. close makes the members of this
+        connection leave, and so does a crash of this process.
 
         The file keeps the options from capacity_per_partition through max_bytes, which
         EventBroker() describes. An option that is None is taken from the file, and so is a
@@ -534,8 +534,8 @@ class EventBroker(Broker[Payload]):
         members of this connection leave.
 
         A call that you interrupt or cancel may still take effect, but the records that it takes
-        are given back; after poll, that counts as a failed attempt. During an outage, wait_idle
-        and next_rebalance need two seconds to react.
+        are delivered again; after poll, that counts as a failed attempt. During an outage,
+        wait_idle and next_rebalance need two seconds to react.
 
         Without a capacity, the broker must exist, and the connection takes the capacity and these
         options from the cluster; only options that are neither 0 nor False must match. If the
@@ -912,6 +912,10 @@ class EventBroker(Broker[Payload]):
         share a sync or a round trip. Each still gets its own error, or its own wait for room.
         acancel, aforget, aend_delay and aend_delays keep their place among the sends of their ids.
 
+        There is no such order between topics or event loops, nor for blocking calls, MessageBroker
+        and PubSub. While a partition is full, sends with different keys can overtake each other,
+        and any send can overtake a batch for several partitions.
+
         If the task is cancelled and the record is not published, asend raises CancelledError, and
         has no effect. If the record is already published, asend returns its position, and the task
         is cancelled at its next await. So asyncio.timeout and asyncio.wait_for then return it, too.
@@ -921,8 +925,8 @@ class EventBroker(Broker[Payload]):
         - A file or a cluster has not answered one second after the cancellation, or the task is
           cancelled a second time meanwhile.
         - You cancel asyncio.gather or, before Python 3.12, asyncio.wait_for, which drop results.
-        - In Python 3.10, asend is not the whole task, as it is in wait_for, and the cancellation
-          does not come from anyio.
+        - In Python 3.10, you cancel a task that does more than await asend, unless anyio cancels
+          it. Use the timeout of asend instead.
         """
         if json is not ...:
             payload = write_json(payload, json, self._binary)
@@ -1212,7 +1216,7 @@ class EventBroker(Broker[Payload]):
         return [one == 1 for one in acked]
 
     def retry(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
-        """Low-level: give back a record that poll returned; the next poll delivers it again.
+        """Low-level: retry a record that poll returned; the next poll delivers it again.
 
         Returns:
             True, or False if the record is not in flight or the member does not own
@@ -1399,8 +1403,8 @@ class EventBroker(Broker[Payload]):
 
         If the group's current record is in flight, its delivery ends. Records that
         every group has passed are deleted, or enter the history; see retain. To send a
-        skipped record with its id again, call forget first, or pass latest. To set one
-        failing record aside, use reject instead.
+        skipped record with its id again, call forget first, or pass latest. To make one
+        failing record a dead letter, use reject instead.
 
         Args:
             topic: the topic.
@@ -1605,12 +1609,13 @@ class EventBroker(Broker[Payload]):
 
         Several threads or tasks can loop over the same records. If one of them does not finish
         a record, that was a failed attempt, unless its task is being cancelled. Outside the thread
-        or task of the `with`, this attempt has no reason.
+        or task of the `with`, this attempt has no reason. records.stop() ends all their loops.
 
         When a partition moves, a task waits for the record that another task or thread holds. So
         do not block on a service of a group whose record another task of your event loop holds.
         asyncio.to_thread and, before Python 3.12, asyncio.wait_for hide the task that holds the
         record, so a loop or drain inside them waits for that record, too.
+        In the body of a loop, do not await another task that loops over the same group.
 
         To handle several records at once, loop over records.batches(size).
 
@@ -1623,11 +1628,11 @@ class EventBroker(Broker[Payload]):
             retry_for: how long a record is retried before it becomes a dead letter, up to 3,650
                 days. Its back-offs count, and its failed attempts after the first. If you omit this
                 and max_attempts, a broker from at retries for an hour. With a limit of time, the
-                third process that dies with a record makes it a dead letter, too.
+                third process that crashes with a record makes it a dead letter, too.
             max_attempts: how many attempts may fail before the record becomes a dead letter.
                 0 means no limit. If you omit it, there is no limit with retry_for or with a broker
                 from at, and otherwise it is 3. The first limit that a record reaches counts.
-            backoff: how many seconds a record rests after the first failed attempt. The time
+            backoff: how many seconds a record waits after the first failed attempt. The time
                 doubles with each failure, up to max_backoff. Other keys or partitions go on.
             timeout: end the loop if no record comes for this many seconds. None means never.
             max_backoff: where the doubling ends, from backoff through 86,400 seconds. 0 means 60
@@ -1767,7 +1772,8 @@ class EventBroker(Broker[Payload]):
         handler end the event loop, as in any task.
 
         If the `async with` is cancelled or asyncio.run ends, the handlers are cancelled, and the
-        block waits for their clean-up. The last on_revoked is left out if all tasks are cancelled.
+        block waits for their clean-up, also in a cancelled scope of anyio. The last on_revoked is
+        left out if all tasks are cancelled.
 
         Each record has its own task. But in memory and with prefetch, handlers share a task until
         the first of them has had to wait, so clean up what belongs to asyncio.current_task().

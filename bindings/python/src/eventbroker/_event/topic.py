@@ -331,7 +331,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         return self._settle(abi.event_consumer_ack, partition, offset)
 
     def retry(self, partition: int, offset: int) -> bool:
-        """Give back a record, so that the next poll delivers it again. See EventBroker.retry."""
+        """Retry a record, so that the next poll delivers it again. See EventBroker.retry."""
         return self._settle(abi.event_consumer_retry, partition, offset)
 
     async def apoll(self, max_records: int) -> list[BrokerRecord[Payload]]:
@@ -397,7 +397,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
         You can cancel the wait at any time: no record gets lost, because a call that waits
         has taken none. Its settlements were carried out before it began to wait. In a file or on
-        a cluster, a call that is on its way still settles, and gives back the records it takes.
+        a cluster, a call that is on its way still settles, and releases the records it takes.
 
         If your task is cancelled while it handles a record, pass record.release() to the next call.
         """
@@ -487,7 +487,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
         max_records: int = 1,
     ) -> Taken[Payload]:
-        """Do the same as next_at for asyncio. If you cancel it, its records are given back."""
+        """Do the same as next_at for asyncio. If you cancel it, its records are released."""
         undo = (self._get_clone() if self._may_wait() else self)._release
         return await acall(self, partial(self.next_at, now, settlements, max_records), undo)
 

@@ -33,7 +33,7 @@ class AsyncService(TaskService[Payload]):
 
     Pass it to eventbroker.arun, start it with `async with`, or await it. It runs until you stop
     it, or close the broker. The end of the `async with` stops it, when all running handlers have
-    finished. If that block is cancelled, so are the handlers; their records are given back, and no
+    finished. If that block is cancelled, so are the handlers; their records are released, and no
     failed attempt counts.
 
     >>> import asyncio

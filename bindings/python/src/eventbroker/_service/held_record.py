@@ -67,7 +67,7 @@ class HeldRecord(Held, Generic[Payload]):
     ...     with broker.consume("orders", "billing") as records:
     ...         for record in records:
     ...             print(record)
-    ...             record.ack()  # because break gives the record back
+    ...             record.ack()  # because break releases the record
     ...             break
     True
     HeldRecord(topic='orders', partition=0, offset=0, payload='a', attempt=1)
@@ -186,7 +186,7 @@ class HeldRecord(Held, Generic[Payload]):
         return self._settle("reject", 0, reason)
 
     def release(self, rest: Duration = 0) -> bool:
-        """Give the record back without counting an attempt. It comes again after the rest."""
+        """Release the record: no attempt counts, and it comes again after the time `rest`."""
         return self._settle("release", rest)
 
     aack = awaitable(ack)

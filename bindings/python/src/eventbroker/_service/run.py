@@ -79,7 +79,7 @@ async def arun(*services: AsyncService[Any] | Service[Any]) -> None:
         await eventbroker.arun(broker.aserve("orders", "billing", bill, workers=20))
 
     If it is cancelled, the services stop, too. As at the end of `async with`, it then cancels the
-    handlers of aserve and waits for them, and their records are given back. A second Ctrl-C under
+    handlers of aserve and waits for them, and their records are released. A second Ctrl-C under
     asyncio.run is such a cancellation. If a service cannot start, arun stops those that it has
     started. A callback from the event loop's add_signal_handler still gets every signal.
     """

@@ -1,4 +1,4 @@
-"""ConsumerRecord and Settlement: what a worker takes, and what it gives back."""
+"""ConsumerRecord and Settlement: what a worker takes, and how it settles that."""
 
 from __future__ import annotations
 
@@ -104,7 +104,7 @@ class ConsumerRecord(_Fields[Payload]):
         return Settlement(self.partition, self.delivery)
 
     def retry(self, rest: Duration = 0) -> Settlement:
-        """The attempt has failed: deliver the record again, after the rest."""
+        """The attempt has failed: deliver the record again, after the back-off `rest`."""
         return Settlement(self.partition, self.delivery, "retry", unwrap_duration(rest))
 
     def reject(self, rest: Duration = 0) -> Settlement:

@@ -106,7 +106,7 @@ public final class Consumer implements AutoCloseable {
         return handle.call(c -> c.eventConsumerAck(partition, offset) == 1);
     }
 
-    /** Gives back a record, like {@link EventBroker#retry}. */
+    /** Retries a record, like {@link EventBroker#retry}. */
     public boolean retry(int partition, long offset) {
         return handle.call(c -> c.eventConsumerRetry(partition, offset) == 1);
     }

@@ -313,7 +313,12 @@ public final class EventBroker implements AutoCloseable {
      *
      * <p>The first signal only makes this method return, so your program goes on and can close its broker. A second
      * signal ends the JVM as usual, and runs its shutdown hooks. The method takes the signals only from its call on, so
-     * call it directly after the services have started.
+     * call it directly after the services have started. On Windows, it also takes Ctrl-Break, but {@code taskkill /f}
+     * and {@link Process#destroy} end the JVM at once.
+     *
+     * <p>If a framework takes the signals, do not call this method. Call {@link Service#stop} in its shutdown hook, or
+     * in memory {@link Service#drain}, while the broker is still open. A handler that calls {@link System#exit} never
+     * returns, so start another thread for that call.
      *
      * @throws InterruptedException if the thread is interrupted. That stops the services like a signal, and the method
      *     waits for their handlers first.
@@ -563,7 +568,7 @@ public final class EventBroker implements AutoCloseable {
     /**
      * For operators: makes the group continue at a record of the partition, also in the history, or at its end. A
      * delivery in flight ends. Returns false if the group does not exist. To send a skipped record with its id again,
-     * call {@link #forget} first, or use {@link SendOptions#latest}. To set one failing record aside, use {@link
+     * call {@link #forget} first, or use {@link SendOptions#latest}. To give up one failing record, use {@link
      * #reject} instead.
      */
     public boolean seek(String topic, String group, int partition, long offset) {
@@ -761,7 +766,7 @@ public final class EventBroker implements AutoCloseable {
     /**
      * Low-level: opens the broker in the file, and creates it if the file is missing or empty. Any number of processes
      * of this machine may open the same file, and share its topics and groups. A call that has returned survives the
-     * death of any process. It also creates {@code PATH-lock}, which holds no data.
+     * crash of any process. It also creates {@code PATH-lock}, which holds no data.
      *
      * <p>This method and every call can throw a {@link StorageException}. If a stopped process holds the lock of the
      * file, a call waits, by default at most 30 seconds, also after an interrupt. It then throws {@link
@@ -919,7 +924,7 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * Low-level: gives back a record for the next {@link #poll}. Returns false if the record is not in flight for this
+     * Low-level: retries a record in the next {@link #poll}. Returns false if the record is not in flight for this
      * member.
      */
     public boolean retry(String topic, String group, String member, int partition, long offset) {

@@ -93,12 +93,12 @@ public final class HeldRecord implements Bytes.Payload {
         return settle(Abi.EVENT_REJECT, 0, Check.reason(reason));
     }
 
-    /** Gives the record back without counting an attempt. */
+    /** Releases the record without counting an attempt. */
     public boolean release() {
         return release(Duration.ZERO);
     }
 
-    /** Gives the record back without counting an attempt. It comes again after the time {@code rest}. */
+    /** Releases the record without counting an attempt. It comes again after the time {@code rest}. */
     public boolean release(Duration rest) {
         return settle(Abi.EVENT_RELEASE, Check.millis("rest", rest), null);
     }

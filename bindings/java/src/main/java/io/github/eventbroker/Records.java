@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * removed or the topic deleted.
  *
  * <p>Java does not tell an iterator about {@code break}, {@code return} or an exception. So use {@code try}: {@link
- * #close} gives the record back, and counts no attempt. Without {@code try}, the member keeps its partitions until the
+ * #close} releases the record, and counts no attempt. Without {@code try}, the member keeps its partitions until the
  * garbage collector finds it. To count an exception as an attempt, catch it and call {@link HeldRecord#retry}, or use
  * {@link #forEach}.
  */
@@ -90,7 +90,7 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
      * }
      *
      * The batch is acknowledged when the action returns. An exception does the same as {@link Batch#retry}, and ends
-     * the loop. A {@code for} loop sees no exception, so {@link #close} gives its batch back and counts no attempt.
+     * the loop. A {@code for} loop sees no exception, so {@link #close} releases its batch and counts no attempt.
      */
     public Iterable<Batch> batches(int size) {
         return batches(size, Duration.ZERO);
@@ -110,7 +110,7 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
         member.call(Call::eventServiceStop);
     }
 
-    /** Leaves the group at once. A record or batch that the loop holds is given back, without counting an attempt. */
+    /** Leaves the group at once. A record or batch that the loop holds is released, without counting an attempt. */
     @Override
     public void close() {
         member.close();

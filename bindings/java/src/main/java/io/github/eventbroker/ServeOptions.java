@@ -108,7 +108,7 @@ public final class ServeOptions {
 
     /**
      * Sets how many records the service may take before a worker is free, up to 1,024. Their acknowledgements go out
-     * together, so more records come again after a crash. The default, 0, takes none ahead. It has no effect in memory.
+     * together, so more records come again after a crash. The default, 0, prefetches none. It has no effect in memory.
      */
     public ServeOptions prefetch(int prefetch) {
         this.prefetch = prefetch;

@@ -15,7 +15,7 @@ public record TopicDescription(List<Partition> partitions, List<Group> groups) {
      *
      * @param earliest the offset of the earliest record, or {@code next} if the partition is empty
      * @param next the offset of the next record that will be published
-     * @param retained the number of records
+     * @param retained the number of queued records
      */
     public record Partition(long earliest, long next, long retained) {}
 

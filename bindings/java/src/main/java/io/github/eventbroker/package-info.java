@@ -22,5 +22,26 @@
  * change them afterwards.
  *
  * <p><b>Threads.</b> Any number of platform threads and virtual threads may use the same broker. Each call is atomic.
+ * Virtual threads free their carrier while they wait; with a file or a cluster, each of their calls borrows a platform
+ * thread. A thread dump shows a waiting loop on a platform thread as RUNNABLE, because it waits in the library.
+ * Handlers share threads: the interrupt is cleared before each call, but a {@link ThreadLocal} and other settings stay.
+ *
+ * <p><b>Interrupts</b> end a wait, except the wait for a cluster's answer or a file's lock. A loop then ends, {@link
+ * PubSub#publish} throws {@link BrokerException}, and most other methods throw {@link InterruptedException}. If {@code
+ * send} has already published its record, it returns normally, and the thread stays interrupted.
+ *
+ * <p><b>Memory.</b> Records are outside the heap, so {@link BrokerOptions#maxBytes} limits them, and {@code -Xmx} does
+ * not. Close a broker to free them, because the garbage collector does not know its size. An {@link OutOfMemoryError}
+ * or a {@link StackOverflowError} can end a call after it has taken effect. {@link EventBroker#describe} then shows the
+ * record or member that is left over, and {@link EventBroker#leave} frees it.
+ *
+ * <p><b>Warnings</b> go to the {@link System.Logger} named {@code io.github.eventbroker}. A damaged block and the end
+ * of a failed service have the level ERROR. Each open file has a daemon thread for its warnings, {@code
+ * eventbroker-log}, and {@code close} returns after the last warning. Warnings go to standard error if more than 64
+ * wait for a slow logger, or if the JVM is shutting down. At the start of a shutdown, one may appear in both places.
+ *
+ * <p><b>The library</b> is loaded once in a process, from {@code EVENTBROKER_LIBRARY} or from a copy in {@code
+ * java.io.tmpdir}. On Windows, one copy of each version stays in {@code %LOCALAPPDATA%\eventbroker}; you can delete it
+ * while no program uses it.
  */
 package io.github.eventbroker;
