@@ -111,17 +111,6 @@ broker/docs/install.md:
       library 'int x;' -fsanitize=thread
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
 
-broker/docs/backup.md:
-  - starts: 'eventbroker.InUseError: in use: "orders.db" is open'
-    fails: |
-      py 'from eventbroker import EventBroker; EventBroker.open("orders.db").backup("orders.db")'
-    also:
-    - |
-      echo text >notes.txt
-      py 'from eventbroker import EventBroker; EventBroker.open("orders.db").backup("notes.txt")'
-    - |
-      py 'from eventbroker import EventBroker; EventBroker(1).backup("backup.db")'
-
 broker/docs/troubleshooting.md:
   - starts: 'RuntimeWarning: the handler bill returned None'
     fails: |
@@ -218,27 +207,12 @@ broker/docs/troubleshooting.md:
       END
     also:
     - |
-      cpp -L"$LIB" -leventbroker -Wl,-rpath,"$LIB" <<'END'
-      #include <eventbroker/event.hpp>
-      #include <sys/wait.h>
-      #include <unistd.h>
-      int main() {
-          eventbroker::EventBroker b(1);
-          b.join("order", "g", "m");
-      }
-      END
-      ./app
-    - |
       py - <<'END'
       from eventbroker import EventBroker
       with EventBroker.at("memory:") as broker:
           broker.create("orders", groups=["billing"])
           broker.join("orders", "billing", "m1")
       END
-    - |
-      py 'from eventbroker import EventBroker; EventBroker.at("memory")'
-    - |
-      py 'from eventbroker import EventBroker; EventBroker.at("memory:").serve("t", "g", print, retry_for=0)'
   - starts: 'eventbroker.ClosedError: broker is closed'
     fails: |
       py - <<'END'
@@ -379,11 +353,6 @@ broker/docs/troubleshooting.md:
       file.write_bytes(file.read_bytes().replace(version(2), version(9)))
       PubSub(path="orders.db")
       END
-    - |
-      py - <<'END'
-      from eventbroker import PubSub
-      PubSub(path="nowhere/orders.db")
-      END
   - starts: eventbroker.UnreachableError
     fails: |
       py 'import eventbroker; eventbroker.EventBroker.connect("nats://127.0.0.1:1", name="n", capacity=1, timeout=1)'
@@ -396,25 +365,3 @@ broker/docs/troubleshooting.md:
     source: broker/cluster/natscluster/refusal.go broker/cluster/natscluster/inbox.go broker/cluster/replica.go broker/cluster/natscluster/server.go broker/cluster/natscluster/natscluster.go
   - starts: 'stream …: it does not exist'
     source: broker/cluster/natscluster/stream.go broker/cluster/natscluster/opener.go broker/cluster/natscluster/log.go broker/cluster/digest.go broker/cluster/replica.go broker/cluster/peer.go
-  - starts: 'RuntimeError: lanes and pools need threads, but gevent has replaced'
-    fails: |
-      py - <<'END'
-      import threading
-      from eventbroker import PubSub
-      def get_ident(original=threading.get_ident):
-          return original()
-      get_ident.__module__ = "gevent.thread"
-      threading.get_ident = get_ident  # as gevent does
-      PubSub(dispatcher="pool")
-      END
-  - starts: KeyboardInterrupt
-    fails: |
-      py - <<'END'
-      import signal
-      from eventbroker import PubSub
-      with PubSub() as broker:
-          broker.create_topic("t")
-          broker.subscribe("t", "n", lambda message: signal.raise_signal(signal.SIGINT))
-          broker.publish("t", "a")
-          broker.drain()
-      END

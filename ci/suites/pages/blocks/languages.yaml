@@ -5,7 +5,7 @@ bindings/cpp/README.md:
     skip: ci/lib/readme_test.sh runs it
 
 bindings/python/README.md:
-  - starts: from datetime
+  - starts: from eventbroker
     stop: a book
   - starts: import asyncio
     stop: a book
@@ -16,6 +16,8 @@ bindings/java/README.md:
     prints: |-
       billed a book
       stopped
+  - starts: import io.github
+    prints: billed a book to Ada
   - starts: try (var orders
     wrap: loop.java
     prints: |-
@@ -25,6 +27,10 @@ bindings/java/README.md:
 cabi/README.md:
   - starts: "#include <inttypes.h>"
     stop: attempt 2
+    prints: |-
+      book, attempt 1
+      yacht, attempt 1
+      yacht, attempt 2
   - starts: struct {
     wrap: pubsub.c
     prints: 7 a book
