@@ -136,6 +136,11 @@ EventBroker open(const std::string &home, const std::string &place) {
         return EventBroker::connect(place, topic, capacity);
     }
 #ifndef EARLIER
+    if (home == "at") {
+        eventbroker::AtOptions options;
+        options.capacity = capacity;
+        return EventBroker::at(place, options);
+    }
     if (home == "file") {
         eventbroker::FileOptions options;
         options.capacity_per_partition = capacity;
@@ -148,7 +153,7 @@ EventBroker open(const std::string &home, const std::string &place) {
 [[noreturn]] void serve(const std::string &queue, int workers, const std::string &place) {
     const std::string home = queue.substr(0, queue.find('+'));
     const std::string way = queue.substr(home.size());
-    EventBroker b = open(home, place);
+    EventBroker b = open(way == "+at" ? "at" : home, place);
     b.create(topic, partitions);
     eventbroker::ServeOptions options;
     options.workers = workers;
@@ -162,7 +167,7 @@ EventBroker open(const std::string &home, const std::string &place) {
 
     eventbroker::SendOptions waiting;
     waiting.timeout.reset();
-    if (way == "+keys" || way == "+bykey") {
+    if (!way.empty()) {
         std::vector<eventbroker::SendOptions> keyed(1000, waiting);
         for (std::size_t i = 0; i < keyed.size(); ++i) {
             keyed[i].key = "customer-" + std::to_string(i);

@@ -1,3 +1,4 @@
+import io.github.eventbroker.ConnectOptions;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.FileOptions;
 import io.github.eventbroker.SendOptions;
@@ -26,6 +27,11 @@ final class Newer extends Side {
         int plus = queue.indexOf('+');
         if (plus < 0) {
             return super.open(queue, workers, place);
+        }
+        if (queue.endsWith("+at")) {
+            EventBroker broker = EventBroker.at(place, new ConnectOptions().capacityPerPartition(CAPACITY));
+            serve(broker, new ServeOptions().workers(workers));
+            return withKeys(broker);
         }
         EventBroker broker = openHome(queue.substring(0, plus), place);
         var order = queue.endsWith("+bykey") ? EventBroker.Order.KEY : EventBroker.Order.PARTITION;

@@ -27,7 +27,9 @@ def open_home(home: str, place: str, *, durable: bool = False) -> EventBroker[st
     """Returns a broker that has the topic."""
     from eventbroker import EventBroker
 
-    if home == "memory":
+    if home == "at":
+        broker = EventBroker.at(place, capacity=CAPACITY)
+    elif home == "memory":
         broker = EventBroker(CAPACITY)
     elif home == "file":
         broker = EventBroker.open(place, CAPACITY, sync="sends" if durable else False)
@@ -123,6 +125,8 @@ def main(queue: str, workers: int, place: str) -> None:
         import peers
 
         peers.run(queue, workers, place)
+    elif "at" in ways:
+        serve(open_home("at", place), ["keys"], workers)
     elif "async" in ways:
         import asyncio
 

@@ -189,13 +189,12 @@ tables:
     group: serve
     rounds: 3
     columns:
-      - {title: rate in memory, side: "serve {} memory 3 -> time", unit: /s}
-      - {title: "the same, ordered by key", side: "serve {} memory+bykey 3 -> time", unit: /s}
-      - {title: rate in a file, side: "serve {} file 3 -> time", unit: /s}
-      - {title: rate on a cluster, side: "serve {} cluster 3 -> time", unit: /s}
-      - {title: delay in memory, side: "serve {} memory 3 -> median"}
-      - {title: delay in a file, side: "serve {} file 3 -> median"}
-      - {title: delay on a cluster, side: "serve {} cluster 3 -> median"}
+      - {title: rate in memory, side: "serve {} memory+at 3 -> time", unit: /s}
+      - {title: rate in a file, side: "serve {} file+at 3 -> time", unit: /s}
+      - {title: rate on a cluster, side: "serve {} cluster+at 3 -> time", unit: /s}
+      - {title: delay in memory, side: "serve {} memory+at 3 -> median"}
+      - {title: delay in a file, side: "serve {} file+at 3 -> median"}
+      - {title: delay on a cluster, side: "serve {} cluster+at 3 -> median"}
     rows:
       - {what: Go, ours: go}
       - {what: C++, ours: cpp}

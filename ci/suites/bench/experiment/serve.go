@@ -22,6 +22,7 @@ import (
 //	memory, file, cluster   send and serve, with 6 partitions of 1,000 records
 //	synced                  a file that waits for the disk; only in Go
 //	HOME+keys, HOME+bykey   with 1,000 keys, for a group in order of partitions or of keys
+//	HOME+at                 with 1,000 keys and the defaults of at, except the capacity; the place is the address
 //	HOME+many               with send_many, a step at a time; only in Go
 //	HOME+batches            the same with 1,000 keys, in order of keys, and with a prefetch of 1,000; also in Python
 //	HOME+ids                with a new id for each record; only in Go
@@ -49,10 +50,10 @@ const (
 
 // ways has what each language knows behind a + of a queue.
 var ways = map[string][]string{
-	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable"},
-	"cpp":    {"keys", "bykey"},
-	"java":   {"keys", "bykey"},
-	"python": {"keys", "bykey", "async", "batches", "durable", "dramatiq"},
+	"go":     {"at", "keys", "bykey", "many", "ids", "retain", "batches", "durable"},
+	"cpp":    {"at", "keys", "bykey"},
+	"java":   {"at", "keys", "bykey"},
+	"python": {"at", "keys", "bykey", "async", "batches", "durable", "dramatiq"},
 	"ctypes": {"keys", "bykey", "async"},
 }
 
@@ -103,6 +104,9 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 		return nil, err
 	}
 	defer stop()
+	if slices.Contains(words, "at") {
+		place = map[string]string{"memory": "memory:", "file": place, "cluster": place + "/orders"}[words[0]]
+	}
 	began := time.Now()
 	c, err := launch(append(command, queue, strconv.Itoa(workers), place))
 	if err != nil {

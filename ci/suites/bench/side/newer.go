@@ -9,6 +9,7 @@ import (
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 	"github.com/eventbroker/eventbroker/broker/file"
 )
 
@@ -29,6 +30,9 @@ func openNewer(queue string, workers int, place string) sender {
 		return redisStream(place, workers)
 	}
 	home, way, _ := strings.Cut(queue, "+")
+	if way == "at" {
+		return serveInWay(must(eventbroker.At(ctx, place, eventbroker.Options{Capacity: capacity})), way, workers)
+	}
 	if home == "synced" || durable {
 		o := file.Options{Capacity: capacity, Sync: home == "synced", SyncSends: durable}
 		return serveInWay(must(file.Open(place, o)), way, workers)
@@ -47,7 +51,7 @@ func serveInWay(b *event.Broker, way string, workers int) sender {
 	}
 	send := serve(b, o)
 	switch way {
-	case "keys", "bykey":
+	case "at", "keys", "bykey":
 		return withKeys(b, customers())
 	case "many":
 		return inBatches(b, func() string { return "" })
