@@ -1,0 +1,88 @@
+package pages_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+const tutorialPage = "broker/docs/tutorial.md"
+
+// inGo has pairs of a text of the tutorial and its form for the shop in Go. That package runs its own test.
+var inGo = []string{
+	"python shop.py", "shop",
+	"python worker.py", "shop work",
+	"$ pytest -q\n1 passed in …\n", "",
+	"ConnectionError: ", "",
+	"KeyError: 'yacht'", "no price for yacht",
+}
+
+// Follows the tutorial from its first block to its last, in one folder and one shell. It needs pytest in build/venv.
+func TestTutorial(t *testing.T) {
+	t.Parallel()
+	for language, replacements := range map[string][]string{"python": nil, "go": inGo} {
+		t.Run(language, func(t *testing.T) {
+			t.Parallel()
+			url := natstest.New(t, 1, natstest.Options{}).URL() // on a free port, in place of the page's server
+			replacer := strings.NewReplacer(append(replacements, pageURL, url, "$ nats-server ", "$ true ")...)
+			s := startShell(t, tutorialPath(t))
+			for _, b := range blocks(t, tutorialPage) {
+				switch b.language {
+				case "python", "diff":
+					saveBlock(t, s.folder, b)
+				case "console":
+					s.follow(replacer.Replace(b.text))
+				}
+			}
+			// Nothing is billed or mailed twice, or out of order.
+			effects := regexp.MustCompile(`(?m)^(billed|mailed) .*`)
+			assert.Equal(t, effects.FindAllString(read(t, tutorialPage), -1), effects.FindAllString(s.output(), -1))
+		})
+	}
+}
+
+// tutorialPath builds the programs that the tutorial starts, and returns a PATH with them.
+func tutorialPath(t *testing.T) string {
+	libraryFolder(t)
+	folder := t.TempDir() + "/"
+	build := command(t, "go", "build", "-ldflags=-s", "-o", folder, "./broker/cmd/eventbroker", "./broker/docs/shop")
+	require.NoError(t, build.quietly())
+	return folder + ":" + filepath.Join(root(t), "build/venv/bin") + ":" + os.Getenv("PATH")
+}
+
+// saveBlock writes or changes the file that the first line of the block names.
+func saveBlock(t *testing.T, folder string, b block) {
+	name, text, _ := strings.Cut(strings.TrimPrefix(b.text, "# "), "\n")
+	path := filepath.Join(folder, name)
+	if b.language == "diff" {
+		old, err := os.ReadFile(path)
+		require.NoError(t, err)
+		text = patch(t, string(old), text)
+	}
+	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+}
+
+// patch applies a diff whose parts are divided by lines with an ellipsis.
+func patch(t *testing.T, text, diff string) string {
+	for part := range strings.SplitSeq(diff, "…\n") {
+		before, after := "", ""
+		for line := range strings.Lines(part) {
+			if line[0] != '+' {
+				before += line[1:]
+			}
+			if line[0] != '-' {
+				after += line[1:]
+			}
+		}
+		require.Equal(t, 1, strings.Count(text, before), "the file must have this once:\n%s", before)
+		text = strings.Replace(text, before, after, 1)
+	}
+	return text
+}
