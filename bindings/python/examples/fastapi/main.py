@@ -28,12 +28,13 @@ async def pay(record: HeldRecord) -> None:
 
 @asynccontextmanager
 async def lifespan(app: FastAPI) -> AsyncIterator[None]:
-    broker = await EventBroker.aat(os.environ.get("BROKER", "orders.db"))
+    broker = await EventBroker.aat(os.environ.get("BROKER", "orders.db"), sync="sends")
     async with broker, httpx.AsyncClient(base_url=os.environ["PAYMENTS"], timeout=20) as payments:
         app.state.broker = broker
         app.state.payments = payments
         await broker.acreate("orders", groups=["billing"])
-        async with broker.aserve("orders", "billing", pay, workers=20) as billing:
+        service = broker.aserve("orders", "billing", pay, workers=20, handler_timeout=25)
+        async with service as billing:
             app.state.billing = billing
             yield  # the server takes the signals, so there is no arun
 
