@@ -34,6 +34,16 @@
 //   - If you run a copy of that release's cases, replace it. Ten of them demand the wrong results; kitReleases lists
 //     them. The kit also computes the results of concurrent cases and of wrong arguments by today's clauses.
 //
+// # Two releases with the version 0.2.0
+//
+// The commits a94940a (level 4) and b75652c (level 5) both call themselves 0.2.0, and the changelog describes the
+// second. `git show b75652c3:CHANGELOG.md` lists the results that it has corrected. Users of a94940a need these steps:
+//
+//   - Restart all processes of a file, because the first change at a higher level ends their connections.
+//   - Copy the alerts of monitoring.md again.
+//   - Check scripts with eventbroker: 010 is ten, not eight, values with two meanings are refused, and status --check
+//     finds more problems.
+//
 // # Two releases with the version 0.1.0
 //
 // The commits cb97c13 and 377815b both call themselves 0.1.0. Where they contradict each other, 377815b holds.
