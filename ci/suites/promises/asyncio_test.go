@@ -83,7 +83,7 @@ func useKit(t *testing.T) {
 	}))
 }
 
-// draw makes the senders wait for room in every other seed. A batch has one key, because sending.md lets later calls
+// draw makes the senders wait for room in every other seed. A batch has one key, because EX-34 lets later calls
 // overtake a batch for several partitions.
 func (p *plan) draw(seed uint64) {
 	random := rand.New(rand.NewPCG(seed, 1))

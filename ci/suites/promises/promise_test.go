@@ -20,12 +20,12 @@ var (
 		"A group handles the records of a key, or of a partition, in order and one at a time")
 	failuresEnd = quote("failures end", "README.md",
 		"A record becomes a dead letter if it keeps failing")
-	settledIsDone = quote("settled is done", "concepts.md",
+	settledIsDone = quote("settled is done", "reference.md",
 		"A *group* has settled a record once it is acknowledged or a dead letter.")
 	resultsCount = quote("results count", "concepts.md",
 		"the running handler finishes, its result counts, and the new owner waits")
 	pauseHolds = quote("pause holds", "workers.md",
-		"It then delivers nothing in any process")
+		"The group then delivers nothing in any process")
 
 	keyHasOnePartition = quote("a key has one partition", "sending.md",
 		"Records with the same key go to the same partition")
@@ -44,7 +44,7 @@ var (
 		"**The time** begins when the last group settles the record. So a backlog does not shorten it.")
 	historyExpires = quote("the history expires", "history.md",
 		"No call returns a record whose time is over.")
-	historyIsSettled = quote("the history is settled", "concepts.md",
+	historyIsSettled = quote("the history is settled", "reference.md",
 		"The records that all groups have settled, and that a topic [keeps for a replay]")
 	replayRefusesNoSender = quote("a replay refuses no sender", "history.md",
 		"A replay does not stop the senders.")
@@ -54,12 +54,12 @@ var (
 		"at the first record that some group has not settled")
 	startByTime = quote("a start by time", "history.md",
 		"at the first record that arrived then or later")
-	futureIsTheEnd = quote("the future is the end", "history.md",
+	futureIsTheEnd = quote("the future is the end", "reference.md",
 		"A time in the future means the end")
 	seekRevokes = quote("a seek revokes", "history.md",
 		"A seek takes the records from running handlers")
-	seekFailsOnlyToSave = quote("a seek fails only to save a record", "history.md",
+	seekFailsOnlyToSave = quote("a seek fails only to save a record", "reference.md",
 		"`seek_to` fails if going back would lose a record.")
-	deadLettersStay = quote("dead letters stay", "history.md",
+	deadLettersStay = quote("dead letters stay", "reference.md",
 		"Dead letters stay as they are.")
 )

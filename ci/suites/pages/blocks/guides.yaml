@@ -10,6 +10,16 @@ broker/docs/workers.md:
     stop: a book
     prints: a book
 
+broker/docs/order.md:
+  - starts: from eventbroker
+    stop: ann a book
+    prints: ann a book
+
+broker/docs/history.md:
+  - starts: from datetime
+    stop: a book
+    prints: a book
+
 broker/docs/assign.md:
   - starts: $ go run ./broker/assign/cmd/rangeassign
     run:

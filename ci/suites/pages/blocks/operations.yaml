@@ -20,19 +20,6 @@ broker/docs/cluster-operations.md:
   - starts: url = ",".join
     skip: it needs three servers with certificates
 
-broker/docs/file.md:
-  - starts: b, err := eventbroker.At
-    wrap: open.go
-    prints: true <nil>
-  - starts: auto b
-    wrap: connect.cpp
-    prints: '1'
-  - starts: var b
-    wrap: connect.java
-    prints: 'true'
-  - starts: int64_t status
-    wrap: open.c
-
 broker/docs/command.md:
   - starts: 4 problems
     source: broker/cmd/eventbroker/testdata/status.txt

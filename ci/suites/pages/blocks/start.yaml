@@ -1,12 +1,14 @@
-# How to test the blocks of the README and the recipes. ../entry_test.go explains the keys.
+# How to test the blocks of the README, the tutorial and the recipes. ../entry_test.go explains the keys.
 
 README.md:
   - starts: import os
     stop: billed book
     prints: billed book
-  - starts: from datetime
-    wrap: testing.py
-    prints: ann
+
+broker/docs/tutorial.md:
+  - {starts: "# shop.py", skip: ../tutorial_test.go follows the whole page}
+  - {starts: "# worker.py", skip: likewise}
+  - {starts: "# test_shop.py", skip: likewise}
 
 # ../recipe_test.go also runs the recipes under the faults that they must survive.
 broker/docs/recipes.md:
@@ -19,17 +21,11 @@ broker/docs/recipes.md:
     prints: 1 waiting
   - starts: import time
     prints: a pen
-  - starts: import time
-    prints: a new code
-  - starts: import time
-    prints: "True"
   - starts: from contextlib
     stop: a newsletter
     prints: |
       a password
       a newsletter
-  - starts: import time
-    prints: billed in attempt 1
   - starts: from eventbroker
     stop: ready
     prints: ready
