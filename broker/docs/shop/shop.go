@@ -55,16 +55,17 @@ func checkout(ctx context.Context, b *event.Broker, number, customer, item strin
 }
 
 func run(ctx context.Context, args []string) (err error) {
+	isWorker := len(args) == 1 && args[0] == "work"
+	if !isWorker && len(args) != 3 {
+		return errors.New("usage: shop NUMBER CUSTOMER ITEM, or shop work")
+	}
 	b, err := connect(ctx, cmp.Or(os.Getenv("BROKER"), "shop.db"))
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, b.Close()) }()
-	if len(args) == 1 && args[0] == "work" {
+	if isWorker {
 		return work(ctx, b)
-	}
-	if len(args) != 3 {
-		return errors.New("usage: shop NUMBER CUSTOMER ITEM, or shop work")
 	}
 	duplicate, err := checkout(ctx, b, args[0], args[1], args[2])
 	if err != nil {

@@ -18,6 +18,7 @@ func work(ctx context.Context, b *event.Broker) error {
 	if err != nil {
 		return err
 	}
+	defer billing.Close()
 	mail, err := b.Serve("reminders", "mail", remind, options)
 	if err != nil {
 		return err
@@ -41,7 +42,7 @@ func bill(b *event.Broker) event.Handler {
 		if err := charge(order.Key(), price, order.ID()); err != nil {
 			return err
 		}
-		_, err = b.CancelKeepingID("reminders", order.ID()) // a repeated request cannot bring it back
+		_, err = b.CancelKeepingID("reminders", order.ID()) // so a repeated request is still a duplicate
 		return err
 	}
 }

@@ -484,10 +484,10 @@ tables:
     group: servers
     rounds: 3
     columns:
-      - {title: rate of all names, side: "names {} -> time", unit: /s}
+      - {title: rate of all brokers, side: "names {} -> time", unit: /s}
       - {title: CPU of all processes, side: "names {} -> total-cpu"}
       - {title: CPU of the replica, side: "names {} -> replica-cpu"}
     rows:
-      - {what: 1 name, ours: "1"}
-      - {what: 2 names, ours: "2"}
-      - {what: 4 names, ours: "4"}
+      - {what: 1 broker, ours: "1"}
+      - {what: 2 brokers, ours: "2"}
+      - {what: 4 brokers, ours: "4"}

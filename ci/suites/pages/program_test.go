@@ -11,8 +11,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/ci/suites/pages/cpp"
 )
 
 // A program is a block to run, made whole by the file that its entry names.
@@ -103,20 +101,6 @@ func TestPrograms_C(t *testing.T) {
 }
 
 func TestPrograms_Cpp(t *testing.T) {
-	t.Parallel()
-	all := programs(t, "cpp")
-	var places, texts []string
-	for _, p := range all {
-		places, texts = append(places, p.where), append(texts, p.text)
-	}
-	joined := compile(t, program{name: "cpp", text: cpp.Join(places, texts)}, "c++", "-std=c++17")
-	for i, p := range all {
-		p.check(t, command(t, joined, fmt.Sprint(i)))
-	}
-}
-
-// Only this slower test finds a program that lacks an #include.
-func TestPrograms_CppAlone(t *testing.T) {
 	t.Parallel()
 	checkCpp(t, programs(t, "cpp"))
 }

@@ -6,7 +6,9 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -19,10 +21,11 @@ type shell struct {
 	folder string
 	input  io.Writer
 	log    string // the file with the output of all commands and jobs
+	job    int    // the process id of the latest job
 }
 
 var (
-	exitStatus = regexp.MustCompile(`\[exit status (\d+)\]`)
+	exitStatus = regexp.MustCompile(`\[exit status (\d+), job (\d*)\]`)
 	onlyLooks  = regexp.MustCompile(`^eventbroker (find|status) `)
 )
 
@@ -36,14 +39,13 @@ func startShell(t *testing.T, path string) *shell {
 	c.Dir, c.Stdout, c.Stderr = s.folder, log, log
 	// Without a buffer, print writes its newline apart, and the output of another process could come in between.
 	c.Env = append(c.Env, "PATH="+path, "PYTHONUNBUFFERED=")
-	input, err := c.StdinPipe()
+	s.input, err = c.StdinPipe()
 	require.NoError(t, err)
 	require.NoError(t, c.Start())
 	t.Cleanup(func() {
-		_ = input.Close()
+		_ = c.Process.Signal(syscall.SIGTERM) // also ends a wait for a job
 		_ = c.Wait()
 	})
-	s.input = input
 	s.run(`unset BROKER; trap 'kill -9 $(jobs -p); wait' EXIT`)
 	return s
 }
@@ -75,12 +77,16 @@ func (s *shell) follow(terminal string) {
 
 // run waits for a command, which must succeed.
 func (s *shell) run(line string) {
+	if strings.HasPrefix(line, "kill $!") {
+		awaitHandler(s.job)
+	}
 	start := len(s.output())
-	_, err := fmt.Fprintf(s.input, "{ %s\n} </dev/null; echo \"[exit status $?]\"\n", line)
+	_, err := fmt.Fprintf(s.input, "{ %s\n} </dev/null; echo \"[exit status $?, job $!]\"\n", line)
 	require.NoError(s.t, err)
 	for end := time.Now().Add(2 * time.Minute); ; s.pause(end, line) {
 		if found := exitStatus.FindStringSubmatch(s.output()[start:]); found != nil {
 			require.Equal(s.t, "0", found[1], "%s\n%s", line, s.output()[start:])
+			s.job, _ = strconv.Atoi(found[2])
 			return
 		}
 	}

@@ -33,6 +33,11 @@ func TestTutorial(t *testing.T) {
 			url := natstest.New(t, 1, natstest.Options{}).URL() // on a free port, in place of the page's server
 			replacer := strings.NewReplacer(append(replacements, pageURL, url, "$ nats-server ", "$ true ")...)
 			s := startShell(t, tutorialPath(t))
+			defer func() {
+				log, _ := os.ReadFile(filepath.Join(s.folder, "worker.log"))
+				t.Logf("worker.log:\n%s", log)
+				assert.Contains(t, string(log), "the bank does not answer")
+			}()
 			for _, b := range blocks(t, tutorialPage) {
 				switch b.language {
 				case "python", "diff":
@@ -41,6 +46,7 @@ func TestTutorial(t *testing.T) {
 					s.follow(replacer.Replace(b.text))
 				}
 			}
+			s.follow("$ eventbroker find $BROKER orders order-7\nbilling: handled\n$ kill $! && wait $!")
 			// Nothing is billed or mailed twice, or out of order.
 			effects := regexp.MustCompile(`(?m)^(billed|mailed) .*`)
 			assert.Equal(t, effects.FindAllString(read(t, tutorialPage), -1), effects.FindAllString(s.output(), -1))

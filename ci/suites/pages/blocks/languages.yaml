@@ -2,7 +2,8 @@
 
 bindings/cpp/README.md:
   - starts: '#include <eventbroker/event.hpp>'
-    skip: ci/lib/readme_test.sh runs it
+    stop: billed book
+    prints: billed book
 
 bindings/python/README.md:
   - starts: from eventbroker

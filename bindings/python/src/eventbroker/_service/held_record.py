@@ -163,7 +163,7 @@ class HeldRecord(Held, Generic[Payload]):
         Args:
             rest: when to deliver it again, in seconds or as a timedelta, up to a day. None means
                 the back-off of the loop or service. A str alone is the reason.
-            reason: see reject. Only a dead letter keeps it.
+            reason: see reject. pending and find show it.
 
         Raises:
             ValueError: rest is out of range.
