@@ -45,7 +45,7 @@ func TestLook_NamesThePauseThatFillsAPartition(t *testing.T) {
 		must(s.Pause("t", "innocent"))
 		time.Sleep(time.Hour)
 		assert.Equal(t, []string{"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or " +
-			"fail. The group billing has been paused for 60 min, and keeps 2 records."}, s.problems())
+			"fail. The group billing has been paused for 60 min, and its lag is 2 records."}, s.problems())
 		assert.Equal(t, "Resume billing to make room.", must(Look(s.Broker)).Problems[0].Advice)
 	})
 }

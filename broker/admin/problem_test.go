@@ -178,7 +178,7 @@ func TestLook_FindsRecordsWithoutAReader(t *testing.T) {
 		s.send("b")
 		time.Sleep(behindAfter)
 		assert.Equal(t, []string{
-			"no_members unrun: Nobody runs this group, and it has 2 records waiting.",
+			"no_members unrun: Nobody runs this group, and its lag is 2 records.",
 			"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or fail.",
 			"behind idle: The lag is 2 records, and the longest wait is 5 min.",
 		}, s.problems())

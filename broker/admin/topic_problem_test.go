@@ -53,7 +53,7 @@ func TestLook_BlamesNoFastGroupForAnOverdueRecord(t *testing.T) {
 		time.Sleep(time.Hour)
 		const late = " A delayed record has been due for 59 min."
 		assert.Equal(t, []string{
-			"no_members slow: Nobody runs this group, and it has 2 records waiting." + late,
+			"no_members slow: Nobody runs this group, and its lag is 2 records." + late,
 			"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or fail." + late,
 		}, s.problems())
 		assert.Nil(t, must(Look(s.Broker)).Topics[0].Groups[0].WaitingSince)

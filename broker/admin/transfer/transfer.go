@@ -7,6 +7,9 @@
 // before you move a broker.
 //
 // The target gets everything or nothing. A broker that has topics is never overwritten.
+//
+// The memory of a copy does not grow with the records, except for topics that get other partitions. With a cluster or
+// its backup, a copy does hold the delayed records, windows, dead letters, ids and the message broker in memory.
 package transfer
 
 import (
@@ -99,7 +102,7 @@ type Summary struct {
 type Contents struct {
 	Topics int `json:"topics"`
 	Groups int `json:"groups"`
-	// Records are retained, or in the window of a group ordered by key. A record that is only in windows counts once
+	// Records are queued, or in the window of a group ordered by key. A record that is only in windows counts once
 	// for each.
 	Records     int64 `json:"records"`
 	Delayed     int64 `json:"delayed"`

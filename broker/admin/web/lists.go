@@ -58,7 +58,7 @@ func (h *Handler) pending(_ context.Context, query url.Values) (any, error) {
 }
 
 // waiting lists the records that the group has not settled, partition after partition. Without a
-// group it lists the history and the retained records. "from" is PARTITION-OFFSET.
+// group it lists the history and the queued records. "from" is PARTITION-OFFSET.
 func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	first, rest, _ := strings.Cut(query.Get("from"), "-")
 	partition, err := number("the partition", first, event.MaxPartitions-1)

@@ -17,7 +17,8 @@ func (a *app) checkCommand() *cobra.Command {
 the damaged parts, and the records that salvage could not keep. The file may be
 in use; then it grows meanwhile, as during a backup.
 
-It exits with 0 if the file is sound, and with 3 if it is damaged.`,
+It exits with 0 if the file is sound, and with 3 if it is damaged. Pages that the disk
+cannot read count as damaged. --json has the field damaged, and the complete lists.`,
 		Example: `  eventbroker check orders.db
   eventbroker check /backups/orders.backup --json`,
 		GroupID: groupInspect,
@@ -74,7 +75,23 @@ It only reads FILE. Stop the senders and workers first. If it is unsure whether 
 group has handled a record, the group gets the record again, in its order.
 
 NEW is a path, or a cluster whose replicas run, as for copy. salvage exits with 0
-if it has written NEW, also if records are lost.`,
+if it has written NEW, also if records are lost. It cannot read the backup of a cluster.
+
+If a partition loses a record from its middle or its end, all its records get new
+offsets, and count as sent again. The history is a part of its partition. If a group
+loses dead letters, find says "unknown" for all records that the group has settled.
+
+After a gap in the journal:
+  - Later settlements, seeks and deletions are undone.
+  - Later records are saved, even beyond the capacity, but may get other offsets.
+  - Later records are only counted if they had to wait for room, or came in a batch
+    with duplicates, because the broker may have refused them.
+  - A later group whose start was a time begins at the oldest record. Use seek
+    before you start its workers.
+
+The checkpoint may lack its copy on a full disk, or in a file of an earlier release.
+Then salvage corrects one flipped bit, or searches for an older checkpoint, and may
+find none.`,
 		Example: `  eventbroker salvage orders.db orders.db.new`,
 		GroupID: groupRepair,
 		Args:    arguments,

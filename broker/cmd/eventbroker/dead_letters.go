@@ -17,7 +17,7 @@ import (
 func (a *app) deadLettersCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "dead-letters BROKER TOPIC GROUP",
-		Short: "show the records that a group has given up, and why",
+		Short: "show a group's dead letters, and their reasons",
 		Long: `dead-letters shows a group's dead letters with their reason, time and member. Each
 has a number, which redeliver and discard accept. With --json it prints one line
 for each dead letter, and the number is called delivery.`,

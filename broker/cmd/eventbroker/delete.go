@@ -89,7 +89,7 @@ func (a *app) delete(ctx context.Context, t *target) error {
 }
 
 func (l loss) String() string {
-	work := fmt.Sprintf("%s, %s and %s", figure.Count(l.Lag, "waiting record"),
+	work := fmt.Sprintf("%s, %s and %s", figure.Count(l.Lag, "unsettled record"),
 		figure.Count(l.DeadLetters, "dead letter"), figure.Count(l.Members, "member"))
 	if l.Group != "" {
 		text := fmt.Sprintf("the group %s of %s, with %s.", l.Group, l.Topic, work)

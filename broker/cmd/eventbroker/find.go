@@ -22,9 +22,9 @@ letter as long as that exists. Put -- before an ID that begins with -.
 
   delayed      it has not entered its partition
   waiting      it waits for a worker, or behind an earlier record
-  running      a member has it
+  running      it is in flight: a member has it
   retrying     it has failed, and gets another attempt
-  dead_letter  the group has given it up
+  dead_letter  it was rejected, or its last attempt has failed
   dropped      it was cancelled, discarded or skipped
   handled      the group has acknowledged it
   unknown      it was never sent, or the topic has forgotten its id`,
@@ -92,7 +92,7 @@ func (a *app) suggestForDelayed(t *target, s admin.RecordStatus) (commands []sug
 	if s.Due != nil && s.Due.After(time.Now()) {
 		commands = append(commands, suggestion{"due now", a.commandLine("end-delay", t.home, names)})
 	}
-	return append(commands, suggestion{"delete", a.commandLine("cancel", t.home, names)})
+	return append(commands, suggestion{"cancel", a.commandLine("cancel", t.home, names)})
 }
 
 func describeGroupState(g admin.GroupRecordStatus) string {
@@ -118,11 +118,11 @@ func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRec
 	case event.StateRetrying:
 		place := positionFlags(*s.Partition, *s.Offset)
 		return []suggestion{
-			{"set aside", a.commandLine("reject", t.home, names, place...)},
-			{"try now", a.commandLine("retry", t.home, names, place...)},
+			{"reject", a.commandLine("reject", t.home, names, place...)},
+			{"retry now", a.commandLine("retry", t.home, names, place...)},
 		}
 	case event.StateDropped:
-		return []suggestion{{"free id", a.forgetLine(t, s.ID)}}
+		return []suggestion{{"forget id", a.forgetLine(t, s.ID)}}
 	default:
 		return nil
 	}
@@ -132,8 +132,8 @@ func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRec
 func (a *app) suggestForLetter(h home, names []string, number int64) []suggestion {
 	flags := []string{"--number", strconv.FormatInt(number, 10)}
 	return []suggestion{
-		{"try again", a.commandLine("redeliver", h, names, flags...)},
-		{"delete", a.commandLine("discard", h, names, flags...)},
+		{"redeliver", a.commandLine("redeliver", h, names, flags...)},
+		{"discard", a.commandLine("discard", h, names, flags...)},
 	}
 }
 

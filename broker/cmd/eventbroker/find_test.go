@@ -22,13 +22,13 @@ func TestFind(t *testing.T) {
 	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
   audit: waiting
   billing: dead_letter, number 1, attempt 1, reason: declined
-    try again: eventbroker redeliver orders.db orders billing --number 1
-    delete:    eventbroker discard orders.db orders billing --number 1
+    redeliver: eventbroker redeliver orders.db orders billing --number 1
+    discard:   eventbroker discard orders.db orders billing --number 1
   mail: retrying, attempt 2, reason: no such\naddress
-    set aside: eventbroker reject orders.db orders mail --partition 0 --offset 0
-    try now:   eventbroker retry orders.db orders mail --partition 0 --offset 0
+    reject:    eventbroker reject orders.db orders mail --partition 0 --offset 0
+    retry now: eventbroker retry orders.db orders mail --partition 0 --offset 0
   report: dropped
-    free id:   eventbroker forget orders.db orders a
+    forget id: eventbroker forget orders.db orders a
   shipping: handled
 `, ok(t, f.on("find", "a")...))
 	assert.Contains(t, ok(t, f.on("find", "a", "--json")...),

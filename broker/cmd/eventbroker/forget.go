@@ -19,10 +19,10 @@ type forgetResult struct {
 func (a *app) forgetCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "forget BROKER TOPIC ID...",
-		Short: "free ids, so that records can be sent with them again",
+		Short: "forget ids, so that records can be sent with them again",
 		Long: `forget makes the topic stop remembering these IDs, and asks first. The next send
 with such an id is no duplicate, so every group gets its record. The earlier record
-stays as it is. An ID that is free already is no error. For the id of a delayed
+stays as it is. An unknown ID is no error. For the id of a delayed
 record, use cancel. Put -- before an ID that begins with -.`,
 		Example:           `  eventbroker forget orders.db exports export-17`,
 		GroupID:           groupRepair,

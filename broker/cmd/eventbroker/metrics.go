@@ -16,7 +16,10 @@ func (a *app) metricsCommand() *cobra.Command {
 		Use:   "metrics BROKER",
 		Short: "serve /metrics for Prometheus, and /healthz",
 		Long: `metrics serves /metrics and /healthz until SIGTERM or Ctrl-C. They need no token.
-They show the names of topics and groups, but no payloads, keys or reasons.`,
+They show the names of topics and groups, but no payloads, keys or reasons.
+
+/healthz answers 200 if the broker can be read within 5 seconds, and otherwise 503.
+After a failure, metrics keeps opening the broker again, so it follows a restore.`,
 		Example: `  eventbroker metrics orders.db
   eventbroker metrics orders.db --listen :9464   for other machines, too`,
 		GroupID:           groupInspect,

@@ -89,7 +89,7 @@ func TestRetry(t *testing.T) {
 
 		r := run(t, f.on("retry", "billing", "--partition", "1", "--offset", "1")...)
 		assert.Equal(t, "Nothing to do: the offset 1 of partition 1 has no record in a back-off.\n", r.out)
-		assert.Contains(t, r.err, "The group has 1 dead letter. To try again: eventbroker redeliver ")
+		assert.Contains(t, r.err, "The group has 1 dead letter. To redeliver: eventbroker redeliver ")
 		assert.Equal(t, "Ended 1 back-off.\n", ok(t, f.on("retry", "billing", "--partition", "1", "--offset", "0")...))
 		taken := f.takeAll()
 		require.Len(t, taken, 1)

@@ -20,8 +20,8 @@ func (a *app) peekCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "peek BROKER TOPIC [GROUP]",
 		Short: "show records without taking them, also those in flight",
-		Long: `peek shows the first records of each partition: those that the topic keeps, beginning
-with its history, or with a GROUP those that the group has not settled. With --pending
+		Long: `peek shows the first records of each partition: the history and then the queued
+records, or with a GROUP those that the group has not settled. With --pending
 it shows the group's records in flight, the longest first, and then those that wait
 for another attempt, each with the reason of its own last failure. With --json it
 prints one line for each record.
@@ -29,7 +29,11 @@ prints one line for each record.
 With --until, peek reports on a period: it shows only the records that were sent
 from --since on and before --until, in whatever order their times are. A delayed
 record then counts from when it was sent. peek reads up to the end that each partition
-had at the start, so it ends although records arrive.
+had at the start, so it ends although records arrive. It warns if the topic no longer
+has the start of the period. Records from publish have no time, and are only counted.
+
+Control characters appear as escapes. A record that is not UTF-8 appears in base64,
+except for its id. Delayed records and redelivered dead letters are only counted.
 
 ` + timeHelp,
 		Example: `  eventbroker peek orders.db orders billing             what the group gets next

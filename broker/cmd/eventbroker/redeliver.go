@@ -18,15 +18,17 @@ import (
 
 const choiceHelp = `Choose the dead letters with --number, --reason or --all. Without these flags, the
 command takes the NUMBERs, or all dead letters if the NUMBER is missing. Avoid that
-form in scripts, because a variable may be empty.`
+form in scripts, because a variable may be empty. --reason also finds a text with
+escapes, as dead-letters shows it.`
 
 func (a *app) redeliverCommand() *cobra.Command {
 	return a.withDeadLetters(&cobra.Command{
 		Use:   "redeliver BROKER TOPIC GROUP [NUMBER...]",
 		Short: "deliver dead letters again",
-		Long: `redeliver gives dead letters back to the workers of their group, before other
-records and with fresh attempts. Fix the cause first. Dead letters that arrive
-meanwhile stay. After an interruption, run it again for the rest.
+		Long: `redeliver delivers dead letters to their group again, before other records and with
+fresh attempts. Mend the cause first. Later records of their keys may be handled
+already. Dead letters that arrive meanwhile stay. After an interruption, run it again
+for the rest.
 
 ` + choiceHelp,
 		Example: `  eventbroker redeliver orders.db orders billing --all

@@ -46,11 +46,13 @@ func (a *app) rejectCommand() *cobra.Command {
 	var name recordName
 	cmd := &cobra.Command{
 		Use:   "reject BROKER TOPIC GROUP",
-		Short: "set one failing record aside as a dead letter",
+		Short: "make one failing record a dead letter",
 		Long: `reject makes a dead letter of one record that the group is retrying or running, so
 that the records behind it go on. It touches no other record. It shows the record
-with its reason, and asks. status and peek --pending show such records. If the group
-is neither retrying nor running the record, reject says why, and exits with 1.`,
+with its reason, and asks. status and peek --pending show such records.
+
+A running handler is cancelled, but may have done its work. If the group is neither
+retrying nor running the record, reject says why, and exits with 1.`,
 		Example: `  eventbroker reject orders.db orders billing --id order-17
   eventbroker reject orders.db orders billing --partition 2 --offset 17`,
 		GroupID:           groupRepair,

@@ -50,7 +50,7 @@ func withKeyedBilling(t *testing.T, partitions int) *fixture {
 	return f
 }
 
-func TestStatus_SetsThePoisonRecordAsideInTwoCommands(t *testing.T) {
+func TestStatus_RejectsThePoisonRecordInTwoCommands(t *testing.T) {
 	const orders, poison = 200, "order-42"
 	f := withKeyedBilling(t, 2)
 	var mutex sync.Mutex
@@ -110,11 +110,11 @@ func TestStatus_InAnOutageSuggestsToRetryTheGroup(t *testing.T) {
 	f := withKeyedBilling(t, 1)
 	f.sendJobs("a", "b")
 	f.rest()
-	assert.NotContains(t, ok(t, "status", f.home), "try all")
+	assert.NotContains(t, ok(t, "status", f.home), "retry all")
 	f.rest()
 	status := ok(t, "status", f.home)
 	assert.Contains(t, status, "This record may be healthy")
-	_, all, _ := strings.Cut(status, "try all:")
+	_, all, _ := strings.Cut(status, "retry all:")
 	assert.Contains(t, ok(t, paste(t, all, "retry")...), "2 back-offs")
 }
 

@@ -20,10 +20,10 @@ func TestDestroyingNeedsAYes(t *testing.T) {
 	f.send("", "a", "b", "c")
 	before := f.status()
 	for consequence, args := range map[string][]string{
-		"deletes 2 dead letters of the group billing":         {"discard", f.home, "orders", "billing"},
-		"skip 3 records for good":                             {"seek", f.home, "orders", "billing", "--to", "end"},
-		"with 3 waiting records, 2 dead letters and 1 member": {"delete", f.home, "orders", "billing"},
-		"the topic orders, with 3 records":                    {"delete", f.home, "orders"},
+		"deletes 2 dead letters of the group billing":           {"discard", f.home, "orders", "billing"},
+		"skip 3 records for good":                               {"seek", f.home, "orders", "billing", "--to", "end"},
+		"with 3 unsettled records, 2 dead letters and 1 member": {"delete", f.home, "orders", "billing"},
+		"the topic orders, with 3 records":                      {"delete", f.home, "orders"},
 	} {
 		piped := runWith(t.Context(), &app{in: strings.NewReader("y\n")}, args...)
 		for _, r := range []result{piped, typed(t, "n\n", nil, args...), typed(t, "\n", nil, args...),

@@ -77,7 +77,7 @@ func (a *app) reportRetry(t *target, ended int, whyNone string) {
 	}
 	a.report(result, "Nothing to do: %s.", whyNone)
 	if n := t.groupStatus.DeadLetters; n > 0 {
-		fmt.Fprintf(a.err, "The group has %s. To try again: %s\n", figure.Count(n, "dead letter"),
+		fmt.Fprintf(a.err, "The group has %s. To redeliver: %s\n", figure.Count(n, "dead letter"),
 			a.commandLine("redeliver", t.home, t.names(), "--all"))
 	}
 }

@@ -65,7 +65,7 @@ BROKER is the path of a file, or the address and name of a cluster:
 Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 3 check or status --check has found a problem, 130 interrupted, 141 closed pipe.`,
 		Example: `  eventbroker status orders.db                           what is stuck, and why
-  eventbroker dead-letters orders.db orders billing      what a group has given up
+  eventbroker dead-letters orders.db orders billing      what has failed for good
   eventbroker redeliver orders.db orders billing --all   try these records again`,
 		Version:       version.Number,
 		SilenceErrors: true,

@@ -33,10 +33,18 @@ back only to records that the topic keeps in its history, or for another group.
 For one record that keeps failing, use reject: in a group that is ordered by key,
 a seek also skips or repeats the records of other keys.
 
+The workers may keep running, because seek moves all partitions at one instant.
+--to end does not skip the records that arrive while seek asks.
+
+In a group that is ordered by key, going back fails if it would lose an unsettled
+record. Settle that record first, or skip it with the offset that the error names.
+Without a history, --to oldest asks, and then skips it. In a group that is ordered by
+partition, a seek to a failing record ends its back-off and resets its attempts.
+
 ` + timeHelp,
 		Example: `  eventbroker seek orders.db orders billing --to end                skip all that wait now
   eventbroker seek orders.db orders billing --partition 2 --to 18   continue at offset 18
-  eventbroker seek orders.db orders billing --to oldest             repeat all that are kept
+  eventbroker seek orders.db orders billing --to oldest             repeat all that the topic has
   eventbroker seek orders.db orders billing --to 2h                 repeat the last two hours
   eventbroker seek orders.db orders billing --to '2026-03-01 14:00'`,
 		GroupID:           groupRepair,

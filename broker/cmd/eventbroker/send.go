@@ -35,14 +35,25 @@ func (a *app) sendCommand() *cobra.Command {
 line of --file or of standard input, and skips blank lines. Put -- before a PAYLOAD
 that begins with -, or that is the name of a file or a group.
 
-A file may be UTF-8, UTF-16 or UTF-32; other text needs --encoding. If a line of the
-file cannot be read, nothing is sent. At the first record that fails, send stops and
-says how many it has sent and where to continue.
+send checks a whole file first, and sends nothing if a line is unreadable, too long or
+without its --id-field. From standard input or a pipe, it sends each line as it arrives.
+At the first record that fails, it stops and says where to continue.
 
 A record whose id the topic remembers is a duplicate: send skips and counts it.
-So with --id or --id-field, you can repeat the command after a failure.
-With --latest, a record is never a duplicate: it replaces a delayed record with
-its id, and otherwise is sent as a new record. It does not wait for room.`,
+So with --id or --id-field, you can repeat the command within the id window.
+The field is a string or a number: 7 and "7" are the same id, but 7.0 is another.
+On a cluster, a record with an id also uses --wait to wait for a late answer.
+
+--latest and --replace both replace a delayed record with the same id. If that record
+has entered its partition, --latest sends a new record, and --replace is a duplicate.
+
+Text may be UTF-8, UTF-16 or UTF-32, and lines may end with LF, CR LF or CR.
+  - Other text needs --encoding, for example windows-1252 for Excel's "ANSI".
+    A byte order mark of UTF-8 or UTF-16 overrides that flag.
+  - Without such a mark, UTF-16 and UTF-32 are recognized only in a file that begins
+    with an ASCII character. Otherwise add, for example, --encoding utf-16le.
+  - --whole without --encoding sends the bytes unchanged if they come from standard
+    input, or if the broker has the option binary.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
   eventbroker send orders.db orders --header source=import --file orders.jsonl
   eventbroker send orders.db orders --id-field id --file orders.jsonl

@@ -39,21 +39,32 @@ func (a *app) statusCommand() *cobra.Command {
 		Short: "show what is stuck and why, and all topics and groups",
 		Long: `status lists the problems, the worst first, each with the commands that show more
 or fix it. The paused groups, the histories that were cut short, the topics and all
-groups follow; with a TOPIC, so do the members' names. A pause is no problem, unless
-it makes a partition full. A full or nearly full disk is a problem of every topic.
+groups follow; with a TOPIC, so do the members' names.
 
-  KEPT       records in the topic; each stays until every group has settled it
+  QUEUED     records that wait in the topic's partitions, without the history
   DELAYED    records that have not entered their partition, and when the first is due
-  IDS        ids that the topic remembers for its id window, and that window
+  IDS        ids that the topic remembers for its id window, and for how long
   HISTORY    settled records that the topic keeps, too; see eventbroker retain
-  MEMBERS    workers that run the group; by default they are named HOST-PID-RANDOM
-  LAG        records that the group has not settled (acknowledged or given up)
+  MEMBERS    services and loops that run the group, by default named HOST-PID-RANDOM
+  LAG        records that the group has not settled, without its dead letters
   OLDEST     longest wait of a record, since it was sent or due; unknown after publish,
              and replay while the group gets records of the history
-  IN FLIGHT  records that members have now, and the longest time that one has
+  IN FLIGHT  records that members have now, also prefetched ones, and the longest time
   RETRYING   records that have failed, and get another attempt
-  DEAD       dead letters: records that the group has given up
-  ACKED      all acknowledged records so far; FAILED: all failed attempts`,
+  DEAD       dead letters: records that were rejected, or whose last attempt has failed
+  ACKED      all acknowledged records so far; FAILED: all failed attempts
+
+LAG can be above QUEUED. A group that is ordered by key reads records into its window
+before it handles them, and they stay queued only for other groups. LAG also counts
+redelivered dead letters, and the history that the group has yet to replay.
+
+These are not problems, so they do not make --check fail:
+  - a pause, unless it makes a partition full
+  - the age of records that a group replays
+  - the age of a record from publish or a delivery from poll, which is unknown
+  - a history that a full disk or max_bytes has cut short (in JSON: history_cut)
+
+A full or nearly full disk is a problem of every topic.`,
 		Example: `  eventbroker status orders.db
   eventbroker status nats://127.0.0.1:4222/shop orders billing
   eventbroker status orders.db --check --json   for a script`,
@@ -211,13 +222,13 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 		commands := []suggestion{line("see more", "peek", "--pending")}
 		if r := p.Record; r != nil {
 			place := positionFlags(r.Partition, r.Offset)
-			commands = append(commands, line("set aside", "reject", place...))
+			commands = append(commands, line("reject", "reject", place...))
 			if r.Member == "" {
-				commands = append(commands, line("try now", "retry", place...))
+				commands = append(commands, line("retry now", "retry", place...))
 			}
 		}
 		if p.Kind == admin.Failing && p.Records > 1 {
-			commands = append(commands, line("try all", "retry"))
+			commands = append(commands, line("retry all", "retry"))
 		}
 		if p.Kind == admin.Failing {
 			commands = append(commands, line("pause", "pause"))
@@ -243,8 +254,8 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 	case admin.DeadLetters:
 		return []suggestion{
 			line("see more", "dead-letters"),
-			line("try again", "redeliver", "--all"),
-			line("delete", "discard", "--all"),
+			line("redeliver", "redeliver", "--all"),
+			line("discard", "discard", "--all"),
 		}
 	}
 	return []suggestion{line("see more", "peek")}

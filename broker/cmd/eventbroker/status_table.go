@@ -25,7 +25,7 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 }
 
 func topicTable(shown []admin.Topic, now time.Time) []string {
-	rows := []string{"TOPIC\tPARTITIONS\tKEPT\tDELAYED\tSENT"}
+	rows := []string{"TOPIC\tPARTITIONS\tQUEUED\tDELAYED\tSENT"}
 	showsIDs := slices.ContainsFunc(shown, func(t admin.Topic) bool { return t.IDWindow != nil })
 	if showsIDs {
 		rows[0] += "\tIDS"
@@ -45,7 +45,7 @@ func topicTable(shown []admin.Topic, now time.Time) []string {
 }
 
 func historyTable(shown []admin.Topic, now time.Time) []string {
-	rows := []string{"TOPIC\tHISTORY\tBYTES\tSINCE\tRETAINS"}
+	rows := []string{"TOPIC\tHISTORY\tBYTES\tSINCE\tLIMITS"}
 	for _, t := range shown {
 		h := t.History
 		if h == (admin.History{}) {

@@ -15,10 +15,25 @@ import (
 
 const targetHelp = `TARGET is a path, or a cluster whose replicas run. It gets everything or nothing,
 also after Ctrl-C, and is refused if it has topics. It gets the settings of the
-source, unless flags change them; programs must then pass the new values.
+source, unless flags change them. Settings that the data does not fit are refused;
+a history counts for neither --capacity nor --max-bytes. Programs that name a setting
+must then pass its new value.
+
 With --partitions, each key keeps its order and each group its progress, but the
-records get new offsets. A multiple of the old number always works.
-The flags for credentials and TLS apply to both the source and TARGET.`
+records get new offsets, and count as sent again. Records without a key are not spread
+over the new partitions. A multiple of the old number always works. If another number
+is refused, the error says which group must catch up, or which --capacity is needed.
+
+With a cluster:
+  - A cluster as the source is downloaded first, into the folder of TARGET. If TARGET
+    is a cluster, too, the download goes to $TMPDIR, or to memory if that fails.
+  - A cluster as TARGET needs up to three times the size of the data on each server.
+    The command warns if less is free, and fails if the data itself does not fit.
+  - The flags for credentials and TLS apply to both the source and TARGET. If they
+    need different credentials, use backup and then restore.
+  - After the error "unknown outcome", status shows whether the topics have arrived.
+
+If the command is killed, delete the leftover file TARGET.making-*.`
 
 func (a *app) backupCommand() *cobra.Command {
 	return &cobra.Command{
@@ -31,7 +46,8 @@ grows meanwhile, because it reuses no space during a backup.
 
 It replaces an earlier backup at FILE when the new one is complete, and no other file.
 If FILE is -, the backup goes to standard output, and the report to standard error.
-It passes through a temporary file in $TMPDIR.`,
+It passes through a private folder eventbroker-* in $TMPDIR (Windows: %TMP%), which
+a killed command leaves behind.`,
 		Example: `  eventbroker backup orders.db /backups/orders.backup
   eventbroker backup nats://127.0.0.1:4222/orders /backups/orders.backup
   eventbroker backup orders.db - | gzip > orders.backup.gz`,

@@ -26,17 +26,19 @@ func (a *app) webCommand() *cobra.Command {
 	var options web.Options
 	cmd := &cobra.Command{
 		Use:   "web BROKER",
-		Short: "serve a live page that shows what is stuck",
-		Long: `web serves a page with the problems, topics, groups and dead letters, until
-SIGTERM or Ctrl-C. The page has buttons to pause and resume a group, to retry now,
-to redeliver and discard dead letters, and to cancel delayed records.
+		Short: "serve the live page, which shows what is stuck",
+		Long: `web serves the live page with the problems, topics, groups and dead letters, until
+SIGTERM or Ctrl-C. It can find an id, and has buttons for pause, resume, retry,
+reject, redeliver, discard, end-delay, cancel and forget. It cuts texts at 4,096
+bytes; peek --full shows more. "Freeze page" only stops the updates in your tab.
 
 Open the address that web prints. Its token gives access to the records, so keep
 it secret. The token is random, unless $` + tokenVariable + ` sets it to
-16 to 256 letters, digits and characters of -._~+/=.
-/metrics and /healthz need no token.
+16 to 256 letters, digits and characters of -._~+/=. It reaches no access log, and
+stays in the browser's local storage.
 
-The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS.`,
+The live page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS.
+/metrics and /healthz need no token. With --metrics-listen, they need no --host either.`,
 		Example: `  eventbroker web orders.db
   eventbroker web orders.db --read-only
   eventbroker web orders.db --listen 127.0.0.1:8080 --host ops.example.com

@@ -80,7 +80,7 @@ func windowFull(t *topic, g *base.GroupStatus) base.Problem {
 			"The group is retrying %s.", figure.Count(g.FullWindows, "partition"), figure.Count(g.Retrying, "record")),
 		Reason: g.Reason,
 		Advice: fmt.Sprintf("A group works on at most %s of a partition. Mend the cause; the command retry "+
-			"then ends the back-offs. A shorter retry_for gives records up sooner.",
+			"then ends the back-offs. A shorter retry_for makes records dead letters sooner.",
 			figure.Count(t.Capacity, "record")),
 	}
 }
@@ -92,7 +92,7 @@ func (f *finder) checkWaiting(t *topic, g *base.GroupStatus, hasCause bool) (bas
 	since := WaitingSince(&t.TopicStatus, g, f.now)
 	switch {
 	case len(g.Members) == 0 && (g.Lag > 0 || isOverdue):
-		text := fmt.Sprintf("Nobody runs this group, and it has %s waiting.", figure.Count(g.Lag, "record"))
+		text := fmt.Sprintf("Nobody runs this group, and its lag is %s.", figure.Count(g.Lag, "record"))
 		if g.Lag == 0 {
 			text = "Nobody runs this group."
 		}

@@ -10,21 +10,21 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
-// idBytes is what an id counts for max_bytes until its window is over (EX-38).
+// idBytes is what an id counts for max_bytes until the id window is over (EX-38).
 const idBytes = 64
 
 func (f *finder) checkTopic(t *topic) {
 	p := base.Problem{Topic: t.name, Records: t.Retained + t.Delayed}
 	causes, advice := describeFull(t)
 	for _, g := range PausedCauses(&t.TopicStatus) {
-		causes = append(causes, fmt.Sprintf("The group %s has been paused for %s, and keeps %s.", g.Name,
+		causes = append(causes, fmt.Sprintf("The group %s has been paused for %s, and its lag is %s.", g.Name,
 			figure.Age(f.now.Sub(g.PausedSince)), figure.Count(g.Lag, "record")))
 		advice = slices.Insert(advice, 0, fmt.Sprintf("Resume %s to make room.", g.Name))
 	}
 	if cause := f.describeIDs(t); cause != "" {
 		causes = append(causes, cause)
-		advice = append(advice, "An id makes room when its window is over. The command create --id-window shortens "+
-			"the window of a topic, and the command copy can raise max_bytes.")
+		advice = append(advice, "An id makes room when the id window is over. The command create --id-window "+
+			"shortens that time, and the command copy can raise max_bytes.")
 	}
 	_, isOverdue := Overdue(t.NextDue, f.now)
 	switch {
@@ -108,7 +108,7 @@ func describeFull(t *topic) (causes, advice []string) {
 		advice = adviseOnSlowest(t)
 	}
 	if t.Blocked.ByBytes > 0 {
-		advice = append(advice, "The kept records, delayed records and dead letters of all topics count for "+
+		advice = append(advice, "The unsettled records, delayed records and dead letters of all topics count for "+
 			"max_bytes, so the cause may be in another topic. Work them off, or raise the limit with the command copy.")
 	}
 	add(t.Blocked.ForDelays, "%s reached the capacity of %s, so a send with a delay fails.",

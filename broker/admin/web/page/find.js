@@ -4,9 +4,9 @@
 const STATES = {
   delayed: ["plain", "It has not entered its partition."],
   waiting: ["plain", "It waits for a worker, or behind an earlier record."],
-  running: ["accent", "A worker has it."],
+  running: ["accent", "It is in flight: a member has it."],
   retrying: ["warning", "It has failed, and gets another attempt."],
-  dead_letter: ["bad", "The group has given it up."],
+  dead_letter: ["bad", "It was rejected, or its last attempt has failed."],
   dropped: ["warning", "It was cancelled, discarded or skipped. To send it again, forget its id, or send with the option latest."],
   handled: ["good", "The group has acknowledged it."],
   unknown: ["plain", "The topic has forgotten the id."],

@@ -61,8 +61,8 @@ function waitingList(topic, route) {
   const empty = Number(route.partition) || unlisted
     ? emptyState(Number(route.partition) ? `No records from partition ${route.partition} on` : "No records to list")
     : route.group
-      ? emptyState("No record is waiting", "The group has settled every record of the topic.")
-      : emptyState("The topic retains no records", "A topic deletes a record when all its groups have acknowledged it.");
+      ? emptyState("No lag", "The group has settled every record of the topic.")
+      : emptyState("No queued records", "A record is queued until each group has settled it, or has read it into its window.");
   return [
     topic.partitions > 1 && html("nav", { class: "partitions", "aria-label": "Partitions" }, html("span", { class: "faint" }, "From partition"), partitions),
     unlisted && html("p", { class: "totals unlisted" }, "Not listed: ", delayed, delayed && redelivered && " · ", redelivered),
@@ -132,7 +132,7 @@ function historyFacts({ history, history_cut: cut }) {
 /** @type {(topic: Topic, route: Query) => Child} */
 const topicLists = (topic, route) =>
   tabbed(route, route.tab === "delayed" || route.tab === "find" ? route.tab : "waiting", {
-    waiting: [topic.history ? "History and retained" : "Retained", number(topic.retained + (topic.history?.records ?? 0)), () => waitingList(topic, route)],
+    waiting: [topic.history ? "History and queued" : "Queued", number(topic.retained + (topic.history?.records ?? 0)), () => waitingList(topic, route)],
     delayed: ["Delayed", number(topic.delayed), () => delayedList(topic, route)],
     find: ["Find an id", "", () => findTab(topic, route)],
   });
@@ -143,7 +143,7 @@ function groupLists(topic, group, route) {
   const row = (/** @type {BrokerRecord} */ record) => pendingRow({ topic: topic.name, group: group.name }, record);
   return tabbed(route, route.tab ?? "pending", {
     pending: ["In flight", number(group.in_flight) + (group.retrying > 0 ? ` · ${number(group.retrying)} retrying` : ""), () => recordList(route, row, idle)],
-    waiting: ["Waiting", number(group.lag), () => waitingList(topic, route)],
+    waiting: ["Lag", number(group.lag), () => waitingList(topic, route)],
     letters: ["Dead letters", number(group.dead_letters), () => letterList(group, route)],
     members: ["Members", number(group.members.length), () => memberList(group, route)],
   });

@@ -10,11 +10,11 @@ const KINDS = {
   stuck: { word: "Stuck", tone: "bad", tab: "pending" },
   window_full: { word: "Window full", tone: "bad", tab: "pending" },
   failing: { word: "Failing", tone: "bad", tab: "pending" },
-  no_members: { word: "No worker", tone: "bad", tab: "waiting" },
+  no_members: { word: "No members", tone: "bad", tab: "waiting" },
   full: { word: "Full", tone: "bad", tab: "waiting" },
   disk_nearly_full: { word: "Disk nearly full", tone: "warning" },
   dead_letters: { word: "Dead letters", tone: "warning", tab: "letters" },
-  no_groups: { word: "No group", tone: "warning" },
+  no_groups: { word: "No groups", tone: "warning" },
   behind: { word: "Behind", tone: "warning", tab: "waiting" },
 };
 
@@ -31,8 +31,8 @@ function problemFacts({ kind, topic, group, reason, record }) {
     const place = [placeOf(record), record.key && [", key ", code(record.key)]];
     const known = recordFacts(record, record.reason || reason);
     const members = record.member ? [] : (status?.members ?? []); // a record in a back-off has no member
-    const Workers = code(members.slice(0, 3).join(", ") + (members.length > 3 ? ", …" : ""));
-    return facts({ [kind === "dead_letters" ? "The first" : "Record"]: place, Workers, ...known, Key: null, Headers: null, Sent: null });
+    const Members = code(members.slice(0, 3).join(", ") + (members.length > 3 ? ", …" : ""));
+    return facts({ [kind === "dead_letters" ? "The first" : "Record"]: place, Members, ...known, Key: null, Headers: null, Sent: null });
   }
   return facts({
     Reason: reasonOf(reason),
@@ -96,22 +96,26 @@ function delayedOf({ delayed, next_due: due }) {
   return `${number(delayed)} delayed (${age(due) >= 0 ? `first overdue by ${duration(age(due))}` : `next in ${duration(-age(due))}`})`;
 }
 
-/** @type {(topic: Topic) => string} */
+const QUEUED =
+  "Records that wait in the partitions, without the history. A lag can be higher: it also counts the records that " +
+  "a group ordered by key has read into its window, redelivered dead letters, and a replay of the history.";
+
+/** @type {(topic: Topic) => Child} */
 const topicSummary = (topic) =>
   [
     plural(topic.partitions, "partition"),
     topic.full > 0 && `${number(topic.full)} full`,
     topic.blocked.by_bytes > 0 && `${number(topic.blocked.by_bytes)} blocked by max_bytes`,
     topic.blocked.by_batch > 0 && `${number(topic.blocked.by_batch)} reserved for a batch`,
-    `${number(topic.retained)} retained`,
+    html("span", { title: QUEUED }, `${number(topic.retained)} queued`),
     topic.history && `${number(topic.history.records)} in the history`,
     topic.history_cut && `history cut short ${duration(age(topic.history_cut.time))} ago`,
     delayedOf(topic),
     `${number(topic.sent)} sent`,
-    topic.ids && `${plural(topic.ids, "id")} remembered`,
+    !!topic.ids && `${plural(topic.ids, "id")} remembered`,
   ]
     .filter(Boolean)
-    .join(" · ");
+    .map((part, i) => [i > 0 && " · ", part]);
 
 /**
  * oldestOf returns the longest wait of a record for the group. A record from publish has no time.
@@ -202,7 +206,7 @@ function overviewPage({ topics, problems }, route) {
   const totals = [
     plural(topics.length, "topic"),
     plural(groups.length, "group"),
-    `${number(sum("lag"))} waiting`,
+    `a lag of ${number(sum("lag"))}`,
     ...(delayed > 0 ? [`${number(delayed)} delayed`] : []),
     `${number(sum("in_flight"))} in flight`,
     plural(sum("dead_letters"), "dead letter"),

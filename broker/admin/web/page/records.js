@@ -27,7 +27,7 @@ const reasonOf = (text) => text && html("code", { class: "reason" }, visible(tex
  * @param {string} [reason]
  */
 const recordFacts = (record, reason = record.reason) => ({
-  Worker: code(record.member),
+  Member: code(record.member),
   Taken: record.since && moment(record.since),
   Failed: record.failed_at && moment(record.failed_at),
   Reason: reasonOf(reason),

@@ -104,7 +104,7 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
 
     shop.do("trouble")
     cards = page.locator("article")
-    expect(cards.locator(".chip")).to_have_text(["Stuck", "Failing", "No worker", "Dead letters"])
+    expect(cards.locator(".chip")).to_have_text(["Stuck", "Failing", "No members", "Dead letters"])
     expect(cards.nth(0)).to_contain_text(re.compile("web-2-4312-9f3a.*12 min ago.*yacht"))
     expect(cards.nth(1)).to_contain_text(re.compile("mail-1-208-77be.*smtp: 550 no such domain"))
     expect(cards.nth(2)).to_contain_text(re.compile("orders / archive.*14 min ago"))
@@ -113,7 +113,7 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
     expect(page.locator(".status")).to_have_text(["web-2-4312-9f3a · for 12 min"])
     click(page, "Members 1", "link")
     expect(page.locator(".members li")).to_have_text(["web-2-4312-9f3a"])
-    click(page, "Waiting 120", "link")
+    click(page, "Lag 120", "link")
     click(page, "3", "link")
     expect(page.locator(".place").first).to_have_text("3:0")
     click(page, "orders", "link")
@@ -122,7 +122,7 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
 
 def test_an_overdue_record_is_a_problem(page: Page, shop: Shop) -> None:
     page.goto(shop.do("overdue").link)
-    expect(page.locator("article")).to_contain_text(re.compile("No worker.*due for 30 min"))
+    expect(page.locator("article")).to_contain_text(re.compile("No members.*due for 30 min"))
     expect(page.locator(".totals")).to_contain_text("1 delayed")
     expect(page.locator("[data-label=Oldest]")).to_have_text("30 min")
     click(page, "reminders / sender", "link")
@@ -144,7 +144,7 @@ def test_delayed_records_come_in_pages(page: Page, shop: Shop) -> None:
     expect(page.locator("img")).to_have_count(0)
     click(page, "Cancel the record")
     expect(rows).to_have_count(4)
-    click(page, "Retained 0", "link")
+    click(page, "Queued 0", "link")
     expect(page.locator(".empty b")).to_have_text("No records to list")
 
 
@@ -259,7 +259,7 @@ def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> No
     click(page, "Redeliver all…")
     click(page, "Redeliver 19")
     expect(page.locator(".empty b")).to_have_text("No dead letters")
-    expect(page.get_by_role("link", name="Waiting 20")).to_be_visible()
+    expect(page.get_by_role("link", name="Lag 20")).to_be_visible()
 
 
 def test_pause_retry_and_resume(page: Page, shop: Shop) -> None:
@@ -319,7 +319,7 @@ def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
     button.focus()
     page.route("**/*api=overview", reverse)
     chips = page.locator("article .chip")
-    expect(chips).to_have_text(["Dead letters", "No worker", "Failing", "Stuck"])
+    expect(chips).to_have_text(["Dead letters", "No members", "Failing", "Stuck"])
     expect(button).to_be_focused()
     page.unroute_all(behavior="wait")
 
@@ -392,7 +392,7 @@ def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:
 
 def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
     page.goto(shop.do("many", "reject").link)
-    expect(page.locator("article .chip")).to_have_text(["No worker"] * 3 + ["Dead letters"])
+    expect(page.locator("article .chip")).to_have_text(["No members"] * 3 + ["Dead letters"])
     page.screenshot(path=SCREENSHOTS / "web-many.png")
     click(page, "Show 50 of 597 more problems")
     expect(page.locator("article")).to_have_count(54)
@@ -410,7 +410,7 @@ def test_a_million_records_and_100000_dead_letters(page: Page, shop: Shop) -> No
     click(page, "Discard all…")
     click(page, "Discard 100,000")
     expect(page.locator(".empty b")).to_have_text("No dead letters")
-    click(page, "Waiting 1,000,000", "link")
+    click(page, "Lag 1,000,000", "link")
     expect(page.locator(".place").first).to_have_text("0:100000")
 
 
