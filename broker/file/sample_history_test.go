@@ -1,6 +1,7 @@
 package file
 
 import (
+	"slices"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -46,6 +47,35 @@ func (w *sampleWriter) replay(b *event.Broker) {
 	w.settle(b, "replayer", w.take(b, "visits", "replayer", 1)[0], event.Ack, event.Settled)
 	must(b.SeekTo("visits", "slow", second))
 	must(b.Retain("visits", event.Retention{Duration: 100 * time.Minute, MaxBytes: 6000}))
+}
+
+// replayBeyondCapacity leaves a partition that retains more records than its capacity, and still has room (level 6).
+func (w *sampleWriter) replayBeyondCapacity(b *event.Broker) {
+	must(b.CreateWith("feeds", event.CreateOptions{Groups: []string{"work"}, Partitions: 2}))
+	must(b.Retain("feeds", event.Retention{Duration: time.Hour}))
+	must(b.Publish("feeds", 1, "past"))
+	must(b.SeekTo("feeds", "work", event.End))
+	must(b.SeekTo("feeds", "work", event.Oldest))
+	offsets := must(b.PublishMany("feeds", slices.Repeat([]event.Message{{Partition: 1}}, 17)))
+	require.EqualValues(w.t, 17, offsets[16])
+}
+
+// holdHistories leaves histories that outlast their duration, because a window has their first record (level 6). The
+// records of "views" are open; those of "reviews" were settled, and are replayed.
+func (w *sampleWriter) holdHistories(b *event.Broker) {
+	for _, topic := range []string{"views", "reviews"} {
+		must(b.Create(topic, 1))
+		must(b.Retain(topic, event.Retention{Duration: 10 * time.Second}))
+		must(b.JoinWith(topic, "work", "viewer", byKey))
+		w.sendKeys(b, topic, "ab")
+		if topic == "reviews" {
+			must(b.SeekTo(topic, "work", event.End))
+			must(b.SeekTo(topic, "work", event.Oldest))
+		}
+		taken := w.take(b, topic, "viewer", 2)
+		w.settle(b, "viewer", taken[0], event.Fail, event.Settled)
+		w.settle(b, "viewer", taken[1], event.Ack, event.Settled)
+	}
 }
 
 // pause ends two back-offs of three, and leaves their group paused.

@@ -40,6 +40,7 @@ func (w *sampleWriter) fillIDs(b *event.Broker) {
 	w.pay(b, 0, 20)
 	must(b.SetIDWindow("payments", 0))
 	must(b.SetIDWindow("payments", 90*time.Minute))
+	w.sendIDs(b, "payments", "a")
 	w.pay(b, 20, samplePayments-20)
 
 	w.create(b, "calls", 2, 0)
@@ -60,6 +61,7 @@ func (w *sampleWriter) fillIDs(b *event.Broker) {
 // useIDs finds, cancels and replaces the records of [sampleWriter.fillIDs] in their blocks, and adds other ids.
 func (w *sampleWriter) useIDs(b *event.Broker) {
 	w.pay(b, samplePayments-30, samplePayments-10) // half of this batch are duplicates
+	require.True(w.t, must(b.Forget("payments", "0")), "an older run still has it (level 6)")
 	require.True(w.t, w.call(b, 0, event.SendOptions{}).Duplicate)
 	require.True(w.t, must(b.Cancel("alarms", "alarm 3")), "in the middle of its run")
 	require.True(w.t, must(b.Cancel("calls", "call 4")))

@@ -16,6 +16,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
@@ -55,13 +56,19 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 		r.describe("as the writer has left it")
 
 		var warnings bytes.Buffer
+		var c *client
 		reopen := func() {
-			r.Broker = openTuned(t, s.path, Options{NoCreate: true, Logger: logTo(&warnings)}, small(&fakeDisk{}))
+			r.Broker, c = connect(t, s.path, Options{NoCreate: true, Logger: logTo(&warnings)}, small(&fakeDisk{}))
 		}
 		reopen()
 		r.describe("after open")
 		if level >= 5 {
 			r.sendAgain()
+		}
+		if level >= 6 {
+			r.sendFirstIDsAgain()
+			r.seekByDueTime()
+			r.useUpRetries(t, c)
 		}
 		r.measureBudget()
 		r.eachGroup(func(topic, group string) { r.failOnce(topic, group, began) })
@@ -130,6 +137,9 @@ func (r *sampleReader) describe(when string) {
 		if r.level >= 5 {
 			r.inspectMore(topic)
 			r.inspectHistory(topic)
+		}
+		if r.level >= 6 {
+			r.inspectRecords(topic)
 		}
 	}
 }
@@ -223,5 +233,17 @@ func (r *sampleReader) drain(topic, group string, now time.Time) {
 			must(r.Send(context.Background(), topic, "new", event.SendOptions{Time: now}))
 			sent = true
 		}
+	}
+}
+
+// Some fields change no answer of a small sample, for example because they only save reads.
+func TestFileFormat_ARestoredSampleKeepsEveryField(t *testing.T) {
+	for _, path := range codectest.FileSamples(t, "closed.db.gz") {
+		s, found := storeWith(t, unpack(path))
+		saved, level, err := s.readCheckpoint(found.segment)
+		require.NoError(t, err)
+		local := must(newLocalState(&cache{store: s}, found.segment, saved, level))
+		state := must(local.machine.Save(level, &saver{store: s, tuning: new(newTuning()), minimal: true}))
+		assert.True(t, bytes.Equal(saved.State, state), "the state of level %d has changed", level)
 	}
 }

@@ -35,7 +35,8 @@ type sampleWriter struct {
 // A sampleClient can make calls that otherwise need a fault.
 type sampleClient struct {
 	*client
-	detour func(call []byte) // takes the next call, unless it is nil
+	detour func(call []byte)        // takes the next call, unless it is nil
+	edit   func(call []byte) []byte // changes each call, unless it is nil
 }
 
 func (c *sampleClient) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error) {
@@ -43,6 +44,9 @@ func (c *sampleClient) Call(ctx context.Context, call []byte, keepTrying bool) (
 }
 
 func (c *sampleClient) Do(ctx context.Context, r *remote.Request) ([]byte, error) {
+	if c.edit != nil {
+		r.Call = c.edit(r.Call)
+	}
 	if detour := c.detour; detour != nil {
 		c.detour = nil
 		return nil, c.step(func() error {
@@ -78,12 +82,15 @@ func writeSample(t *testing.T, tuned tuning) *sampleWriter {
 	w.delay(b)
 	w.fillIDs(b)
 	w.fillHistory(b)
+	w.fillTickets(b)
+	w.fillTimers(b)
 	w.fillScans(b)
 	require.NoError(t, c.step(c.endJournal)) // the following calls find their records and dead letters in blocks
 	require.NoError(t, c.advanceHeader(c.step))
 	for _, calls := range []func(*event.Broker){
 		w.quarantine, w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.useIDs, w.pause,
-		w.repair, w.shedHistory, w.sendBatches, w.expireSend, w.waitForRoom, w.replay, w.setClockBack,
+		w.repair, w.shedHistory, w.sendBatches, w.expireSend, w.waitForRoom, w.replay, w.endTickets, w.endTimers,
+		w.retryByTime, w.loseRetriers, w.replayBeyondCapacity, w.holdHistories, w.setClockBack,
 	} {
 		time.Sleep(time.Second)
 		calls(b)
@@ -121,6 +128,20 @@ func (w *sampleWriter) callWithoutArguments(operation string) {
 	}))
 	call = bytes.Replace(call, codec.Latest.Append(nil, "shed_history"), codec.Latest.Append(nil, operation), 1)
 	must(c.Call(w.t.Context(), call, false))
+}
+
+// fillDiskOnce makes the next call act as on a full disk. Its caller gets an error in place of the result.
+func (w *sampleWriter) fillDiskOnce(c *sampleClient) {
+	c.detour = func(call []byte) {
+		_, _, err := c.change(&entry{callFrame, remote.Entry{
+			Session: remote.Session(c.session),
+			Time:    time.Now(),
+			Level:   codec.Latest,
+			NoRoom:  true,
+			Call:    call,
+		}})
+		require.NoError(w.t, err)
+	}
 }
 
 func (w *sampleWriter) create(b *event.Broker, topic string, partitions, records int) {
@@ -242,16 +263,7 @@ func (w *sampleWriter) handOver(b *event.Broker) {
 	w.settle(b, "old", taken[4], event.Ack, event.Settled)
 
 	taken = w.take(next, "mails", "new", 2)
-	c.detour = func(call []byte) { // as on a full disk
-		_, _, err := c.change(&entry{callFrame, remote.Entry{
-			Session: remote.Session(c.session),
-			Time:    time.Now(),
-			Level:   codec.Latest,
-			NoRoom:  true,
-			Call:    call,
-		}})
-		require.NoError(w.t, err)
-	}
+	w.fillDiskOnce(c)
 	_, _ = next.NextAt("mails", "work", "new", []event.Settlement{taken[0].Settle(event.Reject)}, 0, time.Now())
 	c.detour = func(call []byte) { // as after a timeout: the connection gives back what the call takes
 		c.pending = append(c.pending, call)
