@@ -8,33 +8,36 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-// A slow machine has fewer turns, so the bound holds on any machine.
+// The clock is fake, because turns can overlap on a busy machine, and advanceHeader then rightly repeats a sync.
 func TestMaintenance_ManyConnectionsCauseTwoSyncsInATurn(t *testing.T) {
-	var syncs atomic.Int64
-	tuned := quiet(&fakeDisk{observe: func(op diskOp) {
-		if op.kind == "sync" {
-			syncs.Add(1)
+	bubble.Test(t, func(t *testing.T) {
+		var syncs atomic.Int64
+		tuned := quiet(&fakeDisk{observe: func(op diskOp) {
+			if op.kind == "sync" {
+				syncs.Add(1)
+			}
+		}})
+		tuned.delay = 40 * time.Millisecond
+		path := tempPath(t)
+		var writers []*event.Broker
+		for range 8 {
+			writers = append(writers, openTuned(t, path, Options{}, tuned))
 		}
-	}})
-	tuned.delay = 40 * time.Millisecond
-	path := tempPath(t)
-	var writers []*event.Broker
-	for range 8 {
-		writers = append(writers, openTuned(t, path, Options{}, tuned))
-	}
-	syncs.Store(0)
-	began := time.Now()
-	must(writers[0].Create("t", 1))
-	next := 0
-	eventually(t, "the header advances several times", func() bool {
-		must(writers[next%len(writers)].Publish("t", 0, "x"))
-		next++
-		return syncs.Load() >= 12
+		syncs.Store(0)
+		began := time.Now()
+		must(writers[0].Create("t", 1))
+		next := 0
+		eventually(t, "the header advances several times", func() bool {
+			must(writers[next%len(writers)].Publish("t", 0, "x"))
+			next++
+			return syncs.Load() >= 12
+		})
+		count := syncs.Load()
+		assert.LessOrEqual(t, count, 2*int64(time.Since(began)/tuned.delay))
 	})
-	count := syncs.Load()
-	assert.LessOrEqual(t, count, 2*int64(time.Since(began)/tuned.delay))
 }
 
 // Another process begins a turn while the change waits for its own, and dies.
