@@ -9,7 +9,7 @@ go_race_test() { go_test -race -buildmode=default "$@"; }
 
 # ci/test leaves these tests of the kit's tools to ci/prove.
 # shellcheck disable=SC2034
-slow_go_tests='^Test(Programs|Programs_CppAlone|Write_WholeCorpus|NullAdapters|Shrink_FaultsAreFoundAndSmall)$'
+slow_go_tests='^Test(Programs|Write_WholeCorpus|NullAdapters|Shrink_FaultsAreFoundAndSmall)$'
 
 # go_tests_with_threads COMMAND...: runs the short form of the brokers' tests with this command, for example go_test.
 # It leaves out the pub-sub file, and the packages and slow tests that use one goroutine.

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/ci/suites/pages/cpp"
+	"github.com/eventbroker/eventbroker/ci/suites/released/cpp"
 )
 
 // overruledOutputs has the programs that print something else today: the released text, and today's.
