@@ -28,7 +28,7 @@ func work(ctx context.Context, b *event.Broker) error {
 
 // bill returns the handler for orders. If the handler returns an error, the order is retried for an hour.
 func bill(b *event.Broker) event.Handler {
-	// Pass the context to real calls, because it ends at the HandlerTimeout.
+	// Pass the context to real calls, because it ends at the HandlerTimeout. SIGTERM does not end it.
 	return func(_ context.Context, order *event.HeldRecord) error {
 		var ordered cart
 		if err := json.Unmarshal([]byte(order.Payload), &ordered); err != nil {
@@ -42,7 +42,7 @@ func bill(b *event.Broker) event.Handler {
 		if err := charge(order.Key(), price, order.ID()); err != nil {
 			return err
 		}
-		_, err = b.CancelKeepingID("reminders", order.ID()) // so a repeated request is still a duplicate
+		_, err = b.CancelKeepingID("reminders", order.ID()) // a repeated checkout then sends no new reminder
 		return err
 	}
 }
