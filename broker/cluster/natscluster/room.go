@@ -47,7 +47,7 @@ func (t *transport) CheckRoom(ctx context.Context, size int64) error {
 			broker.ErrDiskFull, figure.Number(needed), figure.Count(copies, "server"), q.owner,
 			figure.Number(q.free()), figure.Number(q.limit), q.setting, figure.Number(peakFactor*needed-q.free()))
 	case peakFactor*needed > q.free():
-		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all names there; "+
+		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all brokers there; "+
 			"less is free if other accounts store data on the same servers",
 			"free_at_most", q.free(), "needed", peakFactor*needed, "raise", q.setting)
 	}

@@ -119,7 +119,7 @@ func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRec
 		place := positionFlags(*s.Partition, *s.Offset)
 		return []suggestion{
 			{"reject", a.commandLine("reject", t.home, names, place...)},
-			{"retry now", a.commandLine("retry", t.home, names, place...)},
+			{"try now", a.commandLine("retry", t.home, names, place...)},
 		}
 	case event.StateDropped:
 		return []suggestion{{"forget id", a.forgetLine(t, s.ID)}}
@@ -132,8 +132,8 @@ func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRec
 func (a *app) suggestForLetter(h home, names []string, number int64) []suggestion {
 	flags := []string{"--number", strconv.FormatInt(number, 10)}
 	return []suggestion{
-		{"redeliver", a.commandLine("redeliver", h, names, flags...)},
-		{"discard", a.commandLine("discard", h, names, flags...)},
+		{"try again", a.commandLine("redeliver", h, names, flags...)},
+		{"delete", a.commandLine("discard", h, names, flags...)},
 	}
 }
 

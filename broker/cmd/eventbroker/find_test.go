@@ -22,11 +22,11 @@ func TestFind(t *testing.T) {
 	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
   audit: waiting
   billing: dead_letter, number 1, attempt 1, reason: declined
-    redeliver: eventbroker redeliver orders.db orders billing --number 1
-    discard:   eventbroker discard orders.db orders billing --number 1
+    try again: eventbroker redeliver orders.db orders billing --number 1
+    delete:    eventbroker discard orders.db orders billing --number 1
   mail: retrying, attempt 2, reason: no such\naddress
     reject:    eventbroker reject orders.db orders mail --partition 0 --offset 0
-    retry now: eventbroker retry orders.db orders mail --partition 0 --offset 0
+    try now:   eventbroker retry orders.db orders mail --partition 0 --offset 0
   report: dropped
     forget id: eventbroker forget orders.db orders a
   shipping: handled

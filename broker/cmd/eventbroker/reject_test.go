@@ -110,11 +110,11 @@ func TestStatus_InAnOutageSuggestsToRetryTheGroup(t *testing.T) {
 	f := withKeyedBilling(t, 1)
 	f.sendJobs("a", "b")
 	f.rest()
-	assert.NotContains(t, ok(t, "status", f.home), "retry all")
+	assert.NotContains(t, ok(t, "status", f.home), "try all")
 	f.rest()
 	status := ok(t, "status", f.home)
 	assert.Contains(t, status, "This record may be healthy")
-	_, all, _ := strings.Cut(status, "retry all:")
+	_, all, _ := strings.Cut(status, "try all:")
 	assert.Contains(t, ok(t, paste(t, all, "retry")...), "2 back-offs")
 }
 

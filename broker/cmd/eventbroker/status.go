@@ -28,7 +28,7 @@ type problem struct {
 
 // A suggestion is a command line that a user can paste.
 type suggestion struct {
-	Purpose string `json:"purpose"`
+	Purpose string `json:"purpose"` // scripts may select by it, so a released text stays
 	Command string `json:"command"`
 }
 
@@ -224,11 +224,11 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 			place := positionFlags(r.Partition, r.Offset)
 			commands = append(commands, line("reject", "reject", place...))
 			if r.Member == "" {
-				commands = append(commands, line("retry now", "retry", place...))
+				commands = append(commands, line("try now", "retry", place...))
 			}
 		}
 		if p.Kind == admin.Failing && p.Records > 1 {
-			commands = append(commands, line("retry all", "retry"))
+			commands = append(commands, line("try all", "retry"))
 		}
 		if p.Kind == admin.Failing {
 			commands = append(commands, line("pause", "pause"))
@@ -254,8 +254,8 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 	case admin.DeadLetters:
 		return []suggestion{
 			line("see more", "dead-letters"),
-			line("redeliver", "redeliver", "--all"),
-			line("discard", "discard", "--all"),
+			line("try again", "redeliver", "--all"),
+			line("delete", "discard", "--all"),
 		}
 	}
 	return []suggestion{line("see more", "peek")}

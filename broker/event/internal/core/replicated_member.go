@@ -29,7 +29,7 @@ func (r *Replicated) JoinNew(m base.Member, rules *base.Rules) (base.Added, erro
 		return base.Added{}, err
 	}
 	if r.isNameTaken(m) && !r.isFile() {
-		const format = "%s is already in the group %s; if its process has died, wait until its lease ends"
+		const format = "%s is already in the group %s; if its process has crashed, wait until its lease ends"
 		return base.Added{}, c.memberError(format)
 	}
 	added, err := c.JoinNew(rules)
