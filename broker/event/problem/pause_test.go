@@ -1,4 +1,4 @@
-package admin
+package problem_test
 
 import (
 	"testing"
@@ -9,7 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-func TestLook_APausedGroupIsNotStuck(t *testing.T) {
+func TestProblems_APausedGroupIsNotStuck(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)
 		groups := []string{"hung", "failing", "idle", "unrun"}
@@ -21,21 +21,19 @@ func TestLook_APausedGroupIsNotStuck(t *testing.T) {
 		s.take("hung")
 		s.settle("failing", event.Fail, "")
 		s.settle("failing", event.Fail, "")
-		pausedAt := time.Now().UTC()
 		for _, group := range groups {
 			must(s.Pause("t", group))
 		}
 		time.Sleep(time.Hour)
 		assert.Empty(t, s.problems())
-		for _, g := range must(Look(s.Broker)).Topics[0].Groups {
-			assert.Equal(t, &pausedAt, g.PausedSince)
-			must(s.Resume("t", g.Name))
+		for _, group := range groups {
+			must(s.Resume("t", group))
 		}
 		assert.Len(t, s.problems(), len(groups))
 	})
 }
 
-func TestLook_NamesThePauseThatFillsAPartition(t *testing.T) {
+func TestProblems_NamesThePauseThatFillsAPartition(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 2)
 		must(s.CreateGroup("t", "billing", order))
@@ -46,11 +44,11 @@ func TestLook_NamesThePauseThatFillsAPartition(t *testing.T) {
 		time.Sleep(time.Hour)
 		assert.Equal(t, []string{"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or " +
 			"fail. The group billing has been paused for 60 min, and its lag is 2 records."}, s.problems())
-		assert.Equal(t, "Resume billing to make room.", must(Look(s.Broker)).Problems[0].Advice)
+		assert.Equal(t, "Resume billing to make room.", must(s.Problems())[0].Advice)
 	})
 }
 
-func TestLook_AReplayIsNotBehind(t *testing.T) {
+func TestProblems_AReplayIsNotBehind(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)
 		must(s.Retain("t", event.Retention{MaxBytes: 10_000}))

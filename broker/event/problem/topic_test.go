@@ -1,4 +1,4 @@
-package admin
+package problem_test
 
 import (
 	"fmt"
@@ -12,14 +12,11 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/problem"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-func (s shop) delay(payload string, delay time.Duration) {
-	must(s.Send(s.t.Context(), "t", payload, event.SendOptions{Key: payload, Delay: delay - time.Millisecond}))
-}
-
-func TestLook_FindsAnOverdueRecord(t *testing.T) {
+func TestProblems_FindsAnOverdueRecord(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)
 		s.delay("a", time.Hour)
@@ -41,7 +38,7 @@ func TestLook_FindsAnOverdueRecord(t *testing.T) {
 	})
 }
 
-func TestLook_BlamesNoFastGroupForAnOverdueRecord(t *testing.T) {
+func TestProblems_BlamesNoFastGroupForAnOverdueRecord(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newShop(t, 2)
 		must(s.JoinWith("t", "fast", "m", event.Rules{}))
@@ -56,11 +53,12 @@ func TestLook_BlamesNoFastGroupForAnOverdueRecord(t *testing.T) {
 			"no_members slow: Nobody runs this group, and its lag is 2 records." + late,
 			"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or fail." + late,
 		}, s.problems())
-		assert.Nil(t, must(Look(s.Broker)).Topics[0].Groups[0].WaitingSince)
+		status := must(s.Inspect("t"))
+		assert.Zero(t, problem.WaitingSince(&status, &status.Groups[0], time.Now()))
 	})
 }
 
-func TestLook_FindsATopicThatMaxBytesBlocks(t *testing.T) {
+func TestProblems_FindsATopicThatMaxBytesBlocks(t *testing.T) {
 	s := shop{must(event.New(10, event.Options{MaxBytes: 1024})), t}
 	must(s.Create("t", 2))
 	must(s.JoinWith("t", "g", "m", event.Rules{}))
@@ -70,10 +68,10 @@ func TestLook_FindsATopicThatMaxBytesBlocks(t *testing.T) {
 	assert.Equal(t, []string{
 		"full : The broker has reached max_bytes, so senders to 1 partition of 2 wait or fail.",
 	}, s.problems(), "an empty partition still has room")
-	assert.NotContains(t, must(Look(s.Broker)).Problems[0].Advice, "highest lag", "other topics count, too")
+	assert.NotContains(t, must(s.Problems())[0].Advice, "highest lag", "other topics count, too")
 }
 
-func TestLook_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
+func TestProblems_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
 	s := shop{must(event.New(10, event.Options{MaxBytes: 1024})), t}
 	for _, topic := range []string{"t", "other", "without"} {
 		must(s.Create(topic, 1))
@@ -98,7 +96,8 @@ func TestLook_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
 
 	require.NoError(t, send("t", 0))
 	require.ErrorIs(t, send("t", 1), broker.ErrFull)
-	alone := must(LookAt(s.Broker, map[string]event.TopicStatus{"t": must(s.Inspect("t"))})).Problems
+	all := must(s.InspectAll())
+	alone := must(problem.Find(s.Broker, map[string]event.TopicStatus{"t": all["t"]}, all, time.Now()))
 	require.Len(t, alone, 1)
 	assert.Contains(t, alone[0].Text, "The broker remembers 16 ids, 1 of them for this topic, in 1,024 bytes.")
 	assert.Contains(t, alone[0].Advice, "--id-window")
@@ -107,7 +106,7 @@ func TestLook_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
 	assert.Empty(t, s.problems())
 }
 
-func TestLook_FindsATopicThatABatchBlocks(t *testing.T) {
+func TestProblems_FindsATopicThatABatchBlocks(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newShop(t, 3)
 		must(s.JoinWith("t", "g", "m", event.Rules{}))
@@ -122,7 +121,7 @@ func TestLook_FindsATopicThatABatchBlocks(t *testing.T) {
 	})
 }
 
-func TestLook_FindsTooManyDelayedRecords(t *testing.T) {
+func TestProblems_FindsTooManyDelayedRecords(t *testing.T) {
 	s := newShop(t, 2)
 	s.delay("a", time.Hour)
 	assert.Empty(t, s.problems())
@@ -133,16 +132,16 @@ func TestLook_FindsTooManyDelayedRecords(t *testing.T) {
 }
 
 // EX-50
-func TestLook_BlamesAReplayOnlyIfItHasUsedUpTheHistory(t *testing.T) {
+func TestProblems_BlamesAReplayOnlyIfItHasUsedUpTheHistory(t *testing.T) {
 	s := newShop(t, 10)
-	look := func(full, liveLag int, history event.History, pausedSince time.Time) []Problem {
-		return must(LookAt(s.Broker, map[string]event.TopicStatus{"t": {
+	look := func(full, liveLag int, history event.History, pausedSince time.Time) []problem.Found {
+		return must(problem.Find(s.Broker, map[string]event.TopicStatus{"t": {
 			Partitions: 1, Capacity: 10, Full: full, Retained: 500, History: history,
 			Groups: []event.GroupStatus{
 				{Name: "live", Members: []string{"m"}, Lag: liveLag},
 				{Name: "report", Members: []string{"m"}, Lag: 900, Replaying: true, PausedSince: pausedSince},
 			},
-		}})).Problems
+		}}, nil, time.Now()))
 	}
 	bySize := event.History{MaxBytes: 1000}
 	for _, paused := range []time.Time{{}, time.Now()} {

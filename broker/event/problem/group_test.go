@@ -1,7 +1,6 @@
-package admin
+package problem_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -10,73 +9,11 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/problem"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-// The limits of package problem.
-const (
-	stuckAfter  = 10 * time.Second
-	behindAfter = 5 * time.Minute
-	maxReads    = 100
-)
-
-func must[Value any](value Value, err error) Value {
-	if err != nil {
-		panic(err)
-	}
-	return value
-}
-
-// A shop is a broker whose topic t has one partition.
-type shop struct {
-	*event.Broker
-	t *testing.T
-}
-
-func newShop(t *testing.T, capacity int) shop {
-	b := must(event.New(capacity, event.Options{KafkaLimits: true}))
-	must(b.Create("t", 1))
-	return shop{b, t}
-}
-
-func (s shop) send(payloads ...string) {
-	for _, payload := range payloads {
-		must(s.Send(s.t.Context(), "t", payload, event.SendOptions{Key: payload}))
-	}
-}
-
-// take lets the member m take a record.
-func (s shop) take(group string) event.ConsumerRecord {
-	return must(s.NextAt("t", group, "m", nil, 1, time.Now())).Records[0]
-}
-
-// settle lets the member m take a record, and end the delivery.
-func (s shop) settle(group string, outcome event.Outcome, reason string) {
-	r := s.take(group)
-	must(s.SettleWith("t", group, "m", r.Settle(outcome), reason, time.Now()))
-}
-
-// problems returns each problem's kind, group and text.
-func (s shop) problems() (lines []string) {
-	var kinds, ofBroker []string
-	for _, p := range must(Look(s.Broker)).Problems {
-		lines = append(lines, fmt.Sprintf("%s %s: %s", p.Kind, p.Group, p.Text))
-		kinds = append(kinds, string(p.Kind))
-	}
-	for _, p := range must(s.Problems()) {
-		ofBroker = append(ofBroker, string(p.Kind))
-	}
-	assert.Equal(s.t, kinds, ofBroker, "a health check sees what the command sees")
-	return lines
-}
-
-func inEachOrder(t *testing.T, test func(*testing.T, event.Order)) {
-	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
-		t.Run(string(order), func(t *testing.T) { bubble.Test(t, func(t *testing.T) { test(t, order) }) })
-	}
-}
-
-func TestLook_FindsAHungHandler(t *testing.T) {
+func TestProblems_FindsAHungHandler(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)
 		must(s.JoinWith("t", "g", "m", event.Rules{Order: order}))
@@ -86,11 +23,11 @@ func TestLook_FindsAHungHandler(t *testing.T) {
 		assert.Empty(t, s.problems())
 		time.Sleep(time.Hour)
 		assert.Equal(t, []string{"stuck g: m has had a record for 60 min, and has not settled it."}, s.problems())
-		assert.Equal(t, "yacht", must(Look(s.Broker)).Problems[0].Record.Payload)
+		assert.Equal(t, "yacht", must(s.Problems())[0].Record.Record.Payload)
 	})
 }
 
-func TestLook_NamesTheProcessOfAHungHandler(t *testing.T) {
+func TestProblems_NamesTheProcessOfAHungHandler(t *testing.T) {
 	s := newShop(t, 10)
 	member := "web-2-4711-vvuqw6ascwty"
 	must(s.JoinWith("t", "g", member, event.Rules{}))
@@ -99,7 +36,7 @@ func TestLook_NamesTheProcessOfAHungHandler(t *testing.T) {
 	assert.Contains(t, s.problems()[0], "it is process 4711 on the host web-2.")
 }
 
-func TestLook_FindsARecordThatKeepsFailing(t *testing.T) {
+func TestProblems_FindsARecordThatKeepsFailing(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)
 		must(s.JoinWith("t", "g", "m", event.Rules{Order: order}))
@@ -109,17 +46,17 @@ func TestLook_FindsARecordThatKeepsFailing(t *testing.T) {
 		s.settle("g", event.Fail, "no credit")
 		assert.Equal(t, []string{"failing g: A record has had 2 failed attempts, and later records of its " +
 			string(order) + " wait for it."}, s.problems())
-		p := must(Look(s.Broker)).Problems[0]
-		assert.Equal(t, []string{"no credit", "yacht"}, []string{p.Reason, p.Record.Payload})
+		p := must(s.Problems())[0]
+		assert.Equal(t, []string{"no credit", "yacht"}, []string{p.Reason, p.Record.Record.Payload})
 
 		s.settle("g", event.Reject, "give up")
 		assert.Equal(t, []string{"dead_letters g: The group has 1 dead letter."}, s.problems())
-		p = must(Look(s.Broker)).Problems[0]
-		assert.Equal(t, []string{"give up", "yacht"}, []string{p.Reason, p.Record.Payload})
+		dead := must(problem.Find(s.Broker, must(s.InspectAll()), nil, time.Now()))[0]
+		assert.Equal(t, []string{"give up", "yacht"}, []string{dead.Reason, dead.DeadLetter.Record.Payload})
 	})
 }
 
-func TestLook_TellsAnOutageFromAPoisonRecord(t *testing.T) {
+func TestProblems_TellsAnOutageFromAPoisonRecord(t *testing.T) {
 	for failures, isOutage := range map[int]bool{2: true, 3: true, 4: false} {
 		s := newShop(t, 10)
 		must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour}))
@@ -134,13 +71,13 @@ func TestLook_TellsAnOutageFromAPoisonRecord(t *testing.T) {
 				s.settle("g", event.Fail, "no credit")
 			}
 		}
-		p := must(Look(s.Broker)).Problems[0]
-		assert.Equal(t, "yacht", p.Record.Payload)
+		p := must(s.Problems())[0]
+		assert.Equal(t, "yacht", p.Record.Record.Payload)
 		assert.Equal(t, isOutage, strings.Contains(p.Advice, "may be healthy"), failures)
 	}
 }
 
-func TestLook_FindsALongBackoff(t *testing.T) {
+func TestProblems_FindsALongBackoff(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)
 		must(s.JoinWith("t", "g", "m", event.Rules{Order: order, Backoff: time.Minute}))
@@ -151,7 +88,7 @@ func TestLook_FindsALongBackoff(t *testing.T) {
 	})
 }
 
-func TestLook_FindsAFullWindow(t *testing.T) {
+func TestProblems_FindsAFullWindow(t *testing.T) {
 	s := newShop(t, 2)
 	must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour}))
 	s.send("yacht", "castle")
@@ -166,7 +103,7 @@ func TestLook_FindsAFullWindow(t *testing.T) {
 	assert.Empty(t, s.problems())
 }
 
-func TestLook_FindsRecordsWithoutAReader(t *testing.T) {
+func TestProblems_FindsRecordsWithoutAReader(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newShop(t, 2)
 		assert.Empty(t, s.problems())
@@ -185,7 +122,7 @@ func TestLook_FindsRecordsWithoutAReader(t *testing.T) {
 	})
 }
 
-func TestLook_ReadsFewRecordsButHidesNoProblem(t *testing.T) {
+func TestProblems_ReadsFewRecordsButHidesNoProblem(t *testing.T) {
 	s := newShop(t, 10)
 	for i := range maxReads + 5 {
 		must(s.JoinWith("t", fmt.Sprint(i), "m", event.Rules{}))
@@ -194,10 +131,10 @@ func TestLook_ReadsFewRecordsButHidesNoProblem(t *testing.T) {
 	for i := range 2 * (maxReads + 5) {
 		s.settle(fmt.Sprint(i/2), event.Fail, "")
 	}
-	problems := must(Look(s.Broker)).Problems
+	problems := must(s.Problems())
 	records := 0
 	for _, p := range problems {
-		assert.Equal(t, Failing, p.Kind)
+		assert.Equal(t, event.ProblemFailing, p.Kind)
 		if p.Record != nil {
 			records++
 		}
@@ -205,21 +142,11 @@ func TestLook_ReadsFewRecordsButHidesNoProblem(t *testing.T) {
 	assert.Equal(t, []int{maxReads + 5, maxReads}, []int{len(problems), records})
 }
 
-func TestLook_AsJSON(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		s := newShop(t, 10)
-		must(s.Create("other", 1))
-		must(s.Join("t", "g", "m"))
-		must(s.Publish("t", 0, "without a time"))
-		o := must(LookAt(s.Broker, map[string]event.TopicStatus{"t": must(s.Inspect("t"))}))
-		assert.JSONEq(t,
-			`{"time": "2000-01-01T00:00:00Z", "problems": [], "topics": [{"name": "t", "partitions": 1, "capacity": 10,
-			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null,
-			"blocked": {"by_bytes": 0, "by_batch": 0, "for_delays": 0},
-			"groups": [{"name": "g", "order": "partition",
-			"members": ["m"], "lag": 1, "in_flight": 0, "retrying": 0, "dead_letters": 0, "oldest": null, "since": null,
-			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null, "damaged": 0,
-			"redeliveries": 0, "waiting_since": null}]}]}`,
-			string(must(json.Marshal(o))))
-	})
+func TestProblems_GivesTheReasonOfTheFirstDeadLetter(t *testing.T) {
+	s := newShop(t, 10)
+	must(s.JoinWith("t", "g", "m", event.Rules{}))
+	s.send("yacht", "castle")
+	s.settle("g", event.Reject, "first")
+	s.settle("g", event.Reject, "second")
+	assert.Equal(t, "first", must(s.Problems())[0].Reason)
 }
