@@ -64,3 +64,19 @@ func TestMoveWaits_OfIDsAndOfAPause(t *testing.T) {
 	assert.False(t, r.sendWith(base.SendOptions{ID: "a"}).Position.Duplicate)
 	assert.True(t, r.sendWith(base.SendOptions{ID: "b"}).Position.Duplicate)
 }
+
+// FI-11
+func TestMoveWaits_AHistoryExpiresWithoutNewRecords(t *testing.T) {
+	r := newHistoryReplica(t, 0)
+	r.now = time.Hour.Milliseconds()
+	r.retain("t", base.Retention{Duration: time.Second, MaxBytes: 1 << 30})
+	r.pass("t", 1, kib)
+	r.expireAt(r.now)
+	assert.Less(t, r.DataExpiresAt(), r.now+2000)
+	h := block.Must(r.Broker.topics.find("t")).history
+	h.CutAt = r.now
+	r.setClockBack()
+	assert.Equal(t, r.now, h.CutAt)
+	assert.LessOrEqual(t, h.firstEnd, r.now+1001)
+	assert.True(t, r.expireAt(r.now+1001))
+}
