@@ -420,7 +420,7 @@ func (e *Event) move(topic *EventTopic, group *EventGroup, p int, offset int64) 
 			group.noteDropped(p, record)
 		}
 	}
-	group.Cursors[p] = e.Rules.Sought(group.Cursors[p], offset)
+	group.Cursors[p] = moveTo(group.Cursors[p], offset)
 	if e.Rules.BeginsReplay(e, topic, p, offset) {
 		group.Cursors[p].Replays = true
 	}

@@ -100,7 +100,7 @@ func (e *Event) publishDue(topic *EventTopic, now int64) {
 	for p, partition := range topic.Partitions {
 		var published work
 		for len(partition.Delayed) > 0 && partition.Delayed[0].Due <= now && !published.isEnough() {
-			if e.Rules.IsFull(e, topic, p) {
+			if atCapacity(e, topic, p) {
 				partition.Overdue = true
 				break
 			}
@@ -114,7 +114,7 @@ func (e *Event) publishDue(topic *EventTopic, now int64) {
 // a due record has found no room, if they have room now (EX-28).
 func (e *Event) publishOverdue(topic *EventTopic) (published bool) {
 	for p, partition := range topic.Partitions {
-		if partition.Overdue && !e.Rules.IsFull(e, topic, p) {
+		if partition.Overdue && !atCapacity(e, topic, p) {
 			e.publishDelayed(topic, p)
 			published = true
 		}

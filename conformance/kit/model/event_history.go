@@ -24,7 +24,7 @@ func isUnbounded(e *Event) bool { return e.MaxBytes == 0 }
 // judgeHistoryBytes validates max_bytes of retain like a broker that is not in a file (EX-46).
 func (e *Event) judgeHistoryBytes(value any, duration int64) (int64, error) {
 	maxBytes, err := integer("max_bytes", value, Range{0, math.MaxInt64})
-	if err == nil && maxBytes == 0 && duration > 0 && e.Rules.NeedsSize(e) {
+	if err == nil && maxBytes == 0 && duration > 0 && isUnbounded(e) {
 		err = &InvalidArgument{"max_bytes", "is missing beside a duration"}
 	}
 	return maxBytes, err

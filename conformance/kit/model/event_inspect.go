@@ -55,7 +55,7 @@ func (e *Event) inspect(c eventCall) any {
 func (e *Event) blocked(topic *EventTopic) map[string]any {
 	var byBytes, forDelays int64
 	for p, log := range topic.Partitions {
-		if !e.Rules.IsFull(e, topic, p) && !e.HasRoom(topic, p) {
+		if !atCapacity(e, topic, p) && !e.HasRoom(topic, p) {
 			byBytes++
 		}
 		if int64(len(log.Delayed)) >= e.Capacity {

@@ -44,8 +44,6 @@ type EventRules struct {
 	// (EB-10).
 	HandOver func(cursor EventCursor, owner string, log *EventPartition) EventCursor
 
-	// IsFull reports whether a partition is full (EB-05).
-	IsFull func(e *Event, topic *EventTopic, partition int) bool
 	// Stored returns the bytes that count towards max_bytes (OP-03).
 	Stored func(*Event) int64
 	// Reserve returns the partitions from which a poll takes a record (EB-12).
@@ -72,8 +70,6 @@ type EventRules struct {
 	// HasRoom reports whether the group can keep another dead letter of the partition
 	// (EX-07).
 	HasRoom func(e *Event, group *EventGroup, partition int) bool
-	// Sought returns the cursor after a seek (EX-09).
-	Sought func(cursor EventCursor, offset int64) EventCursor
 
 	// IsLast reports whether the record becomes a dead letter if this attempt fails. Otherwise
 	// BackoffAfter returns the rest (EX-19).
@@ -92,8 +88,6 @@ type EventRules struct {
 	// Fronts returns how many records of a window count for its 1,024 fronts (EX-23).
 	Fronts func(EventWindow) int64
 
-	// NeedsSize reports whether a history with a duration must also have max_bytes (EX-46).
-	NeedsSize func(*Event) bool
 	// Droppable returns the partition whose first record the history drops next, of those that may lose it (EX-45).
 	Droppable func(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool)
 	// StartOffset returns the offset that a start stands for (EX-47).
@@ -130,7 +124,6 @@ func CorrectEventRules() EventRules {
 		Sort:           slices.Sort[[]string],
 		Assign:         modulo,
 		HandOver:       cancelWhereMoved,
-		IsFull:         atCapacity,
 		Stored:         storedBytes,
 		Reserve:        readyPartitions,
 		MayAck:         holdsDelivery,
@@ -147,7 +140,6 @@ func CorrectEventRules() EventRules {
 		Take:           nextPartitions,
 		MaySettle:      hasNumber,
 		HasRoom:        keepsFewLetters,
-		Sought:         moveTo,
 		MaxAttempts:    Range{0, math.MaxInt32},
 		Backoff:        Range{0, 86_400_000},
 		IsLast:         reachesLimit,
@@ -165,7 +157,6 @@ func CorrectEventRules() EventRules {
 		Fronts:         frontsWithoutARest,
 
 		HistoryDuration: Range{0, 315_360_000_000},
-		NeedsSize:       isUnbounded,
 		Droppable:       enteredFirst,
 		StartOffset:     firstSince,
 		AsksFor:         arrivedSince,

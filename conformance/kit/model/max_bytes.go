@@ -24,7 +24,7 @@ func (e *Event) IsFull() bool { return e.MaxBytes > 0 && e.Rules.Stored(e) >= e.
 // HasRoom reports whether a partition takes a record. An empty one does so in a full broker, too, unless
 // the dead letters and the ids alone have filled the broker (EX-38).
 func (e *Event) HasRoom(topic *EventTopic, partition int) bool {
-	if e.Rules.IsFull(e, topic, partition) {
+	if atCapacity(e, topic, partition) {
 		return false
 	}
 	return !e.IsFull() || !topic.retains(partition) && letters(e)+e.IDBytes() < e.MaxBytes

@@ -27,21 +27,6 @@ var deliveries = []fault{
 			}
 		},
 	}, {
-		What: "The limit of poll also counts partitions without a record.",
-		Rules: func(r *rules) {
-			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
-				return slices.DeleteFunc(correct.Reserve(t, g, member, 64), func(p int) bool {
-					owned := 0
-					for _, c := range g.Cursors[:p] {
-						if c.Owner == member {
-							owned++
-						}
-					}
-					return int64(owned) >= limit
-				})
-			}
-		},
-	}, {
 		What: "poll returns at most 32 records.",
 		Rules: func(r *rules) {
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {

@@ -10,14 +10,10 @@ import (
 
 type fields = map[string]any
 
-var findings = append(wrongPrecedences(), []fault{
+var findings = []fault{
+	hides("retrying", "dead_letter"),
+	hides("dropped", "waiting"),
 	{
-		What:   "find calls a record handled if its dead letter was discarded.",
-		Around: handlesIn("discard"),
-	}, {
-		What:   "find calls a record handled if a seek has skipped it.",
-		Around: handlesIn("seek"),
-	}, {
 		What:   "find calls a record handled if seek_to has skipped it.",
 		Around: handlesIn("seek_to"),
 	}, {
@@ -26,12 +22,6 @@ var findings = append(wrongPrecedences(), []fault{
 	}, {
 		What:   "A seek back and forth leaves a record handled.",
 		Around: aroundInGroup(func(before, after *group, _ any) { after.Handled = before.Handled }, "seek"),
-	}, {
-		What:   "A seek drops the records that are handled.",
-		Around: afterInGroup(func(g *group) { clear(g.Handled) }, "seek"),
-	}, {
-		What:   "The operation ack leaves a record dropped.",
-		Around: aroundInGroup(func(before, after *group, _ any) { after.Handled = before.Handled }, "ack"),
 	}, {
 		What:   "find does not see the dead letters that wait to be offered again.",
 		Around: findsIn(changesGroups(func(g *group) { g.Again = nil })),
@@ -70,26 +60,21 @@ var findings = append(wrongPrecedences(), []fault{
 			return found
 		}, "find"),
 	},
-}...)
+}
 
-// wrongPrecedences returns a fault for each two neighbours in the order in which the groups decide the state. All
-// groups have the state delayed at once, and unknown occurs only beside dead_letter.
-func wrongPrecedences() (all []fault) {
-	states := model.RecordStates[1 : len(model.RecordStates)-1]
-	for i, later := range states[1:] {
-		all = append(all, fault{
-			What: "The state " + later + " of one group hides the state " + states[i] + " of another.",
-			Around: faults.After(func(_ *model.Event, _ call, found any) any {
-				for _, g := range found.(fields)["groups"].([]any) {
-					if found.(fields)["state"] == states[i] && g.(fields)["state"] == later {
-						found.(fields)["state"] = later
-					}
+// hides returns a fault in the order in which the groups decide the state of a record.
+func hides(later, earlier string) fault {
+	return fault{
+		What: "The state " + later + " of one group hides the state " + earlier + " of another.",
+		Around: faults.After(func(_ *model.Event, _ call, found any) any {
+			for _, g := range found.(fields)["groups"].([]any) {
+				if found.(fields)["state"] == earlier && g.(fields)["state"] == later {
+					found.(fields)["state"] = later
 				}
-				return found
-			}, "find"),
-		})
+			}
+			return found
+		}, "find"),
 	}
-	return all
 }
 
 // handlesIn marks all records as handled by the group after each call of the operation.

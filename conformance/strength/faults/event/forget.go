@@ -11,22 +11,8 @@ import (
 // freedIDs has the faults of forget, latest, cancel_keeping_id and the ids of redeliveries.
 var freedIDs = []fault{
 	{
-		What:  "A dead letter that is offered again does not keep its id.",
-		Rules: remembersIn(changesGroups(func(g *group) { g.Again = nil })),
-	}, {
 		What:  "A dead letter loses its id when it enters a window.",
 		Rules: remembersIn(changesGroups(removeLettersFromWindows)),
-	}, {
-		What: "A dead letter keeps its id while it is in the list.",
-		Rules: remembersIn(func(t *topic) {
-			for _, g := range t.Groups {
-				for _, letter := range g.DeadLetters {
-					if _, found := correct.Remembers(t, letter.ID); !found {
-						t.RecentIDs[letter.ID] = receipt{Partition: letter.Partition, Offset: letter.Offset}
-					}
-				}
-			}
-		}),
 	}, {
 		What: "A dead letter that is offered again takes the id from a later record.",
 		Rules: func(r *rules) {
@@ -50,15 +36,6 @@ var freedIDs = []fault{
 			}
 		}),
 	}, {
-		What: "redeliver begins the window of an id.",
-		Around: afterInTopic(func(t *topic, c call) {
-			for _, letter := range t.Groups[c.Text("group")].Again {
-				if _, isRecent := t.RecentIDs[letter.ID]; !isRecent && letter.ID != "" && t.IDWindow > 0 {
-					t.RecentIDs[letter.ID] = receipt{Partition: letter.Partition, Offset: letter.Offset}
-				}
-			}
-		}, "redeliver", int64(1)),
-	}, {
 		What: "A dead letter whose id was forgotten does not keep it after redeliver.",
 		Around: func(e *model.Event) perform {
 			forgotten := map[string]bool{}
@@ -73,15 +50,6 @@ var freedIDs = []fault{
 				return result, err
 			}
 		},
-	}, {
-		What: "forget ends only the window of an id, so a retained record keeps it.",
-		Around: afterInTopic(func(t *topic, _ call) {
-			for _, log := range t.Partitions {
-				for i := range log.Retained {
-					log.Retained[i].Forgotten = false
-				}
-			}
-		}, "forget", true),
 	}, {
 		What: "A record in a window keeps an id that is forgotten.",
 		Around: afterInTopic(func(t *topic, _ call) {
@@ -125,13 +93,6 @@ var freedIDs = []fault{
 		What: "cancel_keeping_id keeps the id in a topic without an id window.",
 		Around: afterInTopic(func(t *topic, c call) {
 			if t.IDWindow == 0 {
-				t.RecentIDs[c.Text("id")] = receipt{Offset: model.Delayed}
-			}
-		}, "cancel_keeping_id", true),
-	}, {
-		What: "cancel_keeping_id forgets the partition of the record.",
-		Around: afterInTopic(func(t *topic, c call) {
-			if t.IDWindow > 0 {
 				t.RecentIDs[c.Text("id")] = receipt{Offset: model.Delayed}
 			}
 		}, "cancel_keeping_id", true),

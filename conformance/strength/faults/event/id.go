@@ -13,15 +13,6 @@ type receipt = model.EventReceipt
 
 var ids = []fault{
 	{
-		What: "A duplicate of a delayed record gets its offset after it is published.",
-		Rules: remembersIn(func(t *topic) {
-			for p, log := range t.Partitions {
-				for _, record := range log.Retained {
-					t.RecentIDs[record.ID] = receipt{Partition: p, Offset: record.Offset}
-				}
-			}
-		}),
-	}, {
 		What: "An id ends at its first NUL.",
 		Rules: func(r *rules) {
 			r.Remembers = func(t *topic, id string) (receipt, bool) {

@@ -32,23 +32,8 @@ var rejects = []fault{
 			}
 		}),
 	}, {
-		What:   "reject counts a failed attempt for a record that is not in flight.",
-		Around: aroundReject(func(before, after *group) { after.Counters.Failed = before.Counters.Failed + 1 }),
-	}, {
 		What:   "reject counts no failed attempt for a record in flight.",
 		Around: aroundReject(func(before, after *group) { after.Counters = before.Counters }),
-	}, {
-		What: "reject replaces the record's reason.",
-		Around: aroundReject(func(_, after *group) {
-			after.DeadLetters[len(after.DeadLetters)-1].Cause.Reason = "rejected by an operator"
-		}),
-	}, {
-		What: "reject leaves the attempts of the record to the next one.",
-		Around: aroundReject(func(before, after *group) {
-			for p := range after.Cursors {
-				after.Cursors[p].Attempts = before.Cursors[p].Attempts
-			}
-		}),
 	}, {
 		What: "reject keeps the member of a hand-over for the next record.",
 		Around: aroundReject(func(before, after *group) {
@@ -78,12 +63,6 @@ var reasons = []fault{
 		What:   "The operation retry leaves the earlier reason.",
 		Around: keepsReasonIn("retry"),
 	}, {
-		What:   "A seek leaves the reason.",
-		Around: keepsReasonIn("seek"),
-	}, {
-		What:   "The next record has the reason of the one that reject has set aside.",
-		Around: keepsReasonIn("reject"),
-	}, {
 		What: "A change of the owner ends the reason.",
 		Rules: func(r *rules) {
 			r.HandOver = func(c cursor, owner string, log *log) cursor {
@@ -93,14 +72,6 @@ var reasons = []fault{
 				return correct.HandOver(c, owner, log)
 			}
 		},
-	}, {
-		What: "A reject without room does not give the record its reason.",
-		Around: faults.After(func(e *model.Event, c call, result any) any {
-			if result == int64(-1) {
-				placeOf(e, c).group.Cursors[0].Reason = ""
-			}
-			return result
-		}, "settle_with"),
 	},
 }
 

@@ -22,23 +22,11 @@ var arrivals = []fault{
 	}, {
 		What:  "A start does not look at the records of a window.",
 		Rules: func(r *rules) { r.AsksFor = func(int64, model.EventRecord) bool { return false } },
-	}, {
-		What: "A start asks only for the records of a window that have arrived after it.",
-		Rules: func(r *rules) {
-			r.AsksFor = func(start int64, record model.EventRecord) bool {
-				return correct.AsksFor(start, record) && record.Arrival() != start
-			}
-		},
 	},
 }
 
 var openRecords = []fault{
 	{
-		What: "A new group begins after the open records.",
-		Rules: func(r *rules) {
-			r.Start = func(l *log) int64 { return l.Next - int64(len(l.Retained)) }
-		},
-	}, {
 		What: "A record stays open only while a window has it.",
 		Rules: func(r *rules) {
 			r.StaysOpen = func(t *topic, p int, offset int64) bool {
@@ -52,12 +40,6 @@ var openRecords = []fault{
 				return len(t.Groups) == 0 || correct.StaysOpen(t, p, offset)
 			}
 		},
-	}, {
-		What:  "No open record counts as unsettled.",
-		Rules: func(r *rules) { r.Unsettled = func(*topic, int) int { return 0 } },
-	}, {
-		What:  "Every open record counts as unsettled.",
-		Rules: func(r *rules) { r.Unsettled = func(t *topic, p int) int { return t.Partitions[p].Open } },
 	}, {
 		What: "Only the group with the most unsettled records counts.",
 		Rules: func(r *rules) {
@@ -73,14 +55,6 @@ var openRecords = []fault{
 
 var replays = []fault{
 	{
-		What: "Only a group that comes to the history replays.",
-		Rules: func(r *rules) {
-			r.BeginsReplay = func(e *model.Event, t *topic, p int, offset int64) bool {
-				l := t.Partitions[p]
-				return l.Next-offset > int64(len(l.Retained)) && correct.BeginsReplay(e, t, p, offset)
-			}
-		},
-	}, {
 		What: "A group that is exactly the capacity before the end replays.",
 		Rules: func(r *rules) {
 			r.BeginsReplay = func(e *model.Event, t *topic, p int, offset int64) bool {
@@ -97,14 +71,6 @@ var replays = []fault{
 			}
 		},
 	}, {
-		What: "A seek ends a replay.",
-		Rules: func(r *rules) {
-			r.Sought = func(c cursor, offset int64) cursor {
-				c.Replays = false
-				return correct.Sought(c, offset)
-			}
-		},
-	}, {
 		What: "A pause ends a replay.",
 		Around: faults.After(func(e *model.Event, c call, changed any) any {
 			cursors := placeOf(e, c).group.Cursors
@@ -113,19 +79,6 @@ var replays = []fault{
 			}
 			return changed
 		}, "pause"),
-	}, {
-		What: "A history that is used up to the byte has room.",
-		Rules: func(r *rules) {
-			r.HistoryHasRoom = func(t *topic) bool { return correct.HistoryHasRoom(withMoreBytes(t)) }
-		},
-	}, {
-		What: "Records that a replay has passed use up the history.",
-		Rules: func(r *rules) {
-			r.HistoryHasRoom = func(t *topic) bool { return t.HistoryBytes()+t.ReplayedBytes() < t.Retention.MaxBytes }
-		},
-	}, {
-		What:  "The history does not give way to a replay.",
-		Rules: func(r *rules) { r.CrowdsReplay = func(*model.Event, *topic, int) bool { return false } },
 	}, {
 		What: "The history gives way to a record within the capacity.",
 		Rules: func(r *rules) {

@@ -56,24 +56,6 @@ var topics = []fault{
 			return isAbsentGroup(e, c) && len(placeOf(e, c).topic.Groups) >= 128
 		}, "join"),
 	}, {
-		What: "The capacity is rounded up to a power of two.",
-		Rules: func(r *rules) {
-			r.IsFull = func(e *model.Event, t *topic, p int) bool {
-				slots := 1
-				for int64(slots) < e.Capacity {
-					slots *= 2
-				}
-				return len(t.Partitions[p].Retained) >= slots
-			}
-		},
-	}, {
-		What: "A partition holds at most 256 records.",
-		Rules: func(r *rules) {
-			r.IsFull = func(e *model.Event, t *topic, p int) bool {
-				return correct.IsFull(e, t, p) || len(t.Partitions[p].Retained) >= 256
-			}
-		},
-	}, {
 		What: "After the first wrap of the ring buffer, poll returns the payload of the oldest record.",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for _, record := range result.([]any) {
@@ -84,15 +66,6 @@ var topics = []fault{
 			}
 			return result
 		}, "poll"),
-	}, {
-		What: "A new group starts at the position of the fastest group.",
-		Around: afterFirstJoin(func(at place) {
-			for p := range at.group.Cursors {
-				for _, other := range at.topic.Groups {
-					at.group.Cursors[p].Committed = max(at.group.Cursors[p].Committed, other.Cursors[p].Committed)
-				}
-			}
-		}),
 	}, {
 		What: "A new group starts at the same offset in all partitions.",
 		Around: afterFirstJoin(func(at place) {

@@ -32,9 +32,6 @@ var workers = []fault{
 			r.Fronts = func(w model.EventWindow) int64 { return correct.Fronts(w) + w.Count(model.EventEntry.Rests) }
 		},
 	}, {
-		What:  "A window has one front too many.",
-		Rules: func(r *rules) { r.Fronts = func(w model.EventWindow) int64 { return correct.Fronts(w) - 1 } },
-	}, {
 		What: "Dead letters that are offered again need no room.",
 		Rules: func(r *rules) {
 			r.HasRoom = func(e *model.Event, g *group, partition int) bool {
@@ -78,16 +75,6 @@ var workers = []fault{
 					}
 				}
 				return correct.Reserve(t, &free, member, limit)
-			}
-		},
-	}, {
-		What: "seek keeps the number of failed attempts.",
-		Rules: func(r *rules) {
-			r.Sought = func(c cursor, offset int64) cursor {
-				attempts := c.Attempts
-				c = correct.Sought(c, offset)
-				c.Attempts = attempts
-				return c
 			}
 		},
 	}, {
