@@ -43,3 +43,16 @@ func TestProgress_CountsTheRecordsInFlightByKey(t *testing.T) {
 	r.take(m, 2)
 	assert.Equal(t, []int{0, 2}, block.Must(r.Broker.Progress("t", "g")).InFlight)
 }
+
+func TestGroupView_FirstFindsARecordBehindARedelivery(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a")
+	rejected := r.take(m, 1)[0]
+	r.settle(m, rejected, base.Reject)
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{rejected.Delivery})) })
+	r.take(m, 1)
+	r.send(0, "a", "b")
+	r.take(m, 1)
+	assert.Equal(t, "a", GroupView{r.topic, r.topic.groups["g"]}.First(0, 1).Payload)
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -187,4 +188,121 @@ func TestFullError_SaysWhyTheFirstGroupIsBehind(t *testing.T) {
 	assert.Contains(t, reason(), "because it replays the history, and has used up the history's max_bytes")
 	r.call(1, func() { block.Must(r.Broker.SetPaused("t", "g", true)) })
 	assert.Contains(t, reason(), "because it is paused")
+}
+
+var forASecond = base.Retention{Duration: time.Second, MaxBytes: 1 << 30}
+
+// EX-46
+func TestHistory_APieceExpiresAfterTheDuration(t *testing.T) {
+	for _, level := range []codec.Level{beforeReplays, replayLevel} {
+		r := newHistoryReplica(t, 0)
+		r.level = level
+		r.retain("t", forASecond)
+		r.expireAt(r.now) // the first call searches all topics in any case
+		r.pass("t", 1, kib)
+		assert.False(t, r.expireAt(2000))
+		assert.True(t, r.expireAt(2001))
+	}
+}
+
+// EX-46. The next call may have an earlier time than a call that has left no trace.
+func TestHistory_AnExpiredPieceGoesWhenTheGroupHasPassedIt(t *testing.T) {
+	for _, passedAt := range []int64{2000, 2001} {
+		r := newHistoryReplica(t, 0)
+		r.retain("t", forASecond)
+		r.pass("t", 1, kib)
+		r.rewind(0)
+		assert.False(t, r.expireAt(2001))
+		r.now = passedAt
+		r.rewind(base.End)
+		if passedAt < 2001 {
+			assert.True(t, r.expireAt(2001))
+		}
+		assert.Empty(t, r.pieceEnds())
+	}
+}
+
+// EX-46
+func TestRetain_BringsBackNoRecordIfTheTimerIsLate(t *testing.T) {
+	b, topic := newTopic(t)
+	block.Must(b.CreateGroup("t", "g", base.ByPartition))
+	block.Must(b.Retain("t", base.Retention{Duration: time.Hour, MaxBytes: kib}))
+	block.Must(topic.Publish(0, "a"))
+	block.Must(b.SeekTo("t", "g", base.End))
+	b.createdAt += 2 * time.Hour.Milliseconds()
+	block.Must(b.Retain("t", base.Retention{MaxBytes: kib}))
+	assert.Zero(t, block.Must(b.SeekTo("t", "g", 0)))
+}
+
+// EX-47. The records are older than the history, so the invariants also check that Retain counts them.
+func TestHistory_AStartFindsTheLatestRecordOfAPiece(t *testing.T) {
+	r := newReplica(t, 2, 1)
+	r.join(1, "g", "m", base.Rules{})
+	r.sendWith(base.SendOptions{Time: time.UnixMilli(900)})
+	r.sendWith(base.SendOptions{Time: time.UnixMilli(100)})
+	r.retainBytes(kib)
+	r.diskFull = true // so the records share a piece
+	r.rewind(base.End)
+	assert.EqualValues(t, 2, r.rewind(500))
+}
+
+// EX-49
+func TestHistory_AnOldClientLeavesARecordOpen(t *testing.T) {
+	r := newReplica(t, 2, 1)
+	r.retainBytes(kib)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a")
+	r.take(m, 1)
+	r.send(0, "b")
+	r.atLevel(beforeReplays, func() { r.take(m, 1) })
+	assert.Equal(t, []int64{0}, r.kept("t"))
+}
+
+func TestHistory_ShowsACutWhileRecordsAreMissing(t *testing.T) {
+	r := newHistoryReplica(t, 0)
+	cutAt := func(now int64) (at time.Time) {
+		r.now = now
+		r.call(1, func() { at = View{r.topic}.HistoryCutAt() })
+		return at
+	}
+	r.retain("t", forASecond)
+	r.pass("t", 2, 64*kib)
+	assert.Zero(t, cutAt(1000))
+	r.now = 1500
+	r.call(1, func() { r.ShedHistory() })
+	assert.Equal(t, time.UnixMilli(1500), cutAt(2000))
+	r.expireAt(2001)
+	assert.Zero(t, cutAt(2001), "a later record has expired")
+
+	r.pass("t", 1, kib)
+	r.call(1, func() { r.ShedHistory() })
+	assert.Equal(t, time.UnixMilli(2001), cutAt(3001))
+	assert.Zero(t, cutAt(3002))
+
+	r.retain("t", base.Retention{MaxBytes: kib})
+	r.pass("t", 1, kib)
+	r.call(1, func() { r.ShedHistory() })
+	assert.Equal(t, time.UnixMilli(3002), cutAt(9000))
+}
+
+// EX-49. Two windows have the second record, so the first counts as unsettled for as long as it is open.
+func TestHistory_DropsTheOldestRecordThatASeekSettles(t *testing.T) {
+	r := newReplica(t, 2, 2)
+	r.retainBytes(200)
+	var members []base.Member
+	for _, group := range []string{"g", "x", "y"} {
+		members = append(members, r.join(1, group, "m", base.Rules{Order: base.ByKey}))
+	}
+	takeAndSettleFirst := func(records int) {
+		r.take(members[0], records)
+		for _, m := range members[1:] {
+			r.settle(m, r.take(m, records)[0], base.Ack)
+		}
+	}
+	r.send(1, "oldest", "in flight")
+	takeAndSettleFirst(2)
+	r.send(0, strings.Repeat("x", 200))
+	takeAndSettleFirst(1)
+	r.rewind(base.End)
+	assert.Equal(t, []int64{0}, r.kept("t"))
 }

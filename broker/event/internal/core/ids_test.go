@@ -283,3 +283,32 @@ func TestIDs_ABatchThatHasWaitedIsNoDuplicateOfItself(t *testing.T) {
 		assert.Equal(t, []base.Receipt{{Offset: 2}, {Offset: 2, Duplicate: true}}, receipts)
 	})
 }
+
+// EX-52. Otherwise the forgotten place in a run of a file would come back when the new place expires.
+func TestIDTable_ANewPlaceStillHidesOlderPlaces(t *testing.T) {
+	var table idTable
+	for _, place := range []stored.IDPlace{{Gone: true, Hides: true}, {Offset: 1}} {
+		table.put(stored.ID{Place: place}, func() idFilter { return keepAll })
+	}
+	assert.Equal(t, []stored.ID{{Place: stored.IDPlace{Offset: 1, Hides: true}}}, table.sorted(keepAll))
+}
+
+// EX-36
+func TestIDs_AreKeptByTheWindowOfAnyGroup(t *testing.T) {
+	r := newReplica(t, 9, 1)
+	r.setIDWindow(0)
+	r.sendWith(base.SendOptions{ID: "a"})
+	r.take(r.join(1, "by-key", "m", base.Rules{Order: base.ByKey}), 1)
+	for i := range 30 { // the groups have no order
+		r.join(1, strconv.Itoa(i), "m", base.Rules{})
+		r.sendWith(base.SendOptions{ID: "a"})
+	}
+	assert.EqualValues(t, 1, r.topic.partitions[0].end())
+}
+
+// Otherwise the replicas of an earlier release would have another state.
+func TestIDs_OfAnOldClientHaveNoHintOfTheKey(t *testing.T) {
+	r := newReplica(t, 9, 1)
+	r.atLevel(stored.FindLevel-1, func() { r.sendWith(base.SendOptions{ID: "a", Key: "k"}) })
+	assert.Zero(t, r.Snapshot().Topics["t"].IDs.Recent[0].Place.Key)
+}

@@ -281,3 +281,41 @@ func TestLoss_ALostRecordComesAgainOnce(t *testing.T) {
 	r.setPresence(1, remote.Present)
 	assert.Equal(t, 2, r.take(m, 1)[0].Attempt)
 }
+
+// CL-05, EX-30
+func TestLoss_AnEarlySuspectKeepsTheLossesThatItHasLeft(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 1)
+		m := r.join(1, "g", "m", base.Rules{Order: order, RetryFor: time.Hour})
+		makesSuspects := r.join(1, "h", "n", base.Rules{MaxAttempts: 1})
+		r.send(0, "a")
+		r.take(makesSuspects, 1)
+		for range maxLosses - 1 {
+			r.take(m, 1)
+			r.SetPresence(Call{Session: 1, Time: time.UnixMilli(r.now), Level: r.level}, remote.Absent)
+			r.setPresence(1, remote.Present)
+		}
+		r.call(1, func() { require.True(t, block.Must(r.Broker.Reject("t", "g", 0, 0))) })
+		assert.Equal(t, reasonLost, block.Must(r.Broker.Failures("t", "g"))[0].Reason)
+	}
+}
+
+// A drain must not give up because of a record that it can take at once.
+func TestLoss_ASuspectHoldsUpADrainOnlyInABackoff(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 1)
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 2})
+		r.send(0, "a")
+		r.take(m, 1)
+		r.lose()
+		isHeldUp := func() bool {
+			topic, g := r.findGroup("t", "g")
+			return topic.isHeldUp(g, base.Holdups{Backoff: true})
+		}
+		assert.False(t, isHeldUp())
+		release := []base.Settlement{r.take(m, 1)[0].Settle(base.Release)}
+		release[0].Rest = time.Hour
+		r.call(1, func() { block.Must(r.Next(base.Taken{}, m, release, 0, base.NextOptions{}, base.Batch{})) })
+		assert.True(t, isHeldUp())
+	}
+}
