@@ -54,12 +54,15 @@ func TestTutorial(t *testing.T) {
 	}
 }
 
+var tutorialPrograms once
+
 // tutorialPath builds the programs that the tutorial starts, and returns a PATH with them.
 func tutorialPath(t *testing.T) string {
 	libraryFolder(t)
-	folder := t.TempDir() + "/"
+	folder := filepath.Join(scratch, "tutorial") + "/"
 	build := command(t, "go", "build", "-ldflags=-s", "-o", folder, "./broker/cmd/eventbroker", "./broker/docs/shop")
-	require.NoError(t, build.quietly())
+	tutorialPrograms.Do(func() { tutorialPrograms.err = build.quietly() }) // a built kit lacks them
+	require.NoError(t, tutorialPrograms.err)
 	return folder + ":" + filepath.Join(root(t), "build/venv/bin") + ":" + os.Getenv("PATH")
 }
 
