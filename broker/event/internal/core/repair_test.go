@@ -236,3 +236,13 @@ func TestRepairSeek_MakesRoomForASender(t *testing.T) {
 	block.Must(r.trySeek(remote.Seek{To: remote.ToEnd}, false))
 	assert.Zero(t, r.SenderDue(sent.Waiting))
 }
+
+// EX-47
+func TestRepairSeek_GoesOnAfterAPartitionThatKeepsItsWindow(t *testing.T) {
+	r := newReplica(t, 4, 2)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a")
+	r.take(m, 1)
+	r.sendWith(base.SendOptions{Partition: new(1), Time: time.UnixMilli(5)})
+	assert.Equal(t, []remote.SeekStep{step(1, 0, 1, 1, 0)}, r.plan(remote.Seek{To: remote.ToTime, Offset: 500}))
+}

@@ -155,3 +155,56 @@ func TestStart_FollowsASystemClockThatWasSet(t *testing.T) {
 		assert.EqualValues(t, 40, c.topic.state.partitions[1].read(0).Arrival(), "not_before is a time of the system")
 	}
 }
+
+// EX-50
+func TestReplay_MayExceedTheCapacityAfterARestart(t *testing.T) {
+	r := newReplay(t, replayLevel, kib)
+	r.restart()
+	assert.False(t, r.Snapshot().Topics["t"].Overfull)
+	r.send(0, "beyond the capacity")
+	assert.True(t, r.Snapshot().Topics["t"].Overfull)
+
+	r.call(1, func() { block.Must(r.Broker.DeleteGroup("t", "g")) })
+	r.restart()
+	assert.True(t, r.Snapshot().Topics["t"].Overfull)
+}
+
+// EX-50
+func TestReplay_OfANewGroupDependsOnlyOnItsStart(t *testing.T) {
+	r := newReplay(t, replayLevel, kib)
+	r.now = 2000
+	r.send(0, "last")
+	r.call(1, func() { block.Must(r.Broker.CreateGroupAt("t", "new", 2000, base.ByPartition)) })
+	assert.NotZero(t, r.startSend())
+}
+
+// EX-50
+func TestReplay_OfANewGroupMakesRoomForASender(t *testing.T) {
+	for name, addGroup := range map[string]func(*replica){
+		"join": func(r *replica) { r.join(1, "g", "m", base.Rules{}) },
+		"create": func(r *replica) {
+			r.call(1, func() { _, _, _ = r.Broker.CreateWith("t", 0, []string{"g"}, base.ByPartition) })
+		},
+	} {
+		r := newReplay(t, replayLevel, kib)
+		r.send(0, "beyond the capacity")
+		r.call(1, func() { block.Must(r.Broker.DeleteGroup("t", "g")) })
+		sender := r.startSend()
+		require.Equal(t, never, r.SenderDue(sender))
+		addGroup(r)
+		assert.Zero(t, r.SenderDue(sender), name)
+	}
+}
+
+// EX-46
+func TestReplay_ByKeyHoldsTheHistoryAfterARestart(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	r.call(1, func() { block.Must(r.Broker.Retain("t", base.Retention{Duration: time.Second, MaxBytes: kib})) })
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a")
+	r.settle(m, r.take(m, 1)[0], base.Ack)
+	r.rewind(0)
+	r.take(m, 1)
+	r.restart()
+	assert.False(t, r.expireAt(5000))
+}

@@ -414,3 +414,42 @@ func TestReplicated_Partitions(t *testing.T) {
 	assert.Equal(t, 3, r.Partitions("t"))
 	assert.Zero(t, r.Partitions("other"))
 }
+
+func TestReplicated_GivesACallTheNearestValidTime(t *testing.T) {
+	for now, want := range map[int64]int64{-5: 0, 1 << 50: 1000 * base.MaxSeconds} {
+		r := newReplica(t, 1, 1)
+		m := r.join(1, "g", "m", base.Rules{})
+		r.now = now
+		r.send(0, "a")
+		assert.Equal(t, want, r.take(m, 1)[0].Time().UnixMilli())
+	}
+}
+
+func TestReplicated_AnyChangeWakesAMemberThatIsGone(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	r.leave(m)
+	assert.Equal(t, remote.AnyChange, r.WakeUpFor(m))
+	assert.Equal(t, remote.AnyChange, r.WakeUpFor(base.Member{Topic: "t", Group: "unknown", Name: "m"}))
+}
+
+func TestReplicated_AQueryHasItsOwnTime(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	r.sendLater(5000)
+	r.Query(time.UnixMilli(5000), codec.Latest, func() { assert.Zero(t, r.RecordDue(m)) })
+	assert.EqualValues(t, 5000, r.RecordDue(m))
+}
+
+// The blocks of these records may be damaged.
+func TestReplicated_LiftedLimitsPublishNoDueRecord(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	r.send(0, "a")
+	r.sendLater(2000)
+	r.now = 2000
+	r.take(m, 1)
+	r.LiftLimits()
+	r.seekTo(0, 0)
+	assert.Equal(t, 1, block.Must(r.Broker.Progress("t", "g")).Delayed)
+}

@@ -1,7 +1,9 @@
 package core
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -80,4 +82,41 @@ func TestWindow_ASeekKeepsTheRedeliveriesOfAKeyInOrder(t *testing.T) {
 		r.settle(m, again, base.Ack)
 	}
 	r.take(m, 0)
+}
+
+// EX-23
+func TestWindow_NewKeysLeaveARedeliveryThatHasBecomeTheHead(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a", "a")
+	rejected := r.take(m, 1)[0]
+	r.settle(m, rejected, base.Reject)
+	head := r.take(m, 1)[0]
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{rejected.Delivery})) })
+	r.take(m, 0)
+	r.settle(m, head, base.Ack)
+	r.send(0, "b", "c") // they reuse entries
+	assert.Equal(t, "abc", payloadsOf(r.take(m, 3)))
+}
+
+// EX-23
+func TestWindow_ARedeliveredHeadDoesNotCountAsHeldBack(t *testing.T) {
+	r := newReplica(t, 2*maxMovedRecords, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a")
+	rejected := r.take(m, 1)[0]
+	r.settle(m, rejected, base.Reject)
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{rejected.Delivery})) })
+	r.send(0, slices.Repeat([]string{"a"}, maxMovedRecords-1)...)
+	r.send(0, "b")
+	assert.Equal(t, "ab", payloadsOf(r.take(m, 2)))
+}
+
+func TestWindow_IsNotFullBecauseOfOneBackoff(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey, Backoff: time.Second})
+	r.send(0, "a")
+	r.settle(m, r.take(m, 1)[0], base.Fail)
+	r.send(0, "b")
+	assert.False(t, r.topic.hasFullWindow(r.topic.groups["g"], 0))
 }

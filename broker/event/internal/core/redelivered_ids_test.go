@@ -1,0 +1,60 @@
+package core
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// sendAndReject makes a dead letter of a new record, and returns a function that redelivers it.
+func (r *replica) sendAndReject(m base.Member, id string) (redeliver func()) {
+	r.sendWith(base.SendOptions{ID: id})
+	record := r.take(m, 1)[0]
+	r.settle(m, record, base.Reject)
+	return func() {
+		r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{record.Delivery})) })
+	}
+}
+
+// EX-35, EX-36
+func TestRedelivery_EndsTheWaitOfItsDuplicate(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	r.setIDWindow(0)
+	redeliver := r.sendAndReject(r.join(1, "g", "m", base.Rules{}), "a")
+	r.send(0, "fills the partition")
+	sender := r.sendWith(base.SendOptions{ID: "a"}).Waiting
+	require.Equal(t, never, r.SenderDue(sender))
+	redeliver()
+	assert.Zero(t, r.SenderDue(sender))
+}
+
+// EX-36
+func TestRedelivery_HoldsItsIDInAGroupOfAnOldClient(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	r.setIDWindow(0)
+	var m base.Member
+	r.atLevel(stored.FindLevel-1, func() { m = r.join(1, "g", "m", base.Rules{}) })
+	r.sendAndReject(m, "a")()
+	assert.True(t, r.sendWith(base.SendOptions{ID: "a"}).Position.Duplicate)
+	r.settle(m, r.take(m, 1)[0], base.Ack)
+	assert.False(t, r.sendWith(base.SendOptions{ID: "a"}).Position.Duplicate)
+}
+
+// EX-52
+func TestRedelivery_WhoseIDIsForgottenEndsNoOtherHold(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	r.setIDWindow(0)
+	m := r.join(1, "g", "m", base.Rules{})
+	first, second, third := r.sendAndReject(m, "a"), r.sendAndReject(m, "a"), r.sendAndReject(m, "a")
+	first()
+	r.call(1, func() { block.Must(r.Broker.Forget("t", "a")) })
+	second()
+	third()
+	r.settle(m, r.take(m, 1)[0], base.Ack)
+	assert.Equal(t, base.Receipt{Offset: 1, Duplicate: true}, r.sendWith(base.SendOptions{ID: "a"}).Position)
+}
