@@ -38,15 +38,16 @@ broker/event:
     Topic.Consumer: {survivors: 1, why: "gap: a handle for a deleted topic of a file or a cluster"}
     Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer"}
     Consumer.Hurry: {survivors: 1, why: "gap: its effect on a consumer of a cluster"}
-    Broker.Backup: {survivors: 1, why: "gap: the refusal in memory and on a cluster"}
+    Broker.Backup: {survivors: 2, why: "gap: backups in memory and of a cluster, which the tests of eventbroker check"}
     IsQuery: {survivors: 1, why: "gap: its result"}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
-    init: {survivors: 1, why: "gap: the repairs, which the tests of the command check"}
+    init: {survivors: 2, why: "gap: repairs and backups, which the tests of the command and of eventbroker check"}
     Topic.StartSendWithin: {survivors: 1, why: "gap: the timeout 0 on a file or a cluster"}
     Broker.StartSendWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
     Broker.StartSendManyWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
     StartAt: {survivors: 3, why: any time outside the range is refused}
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
+    explainOrder: {survivors: 1, why: only advice in the text of an error}
 
 broker/event/internal/base:
   functions:
@@ -72,7 +73,7 @@ broker/event/internal/core:
     budget.sendWaiting: {survivors: 1, why: only saves time}
     topicState.leaveBudget: {survivors: 4, why: "only frees memory; gap: a call that races with the deletion of its topic"}
     group.budgetSize: {survivors: 2, why: "gap: the exact bytes after the deletion of a group that only polls"}
-    Replicated.MoveWaits: {survivors: 3, why: any time in the past will do}
+    Replicated.MoveWaits: {survivors: 5, why: "any time in the past will do; gap: the broker's time until the next call"}
     topicState.moveHistory: {survivors: 1, why: any time in the past will do}
     Consumer.MaxRecord: {survivors: 1, why: "gap: the zero Consumer"}
     Consumer.hadRules: {survivors: 1, why: "gap: the text of the error for a member that is gone"}
@@ -84,7 +85,7 @@ broker/event/internal/core:
     delayIndex.add: {survivors: 1, why: no two records have the same number}
     delayHeap.Pop: {survivors: 1, why: only frees memory}
     delayedRecord.Before: {survivors: 2, why: no two records have the same time and number}
-    View.Delayed: {survivors: 4, why: no record has the highest number; its caller stops at the same limit}
+    View.Delayed: {survivors: 1, why: no record has the highest number}
     delays.firstInMemory: {survivors: 6, why: only how many needless records it visits and returns}
     idShard.find: {survivors: 3, why: any first slot works; so does a search that skips a slot each time}
     idTable.put: {survivors: 1, why: only how soon a rebuild happens}
@@ -100,27 +101,25 @@ broker/event/internal/core:
     topicState.dropEndedRuns: {survivors: 1, why: a node without runs is like none}
     topicState.schedulePeriodEnd: {survivors: 1, why: a second timer changes nothing}
     idState.stopTimer: {survivors: 1, why: a second timer changes nothing}
-    topicState.isKept: {survivors: 1, why: an entry at the offset is found before}
-    topicState.newIDFilter: {survivors: 7, why: the first kept offsets only save time}
+    topicState.isKept: {survivors: 3, why: "an entry at the offset is found before; gap: the order in which a file reads the backlogs of several groups"}
+    topicState.newIDFilter: {survivors: 1, why: only saves time}
     topicState.isHeldUp: {survivors: 1, why: "gap: a paused group that has never had a delivery"}
     topicState.watchIdle: {survivors: 1, why: isHeldUp has done the same before}
-    topicState.delay: {survivors: 4, why: "a needless wake-up; gap: the estimate for a new run"}
     topicState.wakeGroups: {survivors: 1, why: only a needless wake-up}
     topicState.publishDue: {survivors: 1, why: any change of the count will do}
     topicState.publishBlocked: {survivors: 1, why: "gap: the wake-up for the next delayed record"}
-    topicState.publishFirst: {survivors: 3, why: only frees memory; a larger estimate is safe; any change of the count will do}
+    topicState.publishFirst: {survivors: 1, why: any change of the count will do}
     failAttempt: {survivors: 2, why: "a case would need 2,147,483,646 attempts"}
     group.leaveByKey: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
     spares.Pop: {survivors: 1, why: only frees memory}
     GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
     keyCursor.Before: {survivors: 1, why: no two records have the same offset}
     GroupView.pendingByKey: {survivors: 2, why: "no caller stops early; gap: a pending entry after an entry that is not pending"}
-    Pending.setEntry: {survivors: 1, why: "gap: the order by offset of pending records by key"}
     GroupView.pendingByPartition: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
     member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
-    keyState.endDelivery: {survivors: 8, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
+    keyState.endDelivery: {survivors: 6, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
     topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
-    topicState.takeByKey: {survivors: 12, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call, and the exact deadline of a suspect"}
+    topicState.takeByKey: {survivors: 14, why: "only capacity and time; no record fits after one that does not; gap: the turn after a call with at most one record, and the exact deadline of a suspect"}
     topicState.nextQueue: {survivors: 1, why: every record has more than one byte}
     topicState.settleByKey: {survivors: 2, why: only needless wake-ups}
     turns.note: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
@@ -131,17 +130,16 @@ broker/event/internal/core:
     Replicated.isolateByKey: {survivors: 1, why: a time that is not in the future holds up nothing}
     member.takeRebalance: {survivors: 1, why: "gap: a member without partitions whose topic or group is deleted"}
     Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
-    topicState.takeByPartition: {survivors: 5, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
+    topicState.takeByPartition: {survivors: 4, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
     sooner: {survivors: 1, why: "gap: a wait of 1 ms"}
     partition.removeGroup: {survivors: 1, why: the log has no record at its end}
     partition.append: {survivors: 1, why: only frees memory}
     partition.commit: {survivors: 1, why: only frees memory}
     partition.trim: {survivors: 1, why: only frees memory}
     partition.trimOnDisk: {survivors: 3, why: "a whole block only saves time; gap: whether records remain on the disk after a seek or the deletion of a group"}
-    topicState.appendRecords: {survivors: 1, why: only capacity}
-    Replicated.Begin: {survivors: 5, why: "any change of the count will do; gap: times out of range, a call without a topic, and a block that an earlier query has read"}
+    Replicated.Begin: {survivors: 4, why: "any change of the count will do; only frees memory; gap: a call without a topic, and a block that an earlier query has read"}
     Replicated.End: {survivors: 2, why: "only saves time; gap: a damaged block that the checkpoint after a call reads"}
-    Replicated.LiftLimits: {survivors: 1, why: only frees memory}
+    Replicated.LiftLimits: {survivors: 1, why: "only frees memory"}
     Replicated.Quarantine: {survivors: 1, why: "gap: a partition that seems to have moved"}
     topicState.useBlocks: {survivors: 1, why: "gap: an operator's call that reads a delayed record and then another block"}
     topicState.isAnyQuarantined: {survivors: 2, why: "gap: exactly which blocks a seek passes without reading them"}
@@ -163,7 +161,7 @@ broker/event/internal/core:
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
     topicState.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
-    topicState.restore: {survivors: 2, why: a new broker begins with that time}
+    topicState.restore: {survivors: 8, why: "a new broker begins with that time; no open record needs closing; gap: a state whose mark Overfull differs from its records in memory"}
     topicState.restoreIDs: {survivors: 1, why: only frees memory}
     topicState.restoreDelays: {survivors: 2, why: "gap: a state with delayed ids, but without other data of ids"}
     restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}
@@ -175,7 +173,7 @@ broker/event/internal/core:
     Topic.StartSend: {survivors: 1, why: an early wake-up only takes time}
     topicState.findRoom: {survivors: 1, why: callers ignore the partition if there is no room}
     isPlain: {survivors: 1, why: "gap: a delay of 1 ns"}
-    topicState.sendSpecial: {survivors: 2, why: only a needless search for senders}
+    topicState.sendSpecial: {survivors: 1, why: "only a needless search for senders"}
     murmur2: {survivors: 1, why: the array may be longer}
     Broker.newSendBatch: {survivors: 1, why: "gap: that all records of a batch get the same time"}
     sendBatch.needOf: {survivors: 1, why: an empty share only takes time}
@@ -184,7 +182,6 @@ broker/event/internal/core:
     topicState.enqueue: {survivors: 1, why: only the keys of the map count}
     topicState.sendWaiting: {survivors: 1, why: the budget has published all that have room}
     earlier: {survivors: 1, why: no two senders have the same number}
-    topicState.fullError: {survivors: 2, why: "gap: the text for a full window"}
     BackoffAfter: {survivors: 2, why: the bounds only end the loop early}
     group.snapshot: {survivors: 1, why: only capacity}
     table.add: {survivors: 4, why: "gap: the size at which the table grows"}
@@ -207,19 +204,18 @@ broker/event/internal/core:
     group.wakeWatchers: {survivors: 3, why: only frees memory; only needless calls}
     group.wakeHolders: {survivors: 2, why: the loop wakes the same members; only needless calls}
     entry.Before: {survivors: 2, why: no two entries are equal}
-    topicState.admit: {survivors: 2, why: only frees memory; any change of the count will do}
+    topicState.admit: {survivors: 1, why: "any change of the count will do"}
     topicState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
     topicState.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
-    topicState.removeHead: {survivors: 1, why: only saves an allocation}
+    topicState.removeHead: {survivors: 3, why: "gap: a redelivery that takes over a backlog with at most one record on the disk"}
     topicState.popBacklog: {survivors: 2, why: only frees memory}
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
     topicState.openHistory: {survivors: 1, why: only the keys of the map count}
     topicState.closeHistoryIfUnused: {survivors: 2, why: no piece has 1 byte; a late timer finds no history}
-    partition.nextPiece: {survivors: 6, why: "gap: exactly which blocks a seek passes without reading them"}
+    partition.nextPiece: {survivors: 7, why: "gap: exactly which blocks a seek passes without reading them, and which delivery a damaged block ends"}
     partition.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
     topicState.enterHistory: {survivors: 2, why: any higher number and any early time will do}
-    topicState.trimHistory: {survivors: 1, why: "gap: a piece whose time ends just now"}
-    topicState.dropOldPieces: {survivors: 2, why: only saves time}
+    topicState.dropOldPieces: {survivors: 1, why: only saves time}
     topicState.nextToDrop: {survivors: 1, why: either of two pieces of one period will do}
     partition.dropPiece: {survivors: 1, why: only frees memory}
     topicState.scheduleHistoryEnd: {survivors: 3, why: one more timer finds nothing to drop}
@@ -229,17 +225,67 @@ broker/event/internal/core:
     topicState.hasLargerHistory: {survivors: 1, why: no two topics have the same name}
     Replicated.ShedHistory: {survivors: 1, why: no piece has 1 byte}
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
-    Broker.RetryNow: {survivors: 2, why: "a needless wake-up changes nothing; gap: a hand-over during the call"}
-    partition.offsetAt: {survivors: 3, why: only saves time}
-    topicState.move: {survivors: 1, why: no record is below the earliest one}
+    Broker.RetryNow: {survivors: 2, why: only needless wake-ups}
+    partition.offsetAt: {survivors: 2, why: "only saves time; gap: the entry that is blamed for a damaged block"}
+    Broker.Snapshot: {survivors: 3, why: "a move by 0 only takes time; gap: an error of 1 ms, and a broker that closes during a backup after the clock was set"}
+    topicState.removePendingByKey: {survivors: 1, why: "gap: that a file or a cluster tells the holder of a rejected record at once"}
+    topicState.trimAfterHead: {survivors: 2, why: a needless trim only takes time}
+    topicState.settleByPartition: {survivors: 2, why: "a needless wake-up; gap: a wait that ends at a back-off of 1 ms"}
+    deadLetterList.removeID: {survivors: 1, why: only frees memory}
+    Broker.EndDelays: {survivors: 3, why: "no record has the number 0; gap: later records that a step in the same millisecond reads again, and a record that is due 1 ms after a clock was set back"}
+    delays.takeForEnding: {survivors: 7, why: "a new queue only takes time; only frees memory; gap: a step that finds the queue of another step"}
+    topicState.newSeries: {survivors: 1, why: any new number will do}
+    topicState.delayedFrom: {survivors: 4, why: "its callers stop at the same limit; gap: a damaged block directly behind a page"}
+    topicState.addDelayed: {survivors: 1, why: only a needless wake-up}
+    topicState.moveFromRun: {survivors: 2, why: only frees memory; a larger estimate is safe}
+    topicState.noteDropped: {survivors: 4, why: "a larger estimate is safe; gap: that old ranges also go between the ends of periods"}
+    topicState.pruneDropped: {survivors: 5, why: "only frees memory; gap: a range exactly at the limit"}
+    topicState.noteSeek: {survivors: 2, why: "a backlog from the target on has nothing to skip; gap: exactly which records are in doubt after a damaged block"}
+    topicState.noteDiscards: {survivors: 1, why: only the keys of the map count}
+    cloneDropped: {survivors: 1, why: "gap: ranges that change while their snapshot is written"}
+    entryHeap.fix: {survivors: 1, why: only saves time}
+    entryHeap.remove: {survivors: 1, why: only saves time}
+    entryHeap.Pop: {survivors: 1, why: only frees memory}
+    GroupView.PendingAt: {survivors: 3, why: "gap: a needless read of the first redelivery, and the order of two pending copies of a record"}
+    GroupView.mayHave: {survivors: 2, why: only saves time}
+    GroupView.DeadLettersWithID: {survivors: 1, why: no caller stops early}
+    topicState.forgetID: {survivors: 2, why: "gap: an id that only a redelivery holds, while a file still has its place as a delayed record"}
+    Pending.ComparePosition: {survivors: 2, why: only the sign of the result counts}
+    topicState.isHistoryTooLarge: {survivors: 1, why: the first test only saves time}
+    dropFromLargest: {survivors: 1, why: any time above 0 will do}
+    partition.closeSettled: {survivors: 5, why: "only saves time; no piece begins after the last; gap: the stored time of a piece that is still open"}
+    topicState.closeAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
+    topicState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
+    topicState.findInDelayRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}
+    topicState.removePending: {survivors: 1, why: only a needless wake-up}
+    partition.record: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
+    partition.resetFreed: {survivors: 8, why: "gap: a history that begins within a block, during a replay or with damage"}
+    partition.countRetained: {survivors: 1, why: "only saves time, because a new history counts again"}
+    redeliveredIDs.settle: {survivors: 4, why: "only frees memory; gap: the stored ranges after a redelivery that has no id, or is not the last of its record"}
+    topicState.holdID: {survivors: 2, why: "the hint only saves reading blocks; gap: a state whose dead letter has an id, but without other data of ids"}
+    Broker.RejectID: {survivors: 2, why: "no pending record has the id, so any position will do"}
+    topicState.findHeldID: {survivors: 2, why: "equal positions are the same record"}
+    topicState.giveWayToReplay: {survivors: 1, why: "only a replayed partition gets a record beyond its capacity"}
+    Replicated.setCall: {survivors: 1, why: "only frees memory"}
+    topicState.nextSender: {survivors: 7, why: "both ways find the same sender, so the choice only saves time"}
+    topicState.whyBehind: {survivors: 2, why: "gap: the text for a full window, and for a replay without max_bytes"}
+    topicState.findInWindow: {survivors: 2, why: "the records are sorted, and a record at the limit gives the same result"}
+    Replicated.PassedBlocks: {survivors: 1, why: "gap: a partition without blocks before a partition with blocks"}
+    window.beginAt: {survivors: 1, why: "gap: the stored marks of a window that begins at the earliest retained record"}
+    topicState.hasFullWindow: {survivors: 2, why: "gap: a window with 1,024 entries, of which at most one is in a back-off"}
+    topicState.addEntry: {survivors: 1, why: "only frees memory"}
 
 broker/event/internal/inspect:
   functions:
     Pending: {survivors: 1, why: choose has the same limit}
     choose: {survivors: 1, why: a longer list is cut afterwards}
     keepFirst: {survivors: 2, why: only saves time}
-    groupStatus: {survivors: 2, why: "the two times are equal; gap: a pause at the time 1"}
+    groupStatus: {survivors: 1, why: the two times are equal}
     trueFirst: {survivors: 2, why: only the sign counts}
+    Find: {survivors: 1, why: the two states are equal}
+    lastDeadLetter: {survivors: 1, why: no two dead letters of a topic have the same delivery number}
+    findDeadLetter: {survivors: 1, why: no two dead letters of a topic have the same delivery number}
+    FindStart: {survivors: 1, why: the offsets 0 and 1 are both valid}
 
 broker/event/internal/machine:
   package: {why: it needs the slow tests of files and clusters, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
@@ -259,6 +305,13 @@ broker/event/internal/snapshot:
 
 broker/event/internal/stored:
   package: {why: most of it needs the slow tests of files, tests: [broker/event/internal/machine, broker/file]}
+
+broker/event/problem:
+  functions:
+    finder.checkDisk: {survivors: 1, why: callers ignore the result after an error}
+    finder.addDeadLetter: {survivors: 1, why: only the first dead letter is used}
+    Overdue: {survivors: 1, why: 1 ns is as far below the limit for a late record as 0}
+    isHarmlessReplay: {survivors: 1, why: a duration has whole milliseconds}
 
 broker/event/service:
   package: {why: its survivors depend on the timing of threads, tests: [broker/event/service, broker/event]}
