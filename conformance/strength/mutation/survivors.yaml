@@ -48,6 +48,7 @@ broker/event:
     StartAt: {survivors: 3, why: any time outside the range is refused}
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
     explainOrder: {survivors: 1, why: only advice in the text of an error}
+    Broker.joinWith: {survivors: 1, why: "gap: the order of a service that tries to join again after an error"}
 
 broker/event/internal/base:
   functions:
