@@ -17,8 +17,8 @@ func TestLetters_MoreThanOneCallTakes(t *testing.T) {
 	must(s.Join("t", "g", "m"))
 	for range each {
 		s.send("a", "b")
-		s.settle("g", event.Reject, "error: no credit")
-		s.settle("g", event.Reject, "error: timed out")
+		s.settle(event.Reject, "error: no credit")
+		s.settle(event.Reject, "error: timed out")
 	}
 	credit := must(Numbers(t.Context(), s.Broker, "t", "g", "credit"))
 	require.Len(t, credit, each)

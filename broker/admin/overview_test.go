@@ -43,18 +43,18 @@ func (s shop) take(group string) event.ConsumerRecord {
 }
 
 // settle lets the member m take a record, and end the delivery.
-func (s shop) settle(group string, outcome event.Outcome, reason string) {
-	r := s.take(group)
-	must(s.SettleWith("t", group, "m", r.Settle(outcome), reason, time.Now()))
+func (s shop) settle(outcome event.Outcome, reason string) {
+	r := s.take("g")
+	must(s.SettleWith("t", "g", "m", r.Settle(outcome), reason, time.Now()))
 }
 
 func TestLook_ShowsTheRecordOfAProblem(t *testing.T) {
 	s := newShop(t, 10)
 	must(s.JoinWith("t", "g", "m", event.Rules{}))
 	s.send("castle", "yacht")
-	s.settle("g", event.Reject, "give up")
-	s.settle("g", event.Fail, "busy")
-	s.settle("g", event.Fail, "no credit")
+	s.settle(event.Reject, "give up")
+	s.settle(event.Fail, "busy")
+	s.settle(event.Fail, "no credit")
 	got := must(Look(s.Broker)).Problems
 	require.Len(t, got, 2)
 	assert.Equal(t, []string{"yacht", "castle"}, []string{got[0].Record.Payload, got[1].Record.Payload})

@@ -103,7 +103,7 @@ func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) 
 	if err == nil {
 		if o.creating {
 			o.creating = false
-			o.logger.Warn("created a new, empty log; if this broker had records, check the servers before clients use it",
+			o.logger.Warn("created a new, empty log; if this broker had records, check the servers before you use it",
 				"stream", "EB_"+o.name, "copies", copies)
 		}
 		var created bool

@@ -15,7 +15,8 @@ func TestDelete_CountsDelayedRecords(t *testing.T) {
 	f.sendDue(0, time.Hour)
 	f.sendDue(0, -time.Hour)
 	r := typed(t, "y\n", func() { f.publishDue("mail") }, "delete", f.home, "orders", "billing")
-	assert.Contains(t, r.err, "with 0 unsettled records, 0 dead letters and 0 members.\nThe group also misses 2 delayed")
+	assert.Contains(t, r.err,
+		"with 0 unsettled records, 0 dead letters and 0 members.\nThe group also misses 2 delayed")
 	assert.Contains(t, r.out, "with 1 unsettled record, 0 dead letters and 0 members.\nThe group also misses 1 delayed")
 
 	f.sendDue(0, -time.Hour)

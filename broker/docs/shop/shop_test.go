@@ -14,7 +14,7 @@ func TestOnlyAnUnpaidOrderGetsAReminder(t *testing.T) {
 	require.NoError(t, os.WriteFile("prices.json", []byte(`{"book": 12}`), 0o600))
 	b, err := connect(t.Context(), "memory:")
 	require.NoError(t, err)
-	defer b.Close()
+	defer func() { require.NoError(t, b.Close()) }()
 
 	_, err = checkout(t.Context(), b, "1", "ann", "book")
 	require.NoError(t, err)
@@ -36,6 +36,6 @@ func TestOnlyAnUnpaidOrderGetsAReminder(t *testing.T) {
 func handleAll(t *testing.T, b *event.Broker, topic, group string, handler event.Handler) {
 	service, err := b.Serve(topic, group, handler, event.ServeOptions{})
 	require.NoError(t, err)
-	defer service.Close()
+	defer func() { require.NoError(t, service.Close()) }()
 	require.NoError(t, service.WaitIdle(t.Context()))
 }

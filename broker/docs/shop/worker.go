@@ -18,10 +18,9 @@ func work(ctx context.Context, b *event.Broker) error {
 	if err != nil {
 		return err
 	}
-	defer billing.Close()
 	mail, err := b.Serve("reminders", "mail", remind, options)
 	if err != nil {
-		return err
+		return errors.Join(err, billing.Close())
 	}
 	return event.Run(ctx, billing, mail)
 }

@@ -34,7 +34,7 @@ func startShell(t *testing.T, path string) *shell {
 	s := &shell{t: t, folder: t.TempDir(), log: filepath.Join(t.TempDir(), "output")}
 	log, err := os.OpenFile(s.log, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
 	require.NoError(t, err)
-	defer log.Close()
+	defer func() { require.NoError(t, log.Close()) }()
 	c := command(t, "bash")
 	c.Dir, c.Stdout, c.Stderr = s.folder, log, log
 	// Without a buffer, print writes its newline apart, and the output of another process could come in between.

@@ -11,9 +11,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// sendAndReject makes a dead letter of a new record, and returns a function that redelivers it.
-func (r *replica) sendAndReject(m base.Member, id string) (redeliver func()) {
-	r.sendWith(base.SendOptions{ID: id})
+// sendAndReject makes a dead letter with the id "a", and returns a function that redelivers it.
+func (r *replica) sendAndReject(m base.Member) (redeliver func()) {
+	r.sendWith(base.SendOptions{ID: "a"})
 	record := r.take(m, 1)[0]
 	r.settle(m, record, base.Reject)
 	return func() {
@@ -25,7 +25,7 @@ func (r *replica) sendAndReject(m base.Member, id string) (redeliver func()) {
 func TestRedelivery_EndsTheWaitOfItsDuplicate(t *testing.T) {
 	r := newReplica(t, 1, 1)
 	r.setIDWindow(0)
-	redeliver := r.sendAndReject(r.join(1, "g", "m", base.Rules{}), "a")
+	redeliver := r.sendAndReject(r.join(1, "g", "m", base.Rules{}))
 	r.send(0, "fills the partition")
 	sender := r.sendWith(base.SendOptions{ID: "a"}).Waiting
 	require.Equal(t, never, r.SenderDue(sender))
@@ -39,7 +39,7 @@ func TestRedelivery_HoldsItsIDInAGroupOfAnOldClient(t *testing.T) {
 	r.setIDWindow(0)
 	var m base.Member
 	r.atLevel(stored.FindLevel-1, func() { m = r.join(1, "g", "m", base.Rules{}) })
-	r.sendAndReject(m, "a")()
+	r.sendAndReject(m)()
 	assert.True(t, r.sendWith(base.SendOptions{ID: "a"}).Position.Duplicate)
 	r.settle(m, r.take(m, 1)[0], base.Ack)
 	assert.False(t, r.sendWith(base.SendOptions{ID: "a"}).Position.Duplicate)
@@ -50,7 +50,7 @@ func TestRedelivery_WhoseIDIsForgottenEndsNoOtherHold(t *testing.T) {
 	r := newReplica(t, 4, 1)
 	r.setIDWindow(0)
 	m := r.join(1, "g", "m", base.Rules{})
-	first, second, third := r.sendAndReject(m, "a"), r.sendAndReject(m, "a"), r.sendAndReject(m, "a")
+	first, second, third := r.sendAndReject(m), r.sendAndReject(m), r.sendAndReject(m)
 	first()
 	r.call(1, func() { block.Must(r.Broker.Forget("t", "a")) })
 	second()
