@@ -38,7 +38,7 @@ bindings/java/src/main/java/io/github/eventbroker/Log.java:
 
 # Options of the brokers
 bindings/java/src/main/java/io/github/eventbroker/BrokerOptions.java:
-  - {what: new takes binary false for true, at: '«binary» ? 1 : 0', to: 'true'}
+  - {what: new takes binary false for true, at: '«binary» ? 1 : 0', to: 'true', test: ApiTest#binaryFalseAllowsOnlyText}
   - {what: new takes kafka_limits false for true, at: '«kafkaLimits» ? 1 : 0', to: 'true'}
   - {what: at drops binary false, at: 'binary ? Abi.ON : «Abi.OFF»', to: '0', on: java-file}
   - {what: at takes an omitted binary for false, at: '«binaryIfSet == 0»', to: 'false', on: java-file}
@@ -126,7 +126,7 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: redeliver_all takes offset for delivery, at: '«record.delivery()»', to: record.offset()}
   - {what: discard_all redelivers, at: '«discard(topic, group, numbers(deliveries))»', to: 'redeliver(topic, group, numbers(deliveries))'}
   - {what: seek offset has 32 bits, at: 'c.eventSeek(topic, group, partition, «offset»', to: (int) offset}
-  - {what: the start oldest is a time, at: '(«Abi.EVENT_START_OLDEST»)', to: '1', test: HistoryTest#theOldestStartIncludesARecordWithoutATime}
+  - {what: the start oldest is a time, at: '(«Abi.EVENT_START_OLDEST»)', to: '1', test: HistoryTest#theOldestStartIncludesTheEarliestTime}
   - {what: peek drops group, at: 'c.eventPeek(topic, «group»', to: '""'}
   - {what: backup writes another file, at: 'c.eventBackup(«Check.path("path", path)»)', to: «» + "2", on: java-file}
   - {what: close drops log, at: 'BrokerLog.close(c, «Call::eventClose»)', to: 'call -> call.nextLog(0, 0) + call.eventClose()'}

@@ -359,6 +359,15 @@ class ApiTest {
     }
 
     @Test
+    void binaryFalseAllowsOnlyText() {
+        try (var text = new EventBroker(1, new BrokerOptions().binary(false))) {
+            text.create("t", 1);
+            assertThrows(IllegalArgumentException.class, () -> text.publishBytes("t", 0, new byte[] {-1}));
+            assertEquals(0, text.publish("t", 0, "a"));
+        }
+    }
+
+    @Test
     void aForgottenBrokerIsClosedAfterItsConsumers() throws Exception {
         var forgotten = new AtomicReference<>(new EventBroker(1));
         forgotten.get().create("t", 1);

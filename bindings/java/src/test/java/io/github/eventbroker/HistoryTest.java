@@ -39,8 +39,8 @@ class HistoryTest {
     }
 
     @Test
-    void theOldestStartIncludesARecordWithoutATime() {
-        broker.publish("t", 0, "a");
+    void theOldestStartIncludesTheEarliestTime() {
+        broker.send("t", "a", new SendOptions().time(Instant.EPOCH));
         broker.createGroup("t", "g");
         assertEquals(1, broker.seekTo("t", "g", EventBroker.OLDEST));
     }
