@@ -2,7 +2,6 @@ package pages_test
 
 import (
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -52,6 +51,6 @@ func checkFailure(t *testing.T, app string, b block) {
 		printed += words(string(out)) + "\n"
 	}
 	for line := range strings.Lines(b.text) {
-		assert.Regexp(t, strings.ReplaceAll(regexp.QuoteMeta(words(line)), "…", ".*"), printed)
+		assert.Regexp(t, quotedPattern(words(line)), printed)
 	}
 }

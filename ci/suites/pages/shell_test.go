@@ -64,7 +64,7 @@ func (s *shell) follow(terminal string) {
 		line, shown, _ := strings.Cut(part, "\n")
 		s.run(line)
 		for want := range strings.Lines(shown) {
-			pattern := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(strings.TrimSpace(want)), "…", ".*"))
+			pattern := quotedPattern(strings.TrimSpace(want))
 			for end := time.Now().Add(2 * time.Minute); !pattern.MatchString(s.output()[start:]); {
 				s.pause(end, want)
 				if onlyLooks.MatchString(line) {
