@@ -19,7 +19,7 @@ const tutorialPage = "broker/docs/tutorial.md"
 var inGo = []string{
 	"python shop.py", "shop",
 	"python worker.py", "shop work",
-	"$ pytest -q\n1 passed in …\n", "",
+	"$ pytest -q\n2 passed in …\n", "",
 	"ConnectionError: ", "",
 	"KeyError: 'yacht'", "no price for yacht",
 }
