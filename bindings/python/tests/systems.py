@@ -77,7 +77,12 @@ else:
     ODD_NAME = b"\xff"
     BAD_NAME = "\ud800"
 
+    # Without the GIL, the main thread frees a Thread that it has made. That runs a callback of a
+    # weak reference, where Python ignores the signal's exception. So the senders are never freed.
+    _senders: set[threading.Thread] = set()
+
     def send_signal(number: int) -> None:
+        _senders.add(threading.current_thread())
         os.kill(os.getpid(), number)
 
     def interrupt_main() -> None:
@@ -87,6 +92,7 @@ else:
         if sys.platform == "darwin":  # a kqueue sees only the signals of the process
             send_signal(KEYS[key])
         else:
+            _senders.add(threading.current_thread())
             signal.pthread_kill(threading.main_thread().ident or 0, KEYS[key])
 
     def suspend(pid: int) -> None:
