@@ -96,18 +96,20 @@ def time_out(*_: object) -> NoReturn:
 @pytest.mark.parametrize("way", ["wait", "run", "consume", "batches", "next"])
 @pytest.mark.parametrize("home", ["memory", "file"])
 def test_an_idle_wait_makes_no_calls(home: str, way: str, path: Path, calls: list[int]) -> None:
+    # A loop does not sleep while the process has another member of a group with the same name.
+    group = f"{home}-{way}"
     with EventBroker.at(path if home == "file" else "memory:") as broker, ExitStack() as stack:
         broker.create("t", 1)
         end: Callable[[], object] = partial(broker.send, "t", "x")
         call: Callable[[], object]
         if way in ("wait", "run"):
-            service = stack.enter_context(broker.serve("t", "g", id))
+            service = stack.enter_context(broker.serve("t", group, id))
             call = service.wait if way == "wait" else partial(run, service)
             end = service.stop
         elif way == "next":
-            call = partial(broker.topic("t").join("g", "m").next, timeout=HANG)
+            call = partial(broker.topic("t").join(group, "m").next, timeout=HANG)
         else:
-            records: Any = stack.enter_context(broker.consume("t", "g"))
+            records: Any = stack.enter_context(broker.consume("t", group))
             call = partial(next, iter(records if way == "consume" else records.batches(2)))
         with when_asleep(end):
             call()
