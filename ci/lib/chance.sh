@@ -51,6 +51,7 @@ chance_steps() {
 
     "$1" 50 python "kit venv" "Python: handlers" python_tests 0 tests/test_pubsub_thread.py
     "$1" 5 python "kit venv" "Python: ends of a process" python_rounds 8 tests/test_exit.py
+    "$1" 5 python "kit venv" "Python: 1,000 signals for run" python_tests 0 -m slow tests/test_run.py
     "$1" 3 python "kit venv" "Python: members" python_rounds 20 tests/test_churn.py
     "$1" 1 python "kit venv" "Event file: FastAPI in gunicorn, with kills" python_shop
     "$1" 1 python "kit venv" "dramatiq: 200 kills" python_rounds 2 tests/test_dramatiq_command.py

@@ -61,7 +61,7 @@ def test_a_second_sigterm_ends_a_blocked_loop(run_python: RunPython) -> None:
 
 
 @pytest.mark.parametrize("form", ["run", "arun"])
-@pytest.mark.parametrize("rounds", [30, *[pytest.param(1000, marks=pytest.mark.slow)] * 5])
+@pytest.mark.parametrize("rounds", [30, pytest.param(1000, marks=pytest.mark.slow)])
 def test_a_storm(run_python: RunPython, form: str, rounds: int) -> None:
     assert start(run_python, f"storm({form!r}, {rounds})") == ("", "", 0)
 
