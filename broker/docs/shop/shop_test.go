@@ -42,7 +42,7 @@ func TestAnOrderOutlastsAnOutage(t *testing.T) {
 	require.NoError(t, os.Remove("bank-is-down"))
 	retried, err := b.RetryNow("orders", "billing") // skips the back-off
 	require.NoError(t, err)
-	require.EqualValues(t, 1, retried)
+	require.Equal(t, 1, retried)
 	require.NoError(t, billing.WaitIdle(t.Context()))
 }
 
