@@ -26,7 +26,7 @@ static struct sigaction earlier[SIGNAL_COUNT];
 static int catching;
 static int signal_pipe;
 
-static pid_t owner; /* the process that catches; set before the first handler is installed */
+static _Atomic pid_t owner; /* the process that catches; the handler reads it without the lock */
 
 static void lock(void) {
     while (__atomic_test_and_set(&locked, __ATOMIC_ACQUIRE))
