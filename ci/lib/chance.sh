@@ -12,7 +12,7 @@ source "$root/ci/lib/windows.sh"
 # All other chance is new in each run.
 chance_steps() {
     local mode
-    "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster quietly with_rounds 1 -skip '^TestWorkers' ./ci/suites/outage
+    "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster only_tables with_rounds 1 -skip '^TestWorkers' ./ci/suites/outage
     "$1" 5 cluster "kit cluster" "Cluster: 80 replacements, and a killer" with_cluster with_rounds 1 -run '^TestWorkers' ./ci/suites/outage
     "$1" 10 cluster "kit cluster" "Cluster: ids, 100 kills" with_cluster crashes 1 -run Pipeline_OnACluster
     "$1" 10 cluster "kit cluster" "Cluster: history, 100 kills" with_cluster crashes 1 -run History_OnACluster
@@ -74,8 +74,8 @@ one_round_of_each() {
 
 without_rounds() { "$visit" "${@:2}"; }
 
-# quietly COMMAND...: leaves out the lines with which Go begins, pauses and continues tests.
-quietly() { "$@" | grep -v '^=== '; }
+# only_tables COMMAND...: prints the tables of the faults and their verdicts. The other lines go only into the log.
+only_tables() { "$@" | awk '/^[|]|histories are linearizable/ { print; next } !/^=== / { print | "cat >&2" }'; }
 
 # promises ROUNDS OPTION...: without -v, a failure shows only its last calls.
 promises() { EVENTBROKER_ROUNDS=$1 go_test -count=1 "${@:2}" ./ci/suites/promises; }
