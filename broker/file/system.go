@@ -163,22 +163,24 @@ func (s *portableSystem) unlockAll() {
 	clear(s.files)
 }
 
+// wait blocks its thread, as the native systems do. The caller may hold a mutex, and in a bubble of testing/synctest,
+// no timer fires while another goroutine waits for that mutex.
 func (*portableSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
-	poll(word, value, limit)
+	poll(word, value, limit, sleepThread)
 }
 
 func (*portableSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
-	poll(word, value, limit)
+	poll(word, value, limit, time.Sleep)
 }
 
 func (*portableSystem) wake(*atomic.Uint32, uint32, int) int { return uncounted }
 
 // poll waits for a change of the word. It looks less often the longer it waits, so that an idle process needs little.
-func poll(word *atomic.Uint32, value uint32, limit time.Duration) {
+func poll(word *atomic.Uint32, value uint32, limit time.Duration, sleep func(time.Duration)) {
 	began := time.Now()
 	pause := pollInterval / 16
 	for word.Load() == value && time.Since(began) < limit {
-		time.Sleep(pause)
+		sleep(pause)
 		pause = min(2*pause, 5*pollInterval)
 	}
 }

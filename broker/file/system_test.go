@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestSystem_LocksSeparateTheConnectionsOfOneProcess(t *testing.T) {
@@ -55,4 +57,15 @@ func TestSystem_AWakeUpEndsAllWaits(t *testing.T) {
 		eventually(t, "all sleepers wake", func() bool { return woken.Load() == (turn+1)*sleepers })
 	}
 	all.Wait()
+}
+
+func TestSystem_APortableWaitNeedsNoClockOfABubble(t *testing.T) {
+	var word atomic.Uint32
+	time.AfterFunc(10*time.Millisecond, func() { word.Store(1) })
+	bubble.Test(t, func(t *testing.T) {
+		began := time.Now()
+		new(portableSystem).wait(&word, 0, time.Second)
+		assert.Zero(t, time.Since(began))
+		assert.NotZero(t, word.Load())
+	})
 }

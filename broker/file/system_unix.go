@@ -7,6 +7,9 @@ import (
 	"io/fs"
 	"os"
 	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 const (
@@ -58,4 +61,10 @@ func diskSpace(folder string) (available, total int64) {
 	}
 	block := int64(s.Bsize) //nolint:unconvert // the type depends on the system
 	return int64(s.Bavail) * block, int64(s.Blocks) * block
+}
+
+// sleepThread sleeps without a timer of Go. A signal may end it early.
+func sleepThread(d time.Duration) {
+	limit := unix.NsecToTimeval(d.Nanoseconds())
+	_, _ = unix.Select(0, nil, nil, nil, &limit)
 }

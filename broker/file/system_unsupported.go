@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"time"
 )
 
 const (
@@ -34,3 +35,5 @@ func inodeOf(*os.File) uint64 { return 0 }
 func networkFileSystem(string) string { return "" }
 
 func diskSpace(string) (available, total int64) { return 0, 0 }
+
+func sleepThread(time.Duration) {}

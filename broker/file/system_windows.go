@@ -138,7 +138,7 @@ func (s *windowsSystem) eventName(word *atomic.Uint32, value uint32) *uint16 {
 func (s *windowsSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
 	event, _ := windows.CreateEventEx(eventSecurity(), s.eventName(word, value), 0, eventAccess)
 	if event == 0 { // a sandbox may forbid global names
-		poll(word, value, limit)
+		poll(word, value, limit, time.Sleep)
 		return
 	}
 	defer windows.CloseHandle(event) //nolint:errcheck // the handle is valid
@@ -153,6 +153,8 @@ func (s *windowsSystem) wait(word *atomic.Uint32, value uint32, limit time.Durat
 func (s *windowsSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
 	s.wait(word, value, limit)
 }
+
+func sleepThread(d time.Duration) { windows.SleepEx(uint32(max(d.Milliseconds(), 1)), false) }
 
 func (s *windowsSystem) wake(word *atomic.Uint32, old uint32, _ int) int {
 	event, err := windows.OpenEvent(eventAccess, false, s.eventName(word, old))
