@@ -29,7 +29,7 @@ type system interface {
 
 	// wait returns when the word may have changed from this value, or after the limit.
 	wait(word *atomic.Uint32, value uint32, limit time.Duration)
-	// sleep is a wait that is mostly long.
+	// sleep is a wait that is mostly long. Its caller must hold no mutex.
 	sleep(word *atomic.Uint32, value uint32, limit time.Duration)
 	// wake ends the waits of count threads after the word has changed from the old value, and returns their number.
 	// A system that ends all waits returns uncounted, or 0 if it knows that no thread waits.

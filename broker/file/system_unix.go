@@ -63,7 +63,7 @@ func diskSpace(folder string) (available, total int64) {
 	return int64(s.Bavail) * block, int64(s.Blocks) * block
 }
 
-// sleepThread sleeps without a timer of Go. A signal may end it early.
+// sleepThread sleeps without a Go timer. A signal may end it early.
 func sleepThread(d time.Duration) {
 	limit := unix.NsecToTimeval(d.Nanoseconds())
 	_, _ = unix.Select(0, nil, nil, nil, &limit)

@@ -138,7 +138,7 @@ func (s *windowsSystem) eventName(word *atomic.Uint32, value uint32) *uint16 {
 func (s *windowsSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
 	event, _ := windows.CreateEventEx(eventSecurity(), s.eventName(word, value), 0, eventAccess)
 	if event == 0 { // a sandbox may forbid global names
-		poll(word, value, limit, time.Sleep)
+		poll(word, value, limit, sleepThread)
 		return
 	}
 	defer windows.CloseHandle(event) //nolint:errcheck // the handle is valid
