@@ -7,7 +7,10 @@
 
 #include <cctype>
 #include <cstdint>
+#include <cstdlib>
 #include <deque>
+#include <memory>
+#include <new>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -77,13 +80,20 @@ class Output {
         frame.copy(static_cast<char *>(data()), frame.size());
     }
 
+    /// Also returns to the front. A buffer that grows is filled with zeros.
     void resize(std::int64_t size) {
-        words_.resize(static_cast<std::size_t>(size / 8 + 1));
+        if (!bytes_ || size > size_) {
+            // calloc does not touch a large buffer. That of next can have 64 MiB, which a vector fills slowly.
+            bytes_.reset(static_cast<char *>(std::calloc(static_cast<std::size_t>(size / 8 + 1), 8)));
+        }
+        if (!bytes_) {
+            throw std::bad_alloc();
+        }
         size_ = size;
-        next_ = reinterpret_cast<const char *>(words_.data());
+        next_ = bytes_.get();
     }
 
-    [[nodiscard]] void *data() { return words_.data(); }
+    [[nodiscard]] void *data() { return bytes_.get(); }
     [[nodiscard]] std::int64_t size() const { return size_; }
 
     /// Returns the next values.
@@ -96,10 +106,10 @@ class Output {
     std::string read_text(std::int64_t size) { return std::string(read<char>(size), static_cast<std::size_t>(size)); }
 
     /// Returns whether everything has been read.
-    [[nodiscard]] bool ended() const { return next_ == reinterpret_cast<const char *>(words_.data()) + size_; }
+    [[nodiscard]] bool ended() const { return next_ == bytes_.get() + size_; }
 
   private:
-    std::vector<std::int64_t> words_; // aligned to 8, never empty
+    std::unique_ptr<char, void (*)(void *)> bytes_{nullptr, std::free}; // aligned to 8, never empty
     std::int64_t size_ = 0;
     const char *next_ = nullptr;
 };
