@@ -26,6 +26,9 @@ func TestMoveWaits_AfterAFullDisk(t *testing.T) {
 	r.take(m, 1)
 	r.setClockBack()
 	assert.Equal(t, r.now+noRoomBackoff, r.RecordDue(m))
+
+	r.restart()
+	assert.Equal(t, r.now+noRoomBackoff, r.RecordDue(m), "a restart keeps the back-off (FI-06)")
 }
 
 // FI-11

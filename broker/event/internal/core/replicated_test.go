@@ -453,14 +453,3 @@ func TestReplicated_LiftedLimitsPublishNoDueRecord(t *testing.T) {
 	r.seekTo(0, 0)
 	assert.Equal(t, 1, block.Must(r.Broker.Progress("t", "g")).Delayed)
 }
-
-// FI-06
-func TestReplicated_RestoresTheBackoffOfAFullDisk(t *testing.T) {
-	r := newReplica(t, 4, 1)
-	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
-	r.send(0, "a", "b")
-	r.diskFull = true
-	r.take(m, 1)
-	r.restart()
-	assert.Equal(t, r.now+noRoomBackoff, r.RecordDue(m))
-}
