@@ -357,6 +357,49 @@ func TestCopy_ToOtherPartitionsKeepsARedeliveryAheadOfItsKey(t *testing.T) {
 	}
 }
 
+// EX-24, for a record that the copy itself puts into a window.
+func TestCopy_ToFewerPartitionsLetsNoRecordOvertakeARedelivery(t *testing.T) {
+	for name, wanted := range map[string][]string{
+		"empty window":  {"dead 1", "dead 2", "unread", "other key"},
+		"behind a head": {"head", "dead 1", "dead 2", "unread", "other key"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			groups := map[string]event.Order{"g": event.ByKey, "other": event.ByPartition}
+			source, b := withTopic(t, file.Options{}, 2, groups)
+			home := partitionOfKey(t, "a", 2)
+			send := func(payload, key string) int64 {
+				return must(b.Send(t.Context(), "t", payload, event.SendOptions{Key: key, Partition: &home})).Offset
+			}
+			reject := func(payload, key string) int64 {
+				send(payload, key)
+				return settleNext(b, "g", event.Reject, 0).Delivery
+			}
+			dead := []int64{reject("dead 1", "a"), reject("other key", "b"), reject("dead 2", "a")}
+			if wanted[0] == "head" {
+				send("head", "a")
+				settleNext(b, "g", event.Retry, time.Hour)
+				must(b.Redeliver("t", "g", dead[:1]))
+				require.Empty(t, must(b.NextAt("t", "g", "m", nil, 1, sceneTime)).Records) // it enters the window
+				dead = dead[1:]
+			}
+			must(b.Redeliver("t", "g", dead))
+			// The progress of "other" puts this record before one that "g" has passed.
+			must(b.Seek("t", "other", home, send("unread", "a")+1))
+			must(b.Publish("t", 1-home, "passed"))
+			must(b.Seek("t", "g", 1-home, 1))
+
+			b = withPartitions(t, source, 1, groups)
+			later := sceneTime.Add(time.Hour)
+			for _, payload := range wanted {
+				r := must(b.NextAt("t", "g", "m", nil, 1, later)).Records[0]
+				require.Equal(t, payload, r.Payload)
+				must(b.SettleWith("t", "g", "m", r.Settle(event.Ack), "", later))
+			}
+			assert.Zero(t, must(b.Inspect("t")).Groups[0].Lag)
+		})
+	}
+}
+
 func TestCopy_ToOtherPartitionsKeepsADelayOutOfTheWait(t *testing.T) {
 	due := func(i int) time.Time { return sceneTime.Add(time.Duration(i-10) * time.Minute) }
 	for _, order := range []event.Order{event.ByPartition, event.ByKey} {

@@ -194,7 +194,6 @@ func (g *groupMove) refuse(reason string) error {
 func (g *groupMove) moveWindows() error {
 	windows := make([]windowBuilder, len(g.lists))
 	unsettled := map[position]stored.Entry{}
-	var behindHeads []windowRecord // redeliveries
 	for _, r := range windowRecords(&g.old) {
 		switch to := g.copies[r.from]; {
 		case !r.State.Letter:
@@ -202,17 +201,19 @@ func (g *groupMove) moveWindows() error {
 		case r.isHead:
 			windows[to.partition].add(r.Entry, to.offset)
 		default:
-			behindHeads = append(behindHeads, r)
+			windows[to.partition].queueRedelivery(r.Entry, to.offset)
 		}
 	}
 	holdsHistory := slices.ContainsFunc(g.old.Windows, func(w stored.Window) bool { return w.HoldsHistory })
 	for i := range windows {
 		windows[i].HoldsHistory = holdsHistory
+		g.queueOffered(i, &windows[i])
 		hasOnlyReplays := true
 		for k, r := range g.beforeCommitted(i) {
 			e, isUnsettled := unsettled[r.from]
 			if !g.hasRead(&g.old, r.from) {
 				e = stored.Entry{Record: g.record(r.from)}
+				windows[i].addRedeliveries(e.Record.KeyHash())
 			} else if !isUnsettled {
 				continue
 			}
@@ -224,10 +225,9 @@ func (g *groupMove) moveWindows() error {
 				windows[i].Replays = offset + 1
 			}
 		}
-	}
-	for _, r := range behindHeads {
-		to := g.copies[r.from]
-		windows[to.partition].add(r.Entry, to.offset)
+		for _, key := range slices.Sorted(maps.Keys(windows[i].redeliveries)) {
+			windows[i].addRedeliveries(key)
+		}
 	}
 	for _, w := range windows {
 		if !g.old.Widened && len(w.Slots) > base.MaxEntries {
@@ -237,6 +237,26 @@ func (g *groupMove) moveWindows() error {
 		g.new.Windows = append(g.new.Windows, w.Window)
 	}
 	return nil
+}
+
+// queueOffered moves a new partition's redeliveries to its window, if that gets an unread record of their key.
+// Otherwise the record would overtake them (EX-24).
+func (g *groupMove) queueOffered(partition int, w *windowBuilder) {
+	hasUnread := map[string]bool{} // by key
+	for _, r := range g.beforeCommitted(partition) {
+		if !g.hasRead(&g.old, r.from) {
+			hasUnread[g.record(r.from).Frame().Key()] = true
+		}
+	}
+	var left []base.ConsumerRecord
+	for _, r := range g.new.Places[partition].Offered {
+		if r.Key() != "" && hasUnread[r.Key()] {
+			w.queueRedelivery(stored.Entry{Record: stored.RecordOf(&r)}, r.Offset)
+		} else {
+			left = append(left, r)
+		}
+	}
+	g.new.Places[partition].Offered = left
 }
 
 // isReplay reports whether the group gets a record that it has not settled from the history.
@@ -250,7 +270,28 @@ func (g *groupMove) isReplay(r movedRecord) bool {
 // A windowBuilder fills a new window. The zero value is empty.
 type windowBuilder struct {
 	stored.Window
-	heads map[uint64]int // hash of a key => index of its head
+	heads        map[uint64]int            // hash of a key => index of its head
+	redeliveries map[uint64][]stored.Entry // hash of a key => those that are still to be added, in their order
+}
+
+// queueRedelivery keeps a redelivery with its new offset for addRedeliveries.
+func (w *windowBuilder) queueRedelivery(e stored.Entry, offset int64) {
+	if w.redeliveries == nil {
+		w.redeliveries = map[uint64][]stored.Entry{}
+	}
+	e.State.Letter = true
+	e.State.Offset = offset
+	key := e.Record.KeyHash()
+	w.redeliveries[key] = append(w.redeliveries[key], e)
+}
+
+// addRedeliveries adds the queued redeliveries of a key. Call it after the key's old head is added, and before its
+// unread records are.
+func (w *windowBuilder) addRedeliveries(key uint64) {
+	for _, e := range w.redeliveries[key] {
+		w.add(e, e.State.Offset)
+	}
+	delete(w.redeliveries, key)
 }
 
 // add adds an entry with its new offset, and reports whether it has gone into the backlog of its key.
