@@ -357,6 +357,27 @@ func TestCopy_ToOtherPartitionsKeepsARedeliveryAheadOfItsKey(t *testing.T) {
 	}
 }
 
+var unevenGroups = map[string]event.Order{"g": event.ByKey, "other": event.ByPartition}
+
+// sendToFirst sends a record to partition 0, and returns its offset.
+func sendToFirst(t *testing.T, b *event.Broker, payload, key string) int64 {
+	return must(b.Send(t.Context(), "t", payload, event.SendOptions{Key: key, Partition: new(0)})).Offset
+}
+
+// deadLetter gives the group "g" a dead letter in partition 0, and returns its delivery number.
+func deadLetter(t *testing.T, b *event.Broker, payload, key string) int64 {
+	sendToFirst(t, b, payload, key)
+	return settleNext(b, "g", event.Reject, 0).Delivery
+}
+
+// leaveUnread sends a record that a copy to one partition must put into the window of "g". The progress of "other" puts
+// it before a record that "g" has passed.
+func leaveUnread(t *testing.T, b *event.Broker, key string) {
+	must(b.Seek("t", "other", 0, sendToFirst(t, b, "unread", key)+1))
+	must(b.Publish("t", 1, "passed"))
+	must(b.Seek("t", "g", 1, 1))
+}
+
 // EX-24, for a record that the copy itself puts into a window.
 func TestCopy_ToFewerPartitionsLetsNoRecordOvertakeARedelivery(t *testing.T) {
 	for name, wanted := range map[string][]string{
@@ -364,31 +385,20 @@ func TestCopy_ToFewerPartitionsLetsNoRecordOvertakeARedelivery(t *testing.T) {
 		"behind a head": {"head", "dead 1", "dead 2", "unread", "other key"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			groups := map[string]event.Order{"g": event.ByKey, "other": event.ByPartition}
-			source, b := withTopic(t, file.Options{}, 2, groups)
-			home := partitionOfKey(t, "a", 2)
-			send := func(payload, key string) int64 {
-				return must(b.Send(t.Context(), "t", payload, event.SendOptions{Key: key, Partition: &home})).Offset
-			}
-			reject := func(payload, key string) int64 {
-				send(payload, key)
-				return settleNext(b, "g", event.Reject, 0).Delivery
-			}
-			dead := []int64{reject("dead 1", "a"), reject("other key", "b"), reject("dead 2", "a")}
+			source, b := withTopic(t, file.Options{}, 2, unevenGroups)
+			dead := []int64{deadLetter(t, b, "dead 1", "a"), deadLetter(t, b, "other key", "b"),
+				deadLetter(t, b, "dead 2", "a")}
 			if wanted[0] == "head" {
-				send("head", "a")
+				sendToFirst(t, b, "head", "a")
 				settleNext(b, "g", event.Retry, time.Hour)
 				must(b.Redeliver("t", "g", dead[:1]))
 				require.Empty(t, must(b.NextAt("t", "g", "m", nil, 1, sceneTime)).Records) // it enters the window
 				dead = dead[1:]
 			}
 			must(b.Redeliver("t", "g", dead))
-			// The progress of "other" puts this record before one that "g" has passed.
-			must(b.Seek("t", "other", home, send("unread", "a")+1))
-			must(b.Publish("t", 1-home, "passed"))
-			must(b.Seek("t", "g", 1-home, 1))
+			leaveUnread(t, b, "a")
 
-			b = withPartitions(t, source, 1, groups)
+			b = withPartitions(t, source, 1, unevenGroups)
 			later := sceneTime.Add(time.Hour)
 			for _, payload := range wanted {
 				r := must(b.NextAt("t", "g", "m", nil, 1, later)).Records[0]
@@ -398,6 +408,23 @@ func TestCopy_ToFewerPartitionsLetsNoRecordOvertakeARedelivery(t *testing.T) {
 			assert.Zero(t, must(b.Inspect("t")).Groups[0].Lag)
 		})
 	}
+}
+
+func TestCopy_ToFewerPartitionsLimitsTheRedeliveriesOfAKeyInAWindow(t *testing.T) {
+	source, b := withTopic(t, file.Options{}, 2, unevenGroups)
+	var dead []int64
+	for range 1025 {
+		dead = append(dead, deadLetter(t, b, "dead", "a"))
+	}
+	leaveUnread(t, b, "a")
+	must(b.Redeliver("t", "g", dead[1:]))
+	withPartitions(t, source, 1, unevenGroups)
+
+	must(b.Redeliver("t", "g", dead[:1]))
+	_, err := Copy(t.Context(), source, newFile(t), Changes{Partitions: &Partitions{"t": 1}}, Options{})
+	require.ErrorContains(t, err,
+		"more than 1024 redeliveries of one key; let that group catch up, or choose a multiple of 2")
+	withPartitions(t, source, 4, unevenGroups)
 }
 
 func TestCopy_ToOtherPartitionsKeepsADelayOutOfTheWait(t *testing.T) {

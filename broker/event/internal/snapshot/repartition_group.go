@@ -207,7 +207,9 @@ func (g *groupMove) moveWindows() error {
 	holdsHistory := slices.ContainsFunc(g.old.Windows, func(w stored.Window) bool { return w.HoldsHistory })
 	for i := range windows {
 		windows[i].HoldsHistory = holdsHistory
-		g.queueOffered(i, &windows[i])
+		if err := g.queueOffered(i, &windows[i]); err != nil {
+			return err
+		}
 		hasOnlyReplays := true
 		for k, r := range g.beforeCommitted(i) {
 			e, isUnsettled := unsettled[r.from]
@@ -231,7 +233,7 @@ func (g *groupMove) moveWindows() error {
 	}
 	for _, w := range windows {
 		if !g.old.Widened && len(w.Slots) > base.MaxEntries {
-			return g.refuse(fmt.Sprintf("a window of group %q would need %d keys, but holds %d; "+
+			return g.refuse(fmt.Sprintf("a window of group %q would need %d keys and redeliveries, but holds %d; "+
 				"let that group catch up", g.name, len(w.Slots), base.MaxEntries))
 		}
 		g.new.Windows = append(g.new.Windows, w.Window)
@@ -239,9 +241,9 @@ func (g *groupMove) moveWindows() error {
 	return nil
 }
 
-// queueOffered moves a new partition's redeliveries to its window, if that gets an unread record of their key.
+// queueOffered queues the offered redeliveries of each key that gets an unread record in the new partition's window.
 // Otherwise the record would overtake them (EX-24).
-func (g *groupMove) queueOffered(partition int, w *windowBuilder) {
+func (g *groupMove) queueOffered(partition int, w *windowBuilder) error {
 	hasUnread := map[string]bool{} // by key
 	for _, r := range g.beforeCommitted(partition) {
 		if !g.hasRead(&g.old, r.from) {
@@ -250,13 +252,19 @@ func (g *groupMove) queueOffered(partition int, w *windowBuilder) {
 	}
 	var left []base.ConsumerRecord
 	for _, r := range g.new.Places[partition].Offered {
-		if r.Key() != "" && hasUnread[r.Key()] {
-			w.queueRedelivery(stored.Entry{Record: stored.RecordOf(&r)}, r.Offset)
-		} else {
+		if r.Key() == "" || !hasUnread[r.Key()] {
 			left = append(left, r)
+			continue
 		}
+		record := stored.RecordOf(&r)
+		if len(w.redeliveries[record.KeyHash()]) >= base.MaxEntries { // the core walks through them to add each one
+			return g.refuse(fmt.Sprintf("a window of group %q would need more than %d redeliveries of one key; "+
+				"let that group catch up", g.name, base.MaxEntries))
+		}
+		w.queueRedelivery(stored.Entry{Record: record}, r.Offset)
 	}
 	g.new.Places[partition].Offered = left
+	return nil
 }
 
 // isReplay reports whether the group gets a record that it has not settled from the history.
@@ -285,8 +293,7 @@ func (w *windowBuilder) queueRedelivery(e stored.Entry, offset int64) {
 	w.redeliveries[key] = append(w.redeliveries[key], e)
 }
 
-// addRedeliveries adds the queued redeliveries of a key. Call it after the key's old head is added, and before its
-// unread records are.
+// addRedeliveries adds the queued redeliveries of a key. They go behind its head, if it has one.
 func (w *windowBuilder) addRedeliveries(key uint64) {
 	for _, e := range w.redeliveries[key] {
 		w.add(e, e.State.Offset)

@@ -76,8 +76,8 @@ func TestRepartitioning_JoinsLargeWindowsOnlyForAWidenedGroup(t *testing.T) {
 			require.NoError(t, err)
 			assert.Len(t, file.Image.Topics["t"].Groups["g"].Windows[0].Slots, 2*half)
 		} else {
-			assert.ErrorContains(t, err,
-				`group "g" would need 1026 keys, but holds 1024; let that group catch up, or choose a multiple of 2`)
+			assert.ErrorContains(t, err, `group "g" would need 1026 keys and redeliveries, but holds 1024; `+
+				`let that group catch up, or choose a multiple of 2`)
 		}
 	}
 }
