@@ -279,7 +279,7 @@ func (g *groupMove) isReplay(r movedRecord) bool {
 type windowBuilder struct {
 	stored.Window
 	heads        map[uint64]int            // hash of a key => index of its head
-	redeliveries map[uint64][]stored.Entry // hash of a key => those that are still to be added, in their order
+	redeliveries map[uint64][]stored.Entry // hash of a key => its queued redeliveries, in order
 }
 
 // queueRedelivery keeps a redelivery with its new offset for addRedeliveries.
