@@ -99,9 +99,7 @@ func closeBroker[T io.Closer](handle C.uint64_t) (result C.int64_t) {
 		defer e.recover(&result)
 		if b, ok := e.value.(T); ok {
 			if e.poison.Load() == nil {
-				unhandled := reportUnhandled(e) // otherwise Close would write it to Go's log
-				_ = b.Close()                   // never fails
-				queueEntry(e.handle, unhandled)
+				closeAndWarn(e, func() { _ = b.Close() }) // Close never fails
 			} else {
 				go func() { _ = b.Close() }() // could wait for a lock that the panic has left locked
 			}

@@ -28,6 +28,8 @@ type entry struct {
 	broker uint64                  // handle of the broker that value is or belongs to
 	poison *atomic.Pointer[string] // message of the panic that made the broker unusable
 
+	closing sync.Mutex // held by closeAndWarn
+
 	// open and close are nil unless the value is a waiter. close cancels open, which ends the calls that wait.
 	open  context.Context
 	close context.CancelFunc

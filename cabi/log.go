@@ -118,6 +118,18 @@ func shim_go_report_unhandled(handle C.uint64_t, log *C.eb_log) (result C.int64_
 	return refuseNoWait(handle)
 }
 
+// closeAndWarn closes the value of an entry, and queues its warning about unhandled records.
+func closeAndWarn(e *entry, closeValue func()) {
+	if _, ok := e.value.(reporter); ok {
+		// Only one thread gets the warning. The others wait, because they would end the queue too early.
+		e.closing.Lock()
+		defer e.closing.Unlock()
+	}
+	unhandled := reportUnhandled(e) // otherwise closing would write it to Go's log
+	closeValue()
+	queueEntry(e.handle, unhandled)
+}
+
 // reportUnhandled returns one warning for all brokers among the entries, or nil.
 func reportUnhandled(entries ...*entry) *notice.Entry {
 	all := notice.Unhandled{}

@@ -4,6 +4,7 @@
 #include <pthread.h>
 
 enum { THREADS = 8, EACH = 1024, BATCH = 16, ATTEMPTS = 2 };
+enum { GROUPS = 500 }; /* so that the warning about them takes long */
 
 static uint64_t broker, topic, consumer, messages;
 static pthread_barrier_t barrier;
@@ -113,6 +114,13 @@ static void *close_or_find_closed(void *worker) {
     return NULL;
 }
 
+static void *close_at_once(void *worker) {
+    const struct worker *w = worker;
+    pthread_barrier_wait(&barrier);
+    CHECK_EQ(w->close(w->handle), EB_OK);
+    return NULL;
+}
+
 static void run(void *(*body)(void *), struct worker *workers) {
     pthread_t threads[THREADS];
     pthread_barrier_init(&barrier, NULL, THREADS);
@@ -142,6 +150,46 @@ static void close_with_many_topics(void) {
             CHECK_EQ(eb_event_create(broker, name, snprintf(name, sizeof name, "t%d", i), 1), 1);
         run(close_or_find_closed, workers);
     }
+}
+
+/* Only one of the threads finds the unhandled records. The others must not end the log before it has written. */
+static void check_warning_of_close(int64_t (*close)(uint64_t), uint64_t handle) {
+    struct worker workers[THREADS];
+    eb_log log;
+    for (int i = 0; i < THREADS; i++)
+        workers[i] = (struct worker){.close = close, .handle = handle};
+    CHECK_EQ(eb_next_log(handle, 0, &log), 0);
+    run(close_at_once, workers);
+    CHECK_EQ(eb_next_log(handle, 0, &log), 1);
+    CHECK(strstr(log.text, "records were not handled: ") == log.text);
+    CHECK_EQ(eb_next_log(handle, 0, &log), -1);
+}
+
+static void close_with_unhandled_records(void) {
+    const uint64_t events = broker_with_topic(1, 1);
+    for (int i = 0; i < GROUPS; i++) {
+        char name[16];
+        uint64_t service = 0;
+        CHECK(eb_event_service(events, S("t"), name, snprintf(name, sizeof name, "g%d", i), NULL, &service) > 0);
+        CHECK_EQ(eb_event_service_join(service, NULL), EB_OK);
+        CHECK_EQ(eb_event_service_close(service), EB_OK);
+    }
+    CHECK_EQ(eb_event_publish(events, S("t"), 0, S("x")), 0);
+    check_warning_of_close(eb_event_close, events);
+}
+
+static int64_t close_pubsub(uint64_t handle) { return eb_pubsub_close(handle, 60000); }
+
+static void close_with_unhandled_messages(void) {
+    const uint64_t pubsub = pubsub_broker_with_topic(EB_PUBSUB_POOL, 1);
+    for (int i = 0; i < GROUPS; i++) {
+        char name[16];
+        uint64_t lane = 0;
+        const int length = snprintf(name, sizeof name, "g%d", i);
+        CHECK_EQ(eb_pubsub_subscribe(pubsub, S("t"), name, length, 1, NULL, &lane), EB_OK);
+    }
+    CHECK_EQ(eb_pubsub_publish(pubsub, S("t"), S("x")), 0);
+    check_warning_of_close(close_pubsub, pubsub);
 }
 
 int main(void) {
@@ -181,5 +229,9 @@ int main(void) {
     close_during_calls(eb_event_close, broker);
     close_during_calls(eb_message_close, messages);
     close_with_many_topics();
+    for (int round = 0; round < 10; round++) {
+        close_with_unhandled_records();
+        close_with_unhandled_messages();
+    }
     return 0;
 }
