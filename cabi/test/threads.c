@@ -152,7 +152,7 @@ static void close_with_many_topics(void) {
     }
 }
 
-/* Only one of the threads finds the unhandled records. The others must not end the log before it has written. */
+/* When all threads close the broker at once, its log gets exactly one warning about unhandled records. */
 static void check_warning_of_close(int64_t (*close)(uint64_t), uint64_t handle) {
     struct worker workers[THREADS];
     eb_log log;
