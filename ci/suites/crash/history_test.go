@@ -123,7 +123,6 @@ func (r *rig) drainLiveGroups(l *historyLedger, readers []*job) (ends []int64) {
 		return nil
 	})
 	r.kill(r.running...)
-	r.flush()
 	return ends
 }
 

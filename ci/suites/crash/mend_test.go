@@ -40,7 +40,6 @@ func TestMending_SurvivesKillsWithCheckpoints(t *testing.T) {
 		return expect(status.Delayed+status.Groups[0].Lag+status.Groups[1].Lag == 0, "orders are left")
 	})
 	r.kill(r.running...)
-	r.flush()
 	for _, group := range billedGroups {
 		l.balance(group, allFailures(b, group))
 	}

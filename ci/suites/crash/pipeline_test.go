@@ -83,7 +83,6 @@ func (r *rig) testPipeline(ids bool, restartHome func()) {
 	sent := r.drainStages(b)
 	r.kill(r.running...)
 	require.NoError(r.t, b.Close())
-	r.flush()
 
 	duplicates := r.countDuplicates(records, arrived)
 	fmt.Printf("%s: %d kills in %v; %d records, %d sent to the topics; %d duplicates refused, %d in the last topic\n",

@@ -170,7 +170,6 @@ func (r *rig) surviveKiller(b *event.Broker, worker program) {
 		return expect(idle && deaths == max(attempts, 2), fmt.Sprint("records are left, or too few deaths: ", deaths))
 	})
 	r.kill(r.running...)
-	r.flush()
 
 	failures, err := b.Failures(topic, group)
 	require.NoError(r.t, err)

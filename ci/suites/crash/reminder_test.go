@@ -48,7 +48,6 @@ func testReminders(t *testing.T) {
 		return expect(noneSoon && status.Groups[0].Lag == 0, "reminders are due")
 	})
 	r.kill(r.running...)
-	r.flush()
 	delayed := r.listDelayed(b)
 	l.balance(delayed)
 	r.check()

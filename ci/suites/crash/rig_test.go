@@ -107,7 +107,6 @@ func newEmptyRig(t *testing.T, path string) *rig {
 		defer runtime.UnlockOSThread()
 		defer func() { _ = output.Close() }()
 		r.kill(r.running...)
-		r.flush()
 		if problems := r.problems(); problems != "" {
 			t.Error(problems)
 		}
@@ -170,7 +169,8 @@ func (r *rig) doom(p *process) {
 	r.ledger.locked(func() { r.ledger.accounts[p.name].doomed = true })
 }
 
-// kill kills all victims, and then waits for their ends.
+// kill kills all victims, and waits until the ledger has their last lines. A late line could otherwise undo what the
+// test enters next.
 func (r *rig) kill(victims ...*process) {
 	victims = slices.Clone(victims)
 	for _, p := range victims {
@@ -184,6 +184,7 @@ func (r *rig) kill(victims ...*process) {
 		}
 	}
 	r.running = slices.DeleteFunc(r.running, func(p *process) bool { return slices.Contains(victims, p) })
+	r.flush()
 }
 
 // terminate lets a worker in Go finish its handlers and end. The ledger allows no repetition of its records.
@@ -329,7 +330,6 @@ func (r *rig) drain() (letters int) {
 		})
 	}
 	r.kill(r.running...)
-	r.flush()
 	for _, group := range r.groups {
 		list, err := b.DeadLetters(topic, group)
 		require.NoError(r.t, err)

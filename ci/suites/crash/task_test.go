@@ -103,9 +103,8 @@ type job struct {
 	worstKills int // kills at the worst point
 }
 
-// progress returns the progress that the processes of a key have reported.
+// progress returns the progress that the killed processes of a key have reported.
 func (r *rig) progress(key string) (n int) {
-	r.flush()
 	r.ledger.locked(func() { n = r.ledger.sent[key] })
 	return n
 }
