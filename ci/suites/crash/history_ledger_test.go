@@ -32,8 +32,10 @@ type historyLedger struct {
 
 	limits     []event.Retention // the possible limits
 	lastLook   look
-	sameLimits bool // since the last look
-	noReplays  bool // no group has been in the history since the operator began its look
+	sameLimits bool    // since the last look
+	noReplays  bool    // no group has been in the history since the operator began its look
+	noSeeks    bool    // no seek has been under way since then
+	dropped    []int64 // no call may show the records below these offsets again
 
 	inFile   bool
 	maxPiece map[event.Position]int64 // record => the most bytes of a piece of several records that ends with it
@@ -54,6 +56,7 @@ type groupState struct {
 	paused    []bool // the possible states
 	held      bool   // the group has been paused since its reader began the current call
 	inHistory bool   // the group may be in the history
+	seeking   bool   // a call that moves or creates the group may be under way
 
 	// The rest begins anew with each replay.
 	start   []int64
@@ -114,6 +117,7 @@ func newHistoryLedger(base *ledger, inFile bool) *historyLedger {
 	}
 	zeros := make([]int64, partitions)
 	l.lastLook.Oldest, l.lastLook.Before, l.lastLook.After = zeros, zeros, zeros
+	l.dropped = zeros
 	for _, group := range slices.Concat(liveGroups, replayGroups) {
 		l.groups[group] = &groupState{paused: []bool{false}}
 		l.groups[group].begin(zeros)
@@ -134,6 +138,7 @@ func newHistoryLedger(base *ledger, inFile bool) *historyLedger {
 		"retained": withJSON(l, func(r event.Retention) { l.limits = []event.Retention{r} }),
 		"looks":    withJSON(l, l.looks),
 		"found":    withJSON(l, l.found),
+		"peeked":   withJSON(l, l.peeked),
 	}
 	return l
 }
@@ -160,6 +165,13 @@ func (l *historyLedger) saw(e entry) {
 		l.complain("lost or changed: %+v is now %+v", known, e)
 	}
 	l.log[e.Position] = e
+}
+
+func (l *historyLedger) peeked(e entry) {
+	l.saw(e)
+	if e.Offset < l.dropped[e.Partition] {
+		l.complain("peek has a record from before %v: %+v", l.dropped, e)
+	}
 }
 
 func (l *historyLedger) pauses(call pauseCall) {
@@ -229,16 +241,19 @@ func (l *historyLedger) reached(p progress) {
 func (l *historyLedger) seeks(group string) {
 	l.sent[group] = 0
 	l.groups[group].inHistory, l.noReplays = true, false
+	l.groups[group].seeking, l.noSeeks = true, false
 }
 
 func (l *historyLedger) started(s replayStart) {
 	l.sent[s.Group] = 1
+	l.groups[s.Group].seeking = false
 	l.groups[s.Group].begin(s.Offsets)
 	l.starts = append(l.starts, s)
 }
 
 func (l *historyLedger) looks(any) {
 	l.noReplays = !slices.ContainsFunc(replayGroups, func(group string) bool { return l.groups[group].inHistory })
+	l.noSeeks = !slices.ContainsFunc(replayGroups, func(group string) bool { return l.groups[group].seeking })
 }
 
 // found checks that the history has exactly the records from its oldest offsets up to the retained records.
@@ -266,15 +281,31 @@ func (l *historyLedger) found(now look) {
 			l.complain("the history is above its limit: %+v", now)
 		}
 	}
-	if !slices.Equal(l.lastLook.Oldest, now.Oldest) {
+	if anyBelow(l.lastLook.Oldest, now.Oldest) {
 		l.explainDrop(l.lastLook, now)
+	}
+	if anyBelow(now.Oldest, l.dropped) {
+		l.complain("records from before %v have come back: %+v after %+v", l.dropped, now, l.lastLook)
+	}
+	if l.noSeeks || now.Duration == 0 { // otherwise the seek may keep records that the look took for expired (EX-46)
+		l.dropped = now.Oldest
 	}
 	l.lastLook, l.sameLimits = now, true
 }
 
+// anyBelow reports whether the offset of any partition is below its bound.
+func anyBelow(offsets, bounds []int64) bool {
+	for i, offset := range offsets {
+		if offset < bounds[i] {
+			return true
+		}
+	}
+	return false
+}
+
 // boundPieces notes how large the pieces can be in which records have entered the history between two looks (EX-46).
 func (l *historyLedger) boundPieces(last, now look) {
-	history := l.bytes(last.Oldest, now.After) // at most
+	history := l.bytes(l.dropped, now.After) // at most
 	if history <= 16384 {
 		return
 	}
@@ -318,11 +349,6 @@ func (l *historyLedger) countsOnlyPartlySettledPieces(now look, unsettled int64)
 
 // explainDrop finds the limit for which the history has dropped records between two looks.
 func (l *historyLedger) explainDrop(last, now look) {
-	for i, oldest := range now.Oldest {
-		if oldest < last.Oldest[i] {
-			l.complain("dropped records have come back: %+v after %+v", now, last)
-		}
-	}
 	switch {
 	case now.MaxBytes > 0 && l.bytes(last.Oldest, now.After) > now.MaxBytes:
 		l.seen[droppedBySize]++

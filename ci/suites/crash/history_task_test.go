@@ -228,13 +228,12 @@ func lookAt(b *event.Broker) look {
 
 // look reports the history, and the records at the beginning of a partition.
 func (t task) look(b *event.Broker) {
-	now := lookAt(b)
-	t.report("found", now)
+	t.report("found", lookAt(b))
 	records := must(b.Peek(topic, "", rand.N(partitions), 0, 8))
 	for i, r := range records {
-		if r.Offset != records[0].Offset+int64(i) || r.Offset < now.Oldest[r.Partition] {
-			log.Panicf("peek has a gap, or a dropped record: %v", records)
+		if r.Offset != records[0].Offset+int64(i) {
+			log.Panicf("peek has a gap: %v", records)
 		}
-		t.report("saw", entryOf(r))
+		t.report("peeked", entryOf(r))
 	}
 }
