@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -29,6 +30,7 @@ const (
 	ownKeys    = 24              // to which the test itself sends
 	patience   = 3 * time.Minute // for a busy machine
 	switches   = "EVENTBROKER_TEST_FILE"
+	flushMark  = "<flush>"
 )
 
 // firstSeed is 0 unless ci/soak sets it, so that its short rounds begin with different mixes.
@@ -93,16 +95,7 @@ func newEmptyRig(t *testing.T, path string) *rig {
 	lines, output, err := pipe()
 	require.NoError(t, err)
 	r := &rig{t: t, path: path, ledger: newLedger(), output: output, flushed: make(chan struct{})}
-	go func() {
-		defer func() { _ = lines.Close() }()
-		for scanner := bufio.NewScanner(lines); scanner.Scan(); {
-			if scanner.Text() == "flush" {
-				r.flushed <- struct{}{}
-			} else {
-				r.ledger.enter(scanner.Text())
-			}
-		}
-	}()
+	go r.readOutput(lines)
 	t.Cleanup(func() {
 		defer runtime.UnlockOSThread()
 		defer func() { _ = output.Close() }()
@@ -112,6 +105,23 @@ func newEmptyRig(t *testing.T, path string) *rig {
 		}
 	})
 	return r
+}
+
+// readOutput passes each line to the ledger, and answers flush. A process that panics may write a very long line, or
+// leave one unfinished.
+func (r *rig) readOutput(lines io.ReadCloser) {
+	defer func() { _ = lines.Close() }()
+	scanner := bufio.NewScanner(lines)
+	scanner.Buffer(nil, math.MaxInt)
+	for scanner.Scan() {
+		line, isFlush := strings.CutSuffix(scanner.Text(), flushMark)
+		if line != "" || !isFlush {
+			r.ledger.enter(line)
+		}
+		if isFlush {
+			r.flushed <- struct{}{}
+		}
+	}
 }
 
 func (r *rig) open(o file.Options) *event.Broker {
@@ -202,7 +212,7 @@ func (r *rig) account(p *process) (a account) {
 
 // flush waits until the ledger has all lines that were written before.
 func (r *rig) flush() {
-	_, err := fmt.Fprintln(r.output, "flush")
+	_, err := fmt.Fprintln(r.output, flushMark)
 	require.NoError(r.t, err)
 	<-r.flushed
 }
