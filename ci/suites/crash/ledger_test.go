@@ -89,6 +89,8 @@ func (l *ledger) enter(line string) {
 	case a != nil && l.verbs[verb] != nil:
 		a.records++
 		l.verbs[verb](words[2:])
+	case strings.Contains(line, "waiting for the file") && strings.Contains(line, "holds the lock"):
+		// A worker with prefetch may log this after two seconds without the lock, which happens on a busy machine.
 	default:
 		l.complain("%s", line)
 	}

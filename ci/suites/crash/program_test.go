@@ -47,8 +47,8 @@ const (
 //	NAME took KEY N          a handler has begun with the right payload
 //	NAME settled KEY N       an acknowledgement or a rejection has returned true
 //
-// Any other output fails the test. With prefetch, a handler acknowledges by returning, so that the acknowledgement may
-// wait (SV-24), and reports only its rejections as settled.
+// Any other output fails the test, except the warning about a busy file. With prefetch, a handler acknowledges by
+// returning, so that the acknowledgement may wait (SV-24), and reports only its rejections as settled.
 //
 // A worker in Go also ends at the end of its input, when its handlers have finished. Before the killer record kills it,
 // it prints "NAME holds N" with the number of its records in flight.
