@@ -226,14 +226,13 @@ func (l *historyLedger) acked(d delivery) { l.groups[d.Group].latest[d.Key] = at
 // reached checks that the group has handled each record from its start up to its committed offsets.
 func (l *historyLedger) reached(p progress) {
 	g := l.groups[p.Group]
-	g.inHistory = false
+	g.inHistory = anyBelow(p.Committed, p.Earliest)
 	for i, committed := range p.Committed {
 		for ; g.reached[i] < committed; g.reached[i]++ {
 			if position := (event.Position{Partition: i, Offset: g.reached[i]}); !g.handled[position] {
 				l.complain("lost: group %s has skipped %+v after its start %v", p.Group, position, g.start)
 			}
 		}
-		g.inHistory = g.inHistory || committed < p.Earliest[i]
 	}
 }
 
