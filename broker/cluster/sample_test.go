@@ -32,11 +32,12 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 	var steps []step
 	s := newState()
 	scenes := []func(*testing.T, *world){
-		everyOperation, waitingSends, longHistory, randomCalls, services, randomWork, randomOperations, longCalls,
+		singleRecords, retriesByTime, lostAttempts, sendsDuringAReplay, everyOperation, waitingSends, longHistory,
+		randomCalls, services, randomWork, randomOperations, randomRepairs, manyDelays, longCalls,
 	}
 	for i, e := range record(t, scenes...) {
 		next := step{Entry: e, Answers: encode(e.level(), s.apply(e, must(decodeBatch(codec.Latest, e.Data)).Requests))}
-		if i < 200 || i%100 == 0 {
+		if i < 600 || i%100 == 0 {
 			next.Snapshot = written(t, s.snapshot())
 		}
 		steps = append(steps, next)

@@ -40,7 +40,11 @@ func answersOf(b *event.Broker, level codec.Level) string {
 	if level < 5 {
 		return drain(b)
 	}
-	return resume(b) + drain(b) + sendAgain(b)
+	text := resume(b) + drain(b) + sendAgain(b)
+	if level >= 6 {
+		text += findTickets(b) + sendToNewTopics(b)
+	}
+	return text
 }
 
 // resume returns the history, the delayed records and the pauses of a workload, and ends the pauses.
@@ -121,6 +125,8 @@ func TestRecordSample(t *testing.T) {
 	work(b, 0, 1)
 	must(b.Retain("t", event.Retention{Duration: 3 * time.Hour, MaxBytes: 9000}))
 	must(b.SetIDWindow("t", 2*time.Hour))
+	fillTickets(t, b)
+	fillReplayed(b)
 	h, _ := startReplica(t, servers(t, 1), "orders")
 	fillMessages(t, connectMessages(t, copyTo(t, source, h, Changes{})))
 	backup := newFile(t)

@@ -44,6 +44,11 @@ func TestReleasedLayout(t *testing.T) {
 		"end_delays":    base.DelayEnding{},
 		"repair_delete": remote.DeleteResult{},
 		"repair_seek":   remote.SeekResult{},
+
+		"create_with": protocol.CreatedWith{},
+		"find":        base.RecordStatus{},
+		"history":     base.History{},
+		"plan_delete": remote.Deletion{},
 	})
 }
 
