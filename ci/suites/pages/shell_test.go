@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/ci/suites/released/sigterm"
 )
 
 // A shell is a reader's terminal: its variables and its background jobs last from one command to the next.
@@ -78,7 +80,7 @@ func (s *shell) follow(terminal string) {
 // run waits for a command, which must succeed.
 func (s *shell) run(line string) {
 	if strings.HasPrefix(line, "kill $!") {
-		awaitHandler(s.job)
+		sigterm.AwaitHandler(s.job)
 	}
 	start := len(s.output())
 	_, err := fmt.Fprintf(s.input, "{ %s\n} </dev/null; echo \"[exit status $?, job $!]\"\n", line)

@@ -5,12 +5,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -18,6 +15,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/ci/suites/released/sigterm"
 )
 
 var (
@@ -134,25 +133,8 @@ func (o *output) Write(data []byte) (int, error) {
 		return len(data), nil
 	}
 	o.stopped = true
-	awaitHandler(o.call.Process.Pid)
+	sigterm.AwaitHandler(o.call.Process.Pid)
 	return len(data), o.call.Process.Signal(syscall.SIGTERM)
-}
-
-var caughtSignals = regexp.MustCompile(`SigCgt:\s*(\w+)`)
-
-// awaitHandler waits until the process catches SIGTERM, because a service may print before its program has called run.
-// It gives up if the process has ended, or after a minute.
-func awaitHandler(pid int) {
-	for end := time.Now().Add(time.Minute); time.Now().Before(end); time.Sleep(time.Millisecond) {
-		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-		found := caughtSignals.FindSubmatch(status)
-		if found == nil {
-			return
-		}
-		if mask, _ := strconv.ParseUint(string(found[1]), 16, 64); mask&(1<<(syscall.SIGTERM-1)) != 0 {
-			return
-		}
-	}
 }
 
 // The script sets its handler only after it has printed the text.

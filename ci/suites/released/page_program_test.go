@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -17,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
+	"github.com/eventbroker/eventbroker/ci/suites/released/sigterm"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
@@ -123,7 +125,10 @@ func (p pageProgram) source(t *testing.T) string {
 // shows after it, or in its comments.
 func (p pageProgram) check(t *testing.T, c *exec.Cmd) {
 	stdout, stderr := stoppingOutput{command: c, stop: p.Stop, repeats: p.language == "python"}, bytes.Buffer{}
+	stdout.awaitsHandler = strings.Contains(p.text, "run(")
 	c.Dir = t.TempDir()
+	// Some programs open the address in this variable, which may be a broker of the user.
+	c.Env = slices.DeleteFunc(c.Env, func(variable string) bool { return strings.HasPrefix(variable, "BROKER=") })
 	c.Stdin, c.Stdout, c.Stderr = strings.NewReader(p.input), &stdout, &stderr
 	require.NoError(t, c.Start())
 	limit, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
@@ -147,7 +152,9 @@ type stoppingOutput struct {
 	// repeats sends a second SIGTERM if the program goes on. Also without the library, Python's Event.wait misses a
 	// signal that comes after Python's last look at signals, and before the main thread sleeps.
 	repeats bool
-	text    bytes.Buffer
+	// awaitsHandler is for a program that calls run. Others may use sigwait, and then never have a handler.
+	awaitsHandler bool
+	text          bytes.Buffer
 }
 
 func (o *stoppingOutput) Write(data []byte) (int, error) {
@@ -156,6 +163,9 @@ func (o *stoppingOutput) Write(data []byte) (int, error) {
 		return len(data), nil
 	}
 	o.stop = ""
+	if o.awaitsHandler {
+		sigterm.AwaitHandler(o.command.Process.Pid)
+	}
 	if o.repeats {
 		time.AfterFunc(30*time.Second, func() { _ = o.command.Process.Signal(syscall.SIGTERM) })
 	}
