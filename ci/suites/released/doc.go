@@ -8,12 +8,13 @@
 //     defaults. Go's interface is compared with aliases resolved, so a type may move behind an alias.
 //   - The JSON keys and exit codes of eventbroker remain, and so do its routes and metrics and those of the replica.
 //   - The programs on its pages build with this tree and print the same, also with its own binding and today's library.
+//   - Its adapters for dramatiq and Watermill keep their names and options, and exchange messages with today's.
 //   - Its case files, Go adapter and JSON report work with today's conform.
 //   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.
 //   - Its replica and clients hand over under load to this version, and with ci/released --all to a made-up next level.
 //   - The samples in testdata equal their first committed version. TestFileLevels lets this version and a made-up next
 //     level share a file, and with ci/released --all the next level opens the samples. An idle worker of the last release
-//     goes on beside this version, until that changes the file; then the worker ends with a clear error.
+//     goes on beside this version, until that raises the file's level; then the worker ends with a clear error.
 //
 // Each release has kept the names, flags and outputs of those before it. So without --all, they are compared only
 // with the last release, except in C. Everything else is tested for each release.

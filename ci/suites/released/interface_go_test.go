@@ -20,10 +20,10 @@ import (
 func TestInterface_Go(t *testing.T) {
 	t.Parallel()
 	releases := comparedReleases(t)
-	today := loadGo(t, todaysTree(t))
+	today := loadGo(t, todaysTree(t), "./broker/...")
 	loaded := map[string]goPackages{}
 	for _, release := range releases {
-		loaded[release.name] = loadGo(t, release)
+		loaded[release.name] = loadGo(t, release, "./broker/...")
 	}
 	for _, release := range releases {
 		names := loaded[release.name].typeNames()
@@ -35,11 +35,11 @@ func TestInterface_Go(t *testing.T) {
 	}
 }
 
-// loadGo compiles the packages below broker, except commands, and reads their types.
-func loadGo(t *testing.T, tr tree) goPackages {
+// loadGo compiles the packages that go list finds with these arguments, except commands, and reads their types.
+func loadGo(t *testing.T, tr tree, args ...string) goPackages {
 	const format = `{{if and .Export (ne .Name "main")}}{{.ImportPath}} {{.Export}}{{end}}`
 	exports := map[string]string{} // import path => file
-	for line := range strings.Lines(tr.run(t, "go", "list", "-export", "-deps", "-f", format, "./broker/...")) {
+	for line := range strings.Lines(tr.run(t, "go", append([]string{"list", "-export", "-deps", "-f", format}, args...)...)) {
 		path, file, _ := strings.Cut(strings.TrimSpace(line), " ")
 		exports[path] = file
 	}
@@ -48,7 +48,7 @@ func loadGo(t *testing.T, tr tree) goPackages {
 	})
 	packages := goPackages{}
 	for path := range exports {
-		if strings.HasPrefix(path, goModule+"broker") {
+		if strings.HasPrefix(path, goModule+"broker") || path == goModule+watermillFolder {
 			p, err := reader.Import(path)
 			require.NoError(t, err)
 			packages[strings.TrimPrefix(path, goModule)] = p

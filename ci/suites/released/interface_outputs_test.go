@@ -36,6 +36,11 @@ func TestInterface_Outputs(t *testing.T) {
 			l.listOperations()
 			l.listDamage()
 		}
+		if levelOf(t, tr) >= 6 {
+			l.listRecordCommands()
+			l.listRejections()
+			l.listReplicaCommand()
+		}
 		if tr != todaysTree(t) {
 			l.checkAllKeysAreListed()
 		}

@@ -65,10 +65,16 @@ func comparedReleases(t *testing.T) []tree {
 	return releases[len(releases)-1:]
 }
 
+// comparedReleasesWith returns the compared releases that have this file or folder.
+func comparedReleasesWith(t *testing.T, name string) []tree {
+	releases := slices.DeleteFunc(comparedReleases(t), func(release tree) bool { return !release.has(name) })
+	require.NotEmpty(t, releases)
+	return releases
+}
+
 // compareAPIs compares today's api with the api of each compared release that has the folder.
 func compareAPIs(t *testing.T, folder string, list func(*testing.T, tree) api) {
-	releases := slices.DeleteFunc(comparedReleases(t), func(release tree) bool { return !release.has(folder) })
-	require.NotEmpty(t, releases)
+	releases := comparedReleasesWith(t, folder)
 	apis := map[string]api{}
 	for _, release := range releases {
 		apis[release.name] = list(t, release)
@@ -115,7 +121,9 @@ func TestAPI_Breaks(t *testing.T) {
 
 func TestInterface_Python(t *testing.T) {
 	t.Parallel()
-	compareAPIs(t, "bindings/python", func(t *testing.T, tr tree) api {
-		return parseAPI(tr.run(t, "env", "EVENTBROKER_PURE=1", "python3", todaysTree(t).path("ci/suites/released/python_api.py")))
-	})
+	compareAPIs(t, "bindings/python", func(t *testing.T, tr tree) api { return listPython(t, tr, "python3", "eventbroker") })
+}
+
+func listPython(t *testing.T, tr tree, python, module string) api {
+	return parseAPI(tr.run(t, "env", "EVENTBROKER_PURE=1", python, todaysTree(t).path("ci/suites/released/python_api.py"), module))
 }

@@ -72,6 +72,16 @@ dead-letter-does-not-keep-its-id mine fail a redelivered dead letter did not hol
 dead-letter-does-not-keep-its-id-by-key mine fail a redelivered dead letter did not hold its id (EX-36)
 `,
 	},
+	"d0a6287": {
+		require: "event,message,pubsub,assign,threads,long_integers,raw_bytes,send,send_many,create_group,delete_group,batch," +
+			"join_with,next,settle_with,wait_idle,failures,seek,delete_topic,describe,details,inspect,inspect_more," +
+			"pending,pending_reason,peek,failures_after,cancel,set_id_window,delayed,pause,resume,is_paused,retry_now," +
+			"retry_record_now,retain,history,create_group_at,seek_to,reject,find,forget,cancel_keeping_id,end_delay," +
+			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,id,replace,latest," +
+			"batch_options,safe_replay,resting_fronts,retain_by_time,redelivered_ids,close_warning,services,cancellation," +
+			"batches,whole_records,prefetch,at,create_with,retry_for,run,problems",
+		ownCases: 2530, floor: 2530,
+	},
 }
 
 // A kit is today's conform.

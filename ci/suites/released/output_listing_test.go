@@ -15,7 +15,7 @@ import (
 )
 
 // wordKeys have strings that scripts compare. The wording of other strings may change.
-var wordKeys = []string{"kind", "order", "encoding"}
+var wordKeys = []string{"kind", "order", "encoding", "state", "purpose"}
 
 // addJSON adds each key of a value, such as .topics[].name, with its type. Numbers, truth values
 // and the strings of wordKeys have their values instead.

@@ -6,6 +6,7 @@ import (
 	"math"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -32,6 +33,7 @@ func TestPrograms_Found(t *testing.T) {
 		"cb97c13": {"go": 12, "python": 11, "c": 5, "cpp": 10},
 		"a94940a": {"go": 6, "python": 26, "c": 4, "cpp": 4, "java": 7},
 		"b75652c": {"go": 6, "python": 30, "c": 3, "cpp": 4, "java": 5},
+		"d0a6287": {"go": 4, "python": 25, "c": 2, "cpp": 2, "java": 4},
 	}
 	var found []string
 	for _, release := range releaseTrees(t) {
@@ -73,6 +75,7 @@ func forEachRun(t *testing.T, language string, own int, test func(*testing.T, pr
 	for i, release := range releases {
 		programs := pagePrograms(t, release, language)
 		require.True(t, len(programs) > 0 || i < len(releases)-1, "the last release has no programs in this language")
+		programs = append(programs, storedPrograms(t, release, language)...)
 		for _, p := range programs {
 			if p = overrule(t, p); !slices.ContainsFunc(today.programs, p.isSame) {
 				today.programs = append(today.programs, p)
@@ -88,6 +91,19 @@ func forEachRun(t *testing.T, language string, own int, test func(*testing.T, pr
 			test(t, r)
 		})
 	}
+}
+
+// storedPrograms returns the programs among the samples of a release. They use what neither the pages nor the listing
+// of the interface cover, such as templates.
+func storedPrograms(t *testing.T, release tree, language string) (programs []pageProgram) {
+	paths, err := filepath.Glob(filepath.Join("testdata", release.name, "programs", "*."+language))
+	require.NoError(t, err)
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		programs = append(programs, pageProgram{where: path + ":1", language: language, text: string(text), Prints: "ok"})
+	}
+	return programs
 }
 
 // overrule returns the program with the output that today's binding gives it.

@@ -1,8 +1,9 @@
-"""Prints the public names of the package eventbroker: a name, a tab and a fact in each line.
+"""Prints the public names of the module in its argument: a name, a tab and a fact in each line.
 
 A later version may add lines. If it loses a line, it breaks a program.
 """
 
+import importlib
 import inspect
 import re
 import sys
@@ -22,6 +23,8 @@ def describe(name: str, value: object) -> Facts:
     if isinstance(value, ModuleType):
         yield name, "module"
         for member in value.__all__:
+            yield f"{name}.{member}", "comes with import *"
+        for member in (*value.__all__, *getattr(value, "_FUNCTIONS", ())):
             yield from describe(f"{name}.{member}", getattr(value, member))
     elif isinstance(value, type):
         yield from describe_class(name, value)
@@ -74,5 +77,5 @@ def describe_function(name: str, function: Callable[..., object]) -> Facts:
 
 
 if __name__ == "__main__":
-    for line in describe("eventbroker", eventbroker):
+    for line in describe(sys.argv[1], importlib.import_module(sys.argv[1])):
         sys.stdout.write("\t".join(line) + "\n")
