@@ -41,6 +41,9 @@ func TestCluster(t *testing.T) {
 		if release.has("broker/admin/transfer") {
 			assert.FileExists(t, fmt.Sprintf("testdata/%s/cluster/level-%d.backup", release.name, levelOf(t, release)), "see codectest.Record")
 		}
+		if !runsOwnCode(t, release) {
+			continue
+		}
 		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > levelOf(t, release)
 		for name, test := range map[string]func(*clusterRig){
 			"store without snapshots": func(r *clusterRig) { r.openStore(old, today, false) },

@@ -126,10 +126,16 @@ func TestKit(t *testing.T) {
 		require.True(t, listed, "add %s to kitReleases", release.name)
 
 		t.Run(release.name+"/cases", func(t *testing.T) {
+			if !runsOwnCode(t, release) {
+				t.Skip("only with ci/released --all")
+			}
 			assert.GreaterOrEqual(t, conform.passed(t, release, today, want.ownFailures), want.ownCases)
 			conform.run(t, "lint", release.path("cases"))
 		})
 		t.Run(release.name+"/adapter", func(t *testing.T) {
+			if !runsOwnCode(t, release) {
+				t.Skip("only with ci/released --all")
+			}
 			old := kitAdapter(release.build(t, "conformance/adapters/go"), want.features)
 			assert.GreaterOrEqual(t, conform.passed(t, todaysTree(t), old, want.adapterFailures, "--require", want.require), want.floor)
 			conform.run(t, "doctor", old)

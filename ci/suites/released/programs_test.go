@@ -81,7 +81,7 @@ func forEachRun(t *testing.T, language string, own int, test func(*testing.T, pr
 				today.programs = append(today.programs, p)
 			}
 		}
-		if count := min(own, len(programs)); count > 0 {
+		if count := min(own, len(programs)); count > 0 && runsOwnCode(t, release) {
 			runs = append(runs, programRun{release, programs[:count]})
 		}
 	}

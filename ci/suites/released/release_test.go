@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -49,6 +50,15 @@ func releaseTrees(t *testing.T) []tree {
 		all = append(all, tree{name, filepath.Join(folder, name)})
 	}
 	return all
+}
+
+// runsOwnCode reports whether the tests run the release's cases, Go adapter, replica and bindings. If a later commit
+// has the same version, they do so only with --all, because each release takes about half a minute.
+func runsOwnCode(t *testing.T, release tree) bool {
+	list := todaysTree(t).read(t, "ci/suites/released/releases.txt")
+	version := submatches(`(?m)^`+release.name+`\w* (\S+)`, list)[0]
+	commits := submatches(`(?m)^(\w{7})\w* `+regexp.QuoteMeta(version)+`$`, list)
+	return everyWay() || release.name == commits[len(commits)-1]
 }
 
 func (tr tree) path(name string) string { return filepath.Join(tr.root, name) }
