@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
 )
@@ -25,6 +26,9 @@ With a PATTERN, the concurrent cases that it matches run instead. A PATTERN is
 the id of a case, or SYSTEM/ID, with * and ? as in a shell. Without --surface
 and --adapter, conform checks all surfaces of this project that can make calls
 at the same time. On the surface file, each thread is a process.
+
+--profile limits the random calls as for fuzz, and the cases as for run. In the
+core, only the event broker must be safe for threads.
 
 Calls that do not overlap prove nothing, so the library counts those that do,
 and conform compares the number with the times of the calls. If too few calls
@@ -117,7 +121,7 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 		if t.own != nil && t.own.Serial && len(f.targets.own) == 0 {
 			continue
 		}
-		surfaces := []runner.Surface{t.surface(f.targets.timeout)}
+		surfaces := []runner.Surface{t.surface(f.targets.timeout, f.targets.profiles)}
 		reports = append(reports, runner.Run(ctx, surfaces, cases, runner.Options{Script: f.script})...)
 		if ctx.Err() != nil {
 			reports = failures(reports)
@@ -148,20 +152,20 @@ func (f *checkFlags) plan(patterns []string) ([]corpus.Case, error) {
 	if len(patterns) > 0 {
 		return f.concurrent(patterns)
 	}
+	wanted := slices.DeleteFunc(slices.Clone(history.Systems), func(system string) bool { return !f.wants(system) })
+	systems, err := systemsIn(f.targets.profiles, wanted, checkedProfiles)
 	var cases []corpus.Case
-	for _, system := range history.Systems {
-		if f.wants(system) {
-			cases = append(cases, historyCase(generated, system, f.histories))
-		}
+	for _, system := range systems {
+		cases = append(cases, historyCase(generated, system, f.histories))
 	}
-	return cases, nil
+	return cases, err
 }
 
 // historyCase returns a concurrent case whose calls are not in the corpus.
 func historyCase(id, system string, rounds int) corpus.Case {
 	return corpus.Case{
 		ID: id, System: system, Spec: []string{history.Clauses[system]}, Rounds: rounds, Check: corpus.Linearizable,
-		Why: "one order of the calls must explain the results of all threads",
+		Why: "one order of the calls must explain the results of all threads", Profile: profile.OfThreads(system),
 	}
 }
 
@@ -201,7 +205,7 @@ func (f *checkFlags) concurrent(patterns []string) ([]corpus.Case, error) {
 	if err != nil {
 		return nil, fmt.Errorf("concurrent cases: %w", err)
 	}
-	return cases, nil
+	return inProfiles(cases, f.targets.profiles)
 }
 
 // script returns the script of a round.
@@ -248,7 +252,7 @@ func (f *checkFlags) together(given func(flag string) bool, patterns []string) e
 	useless, why := []string{"cases"}, "needs a PATTERN"
 	switch {
 	case f.file != "":
-		useless, why = []string{"surface", "adapter", "system", "histories", "threads", "calls", "seed", "cases", "save", "timeout"},
+		useless, why = []string{"surface", "adapter", "system", "histories", "threads", "calls", "seed", "cases", "save", "timeout", "profile"},
 			"has no effect on a saved history"
 	case len(patterns) > 0:
 		useless, why = []string{"threads", "calls", "seed"}, "has no effect on cases"

@@ -61,6 +61,9 @@ func (f *checkFlags) writeOutcome(b *strings.Builder, r runner.Report, o runner.
 			fmt.Fprintf(b, "  saved in: %s\n", strings.Join(files, ", "))
 		}
 	}
+	if hint := report.Hint(o.Case.Profile, r.Profiles); hint != "" && o.Verdict.Failed() {
+		fmt.Fprintf(b, "  %s\n", hint)
+	}
 	if o.Verdict != runner.NotApplicable {
 		fmt.Fprintf(b, "  run again: %s\n\n", f.again(r.Surface, o.Case))
 	}
@@ -87,7 +90,7 @@ func (f *checkFlags) saveHistory(r runner.Report, o runner.Outcome) ([]string, e
 
 // runOf returns a run of concurrent cases.
 func runOf(again func(string, *corpus.Case) string, reports ...runner.Report) report.Run {
-	return report.Run{Reports: reports, Exit: runner.Exit(reports, nil), Again: again}
+	return report.Run{Reports: reports, Exit: runner.Exit(reports, nil), Again: again, Partial: true}
 }
 
 // writeTallies writes a table with a line for each surface and system or case.
@@ -138,6 +141,7 @@ func (f *checkFlags) checkSaved(cmd *cobra.Command, patterns []string) error {
 		return err
 	}
 	out, o := cmd.OutOrStdout(), runner.Outcome{Case: new(historyCase("saved", h.System, 1))}
+	o.Case.Profile = h.Profile()
 	switch j.Verdict {
 	case history.Linearizable:
 		o.Verdict = runner.Pass

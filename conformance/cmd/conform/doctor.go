@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
@@ -22,7 +23,7 @@ func doctorCommand() *cobra.Command {
 		Long: `Check adapters for common mistakes: lines, ids, errors, unknown operations,
 Unicode, long lines, 64-bit integers, threads, the order of answers, the exit.
 Run it before 'conform run'. Without --surface and --adapter, it checks all
-adapters of this project.
+adapters of this project. With --profile core, it makes only calls of the core.
 
 The exit code is 0 if there are no mistakes, 1 if there are some, and 4 if an
 adapter could not be started or sent no hello.`,
@@ -36,7 +37,7 @@ adapter could not be started or sent no hello.`,
 			}
 			code := runner.ExitOK
 			for _, target := range list {
-				said, c := examine(cmd.Context(), target, t.timeout)
+				said, c := examine(cmd.Context(), target, t.timeout, t.profiles)
 				if _, err := io.WriteString(cmd.OutOrStdout(), said); err != nil {
 					return err
 				}
@@ -50,14 +51,14 @@ adapter could not be started or sent no hello.`,
 }
 
 // examine describes what is wrong with one adapter, and returns the exit code.
-func examine(ctx context.Context, t target, timeout time.Duration) (string, int) {
+func examine(ctx context.Context, t target, timeout time.Duration, profiles profile.Selection) (string, int) {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n", t.name, t.command)
 	if err := t.missing(); err != nil {
 		fmt.Fprintf(&b, "  FAULT  %v\n", err)
 		return b.String(), runner.ExitBroken
 	}
-	findings := adapter.Examine(ctx, t.command, timeout)
+	findings := adapter.Examine(ctx, t.command, timeout, profiles)
 	code := runner.ExitOK
 	for _, f := range findings {
 		if f.Fault == "" {
@@ -66,6 +67,9 @@ func examine(ctx context.Context, t target, timeout time.Duration) (string, int)
 		}
 		code = runner.ExitFailed
 		fmt.Fprintf(&b, "  FAULT  %s: %s\n         fix: %s\n%s", textfile.Printable(f.About), textfile.Printable(f.Fault), textfile.Printable(f.Fix), report.Stderr(f.Stderr))
+		if hint := report.Hint(f.Profile, profiles); hint != "" {
+			fmt.Fprintf(&b, "         %s\n", hint)
+		}
 	}
 	if findings[0].Fault != "" {
 		code = runner.ExitBroken

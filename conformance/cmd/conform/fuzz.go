@@ -14,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
@@ -28,6 +29,9 @@ but every third call has one mistake: for example another member, an old offset,
 a number just out of range, an invalid name, or null. Only the systems, calls
 and options that a surface has are drawn for it. The same seed draws the same
 traces on all surfaces that have the same features.
+
+With --profile, only the calls of these profiles are drawn. An extension also
+gets those of core and strict. services and storage have no random calls.
 
 A surface stops at its first trace that fails, crashes or times out. Then
 conform removes steps and simplifies arguments for as long as the trace still
@@ -99,7 +103,7 @@ func (f *fuzzFlags) run(cmd *cobra.Command) error {
 	}
 	var surfaces []runner.Surface
 	for _, t := range targets {
-		surfaces = append(surfaces, t.surface(f.targets.timeout))
+		surfaces = append(surfaces, t.surface(f.targets.timeout, f.targets.profiles))
 	}
 	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "--seed %d draws the same traces\n\n", o.Seed); err != nil {
 		return err
@@ -135,7 +139,9 @@ func (f *fuzzFlags) options(given func(flag string) bool) (fuzz.Options, error) 
 		o.Steps = defaultCount
 	}
 	systems, err := systemsNamed(f.systems)
-	o.Systems = systems
+	if err == nil {
+		o.Systems, err = systemsIn(f.targets.profiles, systems, fuzzedProfiles)
+	}
 	if err == nil && f.save != "" {
 		err = os.MkdirAll(f.save, 0o755) // now, so that an error does not appear at the end
 	}
@@ -176,6 +182,7 @@ func (f *fuzzFlags) report(ctx context.Context, stdout io.Writer, result fuzz.Re
 func (f *fuzzFlags) show(b *strings.Builder, found fuzz.Found, o fuzz.Options) error {
 	c := found.Smallest.Case
 	next := report.Next{Again: fmt.Sprintf("%s fuzz %s --system %s --seed %d", quote(os.Args[0]), f.targets.flag(found.Surfaces[0]), c.System, o.Seed)}
+	next.Hint = report.Hint(c.Profile, f.targets.profiles)
 	text := corpus.Format(c)
 	file := filepath.Join(f.save, c.ID+".yaml")
 	var err error
@@ -185,7 +192,11 @@ func (f *fuzzFlags) show(b *strings.Builder, found fuzz.Found, o fuzz.Options) e
 	kept := f.save != "" && err == nil
 	if kept {
 		c.File, c.Line = file, 4
-		next.Again = fmt.Sprintf("%s run %s --cases %s %s", quote(os.Args[0]), f.targets.flag(found.Surfaces[0]), quote(f.save), c.ID)
+		again := f.targets
+		if !again.profiles.Has(c.Profile) { // the smallest case may have lost all calls of the extension
+			again.profiles = append(profile.Selection{c.Profile}, again.profiles...)
+		}
+		next.Again = fmt.Sprintf("%s run %s --cases %s %s", quote(os.Args[0]), again.flag(found.Surfaces[0]), quote(f.save), c.ID)
 		if f.targets.given(found.Surfaces[0]) == "" {
 			next.Program = asProgram(found.Surfaces[0], f.save, c)
 		}

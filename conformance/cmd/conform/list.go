@@ -16,6 +16,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -23,16 +24,24 @@ import (
 func listCommand() *cobra.Command {
 	var folder string
 	var asJSON bool
+	var profiles profile.Selection
 	cmd := &cobra.Command{
 		Use:   "list [PATTERN...]",
 		Short: "list the cases",
 		Long: `List the cases. A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in
-a shell, for example 'retry-*' or 'event/*'.`,
+a shell, for example 'retry-*' or 'event/*', or a clause such as EB-05.
+
+Each case belongs to one profile: the last one of which it uses something.
+` + describeProfiles(),
 		Example: `  conform list
   conform list 'retry-*'
+  conform list --profile core EB-05
   conform list --cases ./my-cases --json`,
 		RunE: func(cmd *cobra.Command, patterns []string) error {
 			selected, err := selectCases(folder, patterns)
+			if err == nil {
+				selected, err = inProfiles(selected, profiles)
+			}
 			if err != nil {
 				return err
 			}
@@ -43,6 +52,7 @@ a shell, for example 'retry-*' or 'event/*'.`,
 		},
 	}
 	addCases(cmd.Flags(), &folder)
+	addProfiles(cmd.Flags(), &profiles)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON array")
 	return cmd
 }
@@ -129,12 +139,15 @@ type listed struct {
 	Why    string   `json:"why"`
 	File   string   `json:"file"`
 	Line   int      `json:"line"`
+
+	Profile string   `json:"profile"`
+	Aliases []string `json:"aliases,omitempty"`
 }
 
 func listJSON(w io.Writer, list []corpus.Case) error {
 	out := make([]listed, len(list))
 	for i, c := range list {
-		out[i] = listed{c.ID, c.System, c.Spec, append([]string{}, c.Needs...), c.Why, c.File, c.Line}
+		out[i] = listed{c.ID, c.System, c.Spec, append([]string{}, c.Needs...), c.Why, c.File, c.Line, c.Profile.String(), c.Aliases}
 	}
 	e := json.NewEncoder(w)
 	e.SetEscapeHTML(false)

@@ -27,8 +27,18 @@ brokers in memory in each language, and with the surface file, the event broker
 in a file. Surfaces such as python-file and python-cluster run only if --surface
 names them. With --adapter alone, the cases run only on that adapter.
 
-A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in a shell. Without
-a pattern, all cases run.
+A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in a shell, or a
+clause such as EB-05. Without a pattern, all cases run.
+
+Each case belongs to one profile. --profile core runs only what the
+specifications demand, without this project's extensions. Each profile gets a
+verdict, for the systems that the surface has:
+
+  pass        all its cases passed, except those that the adapter cannot send
+  partial     no case failed, but the broker lacks a feature of the profile, or
+              a PATTERN has selected the cases
+  fail        a case failed, even if the failure is known
+  incomplete  a case has no result
 
 The failures of each surface are grouped by clause. Clauses with many simple
 failures come first. For the simplest failure of each clause, conform shows:
@@ -84,6 +94,7 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 5, 3 wins:
 
 const runExample = `  conform run
   conform run --surface go --surface python 'retry-*'
+  conform run --adapter mine='python3 my_adapter.py' --profile core
   conform run --adapter mine='python3 my_adapter.py' --known-failing known.txt
   conform run --cases ./my-cases --adapter mine=./adapter --junit report.xml
   conform run --adapter mine=./adapter --html report.html --json report.json
@@ -136,7 +147,8 @@ func runCommand() *cobra.Command {
 type plan struct {
 	surfaces []runner.Surface
 	cases    []corpus.Case
-	ids      []string // of the whole corpus
+	all      []corpus.Case // the whole corpus
+	ids      []string      // of the whole corpus
 	options  runner.Options
 }
 
@@ -156,6 +168,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 			return err
 		}
 	}
+	run.Partial = len(patterns) > 0
 	run.CountRounds = f.share || f.all
 	if f.progress {
 		run.Reports = p.runWithProgress(ctx, cmd.ErrOrStderr())
@@ -165,7 +178,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	known, retired := runner.SplitRetired(p.options.Known, p.ids)
+	known, retired := runner.SplitRetired(p.options.Known, p.all)
 	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids, f.targets.names()), retired
 	run.Exit = runner.Exit(run.Reports, run.Stale)
 	// The files come first, because a closed pipe on standard output ends the program.
@@ -210,7 +223,7 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 		return p, err
 	}
 	for _, t := range targets {
-		s := t.surface(f.targets.timeout)
+		s := t.surface(f.targets.timeout, f.targets.profiles)
 		s.Require = f.require
 		p.surfaces = append(p.surfaces, s)
 	}
@@ -224,9 +237,13 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 			all[i].Rounds = f.rounds
 		}
 	}
+	p.all = all
 	p.cases, err = corpus.Select(all, patterns)
 	if err != nil && f.shuffle == "chance" {
 		err = fmt.Errorf("%w (the seed needs an equals sign: --shuffle=42)", err)
+	}
+	if err == nil {
+		p.cases, err = inProfiles(p.cases, f.targets.profiles)
 	}
 	return p, err
 }

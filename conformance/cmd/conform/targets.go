@@ -13,17 +13,19 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/spf13/pflag"
 )
 
-// targets are the flags that choose surfaces.
+// targets are the flags that choose surfaces, and their profiles.
 type targets struct {
 	own      []string
 	cluster  bool
 	adapters []string // NAME=COMMAND
 	timeout  time.Duration
+	profiles profile.Selection
 }
 
 func (t *targets) add(flags *pflag.FlagSet) {
@@ -31,6 +33,7 @@ func (t *targets) add(flags *pflag.FlagSet) {
 	flags.BoolVar(&t.cluster, "cluster", false, "the same as --surface cluster-r1,cluster-r3, which start NATS servers and do not run by default")
 	flags.StringArrayVar(&t.adapters, "adapter", nil, "`NAME=COMMAND` of an adapter; sh runs the command, or cmd on Windows; may be repeated")
 	flags.DurationVar(&t.timeout, "timeout", defaultTimeout, "time limit for the hello, for each case and for the exit of an adapter")
+	addProfiles(flags, &t.profiles)
 }
 
 var nameForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_.-]*$`)
@@ -118,9 +121,9 @@ func (t target) missing() error {
 }
 
 // surface returns the target for package runner.
-func (t target) surface(timeout time.Duration) runner.Surface {
+func (t target) surface(timeout time.Duration, profiles profile.Selection) runner.Surface {
 	s := runner.Process(t.name, t.command, timeout)
-	s.Own = t.own
+	s.Own, s.Profiles = t.own, profiles
 	s.Start = t.built(s.Start)
 	if t.own != nil {
 		s.Record = t.built(runner.Process(t.name, t.record, timeout).Start)
@@ -210,12 +213,12 @@ func (t *targets) given(name string) string {
 	return ""
 }
 
-// flag returns the flag that chooses only this surface.
+// flag returns the flags that choose only this surface, with the same profiles.
 func (t *targets) flag(name string) string {
 	if text := t.given(name); text != "" {
-		return "--adapter " + quote(text)
+		return "--adapter " + quote(text) + profileFlag(t.profiles)
 	}
-	return "--surface " + name
+	return "--surface " + name + profileFlag(t.profiles)
 }
 
 // commandLine quotes and joins words for a shell.

@@ -3,9 +3,9 @@ package adapter
 import (
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
@@ -13,8 +13,9 @@ import (
 // calls with those of the reference model.
 type check struct {
 	about   string
-	feature string // only adapters with this feature are checked; "" for all
-	id      int64  // of the request; 0 is the number of the check
+	feature string          // only adapters with this feature are checked; "" for all
+	id      int64           // of the request; 0 is the number of the check
+	profile profile.Profile // the first profile that needs the check; its calls may belong to a later one
 
 	// calls maps a system to a JSON list: the arguments of the constructor, then the
 	// calls. A system that is missing has nothing to check.
@@ -41,7 +42,7 @@ var checks = []check{
 		fix: "make a new broker for every line",
 	},
 	{
-		about: "an id of 64 bits comes back", calls: first, id: 1<<53 + 1,
+		about: "an id of 64 bits comes back", calls: first, id: 1<<53 + 1, profile: profile.Strict,
 		fix: "read integers as 64 bits and not as floating point, and return the id unchanged",
 	},
 	{
@@ -99,6 +100,12 @@ var checks = []check{
 		fix: `write bytes as {"hex": …}, also without the feature raw_bytes; a map whose key hex has no string is a normal map`,
 	},
 	{
+		about: "bytes are read as hex", calls: map[string]string{
+			"assign": `[[], ["decode_subscription",{"hex":"00000000000100016100000001ff"}], ["decode_subscription",{"hex":"000000000000ffffffff"}]]`,
+		},
+		fix: `decode the bytes in {"hex": …}, and return {"version", "topics", "user_data"}, whose user data is {"hex": …} or null`,
+	},
+	{
 		about: "null arrives for a string", feature: surface.NullStrings, calls: map[string]string{
 			"event": `[[2], ["create",null,1]]`, "message": `[[2], ["create_topic",null]]`, "pubsub": `[[], ["create_topic",null]]`,
 		},
@@ -150,13 +157,20 @@ var checks = []check{
 	{
 		about: "handlers follow their rules", calls: map[string]string{
 			"pubsub": `[[], ["create_topic","t"], ["subscribe","t","a",[
-					{"match":"x","times":1,"do":[["create_topic",""],["publish","t","y"]],"ret":false},
+					{"match":"x","times":1,"do":[["publish","t","y"]],"ret":false},
 					{"match":"x","times":1,"ret":"throw"},
 					{"match":"z","ret":false}]],
 				["publish","t","x"], ["drain"], ["calls_of","t","a"], ["drain"], ["calls_of","t","a"], ["drain"], ["calls_of","t","a"]]`,
 		},
-		fix: "apply the first rule that matches the payload, or has no match, and has times left: make its calls, ignore their errors, " +
+		fix: "apply the first rule that matches the payload, or has no match, and has times left: make its calls, " +
 			"and then confirm, refuse or throw as ret says; confirm if there is no such rule",
+	},
+	{
+		about: "handlers ignore the errors of their calls", calls: map[string]string{
+			"pubsub": `[[], ["create_topic","t"], ["subscribe","t","a",[{"times":1,"do":[["create_topic",""],["publish","t","y"]]}]],
+				["publish","t","x"], ["drain"]]`,
+		},
+		fix: "if a call of a rule fails, make the next call, and return what ret says",
 	},
 	{
 		about: "options reach the broker", calls: map[string]string{
@@ -200,13 +214,7 @@ func withPayload(payload string, times int) map[string]string {
 		"event":   fmt.Sprintf(`[[2], ["create","t",%d], `, times) + calls(`["publish","t",NUMBER,PAYLOAD]`) + `["join","t","g","m"], ["poll","t","g","m",64]]`,
 		"message": `[[1], ["create_topic","t"], ` + calls(`["publish","t",PAYLOAD], ["poll","t","g"], ["nack","t","g",NUMBER,1]`) + `["dead_letters","t","g"]]`,
 		"pubsub":  `[[], ["create_topic","t"], ["subscribe","t","a",[]], ` + calls(`["publish","t",PAYLOAD]`) + `["drain"], ["calls_of","t","a"]]`,
-		"assign": fmt.Sprintf(`[[], ["encode_assignment",{"version":0,"partitions":[],"user_data":{"hex":"%s"}}],
-			["range_assign",{%s:1},[{"id":%s,"topics":[%s],"instance_id":null}]]]`, strings.Repeat("01", 3<<10*times), key, key, key),
+		"assign": fmt.Sprintf(`[[], ["decode_subscription",{"hex":"000000000000%08x%s"}],
+			["range_assign",{%s:1},[{"id":"é€","topics":[%s],"instance_id":null}]]]`, 3<<10*times, strings.Repeat("01", 3<<10*times), key, key),
 	}
-}
-
-// applies reports whether the adapter has something to check.
-func (c check) applies(hello Hello) bool {
-	has := func(system string) bool { return c.calls[system] != "" }
-	return slices.ContainsFunc(hello.Systems, has) && (c.feature == "" || slices.Contains(hello.Features, c.feature))
 }

@@ -1,12 +1,15 @@
 package adapter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
@@ -26,21 +29,34 @@ func requestOf(id int64, system, text string) Request {
 	return r
 }
 
-// run makes the calls on each system of the adapter.
-func (c check) run(ctx context.Context, a *Adapter, number int) error {
-	id := c.id
-	if id == 0 {
-		id = int64(number)
-	}
-	for _, system := range a.hello.Systems {
-		if c.calls[system] == "" {
-			continue
-		}
-		if _, err := a.compare(ctx, requestOf(id, system, c.calls[system])); err != nil {
-			return err
+// requests returns the calls for each system of the adapter that has something to check.
+func (c check) requests(hello Hello, number int) (requests []Request) {
+	for _, system := range hello.Systems {
+		if c.calls[system] != "" && (c.feature == "" || hello.Has(c.feature)) {
+			requests = append(requests, requestOf(cmp.Or(c.id, int64(number)), system, c.calls[system]))
 		}
 	}
-	return nil
+	return requests
+}
+
+// constructor returns the arguments and the options in New.
+func (r Request) constructor() ([]any, map[string]any) {
+	if n := len(r.New) - 1; n >= 0 {
+		if options, ok := r.New[n].(map[string]any); ok {
+			return r.New[:n], options
+		}
+	}
+	return r.New, nil
+}
+
+// profile returns the profile of the calls, as if one thread made them.
+func (r Request) profile() profile.Profile {
+	args, options := r.constructor()
+	tracker := profile.NewTracker(r.System, args, options, nil)
+	for _, call := range slices.Concat(r.lists()...) {
+		tracker.Add(call.Op, call.Args)
+	}
+	return tracker.Profile()
 }
 
 // another stands for the expected error if the model does not know the call. The adapter may
@@ -49,18 +65,14 @@ const another = "an error of the adapter"
 
 // compare sends a request, and returns an error for the first result that differs from the
 // model's.
-func (a *Adapter) compare(ctx context.Context, r Request) (Response, error) {
+func (a *Adapter) compare(ctx context.Context, r Request, profiles profile.Selection) (Response, error) {
 	response, err := a.Do(ctx, r)
 	if err != nil {
 		return response, err
 	}
 	native := a.hello.Errors[surface.InvalidArgument]
-	args, options := r.New, map[string]any(nil)
-	if n := len(args) - 1; n >= 0 {
-		if last, ok := args[n].(map[string]any); ok {
-			args, options = args[:n], last
-		}
-	}
+	p := r.profile()
+	args, options := r.constructor()
 	m, err := model.New(r.System, args, options)
 	made := Result{}
 	if response.New != nil {
@@ -76,6 +88,7 @@ func (a *Adapter) compare(ctx context.Context, r Request) (Response, error) {
 			if (corpus.Step{Call: call, Returns: got.Value}).HasShortForm() {
 				value = corpus.ShortForm(call.Op, value)
 			}
+			value, got.Value = profiles.Comparable(p, call.Op, value, got.Value)
 			if err := differ(r.System+": "+call.Op, resultOf(value, err, native), got, native); err != nil {
 				return response, err
 			}
@@ -121,11 +134,14 @@ func (r Result) text() string {
 // made once.
 func (a *Adapter) compareThreads(ctx context.Context) error {
 	system := a.hello.Systems[0]
+	if a.hello.Has("event") { // only its core has threads
+		system = "event"
+	}
 	r := requestOf(200, system, first[system])
 	call := r.Threads[0][0]
 	r.Record, r.Before = true, []corpus.Call{call}
 	r.Threads = [][]corpus.Call{{call, call}, {call, call}}
-	response, err := a.compare(ctx, r)
+	response, err := a.compare(ctx, r, nil)
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 )
 
 // A Finding is the result of one check of an adapter.
@@ -13,13 +16,16 @@ type Finding struct {
 	Fault string // "" if there is none
 	Fix   string // how to fix the fault
 
+	Profile profile.Profile // of the calls that have shown the fault
+
 	Stderr string // the end of its standard error, if the adapter ended
 }
 
 // Examine looks for the mistakes of new adapters. The first finding is about the hello. If
 // that fails, there are no others. An adapter that ends in a check is started again.
-func Examine(ctx context.Context, c Command, timeout time.Duration) []Finding {
-	x := &examination{command: c, timeout: timeout}
+// It makes only the calls that the profiles allow.
+func Examine(ctx context.Context, c Command, timeout time.Duration, profiles profile.Selection) []Finding {
+	x := &examination{command: c, timeout: timeout, profiles: profiles}
 	defer func() { _ = x.close(ctx) }() // finish has checked the end
 	const fix = "check that the command starts your program; " +
 		"answer the first line with the hello that the protocol describes, and flush the output"
@@ -33,9 +39,10 @@ func Examine(ctx context.Context, c Command, timeout time.Duration) []Finding {
 }
 
 type examination struct {
-	command Command
-	timeout time.Duration
-	adapter *Adapter // nil if none is running
+	command  Command
+	timeout  time.Duration
+	profiles profile.Selection
+	adapter  *Adapter // nil if none is running
 }
 
 func (x *examination) start(ctx context.Context) error {
@@ -52,15 +59,27 @@ func (x *examination) start(ctx context.Context) error {
 func (x *examination) checks(ctx context.Context, hello Hello) []Finding {
 	var findings []Finding
 	for i, c := range checks {
-		if c.applies(hello) {
-			findings = append(findings, x.check(ctx, c.about, c.fix, func() error { return c.run(ctx, x.adapter, i+1) }))
+		var f Finding
+		for _, r := range c.requests(hello, i+1) {
+			p := max(c.profile, r.profile())
+			if f.Fault != "" || !x.profiles.Allows(p) {
+				continue
+			}
+			f = x.check(ctx, c.about, c.fix, func() error {
+				_, err := x.adapter.compare(ctx, r, x.profiles)
+				return err
+			})
+			f.Profile = p
+		}
+		if f.About != "" {
+			findings = append(findings, f)
 		}
 	}
 	findings = append(findings, x.check(ctx, "errors of the adapter differ from those of the broker",
 		"return the full name of the type of each error, not always the same name",
 		func() error { return x.adapter.probeErrors(ctx) }))
 	findings = append(findings, x.noteOnForm(ctx)...)
-	if !hello.Serial {
+	if !hello.Serial && slices.ContainsFunc(hello.Systems, func(system string) bool { return x.profiles.Allows(profile.OfThreads(system)) }) {
 		findings = append(findings, x.check(ctx, "threads make calls at the same time",
 			`make the calls in "before", then those of all threads at the same time, and add "at": [time of the call, time of its return] `+
 				`to each result, from one clock that counts nanoseconds; or add "serial": true to the hello`,

@@ -13,7 +13,7 @@ import (
 func faults(t *testing.T, stub string) map[string]adapter.Finding {
 	t.Helper()
 	found := map[string]adapter.Finding{}
-	for _, f := range adapter.Examine(t.Context(), adaptertest.Command(stub), ample) {
+	for _, f := range adapter.Examine(t.Context(), adaptertest.Command(stub), ample, nil) {
 		if f.Fault != "" {
 			found[f.About] = f
 		}
@@ -24,7 +24,7 @@ func faults(t *testing.T, stub string) map[string]adapter.Finding {
 // Some checks are only for some systems.
 func TestExamine_NothingToFix(t *testing.T) {
 	for stub, checks := range map[string]int{"faithful": 25, "threads": 26, "message": 18, "pubsub": 22, "assign": 16} {
-		findings := adapter.Examine(t.Context(), adaptertest.Command(stub), ample)
+		findings := adapter.Examine(t.Context(), adaptertest.Command(stub), ample, nil)
 		assert.Len(t, findings, checks, stub)
 		for _, f := range findings {
 			assert.Empty(t, f.Fault, stub)
@@ -33,7 +33,7 @@ func TestExamine_NothingToFix(t *testing.T) {
 }
 
 func TestExamine_WithoutHelloThereIsNothingElse(t *testing.T) {
-	findings := adapter.Examine(t.Context(), adaptertest.Command("exits"), ample)
+	findings := adapter.Examine(t.Context(), adaptertest.Command("exits"), ample, nil)
 	require.Len(t, findings, 1)
 	assert.Equal(t, "it exited with status 1 before its hello", findings[0].Fault)
 	assert.Equal(t, "no library\n", findings[0].Stderr)

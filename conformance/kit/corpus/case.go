@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
@@ -15,6 +16,9 @@ type Case struct {
 	Spec   []string // clauses of the contract, for example EB-07
 	Why    string
 	Needs  []string // features that a surface needs to run the case
+
+	Profile profile.Profile // the result of [Case.FindProfile]
+	Aliases []string        // ids of derived cases that are left out, because they only repeat this case
 
 	New       []any          // arguments of the constructor, by position
 	Options   map[string]any // options of the constructor; nil if there are none
@@ -44,6 +48,9 @@ func Constructor(args []any, options map[string]any) Call {
 	}
 	return Call{"new", args}
 }
+
+// IDs returns the id and its aliases.
+func (c *Case) IDs() []string { return append([]string{c.ID}, c.Aliases...) }
 
 // Sequence returns the steps of a sequential case, or the steps before the threads.
 func (c *Case) Sequence() []Step { return slices.Concat(c.Before, c.Steps) }

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -36,13 +37,17 @@ func Load(fsys fs.FS) ([]Case, error) {
 		problems = append(problems, err)
 		return nil
 	})
-	cases = withWrongArguments(cases)
-	problems = append(problems, err, checkIDs(cases))
+	derived := deriveWrongArguments(cases)
+	problems = append(problems, err, checkIDs(slices.Concat(cases, derived)))
 	if err := errors.Join(problems...); err != nil {
 		return nil, err
 	}
 	if len(cases) == 0 {
 		return nil, errors.New("the corpus has no cases in files *.yaml or *.yml")
+	}
+	cases = append(cases, withoutRepeats(derived)...)
+	for i := range cases {
+		cases[i].Profile = cases[i].FindProfile()
 	}
 	return cases, nil
 }

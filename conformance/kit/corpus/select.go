@@ -9,8 +9,8 @@ import (
 )
 
 // Select returns the cases that match one of the patterns, or all cases if there is no
-// pattern. A pattern is an id or system/id, with * and ? as in a shell. A pattern that
-// matches no case is an error.
+// pattern. A pattern is an id or system/id, with * and ? as in a shell, or the number
+// of a clause. A pattern that matches no case is an error.
 func Select(cases []Case, patterns []string) ([]Case, error) {
 	if len(patterns) == 0 {
 		return cases, nil
@@ -33,21 +33,27 @@ func Select(cases []Case, patterns []string) ([]Case, error) {
 }
 
 func choose(cases []Case, pattern string, chosen []bool) error {
-	matches := make([]bool, len(cases))
-	for i, c := range cases {
-		name := c.ID
-		if strings.Contains(pattern, "/") {
-			name = c.System + "/" + c.ID
-		}
-		matched, err := path.Match(pattern, name)
-		if err != nil {
-			return fmt.Errorf("pattern %q: %w", pattern, err)
-		}
-		matches[i] = matched
-		chosen[i] = chosen[i] || matched
+	if _, err := path.Match(pattern, ""); err != nil {
+		return fmt.Errorf("pattern %q: %w", pattern, err)
 	}
-	if !slices.Contains(matches, true) {
+	found := false
+	for i := range cases {
+		if cases[i].matches(pattern) {
+			chosen[i], found = true, true
+		}
+	}
+	if !found {
 		return fmt.Errorf("pattern %q matches no case", pattern)
 	}
 	return nil
+}
+
+func (c *Case) matches(pattern string) bool {
+	return slices.Contains(c.Spec, pattern) || slices.ContainsFunc(c.IDs(), func(name string) bool {
+		if strings.Contains(pattern, "/") {
+			name = c.System + "/" + name
+		}
+		matched, _ := path.Match(pattern, name) // choose has checked the pattern
+		return matched
+	})
 }

@@ -18,16 +18,16 @@ import (
 // ends in -null, -long, -raw or -wide if only some languages can make the wrong calls.
 const wrongArguments = "wrong-arguments"
 
-func withWrongArguments(cases []Case) []Case {
+// deriveWrongArguments begins with the shortest id, so that wrong-create-topic stays and its repeats go.
+func deriveWrongArguments(cases []Case) (derived []Case) {
+	cases = slices.DeleteFunc(slices.Clone(cases), func(c Case) bool { return !c.callsEverything() })
+	slices.SortStableFunc(cases, func(a, b Case) int { return len(a.ID) - len(b.ID) })
 	for _, c := range cases {
-		if !c.callsEverything() {
-			continue
-		}
 		if _, err := model.New(c.System, c.New, c.Options); err == nil {
-			cases = append(cases, c.repetitions()...)
+			derived = append(derived, c.repetitions()...)
 		}
 	}
-	return cases
+	return derived
 }
 
 func (c *Case) callsEverything() bool {
@@ -92,7 +92,7 @@ func (c *Case) wrongConstructors(system surface.System) (cases []Case) {
 		wrong.Steps = nil
 		wrong.New = call.args[:len(c.New)]
 		if c.Options != nil {
-			wrong.Options = call.args[len(c.New)].(map[string]any)
+			wrong.Options = withoutDefaultLimit(call.args[len(c.New)].(map[string]any))
 		}
 		if _, err := model.New(c.System, wrong.New, wrong.Options); err != nil {
 			wrong.NewRaises = KindOf(err)
@@ -110,6 +110,7 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 		c.Spec = append(slices.Clone(c.Spec), op.Clause)
 	}
 	c.Needs, c.Copy = nil, true
+	c.Options = withoutDefaultLimit(c.Options)
 	if wrong.feature != "" {
 		suffix, _, _ := strings.Cut(wrong.feature, "_")
 		c.ID += "-" + suffix
@@ -123,6 +124,14 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 		}
 	}
 	return c
+}
+
+// withoutDefaultLimit leaves out a max_payload that has no effect, so that a broker without this option can run the case.
+func withoutDefaultLimit(options map[string]any) map[string]any {
+	if len(options) == 1 && options["max_payload"] == int64(model.DefaultMaxPayload) {
+		return nil
+	}
+	return options
 }
 
 // refuse adds wrong calls before a step, but only those that the model refuses. It returns
@@ -165,7 +174,7 @@ func (c *Case) possible(steps []Step) (calls []Call) {
 
 // model returns the model after these calls.
 func (c *Case) model(calls []Call) model.System {
-	m, _ := model.New(c.System, c.New, c.Options) // withWrongArguments has checked the arguments
+	m, _ := model.New(c.System, c.New, c.Options) // deriveWrongArguments has checked the arguments
 	for _, call := range calls {
 		_, _ = m.Call(call.Op, call.Args)
 	}

@@ -65,34 +65,35 @@ const (
 	wrongCalls        = 3
 )
 
-// construct returns a case without steps. It draws again until the constructor needs only these features.
-func (v vocabulary) construct(d drawer, features []string) corpus.Case {
+// construct returns a case without steps. It draws again until the constructor is within the scope.
+func (v vocabulary) construct(d drawer, s scope) corpus.Case {
 	for {
 		args := v.new(d)
 		if d.oneIn(wrongConstructors) {
 			spoil(d, args, v.system.New, v.system.Options, known{})
 		}
 		c := corpus.Case{System: v.system.Name, New: positional(v.system.New, args), Options: optionsOf(v.system.Options, args)}
-		if contain(features, needs(&c)) {
+		if s.hasConstructor(&c) {
 			return c
 		}
 	}
 }
 
-// call draws the next call of the case. It draws again until the call needs only these features, so the
+// call draws the next call of the case. It draws again until the teller admits the call, so the
 // model never reaches a state that the surface cannot reach. The loop ends, because each system has operations
-// without a feature, and because [vocabulary.op] keeps some of its operations in every state.
-func (v vocabulary) call(d drawer, m model.System, c corpus.Case, features []string) corpus.Call {
+// in the core, and because [vocabulary.op] keeps some of its operations in every state.
+func (v vocabulary) call(d drawer, t *teller) corpus.Call {
+	m := t.model
 	for {
 		op, _ := v.system.Find(v.op(d, m, v.drawOp(d)))
-		if op.Feature != "" && !slices.Contains(features, op.Feature) {
+		if op.Feature != "" && !slices.Contains(t.features, op.Feature) {
 			continue // before the arguments, which take most of the time
 		}
 		args := v.args(d, m, op.Name)
 		if d.oneIn(wrongCalls) && op.Name != "calls_of" { // the adapter implements calls_of, and need not validate arguments
 			spoil(d, args, op.Params, op.Options, v.knownOf(m, args))
 		}
-		if call := callOf(op, args); contain(features, needsOfCall(c, call)) {
+		if call := callOf(op, args); t.admit(call) {
 			return call
 		}
 	}

@@ -3,6 +3,7 @@ package fuzz
 import (
 	"slices"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
@@ -20,7 +21,9 @@ func (r *Reached) Unlisted() (pairs []string) {
 }
 
 // Retell removes the steps that need other features, and computes the results again.
-var Retell = retell
+func Retell(c corpus.Case, features []string) (corpus.Case, bool) {
+	return retell(c, scope{features: features})
+}
 
 // ClauseOf returns the clause for a case that ends with the operation.
 func ClauseOf(system, op string) string { return clause(system, op) }

@@ -144,7 +144,7 @@ func (w *worker) judgeAll(ctx context.Context, session *runner.Session, o Option
 
 func (w *worker) judge(ctx context.Context, session *runner.Session, t Trace) runner.Outcome {
 	reached := NewReached()
-	c := t.draw(session.Report.Hello.Features, reached)
+	c := t.draw(scopeOf(session.Report, t.System), reached)
 	o := session.Judge(ctx, &c)
 	if o.Verdict == runner.Pass || o.Verdict == runner.Fail {
 		for p, n := range reached.times {
@@ -183,6 +183,6 @@ func cutBehind(o *runner.Outcome) {
 	through := o.Case.Steps[:d.Step+1]
 	if slices.ContainsFunc(through, func(s corpus.Step) bool { return s.Raises == "" }) {
 		o.Case.Steps = through
-		o.Case.Needs = needs(o.Case)
+		label(o.Case)
 	}
 }

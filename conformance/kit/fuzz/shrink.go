@@ -12,11 +12,11 @@ import (
 // A shrinker makes a failing case smaller. The model returns the results of each
 // smaller case, and it must fail with the same verdict.
 type shrinker struct {
-	judge    func(corpus.Case) runner.Outcome
-	features []string // of the surface
-	verdict  runner.Verdict
-	over     func() bool // the time is up
-	best     runner.Outcome
+	judge   func(corpus.Case) runner.Outcome
+	scope   scope
+	verdict runner.Verdict
+	over    func() bool // the time is up
+	best    runner.Outcome
 }
 
 // Shrink returns the smallest case that it finds in the time, or false if the trace
@@ -24,9 +24,9 @@ type shrinker struct {
 func Shrink(ctx context.Context, session *runner.Session, t Trace, failed runner.Outcome, within time.Duration) (runner.Outcome, bool) {
 	until := time.Now().Add(within)
 	s := &shrinker{
-		judge:    func(c corpus.Case) runner.Outcome { return session.Judge(ctx, &c) },
-		features: session.Report.Hello.Features,
-		verdict:  failed.Verdict,
+		judge:   func(c corpus.Case) runner.Outcome { return session.Judge(ctx, &c) },
+		scope:   scopeOf(session.Report, t.System),
+		verdict: failed.Verdict,
 		over: func() bool {
 			return ctx.Err() != nil || session.Report.Broken != nil || !time.Now().Before(until)
 		},
@@ -35,7 +35,7 @@ func Shrink(ctx context.Context, session *runner.Session, t Trace, failed runner
 }
 
 func (s *shrinker) shrink(t Trace) (runner.Outcome, bool) {
-	if !s.try(t.Case(s.features)) {
+	if !s.try(t.draw(s.scope, nil)) {
 		return s.best, false
 	}
 	s.redraw(t)
@@ -58,7 +58,7 @@ func (s *shrinker) size() int { return sizeOf(s.best.Case) }
 
 // try runs a case, and keeps it if it fails.
 func (s *shrinker) try(c corpus.Case) bool {
-	c, is := retell(c, s.features)
+	c, is := retell(c, s.scope)
 	if !is || s.over() {
 		return false
 	}
@@ -75,7 +75,7 @@ func (s *shrinker) try(c corpus.Case) bool {
 func (s *shrinker) redraw(t Trace) {
 	t.Steps = t.Steps[:s.needed(len(t.Steps))]
 	t.Steps = cutList(t.Steps, func(steps []uint64) bool {
-		return s.try(Trace{t.System, t.New, steps}.Case(s.features))
+		return s.try(Trace{t.System, t.New, steps}.draw(s.scope, nil))
 	})
 }
 

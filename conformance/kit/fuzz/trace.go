@@ -1,7 +1,7 @@
 // Package fuzz makes random calls on surfaces, and compares the results with the
 // reference model. It reduces a trace that fails to the smallest case.
 //
-// The calls of a trace depend only on its seed and on the features of its surface.
+// The calls of a trace depend only on its seed, on the features of its surface, and on the selected profiles.
 package fuzz
 
 import (
@@ -11,6 +11,8 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
@@ -42,46 +44,66 @@ func NewTrace(seed uint64, system string, n uint64) Trace {
 }
 
 // Case draws the case for a surface with these features. The model returns the results.
-func (t Trace) Case(features []string) corpus.Case { return t.draw(features, nil) }
+func (t Trace) Case(features []string) corpus.Case { return t.draw(scope{features: features}, nil) }
+
+// A scope says which calls a trace may have.
+type scope struct {
+	features []string // of the surface, in these profiles
+	profiles profile.Selection
+}
+
+func scopeOf(r runner.Report, system string) scope {
+	return scope{r.Profiles.Features(system, r.Hello.Features), r.Profiles}
+}
+
+func (s scope) hasConstructor(c *corpus.Case) bool {
+	return contain(s.features, needs(c)) && s.profiles.Allows(c.FindProfile())
+}
 
 // draw also counts the results.
-func (t Trace) draw(features []string, reached *Reached) corpus.Case {
+func (t Trace) draw(s scope, reached *Reached) corpus.Case {
 	v := vocabularies[t.System]
-	c := v.construct(drawerOf(t.New), features)
-	teller := newTeller(&c, features, reached)
+	c := v.construct(drawerOf(t.New), s)
+	teller := newTeller(&c, s, reached)
 	for _, seed := range t.Steps {
 		if c.NewRaises != "" {
 			break
 		}
-		teller.ask(v.call(drawerOf(seed), teller.model, c, features))
+		teller.ask(v.call(drawerOf(seed), teller))
 	}
-	c.Needs = needs(&c)
+	label(&c)
 	return c
 }
 
-// retell removes the steps that need features outside the list, and computes the results again. It returns
-// false if the constructor needs such a feature, or if no step succeeds.
-func retell(c corpus.Case, features []string) (corpus.Case, bool) {
+// label sets the features and the profile of a case.
+func label(c *corpus.Case) {
+	c.Needs = needs(c)
+	c.Profile = c.FindProfile()
+}
+
+// retell removes the steps outside the scope, and computes the results again. It returns
+// false if the constructor is outside the scope, or if no step succeeds.
+func retell(c corpus.Case, s scope) (corpus.Case, bool) {
 	told := c
 	told.Steps, told.NewRaises = nil, ""
 	if len(told.Options) == 0 {
 		told.Options = nil
 	}
-	told.Needs = needs(&told)
-	if !contain(features, told.Needs) {
+	label(&told)
+	if !s.hasConstructor(&told) {
 		return told, false
 	}
-	teller := newTeller(&told, features, nil)
+	teller := newTeller(&told, s, nil)
 	if told.NewRaises != "" {
 		return told, true
 	}
 	returns := false
 	for _, step := range c.Steps {
-		if contain(features, needsOfCall(told, step.Call)) {
+		if teller.admit(step.Call) {
 			returns = teller.ask(step.Call) || returns
 		}
 	}
-	told.Needs = needs(&told)
+	label(&told)
 	return told, returns
 }
 
@@ -90,15 +112,25 @@ type teller struct {
 	c       *corpus.Case
 	model   model.System
 	reached *Reached
+	tracker *profile.Tracker // nil if all profiles are selected
 
 	features []string // of the surface; results lack the later fields of other features
 }
 
-func newTeller(c *corpus.Case, features []string, reached *Reached) *teller {
+func newTeller(c *corpus.Case, s scope, reached *Reached) *teller {
 	m, err := model.New(c.System, c.New, c.Options)
 	c.NewRaises = corpus.KindOf(err)
 	reached.add(c.System, constructor, nil, err)
-	return &teller{c, m, reached, features}
+	t := &teller{c: c, model: m, reached: reached, features: s.features}
+	if len(s.profiles) > 0 {
+		t.tracker = profile.NewTracker(c.System, c.New, c.Options, s.profiles)
+	}
+	return t
+}
+
+// admit reports whether the call is within the scope. If so, it must be the next call of [teller.ask].
+func (t *teller) admit(call corpus.Call) bool {
+	return contain(t.features, needsOfCall(*t.c, call)) && (t.tracker == nil || t.tracker.Add(call.Op, call.Args))
 }
 
 // ask adds a step, and reports whether the call succeeded. It leaves out a call if the contract allows several

@@ -16,6 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
@@ -65,6 +66,21 @@ var ErrUntimed = errors.New(`the adapter returns no times of calls: it must reco
 // Request returns the request that runs the script.
 func (s Script) Request(id int64) adapter.Request {
 	return adapter.Request{ID: id, System: s.System, New: corpus.Constructor(s.New, s.Options).Args, Record: true, Before: s.Before, Threads: s.Threads}
+}
+
+// Profile returns the profile that the calls belong to.
+func (s Script) Profile() profile.Profile {
+	c := corpus.Case{System: s.System, New: s.New, Options: s.Options, Threads: s.lists()}
+	return c.FindProfile()
+}
+
+// Profile returns the profile that the calls belong to.
+func (h History) Profile() profile.Profile {
+	s := Script{System: h.System, New: h.New, Options: h.Options}
+	for _, op := range h.Ops {
+		s.Before = append(s.Before, op.Call)
+	}
+	return s.Profile()
 }
 
 // For returns the script without the calls and options of calls that need other features.

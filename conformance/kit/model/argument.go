@@ -78,8 +78,8 @@ type Limits struct {
 	MaxBytes    int64 // stored bytes from which the broker is full; 0 is no limit, and pubsub has none
 }
 
-// defaultMaxPayload is the limit in bytes if the option max_payload is missing or 0.
-const defaultMaxPayload = 1024
+// DefaultMaxPayload is the limit in bytes if the option max_payload is missing or 0.
+const DefaultMaxPayload = 1024
 
 // judgeLimits validates the options of event and message, which have no others.
 func (l *Limits) judgeLimits(options map[string]any, maxPayload Range) error {
@@ -94,7 +94,7 @@ func (l *Limits) judgeLimits(options map[string]any, maxPayload Range) error {
 			return err
 		}
 	}
-	l.MaxPayload = cmp.Or(l.MaxPayload, defaultMaxPayload)
+	l.MaxPayload = cmp.Or(l.MaxPayload, DefaultMaxPayload)
 	return nil
 }
 

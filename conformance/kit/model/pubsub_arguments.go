@@ -48,7 +48,7 @@ func (p *PubSub) judgeNew(args []any, options map[string]any) error {
 			return err
 		}
 	}
-	p.MaxPayload = cmp.Or(p.MaxPayload, defaultMaxPayload)
+	p.MaxPayload = cmp.Or(p.MaxPayload, DefaultMaxPayload)
 	if workers, given := options["workers"]; given && workers != int64(0) && p.Dispatcher != pool {
 		return &InvalidArgument{"workers", "is an option of the pool only"}
 	}

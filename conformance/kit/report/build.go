@@ -75,6 +75,7 @@ func length(o runner.Outcome) int {
 // factsOf describes a case without its timeline.
 func factsOf(c *corpus.Case) Case {
 	out := Case{Name: nameOf(c), Spec: c.Spec, Why: c.Why, Needs: c.Needs, Calls: c.Calls(), Copy: c.Copy}
+	out.Profile, out.Aliases = c.Profile.String(), c.Aliases
 	if c.File != "" {
 		out.Source = fmt.Sprintf("%s:%d", c.File, c.Line)
 	}
@@ -112,7 +113,7 @@ func clausesOf(cases []Case, contract []corpus.Clause) (clauses []Clause) {
 func surfaceOf(run Run, r runner.Report) Surface {
 	s := Surface{
 		Name: r.Surface, Implementation: textfile.Printable(r.Hello.Implementation), Runtime: textfile.Printable(r.Hello.Runtime),
-		Stderr: printableText(r.Stderr), Cases: []Result{},
+		Stderr: printableText(r.Stderr), Profiles: run.profilesOf(r), Cases: []Result{},
 	}
 	if r.Broken != nil {
 		s.Broken = textfile.Printable(r.Broken.Error())

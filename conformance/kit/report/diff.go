@@ -51,6 +51,12 @@ func (d *Document) Compare(old *Document) error {
 		d.Exit = runner.ExitIncomplete
 	}
 	before, after := old.resultsByKey(), d.resultsByKey()
+	cases := d.casesByName()
+	for k, now := range d.results() { // an older version may have run the aliases as cases
+		for _, id := range cases[k.name].Aliases {
+			after[key{k.surface, Name{k.name.System, id}}] = *now
+		}
+	}
 	isWorse := func(k key) bool {
 		was, now := before[k], after[k]
 		return now.Verdict.Failed() && !was.Verdict.Failed() || now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail

@@ -82,6 +82,8 @@ type Case struct {
 	Name
 	Spec     []string           `json:"spec" jsonschema:"The clauses that the case tests."`
 	Why      string             `json:"why"`
+	Profile  string             `json:"profile,omitempty" jsonschema:"The profile that the case belongs to."`
+	Aliases  []string           `json:"aliases,omitempty" jsonschema:"The ids of derived cases that do not run, because they only repeat this case."`
 	Needs    []string           `json:"needs,omitempty" jsonschema:"The features that the case needs."`
 	Copy     bool               `json:"copy,omitempty" jsonschema:"The kit made the case by adding wrong calls to another case."`
 	Calls    int                `json:"calls" jsonschema:"The number of calls, without the constructor."`
@@ -91,12 +93,13 @@ type Case struct {
 
 // A Surface has the results of one implementation.
 type Surface struct {
-	Name           string   `json:"name"`
-	Implementation string   `json:"implementation" jsonschema:"The name and the version, from the hello of the adapter."`
-	Runtime        string   `json:"runtime"`
-	Broken         string   `json:"broken,omitempty" jsonschema:"Why the adapter could not be started, or how it broke the protocol."`
-	Stderr         string   `json:"stderr,omitempty" jsonschema:"The end of the standard error of a broken adapter."`
-	Cases          []Result `json:"cases"`
+	Name           string    `json:"name"`
+	Implementation string    `json:"implementation" jsonschema:"The name and the version, from the hello of the adapter."`
+	Runtime        string    `json:"runtime"`
+	Broken         string    `json:"broken,omitempty" jsonschema:"Why the adapter could not be started, or how it broke the protocol."`
+	Stderr         string    `json:"stderr,omitempty" jsonschema:"The end of the standard error of a broken adapter."`
+	Profiles       []Profile `json:"profiles,omitempty" jsonschema:"A verdict for each profile that has a selected case."`
+	Cases          []Result  `json:"cases"`
 }
 
 // A Result is the outcome of one case on one surface.

@@ -34,6 +34,9 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 		writeCalls(&b, o.Case, o.Fatal, mostSteps)
 	}
 	b.WriteString(Stderr(o.Stderr))
+	if next.Hint != "" {
+		fmt.Fprintf(&b, "  %s\n", next.Hint)
+	}
 	fmt.Fprintf(&b, "  run again: %s\n", next.Again)
 	if next.Program != "" {
 		fmt.Fprintf(&b, "  as a program: %s\n", next.Program)
@@ -55,6 +58,7 @@ func Details(o runner.Outcome) string {
 type Next struct {
 	Again   string // runs the case on the surface again
 	Program string // prints the case as a program; "" if that is impossible
+	Hint    string // the result of [Hint]
 }
 
 func writeDivergence(b *strings.Builder, c *corpus.Case, d runner.Divergence) {

@@ -33,6 +33,11 @@ func (d *Document) Markdown(w io.Writer) error {
 		}
 		b.WriteByte('\n')
 	}
+	var profiles []string
+	for _, sum := range sumProfiles(d.Surfaces) {
+		profiles = append(profiles, fmt.Sprintf("%s: %s", sum.Name, code(sum.verdicts())))
+	}
+	writeList(&b, "Profiles", profiles)
 	for _, s := range only(d.Surfaces, Surface.isBroken) {
 		fmt.Fprintf(&b, "\n**Broken adapter** of %s: %s\n", code(s.Name), code(s.Broken))
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
@@ -22,6 +23,7 @@ type Run struct {
 	Seed    *uint64 // of the shuffle; nil if the cases ran in order
 
 	CountRounds bool // the last line also has the rounds of the concurrent cases
+	Partial     bool // only some cases of the profiles were selected
 
 	// These functions help after a case has failed on a surface.
 	Again          func(surface string, c *corpus.Case) string   // the command that runs the case again
@@ -31,10 +33,10 @@ type Run struct {
 	Show string // the command that prints a whole case, if its id is added; "" to leave out the hint
 }
 
-func (run Run) next(surface string, c *corpus.Case) Next {
-	next := Next{Again: run.Again(surface, c)}
+func (run Run) next(r runner.Report, c *corpus.Case) Next {
+	next := Next{Again: run.Again(r.Surface, c), Hint: Hint(c.Profile, r.Profiles)}
 	if run.ProgramCommand != nil {
-		next.Program = run.ProgramCommand(surface, c)
+		next.Program = run.ProgramCommand(r.Surface, c)
 	}
 	return next
 }
@@ -43,7 +45,7 @@ func (run Run) next(surface string, c *corpus.Case) Next {
 // clause. The others get one line each.
 const inFull = 10
 
-// Text writes the failures, a matrix of surfaces and systems, and one line about the
+// Text writes the failures, the verdicts of the profiles, a matrix of surfaces and systems, and one line about the
 // whole run. If verbose, it also writes a line for every other case.
 func Text(w io.Writer, run Run, verbose bool) error {
 	var b strings.Builder
@@ -63,6 +65,8 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	if run.Show != "" && slices.ContainsFunc(run.Reports, failed) {
 		fmt.Fprintf(&b, "to see a whole case: %s CASE\n\n", run.Show)
 	}
+	writeProfiles(&b, run)
+	b.WriteByte('\n')
 	writeMatrix(&b, run.Reports)
 	fmt.Fprintf(&b, "\n%s\n", Sum(run))
 	_, err := io.WriteString(w, b.String())
@@ -88,7 +92,7 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 		} else if i < inFull {
 			full = 1
 		}
-		writeGroup(b, run, r.Surface, group, outcomes, full)
+		writeGroup(b, run, r, group, outcomes, full)
 	}
 	if r.GaveUp {
 		fmt.Fprintf(b, "GAVE UP on %s after %d timeouts in a row: %s\n",
@@ -101,15 +105,19 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 
 // writeGroup writes failures of one clause: the first ones in full, and a line for each of
 // the others.
-func writeGroup(b *strings.Builder, run Run, surface string, g Group, outcomes map[Name]runner.Outcome, full int) {
+func writeGroup(b *strings.Builder, run Run, r runner.Report, g Group, outcomes map[Name]runner.Outcome, full int) {
 	if len(g.Cases) > 1 && full > 0 {
 		fmt.Fprintf(b, "%s: %d failures\n\n", g.Clause, len(g.Cases))
 	}
 	for _, name := range g.Cases[:full] {
-		b.WriteString(Failure(surface, outcomes[name], run.next(surface, outcomes[name].Case)))
+		b.WriteString(Failure(r.Surface, outcomes[name], run.next(r, outcomes[name].Case)))
 	}
 	for _, name := range g.Cases[full:] {
-		fmt.Fprintf(b, "%s\n", headline(surface, outcomes[name]))
+		b.WriteString(headline(r.Surface, outcomes[name]))
+		if p := outcomes[name].Case.Profile; p != profile.Core {
+			fmt.Fprintf(b, " (profile %s)", p)
+		}
+		b.WriteByte('\n')
 	}
 	if full > 0 && full < len(g.Cases) {
 		b.WriteByte('\n')

@@ -2,8 +2,9 @@ package runner
 
 import (
 	_ "embed"
-	"slices"
 	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 )
 
 // retired has the ids of released cases that no longer exist, one on each line.
@@ -12,13 +13,22 @@ import (
 var retired string
 
 // SplitRetired takes the entries for retired cases out of a list of known failures. They get
-// a warning and do not fail the run, because they were right for an earlier version. cases has
-// the ids that exist.
-func SplitRetired(list []Known, cases []string) (current []Known, warnings []Stale) {
-	ids := strings.Fields(retired)
+// a warning and do not fail the run, because they were right for an earlier version. So do the
+// entries for aliases. cases is the whole corpus.
+func SplitRetired(list []Known, cases []corpus.Case) (current []Known, warnings []Stale) {
+	gone := map[string]string{} // id => warning
+	for _, id := range strings.Fields(retired) {
+		gone[id] = "this case no longer exists: remove this line"
+	}
+	for _, c := range cases {
+		delete(gone, c.ID)
+		for _, id := range c.Aliases {
+			gone[id] = "this case only repeated " + c.ID + ": remove this line"
+		}
+	}
 	for _, entry := range list {
-		if slices.Contains(ids, entry.Case) && !slices.Contains(cases, entry.Case) {
-			warnings = append(warnings, Stale{entry, "this case no longer exists: remove this line"})
+		if why := gone[entry.Case]; why != "" {
+			warnings = append(warnings, Stale{entry, why})
 		} else {
 			current = append(current, entry)
 		}

@@ -73,7 +73,10 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 	script := ScriptOf(o.Case)
 	if s.script != nil {
-		script = s.script(o.Case, round, s.Report.Hello.Features)
+		script = s.script(o.Case, round, s.surface.Profiles.Features(o.Case.System, s.Report.Hello.Features))
+	}
+	if o.Case.IsRandom() {
+		defer o.noteProfile(script)
 	}
 	s.asked++
 	response, err := s.adapter.Do(ctx, script.Request(s.asked))
@@ -104,6 +107,15 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 	}
 	judgeHistory(o, round, h, response.Overlap)
 	return o.Verdict != Fail
+}
+
+// noteProfile gives a random case the profile of the script that has failed, or else the last profile of all its scripts.
+func (o *Outcome) noteProfile(s history.Script) {
+	own := *o.Case // surfaces share the case
+	if p := s.Profile(); p > own.Profile || o.Verdict.Failed() {
+		own.Profile = p
+	}
+	o.Case = &own
 }
 
 // judgeHistory checks one history and counts it.

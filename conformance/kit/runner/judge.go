@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
@@ -22,6 +23,11 @@ type Divergence struct {
 // Judge compares the results of a sequential case, and returns nil if they are as
 // expected. errors maps a kind of error to the native type.
 func Judge(c *corpus.Case, r adapter.Response, errors map[string]string) *Divergence {
+	return JudgeIn(nil, c, r, errors)
+}
+
+// JudgeIn is [Judge] without the parts of results that belong to other profiles.
+func JudgeIn(profiles profile.Selection, c *corpus.Case, r adapter.Response, errors map[string]string) *Divergence {
 	want, got := adapter.Result{Error: native(c.NewRaises, errors)}, adapter.Result{}
 	if r.New != nil {
 		got = *r.New
@@ -41,6 +47,7 @@ func Judge(c *corpus.Case, r adapter.Response, errors map[string]string) *Diverg
 		}
 		if op, _ := system.FindAny(step.Call.Op); got.Error == "" {
 			got.Value = inFormOfCase(op, got.Value, want.Value, errors)
+			want.Value, got.Value = profiles.Comparable(c.Profile, op.Name, want.Value, got.Value)
 		}
 		if !same(want, got) {
 			return &Divergence{i, want, got}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 )
 
 // A Verdict is the result of one case on one surface.
@@ -59,6 +60,7 @@ func (o Outcome) WrongStep() *int {
 // A Report has the results of all cases on one surface.
 type Report struct {
 	Surface  string
+	Profiles profile.Selection // of the [Surface]
 	Hello    adapter.Hello
 	Outcomes []Outcome // in the order of the cases
 	Broken   error     // why the adapter could not be started, or how it broke the protocol

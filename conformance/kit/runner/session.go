@@ -33,7 +33,7 @@ type Session struct {
 // Open starts the adapter, so that one that cannot be started is noticed even without
 // cases.
 func Open(ctx context.Context, s Surface) *Session {
-	session := &Session{surface: s, Report: Report{Surface: s.Name}}
+	session := &Session{surface: s, Report: Report{Surface: s.Name, Profiles: s.Profiles}}
 	session.start(ctx)
 	if !session.Over() {
 		session.probe(ctx)
@@ -163,7 +163,7 @@ func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
 	if s.Report.Hello.ShortForm {
 		c = c.InShortForm()
 	}
-	if o.Divergence = Judge(c, response, s.surface.errors(s.Report.Hello)); o.Divergence != nil {
+	if o.Divergence = JudgeIn(s.surface.Profiles, c, response, s.surface.errors(s.Report.Hello)); o.Divergence != nil {
 		o.Verdict = Fail
 	}
 }

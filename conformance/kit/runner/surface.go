@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
@@ -25,6 +26,9 @@ type Surface struct {
 	// Require names systems and features that the adapter must have, perhaps also
 	// [surface.Threads]. Otherwise a smaller hello would silently skip cases.
 	Require []string
+
+	// Profiles limits random calls, and the parts of results that are compared. It does not select cases.
+	Profiles profile.Selection
 
 	// Own is what the kit's table says about one of the project's surfaces; nil for
 	// other implementations.

@@ -11,13 +11,14 @@ async function load() {
   const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
   const report = { surfaces: [], groups: [], clauses: [], stale: [], ...(await new Response(unpacked).json()) };
   const changes = new Map(report.diff?.changes?.map((change) => [`${change.surface} ${nameOf(change)}`, change]));
-  report.results = report.surfaces.flatMap(({ name, cases }) =>
+  report.results = report.surfaces.flatMap(({ name, cases, profiles }) =>
     cases.map((result) => {
       const change = changes.get(`${name} ${nameOf(result)}`);
       return {
         sentence: change?.sentence,
         ...result,
         surface: name,
+        profiles,
         status: result.known ? "known" : result.verdict,
         change: change?.kind,
       };
@@ -63,6 +64,7 @@ function header(report) {
   return [
     html("h1", { class: report.tone }, report.title),
     html("p", {}, byStatus(report.results).map(count)),
+    profileChips(report.surfaces),
     facts({
       Now: report.diff?.title,
       Tested: tested.join("; "),

@@ -1,0 +1,64 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/spf13/pflag"
+)
+
+// addProfiles adds the flag that selects profiles.
+func addProfiles(flags *pflag.FlagSet, profiles *profile.Selection) {
+	flags.Var(profiles, "profile", "only the profile with this `NAME`, such as core, or several with commas; 'conform list --help' lists them")
+}
+
+// profileFlag returns the flag for a command line, with a space in front, or "".
+func profileFlag(profiles profile.Selection) string {
+	if len(profiles) == 0 {
+		return ""
+	}
+	return " --profile " + profiles.String()
+}
+
+// describeProfiles returns a line of help for each profile.
+func describeProfiles() string {
+	var b strings.Builder
+	for _, p := range profile.All() {
+		fmt.Fprintf(&b, "\n  %-14s %s", p, p.About())
+	}
+	return b.String()
+}
+
+// inProfiles returns the cases that belong to the profiles. It is an error if there are none.
+func inProfiles(cases []corpus.Case, profiles profile.Selection) ([]corpus.Case, error) {
+	selected := slices.DeleteFunc(slices.Clone(cases), func(c corpus.Case) bool { return !profiles.Has(c.Profile) })
+	if len(selected) == 0 {
+		return nil, fmt.Errorf("--profile %s leaves no case; %s belongs to the profile %s", profiles, cases[0].ID, cases[0].Profile)
+	}
+	return selected, nil
+}
+
+// The profiles of each system that the random calls of fuzz and of check can test.
+var (
+	eventProfiles = []profile.Profile{profile.Core, profile.Strict, profile.Workers, profile.Sending, profile.Admin}
+
+	fuzzedProfiles = map[string][]profile.Profile{
+		"event":   eventProfiles,
+		"message": {profile.Core, profile.Strict},
+		"pubsub":  {profile.Core, profile.Strict, profile.Subscriptions},
+		"assign":  {profile.Core, profile.Kafka},
+	}
+	checkedProfiles = map[string][]profile.Profile{"event": eventProfiles, "message": {profile.Strict}}
+)
+
+// systemsIn returns the systems whose random calls can test one of the profiles. It is an error if there are none.
+func systemsIn(profiles profile.Selection, systems []string, tested map[string][]profile.Profile) ([]string, error) {
+	kept := slices.DeleteFunc(slices.Clone(systems), func(system string) bool { return !slices.ContainsFunc(tested[system], profiles.Has) })
+	if len(kept) == 0 {
+		return nil, fmt.Errorf("--profile %s: this command has no such calls for %s; use run", profiles, strings.Join(systems, ", "))
+	}
+	return kept, nil
+}

@@ -1,0 +1,26 @@
+package corpus
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+)
+
+// FindProfile returns the profile that the features and the calls of the case belong to.
+func (c *Case) FindProfile() profile.Profile {
+	p := profile.OfFeatures(c.System, c.Needs...)
+	if p > profile.Strict { // no call can belong to a later profile than these features
+		return p
+	}
+	if len(c.Threads) > 0 {
+		p = max(p, profile.OfThreads(c.System))
+	}
+	tracker := profile.NewTracker(c.System, c.New, c.Options, nil)
+	for _, step := range c.Sequence() {
+		tracker.Add(step.Call.Op, step.Call.Args)
+	}
+	for _, call := range slices.Concat(c.Threads...) {
+		tracker.Add(call.Op, call.Args)
+	}
+	return max(p, tracker.Profile())
+}

@@ -1,0 +1,37 @@
+// Shows the verdict of each profile.
+
+// The page is a Go template, so a type must not begin with two braces.
+/** @typedef { {name: string, verdict: string, passed: number, judged: number, hint?: string} } Profile */
+
+/**
+ * Returns a link to the cases of each profile. Surfaces with different verdicts get different links.
+ * @param { {name: string, profiles?: Profile[]}[] } surfaces
+ */
+function profileChips(surfaces) {
+  const results = surfaces.flatMap(({ name, profiles = [] }) => profiles.map((p) => ({ ...p, surface: name })));
+  const groups = [...Map.groupBy(results, (p) => p.name).values()].flatMap((list) => [
+    ...Map.groupBy(list, (p) => p.verdict).values(),
+  ]);
+  const chips = groups.map((list) => {
+    const [{ name, verdict, surface }] = list;
+    const where = list.length === 1 ? surface : plural(list.length, "surface");
+    const attributes = {
+      class: "chip",
+      "data-status": verdict === "partial" ? "incomplete" : verdict,
+      title: list.map((p) => `${p.surface}: ${p.passed} of ${p.judged} passed`).join("\n"),
+      href: address({ profile: name }),
+    };
+    return html("a", attributes, `${name}: ${verdict}`, list.length < surfaces.length && ` on ${where}`);
+  });
+  return chips.length > 0 && html("p", { class: "profiles" }, "Profiles: ", chips);
+}
+
+/**
+ * Says how to leave out the profile of a failure.
+ * @param {string | undefined} name
+ * @param {Profile[]} profiles of the surface
+ */
+function profileHint(name, profiles = []) {
+  const hint = profiles.find((p) => p.name === name)?.hint;
+  return hint && html("p", {}, `${hint[0].toUpperCase()}${hint.slice(1)}.`);
+}
