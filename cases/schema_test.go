@@ -39,8 +39,10 @@ func TestSchema_AcceptsEveryCaseFile(t *testing.T) {
 	compiled := compile(t)
 	names, err := filepath.Glob("*/*.yaml")
 	require.NoError(t, err)
-	require.NotEmpty(t, names)
-	for _, name := range names {
+	inProfiles, err := filepath.Glob("*/*/*.yaml")
+	require.NoError(t, err)
+	require.NotEmpty(t, inProfiles)
+	for _, name := range append(names, inProfiles...) {
 		assert.NoError(t, compiled.Validate(readYAML(t, name)), name)
 	}
 }

@@ -27,7 +27,7 @@ func TestList_JSON(t *testing.T) {
 	for _, c := range list {
 		assert.Regexp(t, `^example-`, c["id"])
 		assert.Equal(t, "event", c["system"])
-		assert.Equal(t, "cases/event/example.yaml", c["file"])
+		assert.Equal(t, "cases/event/core/example.yaml", c["file"])
 		assert.NotEmpty(t, c["spec"])
 		assert.NotNil(t, c["needs"], "an empty list is a list")
 	}

@@ -1,7 +1,7 @@
 # Faults for the Java binding that do not follow from the table of operations.
 # A value that is read from a frame must still be consumed, so `«» * 0` drops a number and `«».repeat(0)` drops a text.
 # Where a case must notice that an argument is one more, only 1 becomes 2. With + 1, a refusal at a limit would do.
-# cases/event/time-limits.yaml checks the unit of many waits. TimeoutTest measures with a clock that a wait lasts long enough.
+# The cases in time-limits.yaml check the unit of many waits. TimeoutTest measures with a clock that a wait lasts long enough.
 
 # Errors
 bindings/java/src/main/java/io/github/eventbroker/BrokerException.java:

@@ -1,0 +1,83 @@
+# yaml-language-server: $schema=../../case.schema.json
+# Many partitions, members and groups: sets of 32 or 64 bits would be too small.
+system: event
+cases:
+  - id: wide-topic-where-the-65th-member-sorts-first
+    spec: [EB-08, EB-10]
+    why: with 65 members and 64 partitions, the last member has no partition
+    new: [2]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [join, t, g, m00], returns: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63]}
+      - {call: [join, t, g, m01], returns: [1, 3, 5, 7, 9, 11, 13, 15, 17, 19, 21, 23, 25, 27, 29, 31, 33, 35, 37, 39, 41, 43, 45, 47, 49, 51, 53, 55, 57, 59, 61, 63]}
+      - {call: [join, t, g, m02], returns: [2, 5, 8, 11, 14, 17, 20, 23, 26, 29, 32, 35, 38, 41, 44, 47, 50, 53, 56, 59, 62]}
+      - {call: [join, t, g, m03], returns: [3, 7, 11, 15, 19, 23, 27, 31, 35, 39, 43, 47, 51, 55, 59, 63]}
+      - {call: [join, t, g, m04], returns: [4, 9, 14, 19, 24, 29, 34, 39, 44, 49, 54, 59]}
+      - {call: [join, t, g, m05], returns: [5, 11, 17, 23, 29, 35, 41, 47, 53, 59]}
+      - {call: [join, t, g, m06], returns: [6, 13, 20, 27, 34, 41, 48, 55, 62]}
+      - {call: [join, t, g, m07], returns: [7, 15, 23, 31, 39, 47, 55, 63]}
+      - {call: [join, t, g, m08], returns: [8, 17, 26, 35, 44, 53, 62]}
+      - {call: [join, t, g, m09], returns: [9, 19, 29, 39, 49, 59]}
+      - {call: [join, t, g, m10], returns: [10, 21, 32, 43, 54]}
+      - {call: [join, t, g, m11], returns: [11, 23, 35, 47, 59]}
+      - {call: [join, t, g, m12], returns: [12, 25, 38, 51]}
+      - {call: [join, t, g, m13], returns: [13, 27, 41, 55]}
+      - {call: [join, t, g, m14], returns: [14, 29, 44, 59]}
+      - {call: [join, t, g, m15], returns: [15, 31, 47, 63]}
+      - {call: [join, t, g, m16], returns: [16, 33, 50]}
+      - {call: [join, t, g, m17], returns: [17, 35, 53]}
+      - {call: [join, t, g, m18], returns: [18, 37, 56]}
+      - {call: [join, t, g, m19], returns: [19, 39, 59]}
+      - {call: [join, t, g, m20], returns: [20, 41, 62]}
+      - {call: [join, t, g, m21], returns: [21, 43]}
+      - {call: [join, t, g, m22], returns: [22, 45]}
+      - {call: [join, t, g, m23], returns: [23, 47]}
+      - {call: [join, t, g, m24], returns: [24, 49]}
+      - {call: [join, t, g, m25], returns: [25, 51]}
+      - {call: [join, t, g, m26], returns: [26, 53]}
+      - {call: [join, t, g, m27], returns: [27, 55]}
+      - {call: [join, t, g, m28], returns: [28, 57]}
+      - {call: [join, t, g, m29], returns: [29, 59]}
+      - {call: [join, t, g, m30], returns: [30, 61]}
+      - {call: [join, t, g, m31], returns: [31, 63]}
+      - {call: [join, t, g, m32], returns: [32]}
+      - {call: [join, t, g, m33], returns: [33]}
+      - {call: [join, t, g, m34], returns: [34]}
+      - {call: [join, t, g, m35], returns: [35]}
+      - {call: [join, t, g, m36], returns: [36]}
+      - {call: [join, t, g, m37], returns: [37]}
+      - {call: [join, t, g, m38], returns: [38]}
+      - {call: [join, t, g, m39], returns: [39]}
+      - {call: [join, t, g, m40], returns: [40]}
+      - {call: [join, t, g, m41], returns: [41]}
+      - {call: [join, t, g, m42], returns: [42]}
+      - {call: [join, t, g, m43], returns: [43]}
+      - {call: [join, t, g, m44], returns: [44]}
+      - {call: [join, t, g, m45], returns: [45]}
+      - {call: [join, t, g, m46], returns: [46]}
+      - {call: [join, t, g, m47], returns: [47]}
+      - {call: [join, t, g, m48], returns: [48]}
+      - {call: [join, t, g, m49], returns: [49]}
+      - {call: [join, t, g, m50], returns: [50]}
+      - {call: [join, t, g, m51], returns: [51]}
+      - {call: [join, t, g, m52], returns: [52]}
+      - {call: [join, t, g, m53], returns: [53]}
+      - {call: [join, t, g, m54], returns: [54]}
+      - {call: [join, t, g, m55], returns: [55]}
+      - {call: [join, t, g, m56], returns: [56]}
+      - {call: [join, t, g, m57], returns: [57]}
+      - {call: [join, t, g, m58], returns: [58]}
+      - {call: [join, t, g, m59], returns: [59]}
+      - {call: [join, t, g, m60], returns: [60]}
+      - {call: [join, t, g, m61], returns: [61]}
+      - {call: [join, t, g, m62], returns: [62]}
+      - {call: [join, t, g, m63], returns: [63]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [poll, t, g, m00, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [join, t, g, m00], returns: [1]}
+      - {call: [join, t, g, m63], returns: []}
+      - {call: [ack, t, g, m00, 0, 0], returns: false}
+      - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+      - {call: [leave, t, g, m00], returns: true}
+      - {call: [join, t, g, m63], returns: [63]}
