@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"flag"
+	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
@@ -23,16 +26,32 @@ var update = flag.Bool("update", false, "write "+schemaFile)
 //	go test ./cases -update
 func TestSchema_FollowsTheSurface(t *testing.T) {
 	var expected bytes.Buffer
-	e := json.NewEncoder(&expected)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	require.NoError(t, e.Encode(schema()))
+	writeByLines(t, &expected, schema(), "")
+	expected.WriteByte('\n')
 	if *update {
 		require.NoError(t, os.WriteFile(schemaFile, expected.Bytes(), 0o644))
 	}
 	actual, err := os.ReadFile(schemaFile)
 	require.NoError(t, err)
 	assert.Equal(t, expected.String(), string(actual), "go test ./cases -update writes it anew")
+}
+
+// writeByLines writes an object with one key on a line, and its definitions likewise.
+func writeByLines(t *testing.T, b *bytes.Buffer, fields object, indent string) {
+	e := json.NewEncoder(b)
+	e.SetEscapeHTML(false)
+	separator := "{"
+	for _, key := range slices.Sorted(maps.Keys(fields)) {
+		fmt.Fprintf(b, "%s\n%s  %q: ", separator, indent, key)
+		separator = ","
+		if key == "definitions" {
+			writeByLines(t, b, fields[key].(object), indent+"  ")
+			continue
+		}
+		require.NoError(t, e.Encode(fields[key]))
+		b.Truncate(b.Len() - 1) // the encoder ends the line
+	}
+	b.WriteString("\n" + indent + "}")
 }
 
 func TestSchema_AcceptsEveryCaseFile(t *testing.T) {
