@@ -1,15 +1,22 @@
 package corpus
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
 	"regexp"
 	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 )
 
-// ContractFile is in the top folder of a corpus and has the clauses.
+// ContractFile is in the top folder of a corpus and has the clauses. If it links to the page of an extension, such
+// as strict.md, or to proofsFile, these are part of the contract.
 const ContractFile = "CONTRACT.md"
+
+// proofsFile has lines with a clause, a file and a test.
+const proofsFile = "proofs.txt"
 
 // A Clause is a numbered paragraph of the contract. Its first line begins with the
 // number:
@@ -17,14 +24,19 @@ const ContractFile = "CONTRACT.md"
 //	**EB-15†** Every call is linearizable.
 //	Proved by: broker/event/linearizable_test.go TestConcurrentCallsAreLinearizable
 //
-// A clause with a dagger needs tests outside the corpus. The line "Proved by:" has their
-// files and names.
+// A clause with a dagger needs tests outside the corpus. Their files and names are in proofsFile,
+// or in the line "Proved by:".
+//
+// The page of an extension changes an earlier clause with a row of a table, which is added to the text:
+//
+//	| EB-01 | A `max_payload` outside its range is an invalid argument. |
 type Clause struct {
 	ID      string
 	Section string // the heading above the clause
 	Text    string // in Markdown, up to the next clause, definition, heading or list of tests
 	Dagger  bool
 	Tests   []Test
+	Page    string
 	Line    int
 }
 
@@ -32,25 +44,39 @@ type Clause struct {
 type Test struct {
 	File string
 	Name string
-	Line int // in the contract
+	Page string // of the contract
+	Line int
 }
 
 func (t Test) String() string { return t.File + " " + t.Name }
 
 var clauseLine = regexp.MustCompile(`^[-*#\s]*([A-Z]{2}-[0-9]{2})(†?)(?:[*:.\s]|$)`)
 
+var changeLine = regexp.MustCompile(`^\| ([A-Z]{2}-[0-9]{2}) \| (.*) \|\s*$`)
+
 const provedBy = "Proved by:"
 
-// ReadContract returns the clauses in the order of the file.
+// ReadContract returns the clauses in the order of the pages.
 func ReadContract(fsys fs.FS) ([]Clause, error) {
 	data, err := readFile(fsys, ContractFile)
 	if err != nil {
 		return nil, err
 	}
 	r := &contractReader{seen: map[string]int{}}
-	for i, text := range strings.Split(string(data), "\n") {
-		r.read(i+1, text)
+	r.readLines(ContractFile, data, r.read)
+	readLinked := func(page string, read func(int, string)) {
+		if bytes.Contains(data, []byte("]("+page+")")) {
+			linked, err := readFile(fsys, page)
+			if !errors.Is(err, fs.ErrNotExist) { // a user's contract may have such a link for another reason
+				r.problems = append(r.problems, err)
+			}
+			r.readLines(page, linked, read)
+		}
 	}
+	for _, p := range profile.All()[1:] {
+		readLinked(p.String()+".md", r.read)
+	}
+	readLinked(proofsFile, r.readProof)
 	for i, lines := range r.texts {
 		r.clauses[i].Text = strings.TrimSpace(strings.Join(lines, "\n"))
 	}
@@ -63,14 +89,22 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 type contractReader struct {
 	clauses  []Clause
 	texts    [][]string     // the lines of each clause
-	seen     map[string]int // id => line
+	seen     map[string]int // id => index in clauses
 	problems []error
+	page     string // the current file
 	section  string // the last heading
 	inClause bool   // the last line belongs to the text of a clause
 }
 
 func (r *contractReader) fail(line int, format string, args ...any) {
-	r.problems = append(r.problems, &Problem{ContractFile, line, fmt.Sprintf(format, args...)})
+	r.problems = append(r.problems, &Problem{r.page, line, fmt.Sprintf(format, args...)})
+}
+
+func (r *contractReader) readLines(page string, data []byte, read func(line int, text string)) {
+	r.page, r.inClause = page, false
+	for i, text := range strings.Split(string(data), "\n") {
+		read(i+1, text)
+	}
 }
 
 func (r *contractReader) read(line int, text string) {
@@ -79,11 +113,16 @@ func (r *contractReader) read(line int, text string) {
 	r.inClause = false
 	switch m := clauseLine.FindStringSubmatch(text); {
 	case m != nil:
-		r.clause(Clause{ID: m[1], Section: r.section, Dagger: m[2] != "", Line: line})
+		r.clause(Clause{ID: m[1], Section: r.section, Dagger: m[2] != "", Page: r.page, Line: line})
 		r.texts = append(r.texts, []string{strings.TrimLeft(text[len(m[0]):], "*:. ")})
 		r.inClause = true
 	case proves:
 		r.tests(line, names)
+	case r.page != ContractFile && changeLine.MatchString(text):
+		row := changeLine.FindStringSubmatch(text)
+		if i, found := r.find(line, row[1]); found {
+			r.texts[i] = append(r.texts[i], fmt.Sprintf("\nWith the profile `%s`: %s", strings.TrimSuffix(r.page, ".md"), row[2]))
+		}
 	case strings.HasPrefix(text, "#"):
 		r.section = strings.Trim(text, "# ")
 	case continues && !strings.HasPrefix(text, "**"):
@@ -94,9 +133,9 @@ func (r *contractReader) read(line int, text string) {
 
 func (r *contractReader) clause(c Clause) {
 	if first, ok := r.seen[c.ID]; ok {
-		r.fail(c.Line, "clause %s is already in line %d", c.ID, first)
+		r.fail(c.Line, "clause %s is already in line %d of %s", c.ID, r.clauses[first].Line, r.clauses[first].Page)
 	}
-	r.seen[c.ID] = c.Line
+	r.seen[c.ID] = len(r.clauses)
 	r.clauses = append(r.clauses, c)
 }
 
@@ -110,6 +149,28 @@ func (r *contractReader) tests(line int, names string) {
 			continue
 		}
 		last := &r.clauses[len(r.clauses)-1]
-		last.Tests = append(last.Tests, Test{words[0], words[1], line})
+		last.Tests = append(last.Tests, Test{words[0], words[1], r.page, line})
 	}
+}
+
+// readProof reads a line of proofsFile.
+func (r *contractReader) readProof(line int, text string) {
+	switch words := strings.Fields(text); {
+	case len(words) == 0 || words[0][0] == '#':
+	case len(words) != 3:
+		r.fail(line, "a clause, a file and a test expected, not %.200q", text)
+	default:
+		if i, found := r.find(line, words[0]); found {
+			r.clauses[i].Tests = append(r.clauses[i].Tests, Test{words[1], words[2], r.page, line})
+		}
+	}
+}
+
+// find returns the index of an earlier clause. A missing clause is a problem.
+func (r *contractReader) find(line int, id string) (int, bool) {
+	i, found := r.seen[id]
+	if !found {
+		r.fail(line, "there is no clause %.40s before this line", id)
+	}
+	return i, found
 }

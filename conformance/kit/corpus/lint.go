@@ -69,21 +69,21 @@ func checkProofs(proofs []Proof, tree fs.FS) error {
 	for _, p := range proofs {
 		switch {
 		case p.Clause.Dagger && len(p.Clause.Tests) == 0:
-			problems = append(problems, p.problem(p.Clause.Line, "no test is named: the line %s is missing", provedBy))
+			problems = append(problems, p.problem(p.Clause.Page, p.Clause.Line, "no test is named, in %s or in a line %s", proofsFile, provedBy))
 		case !p.Clause.Dagger && len(p.Cases) == 0:
-			problems = append(problems, p.problem(p.Clause.Line, "no case proves it"))
+			problems = append(problems, p.problem(p.Clause.Page, p.Clause.Line, "no case proves it"))
 		}
 		for _, test := range p.Clause.Tests {
 			if err := findTest(tree, test); err != nil {
-				problems = append(problems, p.problem(test.Line, "%s: %s", test, err))
+				problems = append(problems, p.problem(test.Page, test.Line, "%s: %s", test, err))
 			}
 		}
 	}
 	return errors.Join(problems...)
 }
 
-func (p Proof) problem(line int, format string, args ...any) error {
-	return &Problem{ContractFile, line, "clause " + p.Clause.ID + ": " + fmt.Sprintf(format, args...)}
+func (p Proof) problem(page string, line int, format string, args ...any) error {
+	return &Problem{page, line, "clause " + p.Clause.ID + ": " + fmt.Sprintf(format, args...)}
 }
 
 // definition has the first line of a test, by the extension of its file.
