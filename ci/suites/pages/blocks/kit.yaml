@@ -4,6 +4,7 @@ conformance/README.md:
   - starts: $ build/bin/conform list
     run:
     - build/bin/conform list 'poll-*'
+    - build/bin/conform list EB-05
     - build/bin/conform show wrong-ack-offset
     - build/bin/conform explain 'example-*'
   - starts: '# case '
