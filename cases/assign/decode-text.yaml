@@ -80,3 +80,10 @@ cases:
       - {call: [decode_assignment, {hex: "0000010000000100610100000005000000ffffffff"}], raises: invalid_argument}
       - {call: [decode_assignment, {hex: "0000000000010001610000000105000000ffffffff"}], returns: {version: 0, partitions: [{topic: a, partitions: [83886080]}], user_data: null}}
       - {call: [decode_assignment, {hex: "010000000000ffffffff"}], returns: {version: 256, partitions: [], user_data: null}}
+
+  - id: decode-topic-keeps-its-first-character
+    spec: [RA-01]
+    why: U+FEFF at the beginning of a topic is a character, although some decoders drop it
+    new: []
+    steps:
+      - {call: [decode_subscription, {hex: "0000000000010004efbbbf61ffffffff"}], returns: {version: 0, topics: ["\ufeffa"], user_data: null, owned_partitions: [], generation_id: -1, rack_id: null}}

@@ -160,3 +160,10 @@ cases:
     steps:
       - {call: [range_assign, {t: 3}, [{id: a, topics: [t], instance_id: b}, {id: b, topics: [t], instance_id: a}]], returns: {a: {t: [2]}, b: {t: [0, 1]}}}
       - {call: [range_assign, {t: 3}, [{id: x, topics: [t], instance_id: x}, {id: w, topics: [t]}]], returns: {x: {t: [0, 1]}, w: {t: [2]}}}
+
+  - id: range-sorts-whole-ids-by-their-characters
+    spec: [RA-04]
+    why: a blank is part of an id, and U+0100 comes after z although its low byte is 0
+    new: []
+    steps:
+      - {call: [range_assign, {t: 3}, [{id: "\u0100", topics: [t]}, {id: z, topics: [t]}, {id: " z", topics: [t]}]], returns: {" z": {t: [0]}, z: {t: [1]}, "\u0100": {t: [2]}}}

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../case.schema.json
 # One good call of each operation. The kit repeats this case for each parameter, with wrong calls in front of the
 # good one: the broker must refuse them, and all other answers must stay the same. A new operation needs a step here,
-# in a case that no release has: adapters without its feature skip the whole case.
+# in a case that no release has: adapters without its feature skip the whole case. Begin it with the calls of the
+# first case, so that the kit derives their wrong calls only once. The derived cases belong to several profiles.
 system: event
 cases:
   - id: wrong-arguments
@@ -78,7 +79,7 @@ cases:
       - {call: [create, t, 2], returns: true}
       - {call: [join, t, g, m], returns: [0, 1]}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [poll, t, g, m, 2], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [inspect, t], returns: {partitions: 2, capacity: 2, full: 0, retained: 1, sent: 1, delayed: 0, next_due: 0, groups: [{name: g, order: partition, members: [m], lag: 1, in_flight: 1, retrying: 0, dead_letters: 0, oldest: 0, since: 0, acknowledged: 0, failed: 0, reason: "", failed_at: 0}]}}
       - {call: [pending, t, g, 1000], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 0}, member: m, since: 0, rests_until: 0}]}
       - {call: [peek, t, g, 0, 0, 1000], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 0, delivery: 0}]}

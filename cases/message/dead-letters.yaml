@@ -300,3 +300,16 @@ cases:
       - {call: [poll, t, g], returns: {topic: t, offset: 1, payload: b, attempt: 1}}
       - {call: [nack, t, g, 1, 1], returns: true}
       - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: a, attempts: 1}, {topic: t, offset: 1, payload: b, attempts: 1}]}
+
+  - id: message-dead-letters-leave-the-next-message-alone
+    spec: [MB-10, MB-03]
+    why: reading the dead letters begins no delivery, and a payload keeps its blanks
+    new: [1]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, " a\n"], returns: 0}
+      - {call: [publish, t, b], returns: 1}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: " a\n", attempt: 1}}
+      - {call: [nack, t, g, 0, 1], returns: true}
+      - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: " a\n", attempts: 1}]}
+      - {call: [ack, t, g, 1, 1], returns: false}

@@ -118,3 +118,14 @@ cases:
     steps:
       - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
       - {call: [publish, t, {repeat: x, times: 1024}], returns: -1}
+
+  - id: pubsub-handler-gets-the-payload-unchanged
+    spec: [PS-01, PS-03]
+    why: blanks and characters outside ASCII are part of a payload
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [publish, t, " é€\n"], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [calls_of, t, a], returns: [[0, " é€\n", 1]]}

@@ -139,7 +139,7 @@ cases:
       - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
 
   - id: handle-names-are-told-apart
-    spec: [EB-18]
+    spec: [EB-18, EB-06]
     why: handles must not be mixed up, although g + mk and gm + k are the same text
     new: [4]
     steps:

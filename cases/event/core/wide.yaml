@@ -241,3 +241,20 @@ cases:
       - {call: [ack, t, g64, m, 0, 0], returns: true}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [poll, t, g00, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
+
+  - id: wide-group-of-64-members
+    spec: [EB-08]
+    why: with 64 members and 64 partitions, each member has one partition
+    new: [1]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {for: i, from: 1, to: 64, digits: 2, each: [{call: [join, t, g, m$(i)], returns: [{for: k, from: 1, to: $(64/i), each: [$(k*i-1)]}]}]}
+      - {for: i, from: 1, to: 64, digits: 2, each: [{call: [join, t, g, m$(i)], returns: [$(i-1)]}]}
+
+  - id: wide-broker-of-32-topics
+    spec: [EB-02, EB-05]
+    why: each of 32 topics has its own log
+    new: [1]
+    steps:
+      - {for: i, from: 1, to: 32, each: [{call: [create, t$(i), 1], returns: true}]}
+      - {for: i, from: 1, to: 32, each: [{call: [publish, t$(i), 0, a], returns: 0}]}

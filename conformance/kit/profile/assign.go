@@ -18,9 +18,11 @@ func (assign) try(c call, _ Selection) Profile {
 	return Kafka
 }
 
-// isPlainSubscription reports whether the bytes are valid. Only a later version may have bytes behind its user data.
+// isPlainSubscription reports whether the bytes have all fields of their version. Only a later version may have more.
 func isPlainSubscription(c call) bool {
 	rules := model.CorrectAssignRules()
+	rules.MayStop = func(string, int64) bool { return false }
+	rules.Forgives = func(int64) bool { return false }
 	if bytes, _ := c.arg("bytes").(wire.Bytes); strings.HasPrefix(string(bytes), "\x00\x00") {
 		rules.MayRemain = func(left int) bool { return left == 0 }
 	}
