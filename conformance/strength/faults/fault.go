@@ -15,6 +15,7 @@ import (
 // once for each broker, and can keep state for it.
 type Fault[Rules any, Broker model.System] struct {
 	What string // what the broken broker does, in a sentence
+	Core bool   // it breaks a sentence of the specification, so the profile core alone must detect it
 
 	Rules  func(*Rules)         // changes rules of the model
 	Hears  func(*Call)          // changes a call before the broker gets it, also New
@@ -31,6 +32,7 @@ type Model[Rules any, Broker model.System] struct {
 // A Broken makes brokers with a fault.
 type Broken struct {
 	System, What string
+	Core         bool
 	New          func(args []any, options map[string]any) (model.System, error)
 }
 
@@ -38,7 +40,7 @@ type Broken struct {
 func (m Model[Rules, Broker]) Break(faults []Fault[Rules, Broker]) []Broken {
 	var all []Broken
 	for _, f := range faults {
-		all = append(all, Broken{m.System, f.What, m.with(f)})
+		all = append(all, Broken{m.System, f.What, f.Core, m.with(f)})
 	}
 	return all
 }

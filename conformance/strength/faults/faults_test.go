@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -51,6 +52,24 @@ func TestEveryFaultIsCaught(t *testing.T) {
 			t.Parallel()
 			assert.True(t, slices.ContainsFunc(cases, func(c corpus.Case) bool { return isCaught(fault, &c) }),
 				"No case fails with this fault. Add a case.")
+		})
+	}
+}
+
+// A fault outside the specifications must pass the core, because such a broker is correct by them.
+func TestTheCoreCatchesExactlyItsFaults(t *testing.T) {
+	cases := slices.DeleteFunc(sequentialCases(t), func(c corpus.Case) bool { return c.Profile != profile.Core })
+	for _, fault := range all {
+		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
+			t.Parallel()
+			i := slices.IndexFunc(cases, func(c corpus.Case) bool {
+				return c.System == fault.System && runner.JudgeIn(profile.Selection{profile.Core}, &c, carryOut(&c, fault.New), nil) != nil
+			})
+			if fault.Core {
+				assert.NotEqual(t, -1, i, "No case of the core fails with this fault. Add a case.")
+			} else if i >= 0 {
+				t.Errorf("%s fails with the fault %q. If the specification forbids that, set Core.", cases[i].ID, fault.What)
+			}
 		})
 	}
 }

@@ -66,6 +66,7 @@ func lenient(system surface.System, op, param string, wrong any) Broken {
 	return Broken{
 		System: system.Name,
 		What:   fmt.Sprintf("%s accepts %s for %s", op, wire.Format(wrong), param),
+		Core:   breaksCore(system, op, param, wrong),
 		New: func(args []any, options map[string]any) (model.System, error) {
 			m, err := model.New(system.Name, args, options)
 			if c, ok := newCall(system, New, append(slices.Clone(args), options)); ok && isAccepted(c, err) {
@@ -83,6 +84,20 @@ func lenient(system surface.System, op, param string, wrong any) Broken {
 			}}, nil
 		},
 	}
+}
+
+// breaksCore reports whether a specification demands an error for the value. Only the event broker's names errors.
+func breaksCore(system surface.System, op, param string, wrong any) bool {
+	operation, _ := system.Find(op)
+	switch {
+	case system.Name != "event" || operation.Feature != "":
+		return false
+	case op == New:
+		return param == "capacity_per_partition"
+	case param == "payload":
+		return wrong == nil
+	}
+	return param != "offset" || wrong != tooWide
 }
 
 // kindOf tells negative, small and large integers apart, and other types.

@@ -29,7 +29,7 @@ func (f ListFault) Runs(c *corpus.Case) bool {
 // listFault returns a broker that performs one operation in its own way.
 func listFault(system surface.System, op surface.Operation, what string, perform func(model.System, Call) (any, error)) ListFault {
 	fault := ListFault{op: op.Name, features: []string{op.Feature}}
-	fault.Broken = Broken{system.Name, op.Name + " " + what, func(args []any, options map[string]any) (model.System, error) {
+	fault.Broken = Broken{System: system.Name, What: op.Name + " " + what, New: func(args []any, options map[string]any) (model.System, error) {
 		m, err := model.New(system.Name, args, options)
 		if err != nil {
 			return nil, err

@@ -23,13 +23,15 @@ var decoders = []fault{
 	},
 	{What: "decode_subscription accepts an empty message.", Around: accepting("decode_subscription", isEmpty)},
 	{What: "decode_assignment accepts an empty message.", Around: accepting("decode_assignment", isEmpty)},
-	{What: "decode_subscription refuses additional bytes.", Around: only("decode_subscription", withoutRemainder)},
+	{What: "decode_subscription refuses additional bytes.", Core: true, Around: only("decode_subscription", withoutRemainder)},
 	{What: "decode_assignment refuses additional bytes.", Around: only("decode_assignment", withoutRemainder)},
 	{
 		What:   "decode_subscription refuses a generation below -1.",
+		Core:   true,
 		Around: refusing("decode_subscription", func(s fields) bool { return s["generation_id"].(int64) < -1 }),
 	}, {
 		What: "decode_subscription refuses negative owned partitions.",
+		Core: true,
 		Around: refusing("decode_subscription", func(s fields) bool {
 			return slices.ContainsFunc(s["owned_partitions"].([]any), func(owned any) bool {
 				return slices.ContainsFunc(owned.(fields)["partitions"].([]any), func(p any) bool { return p.(int64) < 0 })
@@ -50,6 +52,7 @@ var decoders = []fault{
 		})),
 	}, {
 		What: "Topics lose a byte order mark.",
+		Core: true,
 		Around: faults.After(func(_ *model.Assign, _ call, result any) any {
 			topics := result.(fields)["topics"].([]any)
 			for i, topic := range topics {

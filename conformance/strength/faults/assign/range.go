@@ -14,12 +14,13 @@ import (
 
 // range_assign.
 var assignments = []fault{
-	{What: "A topic needs a partition.", Rules: func(r *rules) { r.Partitions.Min = 1 }},
+	{What: "A topic needs a partition.", Core: true, Rules: func(r *rules) { r.Partitions.Min = 1 }},
 	{
 		What:  "The limit of 10,000,000 partitions is for each topic.",
 		Rules: func(r *rules) { r.Partitions.Max, r.PartitionsInAll.Max = 10_000_000, math.MaxInt64 },
 	}, {
 		What: "Members are sorted by the bytes of little-endian UTF-16.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Order = func(a, b member) int {
 				if a.Instance == nil && b.Instance == nil {
@@ -40,6 +41,7 @@ var assignments = []fault{
 		},
 	}, {
 		What: "The first member gets all additional partitions.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Share = func(n, m, i int64) []int64 {
 				start := n%m + n/m*i
@@ -51,6 +53,7 @@ var assignments = []fault{
 		},
 	}, {
 		What: "Each member gets n/m partitions, rounded up, while there are any left.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Share = func(n, m, i int64) []int64 {
 				size := (n + m - 1) / m
@@ -59,6 +62,7 @@ var assignments = []fault{
 		},
 	}, {
 		What: "A member that names a topic twice counts twice.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Subscribers = func(topic string, members []member) (subscribers []member) {
 				for _, m := range members {
@@ -73,6 +77,7 @@ var assignments = []fault{
 		},
 	}, {
 		What: "Members without topics are missing in the result.",
+		Core: true,
 		Around: faults.After(func(_ *model.Assign, c call, result any) any {
 			for _, m := range membersOf(c) {
 				if len(m["topics"].([]any)) == 0 {
@@ -83,6 +88,7 @@ var assignments = []fault{
 		}, "range_assign"),
 	}, {
 		What: "The result has an empty list for unknown topics.",
+		Core: true,
 		Around: faults.After(func(_ *model.Assign, c call, result any) any {
 			for _, m := range membersOf(c) {
 				for _, topic := range m["topics"].([]any) {
@@ -95,6 +101,7 @@ var assignments = []fault{
 		}, "range_assign"),
 	}, {
 		What: "Member ids are trimmed.",
+		Core: true,
 		Around: faults.After(func(_ *model.Assign, _ call, result any) any {
 			trimmed := fields{}
 			for id, topics := range result.(fields) {
@@ -104,6 +111,7 @@ var assignments = []fault{
 		}, "range_assign"),
 	}, {
 		What:   "An empty list of members is refused.",
+		Core:   true,
 		Around: faults.Refuses(func(_ *model.Assign, c call) bool { return len(membersOf(c)) == 0 }, "range_assign"),
 	}, {
 		What: "An instance id that is also a member id is refused.",

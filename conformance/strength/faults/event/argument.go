@@ -13,16 +13,19 @@ var arguments = []fault{
 	{What: "The constructor refuses a max_payload of 1 MiB.", Rules: func(r *rules) { r.MaxPayload.Max = 1<<20 - 1 }},
 	{
 		What: "Names with an underscore are refused.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && !strings.Contains(name, "_") }
 		},
 	}, {
 		What: "Names that begin with a digit are refused.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && (name[0] < '0' || name[0] > '9') }
 		},
 	}, {
 		What: "Names are equal if their first 63 bytes are equal.",
+		Core: true,
 		Hears: func(c *call) {
 			c.ChangeText(func(name string) string {
 				if len(name) == 64 {
@@ -33,6 +36,7 @@ var arguments = []fault{
 		},
 	}, {
 		What: "Full-width letters in names become ASCII letters, as in NFKC.",
+		Core: true,
 		Hears: func(c *call) {
 			c.ChangeText(func(name string) string {
 				return strings.Map(func(r rune) rune {
@@ -45,9 +49,11 @@ var arguments = []fault{
 		},
 	}, {
 		What:  "A payload ends at its first NUL.",
+		Core:  true,
 		Hears: func(c *call) { c.ChangeText(beforeNUL, "payload") },
 	}, {
 		What: "ack takes the number of partitions for the last partition.",
+		Core: true,
 		Around: func(e *model.Event) perform {
 			return func(c call) (any, error) {
 				if t := placeOf(e, c).topic; t != nil && c.Op == "ack" && c.Number("partition") == int64(len(t.Partitions)) {

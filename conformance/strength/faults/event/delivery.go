@@ -12,6 +12,7 @@ import (
 var deliveries = []fault{
 	{
 		What: "poll starts after the last partition of the previous poll.",
+		Core: true,
 		Rules: func(r *rules) {
 			next := map[*group]int{}
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
@@ -28,6 +29,7 @@ var deliveries = []fault{
 		},
 	}, {
 		What: "poll returns at most 32 records.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
 				return correct.Reserve(t, g, member, min(32, limit))
@@ -35,6 +37,7 @@ var deliveries = []fault{
 		},
 	}, {
 		What: "poll skips partition 32 if partition 0 has a delivery: the set has 32 bits.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
 				return slices.DeleteFunc(correct.Reserve(t, g, member, limit), func(p int) bool {
@@ -44,12 +47,14 @@ var deliveries = []fault{
 		},
 	}, {
 		What: "poll puts more records in flight than it returns.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			_, _ = faults.Do(e, c.With("max_records", int64(64)))
 			return result
 		}, "poll"),
 	}, {
 		What: "poll returns the next record of a partition that has a delivery.",
+		Core: true,
 		Around: faults.Before(func(e *model.Event, c call) {
 			at := placeOf(e, c)
 			if at.group == nil {
@@ -65,6 +70,7 @@ var deliveries = []fault{
 		}, "poll"),
 	}, {
 		What: "ack compares members without regard to case.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.MayAck = func(c cursor, member string, offset int64) bool {
 				return strings.EqualFold(c.Holder(), member) && c.InFlight == offset
@@ -72,12 +78,15 @@ var deliveries = []fault{
 		},
 	}, {
 		What:  "ack accepts every offset up to the delivery.",
+		Core:  true,
 		Rules: func(r *rules) { r.MayAck = upToTheDelivery },
 	}, {
 		What:  "retry accepts every offset up to the delivery.",
+		Core:  true,
 		Rules: func(r *rules) { r.MayRetry = upToTheDelivery },
 	}, {
 		What: "ack also accepts the offset after the delivery, as in Kafka.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.MayAck = func(c cursor, member string, offset int64) bool {
 				return c.Holder() == member && c.InFlight != model.NoDelivery && (offset == c.InFlight || offset == c.InFlight+1)
@@ -85,6 +94,7 @@ var deliveries = []fault{
 		},
 	}, {
 		What: "ack accepts the next record without a poll.",
+		Core: true,
 		Around: faults.Before(func(e *model.Event, c call) {
 			at := placeOf(e, c)
 			if at.cursor == nil || at.cursor.Owner != c.Text("member") || c.Number("offset") != at.cursor.Committed {
@@ -96,12 +106,14 @@ var deliveries = []fault{
 		}, "ack"),
 	}, {
 		What: "A second ack returns true.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			at := placeOf(e, c)
 			return result == true || at.cursor != nil && at.cursor.Owner == c.Text("member") && c.Number("offset") < at.cursor.Committed
 		}, "ack"),
 	}, {
 		What: "An ack of a wrong offset ends the delivery.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			if at := placeOf(e, c); at.cursor != nil && at.cursor.Owner == c.Text("member") {
 				at.cursor.InFlight = model.NoDelivery
@@ -110,12 +122,14 @@ var deliveries = []fault{
 		}, "ack"),
 	}, {
 		What: "retry returns true without a delivery.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			at := placeOf(e, c)
 			return result == true || at.cursor != nil && at.cursor.Owner == c.Text("member") && at.cursor.InFlight == model.NoDelivery
 		}, "retry"),
 	}, {
 		What: "retry moves the group back to the earliest record.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			if at := placeOf(e, c); result == true {
 				at.cursor.Committed = correct.Start(at.log)
@@ -124,6 +138,7 @@ var deliveries = []fault{
 		}, "retry"),
 	}, {
 		What: "The third retry skips the record.",
+		Core: true,
 		Around: func(e *model.Event) perform {
 			retries := map[*cursor]int{}
 			return faults.After(func(e *model.Event, c call, result any) any {

@@ -11,6 +11,7 @@ import (
 var handles = []fault{
 	{
 		What: "A consumer whose member did not exist at first never finds the member.",
+		Core: true,
 		Around: func(e *model.Event) perform {
 			absent := map[names]bool{}
 			return func(c call) (any, error) {
@@ -25,6 +26,7 @@ var handles = []fault{
 		},
 	}, {
 		What: "A consumer still polls its old partitions after its member left.",
+		Core: true,
 		Around: func(e *model.Event) perform {
 			owned := map[names]*group{}
 			return func(c call) (any, error) {
@@ -51,6 +53,7 @@ var handles = []fault{
 		},
 	}, {
 		What: "Consumers are the same if their joined names are equal: a, bc and ab, c.",
+		Core: true,
 		Around: func(e *model.Event) perform {
 			first := map[string]names{}
 			return func(c call) (any, error) {

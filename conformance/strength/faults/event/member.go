@@ -12,17 +12,20 @@ import (
 
 // The order of members, their partitions, and what a join or a leave changes.
 var members = []fault{
-	{What: "Members are sorted by numbers in their names: m2 comes before m10.", Rules: sorting(byNumber)},
+	{What: "Members are sorted by numbers in their names: m2 comes before m10.", Core: true, Rules: sorting(byNumber)},
 	{
 		What: "Members are sorted without regard to case.",
+		Core: true,
 		Rules: sorting(func(a, b string) int {
 			return cmp.Or(strings.Compare(strings.ToLower(a), strings.ToLower(b)), strings.Compare(a, b))
 		}),
 	}, {
 		What:  "Members are sorted by the length of their names.",
+		Core:  true,
 		Rules: sorting(func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), strings.Compare(a, b)) }),
 	}, {
 		What: "Only the first 32 members get partitions.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Assign = func(g *group) []string {
 				first := *g
@@ -32,6 +35,7 @@ var members = []fault{
 		},
 	}, {
 		What: "A new owner starts at the earliest record of the partition.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.HandOver = func(before cursor, owner string, l *log) cursor {
 				after := correct.HandOver(before, owner, l)
@@ -43,9 +47,11 @@ var members = []fault{
 		},
 	}, {
 		What:   "A member that leaves and joins again still has its delivery.",
+		Core:   true,
 		Around: keepingDeliveries,
 	}, {
 		What: "A second join of a member cancels the deliveries of the others.",
+		Core: true,
 		Around: faults.Before(func(e *model.Event, c call) {
 			if isMember(e, c) {
 				cursors := placeOf(e, c).group.Cursors
@@ -58,6 +64,7 @@ var members = []fault{
 		}, "join"),
 	}, {
 		What: "A member that leaves a group leaves all groups of the topic.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for name := range placeOf(e, c).topic.Groups {
 				if result == true {
@@ -68,6 +75,7 @@ var members = []fault{
 		}, "leave"),
 	}, {
 		What: "A member that leaves a group leaves the group with this name in all topics.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for name := range e.Topics {
 				if result == true {

@@ -10,17 +10,19 @@ import (
 
 // Topics, the room in their partitions, and the groups that read them.
 var topics = []fault{
-	{What: "A publish that fails creates the topic.", Around: faults.AfterError(makeTopic, "publish")},
-	{What: "ack creates the group.", Around: faults.Before(makeGroup, "ack")},
-	{What: "retry creates the group.", Around: faults.Before(makeGroup, "retry")},
-	{What: "leave creates the group.", Around: faults.Before(makeGroup, "leave")},
+	{What: "A publish that fails creates the topic.", Core: true, Around: faults.AfterError(makeTopic, "publish")},
+	{What: "ack creates the group.", Core: true, Around: faults.Before(makeGroup, "ack")},
+	{What: "retry creates the group.", Core: true, Around: faults.Before(makeGroup, "retry")},
+	{What: "leave creates the group.", Core: true, Around: faults.Before(makeGroup, "leave")},
 	{
 		What: "A join with a wrong member creates the group.",
+		Core: true,
 		Around: faults.AfterError(func(e *model.Event, c call) {
 			makeGroup(e, c.With("member", "m"))
 		}, "join"),
 	}, {
 		What: "A second create empties the topic.",
+		Core: true,
 		Around: func(e *model.Event) perform {
 			return func(c call) (any, error) {
 				old := placeOf(e, c).topic
@@ -33,6 +35,7 @@ var topics = []fault{
 		},
 	}, {
 		What: "A second create adds partitions.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			t := placeOf(e, c).topic
 			more := newLogs(max(0, int(c.Number("partition_count"))-len(t.Partitions)))
@@ -57,6 +60,7 @@ var topics = []fault{
 		}, "join"),
 	}, {
 		What: "After the first wrap of the ring buffer, poll returns the payload of the oldest record.",
+		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for _, record := range result.([]any) {
 				fields := record.(map[string]any)
@@ -68,6 +72,7 @@ var topics = []fault{
 		}, "poll"),
 	}, {
 		What: "A new group starts at the same offset in all partitions.",
+		Core: true,
 		Around: afterFirstJoin(func(at place) {
 			for p := range at.group.Cursors {
 				at.group.Cursors[p].Committed = at.group.Cursors[0].Committed
@@ -75,6 +80,7 @@ var topics = []fault{
 		}),
 	}, {
 		What: "Only the first 64 groups hold back records.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Removable = func(t *topic, p int, offset int64) bool {
 				names := slices.Sorted(maps.Keys(t.Groups))

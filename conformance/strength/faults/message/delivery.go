@@ -9,6 +9,7 @@ import (
 var deliveries = []fault{
 	{
 		What: "poll skips a delivery in flight.",
+		Core: true,
 		Around: faults.Before(func(m *model.Message, c call) {
 			if g := groupOf(m, c); g != nil && g.InFlight && g.Offset+1 < int64(len(m.Topics[c.Text("topic")].Log)) {
 				*g = correct.Acked(*g)
@@ -16,6 +17,7 @@ var deliveries = []fault{
 		}, "poll"),
 	}, {
 		What: "A second poll of a delivery returns attempt 1.",
+		Core: true,
 		Around: func(m *model.Message) perform {
 			return func(c call) (any, error) {
 				g := groupOf(m, c)
@@ -29,6 +31,7 @@ var deliveries = []fault{
 		},
 	}, {
 		What: "poll starts again after the last message.",
+		Core: true,
 		Around: faults.Before(func(m *model.Message, c call) {
 			if g := groupOf(m, c); g != nil && g.Offset == int64(len(m.Topics[c.Text("topic")].Log)) {
 				g.Offset = 0
@@ -36,6 +39,7 @@ var deliveries = []fault{
 		}, "poll"),
 	}, {
 		What: "A poll without a message counts as an attempt.",
+		Core: true,
 		Around: after(func(_ *model.Message, g *group, _ call, result any) any {
 			if result == nil {
 				g.Attempts++
@@ -47,19 +51,22 @@ var deliveries = []fault{
 		Around: faults.Refuses(func(m *model.Message, c call) bool { return c.Number("attempt") > m.MaxAttempts }, "ack", "nack"),
 	},
 	{What: "nack refuses an unknown group.", Around: faults.Refuses(isAbsentGroup, "nack")},
-	{What: "ack accepts earlier attempts.", Rules: acking(isEarlierAttempt)},
-	{What: "nack accepts earlier attempts.", Rules: nacking(isEarlierAttempt)},
-	{What: "nack works twice.", Rules: nacking(isKnown)},
+	{What: "ack accepts earlier attempts.", Core: true, Rules: acking(isEarlierAttempt)},
+	{What: "nack accepts earlier attempts.", Core: true, Rules: nacking(isEarlierAttempt)},
+	{What: "nack works twice.", Core: true, Rules: nacking(isKnown)},
 	{
 		What: "ack accepts earlier offsets.",
+		Core: true,
 		Rules: acking(func(g group, offset, attempt int64) bool {
 			return g.InFlight && g.Attempts == attempt && offset <= g.Offset
 		}),
 	}, {
 		What:  "nack ignores the offset.",
+		Core:  true,
 		Rules: nacking(func(g group, _, attempt int64) bool { return g.InFlight && g.Attempts == attempt }),
 	}, {
 		What: "ack delivers the next message without a poll.",
+		Core: true,
 		Around: after(func(m *model.Message, g *group, c call, result any) any {
 			if result == true && g.Offset < int64(len(m.Topics[c.Text("topic")].Log)) {
 				*g = correct.Polled(*g)
@@ -68,6 +75,7 @@ var deliveries = []fault{
 		}, "ack"),
 	}, {
 		What: "nack starts the next attempt without a poll.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Nacked = func(g group) group {
 				g.Attempts++
@@ -76,6 +84,7 @@ var deliveries = []fault{
 		},
 	}, {
 		What: "nack moves the group back to the first message.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Nacked = func(g group) group {
 				g.Offset = 0
@@ -84,9 +93,11 @@ var deliveries = []fault{
 		},
 	}, {
 		What:   "ack moves all groups of the topic.",
+		Core:   true,
 		Around: inOtherGroups("ack", func(mine, other *group) { *other = group{Offset: mine.Offset} }),
 	}, {
 		What: "nack counts in all groups that are at the same message.",
+		Core: true,
 		Around: inOtherGroups("nack", func(mine, other *group) {
 			if mine.Offset == other.Offset {
 				other.Attempts = mine.Attempts

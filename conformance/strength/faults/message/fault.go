@@ -50,14 +50,15 @@ func after(change func(m *model.Message, g *group, c call, result any) any, op s
 
 // Topics, names, payloads and limits.
 var topics = []fault{
-	{What: "max_attempts can be at most 1,000.", Rules: func(r *rules) { r.MaxAttempts.Max = 1000 }},
+	{What: "max_attempts can be at most 1,000.", Core: true, Rules: func(r *rules) { r.MaxAttempts.Max = 1000 }},
 	{What: "The constructor refuses a max_payload of 0.", Rules: func(r *rules) { r.MaxPayload.Min = 1 }},
 	{What: "The constructor refuses a max_payload of 1.", Hears: faults.Refuse("max_payload", 1)},
 	{What: "The constructor refuses a max_payload of 1 MiB.", Rules: func(r *rules) { r.MaxPayload.Max = 1<<20 - 1 }},
-	{What: "Offsets have only 53 bits, as in JavaScript.", Rules: func(r *rules) { r.Offset.Max = 1 << 53 }},
-	{What: "Payloads are trimmed.", Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
+	{What: "Offsets have only 53 bits, as in JavaScript.", Core: true, Rules: func(r *rules) { r.Offset.Max = 1 << 53 }},
+	{What: "Payloads are trimmed.", Core: true, Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
 	{
 		What: "Names of 64 bytes are refused.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 64 }
 		},
@@ -75,6 +76,7 @@ var topics = []fault{
 		}, "create_topic"),
 	}, {
 		What: "A new group skips messages that all other groups have acknowledged.",
+		Core: true,
 		Around: faults.Before(func(m *model.Message, c call) {
 			if topic := m.Topics[c.Text("topic")]; isAbsentGroup(m, c) && len(topic.Groups) > 0 {
 				slowest := int64(math.MaxInt64)
@@ -86,6 +88,7 @@ var topics = []fault{
 		}, "poll"),
 	}, {
 		What: "A topic has at most 100 messages.",
+		Core: true,
 		Around: faults.Before(func(m *model.Message, c call) {
 			if topic := m.Topics[c.Text("topic")]; topic != nil && len(topic.Log) >= 100 {
 				topic.Log = topic.Log[:99]

@@ -15,6 +15,7 @@ var drains = []fault{
 	{What: "A pool delivers nothing.", Rules: func(r *rules) { r.Topics = noneWith("pool") }},
 	{
 		What: "A drain sorts topics by name.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
 				return slices.Values(slices.SortedFunc(correct.Topics(p), func(a, b *topic) int { return cmp.Compare(a.Name, b.Name) }))
@@ -22,6 +23,7 @@ var drains = []fault{
 		},
 	}, {
 		What: "A drain also goes through topics that were created during the drain.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
 				return func(yield func(*topic) bool) {
@@ -35,6 +37,7 @@ var drains = []fault{
 		},
 	}, {
 		What: "A drain also serves subscriptions that were made while it was in their topic.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Cursors = func(t *topic) iter.Seq[*cursor] {
 				return func(yield func(*cursor) bool) {
@@ -61,6 +64,7 @@ var drains = []fault{
 		},
 	}, {
 		What: "A drain skips subscriptions that were made since it started.",
+		Core: true,
 		Rules: func(r *rules) {
 			known := map[*cursor]bool{}
 			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
@@ -75,6 +79,7 @@ var drains = []fault{
 		},
 	}, {
 		What: "Empty payloads are not delivered.",
+		Core: true,
 		Around: faults.Before(func(p *model.PubSub, _ call) {
 			for _, t := range p.Topics {
 				for c := range correct.Cursors(t) {
@@ -138,6 +143,7 @@ var drains = []fault{
 		},
 	}, {
 		What: "A drain leaves the topic after a handler that unsubscribes itself.",
+		Core: true,
 		Rules: func(r *rules) {
 			left := false
 			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool {
@@ -148,6 +154,7 @@ var drains = []fault{
 		},
 	}, {
 		What: "An exception of a handler ends the drain.",
+		Core: true,
 		Rules: func(r *rules) {
 			thrown := false
 			r.Outcome = func(ret any) model.PubSubOutcome {

@@ -21,14 +21,15 @@ var options = []fault{
 	{What: "create_topic refuses a retain of 0.", Rules: func(r *rules) { r.Retain.Min = 1 }},
 	{What: "create_topic refuses the largest retain.", Rules: func(r *rules) { r.Retain.Max-- }},
 	{What: "A member of a group can have a filter.", Rules: func(r *rules) { r.FilterInGroup = true }},
-	{What: "Topics are found without regard to case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "topic") }},
-	{What: "Subscriptions are found without regard to case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "name") }},
+	{What: "Topics are found without regard to case.", Core: true, Hears: func(c *call) { c.ChangeText(strings.ToLower, "topic") }},
+	{What: "Subscriptions are found without regard to case.", Core: true, Hears: func(c *call) { c.ChangeText(strings.ToLower, "name") }},
 	{What: "Groups are found without regard to case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "group") }},
 	{What: "The option dispatcher ignores case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "dispatcher") }},
 	{What: "The option policy ignores case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "policy") }},
-	{What: "Payloads are trimmed.", Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
+	{What: "Payloads are trimmed.", Core: true, Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
 	{
 		What: "Names of 64 bytes are refused.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 64 }
 		},

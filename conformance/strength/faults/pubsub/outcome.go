@@ -9,6 +9,7 @@ import (
 var outcomes = []fault{
 	{
 		What: "A failed message holds back all subscriptions of the topic.",
+		Core: true,
 		Rules: func(r *rules) {
 			r.Waits = func(t *topic, c *cursor) bool {
 				for _, s := range t.Subscriptions {
@@ -21,6 +22,7 @@ var outcomes = []fault{
 		},
 	}, {
 		What: "A subscription skips a message that its own handler published.",
+		Core: true,
 		Rules: func(r *rules) {
 			before := map[*cursor]int64{}
 			r.Waits = func(t *topic, c *cursor) bool { before[c] = t.End(); return correct.Waits(t, c) }
@@ -116,6 +118,7 @@ var seeks = []fault{
 		}, "seek"),
 	}, {
 		What: "A seek to the current position returns false.",
+		Core: true,
 		Around: func(p *model.PubSub) perform {
 			return func(c call) (any, error) {
 				s := subscriptionOf(p, c)

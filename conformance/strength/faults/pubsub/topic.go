@@ -45,6 +45,7 @@ var subscriptions = []fault{
 		}),
 	}, {
 		What: "A new subscription has the place of the old one with this name in the order.",
+		Core: true,
 		Around: func(p *model.PubSub) perform {
 			first := map[string]int{}
 			return faults.After(func(p *model.PubSub, c call, result any) any {
@@ -60,12 +61,14 @@ var subscriptions = []fault{
 		},
 	}, {
 		What: "A topic has at most 32 subscriptions.",
+		Core: true,
 		Around: faults.Refuses(func(p *model.PubSub, c call) bool {
 			t := topicOf(p, c)
 			return t != nil && len(t.Subscriptions) >= 32
 		}, "subscribe"),
 	}, {
 		What: "unsubscribe ends the subscriptions with this name in all topics.",
+		Core: true,
 		Around: faults.After(func(p *model.PubSub, c call, result any) any {
 			for _, t := range p.Topics {
 				if result == true {
