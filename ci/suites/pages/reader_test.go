@@ -2,12 +2,16 @@ package pages_test
 
 import (
 	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 
 	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -19,6 +23,27 @@ func TestReaders_Cases(t *testing.T) {
 	for _, p := range programs(t, "yaml") {
 		_, err := corpus.ReadFile(fstest.MapFS{"page.yaml": {Data: []byte(p.text)}}, "page.yaml")
 		assert.NoError(t, err, p.where)
+	}
+}
+
+// The case of the README passes as shown, and the example of each extension passes in its profile.
+func TestReaders_ExamplesPass(t *testing.T) {
+	t.Parallel()
+	run := func(page string, flags ...string) string {
+		all := blocks(t, page)
+		example := all[slices.IndexFunc(all, func(b block) bool { return b.language == "yaml" })]
+		file := filepath.Join(t.TempDir(), "case.yaml")
+		require.NoError(t, os.WriteFile(file, []byte(example.text), 0o600))
+		return command(t, kitFolder(t)+"conform", append([]string{"run", "--cases", file}, flags...)...).prints(t)
+	}
+	lines := strings.Split(strings.TrimSpace(run("README.md", "--surface", "go,c,python,cpp")), "\n")
+	assert.Contains(t, read(t, "README.md"), "--surface go,c,python,cpp\n…\n"+lines[len(lines)-1]+"\n")
+	for _, p := range profile.All()[1:] {
+		surface := "go"
+		if p == profile.Storage {
+			surface = "file"
+		}
+		assert.Contains(t, run("cases/"+p.String()+".md", "--surface", surface, "--profile", p.String()), "ok: 1 of 1")
 	}
 }
 

@@ -3,7 +3,6 @@
 README.md:
   - starts: import os
     stop: billed book
-    prints: billed book
 
 broker/docs/tutorial.md:
   - {starts: "# shop.py", skip: ../tutorial_test.go follows the whole page}
