@@ -121,11 +121,12 @@ cases:
 
   - id: pubsub-handler-gets-the-payload-unchanged
     spec: [PS-01, PS-03]
-    why: blanks and characters outside ASCII are part of a payload
+    why: a payload may have blanks or be empty, and a name may be long
     new: []
     steps:
       - {call: [create_topic, t], returns: true}
-      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [subscribe, t, {repeat: a, times: 64}, []], returns: null}
       - {call: [publish, t, " é€\n"], returns: 0}
-      - {call: [drain], returns: 1}
-      - {call: [calls_of, t, a], returns: [[0, " é€\n", 1]]}
+      - {call: [publish, t, ""], returns: 1}
+      - {call: [drain], returns: 2}
+      - {call: [calls_of, t, {repeat: a, times: 64}], returns: [[0, " é€\n", 1], [1, "", 1]]}

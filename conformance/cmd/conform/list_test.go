@@ -19,7 +19,7 @@ func TestList(t *testing.T) {
 }
 
 func TestList_JSON(t *testing.T) {
-	code, stdout, stderr := conform(t, "list", "--json", "event/example-*")
+	code, stdout, stderr := conform(t, "list", "--json", "--profile=core", "event/example-*")
 	assert.Zero(t, code, stderr)
 	var list []map[string]any
 	require.NoError(t, json.Unmarshal([]byte(stdout), &list))
@@ -28,6 +28,7 @@ func TestList_JSON(t *testing.T) {
 		assert.Regexp(t, `^example-`, c["id"])
 		assert.Equal(t, "event", c["system"])
 		assert.Equal(t, "cases/event/core/example.yaml", c["file"])
+		assert.Equal(t, "core", c["profile"])
 		assert.NotEmpty(t, c["spec"])
 		assert.NotNil(t, c["needs"], "an empty list is a list")
 	}
@@ -39,7 +40,7 @@ func TestShow(t *testing.T) {
 	assert.Zero(t, code, stderr)
 	assert.Regexp(t, `^event/wrong-new-capacity-per-partition-0
   .* \(EB-04 EB-01, cases/event/wrong-arguments.yaml:\d+\)
-      0 new 0 {max_payload: 1024} → invalid_argument
+      0 new 0 → invalid_argument
 
 event/wrong-leave-member
 (?s:.*) leave t g "" → invalid_argument

@@ -36,7 +36,7 @@ verdict, for the systems that the surface has:
 
   pass        all its cases passed, except those that the adapter cannot send
   partial     no case failed, but the broker lacks a feature of the profile, or
-              a PATTERN has selected the cases
+              a PATTERN or --cases has selected the cases
   fail        a case failed, even if the failure is known
   incomplete  a case has no result
 
@@ -168,7 +168,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 			return err
 		}
 	}
-	run.Partial = len(patterns) > 0
+	run.Partial = len(patterns) > 0 || f.cases != ""
 	run.CountRounds = f.share || f.all
 	if f.progress {
 		run.Reports = p.runWithProgress(ctx, cmd.ErrOrStderr())

@@ -31,12 +31,13 @@ func TestRun_Green(t *testing.T) {
 	code, out, stderr := conform(t, "run", pass, stub("faithful"))
 	assert.Equal(t, runner.ExitOK, code)
 	assert.Empty(t, stderr)
-	assert.Regexp(t, `^surface    event   message   pubsub   assign\nfaithful   2/2     1/1       1/1      1/1\n\nok: 5 of 5 cases passed on 1 surface\n$`, out)
+	assert.Regexp(t, `^profile +passed +verdict\n(.* partial\n){3}\nsurface    event   message   pubsub   assign\nfaithful   2/2     1/1       1/1      1/1\n\nok: 5 of 5 cases passed on 1 surface\n$`, out)
 }
 
 func TestRun_WholeCorpusOnTheModel(t *testing.T) {
 	code, out, _ := conform(t, "run", stub("faithful"))
 	assert.Equal(t, runner.ExitOK, code, out)
+	assert.Regexp(t, `(?m)^core .* pass\n(.*\n)*storage +0/0 +not applicable$`, out)
 }
 
 func TestRun_ExitCodes(t *testing.T) {

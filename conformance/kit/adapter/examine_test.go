@@ -23,7 +23,7 @@ func faults(t *testing.T, stub string) map[string]adapter.Finding {
 
 // Some checks are only for some systems.
 func TestExamine_NothingToFix(t *testing.T) {
-	for stub, checks := range map[string]int{"faithful": 25, "threads": 26, "message": 18, "pubsub": 22, "assign": 16} {
+	for stub, checks := range map[string]int{"faithful": 27, "threads": 28, "message": 18, "pubsub": 23, "assign": 17} {
 		findings := adapter.Examine(t.Context(), adaptertest.Command(stub), ample, nil)
 		assert.Len(t, findings, checks, stub)
 		for _, f := range findings {
@@ -67,7 +67,7 @@ func TestExamine_Faults(t *testing.T) {
 		{"text", "bytes are written as hex", "assign: encode_assignment returned", "without the feature"},
 		{"true", "status describes a subscription", "pubsub: subscribe returned true instead of null", "or do not declare it"},
 		{"true", "batches are single calls", "event: publish_many returned true instead of [0, 1, -1]", "or do not declare batch"},
-		{"no-rules", "handlers follow their rules", "pubsub: drain returned 1 instead of 0", "ignore their errors"},
+		{"no-rules", "handlers follow their rules", "pubsub: drain returned 1 instead of 0", "make its calls"},
 		{"no-options", "options reach the broker", "pubsub: subscribe returned null instead of StubError", "the map after the arguments"},
 		{"nothing", "null is a result", "message: poll returned \"\" instead of null", "returns nothing"},
 		{"latin", "Unicode arrives and comes back", "event: poll returned", "in every locale"},

@@ -62,7 +62,7 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &contractReader{seen: map[string]int{}}
+	r := &contractReader{seen: map[string]int{}, changes: map[int][]string{}}
 	r.readLines(ContractFile, data, r.read)
 	readLinked := func(page string, read func(int, string)) {
 		if bytes.Contains(data, []byte("]("+page+")")) {
@@ -78,7 +78,7 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 	}
 	readLinked(proofsFile, r.readProof)
 	for i, lines := range r.texts {
-		r.clauses[i].Text = strings.TrimSpace(strings.Join(lines, "\n"))
+		r.clauses[i].Text = strings.TrimSpace(strings.Join(lines, "\n")) + strings.Join(r.changes[i], "")
 	}
 	if len(r.clauses) == 0 {
 		r.fail(0, "there is no clause: a line that begins with a number like EB-07")
@@ -88,8 +88,9 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 
 type contractReader struct {
 	clauses  []Clause
-	texts    [][]string     // the lines of each clause
-	seen     map[string]int // id => index in clauses
+	texts    [][]string       // the lines of each clause
+	seen     map[string]int   // id => index in clauses
+	changes  map[int][]string // index in clauses => the paragraphs of extensions
 	problems []error
 	page     string // the current file
 	section  string // the last heading
@@ -121,7 +122,7 @@ func (r *contractReader) read(line int, text string) {
 	case r.page != ContractFile && changeLine.MatchString(text):
 		row := changeLine.FindStringSubmatch(text)
 		if i, found := r.find(line, row[1]); found {
-			r.texts[i] = append(r.texts[i], fmt.Sprintf("\nWith the profile `%s`: %s", strings.TrimSuffix(r.page, ".md"), row[2]))
+			r.changes[i] = append(r.changes[i], fmt.Sprintf("\n\nWith the profile `%s`: %s", strings.TrimSuffix(r.page, ".md"), row[2]))
 		}
 	case strings.HasPrefix(text, "#"):
 		r.section = strings.Trim(text, "# ")

@@ -29,10 +29,10 @@ func TestReadContract(t *testing.T) {
 	clauses, err := corpus.ReadContract(files("CONTRACT.md", contract))
 	require.NoError(t, err)
 	assert.Empty(t, cmp.Diff([]corpus.Clause{
-		{ID: "EB-01", Section: "The contract", Text: "The capacity. As in EB-02,\nit is positive.", Line: 3},
-		{ID: "EB-02", Section: "The contract", Text: "Every call is linearizable.", Line: 6, Dagger: true, Tests: []corpus.Test{
-			{File: "broker/a_test.go", Name: "TestA", Line: 8},
-			{File: "py/test_b.py", Name: "test_b", Line: 8},
+		{ID: "EB-01", Section: "The contract", Text: "The capacity. As in EB-02,\nit is positive.", Page: corpus.ContractFile, Line: 3},
+		{ID: "EB-02", Section: "The contract", Text: "Every call is linearizable.", Page: corpus.ContractFile, Line: 6, Dagger: true, Tests: []corpus.Test{
+			{File: "broker/a_test.go", Name: "TestA", Page: corpus.ContractFile, Line: 8},
+			{File: "py/test_b.py", Name: "test_b", Page: corpus.ContractFile, Line: 8},
 		}},
 	}, clauses))
 }
@@ -88,4 +88,27 @@ func TestLint_AgainstAnotherContract(t *testing.T) {
 func TestLint_WithoutTree(t *testing.T) {
 	_, err := corpus.Lint(files("CONTRACT.md", contract, "a.yaml", fileWith("one")), nil, nil)
 	assert.NoError(t, err)
+}
+
+func TestReadContract_WithExtensions(t *testing.T) {
+	read := func(strict, proofs string) ([]corpus.Clause, error) {
+		return corpus.ReadContract(files(
+			"CONTRACT.md", "[a](strict.md) [b](proofs.txt) [missing](admin.md)\nEB-01 a\n",
+			"strict.md", strict, "proofs.txt", proofs, "kafka.md", "RA-01 is on a page without a link",
+		))
+	}
+	clauses, err := read("| EB-01 | b |\r\n\r\nOP-01† c\r\n", "# tests\nOP-01 a_test.go TestA\n")
+	require.NoError(t, err)
+	assert.Empty(t, cmp.Diff([]corpus.Clause{
+		{ID: "EB-01", Text: "a\n\nWith the profile `strict`: b", Page: "CONTRACT.md", Line: 2},
+		{ID: "OP-01", Text: "c", Page: "strict.md", Line: 3, Dagger: true, Tests: []corpus.Test{{File: "a_test.go", Name: "TestA", Page: "proofs.txt", Line: 2}}},
+	}, clauses))
+
+	_, err = read("| EB-02 | b |\nEB-01 again", "EB-03 a_test.go TestA\nEB-01 TestA")
+	for _, problem := range []string{
+		"strict.md:1: there is no clause EB-02", "strict.md:2: clause EB-01 is already in line 2 of CONTRACT.md",
+		"proofs.txt:1: there is no clause EB-03", "proofs.txt:2: a clause, a file and a test expected",
+	} {
+		assert.ErrorContains(t, err, problem)
+	}
 }

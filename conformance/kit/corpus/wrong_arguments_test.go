@@ -46,6 +46,24 @@ func TestLoad_AddsCasesWithWrongArguments(t *testing.T) {
 	}, cases[0])
 }
 
+func TestLoad_LeavesOutOnlyRepeats(t *testing.T) {
+	const create = "{call: [create, t, 1], returns: true}"
+	more := func(id, rest string) string {
+		return "  - {id: " + id + "-wrong-arguments, spec: [EB-04], why: w, " + rest + "}\n"
+	}
+	cases, err := corpus.Load(files("a.yaml", wrongArguments+
+		more("same", "new: [1], steps: ["+create+"]")+
+		more("larger", "new: [2], steps: ["+create+"]")+
+		more("longer", "new: [1], steps: ["+create+", {call: [join, t, g, m], returns: [0]}]")))
+	require.NoError(t, err)
+	all, err := corpus.Select(cases, []string{"*wrong-create-topic"})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"wrong-create-topic", "larger-wrong-create-topic", "longer-wrong-create-topic"}, idsOf(all))
+	byAlias, err := corpus.Select(cases, []string{"event/same-wrong-create-topic"})
+	require.NoError(t, err)
+	assert.Equal(t, all[:1], byAlias)
+}
+
 func TestLint_OperationWithoutWrongArguments(t *testing.T) {
 	folder := files("CONTRACT.md", "EB-04 a\nEB-02 b\nEB-05 c\nEB-17 d\nEB-01 e\n", "a.yaml", wrongArguments)
 	_, err := corpus.Lint(folder, nil, nil)

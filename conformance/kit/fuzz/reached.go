@@ -266,6 +266,22 @@ func (r *Reached) Text(systems []string) string {
 	return b.String()
 }
 
+// Appeared is [Reached.Text] without what has never appeared, because a profile leaves out much on purpose.
+func (r *Reached) Appeared(systems []string) string {
+	var b strings.Builder
+	for _, name := range systems {
+		heading := name + "\n"
+		for _, row := range rowsOf(systemNamed(name)) {
+			row.outcomes = slices.DeleteFunc(slices.Clone(row.outcomes), func(o string) bool { return r.times[pair{name, row.name, o}] == 0 })
+			if len(row.outcomes) > 0 {
+				fmt.Fprintf(&b, "%s  %-19s  %s\n", heading, row.name, r.counts(name, row))
+				heading = ""
+			}
+		}
+	}
+	return b.String()
+}
+
 func (r *Reached) counts(system string, row row) string {
 	var parts, refused []string
 	for _, o := range row.outcomes {

@@ -2,6 +2,7 @@ package fuzz
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
@@ -46,7 +47,11 @@ func (r Result) Exit() int { return runner.Exit(r.reports(), nil) }
 // Text describes the results, the speed, and broken adapters.
 func (r Result) Text(systems []string) string {
 	var b strings.Builder
-	b.WriteString(r.Reached.Text(systems))
+	if slices.ContainsFunc(r.Surfaces, func(s Surface) bool { return len(s.Report.Profiles) > 0 }) {
+		b.WriteString(r.Reached.Appeared(systems))
+	} else {
+		b.WriteString(r.Reached.Text(systems))
+	}
 	fmt.Fprintf(&b, "\n%-12s %10s %12s %10s\n", "surface", "traces", "steps", "steps/s")
 	judged, failed := int64(0), 0
 	for _, s := range r.Surfaces {

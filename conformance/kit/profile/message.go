@@ -5,21 +5,25 @@ import "github.com/eventbroker/eventbroker/conformance/kit/model"
 // message follows a message broker. Its specification has one log, and names no invalid argument. So in the core,
 // create_topic is called once, and only gives that log a name.
 type message struct {
-	topic  string // "" before create_topic
-	groups names  // that have polled
+	topic       string // "" before create_topic
+	maxAttempts int64
+	groups      names // that have polled
 }
 
 func newMessage(args []any) (state, Profile) {
 	m := &message{groups: names{}}
-	if _, err := model.NewMessage(args, nil); err != nil {
+	broker, err := model.NewMessage(args, nil)
+	if err != nil {
 		return m, Strict
 	}
+	m.maxAttempts = broker.MaxAttempts
 	return m, Core
 }
 
 func (m *message) try(c call, _ Selection) Profile {
+	attempt, _ := c.arg("attempt").(int64)
 	switch {
-	case !c.isOrdinary():
+	case !c.isOrdinary(), c.arg("payload") == "", attempt > m.maxAttempts: // a broker may validate these
 		return Strict
 	case c.Name == "create_topic" && m.topic == "":
 		m.topic = c.text("topic")

@@ -101,13 +101,13 @@ func isPayload(value any) bool {
 }
 
 // isOrdinary reports whether any broker would accept the arguments. The specifications of the message broker and of
-// pub-sub do not say which are invalid, so a broker may also refuse an empty payload.
+// pub-sub do not say which are invalid.
 func (c call) isOrdinary() bool {
 	for i, p := range c.Given(c.args) {
 		n, isInteger := c.args[i].(int64)
 		switch {
 		case p.Type == surface.Identifier && !model.IsIdentifier(c.text(p.Name)),
-			p.Type == surface.Text && (!isPayload(c.args[i]) || c.args[i] == ""),
+			p.Type == surface.Text && !isPayload(c.args[i]),
 			p.Type == surface.Int64 && (!isInteger || n < 0),
 			p.Type == surface.Int32 && (n < 1 || surface.IsLong(p.Type, n)):
 			return false

@@ -19,8 +19,12 @@ const badge = `<svg xmlns="http://www.w3.org/2000/svg" width="%[1]d" height="20"
 `
 
 var (
-	toneColours  = map[Tone]string{Good: "#1a7f37", Warning: "#9a6700", Bad: "#cf222e"}
-	profileTones = map[ProfileVerdict]Tone{ProfilePassed: Good, ProfilePartial: Warning, ProfileIncomplete: Warning, ProfileFailed: Bad}
+	toneColours = map[Tone]string{Good: "#1a7f37", Warning: "#9a6700", Bad: "#cf222e"}
+
+	// A passed profile is blue, because green says that nothing in the whole run has failed or is missing.
+	profileColours = map[ProfileVerdict]string{
+		ProfilePassed: "#0969da", ProfilePartial: "#6e7781", ProfileIncomplete: toneColours[Warning], ProfileFailed: toneColours[Bad],
+	}
 )
 
 // Badge writes an SVG image with the number of cases that passed, and the verdicts of the profiles that apply. For a
@@ -43,8 +47,7 @@ func (d *Document) Badge(w io.Writer) error {
 	}
 	for _, verdict := range slices.Backward(ProfileVerdicts) {
 		if verdict != ProfileAbsent && names[verdict] != nil {
-			width++ // a gap between fields of the same colour
-			add(fmt.Sprintf("%s: %s", strings.Join(names[verdict], ", "), verdict), toneColours[profileTones[verdict]])
+			add(fmt.Sprintf("%s: %s", strings.Join(names[verdict], ", "), verdict), profileColours[verdict])
 		}
 	}
 	_, err := fmt.Fprintf(w, badge, width, text, &fields)

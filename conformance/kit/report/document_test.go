@@ -74,9 +74,10 @@ func enum[T ~string](values ...T) *jsonschema.Schema {
 
 func TestSchema(t *testing.T) {
 	schema, err := jsonschema.For[report.Document](&jsonschema.ForOptions{TypeSchemas: map[reflect.Type]*jsonschema.Schema{
-		reflect.TypeFor[runner.Verdict](): enum(runner.Verdicts...),
-		reflect.TypeFor[report.Kind]():    enum(report.Kinds...),
-		reflect.TypeFor[report.Tone]():    enum(report.Good, report.Warning, report.Bad),
+		reflect.TypeFor[runner.Verdict]():        enum(runner.Verdicts...),
+		reflect.TypeFor[report.ProfileVerdict](): enum(report.ProfileVerdicts...),
+		reflect.TypeFor[report.Kind]():           enum(report.Kinds...),
+		reflect.TypeFor[report.Tone]():           enum(report.Good, report.Warning, report.Bad),
 	}})
 	require.NoError(t, err)
 	schema.Schema, schema.Title = "https://json-schema.org/draft/2020-12/schema", "Report of conform"
@@ -293,7 +294,7 @@ func TestRead_RefusesOtherFiles(t *testing.T) {
 		`no "spec"`:          strings.ReplaceAll(good, `"spec"`, `"other"`),
 		"no results":         "{}",
 		"a newer conform":    strings.Replace(good, `"format": 1`, `"format": 2`, 1),
-		"unknown verdict":    strings.Replace(good, `"fail"`, `"failed"`, 1),
+		"unknown verdict":    strings.ReplaceAll(good, `"fail"`, `"failed"`),
 		`missing in "cases"`: strings.Replace(good, "case-0", "other", 1),
 		"lacks steps":        strings.Replace(good, `"steps"`, `"other"`, 1),
 		"two results":        strings.ReplaceAll(good, "case-0", "case-1"),

@@ -80,6 +80,9 @@ func TestText_Failure(t *testing.T) {
   run again: conform run --surface python retry-keeps-the-offset
   as a program: conform program --language python retry-keeps-the-offset
 
+profile   passed   verdict
+core      0/1      fail
+
 surface   event
 python    0/1
 
@@ -193,7 +196,10 @@ func TestText_QuietWhenAllIsWell(t *testing.T) {
 	run := runOf(runner.ExitOK,
 		runner.Report{Surface: "go", Outcomes: []runner.Outcome{good, null}},
 		runner.Report{Surface: "python", Outcomes: []runner.Outcome{good, good}})
-	assert.Equal(t, `surface   event
+	assert.Equal(t, `profile   passed   verdict
+core      3/3      pass
+
+surface   event
 go        1/1, 1 n/a
 python    2/2
 
@@ -230,7 +236,7 @@ FAIL  event/alone on python
 
 to see a whole case: conform show CASE
 
-surface `, got)
+profile `, got)
 	assert.Equal(t, 2, strings.Count(got, "again:"))
 }
 
@@ -258,7 +264,7 @@ func TestText_ManyStepsAreCut(t *testing.T) {
 	r.Outcomes[0].Divergence.Step = 1000
 	got := text(t, runOf(runner.ExitFailed, r), false)
 	assert.Contains(t, got, "       … 971 earlier steps\n    972 join")
-	assert.Less(t, strings.Count(got, "\n"), 50)
+	assert.Less(t, strings.Count(got, "\n"), 53)
 }
 
 // broken returns a run with many kinds of failures.

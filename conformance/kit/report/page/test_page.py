@@ -94,6 +94,13 @@ def test_matrix_filters_and_the_address_keeps_the_filter(page: Page, show: Show)
     expect(page.locator(".card strong")).to_have_text([SENTENCE])
 
 
+def test_profiles_have_verdicts_and_filter_the_cases(page: Page, show: Show) -> None:
+    show("run", faulty("accepts"), "--surface=go", *EXAMPLES, "example-retry-then-dead-letter")
+    expect(page.locator(".profiles")).to_contain_text("core: fail on mine")
+    page.get_by_role("link", name="workers: partial").click()
+    expect(page.locator("h3")).to_have_text(["event/example-retry-then-dead-letter"])
+
+
 def test_pointer_and_keys_walk_the_timeline(page: Page, show: Show) -> None:
     show("run", faulty("accepts"), REBALANCE)
     panel = page.locator(".panel")
