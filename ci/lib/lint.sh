@@ -156,7 +156,6 @@ javascript_lint() {
 # These old files declare no types, so they are exempt from the errors that follow from that.
 # Other errors count, for example an unknown name or too many arguments.
 exempt_from_types=(
-    conformance/adapters/node/{adapter,broker}.mjs
     conformance/kit/report/page/{card,elements,listing,matrix,page,timeline}.js
 )
 exempt_type_errors='70..|1375|1804[78]|2322|2339|2345|2488|2531|2538|2739|2741'

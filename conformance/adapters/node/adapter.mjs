@@ -1,81 +1,82 @@
-// Runs broker.mjs for the conformance kit. Each request and each answer is one line of JSON.
-// conformance/PROTOCOL.md describes them.
+// Connects broker.mjs to the conformance kit: conform run --profile core --adapter node='node adapter.mjs'
 
-import { EventBroker } from './broker.mjs';
+import { EventBroker } from "./broker.mjs";
 
-if (JSON.parse('1', (key, value, context) => context?.source) !== '1') {
-    console.error('adapter.mjs: needs Node.js 21');
-    process.exit(1);
-}
+/** @typedef {[operation: string, ...args: any[]]} Call */
+/** @typedef {{ hello: object } | { id: number, new: [number], threads: Call[][] }} Request */
 
+const OPERATIONS = /** @type {const} */ (["create", "join", "leave", "publish", "poll", "ack", "retry"]);
 const HELLO = {
     protocol: 1,
-    surface: 'node',
-    implementation: 'broker.mjs',
+    surface: "node",
     runtime: `Node.js ${process.versions.node}`,
-    systems: ['event'],
-    features: ['null_strings', 'long_integers', 'wide_integers'],
-    errors: { invalid_argument: 'InvalidArgument' },
+    systems: ["event"],
+    features: ["null_strings", "long_integers", "wide_integers"],
+    errors: { invalid_argument: "InvalidArgumentError" },
     serial: true,
 };
 
-// Numbers above 2^53 become BigInts, from the digits in the request.
-function fromWire(key, value, { source }) {
-    return typeof value === 'number' && !Number.isSafeInteger(value) ? BigInt(source) : value;
+if (!("rawJSON" in JSON) || typeof JSON.rawJSON !== "function") {
+    console.error(`This adapter needs Node.js 22 or later to keep integers exact, but this is ${process.version}.`);
+    process.exit(1);
+}
+const { rawJSON } = JSON;
+
+/** @type {(key: string, value: unknown, context?: { source: string }) => unknown} */
+function decodeInteger(_key, value, context) {
+    // JSON.parse rounds above 2^53, but the source text has every digit.
+    return context && typeof value === "number" && !Number.isSafeInteger(value) ? BigInt(context.source) : value;
 }
 
-// JSON.stringify refuses BigInts.
-function toWire(value) {
-    if (Array.isArray(value)) {
-        return `[${value.map(toWire)}]`;
-    }
-    if (typeof value === 'object' && value !== null) {
-        return `{${Object.entries(value).map(([key, held]) => `${JSON.stringify(key)}:${toWire(held)}`)}}`;
-    }
-    return typeof value === 'bigint' ? String(value) : JSON.stringify(value);
+/** @type {(key: string, value: unknown) => unknown} */
+function encodeInteger(_key, value) {
+    return typeof value === "bigint" ? rawJSON(String(value)) : value;
 }
 
-const OPERATIONS = new Set(['create', 'join', 'leave', 'publish', 'poll', 'ack', 'retry']);
+/** @type {(error: unknown) => object} */
+function encodeError(error) {
+    return error instanceof Error ? { error: error.name, message: error.message } : { error: typeof error };
+}
 
-function call(broker, [operation, ...args]) {
+/** @type {(broker: EventBroker, call: Call) => object} */
+function call(broker, [name, ...args]) {
     try {
-        if (!OPERATIONS.has(operation)) {
-            throw new Error(`there is no operation ${operation}`);
+        const operation = OPERATIONS.find((known) => known === name);
+        // JavaScript ignores extra arguments, so the adapter has to count them.
+        if (!operation || args.length !== broker[operation].length) {
+            throw new TypeError(`no operation ${name} with ${args.length} arguments`);
         }
-        return { ok: broker[operation](...args) };
+        if (operation === "ack" || operation === "retry") {
+            // The broker takes even a small offset as a bigint.
+            args[4] = BigInt(args[4]);
+        }
+        return { ok: Reflect.apply(broker[operation], broker, args) };
     } catch (error) {
-        return failure(error);
+        return encodeError(error);
     }
 }
 
-function failure(error) {
-    return { error: error.name, message: error.message };
-}
-
-function respond({ hello, id, new: [capacity, options] = [], threads }) {
-    if (hello) {
+/** @type {(request: Request) => object} */
+function answer(request) {
+    if ("hello" in request) {
         return { hello: HELLO };
     }
     let broker;
     try {
-        broker = new EventBroker(capacity, { maxPayload: options?.max_payload });
+        broker = new EventBroker(...request.new);
     } catch (error) {
-        return { id, new: failure(error), results: [] };
+        return { id: request.id, new: encodeError(error), results: [] };
     }
-    return { id, results: threads.map((calls) => calls.map((each) => call(broker, each))) };
+    return { id: request.id, results: request.threads.map((thread) => thread.map((each) => call(broker, each))) };
 }
 
-// readline would also split lines at U+2028.
-async function* lines(input) {
-    let rest = '';
-    for await (const chunk of input.setEncoding('utf8')) {
-        const parts = (rest + chunk).split('\n');
-        rest = parts.pop();
-        yield* parts;
+// This loop replaces node:readline, which also splits lines at U+2028. A payload may contain that character.
+let pending = "";
+for await (const chunk of process.stdin.setEncoding("utf8")) {
+    const lines = (pending + chunk).split("\n");
+    pending = lines.pop() ?? "";
+    for (const line of lines) {
+        const request = JSON.parse(line, decodeInteger);
+        console.log(JSON.stringify(answer(request), encodeInteger));
     }
-}
-
-console.log = console.error; // only answers may go to standard output
-for await (const line of lines(process.stdin)) {
-    process.stdout.write(`${toWire(respond(JSON.parse(line, fromWire)))}\n`);
 }

@@ -1,170 +1,176 @@
-// A small event broker in JavaScript, which shares no code with the library. It is an example
-// of an implementation that the kit can test. Integers may be numbers or BigInts. Offsets are
-// BigInts, because numbers are exact only up to 2^53.
+// The event broker of event-broker.txt. Every call is atomic because no method yields to the event loop.
 
-export class InvalidArgument extends RangeError {
-    name = 'InvalidArgument';
-}
+/** @typedef {{ topic: string, partition: number, offset: bigint, payload: string }} BrokerRecord */
+/** @typedef {{ firstOffset: bigint, payloads: string[] }} Log The retained records of a partition. */
+/** @typedef {{ nextOffset: bigint, inFlight: boolean, owner?: string }} Cursor A group's progress in a partition. */
+/** @typedef {{ members: Set<string>, cursors: Cursor[] }} Group */
+/** @typedef {{ logs: Log[], groups: Map<string, Group> }} Topic */
 
-const IDENTIFIER = /^[A-Za-z0-9_-]{1,64}$/;
-const MAX_OFFSET = 2n ** 63n - 1n;
-
-function check(holds, argument, wanted) {
-    if (!holds) {
-        throw new InvalidArgument(`${argument} is not ${wanted}`);
-    }
-}
-
-function identifiers(names) {
-    for (const [argument, name] of Object.entries(names)) {
-        check(typeof name === 'string' && IDENTIFIER.test(name), argument, '1 to 64 of A-Z a-z 0-9 _ -');
-    }
-}
-
-function integer(argument, value, least, most) {
-    const whole = typeof value === 'bigint' || Number.isInteger(value);
-    check(whole && value >= least && value <= most, argument, `an integer from ${least} through ${most}`);
+// JavaScript has no invalid-argument exception, and bugs throw TypeError and RangeError too.
+export class InvalidArgumentError extends Error {
+    name = "InvalidArgumentError";
 }
 
 export class EventBroker {
     #capacity;
-    #maxPayload;
+    /** @type {Map<string, Topic>} */
     #topics = new Map();
 
-    constructor(capacityPerPartition, { maxPayload = 0 } = {}) {
-        integer('capacityPerPartition', capacityPerPartition, 1, 1000);
-        integer('maxPayload', maxPayload, 0, 1 << 20);
-        this.#capacity = Number(capacityPerPartition);
-        this.#maxPayload = Number(maxPayload) || 1024; // 0 means the default
+    /** @param {number} capacityPerPartition */
+    constructor(capacityPerPartition) {
+        checkRange("capacityPerPartition", capacityPerPartition, 1, 1000);
+        this.#capacity = capacityPerPartition;
     }
 
+    /** @type {(topic: string, partitionCount: number) => boolean} */
     create(topic, partitionCount) {
-        identifiers({ topic });
-        integer('partitionCount', partitionCount, 1, 64);
+        checkIdentifiers(topic);
+        checkRange("partitionCount", partitionCount, 1, 64);
         if (this.#topics.has(topic)) {
             return false;
         }
-        const partitions = Array.from({ length: Number(partitionCount) }, () => ({ base: 0n, payloads: [] }));
-        this.#topics.set(topic, { partitions, groups: new Map() });
+        const logs = Array.from({ length: partitionCount }, () => ({ firstOffset: 0n, payloads: [] }));
+        this.#topics.set(topic, { logs, groups: new Map() });
         return true;
     }
 
-    // Returns the offset, or -1n if the partition is full.
-    publish(topic, partition, payload) {
-        const log = this.#partition(topic, partition);
-        check(typeof payload === 'string' && payload.isWellFormed(), 'payload', 'a string that UTF-8 can write');
-        check(Buffer.byteLength(payload) <= this.#maxPayload, 'payload', `within ${this.#maxPayload} bytes`);
-        if (log.payloads.length === this.#capacity) {
-            return -1n;
-        }
-        return log.base + BigInt(log.payloads.push(payload) - 1);
-    }
-
-    // Returns the partitions of the member.
+    /** @type {(topic: string, group: string, member: string) => number[]} */
     join(topic, group, member) {
-        const { partitions, groups } = this.#topic(topic, { group, member });
-        if (!groups.has(group)) {
-            groups.set(group, { members: [], cursors: partitions.map(({ base }) => ({ committed: base, inFlight: false })) });
+        const { logs, groups } = this.#getTopic(topic);
+        checkIdentifiers(group, member);
+        let state = groups.get(group);
+        if (!state) {
+            const cursors = logs.map((log) => ({ nextOffset: log.firstOffset, inFlight: false }));
+            state = { members: new Set(), cursors };
+            groups.set(group, state);
         }
-        const joined = groups.get(group);
-        rebalance(joined, [...new Set([...joined.members, member])]);
-        return owned(joined, member);
+        state.members.add(member);
+        rebalance(state);
+        return [...logs.keys()].filter((partition) => state.cursors[partition].owner === member);
     }
 
+    /** @type {(topic: string, group: string, member: string) => boolean} */
     leave(topic, group, member) {
-        const left = this.#topic(topic, { group, member }).groups.get(group);
-        if (!left?.members.includes(member)) {
+        const { groups } = this.#getTopic(topic);
+        checkIdentifiers(group, member);
+        const state = groups.get(group);
+        if (!state?.members.delete(member)) {
             return false;
         }
-        rebalance(left, left.members.filter((name) => name !== member));
+        rebalance(state);
         return true;
     }
 
+    /** @type {(topic: string, partition: number, payload: string) => bigint} */
+    publish(topic, partition, payload) {
+        const { logs } = this.#getTopic(topic);
+        checkRange("partition", partition, 0, logs.length - 1);
+        if (typeof payload !== "string") {
+            throw new InvalidArgumentError("payload must be a string");
+        }
+        const log = logs[partition];
+        if (log.payloads.length >= this.#capacity) {
+            return -1n;
+        }
+        log.payloads.push(payload);
+        return log.firstOffset + BigInt(log.payloads.length - 1);
+    }
+
+    /** @type {(topic: string, group: string, member: string, maxRecords: number) => BrokerRecord[]} */
     poll(topic, group, member, maxRecords) {
-        const { partitions, groups } = this.#topic(topic, { group, member });
-        integer('maxRecords', maxRecords, 1, 64);
+        const { logs, groups } = this.#getTopic(topic);
+        checkIdentifiers(group, member);
+        checkRange("maxRecords", maxRecords, 1, 64);
+        const cursors = groups.get(group)?.cursors ?? [];
         const records = [];
-        for (const partition of owned(groups.get(group), member)) {
-            const cursor = groups.get(group).cursors[partition];
-            const payload = payloadAt(partitions[partition], cursor.committed);
-            if (!cursor.inFlight && payload !== undefined && records.length < maxRecords) {
+        for (const [partition, cursor] of cursors.entries()) {
+            const log = logs[partition];
+            const payload = log.payloads.at(Number(cursor.nextOffset - log.firstOffset));
+            if (cursor.owner === member && !cursor.inFlight && payload !== undefined && records.length < maxRecords) {
                 cursor.inFlight = true;
-                records.push({ topic, partition, offset: cursor.committed, payload });
+                records.push({ topic, partition, offset: cursor.nextOffset, payload });
             }
         }
         return records;
     }
 
+    /** @type {(topic: string, group: string, member: string, partition: number, offset: bigint) => boolean} */
     ack(topic, group, member, partition, offset) {
-        const cursor = this.#delivery(topic, group, member, partition, offset);
-        if (cursor === undefined) {
+        const cursor = this.#findDelivery(topic, group, member, partition, offset);
+        if (!cursor) {
             return false;
         }
         cursor.inFlight = false;
-        cursor.committed++;
-        trim(this.#topics.get(topic), Number(partition));
+        cursor.nextOffset += 1n;
+
+        // An acknowledgement advances one group by one offset, so it frees at most one record.
+        const { logs, groups } = this.#getTopic(topic);
+        const log = logs[partition];
+        if ([...groups.values()].every((state) => state.cursors[partition].nextOffset > log.firstOffset)) {
+            log.payloads.shift();
+            log.firstOffset += 1n;
+        }
         return true;
     }
 
+    /** @type {(topic: string, group: string, member: string, partition: number, offset: bigint) => boolean} */
     retry(topic, group, member, partition, offset) {
-        const cursor = this.#delivery(topic, group, member, partition, offset);
-        if (cursor === undefined) {
+        const cursor = this.#findDelivery(topic, group, member, partition, offset);
+        if (!cursor) {
             return false;
         }
         cursor.inFlight = false;
         return true;
     }
 
-    #topic(topic, names = {}) {
-        identifiers({ topic, ...names });
-        check(this.#topics.has(topic), 'topic', 'one that exists');
-        return this.#topics.get(topic);
+    /** @type {(topic: string, group: string, member: string, partition: number, offset: bigint) => Cursor | null} */
+    #findDelivery(topic, group, member, partition, offset) {
+        const { logs, groups } = this.#getTopic(topic);
+        checkIdentifiers(group, member);
+        checkRange("partition", partition, 0, logs.length - 1);
+        if (typeof offset !== "bigint" || offset < 0n || offset >= 2n ** 63n) {
+            throw new InvalidArgumentError("offset must be a bigint from 0 through 2^63 - 1");
+        }
+        const cursor = groups.get(group)?.cursors[partition];
+        return cursor?.inFlight && cursor.owner === member && cursor.nextOffset === offset ? cursor : null;
     }
 
-    #partition(topic, partition) {
-        const { partitions } = this.#topic(topic);
-        integer('partition', partition, 0, partitions.length - 1);
-        return partitions[Number(partition)];
-    }
-
-    // Returns the cursor if the member has this record in flight.
-    #delivery(topic, name, member, partition, offset) {
-        identifiers({ group: name, member });
-        this.#partition(topic, partition);
-        integer('offset', offset, 0n, MAX_OFFSET);
-        const group = this.#topics.get(topic).groups.get(name);
-        const cursor = group?.cursors[Number(partition)];
-        const theirs = cursor?.inFlight && owner(group, Number(partition)) === member;
-        return theirs && cursor.committed === BigInt(offset) ? cursor : undefined;
+    /** @type {(name: string) => Topic} */
+    #getTopic(name) {
+        checkIdentifiers(name);
+        const topic = this.#topics.get(name);
+        if (!topic) {
+            throw new InvalidArgumentError(`unknown topic ${name}`);
+        }
+        return topic;
     }
 }
 
-function owner({ members }, partition) {
-    return members[partition % members.length];
+/** @type {(group: Group) => void} */
+function rebalance(group) {
+    // The default sort compares code units, which is ASCII order for identifiers.
+    const members = [...group.members].sort();
+    for (const [partition, cursor] of group.cursors.entries()) {
+        const owner = members.length > 0 ? members[partition % members.length] : undefined;
+        if (owner !== cursor.owner) {
+            cursor.owner = owner;
+            cursor.inFlight = false;
+        }
+    }
 }
 
-function owned(group, member) {
-    return (group?.cursors ?? []).map((_, partition) => partition).filter((partition) => owner(group, partition) === member);
+/** @type {(...identifiers: string[]) => void} */
+function checkIdentifiers(...identifiers) {
+    for (const identifier of identifiers) {
+        if (typeof identifier !== "string" || !/^[A-Za-z0-9_-]{1,64}$/.test(identifier)) {
+            throw new InvalidArgumentError("an identifier must contain 1 to 64 ASCII letters, digits, _ or -");
+        }
+    }
 }
 
-// A partition that moves to another member loses its delivery, but keeps its progress.
-function rebalance(group, members) {
-    const before = group.cursors.map((_, partition) => owner(group, partition));
-    group.members = members.sort();
-    group.cursors.forEach((cursor, partition) => {
-        cursor.inFlight &&= owner(group, partition) === before[partition];
-    });
-}
-
-function payloadAt({ base, payloads }, offset) {
-    return payloads[Number(offset - base)];
-}
-
-// Removes the records that every group has acknowledged.
-function trim({ partitions, groups }, partition) {
-    const log = partitions[partition];
-    while ([...groups.values()].every(({ cursors }) => cursors[partition].committed > log.base)) {
-        log.payloads.shift();
-        log.base++;
+/** @type {(name: string, value: number, min: number, max: number) => void} */
+function checkRange(name, value, min, max) {
+    if (!Number.isInteger(value) || value < min || value > max) {
+        throw new InvalidArgumentError(`${name} must be an integer from ${min} through ${max}`);
     }
 }
