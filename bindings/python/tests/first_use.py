@@ -45,7 +45,8 @@ def try_out(folder: Path, install: list[str]) -> None:
 
     worker = re.findall(r"(?s)```python\n(.*?)```", README.read_text("utf-8"))[0]
     (folder / "worker.py").write_text(worker, "utf-8")
-    assert run(python, "-I", PRESS_CTRL_C, "worker.py", folder=folder) == "billed book\n"
+    printed = run(python, "-I", PRESS_CTRL_C, "worker.py", folder=folder)
+    assert printed == "billed pen\nbilled book\n"
 
     commands: list[list[str | Path]] = [[scripts / "eventbroker"], [python, "-m", "eventbroker"]]
     for command in commands:

@@ -1,4 +1,4 @@
-"""Runs the README's worker, whose file is the argument, and presses Ctrl-C when it prints.
+"""Runs the README's worker, whose file is the argument, and presses Ctrl-C after the book.
 
 The signal comes from within the process, so this also works on Windows and in an emulator.
 """
@@ -11,6 +11,8 @@ import time
 
 def print_and_press(*values: object) -> None:
     sys.stdout.write(" ".join(map(str, values)) + "\n")
+    if "book" not in values:
+        return
     while signal.getsignal(signal.SIGINT) is signal.default_int_handler:  # until run begins
         time.sleep(0.01)
     signal.raise_signal(signal.SIGINT)
