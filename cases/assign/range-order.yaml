@@ -167,3 +167,11 @@ cases:
     new: []
     steps:
       - {call: [range_assign, {t: 3}, [{id: "\u0100", topics: [t]}, {id: z, topics: [t]}, {id: " z", topics: [t]}]], returns: {" z": {t: [0]}, z: {t: [1]}, "\u0100": {t: [2]}}}
+
+  - id: range-sorts-digits-and-long-ids-as-strings
+    spec: [RA-04]
+    why: an id of digits is no number, and the last character of a long id counts
+    new: []
+    steps:
+      - {call: [range_assign, {t: 2}, [{id: "2", topics: [t]}, {id: "10", topics: [t]}]], returns: {"10": {t: [0]}, "2": {t: [1]}}}
+      - {call: [range_assign, {t: 2}, [{id: consumer-of-the-billing-service-1-b, topics: [t]}, {id: consumer-of-the-billing-service-1-a, topics: [t]}]], returns: {consumer-of-the-billing-service-1-a: {t: [0]}, consumer-of-the-billing-service-1-b: {t: [1]}}}

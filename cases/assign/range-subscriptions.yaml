@@ -109,3 +109,10 @@ cases:
     new: []
     steps:
       - {call: [range_assign, {t: 4}, [{id: "é", topics: [t]}, {id: "e\u0301", topics: [t]}, {id: a, topics: [t]}, {id: A, topics: [t]}]], returns: {"é": {t: [3]}, "e\u0301": {t: [2]}, a: {t: [1]}, A: {t: [0]}}}
+
+  - id: range-topic-is-no-prefix
+    spec: [RA-04, RA-05]
+    why: t and t1 are different topics
+    new: []
+    steps:
+      - {call: [range_assign, {t: 1, t1: 1}, [{id: a, topics: [t]}, {id: b, topics: [t1]}]], returns: {a: {t: [0]}, b: {t1: [0]}}}

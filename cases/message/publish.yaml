@@ -243,3 +243,13 @@ cases:
       - {call: [publish, t, a], returns: 98}
       - {call: [publish, t, a], returns: 99}
       - {call: [publish, t, a], returns: 100}
+
+  - id: message-log-keeps-its-beginning
+    spec: [MB-03, MB-04, MB-11]
+    why: after 1,025 more messages, a new group still gets the first one
+    new: [1]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, {repeat: a, times: 1024}], returns: 0}
+      - {for: i, from: 1, to: 1025, each: [{call: [publish, t, b], returns: $(i)}]}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: {repeat: a, times: 1024}, attempt: 1}}

@@ -153,3 +153,12 @@ cases:
       - {call: [offset, t, A], returns: 2}
       - {call: [drain], returns: 1}
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, b, 1], [2, c, 1], [2, c, 2]]}
+
+  - id: pubsub-failures-of-different-messages-do-not-add-up
+    spec: [PS-06]
+    why: each message fails once, and is then confirmed
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, [{for: i, from: 0, to: 5, each: [{match: m$(i), times: 1, ret: false}]}]], returns: null}
+      - {for: i, from: 0, to: 5, each: [{call: [publish, t, m$(i)], returns: $(i)}, {call: [drain], returns: 0}, {call: [drain], returns: 1}]}

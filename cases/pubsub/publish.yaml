@@ -126,7 +126,7 @@ cases:
     steps:
       - {call: [create_topic, t], returns: true}
       - {call: [subscribe, t, {repeat: a, times: 64}, []], returns: null}
-      - {call: [publish, t, " é€\n"], returns: 0}
-      - {call: [publish, t, ""], returns: 1}
+      - {call: [publish, t, ""], returns: 0}
+      - {call: [publish, t, " é€\n"], returns: 1}
       - {call: [drain], returns: 2}
-      - {call: [calls_of, t, {repeat: a, times: 64}], returns: [[0, " é€\n", 1], [1, "", 1]]}
+      - {call: [calls_of, t, {repeat: a, times: 64}], returns: [[0, "", 1], [1, " é€\n", 1]]}

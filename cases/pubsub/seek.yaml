@@ -447,3 +447,16 @@ cases:
       - {call: [seek, t, A, 0], returns: true}
       - {call: [drain], returns: 3}
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, b, 1], [2, c, 1], [0, a, 1], [1, b, 1], [2, c, 1]]}
+
+  - id: pubsub-seek-back-from-a-failed-message
+    spec: [PS-09, PS-06]
+    why: a message that waits for its retry does not hold up a seek
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [subscribe, t, a, [{times: 1, ret: false}]], returns: null}
+      - {call: [publish, t, z], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [seek, t, a, 0], returns: true}
+      - {call: [drain], returns: 2}

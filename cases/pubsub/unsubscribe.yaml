@@ -324,3 +324,28 @@ cases:
       - {call: [publish, t, c], returns: 2}
       - {call: [drain], returns: 3}
       - {call: [calls_of, t, B], returns: []}
+
+  - id: pubsub-unsubscribe-leaves-the-name-on-another-topic
+    spec: [PS-08]
+    why: the subscription with the same name on another topic still gets messages
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [subscribe, u, a, []], returns: null}
+      - {call: [unsubscribe, t, a], returns: true}
+      - {call: [publish, u, x], returns: 0}
+      - {call: [drain], returns: 1}
+
+  - id: pubsub-handler-replaces-its-own-subscription
+    spec: [PS-10, PS-08, PS-02]
+    why: the new subscription begins at the end, and the old one's confirmation does not move it
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, [{do: [[unsubscribe, t, a], [subscribe, t, a, []]]}]], returns: null}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [publish, t, z], returns: 1}
+      - {call: [drain], returns: 1}
+      - {call: [offset, t, a], returns: 2}

@@ -256,3 +256,16 @@ cases:
       - {call: [poll, t, g, M1, 1], returns: []}
       - {call: [leave, t, g, M1], returns: false}
       - {call: [ack, t, g, m1, 0, 0], returns: true}
+
+  - id: ack-and-retry-compare-all-64-bits
+    spec: [EB-13]
+    why: the offset 2^32 is not the offset 0
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [ack, t, g, m, 0, 4294967296], returns: false}
+      - {call: [retry, t, g, m, 0, 4294967296], returns: false}
+      - {call: [ack, t, g, m, 0, 0], returns: true}

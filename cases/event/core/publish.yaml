@@ -172,3 +172,12 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: {repeat: "é", times: 512}}]}
       - {call: [ack, t, g, m, 0, 1], returns: true}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 2, payload: ""}]}
+
+  - id: publish-of-null-to-a-full-partition-is-invalid
+    spec: [EB-05, EB-04]
+    why: the payload is validated before the room is checked
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, null], raises: invalid_argument}

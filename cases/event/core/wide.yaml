@@ -258,3 +258,11 @@ cases:
     steps:
       - {for: i, from: 1, to: 32, each: [{call: [create, t$(i), 1], returns: true}]}
       - {for: i, from: 1, to: 32, each: [{call: [publish, t$(i), 0, a], returns: 0}]}
+
+  - id: wide-topic-of-128-groups
+    spec: [EB-06]
+    why: a topic can have 128 groups
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {for: i, from: 1, to: 128, each: [{call: [join, t, g$(i), m], returns: [0]}]}

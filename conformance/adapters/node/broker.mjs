@@ -1,4 +1,5 @@
-// The event broker of event-broker.txt. Every call is atomic because no method yields to the event loop.
+// An event broker with only the profile core. It shares no code with the library.
+// Every call is atomic because no method yields to the event loop.
 
 /** @typedef {{ topic: string, partition: number, offset: bigint, payload: string }} BrokerRecord */
 /** @typedef {{ firstOffset: bigint, payloads: string[] }} Log The retained records of a partition. */

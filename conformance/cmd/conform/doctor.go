@@ -66,10 +66,11 @@ func examine(ctx context.Context, t target, timeout time.Duration, profiles prof
 			continue
 		}
 		code = runner.ExitFailed
-		fmt.Fprintf(&b, "  FAULT  %s: %s\n         fix: %s\n%s", textfile.Printable(f.About), textfile.Printable(f.Fault), textfile.Printable(f.Fix), report.Stderr(f.Stderr))
-		if hint := report.Hint(f.Profile, profiles); hint != "" {
-			fmt.Fprintf(&b, "         %s\n", hint)
+		fmt.Fprintf(&b, "  FAULT  %s: %s\n", textfile.Printable(f.About), textfile.Printable(f.Fault))
+		if hint := report.Hint(f.Profile, profiles.Before(f.Profile)); hint != "" {
+			fmt.Fprintf(&b, "         %s; if your broker has this profile:\n", hint)
 		}
+		fmt.Fprintf(&b, "         fix: %s\n%s", textfile.Printable(f.Fix), report.Stderr(f.Stderr))
 	}
 	if findings[0].Fault != "" {
 		code = runner.ExitBroken

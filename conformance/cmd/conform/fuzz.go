@@ -182,7 +182,7 @@ func (f *fuzzFlags) report(ctx context.Context, stdout io.Writer, result fuzz.Re
 func (f *fuzzFlags) show(b *strings.Builder, found fuzz.Found, o fuzz.Options) error {
 	c := found.Smallest.Case
 	next := report.Next{Again: fmt.Sprintf("%s fuzz %s --system %s --seed %d", quote(os.Args[0]), f.targets.flag(found.Surfaces[0]), c.System, o.Seed)}
-	next.Hint = report.Hint(c.Profile, f.targets.profiles)
+	next.Hint = report.Hint(c.Profile, f.targets.profiles.Before(c.Profile))
 	text := corpus.Format(c)
 	file := filepath.Join(f.save, c.ID+".yaml")
 	var err error

@@ -1,6 +1,7 @@
 package profile
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -30,22 +31,37 @@ func isPlainSubscription(c call) bool {
 	return err == nil
 }
 
-// isPlainGroup reports whether the call is valid, and its members have the same order in every language.
+// maxPartitions is the largest number of a topic's partitions in the core, because the specification promises no size.
+const maxPartitions = 10_000
+
+// isPlainGroup reports whether the call is valid, and has only plain members and sizes.
 func isPlainGroup(c call) bool {
+	counts, _ := c.arg("partitions_by_topic").(map[string]any)
+	for topic, count := range counts {
+		if n, _ := count.(int64); n > maxPartitions || isTooLong(topic) {
+			return false
+		}
+	}
 	members, _ := c.arg("members").([]any)
-	if slices.ContainsFunc(members, hasKafkasOrder) {
+	if slices.ContainsFunc(members, needsKafka) {
 		return false
 	}
-	// Without topics, the model validates the members but lists no partitions, of which there may be millions.
-	m := &model.Assign{Rules: model.CorrectAssignRules()}
-	_, wrongMembers := m.Call(c.Name, []any{map[string]any{}, c.arg("members")})
-	_, wrongTopics := m.Call(c.Name, []any{c.arg("partitions_by_topic"), []any{}})
-	return wrongMembers == nil && wrongTopics == nil
+	_, err := (&model.Assign{Rules: model.CorrectAssignRules()}).Call(c.Name, c.args)
+	return err == nil
 }
 
-// hasKafkasOrder reports whether a member has an instance id, or an id that UTF-16 and UTF-8 may sort differently.
-func hasKafkasOrder(member any) bool {
+// needsKafka reports whether a member has an instance id, an id that UTF-16 and UTF-8 may sort differently, or a
+// topic that is too long.
+func needsKafka(member any) bool {
 	fields, _ := member.(map[string]any)
 	id, _ := fields["id"].(string)
-	return fields["instance_id"] != nil || strings.ContainsFunc(id, func(r rune) bool { return r > 0xffff })
+	topics, _ := fields["topics"].([]any)
+	return fields["instance_id"] != nil || strings.ContainsFunc(id, func(r rune) bool { return r > 0xffff }) ||
+		slices.ContainsFunc(topics, isTooLong)
+}
+
+// isTooLong reports whether no subscription can name the topic.
+func isTooLong(topic any) bool {
+	name, _ := topic.(string)
+	return len(name) > math.MaxInt16
 }

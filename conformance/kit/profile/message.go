@@ -2,6 +2,9 @@ package profile
 
 import "github.com/eventbroker/eventbroker/conformance/kit/model"
 
+// mostAttempts is the largest max_attempts in the core, because a broker may limit it.
+const mostAttempts = 10
+
 // message follows a message broker. Its specification has one log, and names no invalid argument. So in the core,
 // create_topic is called once, and only gives that log a name.
 type message struct {
@@ -13,7 +16,7 @@ type message struct {
 func newMessage(args []any) (state, Profile) {
 	m := &message{groups: names{}}
 	broker, err := model.NewMessage(args, nil)
-	if err != nil {
+	if err != nil || broker.MaxAttempts > mostAttempts {
 		return m, Strict
 	}
 	m.maxAttempts = broker.MaxAttempts

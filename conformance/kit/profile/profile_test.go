@@ -67,9 +67,9 @@ func TestTracker_FindsTheEndOfTheCore(t *testing.T) {
 		{"pubsub", handler(``), `["subscribe","t","a",[]]`, Strict},
 		{"pubsub", handler(``), `["offset","t","b"]`, Strict},
 		{"pubsub", handler(`{"do":[["create_topic",""]]}`), `["drain"]`, Strict},
-		{"pubsub", handler(``) + `, ["seek","t","a",0]`, `["seek","t","a",1]`, Subscriptions},
+		{"pubsub", handler(``) + `, ["drain"], ["seek","t","a",0]`, `["seek","t","a",0]`, Subscriptions},
 		{"pubsub", handler(`{"ret":false}`) + `, ["drain"], ["drain"]`, `["drain"]`, Subscriptions},
-		{"pubsub", handler(`{"do":[["seek","t","a",0]]}`), `["drain"]`, Subscriptions},
+		{"pubsub", handler(`{"match":"y","ret":false}`) + `, ["publish","t","y"], ["drain"], ["drain"], ["seek","t","a",0]`, `["drain"]`, Subscriptions},
 		{"pubsub", handler(`{"do":[["publish","t","x"]]}`), `["drain"]`, Subscriptions}, // it would never end
 		{"pubsub", handler(``), `["subscribe","t","b",[{"do":[["drain"]]}]]`, Subscriptions},
 		{"pubsub", ``, `["wait_idle"]`, Subscriptions},
@@ -98,8 +98,9 @@ func TestTracker_ForgetsARefusedDrain(t *testing.T) {
 
 func TestSelection(t *testing.T) {
 	var s Selection
-	assert.Equal(t, "core", s.Without(Strict).String())
-	assert.Equal(t, "core,strict,workers,subscriptions,kafka", s.Without(Sending).String())
+	assert.Equal(t, "core", s.Before(Kafka).String())
+	assert.Equal(t, "core,strict,workers", s.Before(Sending).String())
+	assert.Equal(t, "core,strict", s.Before(Subscriptions).String())
 	require.NoError(t, s.Set("kafka, workers,kafka"))
 	assert.Equal(t, "workers,kafka", s.String())
 	assert.Equal(t, []string{"raw_bytes", "binary", "next"}, s.Features("event", []string{"raw_bytes", "binary", "next", "send"}))

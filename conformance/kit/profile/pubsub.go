@@ -32,10 +32,8 @@ func newPubSub(options map[string]any) (state, Profile) {
 
 // restart makes a new model, and repeats the calls.
 func (s *pubsub) restart() {
-	rules := model.CorrectPubSubRules()
-	rules.Park = func(*model.PubSubDelivery) { s.reached = Subscriptions } // the specification leaves the limit open
 	s.reached, s.handlerCalls = Core, 0
-	s.PubSub, _ = model.NewPubSubWith(rules, nil, s.options)
+	s.PubSub, _ = model.NewPubSubWith(s.rules(), nil, s.options)
 	if s.PubSub == nil {
 		return
 	}
@@ -43,6 +41,27 @@ func (s *pubsub) restart() {
 	for _, c := range s.calls {
 		_, _ = s.PubSub.Call(c.Name, c.args)
 	}
+}
+
+// rules leave the core at the third failure, after which a broker may give up. A broker may count the failures of a
+// message or those in a row, and a seek need not reset its count.
+func (s *pubsub) rules() model.PubSubRules {
+	type message struct {
+		cursor *model.PubSubCursor
+		offset int64
+	}
+	failures := map[message]int64{}
+	rules := model.CorrectPubSubRules()
+	rules.Seek = func(c *model.PubSubCursor, offset int64) { c.Next = offset }
+	rules.GivesUp = func(d *model.PubSubDelivery, limit int64) bool {
+		failed := message{d.Cursor, d.Offset}
+		failures[failed]++
+		if max(d.Attempt, failures[failed]) >= limit {
+			s.reached = Subscriptions
+		}
+		return false
+	}
+	return rules
 }
 
 func (s *pubsub) try(c call, allowed Selection) Profile {
@@ -83,7 +102,7 @@ func (s *pubsub) profileOf(c call) Profile {
 	switch {
 	case extendsPubSub(c):
 		return Subscriptions
-	case c.Name == "seek" && subscription != nil && offset >= 0 && offset <= topic.End() && !isPlainReplay(subscription.Cursor, offset):
+	case c.Name == "seek" && subscription != nil && c.isOrdinary() && subscription.Cursor.Next <= offset && offset <= topic.End(): // not back
 		return Subscriptions
 	case !c.isOrdinary(),
 		c.Name == "subscribe" && (topic == nil || subscription != nil),
@@ -92,11 +111,6 @@ func (s *pubsub) profileOf(c call) Profile {
 		return Strict
 	}
 	return Core
-}
-
-// isPlainReplay reports whether a seek moves back, and meets neither a running handler nor a count of failures.
-func isPlainReplay(cursor *model.PubSubCursor, offset int64) bool {
-	return offset <= cursor.Next && !cursor.Busy && cursor.Attempts == 0
 }
 
 // extendsPubSub reports whether a call or its handler has an operation or an option that the specification lacks.
@@ -111,7 +125,7 @@ func extendsPubSub(c call) bool {
 		for _, step := range steps {
 			words := step.([]any)
 			op, _ := pubsubSystem.FindAny(words[0].(string))
-			if op.Name == "drain" || extendsPubSub(call{op, words[1:]}) {
+			if op.Name == "drain" || op.Name == "seek" || extendsPubSub(call{op, words[1:]}) {
 				return true
 			}
 		}

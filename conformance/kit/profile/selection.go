@@ -48,14 +48,13 @@ func (s Selection) Features(system string, features []string) []string {
 	return slices.DeleteFunc(slices.Clone(features), func(feature string) bool { return !s.Allows(OfFeatures(system, feature)) })
 }
 
-// Without returns a selection that leaves out an extension. It also leaves out the later extensions that build on it.
-func (s Selection) Without(extension Profile) Selection {
-	rest := Selection{Core}
-	for _, p := range All()[1:] {
-		buildsOnIt := extension == Strict || extension < p && p <= Storage
-		if s.Has(p) && p != extension && !buildsOnIt {
-			rest = append(rest, p)
-		}
+// Before returns the core, and those of the allowed profiles on which an extension builds.
+func (s Selection) Before(extension Profile) Selection {
+	switch extension {
+	case Kafka:
+		return Selection{Core}
+	case Subscriptions:
+		return Selection{Core, Strict}
 	}
-	return rest
+	return slices.DeleteFunc(All()[:extension], func(p Profile) bool { return !s.Allows(p) })
 }

@@ -34,12 +34,35 @@ type Profile struct {
 	Hint    string         `json:"hint,omitempty" jsonschema:"How to leave out an extension that has failed."`
 }
 
-// Hint names the profile of a failure, and says how to leave it out. It returns "" for the core.
-func Hint(p profile.Profile, selected profile.Selection) string {
+// Hint names the profile of a failure, and says that the other profiles leave it out. It returns "" for the core.
+func Hint(p profile.Profile, others profile.Selection) string {
 	if p == profile.Core {
 		return ""
 	}
-	return fmt.Sprintf("this belongs to the profile %s, not to the core; --profile %s leaves it out", p, selected.Without(p))
+	return fmt.Sprintf("this belongs to the profile %s, not to the core; --profile %s leaves it out", p, others)
+}
+
+// withoutFailures returns the core, and the extensions that have run on a surface without a failure.
+func withoutFailures(r runner.Report) profile.Selection {
+	ran, failed := map[profile.Profile]bool{}, map[profile.Profile]bool{}
+	for _, o := range r.Outcomes {
+		if o.Verdict.Failed() {
+			failed[o.Case.Profile] = true
+		} else if passed(o) {
+			ran[o.Case.Profile] = true
+		}
+	}
+	return only(profile.All(), func(p profile.Profile) bool { return p == profile.Core || ran[p] && !failed[p] })
+}
+
+// writeAdvice writes a line for each surface that has passed cases of the core, and has failed only in extensions.
+func writeAdvice(b *strings.Builder, run Run) {
+	for _, r := range run.Reports {
+		core := runner.Report{Outcomes: only(r.Outcomes, func(o runner.Outcome) bool { return o.Case.Profile == profile.Core })}
+		if n := core.Count(passed); n > 0 && n == core.Count(judged) && r.Count(runner.Outcome.Red) > 0 {
+			fmt.Fprintf(b, "\nonly extensions failed on %s; --profile %s leaves them out", r.Surface, withoutFailures(r))
+		}
+	}
 }
 
 // profilesOf returns the result of each profile that has a case in the report.
@@ -56,7 +79,7 @@ func (run Run) profilesOf(r runner.Report) (profiles []Profile) {
 		case len(part.Outcomes) == 0:
 			continue
 		case result.Passed < result.Judged:
-			result.Verdict, result.Hint = ProfileFailed, Hint(p, r.Profiles)
+			result.Verdict, result.Hint = ProfileFailed, Hint(p, withoutFailures(r))
 		case part.Count(incomplete) > 0 || r.Broken != nil:
 			result.Verdict = ProfileIncomplete
 		case result.Judged == 0:

@@ -34,7 +34,7 @@ type Run struct {
 }
 
 func (run Run) next(r runner.Report, c *corpus.Case) Next {
-	next := Next{Again: run.Again(r.Surface, c), Hint: Hint(c.Profile, r.Profiles)}
+	next := Next{Again: run.Again(r.Surface, c), Hint: Hint(c.Profile, withoutFailures(r))}
 	if run.ProgramCommand != nil {
 		next.Program = run.ProgramCommand(r.Surface, c)
 	}
@@ -68,6 +68,7 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	writeProfiles(&b, run)
 	b.WriteByte('\n')
 	writeMatrix(&b, run.Reports)
+	writeAdvice(&b, run)
 	fmt.Fprintf(&b, "\n%s\n", Sum(run))
 	_, err := io.WriteString(w, b.String())
 	return err

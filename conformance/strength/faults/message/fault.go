@@ -50,7 +50,7 @@ func after(change func(m *model.Message, g *group, c call, result any) any, op s
 
 // Topics, names, payloads and limits.
 var topics = []fault{
-	{What: "max_attempts can be at most 1,000.", Core: true, Rules: func(r *rules) { r.MaxAttempts.Max = 1000 }},
+	{What: "max_attempts can be at most 1,000.", Rules: func(r *rules) { r.MaxAttempts.Max = 1000 }},
 	{What: "The constructor refuses a max_payload of 0.", Rules: func(r *rules) { r.MaxPayload.Min = 1 }},
 	{What: "The constructor refuses a max_payload of 1.", Hears: faults.Refuse("max_payload", 1)},
 	{What: "The constructor refuses a max_payload of 1 MiB.", Rules: func(r *rules) { r.MaxPayload.Max = 1<<20 - 1 }},

@@ -118,7 +118,6 @@ var seeks = []fault{
 		}, "seek"),
 	}, {
 		What: "A seek to the current position returns false.",
-		Core: true,
 		Around: func(p *model.PubSub) perform {
 			return func(c call) (any, error) {
 				s := subscriptionOf(p, c)
