@@ -6,7 +6,7 @@ class Refused(Exception):
 
 
 class Broker:
-    def __init__(self, capacity, max_payload=1024):
+    def __init__(self, capacity):
         if not 1 <= capacity <= 1000:
             raise Refused(f"capacity {capacity}")
         self.topics = {}

@@ -3,6 +3,7 @@ package adaptertest
 import (
 	"encoding/json"
 	"errors"
+	"regexp"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -54,6 +55,24 @@ func concurrent(last int64) func(request) string {
 		response["overlap"] = int64(1000)
 		return line(response)
 	}
+}
+
+// These match some requests and results that only extensions have.
+var (
+	extendedCall   = regexp.MustCompile(`"(max_\w+|dispatcher|retain|filter|policy|send|next_at|redeliver|encode_\w+|decode_assignment)"|"instance_id":"`)
+	extendedResult = regexp.MustCompile(`"generation_id":-?\d+`)
+)
+
+// onlyTheCore is correct in the core, and wrong in much of the extensions.
+func onlyTheCore(r request) string {
+	if text, _ := json.Marshal(r); extendedCall.Match(text) {
+		return line(map[string]any{"id": r.ID, "new": failure(errors.New("not in the core")), "results": []any{}})
+	}
+	answer := concurrent(11)(r)
+	if r.System != "event" {
+		answer = strings.ReplaceAll(answer, Error, "StubMisuse")
+	}
+	return extendedResult.ReplaceAllString(answer, `"generation_id":99`)
 }
 
 // timed answers like the model, and gives these times to each recorded call.

@@ -104,6 +104,7 @@ var stubs = map[string]stub{
 	// These record times.
 	"records":   {hello: recording, answer: timed("[1,1]")},
 	"threads":   {hello: recording, answer: concurrent(11)},
+	"core":      {hello: recording, answer: onlyTheCore},
 	"in-turn":   {hello: recording, answer: concurrent(10)}, // its calls do not overlap
 	"careless":  {hello: recording, answer: func(r request) string { return strings.ReplaceAll(concurrent(11)(r), `"ok":true`, `"ok":false`) }},
 	"untimed":   {hello: recording, answer: faithful},

@@ -1,0 +1,49 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestProfile_ABrokerWithOnlyTheCorePassesIt(t *testing.T) {
+	for _, command := range [][]string{
+		{"doctor"},
+		{"run", "--rounds=1", "--fail-fast"},
+		{"fuzz", "--seed=1", "--count=4000", "--shrink=0"},
+		{"check", "--seed=1", "--histories=5", "--save", t.TempDir()},
+	} {
+		code, out, _ := conform(t, append(command, stub("core"), "--profile=core")...)
+		assert.Equal(t, runner.ExitOK, code, out)
+
+		code, out, _ = conform(t, append(command, stub("core"), "--profile=strict,workers")...)
+		assert.Equal(t, runner.ExitFailed, code, out)
+		assert.Regexp(t, `belongs to the profile (strict|workers), not to the core; --profile core\S* leaves it out`, out)
+	}
+}
+
+func TestProfile_ThatLeavesNothingIsRefused(t *testing.T) {
+	for message, command := range map[string][]string{
+		`"cor" is none of core, strict`:                       {"list", "--profile=cor"},
+		"wrong-publish-payload belongs to the profile strict": {"run", stub("core"), "--profile=core", "wrong-publish-payload"},
+		"belongs to the profile kafka":                        {"list", "--profile=core", "RA-03"},
+		"no such calls for event, message, pubsub, assign":    {"fuzz", stub("core"), "--profile=services"},
+		"no such calls for message":                           {"check", stub("core"), "--profile=core", "--system=message"},
+	} {
+		code, _, stderr := conform(t, command...)
+		assert.Equal(t, runner.ExitUsage, code, command)
+		assert.Contains(t, stderr, message)
+	}
+}
+
+func TestRun_AKnownFailureOfAnAliasOnlyWarns(t *testing.T) {
+	known := filepath.Join(t.TempDir(), "known.txt")
+	require.NoError(t, os.WriteFile(known, []byte("history-wrong-join-group faithful fail why"), 0o600))
+	code, out, _ := conform(t, "run", stub("faithful"), "--known-failing", known, "history-wrong-join-group")
+	assert.Equal(t, runner.ExitOK, code, out)
+	assert.Contains(t, out, "this case only repeated wrong-join-group: remove this line")
+}
