@@ -153,7 +153,7 @@ func (f *checkFlags) plan(patterns []string) ([]corpus.Case, error) {
 		return f.concurrent(patterns)
 	}
 	wanted := slices.DeleteFunc(slices.Clone(history.Systems), func(system string) bool { return !f.wants(system) })
-	systems, err := systemsIn(f.targets.profiles, wanted, checkedProfiles)
+	systems, err := systemsIn(f.targets.profiles, wanted, true)
 	var cases []corpus.Case
 	for _, system := range systems {
 		cases = append(cases, historyCase(generated, system, f.histories))

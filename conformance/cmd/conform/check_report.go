@@ -61,7 +61,7 @@ func (f *checkFlags) writeOutcome(b *strings.Builder, r runner.Report, o runner.
 			fmt.Fprintf(b, "  saved in: %s\n", strings.Join(files, ", "))
 		}
 	}
-	if hint := report.Hint(o.Case.Profile, r.Profiles.Before(o.Case.Profile)); hint != "" && o.Verdict.Failed() {
+	if hint := report.HintFor(o, r); hint != "" && o.Verdict.Failed() {
 		fmt.Fprintf(b, "  %s\n", hint)
 	}
 	if o.Verdict != runner.NotApplicable {

@@ -67,7 +67,7 @@ func examine(ctx context.Context, t target, timeout time.Duration, profiles prof
 		}
 		code = runner.ExitFailed
 		fmt.Fprintf(&b, "  FAULT  %s: %s\n", textfile.Printable(f.About), textfile.Printable(f.Fault))
-		if hint := report.Hint(f.Profile, profiles.Before(f.Profile)); hint != "" {
+		if hint := report.Hint(f.Profile, f.Profile.Before(f.System)); hint != "" {
 			fmt.Fprintf(&b, "         %s; if your broker has this profile:\n", hint)
 		}
 		fmt.Fprintf(&b, "         fix: %s\n%s", textfile.Printable(f.Fix), report.Stderr(f.Stderr))

@@ -30,8 +30,8 @@ a number just out of range, an invalid name, or null. Only the systems, calls
 and options that a surface has are drawn for it. The same seed draws the same
 traces on all surfaces that have the same features.
 
-With --profile, only the calls of these profiles are drawn. An extension also
-gets those of core and strict. services and storage have no random calls.
+With --profile, only the calls of these profiles are drawn, and those of the
+profiles on which they build. services and storage have no random calls.
 
 A surface stops at its first trace that fails, crashes or times out. Then
 conform removes steps and simplifies arguments for as long as the trace still
@@ -140,7 +140,7 @@ func (f *fuzzFlags) options(given func(flag string) bool) (fuzz.Options, error) 
 	}
 	systems, err := systemsNamed(f.systems)
 	if err == nil {
-		o.Systems, err = systemsIn(f.targets.profiles, systems, fuzzedProfiles)
+		o.Systems, err = systemsIn(f.targets.profiles, systems, false)
 	}
 	if err == nil && f.save != "" {
 		err = os.MkdirAll(f.save, 0o755) // now, so that an error does not appear at the end
@@ -182,7 +182,7 @@ func (f *fuzzFlags) report(ctx context.Context, stdout io.Writer, result fuzz.Re
 func (f *fuzzFlags) show(b *strings.Builder, found fuzz.Found, o fuzz.Options) error {
 	c := found.Smallest.Case
 	next := report.Next{Again: fmt.Sprintf("%s fuzz %s --system %s --seed %d", quote(os.Args[0]), f.targets.flag(found.Surfaces[0]), c.System, o.Seed)}
-	next.Hint = report.Hint(c.Profile, f.targets.profiles.Before(c.Profile))
+	next.Hint = report.Hint(found.Smallest.Profile(), found.Smallest.Profile().Before(c.System))
 	text := corpus.Format(c)
 	file := filepath.Join(f.save, c.ID+".yaml")
 	var err error

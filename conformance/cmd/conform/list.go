@@ -31,7 +31,7 @@ func listCommand() *cobra.Command {
 		Long: `List the cases. A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in
 a shell, for example 'retry-*' or 'event/*', or a clause such as EB-05.
 
-Each case belongs to one profile: the last one of which it uses something.
+Each case belongs to one profile: the last in this list that its calls need.
 ` + describeProfiles(),
 		Example: `  conform list
   conform list 'retry-*'

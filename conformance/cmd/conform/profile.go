@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/spf13/pflag"
 )
 
@@ -41,22 +42,11 @@ func inProfiles(cases []corpus.Case, profiles profile.Selection) ([]corpus.Case,
 	return selected, nil
 }
 
-// The profiles of each system that the random calls of fuzz and of check can test.
-var (
-	eventProfiles = []profile.Profile{profile.Core, profile.Strict, profile.Workers, profile.Sending, profile.Admin}
-
-	fuzzedProfiles = map[string][]profile.Profile{
-		"event":   eventProfiles,
-		"message": {profile.Core, profile.Strict},
-		"pubsub":  {profile.Core, profile.Strict, profile.Subscriptions},
-		"assign":  {profile.Core, profile.Kafka},
-	}
-	checkedProfiles = map[string][]profile.Profile{"event": eventProfiles, "message": {profile.Strict}}
-)
-
 // systemsIn returns the systems whose random calls can test one of the profiles. It is an error if there are none.
-func systemsIn(profiles profile.Selection, systems []string, tested map[string][]profile.Profile) ([]string, error) {
-	kept := slices.DeleteFunc(slices.Clone(systems), func(system string) bool { return !slices.ContainsFunc(tested[system], profiles.Has) })
+func systemsIn(profiles profile.Selection, systems []string, withThreads bool) ([]string, error) {
+	kept := slices.DeleteFunc(slices.Clone(systems), func(system string) bool {
+		return !profiles.HasRandomCalls(system, surface.Features) || withThreads && profile.OfThreads(system) > profiles.Last(system)
+	})
 	if len(kept) == 0 {
 		return nil, fmt.Errorf("--profile %s: this command has no such calls for %s; use run", profiles, strings.Join(systems, ", "))
 	}

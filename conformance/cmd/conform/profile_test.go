@@ -22,8 +22,14 @@ func TestProfile_ABrokerWithOnlyTheCorePassesIt(t *testing.T) {
 
 		code, out, _ = conform(t, append(command, stub("core"), "--profile=strict,workers")...)
 		assert.Equal(t, runner.ExitFailed, code, out)
-		assert.Regexp(t, `belongs to the profile (strict|workers), not to the core; --profile core\S* leaves it out`, out)
+		assert.Regexp(t, `the profile (strict|workers).*; --profile core\S* leaves`, out)
 	}
+}
+
+func TestProfile_AWrongFieldOfAnExtensionDoesNotFailTheCore(t *testing.T) {
+	code, out, _ := conform(t, "run", stub("core"), "decode-example-*", "range-example-*")
+	assert.Equal(t, runner.ExitFailed, code)
+	assert.Regexp(t, `\ncore +2/2 +partial\nkafka +0/1 +fail\n`, out)
 }
 
 func TestProfile_ThatLeavesNothingIsRefused(t *testing.T) {
@@ -40,10 +46,10 @@ func TestProfile_ThatLeavesNothingIsRefused(t *testing.T) {
 	}
 }
 
-func TestRun_AKnownFailureOfAnAliasOnlyWarns(t *testing.T) {
+func TestRun_AKnownFailureOfAnAliasStillCounts(t *testing.T) {
 	known := filepath.Join(t.TempDir(), "known.txt")
-	require.NoError(t, os.WriteFile(known, []byte("history-wrong-join-group faithful fail why"), 0o600))
-	code, out, _ := conform(t, "run", stub("faithful"), "--known-failing", known, "history-wrong-join-group")
+	require.NoError(t, os.WriteFile(known, []byte("history-wrong-join-group careless fail why"), 0o600))
+	code, out, _ := conform(t, "run", stub("careless"), "--known-failing", known, "history-wrong-join-group")
 	assert.Equal(t, runner.ExitOK, code, out)
-	assert.Contains(t, out, "this case only repeated wrong-join-group: remove this line")
+	assert.Contains(t, out, "this case only repeated wrong-join-group: list that case instead")
 }

@@ -34,7 +34,8 @@ Each case belongs to one profile. --profile core runs only what the
 specifications demand, without this project's extensions. Each profile gets a
 verdict, for the systems that the surface has:
 
-  pass        all its cases passed, except those that the adapter cannot send
+  pass        all its cases passed, except those with values that the language
+              lacks; "pass without threads" if its concurrent cases did not run
   partial     no case failed, but the broker lacks a feature of the profile, or
               a PATTERN or --cases has selected the cases
   fail        a case failed, even if the failure is known
@@ -180,6 +181,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	}
 	known, retired := runner.SplitRetired(p.options.Known, p.all)
 	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids, f.targets.names()), retired
+	runner.MarkAliases(p.options.Known, run.Reports)
 	run.Exit = runner.Exit(run.Reports, run.Stale)
 	// The files come first, because a closed pipe on standard output ends the program.
 	if err := errors.Join(f.files.writeRun(run, f.cases), report.Text(stdout, run, f.verbose)); err != nil {

@@ -37,7 +37,7 @@ func TestRun_Green(t *testing.T) {
 func TestRun_WholeCorpusOnTheModel(t *testing.T) {
 	code, out, _ := conform(t, "run", stub("faithful"))
 	assert.Equal(t, runner.ExitOK, code, out)
-	assert.Regexp(t, `(?m)^core .* pass\n(.*\n)*storage +0/0 +not applicable$`, out)
+	assert.Regexp(t, `(?m)^core .* pass without threads\n(.*\n)*storage +0/0 +not applicable$`, out)
 }
 
 func TestRun_ExitCodes(t *testing.T) {

@@ -71,7 +71,6 @@ func (a *Adapter) compare(ctx context.Context, r Request, profiles profile.Selec
 		return response, err
 	}
 	native := a.hello.Errors[surface.InvalidArgument]
-	p := r.profile()
 	args, options := r.constructor()
 	m, err := model.New(r.System, args, options)
 	made := Result{}
@@ -88,13 +87,25 @@ func (a *Adapter) compare(ctx context.Context, r Request, profiles profile.Selec
 			if (corpus.Step{Call: call, Returns: got.Value}).HasShortForm() {
 				value = corpus.ShortForm(call.Op, value)
 			}
-			value, got.Value = profiles.Comparable(p, call.Op, value, got.Value)
-			if err := differ(r.System+": "+call.Op, resultOf(value, err, native), got, native); err != nil {
+			value, got.Value = profiles.Comparable(call.Op, value), profiles.Comparable(call.Op, got.Value)
+			want := resultOf(value, err, native)
+			if err := differ(r.System+": "+call.Op, want, got, native); err != nil {
+				if agreeInCore(call.Op, want, got) {
+					err = fmt.Errorf("%w; %w", err, errInExtension)
+				}
 				return response, err
 			}
 		}
 	}
 	return response, nil
+}
+
+var errInExtension = errors.New("the core's part of this result is right")
+
+// agreeInCore reports whether two results differ only in the parts that an extension adds.
+func agreeInCore(op string, want, got Result) bool {
+	core := profile.Selection{profile.Core}
+	return want.Error == got.Error && wire.Equal(core.Comparable(op, want.Value), core.Comparable(op, got.Value))
 }
 
 func resultOf(value any, err error, native string) Result {

@@ -16,7 +16,9 @@ type Finding struct {
 	Fault string // "" if there is none
 	Fix   string // how to fix the fault
 
-	Profile profile.Profile // of the calls that have shown the fault
+	// Of the calls that have shown the fault.
+	System  string
+	Profile profile.Profile
 
 	Stderr string // the end of its standard error, if the adapter ended
 }
@@ -62,14 +64,17 @@ func (x *examination) checks(ctx context.Context, hello Hello) []Finding {
 		var f Finding
 		for _, r := range c.requests(hello, i+1) {
 			p := max(c.profile, r.profile())
-			if f.Fault != "" || !x.profiles.Allows(p) {
+			if f.Fault != "" || p > x.profiles.Last(r.System) {
 				continue
 			}
 			f = x.check(ctx, c.about, c.fix, func() error {
 				_, err := x.adapter.compare(ctx, r, x.profiles)
+				if errors.Is(err, errInExtension) {
+					p = x.profiles.Last(r.System)
+				}
 				return err
 			})
-			f.Profile = p
+			f.System, f.Profile = r.System, p
 		}
 		if f.About != "" {
 			findings = append(findings, f)
@@ -79,7 +84,7 @@ func (x *examination) checks(ctx context.Context, hello Hello) []Finding {
 		"return the full name of the type of each error, not always the same name",
 		func() error { return x.adapter.probeErrors(ctx) }))
 	findings = append(findings, x.noteOnForm(ctx)...)
-	if !hello.Serial && slices.ContainsFunc(hello.Systems, func(system string) bool { return x.profiles.Allows(profile.OfThreads(system)) }) {
+	if !hello.Serial && slices.ContainsFunc(hello.Systems, func(system string) bool { return profile.OfThreads(system) <= x.profiles.Last(system) }) {
 		findings = append(findings, x.check(ctx, "threads make calls at the same time",
 			`make the calls in "before", then those of all threads at the same time, and add "at": [time of the call, time of its return] `+
 				`to each result, from one clock that counts nanoseconds; or add "serial": true to the hello`,

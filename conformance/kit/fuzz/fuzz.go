@@ -122,7 +122,9 @@ func (w *worker) work(ctx context.Context, o Options) {
 // judgeAll runs one trace of each system in turn, until a limit is reached. It returns the trace that failed, or nil.
 func (w *worker) judgeAll(ctx context.Context, session *runner.Session, o Options) (*numbered, runner.Outcome) {
 	hello := session.Report.Hello
-	systems := slices.DeleteFunc(slices.Clone(o.Systems), func(system string) bool { return !hello.Has(system) })
+	systems := slices.DeleteFunc(slices.Clone(o.Systems), func(system string) bool {
+		return !hello.Has(system) || !session.Report.Profiles.HasRandomCalls(system, hello.Features)
+	})
 	if len(systems) == 0 {
 		return nil, runner.Outcome{}
 	}

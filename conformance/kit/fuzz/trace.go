@@ -57,7 +57,7 @@ func scopeOf(r runner.Report, system string) scope {
 }
 
 func (s scope) hasConstructor(c *corpus.Case) bool {
-	return contain(s.features, needs(c)) && s.profiles.Allows(c.FindProfile())
+	return contain(s.features, needs(c)) && c.FindProfile() <= s.profiles.Last(c.System)
 }
 
 // draw also counts the results.

@@ -12,7 +12,7 @@ import (
 // assign has no state. Its specification decodes well-formed subscriptions and assigns ranges, and names no error.
 type assign struct{}
 
-func (assign) try(c call, _ Selection) Profile {
+func (assign) try(c call, _ Profile) Profile {
 	if c.Name == "decode_subscription" && isPlainSubscription(c) || c.Name == "range_assign" && isPlainGroup(c) {
 		return Core
 	}

@@ -22,12 +22,12 @@ type event struct {
 	calls  int
 }
 
-func (e *event) try(c call, allowed Selection) Profile {
+func (e *event) try(c call, last Profile) Profile {
 	p := Core
 	if e.exceedsSizes(c) {
 		p = Strict
 	}
-	if allowed.Allows(p) {
+	if p <= last {
 		e.add(c)
 	}
 	return p

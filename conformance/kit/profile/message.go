@@ -23,7 +23,7 @@ func newMessage(args []any) (state, Profile) {
 	return m, Core
 }
 
-func (m *message) try(c call, _ Selection) Profile {
+func (m *message) try(c call, _ Profile) Profile {
 	attempt, _ := c.arg("attempt").(int64)
 	switch {
 	case !c.isOrdinary(), c.arg("payload") == "", attempt > m.maxAttempts: // a broker may validate these

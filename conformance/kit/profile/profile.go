@@ -70,6 +70,24 @@ func All() (all []Profile) {
 	return all
 }
 
+// OfSystem returns the profiles that have cases of a system. Each builds on those before it.
+func OfSystem(system string) Selection {
+	switch system {
+	case "event":
+		return Selection{Core, Strict, Workers, Sending, Admin, Services, Storage}
+	case "message":
+		return Selection{Core, Strict}
+	case "pubsub":
+		return Selection{Core, Strict, Subscriptions}
+	}
+	return Selection{Core, Kafka}
+}
+
+// Before returns the profiles of a system on which this profile builds.
+func (p Profile) Before(system string) Selection {
+	return slices.DeleteFunc(OfSystem(system), func(other Profile) bool { return other >= p })
+}
+
 // Find returns the profile with this name.
 func Find(name string) (Profile, bool) {
 	i := slices.IndexFunc(All(), func(p Profile) bool { return p.String() == name })

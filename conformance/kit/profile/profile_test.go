@@ -98,12 +98,14 @@ func TestTracker_ForgetsARefusedDrain(t *testing.T) {
 
 func TestSelection(t *testing.T) {
 	var s Selection
-	assert.Equal(t, "core", s.Before(Kafka).String())
-	assert.Equal(t, "core,strict,workers", s.Before(Sending).String())
-	assert.Equal(t, "core,strict", s.Before(Subscriptions).String())
+	assert.Equal(t, "core", Kafka.Before("assign").String())
+	assert.Equal(t, "core,strict,workers", Sending.Before("event").String())
 	require.NoError(t, s.Set("kafka, workers,kafka"))
 	assert.Equal(t, "workers,kafka", s.String())
 	assert.Equal(t, []string{"raw_bytes", "binary", "next"}, s.Features("event", []string{"raw_bytes", "binary", "next", "send"}))
+	assert.Equal(t, Core, s.Last("message"))
+	assert.True(t, s.HasRandomCalls("event", []string{"next"}))
+	assert.False(t, s.HasRandomCalls("event", []string{"send", "create_with"}))
 	assert.Empty(t, Selection{Core}.Features("event", []string{"binary"}))
 	assert.ErrorContains(t, s.Set("core,"), `"" is none of core, strict`)
 }
@@ -116,13 +118,14 @@ func TestSelection_Comparable(t *testing.T) {
 		{"calls_of", `[[0,"x",2]]`, `[[0,"x"]]`, `[[0,"x",1]]`, `[[1,"x"]]`, Subscriptions},
 		{"decode_subscription", `{"version":3,"rack_id":"r"}`, `{"version":3}`, `{"version":3,"rack_id":null}`, `{"version":0}`, Kafka},
 	} {
-		passes := func(s Selection, of Profile, got string) bool {
-			return wire.Equal(s.Comparable(of, tc.op, decode(t, tc.want), decode(t, got)))
+		passes := func(s Selection, got string) bool {
+			return wire.Equal(s.Comparable(tc.op, decode(t, tc.want)), s.Comparable(tc.op, decode(t, got)))
 		}
-		assert.True(t, passes(nil, Core, tc.without), tc.op)
-		assert.True(t, passes(Selection{Core}, Core, tc.wrongExtension), tc.op)
-		assert.False(t, passes(nil, tc.extension, tc.without), tc.op)
-		assert.False(t, passes(nil, Core, tc.wrongExtension), tc.op)
-		assert.False(t, passes(Selection{Core}, Core, tc.wrongCore), tc.op)
+		for _, got := range []string{tc.without, tc.wrongExtension} {
+			assert.True(t, passes(Selection{Core}, got), got)
+			assert.False(t, passes(Selection{Core, tc.extension}, got), got)
+			assert.False(t, passes(nil, got), got)
+		}
+		assert.False(t, passes(Selection{Core}, tc.wrongCore), tc.op)
 	}
 }

@@ -64,17 +64,17 @@ func (s *pubsub) rules() model.PubSubRules {
 	return rules
 }
 
-func (s *pubsub) try(c call, allowed Selection) Profile {
+func (s *pubsub) try(c call, last Profile) Profile {
 	if s.PubSub == nil || s.reached == Subscriptions { // no call can change the profile any more
 		return s.reached
 	}
 	p := s.profileOf(c)
-	if !allowed.Allows(p) {
+	if p > last {
 		return p
 	}
 	s.reached = max(s.reached, p)
 	_, _ = s.PubSub.Call(c.Name, c.args)
-	if p = s.reached; allowed.Allows(p) {
+	if p = s.reached; p <= last {
 		s.calls = append(s.calls, c)
 	} else {
 		s.restart() // the model cannot undo a drain

@@ -3,30 +3,18 @@ package profile
 import (
 	"maps"
 	"slices"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
-// Comparable returns the expected and the actual result of a call, in the form in which they must be equal. The call
-// is part of a case of this profile.
-//
-// Two results have parts that belong to an extension: the attempts of calls_of, and the later fields of a subscription.
-// Outside that extension's cases, these parts count only if the extension is selected and the adapter returns them.
-func (s Selection) Comparable(of Profile, op string, want, got any) (any, any) {
-	var extension Profile
-	var trim func(any) any
-	switch op {
-	case "calls_of":
-		extension, trim = Subscriptions, withoutAttempts
-	case "decode_subscription":
-		extension, trim = Kafka, withoutLaterFields
-	default:
-		return want, got
+// Comparable returns a result without the parts that belong to an extension that is not selected. Two results of the
+// core have such parts: the attempts of calls_of, and the later fields of a subscription.
+func (s Selection) Comparable(op string, result any) any {
+	switch {
+	case op == "calls_of" && !s.Has(Subscriptions):
+		return withoutAttempts(result)
+	case op == "decode_subscription" && !s.Has(Kafka):
+		return withoutLaterFields(result)
 	}
-	if of == extension || s.Has(extension) && !wire.Equal(trim(got), got) {
-		return want, got
-	}
-	return trim(want), trim(got)
+	return result
 }
 
 func withoutAttempts(result any) any {

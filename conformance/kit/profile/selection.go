@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // A Selection has the profiles that a command tests, in their order. An empty selection stands for all profiles.
@@ -39,22 +41,33 @@ func (s Selection) String() string {
 // Has reports whether the cases of the profile are selected.
 func (s Selection) Has(p Profile) bool { return len(s) == 0 || slices.Contains(s, p) }
 
-// Allows reports whether a random call may belong to the profile. That includes the profiles on which all extensions
-// build, because no call of an extension works without a topic.
-func (s Selection) Allows(p Profile) bool { return s.Has(p) || p <= min(slices.Max(s), Strict) }
+// Last returns the last selected profile of a system, or the core. Random calls may belong to it and to all earlier
+// profiles, because it builds on them.
+func (s Selection) Last(system string) (last Profile) {
+	for _, p := range OfSystem(system) {
+		if s.Has(p) {
+			last = p
+		}
+	}
+	return last
+}
 
 // Features returns those of a surface's features that random calls may use.
 func (s Selection) Features(system string, features []string) []string {
-	return slices.DeleteFunc(slices.Clone(features), func(feature string) bool { return !s.Allows(OfFeatures(system, feature)) })
+	if len(s) == 0 {
+		return features
+	}
+	last := s.Last(system)
+	return slices.DeleteFunc(slices.Clone(features), func(feature string) bool { return OfFeatures(system, feature) > last })
 }
 
-// Before returns the core, and those of the allowed profiles on which an extension builds.
-func (s Selection) Before(extension Profile) Selection {
-	switch extension {
-	case Kafka:
-		return Selection{Core}
-	case Subscriptions:
-		return Selection{Core, Strict}
-	}
-	return slices.DeleteFunc(All()[:extension], func(p Profile) bool { return !s.Allows(p) })
+// HasRandomCalls reports whether a surface with these features gets random calls of a selected profile.
+func (s Selection) HasRandomCalls(system string, features []string) bool {
+	return slices.ContainsFunc(OfSystem(system), func(p Profile) bool {
+		isModelled := func(feature string) bool {
+			return byFeature[feature] == p && slices.Contains(surface.OperationFeatures, feature)
+		}
+		needsFeature := system == "event" && p > Strict
+		return s.Has(p) && (!needsFeature || slices.ContainsFunc(features, isModelled))
+	})
 }

@@ -10,15 +10,15 @@ import (
 // A Tracker follows the calls on one broker, because the profile of a call can depend on the earlier calls.
 type Tracker struct {
 	system  surface.System
-	allowed Selection
+	last    Profile // that a call may belong to
 	profile Profile // the last profile of the constructor and the added calls
 	state   state
 }
 
 // A state knows where the core of one system ends.
 type state interface {
-	// try returns the profile of a call. It remembers the call only if the selection allows that profile.
-	try(c call, allowed Selection) Profile
+	// try returns the profile of a call. It remembers the call only if that profile is not after last.
+	try(c call, last Profile) Profile
 }
 
 // A call has an operation of the reference model.
@@ -45,7 +45,7 @@ func (c call) text(name string) string {
 
 // NewTracker begins with the constructor of a broker. It will add only the calls that the selection allows.
 func NewTracker(system string, args []any, options map[string]any, allowed Selection) *Tracker {
-	t := &Tracker{allowed: allowed}
+	t := &Tracker{last: allowed.Last(system)}
 	t.system, _ = surface.FindSystem(system)
 	switch system {
 	case "event":
@@ -74,10 +74,10 @@ func (t *Tracker) Add(op string, args []any) bool {
 		return true
 	}
 	p := OfFeatures(t.system.Name, operation.Features(args)...)
-	if t.allowed.Allows(p) {
-		p = max(p, t.state.try(call{operation, args}, t.allowed))
+	if p <= t.last {
+		p = max(p, t.state.try(call{operation, args}, t.last))
 	}
-	if !t.allowed.Allows(p) {
+	if p > t.last {
 		return false
 	}
 	t.profile = max(t.profile, p)

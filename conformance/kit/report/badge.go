@@ -23,7 +23,8 @@ var (
 
 	// A passed profile is blue, because green says that nothing in the whole run has failed or is missing.
 	profileColours = map[ProfileVerdict]string{
-		ProfilePassed: "#0969da", ProfilePartial: "#6e7781", ProfileIncomplete: toneColours[Warning], ProfileFailed: toneColours[Bad],
+		ProfilePassed: "#0969da", ProfileSerial: "#0969da", ProfilePartial: "#6e7781",
+		ProfileIncomplete: toneColours[Warning], ProfileFailed: toneColours[Bad],
 	}
 )
 

@@ -123,6 +123,12 @@ func surfaceOf(run Run, r runner.Report) Surface {
 		if o.Verdict.Failed() || incomplete(o) {
 			result.Again = run.Again(r.Surface, o.Case)
 		}
+		if o.Profile() != o.Case.Profile {
+			result.Profile = o.Profile().String()
+		}
+		if o.Verdict.Failed() {
+			result.Hint = HintFor(o, r)
+		}
 		if o.Verdict.Failed() && o.Case.Check == "" {
 			if program := run.Program(r.Surface, o); len(program) <= mostProgram {
 				result.Program = program

@@ -54,7 +54,11 @@ func (d *Document) Compare(old *Document) error {
 	cases := d.casesByName()
 	for k, now := range d.results() { // an older version may have run the aliases as cases
 		for _, id := range cases[k.name].Aliases {
-			after[key{k.surface, Name{k.name.System, id}}] = *now
+			alias := key{k.surface, Name{k.name.System, id}}
+			after[alias] = *now
+			if before[k].Verdict == "" {
+				before[k] = before[alias]
+			}
 		}
 	}
 	isWorse := func(k key) bool {

@@ -112,6 +112,8 @@ type Result struct {
 	Histories string         `json:"histories,omitempty" jsonschema:"How many histories of a concurrent case were checked."`
 	Step      *int           `json:"step,omitempty" jsonschema:"The number of the step that failed, crashed or hung; in the history if there is one."`
 	Again     string         `json:"again,omitempty" jsonschema:"The command that runs the case again."`
+	Profile   string         `json:"profile,omitempty" jsonschema:"The profile for which the result counts, if it differs from the case's: the calls are random, or only an extension's part of a result is wrong."`
+	Hint      string         `json:"hint,omitempty" jsonschema:"For a failure outside the core: its profile, and how to leave that out."`
 	Micros    *int64         `json:"microseconds,omitempty"`
 	Evidence
 	OldFields

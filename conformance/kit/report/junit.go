@@ -111,7 +111,7 @@ func junitOf(run Run, r runner.Report, o runner.Outcome) junitCase {
 	switch {
 	case o.Red():
 		var b strings.Builder
-		b.WriteString(Failure(r.Surface, o, run.next(r, o.Case)))
+		b.WriteString(Failure(r.Surface, o, run.next(r, o)))
 		fault := &junitFault{Message: message(o), Text: b.String()}
 		if o.Verdict == runner.Fail {
 			c.Failure = fault

@@ -15,15 +15,16 @@ type ProfileVerdict string
 
 // Verdicts of profiles.
 const (
-	ProfileFailed     ProfileVerdict = "fail"       // a case has failed, even if the failure is known
-	ProfileIncomplete ProfileVerdict = "incomplete" // a case has no result, or the adapter is broken
-	ProfilePartial    ProfileVerdict = "partial"    // no case has failed, but a feature is missing, or only some cases were selected
+	ProfileFailed     ProfileVerdict = "fail"                 // a case has failed, even if the failure is known
+	ProfileIncomplete ProfileVerdict = "incomplete"           // a case has no result, or the adapter is broken
+	ProfilePartial    ProfileVerdict = "partial"              // no case has failed, but a feature is missing, or only some cases were selected
+	ProfileSerial     ProfileVerdict = "pass without threads" // the adapter cannot run the concurrent cases
 	ProfilePassed     ProfileVerdict = "pass"
 	ProfileAbsent     ProfileVerdict = "not applicable"
 )
 
 // ProfileVerdicts lists the verdicts of profiles, the worst first.
-var ProfileVerdicts = []ProfileVerdict{ProfileFailed, ProfileIncomplete, ProfilePartial, ProfilePassed, ProfileAbsent}
+var ProfileVerdicts = []ProfileVerdict{ProfileFailed, ProfileIncomplete, ProfilePartial, ProfileSerial, ProfilePassed, ProfileAbsent}
 
 // A Profile is the result of one profile on one surface.
 type Profile struct {
@@ -31,38 +32,6 @@ type Profile struct {
 	Verdict ProfileVerdict `json:"verdict" jsonschema:"For the systems that the surface has. Partial means that no case failed, but the broker lacks a feature of the profile, or only some cases were selected. Known failures count as failures."`
 	Passed  int            `json:"passed"`
 	Judged  int            `json:"judged" jsonschema:"The number of cases that ran and have a result."`
-	Hint    string         `json:"hint,omitempty" jsonschema:"How to leave out an extension that has failed."`
-}
-
-// Hint names the profile of a failure, and says that the other profiles leave it out. It returns "" for the core.
-func Hint(p profile.Profile, others profile.Selection) string {
-	if p == profile.Core {
-		return ""
-	}
-	return fmt.Sprintf("this belongs to the profile %s, not to the core; --profile %s leaves it out", p, others)
-}
-
-// withoutFailures returns the core, and the extensions that have run on a surface without a failure.
-func withoutFailures(r runner.Report) profile.Selection {
-	ran, failed := map[profile.Profile]bool{}, map[profile.Profile]bool{}
-	for _, o := range r.Outcomes {
-		if o.Verdict.Failed() {
-			failed[o.Case.Profile] = true
-		} else if passed(o) {
-			ran[o.Case.Profile] = true
-		}
-	}
-	return only(profile.All(), func(p profile.Profile) bool { return p == profile.Core || ran[p] && !failed[p] })
-}
-
-// writeAdvice writes a line for each surface that has passed cases of the core, and has failed only in extensions.
-func writeAdvice(b *strings.Builder, run Run) {
-	for _, r := range run.Reports {
-		core := runner.Report{Outcomes: only(r.Outcomes, func(o runner.Outcome) bool { return o.Case.Profile == profile.Core })}
-		if n := core.Count(passed); n > 0 && n == core.Count(judged) && r.Count(runner.Outcome.Red) > 0 {
-			fmt.Fprintf(b, "\nonly extensions failed on %s; --profile %s leaves them out", r.Surface, withoutFailures(r))
-		}
-	}
 }
 
 // profilesOf returns the result of each profile that has a case in the report.
@@ -70,22 +39,28 @@ func (run Run) profilesOf(r runner.Report) (profiles []Profile) {
 	// The features of languages do not count, because a broker is complete without them.
 	lacksFeature := func(o runner.Outcome) bool {
 		missing := slices.DeleteFunc(slices.Clone(o.Case.Needs), r.Hello.Has)
-		return r.Hello.Has(o.Case.System) && profile.OfFeatures(o.Case.System, missing...) != profile.Core
+		return profile.OfFeatures(o.Case.System, missing...) != profile.Core
 	}
 	for _, p := range profile.All() {
-		part := runner.Report{Outcomes: only(r.Outcomes, func(o runner.Outcome) bool { return o.Case.Profile == p })}
+		part := runner.Report{Outcomes: only(r.Outcomes, func(o runner.Outcome) bool { return o.Profile() == p })}
+		if len(part.Outcomes) == 0 {
+			continue
+		}
+		if len(r.Hello.Systems) > 0 { // otherwise the adapter has not started
+			part.Outcomes = only(part.Outcomes, func(o runner.Outcome) bool { return r.Hello.Has(o.Case.System) })
+		}
 		result := Profile{Name: p.String(), Verdict: ProfilePassed, Passed: part.Count(passed), Judged: part.Count(judged)}
 		switch {
-		case len(part.Outcomes) == 0:
-			continue
 		case result.Passed < result.Judged:
-			result.Verdict, result.Hint = ProfileFailed, Hint(p, withoutFailures(r))
-		case part.Count(incomplete) > 0 || r.Broken != nil:
+			result.Verdict = ProfileFailed
+		case part.Count(incomplete) > 0 || r.Broken != nil && result.Judged > 0:
 			result.Verdict = ProfileIncomplete
 		case result.Judged == 0:
 			result.Verdict = ProfileAbsent
 		case run.Partial || part.Count(lacksFeature) > 0:
 			result.Verdict = ProfilePartial
+		case r.Hello.Serial && part.Count(func(o runner.Outcome) bool { return len(o.Case.Threads) > 0 }) > 0:
+			result.Verdict = ProfileSerial
 		}
 		profiles = append(profiles, result)
 	}

@@ -42,8 +42,9 @@ func TestProfiles_AFailedExtensionLeavesTheCorePassed(t *testing.T) {
 	d := document(r, other)
 	assert.Equal(t, []report.Profile{
 		{Name: "core", Verdict: report.ProfilePassed, Passed: 1, Judged: 1},
-		{Name: "strict", Verdict: report.ProfileFailed, Judged: 2, Hint: hint},
+		{Name: "strict", Verdict: report.ProfileFailed, Judged: 2},
 	}, d.Surfaces[0].Profiles)
+	assert.Equal(t, hint, d.Surfaces[0].Cases[1].Hint)
 	assert.Regexp(t, `(?s)>core: pass<.*>strict: fail<`, written(t, d.Badge))
 	assert.Contains(t, written(t, d.Markdown), "- core: `pass`\n- strict: `fail on mine; pass on other`\n")
 	assert.Regexp(t, `(?s)`+hint+`.*on mine \(profile strict\)\n.*\nstrict +2/4 +fail on mine; pass on other\n.*\nonly extensions failed on mine; --profile core leaves them out\nFAILED`, text(t, runOf(runner.ExitFailed, r, other), false))
@@ -55,4 +56,9 @@ func TestCompare_AnAliasIsNotGone(t *testing.T) {
 	d := document(now)
 	require.NoError(t, d.Compare(document(verdicts("ppp"))))
 	assert.Equal(t, "0 newly failing, 0 mended, 1 gone", d.Title)
+
+	now.Outcomes[0].Verdict = runner.Fail
+	d = document(now)
+	require.NoError(t, d.Compare(document(verdicts(" f"))))
+	assert.Equal(t, "0 newly failing, 0 mended, 0 gone", d.Title)
 }

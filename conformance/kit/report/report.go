@@ -33,10 +33,10 @@ type Run struct {
 	Show string // the command that prints a whole case, if its id is added; "" to leave out the hint
 }
 
-func (run Run) next(r runner.Report, c *corpus.Case) Next {
-	next := Next{Again: run.Again(r.Surface, c), Hint: Hint(c.Profile, withoutFailures(r))}
+func (run Run) next(r runner.Report, o runner.Outcome) Next {
+	next := Next{Again: run.Again(r.Surface, o.Case), Hint: HintFor(o, r)}
 	if run.ProgramCommand != nil {
-		next.Program = run.ProgramCommand(r.Surface, c)
+		next.Program = run.ProgramCommand(r.Surface, o.Case)
 	}
 	return next
 }
@@ -111,11 +111,11 @@ func writeGroup(b *strings.Builder, run Run, r runner.Report, g Group, outcomes 
 		fmt.Fprintf(b, "%s: %d failures\n\n", g.Clause, len(g.Cases))
 	}
 	for _, name := range g.Cases[:full] {
-		b.WriteString(Failure(r.Surface, outcomes[name], run.next(r, outcomes[name].Case)))
+		b.WriteString(Failure(r.Surface, outcomes[name], run.next(r, outcomes[name])))
 	}
 	for _, name := range g.Cases[full:] {
 		b.WriteString(headline(r.Surface, outcomes[name]))
-		if p := outcomes[name].Case.Profile; p != profile.Core {
+		if p := outcomes[name].Profile(); p != profile.Core {
 			fmt.Fprintf(b, " (profile %s)", p)
 		}
 		b.WriteByte('\n')

@@ -2,6 +2,7 @@ package runner
 
 import (
 	_ "embed"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -23,7 +24,7 @@ func SplitRetired(list []Known, cases []corpus.Case) (current []Known, warnings 
 	for _, c := range cases {
 		delete(gone, c.ID)
 		for _, id := range c.Aliases {
-			gone[id] = "this case only repeated " + c.ID + ": remove this line"
+			gone[id] = "this case only repeated " + c.ID + ": list that case instead"
 		}
 	}
 	for _, entry := range list {
@@ -34,4 +35,18 @@ func SplitRetired(list []Known, cases []corpus.Case) (current []Known, warnings 
 		}
 	}
 	return current, warnings
+}
+
+// MarkAliases marks the failures that the list has only under an alias of their case.
+func MarkAliases(list []Known, reports []Report) {
+	for _, r := range reports {
+		for n, o := range r.Outcomes {
+			isListed := func(k Known) bool {
+				return k.Surface == r.Surface && k.Verdict == o.Verdict && slices.Contains(o.Case.Aliases, k.Case)
+			}
+			if i := slices.IndexFunc(list, isListed); i >= 0 && o.Red() {
+				r.Outcomes[n].Known = &list[i]
+			}
+		}
+	}
 }

@@ -109,13 +109,11 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 	return o.Verdict != Fail
 }
 
-// noteProfile gives a random case the profile of the script that has failed, or else the last profile of all its scripts.
+// noteProfile notes the profile of the script that has failed, or else the last profile of all scripts.
 func (o *Outcome) noteProfile(s history.Script) {
-	own := *o.Case // surfaces share the case
-	if p := s.Profile(); p > own.Profile || o.Verdict.Failed() {
-		own.Profile = p
+	if p := s.Profile(); p > o.reached || o.Verdict.Failed() {
+		o.reached = p
 	}
-	o.Case = &own
 }
 
 // judgeHistory checks one history and counts it.

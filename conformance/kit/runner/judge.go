@@ -47,7 +47,7 @@ func JudgeIn(profiles profile.Selection, c *corpus.Case, r adapter.Response, err
 		}
 		if op, _ := system.FindAny(step.Call.Op); got.Error == "" {
 			got.Value = inFormOfCase(op, got.Value, want.Value, errors)
-			want.Value, got.Value = profiles.Comparable(c.Profile, op.Name, want.Value, got.Value)
+			want.Value, got.Value = profiles.Comparable(op.Name, want.Value), profiles.Comparable(op.Name, got.Value)
 		}
 		if !same(want, got) {
 			return &Divergence{i, want, got}

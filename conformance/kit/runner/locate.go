@@ -17,7 +17,7 @@ func locate(ctx context.Context, s Surface, outcomes []Outcome, options Options)
 	var fatal []*Outcome
 	for i, o := range outcomes {
 		if (o.Verdict == Crash || o.Verdict == Timeout) && !isConcurrent(o.Case) &&
-			len(o.Case.Steps) <= maxSearchSteps && !options.knows(o.Case.ID, s.Name) {
+			len(o.Case.Steps) <= maxSearchSteps && !options.knows(o.Case, s.Name) {
 			fatal = append(fatal, &outcomes[i])
 		}
 	}

@@ -43,7 +43,12 @@ type Outcome struct {
 
 	Histories *Tally   // for a concurrent case
 	Illegal   *Illegal // the history that failed
+
+	reached profile.Profile // by random calls, or by the wrong part of a result
 }
+
+// Profile returns the profile for which the outcome counts. It may come after the case's own.
+func (o Outcome) Profile() profile.Profile { return max(o.Case.Profile, o.reached) }
 
 // Red reports whether the case failed and is not in the list of known failures.
 func (o Outcome) Red() bool { return o.Verdict.Failed() && o.Known == nil }

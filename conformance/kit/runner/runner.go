@@ -137,15 +137,15 @@ func (s *Session) all(ctx context.Context, outcomes []Outcome, order []int, o Op
 		if o.Progress != nil {
 			o.Progress()
 		}
-		stop = o.FirstFailure && outcomes[n].Verdict.Failed() && !o.knows(outcomes[n].Case.ID, s.Report.Surface)
+		stop = o.FirstFailure && outcomes[n].Verdict.Failed() && !o.knows(outcomes[n].Case, s.Report.Surface)
 	}
 	s.Close(ctx)
 	return !s.Over() && !stop
 }
 
 // knows reports whether the case is in the list of known failures of the surface.
-func (o Options) knows(id, surface string) bool {
-	return slices.ContainsFunc(o.Known, func(k Known) bool { return k.Case == id && k.Surface == surface })
+func (o Options) knows(c *corpus.Case, surface string) bool {
+	return slices.ContainsFunc(o.Known, func(k Known) bool { return slices.Contains(c.IDs(), k.Case) && k.Surface == surface })
 }
 
 // Request returns the request for a sequential case.

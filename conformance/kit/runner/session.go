@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
@@ -114,6 +115,10 @@ func (s *Session) Judge(ctx context.Context, c *corpus.Case) Outcome {
 		}
 		return o
 	}
+	if c.IsRandom() && !s.surface.Profiles.HasRandomCalls(c.System, s.Report.Hello.Features) {
+		o.Verdict, o.Detail = NotApplicable, "needs a feature of "+s.surface.Profiles.String()
+		return o
+	}
 	if own := s.surface.Own; own != nil && own.SerialSends && onlySends(c) {
 		o.Verdict, o.Detail = NotApplicable, "its threads only send, and the sends of this surface do not overlap"
 		return o
@@ -163,8 +168,13 @@ func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
 	if s.Report.Hello.ShortForm {
 		c = c.InShortForm()
 	}
-	if o.Divergence = JudgeIn(s.surface.Profiles, c, response, s.surface.errors(s.Report.Hello)); o.Divergence != nil {
-		o.Verdict = Fail
+	natives := s.surface.errors(s.Report.Hello)
+	if o.Divergence = JudgeIn(s.surface.Profiles, c, response, natives); o.Divergence == nil {
+		return
+	}
+	o.Verdict = Fail
+	if JudgeIn(profile.Selection{c.Profile}, c, response, natives) == nil { // only an extension's part of a result is wrong
+		o.reached = s.surface.Profiles.Last(c.System)
 	}
 }
 

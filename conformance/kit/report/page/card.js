@@ -100,7 +100,7 @@ function evidence(c, result) {
     c.clauses.map((clause) => html("p", { class: "rule" }, html("b", {}, clause.id), " ", prose(clause.text)));
   return [
     result.known && html("p", {}, `Known failure: ${result.known}`),
-    STATUSES[result.status]?.red && profileHint(c.profile, result.profiles),
+    result.hint && html("p", {}, `Note: ${result.hint}.`),
     result.abridged && html("p", {}, "Details are left out to keep this page small. Run this case alone to see them."),
     comparison(steps, result),
     unanswered && !result.abridged && stderrFold(result.stderr, true),

@@ -5,14 +5,14 @@ const FEW = 5; // cards of a group that are shown at first
 const MANY = 30; // longer lists are folded
 
 const fits = (wanted, value) => !wanted || wanted === value;
-const matchesResult = (filter, result) => fits(filter.surface, result.surface) && fits(filter.status, result.status);
+const matchesResult = (filter, result) =>
+  fits(filter.surface, result.surface) && fits(filter.status, result.status) && fits(filter.profile, result.profile);
 
-function matchesCase(filter, { spec = [], why = "", profile = "", ...name }) {
+function matchesCase(filter, { spec = [], why = "", ...name }) {
   const words = (filter.search ?? "").toLowerCase().split(/[ *]/);
   const text = `${nameOf(name)} ${why} ${spec}`.toLowerCase();
   return (
     fits(filter.case, nameOf(name)) &&
-    fits(filter.profile, profile) &&
     (!filter.clause || spec.includes(filter.clause)) &&
     words.every((word) => text.includes(word))
   );

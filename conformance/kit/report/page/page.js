@@ -11,14 +11,13 @@ async function load() {
   const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
   const report = { surfaces: [], groups: [], clauses: [], stale: [], ...(await new Response(unpacked).json()) };
   const changes = new Map(report.diff?.changes?.map((change) => [`${change.surface} ${nameOf(change)}`, change]));
-  report.results = report.surfaces.flatMap(({ name, cases, profiles }) =>
+  report.results = report.surfaces.flatMap(({ name, cases }) =>
     cases.map((result) => {
       const change = changes.get(`${name} ${nameOf(result)}`);
       return {
         sentence: change?.sentence,
         ...result,
         surface: name,
-        profiles,
         status: result.known ? "known" : result.verdict,
         change: change?.kind,
       };
@@ -27,6 +26,7 @@ async function load() {
   const results = Map.groupBy(report.results, nameOf);
   for (const c of report.cases) {
     c.results = results.get(nameOf(c)) ?? [];
+    for (const result of c.results) result.profile ??= c.profile;
     c.clauses = report.clauses.filter((clause) => c.spec.includes(clause.id));
   }
   return report;

@@ -1,7 +1,7 @@
 // Shows the verdict of each profile.
 
 // The page is a Go template, so a type must not begin with two braces.
-/** @typedef { {name: string, verdict: string, passed: number, judged: number, hint?: string} } Profile */
+/** @typedef { {name: string, verdict: string, passed: number, judged: number} } Profile */
 
 /**
  * Returns a link to the cases of each profile. Surfaces with different verdicts get different links.
@@ -17,21 +17,11 @@ function profileChips(surfaces) {
     const where = list.length === 1 ? surface : plural(list.length, "surface");
     const attributes = {
       class: "chip",
-      "data-status": verdict === "partial" ? "incomplete" : verdict,
+      "data-status": verdict === "partial" ? "incomplete" : verdict.replace(" without threads", ""),
       title: list.map((p) => `${p.surface}: ${p.passed} of ${p.judged} passed`).join("\n"),
       href: address({ profile: name }),
     };
     return html("a", attributes, `${name}: ${verdict}`, list.length < surfaces.length && ` on ${where}`);
   });
   return chips.length > 0 && html("p", { class: "profiles" }, "Profiles: ", chips);
-}
-
-/**
- * Says how to leave out the profile of a failure.
- * @param {string | undefined} name
- * @param {Profile[]} profiles of the surface
- */
-function profileHint(name, profiles = []) {
-  const hint = profiles.find((p) => p.name === name)?.hint;
-  return hint && html("p", {}, `${hint[0].toUpperCase()}${hint.slice(1)}.`);
 }
