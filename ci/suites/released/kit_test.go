@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -92,17 +90,21 @@ func (k kit) run(t *testing.T, args ...string) string {
 	return todaysTree(t).run(t, string(k), args...)
 }
 
-var kitSummary = regexp.MustCompile(`(?m)^ok: (\d+) of \d+ cases passed`)
-
-// passed runs the cases of a tree, and returns how many have passed. Exactly the known failures
+// passed runs the cases of a tree, and returns how many have passed, with their aliases. Exactly the known failures
 // must fail. Concurrent cases have only ten rounds, because they take most of the time.
 func (k kit) passed(t *testing.T, cases tree, adapter, known string, flags ...string) int {
 	t.Helper()
-	args := append([]string{"run", "--rounds=10", "--cases=" + cases.path("cases"), adapter, "--known-failing", temporaryFile(t, "known.txt", known)}, flags...)
-	summary := kitSummary.FindStringSubmatch(k.run(t, args...))
-	require.NotNil(t, summary)
-	n, err := strconv.Atoi(summary[1])
-	require.NoError(t, err)
+	args := append([]string{"run", "--verbose", "--rounds=10", "--cases=" + cases.path("cases"), adapter, "--known-failing", temporaryFile(t, "known.txt", known)}, flags...)
+	passed := map[string]bool{}
+	for _, id := range submatches(`(?m)^PASS  \w+/(\S+) on`, k.run(t, args...)) {
+		passed[id] = true
+	}
+	n := 0
+	for _, c := range kitCases(t, cases) {
+		if passed[c.ID] {
+			n += len(c.IDs())
+		}
+	}
 	return n
 }
 
@@ -159,7 +161,7 @@ func TestKit_CasesStayOrAreRetired(t *testing.T) {
 	releases := releaseTrees(t)
 	var ids []string
 	for _, c := range kitCases(t, todaysTree(t)) {
-		ids = append(ids, c.ID)
+		ids = append(ids, c.IDs()...)
 	}
 	retired := strings.Fields(todaysTree(t).read(t, "conformance/kit/runner/retired.txt"))
 	for _, id := range retired {
@@ -167,8 +169,10 @@ func TestKit_CasesStayOrAreRetired(t *testing.T) {
 	}
 	for _, release := range releases {
 		for _, c := range kitCases(t, release) {
-			assert.True(t, slices.Contains(ids, c.ID) || slices.Contains(retired, c.ID),
-				"%s of %s is gone: add it to conformance/kit/runner/retired.txt", c.ID, release.name)
+			for _, id := range c.IDs() {
+				assert.True(t, slices.Contains(ids, id) || slices.Contains(retired, id),
+					"%s of %s is gone: add it to conformance/kit/runner/retired.txt", id, release.name)
+			}
 		}
 	}
 }
@@ -194,7 +198,9 @@ func TestKit_SchemaAcceptsTheCases(t *testing.T) {
 		names, err := filepath.Glob(tr.path("cases/*/*.yaml"))
 		require.NoError(t, err)
 		require.NotEmpty(t, names)
-		for _, name := range names {
+		inProfiles, err := filepath.Glob(tr.path("cases/*/*/*.yaml"))
+		require.NoError(t, err)
+		for _, name := range append(names, inProfiles...) {
 			data, err := os.ReadFile(name)
 			require.NoError(t, err)
 			if tr != todaysTree(t) && !seen[string(data)] { // package cases validates today's files
