@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -96,7 +97,9 @@ func command(t *testing.T, name string, args ...string) call {
 	t.Cleanup(cancel)
 	c := exec.CommandContext(ctx, name, args...)
 	c.Dir = root(t)
-	c.Env = append(os.Environ(),
+	// With BROKER, the programs of the pages would open the contributor's own broker.
+	inherited := slices.DeleteFunc(os.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "BROKER=") })
+	c.Env = append(inherited,
 		"EVENTBROKER_LIBRARY="+inKit("lib/libeventbroker.so.1"),
 		"PYTHONPATH="+filepath.Join(c.Dir, "bindings/python/src"),
 		"PYTHONPYCACHEPREFIX="+filepath.Join(scratch, "pycache"), // so that only the first program compiles the binding
