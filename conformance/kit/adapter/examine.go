@@ -136,6 +136,8 @@ func fixFor(err error, otherwise string) string {
 	switch {
 	case errors.Is(err, errNotJSON):
 		return "something else prints to standard output: send it to standard error"
+	case errors.Is(err, errInExtension):
+		return "also return the parts that the extension adds to this result"
 	case errors.As(err, &timeout):
 		return "read one line at a time, not the whole input, and flush standard output after every answer"
 	case errors.As(err, &crash):
