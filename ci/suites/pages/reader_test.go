@@ -29,6 +29,9 @@ func TestReaders_Cases(t *testing.T) {
 // The case of the README passes as shown, and the example of each extension passes in its profile.
 func TestReaders_ExamplesPass(t *testing.T) {
 	t.Parallel()
+	if builtKit == "" {
+		t.Skip("needs all adapters: ci/test builds them, and sets EVENTBROKER_BUILD")
+	}
 	run := func(page string, flags ...string) string {
 		all := blocks(t, page)
 		example := all[slices.IndexFunc(all, func(b block) bool { return b.language == "yaml" })]

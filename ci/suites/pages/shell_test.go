@@ -48,7 +48,7 @@ func startShell(t *testing.T, path string) *shell {
 		_ = c.Process.Signal(syscall.SIGTERM) // also ends a wait for a job
 		_ = c.Wait()
 	})
-	s.run(`unset BROKER; trap 'kill -9 $(jobs -p); wait' EXIT`)
+	s.run(`trap 'kill -9 $(jobs -p); wait' EXIT`)
 	return s
 }
 

@@ -98,8 +98,8 @@ func command(t *testing.T, name string, args ...string) call {
 	c := exec.CommandContext(ctx, name, args...)
 	c.Dir = root(t)
 	// With BROKER, the programs of the pages would open the contributor's own broker.
-	inherited := slices.DeleteFunc(os.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "BROKER=") })
-	c.Env = append(inherited,
+	c.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "BROKER=") })
+	c.Env = append(c.Env,
 		"EVENTBROKER_LIBRARY="+inKit("lib/libeventbroker.so.1"),
 		"PYTHONPATH="+filepath.Join(c.Dir, "bindings/python/src"),
 		"PYTHONPYCACHEPREFIX="+filepath.Join(scratch, "pycache"), // so that only the first program compiles the binding

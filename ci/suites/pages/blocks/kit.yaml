@@ -24,9 +24,9 @@ conformance/ADAPTERS.md:
 conformance/PROTOCOL.md:
   - starts: → {"hello"
     reads: protocol
+  - starts: '→ {"id": 19'
+    reads: protocol
   - starts: '- {call: [subscribe'
     wrap: steps.yaml
   - starts: '→ {"id": 20'
-    reads: protocol
-  - starts: '→ {"id": 19'
     reads: protocol

@@ -147,7 +147,13 @@ def test_crash_shows_standard_error_and_markup_stays_text(page: Page, show: Show
         REBALANCE,
     )
     expect(page.locator("header .chip")).to_have_text(
-        ["✗ 1 failed", "↯ 1 crashed", "? 1 without a result"]
+        [
+            "✗ 1 failed",
+            "↯ 1 crashed",
+            "? 1 without a result",
+            "core: fail on 2 surfaces",
+            "core: incomplete on gone",
+        ]
     )
     expect(page.locator("header pre")).to_have_text("no library")
     expect(page.locator("main strong")).to_contain_text("<img src=x")
