@@ -149,8 +149,15 @@ type plan struct {
 	surfaces []runner.Surface
 	cases    []corpus.Case
 	all      []corpus.Case // the whole corpus
-	ids      []string      // of the whole corpus
 	options  runner.Options
+}
+
+// ids returns the ids of the whole corpus.
+func (p plan) ids() (ids []string) {
+	for _, c := range p.all {
+		ids = append(ids, c.ID)
+	}
+	return ids
 }
 
 func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
@@ -180,7 +187,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		return ctx.Err()
 	}
 	known, retired := runner.SplitRetired(p.options.Known, p.all)
-	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids, f.targets.names()), retired
+	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids(), f.targets.names()), retired
 	runner.MarkAliases(p.options.Known, run.Reports)
 	run.Exit = runner.Exit(run.Reports, run.Stale)
 	// The files come first, because a closed pipe on standard output ends the program.
@@ -234,7 +241,6 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 		return p, err
 	}
 	for i, c := range all {
-		p.ids = append(p.ids, c.ID)
 		if f.rounds > 0 && len(c.Threads) > 0 {
 			all[i].Rounds = f.rounds
 		}

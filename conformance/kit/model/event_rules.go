@@ -119,7 +119,7 @@ func CorrectEventRules() EventRules {
 		Batch:          Range{0, 1024},
 		Partition:      func(count int) Range { return Range{0, int64(count) - 1} },
 		Identifier:     IsIdentifier,
-		Payload:        isPayload,
+		Payload:        IsPayload,
 		Start:          (*EventPartition).firstOpen,
 		Sort:           slices.Sort[[]string],
 		Assign:         modulo,
@@ -180,8 +180,8 @@ func IsIdentifier(name string) bool {
 	return 1 <= len(name) && len(name) <= 64
 }
 
-// isPayload reports whether a payload is valid UTF-8 within the limit, in bytes.
-func isPayload(payload string, limit int64) bool {
+// IsPayload reports whether a payload is valid UTF-8 within the limit, in bytes.
+func IsPayload(payload string, limit int64) bool {
 	return utf8.ValidString(payload) && int64(len(payload)) <= limit
 }
 

@@ -36,7 +36,7 @@ func CorrectMessageRules() MessageRules {
 		Offset:      Range{0, math.MaxInt64},
 		Attempt:     Range{1, math.MaxInt32},
 		Identifier:  IsIdentifier,
-		Payload:     isPayload,
+		Payload:     IsPayload,
 		Start:       func(*MessageTopic) int64 { return 0 },
 		Polled:      deliver,
 		MayAck:      isInFlight,

@@ -80,7 +80,7 @@ func CorrectPubSubRules() PubSubRules {
 		Timeout:     Range{0, 24 * 60 * 60 * 1000},
 		Offset:      Range{0, math.MaxInt64},
 		Identifier:  IsIdentifier,
-		Payload:     isPayload,
+		Payload:     IsPayload,
 		MayJoin:     hasPolicy,
 		Earliest:    earliestKept,
 		HoldsUp:     isHeldUp,

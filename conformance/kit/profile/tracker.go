@@ -1,8 +1,6 @@
 package profile
 
 import (
-	"unicode/utf8"
-
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
@@ -97,7 +95,7 @@ const maxPayload = 1024
 
 func isPayload(value any) bool {
 	s, is := value.(string)
-	return is && len(s) <= maxPayload && utf8.ValidString(s)
+	return is && model.IsPayload(s, maxPayload)
 }
 
 // isOrdinary reports whether any broker would accept the arguments. The specifications of the message broker and of

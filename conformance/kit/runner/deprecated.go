@@ -41,10 +41,13 @@ func SplitRetired(list []Known, cases []corpus.Case) (current []Known, warnings 
 func MarkAliases(list []Known, reports []Report) {
 	for _, r := range reports {
 		for n, o := range r.Outcomes {
+			if !o.Red() {
+				continue
+			}
 			isListed := func(k Known) bool {
 				return k.Surface == r.Surface && k.Verdict == o.Verdict && slices.Contains(o.Case.Aliases, k.Case)
 			}
-			if i := slices.IndexFunc(list, isListed); i >= 0 && o.Red() {
+			if i := slices.IndexFunc(list, isListed); i >= 0 {
 				r.Outcomes[n].Known = &list[i]
 			}
 		}
