@@ -248,7 +248,7 @@ func (s *Service) dropBatch(number int64) (dropped []*Delivery) {
 		batch = []*Delivery{{Record: Record{Delivery: number}}}
 	}
 	for _, d := range batch {
-		s.limits.removeOverdue(d.Delivery)
+		s.removeOverdue(d.Delivery)
 		if held := s.drop(d.Delivery); held != nil {
 			dropped = append(dropped, held)
 		}

@@ -158,7 +158,7 @@ func (c *Crash) Error() string { return c.Err.Error() }
 func (s *Service) FailWorker(number int64, err error) (entry *notice.Entry) {
 	s.locked(func() {
 		entry = s.setReason(&Crash{err})
-		s.limits.removeOverdue(number)
+		s.removeOverdue(number)
 		s.drop(number) // leaving gives it back
 		if number == CallbackThread {
 			s.endCallback()

@@ -27,7 +27,7 @@ func (s *Service) TryAck(number int64) bool {
 	}
 	s.mu.Lock()
 	s.calls++
-	s.limits.removeOverdue(number)
+	s.removeOverdue(number)
 	d := s.drop(number)
 	s.mu.Unlock()
 	defer s.locked(s.endCall)

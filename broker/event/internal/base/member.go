@@ -73,6 +73,8 @@ type Ownership struct {
 	Owned uint64 // set of the member's partitions
 	Moved uint64 // set of the partitions that changed their owner after the earlier call
 	Stamp int64  // the number of this call
+
+	Rejected []int64 `level:"7"` // the member's last deliveries that an operator has rejected
 }
 
 // A Rebalance is a change of the partitions that a member owns, both in ascending order.

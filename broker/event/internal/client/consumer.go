@@ -24,6 +24,8 @@ type Consumer struct {
 	quarantined atomic.Uint64 // the partitions that any result has shown in quarantine
 	told        atomic.Uint64 // the partitions that Next has reported
 
+	rejected atomic.Value // the []int64 of the last call of WatchDeliveries
+
 	member   base.Member
 	hurried  context.Context    // ends with Hurry
 	hurry    context.CancelFunc // nil if the consumer is only for one call
@@ -296,10 +298,23 @@ func (c *Consumer) WatchDeliveries(ctx context.Context) <-chan struct{} {
 	if isFinal(err) {
 		return nil
 	}
+	c.rejected.Store(now.Rejected)
 	changed := make(chan struct{})
 	go func() {
 		defer close(changed)
 		_ = c.watchOwnership(ctx, now)
 	}()
 	return changed
+}
+
+// Rejected returns the member's last deliveries that an operator has rejected before the last call of WatchDeliveries.
+func (c *Consumer) Rejected() []int64 {
+	deliveries, _ := c.rejected.Load().([]int64)
+	return deliveries
+}
+
+// SetOverdue tells the group which records have overdue handlers in the member's service.
+func (c *Consumer) SetOverdue(ctx context.Context, records []base.Position) error {
+	_, err := AskUntil[bool](ctx, c.Connection, protocol.SetOverdue, c.named(protocol.Call{Positions: records}))
+	return err
 }

@@ -34,6 +34,10 @@ func (r *Replicated) MoveWaits(by time.Duration) {
 				moveTime(&p.since, step)
 				moveTime(&p.backoffEnd, step)
 			}
+			for _, m := range g.byName {
+				moveTime(&m.YieldsUntil, step)
+				moveTime(&m.BookedUntil, step)
+			}
 			g.keys.moveWaits(step)
 		}
 	}
@@ -57,9 +61,10 @@ func (k *keyState) moveWaits(step int64) {
 			moveTime(&e.Since, step)
 			moveTime(&e.Rests, step)
 		}
-		w.backingOff.Reorder()
+		heap.Init(&w.backingOff)
 	}
-	k.suspects.Reorder()
+	heap.Init(&k.suspects)
+	heap.Init(&k.primes)
 	moveTime(&k.turns.since, step)
 }
 

@@ -58,6 +58,14 @@ func (p *partitionProgress) failuresOf(isRedelivery bool) *int {
 	return &p.failures
 }
 
+// retriesOf is failuresOf for the rest that is known of these attempts.
+func (p *partitionProgress) retriesOf(isRedelivery bool) *stored.Retries {
+	if isRedelivery {
+		return &p.redeliveryRetries
+	}
+	return &p.retries
+}
+
 // failAttempt counts a failed attempt. The count stops before Attempt exceeds the largest int32 (EX-05).
 func failAttempt(failures *int) {
 	*failures = min(*failures+1, math.MaxInt32-1)

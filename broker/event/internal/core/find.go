@@ -82,24 +82,13 @@ func (v GroupView) PendingAt(at base.Position) (copies []*Pending) {
 			add(v.pendingOf(at.Partition, true))
 		}
 	}
-	for _, e := range v.mayHave(at) {
-		if e.Offset == at.Offset {
-			var p Pending
-			p.setEntry(e)
-			add(p)
-		}
+	for _, e := range v.group.window(at.Partition).entriesAt(at.Offset) {
+		var p Pending
+		p.setEntry(e)
+		add(p)
 	}
 	slices.SortFunc(copies, (*Pending).ComparePosition)
 	return copies
-}
-
-// mayHave returns the entries of the window, or nil if it is certain that none of them has the record.
-func (v GroupView) mayHave(at base.Position) []*entry {
-	w := v.group.window(at.Partition)
-	if w.firstOffset() <= at.Offset && at.Offset < v.group.committed[at.Partition] || v.isRedelivered(at) {
-		return w.entries
-	}
-	return nil
 }
 
 func (v GroupView) isRedelivered(at base.Position) bool {
@@ -113,13 +102,7 @@ func (v GroupView) IsUnsettled(record Found) bool {
 	if at.Offset >= v.group.committed[at.Partition] || v.isRedelivered(at) {
 		return true
 	}
-	entries := v.mayHave(at)
-	isEntry := func(e *entry) bool { return e.Offset == at.Offset }
-	holdsBack := func(e *entry) bool {
-		return e.lowest <= at.Offset && record.key.Fits(e.Key) && v.topic.holdsBack(e, at.Offset)
-	}
-	// The backlogs come last, because they may be in blocks.
-	return slices.ContainsFunc(entries, isEntry) || slices.ContainsFunc(entries, holdsBack)
+	return v.topic.hasRecord(v.group.window(at.Partition), at.Offset, record.key)
 }
 
 // DeadLettersWithID yields the dead letters that have this id, in no order.

@@ -164,7 +164,7 @@ func (v GroupView) Pending() iter.Seq[*Pending] {
 	if v.group.keys != nil {
 		return v.pendingByKey
 	}
-	return v.pendingByPartition
+	return v.pendingIn(base.AllPartitions)
 }
 
 func (v GroupView) pendingByKey(yield func(*Pending) bool) {
@@ -199,15 +199,18 @@ func (p *Pending) setEntry(e *entry) {
 	p.entry = e
 }
 
-func (v GroupView) pendingByPartition(yield func(*Pending) bool) {
-	d := v.group.ensureDeliveries()
-	for i := range v.group.committed {
-		for _, isRedelivery := range []bool{false, true} {
-			if isRedelivery && d.toRedeliver&base.Bit(i) == 0 {
-				continue
-			}
-			if p := v.pendingOf(i, isRedelivery); (p.Member != "" || p.Failures > 0) && !yield(&p) {
-				return
+// pendingIn is Pending for these partitions of a group ordered by partition.
+func (v GroupView) pendingIn(partitions uint64) iter.Seq[*Pending] {
+	return func(yield func(*Pending) bool) {
+		d := v.group.ensureDeliveries()
+		for _, i := range base.Partitions(partitions & base.FirstPartitions(len(d.progress))) {
+			for _, isRedelivery := range []bool{false, true} {
+				if isRedelivery && d.toRedeliver&base.Bit(i) == 0 {
+					continue
+				}
+				if p := v.pendingOf(i, isRedelivery); (p.Member != "" || p.Failures > 0) && !yield(&p) {
+					return
+				}
 			}
 		}
 	}

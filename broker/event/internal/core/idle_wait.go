@@ -74,7 +74,7 @@ func (g *group) backsOff() bool {
 		return d != nil && d.backingOff&(g.ready|d.toRedeliver) != 0
 	}
 	return slices.ContainsFunc(g.keys.windows, func(w window) bool { return len(w.backingOff) > 0 }) ||
-		slices.ContainsFunc(g.keys.suspects, func(e *entry) bool { return e.Rests != 0 })
+		slices.ContainsFunc(slices.Concat(g.keys.suspects, g.keys.primes), func(e *entry) bool { return e.Rests != 0 })
 }
 
 // noteBackoff follows the beginning of a back-off.

@@ -147,15 +147,8 @@ func (t *topicState) isKept(place stored.IDPlace) bool {
 		groups = slices.Values(t.sortedGroups())
 	}
 	for g := range groups {
-		w := g.window(partition)
-		if offset < max(w.replays, w.firstOffset()) {
-			continue
-		}
-		for _, e := range w.entries {
-			mayHoldBack := (e.Letter || e.Offset < offset) && place.Key.Fits(e.Key)
-			if !e.Letter && e.Offset == offset || mayHoldBack && t.holdsBack(e, offset) {
-				return true
-			}
+		if w := g.window(partition); offset >= w.replays && t.hasRecord(w, offset, place.Key) {
+			return true
 		}
 	}
 	return false
@@ -167,9 +160,8 @@ func (t *topicState) holdsBack(e *entry, offset int64) bool {
 	return found
 }
 
-// keyHint returns 0 in memory, where it would slow down a send, and save no reading of blocks.
 func (t *topicState) keyHint(record stored.Record) stored.KeyHint {
-	if t.replicated == nil || !t.replicated.hasLevel(stored.FindLevel) {
+	if !t.replicated.hasLevel(stored.FindLevel) {
 		return 0
 	}
 	return stored.HintOf(record.KeyHash())

@@ -258,11 +258,14 @@ func (t *topicState) verifyWindows(g *group) error {
 		if len(w.ready)+len(w.backingOff) > 0 && k.queued&base.Bit(i) == 0 {
 			return fmt.Errorf("partition %d: calls would miss the entries in its queues", i)
 		}
+		if n := len(filter(w.entries, func(e *entry) bool { return e.holder != nil })); n != w.inFlight {
+			return fmt.Errorf("partition %d: %d records are in flight, but %d are counted", i, n, w.inFlight)
+		}
 		var records, bytes int
 		for _, e := range w.entries {
 			places := 0
-			for _, q := range []entryQueue{w.ready, w.backingOff, k.suspects} {
-				if slices.Contains(q, e) {
+			for _, q := range []entryQueue{w.ready, w.backingOff, k.suspects, k.primes} {
+				if e.place < len(q) && q[e.place] == e {
 					places++
 				}
 			}

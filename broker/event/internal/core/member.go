@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/sleep"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -26,6 +27,8 @@ type member struct {
 
 	held   int           // the number of its deliveries, if the group is ordered by key
 	wakeUp remote.WakeUp // 0 until a file needs it
+
+	stored.MemberState
 }
 
 // remove marks the member as having left, and wakes its calls that wait.

@@ -1,9 +1,11 @@
 package core
 
 import (
+	"math/bits"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // A group has one of two orders for its whole life (EX-22). Each function in this file does what both have in common,
@@ -58,14 +60,17 @@ func (t *topicState) take(dst []base.ConsumerRecord, m *member, want demand, now
 	if t.delays != nil {
 		t.publishDue(now)
 	}
+	if t.replicated.mayHaveSuspects() {
+		t.book(m, now)
+	}
 	if m.group.keys != nil {
 		return t.takeByKey(dst, m, want, now)
 	}
 	return t.takeByPartition(dst, m, want, now)
 }
 
-// readyAt returns the time from which take takes or moves a record for the member. That time may be in the past, or
-// [base.Never]. It changes nothing. The group must have its deliveries.
+// readyAt returns the time from which take takes, moves or books a record for the member. That time may be in the past,
+// or [base.Never]. It changes nothing. The group must have its deliveries.
 //
 // It must agree with take: if it is too late, a worker sleeps beside a record; if it is too early, the worker spins.
 func (t *topicState) readyAt(m *member, now int64) int64 {
@@ -73,7 +78,7 @@ func (t *topicState) readyAt(m *member, now int64) int64 {
 	case m.group.isPaused():
 		return base.Never
 	case m.group.keys != nil:
-		return t.readyAtByKey(m, now)
+		return t.readyAtByKey(m)
 	}
 	return t.readyAtByPartition(m, now)
 }
@@ -108,6 +113,23 @@ func (t *topicState) endBackoffs(g *group, only *base.Position) int {
 		return g.keys.endBackoffsByKey(only)
 	}
 	return t.endBackoffsByPartition(g, only)
+}
+
+// retriesOf returns what the group knows of the failed attempts of a pending record.
+func (g *group) retriesOf(p *Pending) *stored.Retries {
+	if g.keys != nil {
+		return &p.entry.Retries
+	}
+	return g.deliveries.progress[p.Partition].retriesOf(p.IsRedelivery)
+}
+
+// countSuspects returns the number of the group's suspects, including the prime suspects.
+func (g *group) countSuspects() int {
+	if k := g.keys; k != nil {
+		return len(k.suspects) + len(k.primes) + k.suspectsInFlight
+	}
+	d := g.ensureDeliveries()
+	return bits.OnesCount64(d.suspects) + bits.OnesCount64(d.suspectRedeliveries)
 }
 
 // removePending makes the group go on behind a pending record. It ends the record's delivery or its back-off.

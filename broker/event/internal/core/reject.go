@@ -10,7 +10,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-const reasonRejected = "rejected by an operator"
+const (
+	reasonRejected = "rejected by an operator"
+	maxRejected    = 1024 // as many as a service can have workers
+)
 
 // Reject makes a dead letter of the pending record at this position, and reports whether there was one (EX-54).
 func (b *Broker) Reject(topic, group string, partition int, offset int64) (bool, error) {
@@ -22,7 +25,7 @@ func (b *Broker) Reject(topic, group string, partition int, offset int64) (bool,
 	if err := t.checkPosition(partition, offset); err != nil {
 		return false, err
 	}
-	found := t.sortedPending(g, isAt(base.Position{Partition: partition, Offset: offset}))
+	found := t.rejectableAt(g, base.Position{Partition: partition, Offset: offset})
 	if len(found) == 0 {
 		return false, nil
 	}
@@ -40,8 +43,8 @@ func (b *Broker) RejectID(topic, group, id string) (bool, error) {
 		return false, err
 	}
 	defer t.mu.Unlock()
-	firstAmong := func(chosen func(*Pending) bool) *Pending {
-		for _, p := range t.sortedPending(g, chosen) {
+	firstAmong := func(candidates []*Pending) *Pending {
+		for _, p := range candidates {
 			if (GroupView{t, g}).Read(p).ID() == id {
 				return p
 			}
@@ -49,27 +52,42 @@ func (b *Broker) RejectID(topic, group, id string) (bool, error) {
 		return nil
 	}
 	at := stored.RecallPending(t.replicated.blockReader(), func() base.Position {
-		if p := firstAmong(func(*Pending) bool { return true }); p != nil {
+		var entries []*entry
+		for i := range g.keys.allWindows() {
+			entries = append(entries, g.window(i).entriesWithID(id)...)
+		}
+		if p := firstAmong(t.rejectable(g, entries, base.AllPartitions)); p != nil {
 			return base.Position{Partition: p.Partition, Offset: p.Offset}
 		}
 		return base.Position{Offset: -1}
 	})
-	if p := firstAmong(isAt(at)); p != nil { // after a salvage, a redelivery may have the position of another record
+	// After a salvage, a redelivery may have the position of another record.
+	if p := firstAmong(t.rejectableAt(g, at)); p != nil {
 		return t.reject(g, p)
 	}
 	return false, nil
 }
 
-func isAt(at base.Position) func(*Pending) bool {
-	return func(p *Pending) bool { return p.Partition == at.Partition && p.Offset == at.Offset }
+// rejectableAt is rejectable for the records at a position.
+func (t *topicState) rejectableAt(g *group, at base.Position) []*Pending {
+	found := t.rejectable(g, g.window(at.Partition).entriesAt(at.Offset), base.Bit(at.Partition))
+	return slices.DeleteFunc(found, func(p *Pending) bool { return p.Offset != at.Offset })
 }
 
-// sortedPending returns the chosen pending records by their positions.
-func (t *topicState) sortedPending(g *group, chosen func(*Pending) bool) (sorted []*Pending) {
-	for p := range (GroupView{t, g}).Pending() {
-		// A copy to other partitions may have put a failed redelivery behind another head of its key.
-		if chosen(p) && (p.entry == nil || g.window(p.Partition).isHead(p.entry)) {
+// rejectable returns pending records by their positions: those of these entries, or in a group ordered by partition
+// those of these partitions.
+func (t *topicState) rejectable(g *group, entries []*entry, partitions uint64) (sorted []*Pending) {
+	if g.keys == nil {
+		for p := range (GroupView{t, g}).pendingIn(partitions) {
 			sorted = append(sorted, new(*p))
+		}
+	}
+	for _, e := range entries {
+		// A copy to other partitions may have put a failed redelivery behind another head of its key.
+		if (e.holder != nil || e.Failures > 0) && (!e.Letter || g.window(e.partition).isHead(e)) {
+			var p Pending
+			p.setEntry(e)
+			sorted = append(sorted, &p)
 		}
 	}
 	slices.SortFunc(sorted, (*Pending).ComparePosition)
@@ -88,9 +106,33 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 		record.Attempt = p.Failures
 	} else {
 		g.counters.Failed++
+		t.noteRejected(g.byName[p.Member], p.Delivery)
 	}
 	t.addDeadLetter(g, "", record, cmp.Or(p.Reason, reasonRejected), t.broker.callTime())
 	t.removePending(g, p)
 	t.finish(g)
 	return true, nil
+}
+
+// noteRejected lets the holder's service find the worker that it must replace (SV-28). The list never shrinks, because
+// the service only reads it.
+func (t *topicState) noteRejected(holder *member, delivery int64) {
+	if holder.rules == nil || !t.replicated.hasProgressRules() {
+		return
+	}
+	kept := holder.Rejected[max(len(holder.Rejected)-maxRejected+1, 0):]
+	holder.Rejected = append(slices.Clip(kept), delivery)
+	if t.replicated != nil {
+		t.replicated.Estimate.AddPositions(1)
+	}
+}
+
+// Rejected returns the numbers of the member's last deliveries that an operator has rejected.
+func (c *Consumer) Rejected() []int64 {
+	t, m, err := c.lockMember(nil)
+	if err != nil {
+		return nil
+	}
+	defer t.mu.Unlock()
+	return m.Rejected
 }

@@ -75,6 +75,7 @@ func (r *Replicated) claimMember(m base.Member, isNew bool) {
 		g.counters = stored.Counters{}
 		g.hasCounters = true
 	}
+	r.beginProgressRules()
 }
 
 func (r *Replicated) dropClaim(g *group, member string) {
@@ -222,7 +223,7 @@ func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, erro
 	if found == nil {
 		return base.Ownership{}, c.notMemberError()
 	}
-	o := base.Ownership{Owned: found.owned, Stamp: r.number}
+	o := base.Ownership{Owned: found.owned, Stamp: r.number, Rejected: found.Rejected}
 	for i, p := range found.group.claims.Partitions {
 		if p.Moved > after {
 			o.Moved |= base.Bit(i)

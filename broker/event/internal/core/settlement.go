@@ -27,6 +27,7 @@ const (
 type cause struct {
 	reason      string // for the record or its dead letter
 	failedBatch bool   // a batch has failed, so no record is known to be at fault (SV-21)
+	isLost      bool   // the process was lost, so the record stays a suspect if it finds no room
 }
 
 // An attempt is the delivery that a settlement ends.
@@ -73,8 +74,23 @@ func (t *topicState) decideOutcome(
 		backoff = max(backoff, 1) // otherwise fast attempts would add no time, and take no turns with other records
 		a.retries.Time = min(a.retryTime(now)+backoff, base.MaxDelay.Milliseconds())
 	}
+	if a.number > 1 && (outcome == base.Retry || outcome == base.Reject) && t.replicated.hasProgressRules() {
+		m.yieldAfter(a, now)
+	}
 	return outcome, backoff, result
 }
+
+// yieldAfter lets other records go first for as long as a failed retry has had a worker. So retries get at most half of
+// the time, although the core does not know the number of workers (SV-27). First attempts do not count, because a stream
+// of new failures would then starve all retries.
+func (m *member) yieldAfter(failed *attempt, now int64) {
+	if m.retriesByTime() {
+		m.YieldsUntil = max(m.YieldsUntil, now+min(now-failed.since, base.Milliseconds(m.rules.HandOver)))
+	}
+}
+
+// clears reports whether a settlement with this cause ends the suspicion of a record that comes again (CL-05).
+func (t *topicState) clears(why cause) bool { return !why.isLost && t.replicated.hasProgressRules() }
 
 // retriesByTime reports whether the member has the rule RetryFor.
 func (m *member) retriesByTime() bool { return m.rules != nil && m.rules.RetryFor != 0 }

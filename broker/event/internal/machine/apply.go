@@ -108,6 +108,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.GiveBack:
 		r.GiveBack(c.Topic, c.Group, c.Stamp)
 		return true, nil
+	case protocol.SetOverdue:
+		return true, r.SetOverdue(c.NamedMember(), c.Positions)
 	case protocol.Quarantine:
 		return r.Quarantine(core.BlockUse{Topic: c.Topic, Group: c.Group, Partition: c.Partition, Entry: c.Offset}), nil
 	case protocol.ShedHistory:

@@ -26,7 +26,8 @@ var rareChange = []remote.Alarm{{WakeUp: remote.RareChange}}
 // something has expired, the call may have published those records, also in other topics.
 func (m *fileMachine) alarmsOf(op *protocol.Operation, hadSenders, hasExpired bool) []remote.Alarm {
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
-	if op.Kind != protocol.Flows || m.core.HasRevoked() || hadSenders && (hasBudget || hasExpired) {
+	mayHavePublished := hadSenders && (hasBudget || hasExpired)
+	if op.Kind != protocol.Flows || m.core.HasRevoked() || mayHavePublished || m.core.ConcernsAllMembers() {
 		return rareChange
 	}
 	m.alarms = m.core.AppendAlarms(m.alarms[:0])

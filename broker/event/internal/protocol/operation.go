@@ -59,6 +59,8 @@ var (
 	Next     = define(1, "next", Flows, nextEffect)
 	GiveBack = define(1, "give_back", Changes, always(remote.Changed))
 
+	SetOverdue = define(7, "set_overdue", Flows, always(remote.Changed))
+
 	// Only a file makes these calls.
 	Quarantine  = define(5, "quarantine", Changes, ifTrue(remote.Changed))
 	ShedHistory = define(5, "shed_history", Changes, ifTrue(remote.Changed))
@@ -161,7 +163,7 @@ func (op *Operation) OnlyReads() bool { return op.Kind == Reads || op.Kind == Qu
 
 // IsWork reports whether the operation only takes or settles records.
 func (op *Operation) IsWork() bool {
-	return op == Next || op == Poll || op == Ack || op == AckMany || op == Retry
+	return op == Next || op == Poll || op == Ack || op == AckMany || op == Retry || op == SetOverdue
 }
 
 // MayInterrupt reports whether the operation may revoke deliveries, change the members of a group, or pause it.

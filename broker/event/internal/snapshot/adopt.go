@@ -239,7 +239,7 @@ func adoptProgress(g *stored.Group, partition int, s scope) error {
 }
 
 func validRetries(r stored.Retries) bool {
-	return areCounts(r.Time) && isFailureCount(r.Losses) && isReason(r.Reason)
+	return areCounts(r.Time) && isFailureCount(r.Losses) && isFailureCount(r.OverdueLosses) && isReason(r.Reason)
 }
 
 // validReasons reports whether each entry of the group's windows has a valid reason, or none.
@@ -264,8 +264,9 @@ func (s scope) allows(r base.ConsumerRecord) bool {
 func adoptWindow(w *stored.Window, p *stored.Progress) error {
 	w.Records = 0
 	w.Bytes = 0
-	hasHead := map[uint64]bool{} // by the hash of a key
-	var last int64               // number of the last entry
+	hasHead := map[uint64]bool{}   // by the hash of a key
+	hasRecord := map[uint64]bool{} // likewise: an entry that is no redelivery
+	var last int64                 // number of the last entry
 	for i := range w.Slots {
 		e := &w.Slots[i]
 		s := &e.State
@@ -280,10 +281,14 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 			w.Records++
 			w.Bytes += s.Size
 		}
-		if hasHead[s.Key] && (!s.Letter || len(e.Backlog) > 0) || !s.Letter && s.Offset >= p.Committed {
+		isMisplaced := hasRecord[s.Key] || hasHead[s.Key] && s.Rests != 0 || s.Offset >= p.Committed
+		if hasHead[s.Key] && len(e.Backlog) > 0 || !s.Letter && isMisplaced {
 			return malformed("order in its window")
 		}
 		hasHead[s.Key] = s.Key != 0
+		if !s.Letter {
+			hasRecord[s.Key] = s.Key != 0
+		}
 		for _, h := range e.Backlog {
 			inRange := 0 <= h.Number && h.Number < p.Committed
 			if isMalformed(h.Record) || s.Key == 0 || h.Record.KeyHash() != s.Key || !inRange {

@@ -125,7 +125,7 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 		}
 		switch offset := e.State.Offset; {
 		case log.First <= offset && offset < log.End:
-			e.State.Stored = stored.Locate(log, offset, stored.RecordItem)
+			relocate(e, log, offset)
 		case e.State.Stored != nil:
 			location := *e.State.Stored
 			location.Block = w.Keep(location.Block)
@@ -137,13 +137,23 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 			}
 			unsaved = append(unsaved, e)
 		}
-		e.Record = stored.Record{}
 		e.Backlog = nil
 	}
 	written := extend(&block.Queue{}, w, records)
 	for _, e := range unsaved {
-		e.State.Stored = stored.Locate(&written, index[e.State.Offset], stored.RecordItem)
+		relocate(e, &written, index[e.State.Offset])
 	}
+}
+
+// relocate makes the entry refer to an item of the queue, which has its record.
+func relocate(e *stored.Entry, q *block.Queue, number int64) {
+	location := stored.Locate(q, number, stored.RecordItem)
+	location.ID = e.Record.IDHint()
+	if e.State.Stored != nil {
+		location.ID = e.State.Stored.ID
+	}
+	e.State.Stored = location
+	e.Record = stored.Record{}
 }
 
 // isReadable reports whether all blocks of the queue can be read. A damaged block must not stop all checkpoints.

@@ -17,6 +17,17 @@ type MemberClaim struct {
 	Session remote.Session // that joined last
 	Joined  int64          // number of the call that added the member; it tells members of one name apart
 	Rules   *base.Rules    `level:"2"` // kept here, so that the member has them when its client comes back
+
+	State MemberState `level:"7"` // only a snapshot has it here, because it ends when the client is absent
+}
+
+// MemberState is the part of a member that the core keeps in the same form. Times are in milliseconds since 1970.
+// The lists are replaced and never changed, so copies share them.
+type MemberState struct {
+	YieldsUntil int64           // until then, it takes a retry only if it finds no other record (SV-27)
+	BookedUntil int64           // until then, its connection keeps itself free for a prime suspect (CL-10)
+	Overdue     []base.Position // the records whose overdue handlers it still runs (CL-11)
+	Rejected    []int64         // its last deliveries that an operator has rejected (SV-28)
 }
 
 // A PartitionClaim says which session has taken the last record of a partition, and who owns the partition.

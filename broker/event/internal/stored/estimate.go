@@ -23,6 +23,8 @@ const (
 	idsBytes        = 1024                // the periods of a topic's ids, and a new run of them
 	rangeBytes      = 32                  // a range of dropped records
 	filterBytes     = lineBytes + 32      // the shortest filter of a block of dead letters, and its place
+	positionBytes   = 12                  // a position or a delivery in a [MemberState]
+	memberBytes     = 24                  // the rest of a [MemberState]
 	redeliveryBytes = 48                  // the id of a redelivery
 
 	// IDOverhead is the most bytes that an [ID] takes in a run, with its part of the filter.
@@ -41,6 +43,10 @@ func (e *Estimate) AddLoaded(state *State) {
 		}
 		for _, g := range t.Groups {
 			e.Growth += int64(numberBytes + partitionBytes*len(t.Partitions))
+			for _, m := range g.Claims.Members {
+				e.Growth += memberBytes
+				e.AddPositions(len(m.State.Overdue) + len(m.State.Rejected))
+			}
 			for _, w := range g.Windows {
 				e.Growth += int64(entryBytes + entryBytes/2*len(w.Slots))
 			}
@@ -76,7 +82,7 @@ func (e *Estimate) AddMovedID() { e.Unsaved += IDOverhead }
 
 // AddNames counts a new topic, group or member. Names that are not new may be empty.
 func (e *Estimate) AddNames(topic, group, member string, partitions int) {
-	e.Growth += int64(nameBytes + 2*(len(topic)+len(group)+len(member)) + partitionBytes*partitions)
+	e.Growth += int64(nameBytes + memberBytes + 2*(len(topic)+len(group)+len(member)) + partitionBytes*partitions)
 }
 
 // AddCounters counts the counters of a group.
@@ -84,6 +90,9 @@ func (e *Estimate) AddCounters() { e.Growth += countersBytes }
 
 // AddReason counts the reason of a record that is retried.
 func (e *Estimate) AddReason(reason string) { e.Growth += int64(numberBytes + len(reason)) }
+
+// AddPositions counts elements of the lists of a [MemberState].
+func (e *Estimate) AddPositions(n int) { e.Growth += int64(positionBytes * n) }
 
 // AddRanges counts ranges of dropped records.
 func (e *Estimate) AddRanges(n int) { e.Growth += int64(rangeBytes * n) }

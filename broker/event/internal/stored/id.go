@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
+	"hash/crc32"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -112,7 +113,7 @@ type IDPlace struct {
 	// never be found again, so a newer place inherits the flag, and stays stored as long as an older one may exist.
 	Hides bool `level:"6"`
 
-	Key KeyHint `level:"6"` // of the published record; a broker in memory sets none
+	Key KeyHint `level:"6"` // of the published record
 }
 
 // A KeyHint has 16 bits of [Record.KeyHash], or is 0 if that is unknown. It tells which backlogs of a window may have
@@ -124,6 +125,28 @@ func HintOf(keyHash uint64) KeyHint { return KeyHint(max(uint16(keyHash>>32^keyH
 
 // Fits reports whether the record may have the key with this hash.
 func (h KeyHint) Fits(keyHash uint64) bool { return h == 0 || h == HintOf(keyHash) }
+
+// An IDHint is a short hash of an id. It tells which entries of a window may have the id, without reading their blocks.
+type IDHint int32
+
+// These hints belong to no id.
+const (
+	UnknownID IDHint = iota // the record may have any id
+	NoID
+)
+
+// HintOfID returns the hint of an id, which may be empty.
+func HintOfID(id string) IDHint {
+	if id == "" {
+		return NoID
+	}
+	const bits = 27 // so that it is stored in four bytes
+	sum := crc32.ChecksumIEEE(unsafe.Slice(unsafe.StringData(id), len(id)))
+	return max(IDHint(sum%(1<<bits)), NoID+1)
+}
+
+// IDHint returns the hint of the record's id.
+func (r Record) IDHint() IDHint { return HintOfID(r.Frame().ID()) }
 
 // Receipt returns the result of a duplicate.
 func (p IDPlace) Receipt() base.Receipt {

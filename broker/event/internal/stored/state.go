@@ -18,6 +18,8 @@ type State struct {
 	Deliveries int64            // the number of the last delivery
 	Topics     map[string]Topic // by name
 	Senders    map[int64]Sender // by the number of the call that had to wait
+
+	ProgressRules bool `level:"7"` // a member of this level has joined a group (CL-04)
 }
 
 // A Topic is the state of a topic.
@@ -98,6 +100,9 @@ type Retries struct {
 	Losses int   // attempts that have ended with their process
 
 	Reason string // of the last failed attempt; a stored [Entry] has only a reference to it
+
+	Prime         bool `level:"7"` // if the record is a suspect, it is a prime suspect (CL-05)
+	OverdueLosses int  `level:"7"` // processes that were lost with an overdue handler of the record (CL-11)
 }
 
 // Counters count the settlements of a group (EX-29).

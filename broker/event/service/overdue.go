@@ -1,0 +1,161 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A handler is overdue if it runs on after its time limit, or after an operator has rejected its record.
+
+const (
+	// spareOverdue is how many more overdue handlers than workers end a service (SV-16).
+	spareOverdue = 64
+	// maxOverdueOfRecord is how many overdue handlers a record may have in a service that retries by time (SV-29).
+	maxOverdueOfRecord = 3
+)
+
+// An OverdueMember is a [Member] whose group takes part in the rules for overdue handlers.
+type OverdueMember interface {
+	Member
+	// Rejected returns the member's last deliveries that an operator has rejected before the last call of
+	// WatchDeliveries.
+	Rejected() []int64
+	// SetOverdue tells a file or a cluster which records have overdue handlers in the service.
+	SetOverdue(ctx context.Context, records []Record) error
+}
+
+// addOverdue moves a delivery from held to overdue. The caller holds the lock.
+func (s *Service) addOverdue(d *Delivery) {
+	i := s.indexOf(d.Delivery)
+	s.held = slices.Delete(s.held, i, i+1)
+	s.limits.overdue = append(s.limits.overdue, d)
+	if d.failure != nil { // on_error has not returned
+		s.finishFailure(d.failure)
+	}
+	s.noteOverdueChange()
+}
+
+// findOverdue returns the index of a delivery in overdue, or -1.
+func (l *limits) findOverdue(number int64) int {
+	return slices.IndexFunc(l.overdue, func(d *Delivery) bool { return d.Delivery == number })
+}
+
+// removeOverdue reports whether the delivery was overdue, and forgets it. The caller holds the lock.
+func (s *Service) removeOverdue(number int64) bool {
+	i := s.limits.findOverdue(number)
+	if i >= 0 {
+		s.limits.overdue = slices.Delete(s.limits.overdue, i, i+1)
+		s.noteOverdueChange()
+	}
+	return i >= 0
+}
+
+// noteOverdueChange lets the group know, because an overdue handler may still crash the process (CL-11). A goroutine
+// makes the calls, so that they keep their order, and no worker waits. The caller holds the lock.
+func (s *Service) noteOverdueChange() {
+	member, ok := s.member.(OverdueMember)
+	if !ok || s.group.Home == "" || s.options.RetryFor == 0 {
+		return
+	}
+	s.limits.unreported++
+	if s.limits.unreported == 1 {
+		go s.reportOverdue(member)
+	}
+}
+
+func (s *Service) reportOverdue(member OverdueMember) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for l := &s.limits; l.unreported > 0 && !s.hasLeft(); {
+		changes := l.unreported
+		var records []Record
+		for _, d := range l.overdue {
+			records = append(records, d.Record)
+		}
+		s.mu.Unlock()
+		err := member.SetOverdue(s.membership, records)
+		if remote.IsOutage(err) { // the workers' own calls report other errors
+			changes = 0
+			select {
+			case <-time.After(retryInterval):
+			case <-s.membership.Done():
+			}
+		}
+		s.mu.Lock()
+		l.unreported -= changes
+	}
+}
+
+// checkOverdue ends the service if too many of its threads hang. The caller holds the lock.
+func (s *Service) checkOverdue() {
+	l := &s.limits
+	if s.options.Loop || len(l.overdue) < s.options.Workers+spareOverdue || s.isStopping() {
+		return
+	}
+	cause := "had their records rejected"
+	if s.options.HandlerTimeout != 0 {
+		cause = fmt.Sprintf("exceeded the handler_timeout of %v", l.limit)
+	}
+	reason := fmt.Errorf("%w: too many handlers hang: %d have %s and are still running",
+		broker.ErrTimedOut, len(l.overdue), cause)
+	l.notices = append(l.notices, Notice{Entry: s.setReason(reason)})
+	s.stopTaking()
+	s.member.Hurry()
+}
+
+// skipIfHung reports whether the record has so many overdue handlers that its attempt fails without another one
+// (SV-29). A dead letter would be too early, because an outage may show as timeouts.
+func (s *Service) skipIfHung(d *Delivery) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	hung := 0
+	for _, other := range s.limits.overdue {
+		if other.Partition == d.Partition && other.Offset == d.Offset {
+			hung++
+		}
+	}
+	if hung < maxOverdueOfRecord || s.options.RetryFor == 0 || !s.options.Replaces {
+		return false
+	}
+	s.calls++
+	go func() { // because the caller may be an event loop, which must not wait
+		reason := fmt.Sprintf("%s, and %d of its handlers still run", s.timeoutReason(), hung)
+		result := s.settle(s.taking, d, Fail, 0, reason)
+		s.notify(s.describeFailure(d, result, errors.New(reason)))
+		s.locked(s.endCall)
+	}()
+	return true
+}
+
+// replaceRejected frees the workers whose records an operator has rejected (SV-28). Other revocations replace no
+// worker, because their records come again.
+func (s *Service) replaceRejected() {
+	member, ok := s.member.(OverdueMember)
+	if !ok || !s.options.Replaces {
+		return
+	}
+	rejected := member.Rejected()
+	if len(rejected) == 0 {
+		return
+	}
+	s.locked(func() {
+		s.scans++ // a worker may have taken such a record, and not hold it yet
+		for _, d := range s.handling() {
+			if d.returned || d.late.Load() || s.closed || !slices.Contains(rejected, d.Delivery) {
+				continue
+			}
+			s.addOverdue(d)
+			if d.Handler != nil {
+				d.Handler.Cancel(nil)
+			}
+			s.limits.notices = append(s.limits.notices, Notice{Overdue: d.Delivery})
+			s.checkOverdue()
+		}
+	})
+}
