@@ -140,7 +140,7 @@ func TestRetryFor_SlowRetriesDoNotStarveNewRecords(t *testing.T) {
 		}, ServeOptions{OnError: ignoreError})
 		time.Sleep(15 * time.Minute)
 		s.Stop(t.Context())
-		assert.Equal(t, []int64{0, 1, 0, 2, 1, 3, 0, 4, 1, 5, 0, 1}, offsets)
+		assert.Equal(t, []int64{0, 1, 0, 2, 3, 4, 5, 1, 0, 1, 0, 1}, offsets)
 	})
 }
 

@@ -116,8 +116,14 @@ func TestFileFormat_Samples(t *testing.T) {
 		for _, path := range codectest.FileSamples(t, name+".db.gz") {
 			folder := filepath.Dir(path)
 			t.Run(filepath.Base(folder)+"/"+name, func(t *testing.T) {
-				assert.Equal(t, codectest.ReadText(t, filepath.Join(folder, answers)),
-					answersOfSample(t, name, levelOfSample(path), unpack(path)))
+				want := codectest.ReadText(t, filepath.Join(folder, answers))
+				read := func() string { return answersOfSample(t, name, levelOfSample(path), unpack(path)) }
+				assert.Equal(t, want, codectest.WithRulesOf(levelOfSample(path), read))
+				if name == "killed" {
+					const drained = `took (.*) attempt \d+ delivery \d+ (.*)`
+					require.NotEmpty(t, codectest.Unordered(want, drained))
+					assert.Equal(t, codectest.Unordered(want, drained), codectest.Unordered(read(), drained))
+				}
 			})
 		}
 	}

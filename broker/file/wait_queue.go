@@ -85,12 +85,6 @@ func (p *sharedPage) wake(a remote.Alarm, s system) {
 	switch now := time.Now().UnixMilli(); {
 	case a.WakeUp == remote.RareChange:
 		p.wakeRareAndGroups(s)
-	case a.WakesAll:
-		for seat := range p.seatsFor(a.WakeUp) {
-			seat.wake(s, now)
-		}
-		queue, _ := p.queueFor(a.WakeUp, 0)
-		queue.wakeOthers(0, s)
 	case !p.hasSeatInTime(a, now) && !p.wakeBestSeat(a.WakeUp, s, now):
 		p.wakeOne(a.WakeUp, s)
 	}
@@ -103,7 +97,7 @@ func (c *client) sendWakeUps(hasWritten bool) {
 	}
 	for _, a := range c.alarms {
 		// A call that waits in this connection takes the record itself, and then wakes the next.
-		if l := c.watchers.find(a.WakeUp); l == nil || !l.isNeeded || a.WakeUp == remote.RareChange || a.WakesAll {
+		if l := c.watchers.find(a.WakeUp); l == nil || !l.isNeeded || a.WakeUp == remote.RareChange {
 			c.shared.wake(a, c.system)
 		}
 	}

@@ -382,13 +382,13 @@ func leaveUnread(t *testing.T, b *event.Broker, key string) {
 func TestCopy_ToFewerPartitionsLetsNoRecordOvertakeARedelivery(t *testing.T) {
 	for name, wanted := range map[string][]string{
 		"empty window":  {"dead 1", "dead 2", "unread", "other key"},
-		"behind a head": {"head", "dead 1", "dead 2", "unread", "other key"},
+		"behind a head": {"dead 1", "other key", "dead 2", "head", "unread"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			source, b := withTopic(t, file.Options{}, 2, unevenGroups)
 			dead := []int64{deadLetter(t, b, "dead 1", "a"), deadLetter(t, b, "other key", "b"),
 				deadLetter(t, b, "dead 2", "a")}
-			if wanted[0] == "head" {
+			if slices.Contains(wanted, "head") {
 				sendToFirst(t, b, "head", "a")
 				settleNext(b, "g", event.Retry, time.Hour)
 				must(b.Redeliver("t", "g", dead[:1]))
@@ -408,23 +408,6 @@ func TestCopy_ToFewerPartitionsLetsNoRecordOvertakeARedelivery(t *testing.T) {
 			assert.Zero(t, must(b.Inspect("t")).Groups[0].Lag)
 		})
 	}
-}
-
-func TestCopy_ToFewerPartitionsLimitsTheRedeliveriesOfAKeyInAWindow(t *testing.T) {
-	source, b := withTopic(t, file.Options{}, 2, unevenGroups)
-	var dead []int64
-	for range 1025 {
-		dead = append(dead, deadLetter(t, b, "dead", "a"))
-	}
-	leaveUnread(t, b, "a")
-	must(b.Redeliver("t", "g", dead[1:]))
-	withPartitions(t, source, 1, unevenGroups)
-
-	must(b.Redeliver("t", "g", dead[:1]))
-	_, err := Copy(t.Context(), source, newFile(t), Changes{Partitions: &Partitions{"t": 1}}, Options{})
-	require.ErrorContains(t, err,
-		"more than 1024 redeliveries of one key; let that group catch up, or choose a multiple of 2")
-	withPartitions(t, source, 4, unevenGroups)
 }
 
 func TestCopy_ToOtherPartitionsKeepsADelayOutOfTheWait(t *testing.T) {

@@ -146,8 +146,11 @@ func TestSamples_StayReadable(t *testing.T) {
 		want := codectest.ReadText(t, strings.TrimSuffix(path, "backup")+"txt")
 		bubble.Test(t, func(t *testing.T) {
 			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
-			restored := copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})
-			assert.Equal(t, want, answersOf(open(t, restored), level), path)
+			read := func() string {
+				return answersOf(open(t, copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})), level)
+			}
+			assert.Equal(t, want, codectest.WithRulesOf(level, read), path)
+			assert.Equal(t, codectest.Unordered(want, "(.+)"), codectest.Unordered(read(), "(.+)"), path)
 		})
 
 		var again bytes.Buffer

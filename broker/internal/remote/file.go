@@ -101,9 +101,8 @@ func (w WakeUp) IsForRecords() bool { return w > RareChange }
 // An Alarm says from when the calls that wait for a wake-up can take a record. It needs to wake only one process,
 // because the call of that process has the next alarm.
 type Alarm struct {
-	WakeUp   WakeUp
-	Due      int64 // like the result of [Machine.Watch]
-	WakesAll bool  // some members may be unable to take the record
+	WakeUp WakeUp
+	Due    int64 // like the result of [Machine.Watch]
 }
 
 // An Entry is a call with everything on which its result depends.

@@ -62,6 +62,7 @@ final class Features {
             "resting_fronts",
             "retain_by_time",
             "redelivered_ids",
+            "key_progress",
             "services",
             "close_warning",
             "cancellation",

@@ -63,6 +63,7 @@ inline const char *const features[] = {
     "resting_fronts",
     "retain_by_time",
     "redelivered_ids",
+    "key_progress",
     "services",
     "close_warning",
     "batches",

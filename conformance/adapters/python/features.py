@@ -59,6 +59,7 @@ FEATURES = (
     "resting_fronts",
     "retain_by_time",
     "redelivered_ids",
+    "key_progress",
     "services",
     "close_warning",
     "batches",

@@ -24,23 +24,24 @@ func needs(c *corpus.Case) []string {
 			needed[feature] = true
 		}
 	}
-	if needed[surface.ID] && needsRedeliveredIDs(c) {
+	redelivers := slices.ContainsFunc(c.Steps, func(s corpus.Step) bool { return s.Call.Op == "redeliver" })
+	if needed[surface.ID] && redelivers && hasCall(c, sendsRedeliveredID) {
 		needed[surface.RedeliveredIDs] = true
+	}
+	if needed[surface.Order] && (redelivers || needed[surface.MaxBytes]) && hasCall(c, mayNeedProgress) {
+		needed[surface.KeyProgress] = true
 	}
 	return inOrder(needed)
 }
 
-// needsRedeliveredIDs runs the case on the model, because only its state shows whether a dead letter keeps an id.
-func needsRedeliveredIDs(c *corpus.Case) bool {
-	if !slices.ContainsFunc(c.Steps, func(s corpus.Step) bool { return s.Call.Op == "redeliver" }) {
-		return false
-	}
+// hasCall runs the case on the model, and reports whether some call has a property that depends on the state.
+func hasCall(c *corpus.Case, is func(model.System, corpus.Call) bool) bool {
 	m, err := model.New(c.System, c.New, c.Options)
 	if err != nil {
 		return false
 	}
 	for _, step := range c.Steps {
-		if sendsRedeliveredID(m, step.Call) {
+		if is(m, step.Call) {
 			return true
 		}
 		corpus.Answer(m, step.Call)
@@ -88,6 +89,20 @@ func mayNeedSafeReplay(call corpus.Call) bool {
 	}
 	start := startOf(call)
 	return 0 < start && start < model.End
+}
+
+// mayNeedProgress reports whether the call may bring a dead letter into a window, or any record while the broker has
+// max_bytes. Without such calls, no result of the model depends on the feature.
+func mayNeedProgress(m model.System, call corpus.Call) bool {
+	e, isEvent := m.(*model.Event)
+	takes := call.Op == "next" || call.Op == "next_at"
+	if !isEvent || call.Op != "redeliver" && (!takes || e.MaxBytes == 0) {
+		return false
+	}
+	topicName, _ := call.Args[0].(string)
+	groupName, _ := call.Args[1].(string)
+	topic := e.Topics[topicName]
+	return topic != nil && topic.Groups[groupName] != nil && topic.Groups[groupName].ByKey()
 }
 
 // splitOptions separates the options from the arguments before them.

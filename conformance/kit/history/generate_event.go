@@ -103,7 +103,9 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		ids:        d.draws("set_id_window") || d.draws("forget"),
 		reserves:   d.draws("send_many") && !d.draws("publish"),
 	}
-	if g.ids && !d.has(surface.RedeliveredIDs) { // then a redelivery keeps no id, unlike in the model
+	// Without these features, windows take more room than in the model, and a redelivery has another place and no id.
+	g.byKey = g.byKey && (!d.limited || d.has(surface.KeyProgress))
+	if g.byKey && !d.has(surface.KeyProgress) || g.ids && !d.has(surface.RedeliveredIDs) {
 		d.mix = slices.DeleteFunc(slices.Clone(d.mix), func(w weight) bool { return w.op == "redeliver" })
 	}
 	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey && d.has(surface.JoinWith, surface.Next)

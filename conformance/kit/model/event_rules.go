@@ -88,6 +88,12 @@ type EventRules struct {
 	// Fronts returns how many records of a window count for its 1,024 fronts (EX-23).
 	Fronts func(EventWindow) int64
 
+	// GivesWay reports whether a front leaves its turn to the dead letters of its key that are offered again (EX-24).
+	GivesWay func(EventEntry) bool
+
+	// Margin returns by how many bytes the broker may exceed max_bytes before windows make a partition full (EX-24).
+	Margin func(maxBytes int64) int64
+
 	// Droppable returns the partition whose first record the history drops next, of those that may lose it (EX-45).
 	Droppable func(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool)
 	// StartOffset returns the offset that a start stands for (EX-47).
@@ -155,6 +161,8 @@ func CorrectEventRules() EventRules {
 		Deadline:       endOfHandOver,
 		Reason:         wholeCharacters,
 		Fronts:         frontsWithoutARest,
+		GivesWay:       isKeyedRecord,
+		Margin:         func(maxBytes int64) int64 { return maxBytes / 4 },
 
 		HistoryDuration: Range{0, 315_360_000_000},
 		Droppable:       enteredFirst,

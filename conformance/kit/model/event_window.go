@@ -87,6 +87,8 @@ func (e *Event) takeByKey(topic *EventTopic, group *EventGroup, c eventCall) (ta
 		i := group.Windows[p].readyFront(c.now)
 		if i < 0 {
 			i = e.enterFront(topic, group, p, &heldBack[p])
+		} else if e.Rules.GivesWay(group.Windows[p][i]) {
+			i = e.displace(topic, group, p, group.Windows[p][i], &heldBack[p])
 		}
 		if i < 0 {
 			unfinished = unfinished || heldBack[p].isEnough()
@@ -121,30 +123,60 @@ func (e *Event) enterFront(topic *EventTopic, group *EventGroup, p int, heldBack
 		if !found {
 			break
 		}
-		window := group.Windows[p]
-		front := slices.IndexFunc(window, func(other EventEntry) bool { return entry.Key != "" && other.Key == entry.Key })
-		at := len(window)
-		if entry.Again && front >= 0 { // behind the front and earlier dead letters (EX-24)
-			for i, other := range window {
-				if i == front || other.Again && other.Key == entry.Key {
-					at = i + 1
-				}
-			}
-		}
-		group.Windows[p] = slices.Insert(window, at, entry)
-		e.RemoveAcknowledged(topic) // only now, because the history counts the records of the window (EX-49)
-		if front < 0 {
-			return at
+		if e.enter(topic, group, p, entry) {
+			return len(group.Windows[p]) - 1
 		}
 		heldBack.add(entry.EventRecord)
 	}
 	return -1
 }
 
-// frontsWithoutARest counts a dead letter as a front even while it is held back (EX-24). Only fronts have rests.
+// enter adds a record to the window, and reports whether it is a front.
+func (e *Event) enter(topic *EventTopic, group *EventGroup, p int, entry EventEntry) bool {
+	window := group.Windows[p]
+	front := slices.IndexFunc(window, func(other EventEntry) bool { return entry.Key != "" && other.Key == entry.Key })
+	at := len(window)
+	if entry.Again && front >= 0 { // behind the front and earlier dead letters (EX-24)
+		for i, other := range window {
+			if i == front || other.Again && other.Key == entry.Key {
+				at = i + 1
+			}
+		}
+	}
+	group.Windows[p] = slices.Insert(window, at, entry)
+	e.RemoveAcknowledged(topic) // only now, because the history counts the records of the window (EX-49)
+	return front < 0
+}
+
+func isKeyedRecord(front EventEntry) bool { return !front.Again && front.Key != "" }
+
+// displace lets all dead letters that are offered again enter the window, and then puts those with the key of the
+// front ahead of it (EX-24). It returns the index of the record that is taken, or -1.
+func (e *Event) displace(topic *EventTopic, group *EventGroup, p int, front EventEntry, moved *work) int {
+	for group.firstAgain(p) >= 0 {
+		if moved.isEnough() {
+			return -1
+		}
+		entry, _ := e.nextToEnter(topic, group, p)
+		e.enter(topic, group, p, entry)
+		moved.add(entry.EventRecord)
+	}
+	window := group.Windows[p]
+	first := slices.Index(window, front)
+	at := first
+	for i := first + 1; i < len(window); i++ {
+		if window[i].Again && window[i].Key == window[at].Key {
+			window[at], window[i] = window[i], window[at]
+			window[i].Rest = 0
+			at = i
+		}
+	}
+	return first
+}
+
+// frontsWithoutARest relies on the fact that only fronts have rests.
 func frontsWithoutARest(w EventWindow) int64 {
-	fromLog := slices.DeleteFunc(w.Fronts(), func(i int) bool { return w[i].Again })
-	return int64(len(fromLog)) + w.Count(EventEntry.isLetter) - w.Count(EventEntry.Rests)
+	return int64(len(w.Fronts())) - w.Count(EventEntry.Rests)
 }
 
 // nextToEnter takes a dead letter that is offered again, or else the next record of the log if the

@@ -27,13 +27,14 @@ func (e *Event) HasRoom(topic *EventTopic, partition int) bool {
 	if atCapacity(e, topic, partition) {
 		return false
 	}
-	return !e.IsFull() || !topic.retains(partition) && letters(e)+e.IDBytes() < e.MaxBytes
+	return !e.IsFull() || !e.retains(topic, partition) && letters(e)+e.IDBytes() < e.MaxBytes
 }
 
-// retains reports whether the log or a window of the partition has a record (EX-24).
-func (t *EventTopic) retains(partition int) bool {
+// retains reports whether the partition has a record in its log, or beyond the margin in a window (EX-24).
+func (e *Event) retains(t *EventTopic, partition int) bool {
+	isBeyondMargin := e.Rules.Stored(e)+recordBytes-e.MaxBytes > e.Rules.Margin(e.MaxBytes)
 	for _, group := range t.Groups {
-		if len(group.window(partition)) > 0 {
+		if isBeyondMargin && len(group.window(partition)) > 0 {
 			return true
 		}
 	}

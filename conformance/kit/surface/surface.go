@@ -177,6 +177,8 @@ const (
 	SafeReplay = "safe_replay"
 	// RestingFronts says that fronts that rest do not count for the 1,024 fronts of a window (EX-23).
 	RestingFronts = "resting_fronts"
+	// KeyProgress says that a failing record holds up only its key (EX-23, EX-24, SV-27 through SV-29).
+	KeyProgress = "key_progress"
 	// RetainByTime says that a history needs no max_bytes if the broker has that option (EX-46).
 	RetainByTime = "retain_by_time"
 	// RedeliveredIDs says that a dead letter keeps its id while it is offered again (EX-36).
@@ -209,7 +211,7 @@ var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, R
 // surfaces have all of them, and their adapters must name them. Some options are features, too.
 var OperationFeatures = slices.Concat(
 	operationFeatures(), optionFeatures,
-	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs},
+	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs, KeyProgress},
 )
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be

@@ -19,14 +19,21 @@ func (r *replica) lose() {
 	r.setPresence(1, remote.Present)
 }
 
+// newOldReplica returns a replica with the rules by which released logs are replayed.
+func newOldReplica(t *testing.T, capacity, partitions int) *replica {
+	r := newReplica(t, capacity, partitions)
+	r.level = remote.ProgressLevel - 1
+	return r
+}
+
 func (r *replica) failedAttempts(group string) int64 {
 	return r.Snapshot().Topics["t"].Groups[group].Tally.Failed
 }
 
 // CL-05
-func TestLoss_OnlyTheLossOfASuspectMakesADeadLetter(t *testing.T) {
+func TestOldLoss_OnlyTheLossOfASuspectMakesADeadLetter(t *testing.T) {
 	for _, order := range bothOrders {
-		r := newReplica(t, 4, 3)
+		r := newOldReplica(t, 4, 3)
 		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 3, HandOver: time.Second})
 		r.send(0, "innocent")
 		r.send(1, "killer")
@@ -57,9 +64,9 @@ func TestLoss_OnlyTheLossOfASuspectMakesADeadLetter(t *testing.T) {
 	}
 }
 
-func TestLoss_ASuspectHoldsUpOtherRecordsUntilItsDeadline(t *testing.T) {
+func TestOldLoss_ASuspectHoldsUpOtherRecordsUntilItsDeadline(t *testing.T) {
 	for _, order := range bothOrders {
-		r := newReplica(t, 4, 2)
+		r := newOldReplica(t, 4, 2)
 		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 2, HandOver: time.Second})
 		r.send(0, "suspect")
 		r.take(m, 1)
@@ -85,9 +92,9 @@ func TestLoss_ASuspectHoldsUpOtherRecordsUntilItsDeadline(t *testing.T) {
 	}
 }
 
-func TestLoss_AConnectionHasOneSuspectInAllGroups(t *testing.T) {
+func TestOldLoss_AConnectionHasOneSuspectInAllGroups(t *testing.T) {
 	for _, order := range bothOrders {
-		r := newReplica(t, 4, 2)
+		r := newOldReplica(t, 4, 2)
 		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 2, HandOver: time.Second})
 		n := r.join(1, "h", "n", base.Rules{Order: order})
 		r.send(0, "suspect")
@@ -142,9 +149,9 @@ func TestLoss_ASeekEndsOnlyTheSuspicionOfItsPartition(t *testing.T) {
 	}
 }
 
-func TestLoss_ARecordBesideADeadLetterFailsToo(t *testing.T) {
+func TestOldLoss_ARecordBesideADeadLetterFailsToo(t *testing.T) {
 	for _, order := range bothOrders {
-		r := newReplica(t, 4, 2)
+		r := newOldReplica(t, 4, 2)
 		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 1, HandOver: time.Second})
 		r.send(0, "killer")
 		r.take(m, 1)
@@ -206,9 +213,9 @@ func TestLoss_ARedeliveredRecordCanBeASuspect(t *testing.T) {
 }
 
 // CL-05
-func TestLoss_ASuspectKeepsTheAttemptsThatItHasLeft(t *testing.T) {
+func TestOldLoss_ASuspectKeepsTheAttemptsThatItHasLeft(t *testing.T) {
 	for _, order := range bothOrders {
-		r := newReplica(t, 4, 2)
+		r := newOldReplica(t, 4, 2)
 		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 3, HandOver: time.Second})
 		r.send(0, "makes-suspects")
 		r.take(m, 1)
@@ -226,9 +233,9 @@ func TestLoss_ASuspectKeepsTheAttemptsThatItHasLeft(t *testing.T) {
 }
 
 // Otherwise the replicas of a cluster would differ.
-func TestLoss_MakesDeadLettersInTheOrderOfTheirDeliveries(t *testing.T) {
+func TestOldLoss_MakesDeadLettersInTheOrderOfTheirDeliveries(t *testing.T) {
 	const records = 20 // many, because the order of a map is random
-	r := newReplica(t, records, 1)
+	r := newOldReplica(t, records, 1)
 	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey, MaxAttempts: 1, HandOver: time.Second})
 	r.send(0, make([]string, records)...)
 	r.take(m, records)
@@ -283,9 +290,9 @@ func TestLoss_ALostRecordComesAgainOnce(t *testing.T) {
 }
 
 // CL-05, EX-30
-func TestLoss_AnEarlySuspectKeepsTheLossesThatItHasLeft(t *testing.T) {
+func TestOldLoss_AnEarlySuspectKeepsTheLossesThatItHasLeft(t *testing.T) {
 	for _, order := range bothOrders {
-		r := newReplica(t, 4, 1)
+		r := newOldReplica(t, 4, 1)
 		m := r.join(1, "g", "m", base.Rules{Order: order, RetryFor: time.Hour})
 		makesSuspects := r.join(1, "h", "n", base.Rules{MaxAttempts: 1})
 		r.send(0, "a")

@@ -14,9 +14,6 @@ import (
 const retriesLevel codec.Level = 6
 
 const (
-	// maxLosses is how many attempts of a record may end with their process, if the member has the rule RetryFor.
-	maxLosses = 3
-
 	defaultMaxBackoff = 10 * time.Second
 	// noRoomBackoff is the shortest back-off of a record that has found no room among the dead letters (EX-07), or on
 	// the disk (FI-06), in milliseconds.

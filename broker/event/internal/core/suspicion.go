@@ -18,9 +18,10 @@ import (
 //	              an attempt ends without a crash
 //
 // loss.go follows the arrows, and isolation.go says how suspects are delivered. With the rule RetryFor, a record has
-// few attempts that may be lost, because it would otherwise kill workers for all that time.
+// few attempts that may be lost, because it would otherwise kill workers for all that time. If such a record is
+// cleared between its losses, their number alone can make it a dead letter.
 //
-// Without the rules of progressLevel, all records of the process become suspects together, the last loss of a suspect
+// Without the progress rules, all records of the process become suspects together, the last loss of a suspect
 // always makes a dead letter, and no attempt clears it.
 
 // A suspicion is one of the states above.

@@ -67,7 +67,6 @@ func (f *alarmedFile) watch() {
 
 // follow checks the outcome of a change of a topic.
 func (f *alarmedFile) follow(out remote.Outcome, topic string, now int64) error {
-	before := f.state
 	f.state = stateOf(f.machine)
 	if slices.Contains(out.Alarms, remote.Alarm{WakeUp: remote.RareChange}) {
 		f.watch()
@@ -87,18 +86,16 @@ func (f *alarmedFile) follow(out remote.Outcome, topic string, now int64) error 
 		switch alarmed := max(alarm.Due, now); {
 		case s.Topic != topic && alarmed != remote.Never:
 			return fmt.Errorf("%v of another topic has the alarm %+v", s.Member, alarm)
-		case s.Topic != topic && hasSuspect(before.Topics[s.Topic].Groups[s.Group]):
-			// The suspect waits for the suspects that the process holds in all topics (CL-05). A timer finds it.
 		case s.Topic != topic || out.Effect == remote.Nothing:
 			if isEarlier {
 				return fmt.Errorf("%v is due earlier, at %d, without an alarm", s.Member, due)
 			}
 		// Each change repeats the alarms, because the call of one woken process must wake the next.
-		case alarmed > due, alarmed < due && !alarm.WakesAll:
+		case alarmed != due:
 			return fmt.Errorf("%v is due at %d, but has the alarm %+v", s.Member, due, alarm)
 		case isEarlier:
 			order := orderOf(f.state.Topics[topic].Groups[s.Group])
-			f.seen[fmt.Sprintf("by %v, later %t, all %t", order, due > now, alarm.WakesAll)]++
+			f.seen[fmt.Sprintf("by %v, later %t", order, due > now)]++
 		}
 	}
 	return f.checkLoads()
@@ -109,17 +106,6 @@ func orderOf(g stored.Group) base.Order {
 		return base.ByKey
 	}
 	return base.ByPartition
-}
-
-func hasSuspect(g stored.Group) bool {
-	for _, w := range g.Windows {
-		for _, e := range w.Slots {
-			if e.State.Suspect {
-				return true
-			}
-		}
-	}
-	return g.Suspects|g.SuspectLetters != 0
 }
 
 // checkLoads counts the deliveries in the stored form of the state. The session n has only members with the name mn.
@@ -205,7 +191,39 @@ func TestFileMachine_AlarmsTellWhenMembersHaveRecords(t *testing.T) {
 			}
 		}
 	}
-	assert.Len(t, seen, 6, "both orders need alarms for now and for later, and by key also for all members")
+	assert.Len(t, seen, 4, "both orders need alarms for now and for later")
+}
+
+// Random calls rarely reach a prime suspect, which makes the members of two topics wait for each other.
+func TestFileMachine_AlarmsFollowAPrimeSuspect(t *testing.T) {
+	for _, order := range []base.Order{base.ByKey, base.ByPartition} {
+		f := &alarmedFile{state: &stored.State{}, seen: map[string]int{}}
+		f.machine = block.Must(machine.NewFile(9, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
+		e := remote.Entry{Session: 1, Time: time.UnixMilli(1000), Level: codec.Latest}
+		call := func(topic string, c protocol.Call) {
+			c.Topic, c.Group, c.Member = topic, "g", "m1"
+			e.Call = codec.Latest.Append(nil, &c)
+			out := f.machine.Try(e)
+			require.Nil(t, out.Result.Error)
+			require.NoError(t, f.follow(out, topic, 1000), "%+v", c)
+		}
+		for life := range 3 {
+			for maxAttempts, topic := range []string{"other", "suspect"} {
+				call(topic, protocol.Call{Op: "create", Count: 1})
+				call(topic, protocol.Call{Op: "publish"})
+				call(topic, protocol.Call{Op: "join_with", Rules: &base.Rules{Order: order, MaxAttempts: maxAttempts}})
+				call(topic, protocol.Call{Op: "next", Count: 1})
+			}
+			if life < 2 {
+				require.NoError(t, f.follow(f.machine.End(e, true), "", 1000))
+			}
+		}
+		require.NotZero(t, f.state.Topics["suspect"].Groups["g"].Claims.Members["m1"].State.BookedUntil)
+		call("other", protocol.Call{Op: "next", Settlements: []base.Settlement{{Delivery: 5, Outcome: base.Ack}}})
+		call("suspect", protocol.Call{Op: "next", Count: 1})
+		call("suspect", protocol.Call{Op: "next", Settlements: []base.Settlement{{Delivery: 6, Outcome: base.Ack}}})
+		assert.EqualValues(t, 1, f.state.Topics["suspect"].Groups["g"].Tally.Acknowledged)
+	}
 }
 
 // Random calls rarely leave a member idle while the budget is used up.

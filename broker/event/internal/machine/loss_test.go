@@ -33,7 +33,7 @@ const (
 )
 
 // A trial makes random calls, losses and outages, which the kit's model does not have. It predicts which
-// deliveries go on, their attempts, and the dead letters that losses make (EX-20, CL-05, CL-06).
+// deliveries go on, their attempts, and the dead letters that losses make (EX-20, CL-05, CL-06, CL-10).
 // Each session has one member in each group.
 type trial struct {
 	*rand.Rand
@@ -65,8 +65,8 @@ type head struct {
 }
 
 type headState struct {
-	failures int
-	suspect  bool
+	failures       int
+	suspect, prime bool
 }
 
 type flight struct {
@@ -82,8 +82,10 @@ func TestMachine_RandomLossesAndOutages(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			x := newTrial(t, seed, seen)
 			x.call(1, protocol.Call{Op: "create", Count: trialPartitions}, nil)
-			for step := range 700 {
+			for step := range 1000 {
 				if step == 100 { // until now, the snapshots had to fit the older level
+					x.level = remote.ProgressLevel - 1
+				} else if step == 400 {
 					x.level = codec.Latest
 				}
 				x.act(trialMember{[]string{"g", "h"}[x.IntN(2)], remote.Session(1 + x.IntN(4))})
@@ -91,7 +93,7 @@ func TestMachine_RandomLossesAndOutages(t *testing.T) {
 			}
 		})
 	}
-	for _, rare := range []string{"settled after a move", "deadline", "suspect", "suspect redelivery", "killer"} {
+	for _, rare := range []string{"settled after a move", "deadline", "suspect", "suspect redelivery", "prime suspect", "killer"} {
 		assert.Positive(t, seen[rare], rare)
 	}
 }
@@ -234,15 +236,17 @@ func (x *trial) setPresence(session remote.Session, presence remote.Presence) {
 	x.absent[session] = presence == remote.Absent
 	var want, got []int64 // the deliveries that become dead letters
 	suspect := false
+	running := 0
 	for _, f := range x.flights {
 		if f.holder.session == session && f.rules != nil {
+			running++
 			suspect = suspect || cmp.Or(f.rules.MaxAttempts, event.NoLimit)-x.heads[f.head].failures <= 2
 		}
 	}
 	for _, delivery := range slices.Sorted(maps.Keys(x.flights)) {
 		if f := x.flights[delivery]; f.holder.session == session {
 			delete(x.flights, delivery)
-			if presence == remote.Absent && f.rules != nil && x.lose(f, suspect) {
+			if presence == remote.Absent && f.rules != nil && x.lose(f, suspect, running == 1) {
 				want = append(want, delivery)
 			}
 		}
@@ -264,17 +268,23 @@ func (x *trial) setPresence(session remote.Session, presence remote.Presence) {
 }
 
 // lose counts the attempt, and reports whether the record becomes a dead letter.
-func (x *trial) lose(f *flight, suspect bool) bool {
+func (x *trial) lose(f *flight, suspect, isAlone bool) bool {
 	s := x.heads[f.head]
 	limit := cmp.Or(f.rules.MaxAttempts, event.NoLimit)
 	s.failures++
 	hasRoom := f.redelivery || x.group(f.group).Places[f.partition].Letters < trialCapacity
-	if s.suspect && s.failures >= limit && hasRoom {
+	isLast := s.suspect && s.failures >= limit
+	isGuilty := isLast
+	if x.state.ProgressRules {
+		suspect = s.failures >= limit-1
+		isGuilty = isLast && (isAlone || s.prime)
+	}
+	if isGuilty && hasRoom {
 		x.seen["killer"]++
 		delete(x.heads, f.head)
 		return true
 	}
-	x.heads[f.head] = headState{s.failures, s.suspect || suspect}
+	x.heads[f.head] = headState{s.failures, s.suspect || suspect, s.prime || isLast && !isGuilty}
 	return false
 }
 
@@ -346,9 +356,13 @@ func (x *trial) settle(m trialMember, s base.Settlement, result int) {
 	delete(x.flights, s.Delivery)
 	if s.Outcome == base.Ack || result == base.DeadLettered || s.Outcome == base.Reject && result == base.Settled {
 		delete(x.heads, f.head)
-	} else if s.Outcome != base.Release {
-		x.heads[f.head] = headState{x.heads[f.head].failures + 1, x.heads[f.head].suspect}
+		return
 	}
+	next := headState{failures: x.heads[f.head].failures, suspect: x.heads[f.head].suspect && !x.state.ProgressRules}
+	if s.Outcome != base.Release {
+		next.failures++
+	}
+	x.heads[f.head] = next
 }
 
 func (x *trial) take(m trialMember, r base.ConsumerRecord) {
@@ -359,16 +373,28 @@ func (x *trial) take(m trialMember, r base.ConsumerRecord) {
 	if f.rules != nil {
 		f.deadline = x.now + f.rules.HandOver.Milliseconds()
 		for _, other := range x.flights {
-			isOwnSuspect := other.holder.session == m.session && other.rules != nil && x.heads[other.head].suspect
-			if isOwnSuspect && x.now < other.deadline {
-				require.False(x.t, s.suspect || other.group == m.group, "%+v is taken beside the suspect %+v", f, other)
+			if other.holder.session == m.session && other.rules != nil {
+				require.False(x.t, x.excludes(other, f), "%+v is taken beside %+v", f, other)
 			}
 		}
 	}
 	if s.suspect {
 		x.seen[map[bool]string{false: "suspect", true: "suspect redelivery"}[f.redelivery]]++
 	}
+	if s.prime {
+		x.seen["prime suspect"]++
+	}
 	x.flights[r.Delivery] = f
+}
+
+// excludes reports whether a running delivery keeps its session from beginning the next one.
+func (x *trial) excludes(running, next *flight) bool {
+	a, b := x.heads[running.head], x.heads[next.head]
+	if !x.state.ProgressRules {
+		return a.suspect && x.now < running.deadline && (b.suspect || running.group == next.group)
+	}
+	isOnTrial := a.suspect && x.now < running.deadline+2*running.rules.HandOver.Milliseconds()
+	return isOnTrial && (a.prime || b.suspect && !b.prime) || b.prime && x.now < running.deadline
 }
 
 // owner returns the owner of the flight's partition, with the session 0 if there is none.

@@ -207,9 +207,7 @@ func (g *groupMove) moveWindows() error {
 	holdsHistory := slices.ContainsFunc(g.old.Windows, func(w stored.Window) bool { return w.HoldsHistory })
 	for i := range windows {
 		windows[i].HoldsHistory = holdsHistory
-		if err := g.queueOffered(i, &windows[i]); err != nil {
-			return err
-		}
+		g.queueOffered(i, &windows[i])
 		hasOnlyReplays := true
 		for k, r := range g.beforeCommitted(i) {
 			e, isUnsettled := unsettled[r.from]
@@ -243,7 +241,7 @@ func (g *groupMove) moveWindows() error {
 
 // queueOffered queues the offered redeliveries of each key that gets an unread record in the new partition's window.
 // Otherwise the record would overtake them (EX-24).
-func (g *groupMove) queueOffered(partition int, w *windowBuilder) error {
+func (g *groupMove) queueOffered(partition int, w *windowBuilder) {
 	hasUnread := map[string]bool{} // by key
 	for _, r := range g.beforeCommitted(partition) {
 		if !g.hasRead(&g.old, r.from) {
@@ -256,15 +254,9 @@ func (g *groupMove) queueOffered(partition int, w *windowBuilder) error {
 			left = append(left, r)
 			continue
 		}
-		record := stored.RecordOf(&r)
-		if len(w.redeliveries[record.KeyHash()]) >= base.MaxEntries { // the core walks through them to add each one
-			return g.refuse(fmt.Sprintf("a window of group %q would need more than %d redeliveries of one key; "+
-				"let that group catch up", g.name, base.MaxEntries))
-		}
-		w.queueRedelivery(stored.Entry{Record: record}, r.Offset)
+		w.queueRedelivery(stored.Entry{Record: stored.RecordOf(&r)}, r.Offset)
 	}
 	g.new.Places[partition].Offered = left
-	return nil
 }
 
 // isReplay reports whether the group gets a record that it has not settled from the history.

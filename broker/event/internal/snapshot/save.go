@@ -143,6 +143,11 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 	for _, e := range unsaved {
 		relocate(e, &written, index[e.State.Offset])
 	}
+	if level < stored.IDHintLevel {
+		for _, e := range entries {
+			e.State.Stored.ID = stored.UnknownID
+		}
+	}
 }
 
 // relocate makes the entry refer to an item of the queue, which has its record.

@@ -32,6 +32,22 @@ var workers = []fault{
 			r.Fronts = func(w model.EventWindow) int64 { return correct.Fronts(w) + w.Count(model.EventEntry.Rests) }
 		},
 	}, {
+		What: "Dead letters that are held back count for the limit of a window.",
+		Rules: func(r *rules) {
+			r.Fronts = func(w model.EventWindow) int64 {
+				return max(correct.Fronts(w), w.Count(func(e model.EventEntry) bool { return e.Again }))
+			}
+		},
+	}, {
+		What:  "A dead letter that is offered again stays behind the head of its key.",
+		Rules: func(r *rules) { r.GivesWay = func(model.EventEntry) bool { return false } },
+	}, {
+		What:  "In a full broker, a record in a window makes its partition full.",
+		Rules: func(r *rules) { r.Margin = func(int64) int64 { return 0 } },
+	}, {
+		What:  "Records in windows may exceed max_bytes by a third.",
+		Rules: func(r *rules) { r.Margin = func(maxBytes int64) int64 { return maxBytes / 3 } },
+	}, {
 		What: "Dead letters that are offered again need no room.",
 		Rules: func(r *rules) {
 			r.HasRoom = func(e *model.Event, g *group, partition int) bool {

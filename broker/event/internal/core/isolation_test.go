@@ -1,0 +1,237 @@
+package core
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A crashScene has one session with the member m of the group g, and the member n of a group of another topic.
+type crashScene struct {
+	*replica
+	m, n base.Member
+}
+
+func inCrashScenes(t *testing.T, test func(*testing.T, *crashScene)) {
+	for _, order := range bothOrders {
+		t.Run(string(order), func(t *testing.T) {
+			s := &crashScene{replica: newReplica(t, 4, 3)}
+			s.m = s.join(1, "g", "m", base.Rules{Order: order, RetryFor: time.Hour, HandOver: time.Second})
+			s.n = base.Member{Topic: "u", Group: "h", Name: "n", Rules: &base.Rules{Order: order, HandOver: time.Second}}
+			s.sessions["n"] = 1
+			s.call(1, func() {
+				block.Must(s.Broker.Create("u", 3))
+				block.Must(s.JoinNew(s.n, s.n.Rules))
+				for range 6 {
+					block.Must(s.Send("u", "other", base.SendOptions{}, false))
+				}
+			})
+			test(t, s)
+		})
+	}
+}
+
+// takeOther takes one record of the other topic, if it can.
+func (s *crashScene) takeOther() []base.ConsumerRecord {
+	return s.next(s.n, 1, base.NextOptions{}, base.Batch{}).Records
+}
+
+// loseBesideOthers loses the only record of g this many times.
+func (s *crashScene) loseBesideOthers(times int) {
+	for range times {
+		s.take(s.m, 1)
+		require.NotEmpty(s.t, s.takeOther())
+		s.lose()
+	}
+}
+
+func (s *crashScene) deadLetters() []base.Failure { return block.Must(s.Broker.Failures("t", "g")) }
+
+func TestIsolation_SuspectsRunInTurnBesideOtherRecords(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "a")
+		s.send(1, "b")
+		for range 2 {
+			s.take(s.m, 2)
+			s.lose()
+		}
+		s.send(2, "healthy")
+		a := s.take(s.m, 1)[0]
+		assert.Equal(t, "healthy", s.take(s.m, 1)[0].Payload)
+		assert.Equal(t, s.now+3000, s.RecordDue(s.m))
+		s.settle(s.m, a, base.Fail)
+		s.now++
+		assert.Equal(t, "b", s.take(s.m, 1)[0].Payload)
+		assert.Equal(t, "a", s.take(s.m, 1)[0].Payload, "its attempt has ended without a crash")
+	})
+}
+
+func TestIsolation_APrimeSuspectRunsAlone(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.loseBesideOthers(3)
+		require.Empty(t, s.deadLetters())
+
+		other := s.takeOther()[0]
+		assert.Zero(t, s.RecordDue(s.m), "to book it")
+		s.take(s.m, 0)
+		s.restart()
+		assert.Empty(t, s.takeOther())
+		assert.Equal(t, s.now+1000, s.RecordDue(s.m))
+		assert.Equal(t, s.now+1000+bookingMargin, s.RecordDue(s.n))
+
+		s.settle(s.n, other, base.Ack)
+		s.take(s.m, 1)
+		s.now += 2999
+		assert.Empty(t, s.takeOther())
+		s.now++
+		assert.NotEmpty(t, s.takeOther(), "it is taken to hang")
+		s.lose()
+		require.Len(t, s.deadLetters(), 1)
+		assert.Equal(t, 4, s.deadLetters()[0].Record.Attempt)
+	})
+}
+
+func TestIsolation_ABookingHoldsOnlyWhileItHelps(t *testing.T) {
+	for name, change := range map[string]func(s *crashScene){
+		"pause":        func(s *crashScene) { block.Must(s.Broker.SetPaused("t", "g", true)) },
+		"reject":       func(s *crashScene) { block.Must(s.Broker.Reject("t", "g", 0, 0)) },
+		"seek":         func(s *crashScene) { block.Must(s.Broker.Seek("t", "g", 0, 1)) },
+		"leave":        func(s *crashScene) { block.Must(s.Leave(s.m)) },
+		"delete group": func(s *crashScene) { block.Must(s.Broker.DeleteGroup("t", "g")) },
+		"delete topic": func(s *crashScene) { block.Must(s.Broker.DeleteTopic("t")) },
+		"time":         func(s *crashScene) { s.MoveWaits(-2 * time.Second) },
+		"a send waits": func(s *crashScene) {
+			for range 5 {
+				block.Must(s.Send("t", "", base.SendOptions{Partition: new(1)}, true))
+			}
+		},
+	} {
+		inCrashScenes(t, func(t *testing.T, s *crashScene) {
+			s.send(0, "killer")
+			s.loseBesideOthers(3)
+			s.takeOther()
+			s.take(s.m, 0)
+			require.Empty(t, s.takeOther())
+			s.call(1, func() { change(s) })
+			assert.NotEmpty(t, s.takeOther(), name)
+		})
+	}
+}
+
+func TestIsolation_ARecordThatCrashesInEveryOtherAttemptEnds(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		for range maxClearedLosses {
+			s.fail(s.m)
+			s.loseBesideOthers(1)
+		}
+		assert.Len(t, s.deadLetters(), 1)
+	})
+}
+
+func TestOverdue_ThreeLossesMakeADeadLetter(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		setOverdue := func(records ...base.Position) {
+			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, records)) })
+			s.restart()
+		}
+		s.send(0, "killer")
+		s.fail(s.m)
+		assert.ErrorIs(t, s.SetOverdue(s.m, []base.Position{{Partition: 3}}), broker.ErrInvalidArgument)
+		setOverdue(base.Position{})
+		setOverdue() // the handler has ended
+		s.lose()
+		for range maxLosses {
+			require.Empty(t, s.deadLetters())
+			setOverdue(base.Position{}, base.Position{Offset: 7}, base.Position{})
+			s.setPresence(2, remote.Absent)
+			s.lose()
+			s.lose() // the handlers have ended with their process
+		}
+		require.Len(t, s.deadLetters(), 1)
+		assert.Equal(t, reasonLost, s.deadLetters()[0].Reason)
+	})
+}
+
+func TestOverdue_AHandlerIsAnotherCauseOfALoss(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "healthy")
+		for range maxLosses {
+			s.call(1, func() { require.NoError(t, s.SetOverdue(s.n, []base.Position{{}})) })
+			s.take(s.m, 1)
+			s.lose()
+		}
+		assert.Empty(t, s.deadLetters())
+	})
+}
+
+// A worker would otherwise sleep beside a record, or spin. A restart must change no result either.
+func TestIsolation_WatchesAndRestartsAgreeWithCalls(t *testing.T) {
+	bookings := 0
+	for seed := range uint64(12) {
+		var states [2][]byte
+		for restarts := range states {
+			r := newReplica(t, 6, 3)
+			bookings += r.crashAtRandom(rand.New(rand.NewPCG(seed, 0)), restarts == 1)
+			states[restarts] = codec.Latest.Append(nil, r.Snapshot())
+		}
+		require.Equal(t, states[0], states[1], "seed %d", seed)
+	}
+	assert.Positive(t, bookings)
+}
+
+func (r *replica) crashAtRandom(random *rand.Rand, restarts bool) (bookings int) {
+	var members []base.Member
+	for i := range 6 {
+		rules := base.Rules{
+			Order: bothOrders[i%3%2], MaxAttempts: random.IntN(3), RetryFor: time.Second,
+			Backoff: 20 * time.Millisecond, HandOver: 200 * time.Millisecond,
+		}
+		members = append(members, r.join(remote.Session(1+i%2), fmt.Sprint("g", i%3), fmt.Sprint(i), rules))
+	}
+	held := map[string][]base.ConsumerRecord{}
+	for range 600 {
+		r.now += random.Int64N(10)
+		m := members[random.IntN(len(members))]
+		topic, g := r.findGroup("t", m.Group)
+		isReady := func() bool { return topic.readyAt(g.byName[m.Name], r.now) <= r.now }
+		switch n := random.IntN(100); {
+		case n < 50:
+			wasReady := isReady()
+			taken := r.next(m, 1+random.IntN(2), base.NextOptions{}, base.Batch{}).Records
+			require.True(r.t, wasReady || len(taken) == 0 && !r.HasProgressed(), "a worker would have slept")
+			require.True(r.t, len(taken) > 0 || r.HasProgressed() || !isReady(), "a worker would spin")
+			held[m.Name] = append(held[m.Name], taken...)
+			bookings += int(min(g.byName[m.Name].BookedUntil, 1))
+		case n < 70:
+			for _, record := range held[m.Name] {
+				r.settle(m, record, []base.Outcome{base.Ack, base.Fail, base.Release}[random.IntN(3)])
+			}
+			delete(held, m.Name)
+		case n < 85:
+			r.call(1, func() { _, _ = r.Send("t", "", base.SendOptions{Key: fmt.Sprint(random.IntN(6))}, false) })
+		case n < 95:
+			r.setPresence(r.sessions[m.Name], remote.Absent)
+			r.setPresence(r.sessions[m.Name], remote.Present)
+		default:
+			for _, f := range block.Must(r.Broker.Failures("t", m.Group)) {
+				r.call(1, func() { block.Must(r.Broker.Redeliver("t", m.Group, []int64{f.Record.Delivery})) })
+			}
+		}
+		if restarts {
+			r.restart()
+		}
+	}
+	return bookings
+}

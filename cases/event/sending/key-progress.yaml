@@ -1,0 +1,89 @@
+# yaml-language-server: $schema=../../case.schema.json
+# A failing record holds up only its key.
+system: event
+cases:
+  - id: redelivery-takes-the-turn-of-its-head
+    spec: [EX-24]
+    why: the head was in flight and then backed off, and it keeps its attempts; a later redelivery passes it, too
+    needs: [key_progress]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {for: i, from: 0, to: 3, each: [{call: [send, t, x, {time: 5, key: a}], returns: {partition: 0, offset: $(i)}}]}
+      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: x, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: x, attempt: 1, delivery: 3, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [redeliver, t, g, [1]], returns: 1}
+      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: []}}
+      - {call: [next_at, t, g, m, [[0, 3, retry, 10]], 9, 0], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [], 9, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 4, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [redeliver, t, g, [2]], returns: 1}
+      - {call: [next_at, t, g, m, [], 9, 10], returns: {settled: [], records: []}}
+      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 1, held_back: 3}]}}
+      - {call: [next_at, t, g, m, [[0, 4, ack, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: x, attempt: 1, delivery: 5, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 5, ack, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: x, attempt: 2, delivery: 6, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 6, ack, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 3, payload: x, attempt: 1, delivery: 7, attributes: {time: 5, key: a, headers: []}}]}}
+
+  - id: redeliveries-all-enter-before-the-turn-of-a-head
+    spec: [EX-24, EX-23]
+    why: any of them may have its key, and a call moves only 256
+    needs: [key_progress]
+    new: [999]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {for: i, from: 0, to: 256, each: [{call: [send, t, x, {time: 5, key: a}], returns: {partition: 0, offset: $(i)}}, {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: $(i), payload: x, attempt: 1, delivery: $(i+1), attributes: {time: 5, key: a, headers: []}}]}}, {call: [next_at, t, g, m, [[0, $(i+1), reject, 0]], 0, 0], returns: {settled: [1], records: []}}]}
+      - {call: [send, t, x, {time: 5, key: a}], returns: {partition: 0, offset: 257}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 257, payload: x, attempt: 1, delivery: 258, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [redeliver, t, g, [{for: i, from: 1, to: 257, each: [$(i)]}]], returns: 257}
+      - {call: [next_at, t, g, m, [[0, 258, release, 0]], 1, 0], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 259, attributes: {time: 5, key: a, headers: []}}]}}
+
+  - id: redeliveries-behind-a-head-do-not-crowd-a-window
+    spec: [EX-23, EX-24]
+    why: another key passes 1,024 of them
+    needs: [key_progress]
+    new: [2000, {kafka_limits: true}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {for: i, from: 0, to: 1023, each: [{call: [send, t, x, {time: 5, key: a}], returns: {partition: 0, offset: $(i)}}, {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: $(i), payload: x, attempt: 1, delivery: $(i+1), attributes: {time: 5, key: a, headers: []}}]}}, {call: [next_at, t, g, m, [[0, $(i+1), reject, 0]], 0, 0], returns: {settled: [1], records: []}}]}
+      - {call: [send, t, x, {time: 5, key: a}], returns: {partition: 0, offset: 1024}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1024, payload: x, attempt: 1, delivery: 1025, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [redeliver, t, g, [{for: i, from: 1, to: 1024, each: [$(i)]}]], returns: 1024}
+      - {call: [send, t, x, {time: 5, key: b}], returns: {partition: 0, offset: 1025}}
+      - {for: i, from: 1, to: 4, each: [{call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: []}}]}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1025, payload: x, attempt: 1, delivery: 1026, attributes: {time: 5, key: b, headers: []}}]}}
+
+  - id: window-leaves-room-in-a-full-broker
+    spec: [EX-24, OP-03]
+    why: a failing record does not stop the handlers that send to its partition; 264 + 32 is 237 and a quarter
+    needs: [key_progress]
+    new: [9, {max_bytes: 237}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, retry, 1000]], 0, 0], returns: {settled: [1], records: []}}
+      - {for: i, from: 0, to: 6, each: [{call: [publish, u, 0, x], returns: $(i)}]}
+      - {call: [publish, u, 0, x], returns: -1}
+      - {call: [publish, t, 0, x], returns: 1}
+      - {call: [publish, t, 0, x], returns: -1}
+
+  - id: window-leaves-no-room-beyond-a-quarter
+    spec: [EX-24, OP-03]
+    why: otherwise an outage would fill the memory
+    new: [9, {max_bytes: 236}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, retry, 1000]], 0, 0], returns: {settled: [1], records: []}}
+      - {for: i, from: 0, to: 6, each: [{call: [publish, u, 0, x], returns: $(i)}]}
+      - {call: [publish, u, 0, x], returns: -1}
+      - {call: [publish, t, 0, x], returns: -1}
