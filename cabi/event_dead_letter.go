@@ -5,6 +5,7 @@ import "C"
 
 import (
 	"encoding/binary"
+	"math"
 	"strconv"
 	"time"
 	"unsafe"
@@ -73,7 +74,7 @@ func shim_go_event_deliveries(headers unsafe.Pointer, size, count C.int64_t, del
 			Reason:   strconv.Itoa(int(size)) + " is not that of eb_event_failure or eb_event_consumer_record",
 		})
 	}
-	if err := broker.CheckCount("count", int(count), event.MaxDeadLetters); err != nil {
+	if err := broker.CheckCount("count", int(count), math.MaxInt32); err != nil {
 		return report(err)
 	}
 	for i := range count {
@@ -102,7 +103,7 @@ func withDeliveries(
 		if err := e.checkOpen(); err != nil {
 			return 0, err
 		}
-		if err := broker.CheckCount("deliveries", int(count), event.MaxDeadLetters); err != nil {
+		if err := broker.CheckCount("deliveries", int(count), math.MaxInt32); err != nil {
 			return 0, err
 		}
 		n, err := f(b, topic, group, unsafe.Slice((*int64)(unsafe.Pointer(deliveries)), count))

@@ -56,7 +56,7 @@ func Numbers(ctx context.Context, b *event.Broker, topic, group, reason string) 
 	return numbers, nil
 }
 
-// Redeliver is [event.Broker.Redeliver] for any number of dead letters, in several calls. If a call fails or ctx ends,
+// Redeliver is [event.Broker.Redeliver] in short calls, between which workers go on. If a call fails or ctx ends,
 // it still returns how many dead letters the earlier calls have found.
 func Redeliver(ctx context.Context, b *event.Broker, topic, group string, numbers []int64) (int, error) {
 	return inChunks(ctx, numbers, func(some []int64) (int, error) { return b.Redeliver(topic, group, some) })

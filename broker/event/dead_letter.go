@@ -1,6 +1,10 @@
 package event
 
 import (
+	"cmp"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
 	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
@@ -43,25 +47,49 @@ func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int)
 // are counted from 1 again. [Consumer.Poll] does not return them. [Deliveries] returns the
 // numbers of a list of dead letters.
 //
+// It takes the numbers in steps of [MaxDeadLetters]. If a step fails, the earlier steps stay, and
+// it returns their count with the error. Repeating the call is safe.
+//
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist, the name is
-// malformed, a number is below 1 or there are more than [MaxDeadLetters], and with
-// [broker.ErrClosed] after [Broker.Close].
+// malformed or a number is below 1, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Redeliver(topic, group string, deliveries []int64) (int, error) {
-	if b.remote != nil {
-		call := protocol.Call{Topic: topic, Group: group, Deliveries: deliveries}
-		return client.Ask[int](b.remote, protocol.Redeliver, call)
-	}
-	return b.local.Redeliver(topic, group, deliveries)
+	return b.inSteps(deliveries, func(some []int64) (int, error) {
+		if b.remote != nil {
+			call := protocol.Call{Topic: topic, Group: group, Deliveries: some}
+			return client.Ask[int](b.remote, protocol.Redeliver, call)
+		}
+		return b.local.Redeliver(topic, group, some)
+	})
 }
 
 // Discard deletes the dead letters with these delivery numbers, and returns how many it has
-// found. It fails like [Broker.Redeliver].
+// found. It has the steps and errors of [Broker.Redeliver].
 func (b *Broker) Discard(topic, group string, deliveries []int64) (int, error) {
-	if b.remote != nil {
-		call := protocol.Call{Topic: topic, Group: group, Deliveries: deliveries}
-		return client.Ask[int](b.remote, protocol.Discard, call)
+	return b.inSteps(deliveries, func(some []int64) (int, error) {
+		if b.remote != nil {
+			call := protocol.Call{Topic: topic, Group: group, Deliveries: some}
+			return client.Ask[int](b.remote, protocol.Discard, call)
+		}
+		return b.local.Discard(topic, group, some)
+	})
+}
+
+// inSteps splits a long list of delivery numbers, because a call must fit into an entry of a cluster's log (EX-08).
+func (b *Broker) inSteps(deliveries []int64, step func([]int64) (int, error)) (found int, err error) {
+	if len(deliveries) <= MaxDeadLetters {
+		return step(deliveries)
 	}
-	return b.local.Discard(topic, group, deliveries)
+	if err := cmp.Or(b.checkOpen(), base.CheckDeliveries(deliveries)); err != nil { // an invalid call changes nothing
+		return 0, err
+	}
+	for some := range slices.Chunk(deliveries, MaxDeadLetters) {
+		n, err := step(some)
+		if err != nil {
+			return found, err
+		}
+		found += n
+	}
+	return found, nil
 }
 
 // Deliveries returns the delivery numbers of dead letters, for [Broker.Redeliver] and [Broker.Discard].

@@ -9,7 +9,7 @@ const (
 	MaxRecords    = base.MaxRecords    // 64: records returned by one call
 	MaxBatch      = base.MaxBatch      // 1,024: items of one batch
 
-	MaxDeadLetters = base.MaxDeadLetters // 65,536: delivery numbers of one Redeliver or Discard
+	MaxDeadLetters = base.MaxDeadLetters // 65,536: delivery numbers in one step of Redeliver or Discard
 	MaxPage        = base.MaxPage        // 1,000: the largest maxRecords of Pending, Peek, FailuresAfter and Delayed
 	MaxReason      = base.MaxReason      // 512: bytes that a dead letter keeps of its reason
 	MaxID          = base.MaxID          // 256: bytes of an ID

@@ -137,7 +137,7 @@ static void wrong_counts(void) {
     const uint64_t broker = broker_with_topic(1, 1);
     const int64_t deliveries[] = {1};
     CHECK_REFUSES(eb_event_redeliver(broker, S("t"), S("g"), deliveries, INT64_MAX), "deliveries");
-    CHECK_REFUSES(eb_event_discard(broker, S("t"), S("g"), deliveries, 65537), "deliveries");
+    CHECK_REFUSES(eb_event_discard(broker, S("t"), S("g"), deliveries, INT64_MAX), "deliveries");
     CHECK_EQ(eb_event_discard(broker, S("t"), S("g"), deliveries, 1), 0);
 }
 

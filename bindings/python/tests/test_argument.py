@@ -238,8 +238,8 @@ def test_wrong_batches(broker: EventBroker) -> None:
 def test_an_endless_iterable_is_not_read_to_its_end(broker: EventBroker) -> None:
     with pytest.raises(ValueError, match="positions: has 1025 or more elements"):
         broker.ack_many("t", "g", "m", endless((0, 0), 1024))
-    with pytest.raises(ValueError, match="deliveries: has 65537 or more elements"):
-        broker.discard("t", "g", endless(1, 65536))
+    with pytest.raises(ValueError, match="deliveries: has 10000001 or more elements"):
+        broker.discard("t", "g", endless(1, 10_000_000))
     with pytest.raises(ValueError, match=r"headers .* max_payload"):
         broker.send("t", "x", headers=endless(("", ""), 65536))
 

@@ -659,8 +659,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Delivers the dead letters with these delivery numbers again, before other records of their partitions, and
-    /// returns how many it has found. There may be up to 65,536 numbers. The attempts are counted from 1 again. poll()
-    /// does not return these records. eventbroker::deliveries() returns the numbers of a list.
+    /// returns how many it has found. The attempts are counted from 1 again. poll() does not return these records.
+    /// eventbroker::deliveries() returns the numbers of a list.
     std::int64_t redeliver(Text topic, Text group, std::vector<std::int64_t> deliveries) {
         return detail::check(eb_event_redeliver(handle(), topic.data(), topic.size(), group.data(), group.size(),
                                                 detail::data_of(deliveries),

@@ -1373,7 +1373,7 @@ class EventBroker(Broker[Payload]):
             topic: the topic.
             group: the consumer group.
             deliveries: what failures or dead_letters has returned, a part of it, or the delivery
-                numbers; at most 65,536.
+                numbers. They take effect in steps of 65,536. After an error, repeat the call.
 
         Returns:
             The number of dead letters found; other numbers are ignored.

@@ -31,8 +31,6 @@ if TYPE_CHECKING:
 
 Deliveries: TypeAlias = "Iterable[int | ConsumerRecord[Any] | Failure[Any]]"
 
-_MAX_DELIVERIES = 65_536
-
 
 def encode_messages(
     messages: Iterable[tuple[int, Payload]], binary: bool, max_payload: int
@@ -97,7 +95,7 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
     if isinstance(deliveries, (Failure, ConsumerRecord)):  # named tuples are iterable
         raise type_error("deliveries", deliveries, "a list or another iterable")
     numbers = []
-    for i, one in enumerate(take_items("deliveries", deliveries, _MAX_DELIVERIES)):
+    for i, one in enumerate(copy_items("deliveries", deliveries)):
         record = one.record if isinstance(one, Failure) else one
         number = record.delivery if isinstance(record, ConsumerRecord) else record
         numbers.append(check_int(f"deliveries: delivery {i}:", number))

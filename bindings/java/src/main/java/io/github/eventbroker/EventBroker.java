@@ -128,7 +128,7 @@ public final class EventBroker implements AutoCloseable {
     /** The start of a group at the next record that will be published; see {@link #seekTo}. */
     public static final Instant END = Instant.ofEpochMilli(Abi.EVENT_START_END);
 
-    private static final int MAX_DELIVERIES = 65_536; // in a call of redeliver or discard
+    private static final int MAX_DELIVERIES = Integer.MAX_VALUE - 8; // the longest array
 
     final Handle handle;
     private final int maxPayload; // the option; for a borrowed broker, its highest value

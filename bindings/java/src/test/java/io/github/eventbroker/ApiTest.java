@@ -187,7 +187,7 @@ class ApiTest {
         var letters = Collections.nCopies(Integer.MAX_VALUE, new ConsumerRecord("t", 0, 0, "", 1, 1, null));
         assertRefuses("messages: .* max_payload is 1024", () -> broker.publishMany("t", messages));
         assertRefuses("attributes: .* max_payload .*", () -> broker.send("t", "", options));
-        assertRefuses("deliveries: .* at most 65536 .*", () -> broker.discard("t", "g", letters));
+        assertRefuses("deliveries: .* at most 2147483639 .*", () -> broker.discard("t", "g", letters));
     }
 
     @Test
