@@ -88,7 +88,9 @@ type TopicStatus = base.TopicStatus
 //     letter. In other states it is 0.
 //   - Reason string: the reason of the last failed attempt, if the record is running, retrying or a dead letter. In
 //     other states it is empty.
-//   - Delivery int64: the number with which a dead letter is redelivered or discarded. In other states it is 0.
+//   - Delivery int64: the number with which a dead letter is redelivered or discarded. In other states it is 0, with
+//     one exception: if a later record has taken a dead letter's id and is forgotten, the state is unknown, and the
+//     delivery, attempt and reason are those of the outdated dead letter.
 type GroupRecordStatus = base.GroupRecordStatus
 
 // A RecordState is a string for the field State of a [GroupRecordStatus].
@@ -110,15 +112,15 @@ const (
 	StateDropped RecordState = base.StateDropped
 	// StateHandled is "handled": the group has acknowledged it.
 	StateHandled RecordState = base.StateHandled
-	// StateUnknown is "unknown": it was never sent, or the topic has forgotten its id.
+	// StateUnknown is "unknown": it was never sent, or the topic no longer knows.
 	StateUnknown RecordState = base.StateUnknown
 )
 
 // A RecordStatus says what has become of the record with an id. It is the result of [Broker.Find]. A later version may
 // add to its fields:
 //
-//   - State RecordState: the first of delayed, dead_letter, retrying, running, waiting, dropped, handled and unknown
-//     that the record has in any group.
+//   - State RecordState: the first of delayed, dead_letter, retrying, running, waiting, dropped, unknown and handled
+//     that the record has in any group. A group that was added too late for the record does not count.
 //   - Partition int: the record's partition; -1 if the record is unknown.
 //   - Offset int64: the record's offset; -1 if it is unknown, and -2 if it is delayed or was cancelled.
 //   - Due time.Time: when the record is due; zero if it is not delayed.

@@ -133,7 +133,7 @@ func TestSalvage_GivesNoFreedIDBack(t *testing.T) {
 }
 
 // MV-06, EX-52
-func TestSalvage_KeepsTheIDsOfLostDeadLetters(t *testing.T) {
+func TestSalvage_ForgetsTheIDsOfLostDeadLetters(t *testing.T) {
 	path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
 		sendIDs(b, 60, event.SendOptions{})
 		must(b.Join("t", "g", "m"))
@@ -142,12 +142,13 @@ func TestSalvage_KeepsTheIDsOfLostDeadLetters(t *testing.T) {
 			must(b.SettleWith("t", "g", "m", record.Settle(event.Reject), "", time.Now()))
 		}
 	})
-	require.Positive(t, lostOf(must(salvageTo(path, path+".new")), remote.LostDeadLetters))
+	lost := lostOf(must(salvageTo(path, path+".new")), remote.LostDeadLetters)
 	b := openQuietly(t, path+".new")
 	assert.Equal(t, event.StateUnknown, must(b.Find("t", "0/020")).State)
 	assert.Equal(t, event.StateDeadLetter, must(b.Find("t", "0/059")).State)
-	assert.True(t, must(b.Forget("t", "0/020")))
-	assert.Equal(t, []int{20}, sendIDs(b, 60, event.SendOptions{}))
+	sent := sendIDs(b, 60, event.SendOptions{})
+	assert.Contains(t, sent, 20)
+	assert.Len(t, sent, int(lost))
 }
 
 // MV-06

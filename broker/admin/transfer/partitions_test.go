@@ -464,6 +464,25 @@ func TestCopy_ToOtherPartitionsKeepsIDs(t *testing.T) {
 	assert.True(t, must(b.Cancel("t", "delayed")))
 }
 
+// EX-55
+func TestCopy_KeepsLateGroupsAndOutdatedDeadLetters(t *testing.T) {
+	for _, partitions := range []int{3, 1} {
+		groups := map[string]event.Order{"g": event.ByKey}
+		source, b := withTopic(t, file.Options{}, 3, groups)
+		options := event.SendOptions{ID: "a", Key: "b", Latest: true}
+		must(b.Send(t.Context(), "t", "wrong", options))
+		settleNext(b, "g", event.Reject, 0)
+		must(b.Send(t.Context(), "t", "corrected", options))
+		must(b.CreateGroupAt("t", "late", event.End, event.ByKey))
+
+		b = withPartitions(t, source, partitions, groups)
+		settleNext(b, "g", event.Ack, 0)
+		assert.Equal(t, event.StateHandled, must(b.Find("t", "a")).State)
+		must(b.SetIDWindow("t", 0))
+		assert.Equal(t, event.StateUnknown, must(b.Find("t", "a")).State)
+	}
+}
+
 // EX-52
 func TestCopy_ToOtherPartitionsGivesNoFreedIDBack(t *testing.T) {
 	groups := map[string]event.Order{"g": event.ByKey}

@@ -27,7 +27,11 @@ letter as long as that exists. Put -- before an ID that begins with -.
   dead_letter  it was rejected, or its last attempt has failed
   dropped      it was cancelled, discarded or skipped
   handled      the group has acknowledged it
-  unknown      it was never sent, or the topic has forgotten its id`,
+  unknown      it was never sent, or the topic no longer knows: it has
+               forgotten the id, or has lost track in a copy or a salvage
+
+A group that was added too late for the record has it as dropped. A dead letter
+is outdated if a later record has taken its id.`,
 		Example: `  eventbroker find orders.db orders order-17
   eventbroker find orders.db orders order-17 --json   for a script`,
 		GroupID:           groupInspect,
@@ -52,8 +56,8 @@ letter as long as that exists. Put -- before an ID that begins with -.
 // group, it leaves out the other groups.
 func (a *app) describeFound(t *target, s admin.RecordStatus) string {
 	if s.Partition == nil {
-		return fmt.Sprintf("The id %q is unknown: it was never sent to %s, or the topic has forgotten it.", s.ID,
-			t.topic)
+		return fmt.Sprintf("The id %q is unknown: it was never sent to %s, or the topic no longer knows its record.",
+			s.ID, t.topic)
 	}
 	place := fmt.Sprintf("was cancelled before it entered partition %d", *s.Partition)
 	if s.Offset != nil {
@@ -68,7 +72,7 @@ func (a *app) describeFound(t *target, s admin.RecordStatus) string {
 	}
 	for _, g := range s.Groups {
 		if t.group == "" || g.Name == t.group {
-			lines = append(lines, "  "+describeGroupState(g))
+			lines = append(lines, "  "+describeGroupState(s, g))
 			lines = append(lines, commandFields(a.suggestForRecord(t, s, g))...)
 		}
 	}
@@ -95,8 +99,23 @@ func (a *app) suggestForDelayed(t *target, s admin.RecordStatus) (commands []sug
 	return append(commands, suggestion{"cancel", a.commandLine("cancel", t.home, names)})
 }
 
-func describeGroupState(g admin.GroupRecordStatus) string {
+// isLate reports whether the group was added too late for a settled record. Any other group that has dropped the record
+// would have decided its state.
+func isLate(s admin.RecordStatus, g admin.GroupRecordStatus) bool {
+	return g.State == event.StateDropped && (s.State == event.StateHandled || s.State == event.StateUnknown)
+}
+
+func isOutdated(g admin.GroupRecordStatus) bool {
+	return g.State == event.StateUnknown && g.Delivery > 0
+}
+
+func describeGroupState(s admin.RecordStatus, g admin.GroupRecordStatus) string {
 	text := fmt.Sprintf("%s: %s", g.Name, g.State)
+	if isLate(s, g) {
+		text += ", because the group was added later"
+	} else if isOutdated(g) {
+		text += "; a later record took the id of this outdated dead letter"
+	}
 	if g.Delivery > 0 {
 		text += fmt.Sprintf(", number %d", g.Delivery)
 	}
@@ -112,16 +131,18 @@ func describeGroupState(g admin.GroupRecordStatus) string {
 // suggestForRecord returns the commands that repair the record in the group.
 func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRecordStatus) []suggestion {
 	names := []string{t.topic, g.Name}
-	switch g.State {
-	case event.StateDeadLetter:
+	switch {
+	case isOutdated(g):
+		return []suggestion{{"delete", a.commandLine("discard", t.home, names, "--number", fmt.Sprint(g.Delivery))}}
+	case g.State == event.StateDeadLetter:
 		return a.suggestForLetter(t.home, names, g.Delivery)
-	case event.StateRetrying:
+	case g.State == event.StateRetrying:
 		place := positionFlags(*s.Partition, *s.Offset)
 		return []suggestion{
 			{"reject", a.commandLine("reject", t.home, names, place...)},
 			{"try now", a.commandLine("retry", t.home, names, place...)},
 		}
-	case event.StateDropped:
+	case g.State == event.StateDropped && !isLate(s, g):
 		return []suggestion{{"forget id", a.forgetLine(t, s.ID)}}
 	default:
 		return nil

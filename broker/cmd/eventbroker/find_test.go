@@ -45,6 +45,26 @@ func TestFind(t *testing.T) {
 	assert.Contains(t, ok(t, f.on("find", "c", "--json")...), `"state":"unknown","partition":null,"offset":null`)
 }
 
+func TestFind_InvitesNoRepairOfAHandledRecord(t *testing.T) {
+	f := newFixture(t, 1, "billing").withShortHome()
+	f.sendJobs("a")
+	f.settle("billing", event.Reject, "declined")
+	ok(t, f.on("forget", "a", "--yes")...)
+	f.sendJobs("a")
+	f.settle("billing", event.Ack, "")
+	ok(t, f.on("create", "shipping")...)
+	assert.Equal(t, `The record with the id "a" has partition 0, offset 1.
+  billing: handled
+  shipping: dropped, because the group was added later
+`, ok(t, f.on("find", "a")...))
+	ok(t, f.on("forget", "a", "--yes")...)
+	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
+  billing: unknown; a later record took the id of this outdated dead letter, number 1, attempt 1, reason: declined
+    delete:    eventbroker discard orders.db orders billing --number 1
+  shipping: unknown
+`, ok(t, f.on("find", "a")...))
+}
+
 func TestForget(t *testing.T) {
 	f := newFixture(t, 1)
 	f.sendJobs("a", "b")

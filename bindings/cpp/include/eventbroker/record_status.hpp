@@ -27,7 +27,7 @@ struct GroupRecordStatus : private detail::Extensible {
     /// - "dead_letter": it is among the group's dead letters
     /// - "dropped": it was cancelled, discarded or skipped
     /// - "handled": the group has acknowledged it
-    /// - "unknown": it was never sent, or the topic has forgotten its id
+    /// - "unknown": it was never sent, or the topic no longer knows
     std::string state{};
 
     /// The current or next attempt of a record that is running or retrying, or the last attempt of a dead letter. In
@@ -38,7 +38,9 @@ struct GroupRecordStatus : private detail::Extensible {
     /// is empty.
     std::string reason{};
 
-    /// The number with which a dead letter is redelivered or discarded. In other states it is 0.
+    /// The number with which a dead letter is redelivered or discarded. In other states it is 0, with one exception: if
+    /// a later record has taken a dead letter's id and is forgotten, the state is unknown, and the delivery, attempt
+    /// and reason are those of the outdated dead letter.
     std::int64_t delivery = 0;
 };
 
@@ -80,8 +82,9 @@ inline GroupRecordStatus read_group_record_status(ResultReader frame) {
 /// A RecordStatus says what has become of the record with an id. It is the result of EventBroker::find. A later version
 /// may add fields. Each time is an optional time point of std::chrono::system_clock.
 struct RecordStatus : private detail::Extensible {
-    /// The first of delayed, dead_letter, retrying, running, waiting, dropped, handled and unknown that the record has
-    /// in any group. A later version may add to these values:
+    /// The first of delayed, dead_letter, retrying, running, waiting, dropped, unknown and handled that the record has
+    /// in any group. A group that was added too late for the record does not count. A later version may add to these
+    /// values:
     /// - "delayed": it has not entered its partition
     /// - "waiting": it waits for a worker, or behind an earlier record
     /// - "running": it is in flight
@@ -89,7 +92,7 @@ struct RecordStatus : private detail::Extensible {
     /// - "dead_letter": it is among the group's dead letters
     /// - "dropped": it was cancelled, discarded or skipped
     /// - "handled": the group has acknowledged it
-    /// - "unknown": it was never sent, or the topic has forgotten its id
+    /// - "unknown": it was never sent, or the topic no longer knows
     std::string state{};
 
     /// The record's partition; -1 if the record is unknown.

@@ -7,10 +7,11 @@ const STATES = {
   running: ["accent", "It is in flight: a member has it."],
   retrying: ["warning", "It has failed, and gets another attempt."],
   dead_letter: ["bad", "It was rejected, or its last attempt has failed."],
-  dropped: ["warning", "It was cancelled, discarded or skipped. To send it again, forget its id, or send with the option latest."],
+  dropped: ["warning", "It was cancelled, discarded or skipped, or the group was added later. To send it again, forget its id, or send with the option latest."],
   handled: ["good", "The group has acknowledged it."],
-  unknown: ["plain", "The topic has forgotten the id."],
+  unknown: ["plain", "The topic no longer knows."],
 };
+const OUTDATED = "A later record took the id of this outdated dead letter.";
 
 /** @type {(topic: string, id: string) => Promise<void>} */
 function forget(topic, id) {
@@ -43,7 +44,7 @@ function groupState(topic, { id, partition, offset }, { name, state, attempt, re
     " ",
     stateChip(state),
     " ",
-    html("span", { class: "faint" }, STATES[state]?.[1]),
+    html("span", { class: "faint" }, state === "unknown" && delivery ? OUTDATED : STATES[state]?.[1]),
     html(
       "div",
       { class: "progress" },

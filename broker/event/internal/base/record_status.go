@@ -4,8 +4,8 @@ import "time"
 
 // A RecordStatus says what has become of the record with an id. It is the result of find.
 type RecordStatus struct {
-	// State is the first of delayed, dead_letter, retrying, running, waiting, dropped, handled and unknown that the
-	// record has in any group.
+	// State is the first of delayed, dead_letter, retrying, running, waiting, dropped, unknown and handled that the
+	// record has in any group. A group that was added too late for the record does not count.
 	State     RecordState
 	Partition int                 // the record's partition; -1 if the record is unknown
 	Offset    int64               // the record's offset; -1 if it is unknown, and -2 if it is delayed or was cancelled
@@ -24,7 +24,9 @@ type GroupRecordStatus struct {
 	// Reason is the reason of the last failed attempt, if the record is running, retrying or a dead letter. In other
 	// states it is empty.
 	Reason string
-	// Delivery is the number with which a dead letter is redelivered or discarded. In other states it is 0.
+	// Delivery is the number with which a dead letter is redelivered or discarded. In other states it is 0, with one
+	// exception: if a later record has taken a dead letter's id and is forgotten, the state is unknown, and the
+	// delivery, attempt and reason are those of the outdated dead letter.
 	Delivery int64
 }
 
@@ -40,5 +42,5 @@ const (
 	StateDeadLetter RecordState = "dead_letter" // it is among the group's dead letters
 	StateDropped    RecordState = "dropped"     // it was cancelled, discarded or skipped
 	StateHandled    RecordState = "handled"     // the group has acknowledged it
-	StateUnknown    RecordState = "unknown"     // it was never sent, or the topic has forgotten its id
+	StateUnknown    RecordState = "unknown"     // it was never sent, or the topic no longer knows
 )

@@ -40,6 +40,7 @@ func (t *topicState) cancel(record *delayedRecord) {
 type replacement struct {
 	delayed []*delayedRecord
 	ids     []stored.IDHash // that the topic remembers for other records
+	latest  []stored.Record // the new records with Latest, which outdate dead letters
 }
 
 // replace removes the old records and ids. The caller must hand the bytes that this frees to the waiting senders.
@@ -49,5 +50,8 @@ func (t *topicState) replace(old *replacement) {
 	}
 	for _, id := range old.ids {
 		t.forgetID(id)
+	}
+	for _, record := range old.latest {
+		t.outdateDeadLetters(record, searchAll)
 	}
 }

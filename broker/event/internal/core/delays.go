@@ -188,6 +188,7 @@ func (t *topicState) publishFirst(partition int) int {
 		t.rememberID(first.id, stored.IDPlace{
 			Partition: int32(partition), Offset: offset, WasDelayed: true, Key: t.keyHint(record),
 		})
+		t.outdateDeadLetters(record, searchRecent)
 	}
 	return first.Record.Size()
 }

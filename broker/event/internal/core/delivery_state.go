@@ -16,6 +16,7 @@ type deliveryState struct {
 	deadOnDisk *stored.DeadLetterBlocks // the older dead letters and redeliveries of a file, or nil
 
 	redeliveredIDs redeliveredIDs
+	outdated       map[int64]bool // set of the deliveries of the outdated dead letters; may be nil
 
 	// Sets of partitions.
 	numbered            uint64 // the record in flight has a delivery number, because Next returned it

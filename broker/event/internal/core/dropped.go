@@ -79,7 +79,20 @@ func (t *topicState) pruneAllDropped() {
 func (t *topicState) noteStart(g *group, partition int) {
 	if start := g.committed[partition]; start > 0 && t.notesDrops(g) {
 		t.noteDropped(g, partition, []stored.DroppedRange{{End: start}})
+		t.noteLateness(g, partition)
 	}
+}
+
+// noteLateness notes that the records before the committed offset of a new group were only for earlier groups.
+func (t *topicState) noteLateness(g *group, partition int) {
+	if t.notesDrops(g) && t.replicated.hasLevel(stored.SteadyFindLevel) {
+		g.dropped[partition].Start = g.committed[partition]
+	}
+}
+
+// IsLate reports whether the group has begun behind a record that was only for earlier groups.
+func (v GroupView) IsLate(at base.Position) bool {
+	return v.group.dropped != nil && at.Offset < v.group.dropped[at.Partition].Start
 }
 
 // noteSeek precedes a move of the group to this offset. The records from there on will end anew, and the unsettled

@@ -44,6 +44,11 @@ func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Orde
 	}
 	g.replaying = 0 // only the start decides
 	t.seek(g, t.findStart(start)...)
+	if len(t.groupList) > 1 { // otherwise this start has thrown the retained records away
+		for i := range t.partitions {
+			t.noteLateness(g, i)
+		}
+	}
 	t.finish(g)
 	return true, nil
 }

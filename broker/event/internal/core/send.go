@@ -64,6 +64,9 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 			return receipt, nil, nil
 		}
 	}
+	if when.isLatest {
+		old.latest = []stored.Record{s.record}
+	}
 	switch {
 	case when.due != 0:
 		receipt, err = t.sendDelayed(s, when, &old)
@@ -167,6 +170,7 @@ func (t *topicState) publishAt(partition int, record stored.Record, id stored.ID
 	if !id.IsZero() {
 		t.ensureIDs()
 		t.rememberID(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset, Key: t.keyHint(record)})
+		t.outdateDeadLetters(record, searchRecent)
 		t.endWaitsFor(id, receipt)
 	}
 	return receipt

@@ -216,6 +216,8 @@ func (t *topicState) findDuplicates(s *Sender) (old replacement) {
 	for i, id := range s.newIDs {
 		if receipt := t.findDuplicate(id, b.timing(i), &old); receipt.Duplicate {
 			b.markDuplicate(i, receipt)
+		} else if b.timing(i).isLatest {
+			old.latest = append(old.latest, b.records[i])
 		}
 	}
 	b.need = b.needOf(false)

@@ -12,7 +12,7 @@ import (
 // urgentFirst has the states in the order in which they decide the state of a whole result.
 var urgentFirst = []base.RecordState{
 	base.StateDelayed, base.StateDeadLetter, base.StateRetrying, base.StateRunning, base.StateWaiting,
-	base.StateDropped, base.StateHandled, base.StateUnknown,
+	base.StateDropped, base.StateUnknown, base.StateHandled,
 }
 
 // Find returns what has become of the record with this id (EX-55).
@@ -41,38 +41,64 @@ func Find(b *core.Broker, topic, id string) (base.RecordStatus, error) {
 	}
 	status.Partition = found.Partition
 	status.Offset = found.Offset
-	common := status.State
+	var deciding []base.RecordState
 	for _, g := range groups {
-		inGroup := base.GroupRecordStatus{State: common}
+		inGroup := base.GroupRecordStatus{State: status.State}
 		if found.Offset >= 0 && isRemembered {
 			inGroup = findRemembered(g, id, found)
 		} else if found.Offset >= 0 {
 			inGroup = cmp.Or(findDeadLetter(g, id, found.Position), inGroup)
+			if inGroup.Delivery != 0 && g.IsOutdated(inGroup.Delivery) {
+				inGroup.State = base.StateUnknown
+			}
 		}
 		inGroup.Name = g.Name()
 		status.Groups = append(status.Groups, inGroup)
-		if slices.Index(urgentFirst, inGroup.State) < slices.Index(urgentFirst, status.State) {
-			status.State = inGroup.State
+		hasMissed := inGroup.State == base.StateDropped || inGroup.State == base.StateUnknown
+		if isLate := hasMissed && found.Offset >= 0 && g.IsLate(found.Position); !isLate {
+			deciding = append(deciding, inGroup.State)
 		}
+	}
+	if len(deciding) > 0 {
+		status.State = slices.MinFunc(deciding, func(a, b base.RecordState) int {
+			return slices.Index(urgentFirst, a) - slices.Index(urgentFirst, b)
+		})
 	}
 	return status, nil
 }
 
-// lastDeadLetter returns the position of the id's dead letter with the highest delivery number, or -1 and -1.
+// lastDeadLetter returns the position of the id's dead letter with the highest delivery number, or -1 and -1. An
+// outdated dead letter counts only if all are outdated.
 func lastDeadLetter(groups []core.GroupView, id string) base.Position {
+	var current base.ConsumerRecord
 	last := base.ConsumerRecord{Partition: -1, Offset: -1}
 	for _, g := range groups {
 		for f := range g.DeadLettersWithID(id) {
 			if f.Record.Delivery > last.Delivery {
 				last = f.Record
 			}
+			if f.Record.Delivery > current.Delivery && !g.IsOutdated(f.Record.Delivery) {
+				current = f.Record
+			}
 		}
 	}
+	last = cmp.Or(current, last)
 	return base.Position{Partition: last.Partition, Offset: last.Offset}
 }
 
-// findRemembered returns the first state that holds for a published record.
+// findRemembered returns the state of a published record.
 func findRemembered(g core.GroupView, id string, record core.Found) base.GroupRecordStatus {
+	status := findAt(g, id, record)
+	if status.State == base.StateUnknown {
+		if old, found := g.FindRenumbered(id, record); found {
+			return findAt(g, id, old)
+		}
+	}
+	return status
+}
+
+// findAt returns the first state that holds at the record's position.
+func findAt(g core.GroupView, id string, record core.Found) base.GroupRecordStatus {
 	at := record.Position
 	copies := g.PendingAt(at)
 	if i := slices.IndexFunc(copies, func(p *core.Pending) bool { return p.Member != "" }); i >= 0 {

@@ -218,12 +218,17 @@ func TestFind_DoesNotGuessAfterDamage(t *testing.T) {
 			states = append(states, string(status.State))
 		}
 		assert.Equal(t, c.want, strings.Join(states, " "), name)
+		if !c.seeks && c.damaged != "" {
+			var wasRemembered bool
+			f.call(protocol.Call{Op: "forget", ID: c.damaged[1:]}, &wasRemembered)
+			assert.False(t, wasRemembered, name)
+		}
 	}
 }
 
 // EX-55, MV-06. The group "slow" keeps the id, while the group "g" loses the dead letter, or has it at an old offset.
 func TestFind_DoesNotGuessAboutARecordThatASalvageKeeps(t *testing.T) {
-	for _, damaged := range []string{"the reason", "second"} {
+	for damaged, want := range map[string]base.RecordState{"the reason": "unknown", "second": "dead_letter"} {
 		f := newFailingFile(t, &base.Rules{Order: base.ByKey})
 		f.call(protocol.Call{Op: "create_group", Group: "slow"}, nil)
 		for _, id := range []string{"first", "second", "third"} {
@@ -238,9 +243,68 @@ func TestFind_DoesNotGuessAboutARecordThatASalvageKeeps(t *testing.T) {
 		f.machine.DropDamaged(&remote.Damage{})
 		var status base.RecordStatus
 		f.call(protocol.Call{Op: "find", ID: "first"}, &status)
-		want := []base.GroupRecordStatus{{Name: "g", State: "unknown"}, {Name: "slow", State: "waiting"}}
-		assert.Equal(t, want, status.Groups, damaged)
+		assert.Equal(t, want, status.Groups[0].State, damaged)
+		assert.Equal(t, base.StateWaiting, status.Groups[1].State, damaged)
 	}
+}
+
+// EX-55, MV-06. The log gets new offsets, but the copies of the group "g" keep the old ones.
+func TestFind_SeesTheCopiesOfRenumberedRecords(t *testing.T) {
+	f := newFailingFile(t, &base.Rules{Order: base.ByKey})
+	f.capacity = 9
+	f.checkpoint()
+	f.call(protocol.Call{Op: "join_new", Group: "slow", Member: "m"}, nil)
+	ids := []string{"dead", "failing", "redelivered", "acknowledged", "lost", "following"}
+	for _, id := range ids {
+		o := base.SendOptions{Partition: new(0), ID: id, Key: id[:1]}
+		f.call(protocol.Call{Op: "send", Payload: "payload " + id, Send: &o}, nil)
+	}
+	records := f.take().Records
+	f.call(nextCall(0, base.Reject, records[0], records[2]), nil)
+	f.call(nextCall(0, base.Retry, records[1]), nil)
+	f.call(nextCall(0, base.Ack, records[3:]...), nil)
+	f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: []int64{records[2].Delivery}}, nil)
+	f.damaged = "payload lost"
+	f.machine.DropDamaged(&remote.Damage{})
+	f.checkpoint()
+	var last base.NextResult
+	for range ids {
+		next := nextCall(1, base.Ack, last.Records...)
+		next.Group = "slow"
+		last = base.NextResult{}
+		f.call(next, &last)
+	}
+	states := func() (all []base.RecordState) {
+		for _, id := range ids {
+			var status base.RecordStatus
+			f.call(protocol.Call{Op: "find", ID: id}, &status)
+			all = append(all, status.State)
+		}
+		return all
+	}
+	assert.Equal(t, "[dead_letter retrying waiting unknown unknown waiting]", fmt.Sprint(states()))
+	f.call(protocol.Call{Op: "reject_id", Group: "g", ID: "failing"}, nil)
+	assert.Equal(t, base.StateDeadLetter, states()[1], "its old offset does not make it outdated")
+}
+
+// EX-55. Only the option latest pays for a search in all blocks.
+func TestFind_OutdatesDeadLettersInBlocks(t *testing.T) {
+	f := newSavedFile(t, 12, base.ByKey)
+	f.blocks.complete = 1
+	f.call(protocol.Call{Op: "set_id_window"}, nil)
+	for p := range 12 {
+		f.send(100, func(i int) base.SendOptions { return base.SendOptions{ID: fmt.Sprint(100*p + i), Partition: &p} })
+		f.settle(f.take(), base.Reject)
+		f.settle(f.take(), base.Reject)
+	}
+	f.reload()
+	again := []base.SendOptions{{ID: "0"}, {ID: "1", Latest: true}, {ID: "176"}}
+	f.send(len(again), func(i int) base.SendOptions { return again[i] })
+	f.settle(f.take(), base.Ack)
+	f.reload()
+	f.whole = f.load()
+	assert.Equal(t, "dead_letter unknown dead_letter", f.states(0, 3))
+	assert.Equal(t, "unknown dead_letter", f.states(176, 178))
 }
 
 // MV-06. Only the time is lost.

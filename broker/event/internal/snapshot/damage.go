@@ -20,7 +20,8 @@ import (
 func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Damage) {
 	isIntact := map[remote.Block]bool{}
 	for _, name := range slices.Sorted(maps.Keys(file.Image.Topics)) {
-		s := salvager{topicReader{name, file.Image.Topics[name], file.Shelved[name], from}, isIntact, report}
+		reader := topicReader{name, file.Image.Topics[name], file.Shelved[name], from}
+		s := salvager{topicReader: reader, isIntact: isIntact, report: report}
 		s.blocks.Records = slices.Clone(s.blocks.Records)
 		s.blocks.Letters = maps.Clone(s.blocks.Letters)
 		groups := slices.Sorted(maps.Keys(s.topic.Groups))
@@ -45,6 +46,8 @@ type salvager struct {
 	topicReader
 	isIntact map[remote.Block]bool // the blocks that were read
 	report   *remote.Damage
+
+	lostLetters lostLetters
 }
 
 // isDamaged reads the block once.
@@ -241,6 +244,9 @@ func (s *salvager) moveGroup(name string, partition int, move offsetMove) (ahead
 	}
 	if len(g.Windows) > 0 && g.Windows[partition].Replays > p.Committed {
 		g.Windows[partition].Replays = move.newOffset(g.Windows[partition].Replays)
+	}
+	if len(g.Dropped) > 0 && g.Dropped[partition].Start > 0 {
+		g.Dropped[partition].Start = move.newOffset(g.Dropped[partition].Start)
 	}
 	p.Committed = move.newOffset(p.Committed)
 	s.topic.Groups[name] = g

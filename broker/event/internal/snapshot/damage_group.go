@@ -24,6 +24,8 @@ func (s *salvager) salvageGroup(name string) {
 	}
 	s.recountDeadLetters(name)
 	s.recountRedelivered(name)
+	s.lostLetters.addRedeliveries(g.RedeliveredIDs, s.topic.Groups[name].RedeliveredIDs)
+	s.pruneOutdated(name)
 	for i := range g.Places {
 		s.doubtEndings(name, i)
 	}
@@ -44,6 +46,11 @@ func (s *salvager) salvageDeadLetters(name string, g *stored.Group) (hasLost boo
 	for i, b := range left.Dead {
 		if b.Filter != nil && b.Filter.Size > 0 && s.isDamaged(*b.Filter) {
 			left.Dead[i].Filter = nil
+		}
+	}
+	for _, b := range old.Dead {
+		if isDamaged(b) && b.Filter != nil && b.Filter.Size > 0 && !s.isDamaged(*b.Filter) {
+			s.lostLetters.filters = append(s.lostLetters.filters, block.Must(s.from.Get(*b.Filter)))
 		}
 	}
 	s.blocks.Letters[name] = left

@@ -12,8 +12,8 @@ import (
 // salvageIDs follows the salvage of the topic's records, which has had these losses, and has moved the offsets of each
 // partition. firstKept is from before that.
 //
-// The topic forgets the ids of lost records, so that their senders can send them again. It gets the ids of a damaged
-// block back from the records that it still keeps. Nothing tells which ids the lost dead letters had, so these stay.
+// The topic forgets the ids of lost records and dead letters, so that their senders can send them again. It gets the
+// ids of a damaged block back from the records that it still keeps.
 func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []offsetMove) {
 	ids := s.topic.IDs
 	if ids == nil {
@@ -28,7 +28,7 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []o
 		}
 		isIntact = isIntact && loss.Kind != remote.LostHistory // the retained records may have new offsets
 	}
-	if isIntact {
+	if isIntact && len(s.lostLetters.filters)+len(s.lostLetters.redelivered) == 0 {
 		return
 	}
 	s.readIDs(firstKept, func(b stored.IDBlock) bool { return s.isDamaged(b.Block) })
@@ -42,11 +42,40 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []o
 		moved.Place.Offset = moves[at.partition].newOffset(id.Place.Offset)
 		return isAt(id, at) || isAt(moved, at) || damaged.mayHave(id.Hash) // a window keeps the old offsets
 	})
-	lost, restored := relocateIDs(ids, kept, func(p stored.IDPlace) bool {
-		return !p.Gone && hasLostRecords[p.Partition] && p.Offset >= firstKept[p.Partition]
+	lost, restored := relocateIDs(ids, kept, func(id stored.ID) bool {
+		p := id.Place
+		mayBeLostRecord := !p.Gone && hasLostRecords[p.Partition] && p.Offset >= firstKept[p.Partition]
+		return mayBeLostRecord || !p.Cancelled && s.lostLetters.mayHave(id.Hash)
 	})
 	s.addDelayedIDs()
 	s.lose(remote.Loss{Kind: remote.LostIDs, Count: lost + max(damaged.count-restored, 0)})
+}
+
+// lostLetters has what is left of the ids of a topic's lost dead letters.
+type lostLetters struct {
+	filters     []string // of the damaged blocks
+	redelivered map[stored.IDHash]bool
+}
+
+// addRedeliveries adds the ids that a group had before its salvage, and has no more.
+func (l *lostLetters) addRedeliveries(before, after []stored.RedeliveredID) {
+	isLeft := map[stored.IDHash]bool{}
+	for _, id := range after {
+		isLeft[id.Hash] = true
+	}
+	if l.redelivered == nil {
+		l.redelivered = map[stored.IDHash]bool{}
+	}
+	for _, id := range before {
+		if !id.Forgotten && !isLeft[id.Hash] {
+			l.redelivered[id.Hash] = true
+		}
+	}
+}
+
+// mayHave is also true for a few other ids. A record that comes twice does less harm than one that cannot be sent.
+func (l *lostLetters) mayHave(id stored.IDHash) bool {
+	return l.redelivered[id] || slices.ContainsFunc(l.filters, func(f string) bool { return stored.FilterMayHave(f, id) })
 }
 
 // damagedIDs describes the damaged blocks of a topic's ids.

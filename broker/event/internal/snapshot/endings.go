@@ -19,7 +19,7 @@ func validDropped(all []stored.Dropped, partitions int) bool {
 			}
 			end = r.End
 		}
-		if !areCounts(d.UnknownBelow) {
+		if !areCounts(d.UnknownBelow, d.Start) {
 			return false
 		}
 	}
@@ -74,12 +74,31 @@ func (r *topicReader) redeliveredPositions(name string) iter.Seq[position] {
 // window or among its dead letters under an old offset. The ranges have old offsets, too.
 func (s *salvager) doubtEndings(name string, partition int) {
 	if g := s.topic.Groups[name]; len(g.Dropped) > 0 {
-		g.Dropped[partition] = stored.Dropped{UnknownBelow: g.Places[partition].Committed}
+		g.Dropped[partition].Ranges = nil
+		g.Dropped[partition].UnknownBelow = g.Places[partition].Committed
 	}
+}
+
+// pruneOutdated removes the marks of lost dead letters.
+func (s *salvager) pruneOutdated(name string) {
+	g := s.topic.Groups[name]
+	if len(g.Outdated) == 0 {
+		return
+	}
+	var left []int64
+	for f := range s.deadLetters(name) {
+		if _, found := slices.BinarySearch(g.Outdated, f.Record.Delivery); found {
+			left = append(left, f.Record.Delivery)
+		}
+	}
+	slices.Sort(left)
+	g.Outdated = left
+	s.topic.Groups[name] = g
 }
 
 // moveEndings gives the dropped records and the ids of the redeliveries their new positions.
 func (g *groupMove) moveEndings() {
+	g.new.Outdated = g.old.Outdated
 	g.new.RedeliveredIDs = slices.Clone(g.old.RedeliveredIDs)
 	for i := range g.new.RedeliveredIDs {
 		id := &g.new.RedeliveredIDs[i]
@@ -94,9 +113,14 @@ func (g *groupMove) moveEndings() {
 	g.new.Dropped = make([]stored.Dropped, len(g.lists))
 	for i := range g.lists {
 		var ranges []stored.DroppedRange
+		isLate := true // for all records so far
 		for k, r := range g.beforeCommitted(i) {
 			offset := g.starts[i] + int64(k)
-			if old := &g.old.Dropped[r.from.partition]; old.Find(r.from.offset) != nil {
+			old := &g.old.Dropped[r.from.partition]
+			if isLate = isLate && r.from.offset < old.Start; isLate {
+				g.new.Dropped[i].Start = offset + 1
+			}
+			if old.Find(r.from.offset) != nil {
 				ranges = append(ranges, stored.DroppedRange{First: offset, End: offset + 1, Period: ids.LastPeriod()})
 			} else if r.from.offset < old.UnknownBelow {
 				g.new.Dropped[i].DoubtBelow(offset + 1)

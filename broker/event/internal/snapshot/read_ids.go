@@ -111,7 +111,7 @@ func isAt(id stored.ID, at position) bool {
 // An id without a position is forgotten if isLost is true for its old place. relocateIDs returns how many those were,
 // and how many ids it has added because their records had none. It uses up positions.
 func relocateIDs(
-	ids *stored.IDs, positions map[stored.IDHash]position, isLost func(stored.IDPlace) bool,
+	ids *stored.IDs, positions map[stored.IDHash]position, isLost func(stored.ID) bool,
 ) (lost, added int64) {
 	var all []stored.ID
 	add := func(id stored.ID, at position) {
@@ -126,7 +126,7 @@ func relocateIDs(
 		switch at, isKept := positions[id.Hash]; {
 		case isKept:
 			add(id, at)
-		case isLost(id.Place):
+		case isLost(id):
 			lost++
 		case id.Place.Number > ids.Ended:
 			id.Place.Gone = true

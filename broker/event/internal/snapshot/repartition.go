@@ -158,7 +158,7 @@ func (m *topicMove) run() (stored.Topic, error) {
 		for hash, at := range ids {
 			ids[hash] = m.copies[at]
 		}
-		relocateIDs(t.IDs, ids, func(stored.IDPlace) bool { return false })
+		relocateIDs(t.IDs, ids, func(stored.ID) bool { return false })
 	}
 	for _, name := range slices.Sorted(maps.Keys(m.source.topic.Groups)) {
 		g, err := m.moveGroup(name)

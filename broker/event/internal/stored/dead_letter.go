@@ -65,6 +65,11 @@ func (e EncodedDeadLetter) Delivery() int64 { return decodeNumber(string(e)) }
 // ID returns the id of the dead letter, or "".
 func (e EncodedDeadLetter) ID() string { return decodeDeadLetter(string(e)).Record.ID() }
 
+// hasID first searches the bytes, because that is much faster than decoding them.
+func (e EncodedDeadLetter) hasID(id string) bool {
+	return strings.Contains(string(e), id) && e.ID() == id
+}
+
 // Before implements [pqueue.Element].
 func (e EncodedDeadLetter) Before(other EncodedDeadLetter) bool {
 	return e.Delivery() < other.Delivery()
@@ -127,7 +132,18 @@ func (b *DeadLetterBlock) mayHave(from remote.BlockReader, id IDHash) bool {
 		return b.Filter == nil
 	}
 	filter, err := remote.Hold(from, *b.Filter)
-	return err != nil || filterMayHave(filter, id)
+	return err != nil || FilterMayHave(filter, id)
+}
+
+// deliveriesWithID returns numbers with 64 bits each, or none if the block is damaged.
+func (b *DeadLetterBlock) deliveriesWithID(from remote.BlockReader, id string) (numbers []byte) {
+	defer remote.CatchBlockError(new(error))
+	for _, item := range b.Items(from) {
+		if item.hasID(id) {
+			numbers = appendNumber(numbers, item.Delivery())
+		}
+	}
+	return numbers
 }
 
 func mustReadDeadLetters(content string, err error) string {
@@ -197,13 +213,43 @@ func (d *DeadLetterBlocks) WithID(from remote.BlockReader, id string) iter.Seq[b
 				continue
 			}
 			for _, item := range d.Dead[i].Items(from) {
-				// Searching the bytes is much faster than decoding them.
-				if strings.Contains(string(item), id) && item.ID() == id && !yield(decodeDeadLetter(string(item))) {
+				if item.hasID(id) && !yield(decodeDeadLetter(string(item))) {
 					return
 				}
 			}
 		}
 	}
+}
+
+// DeliveriesWithID returns the numbers of the dead letters that have this id, in the last blocks that together have at
+// least depth dead letters. It skips damaged blocks. Most ids are new, so only a search that finds some gets a note.
+func (d *DeadLetterBlocks) DeliveriesWithID(from remote.BlockReader, id string, depth int) (deliveries []int64) {
+	if d == nil || len(d.Dead) == 0 {
+		return nil
+	}
+	first := len(d.Dead)
+	for first > 0 && depth > 0 {
+		first--
+		depth -= d.Dead[first].Left
+	}
+	hash := HashID(id)
+	key := noteKey{outdatedNote, uint64(d.Dead[first].Offset), hash.High, hash.Low}
+	n, blocks := notebookOf(from)
+	numbers, _ := n.find(key)
+	if n == nil || n.mode != notebookRecalling {
+		for i := first; i < len(d.Dead); i++ {
+			if d.Dead[i].mayHave(blocks, hash) {
+				numbers += string(d.Dead[i].deliveriesWithID(blocks, id))
+			}
+		}
+	}
+	if numbers != "" {
+		n.add(note{noteKey: key, text: numbers})
+	}
+	for ; numbers != ""; numbers = numbers[numberBytes:] {
+		deliveries = append(deliveries, decodeNumber(numbers))
+	}
+	return deliveries
 }
 
 // Remove removes the dead letters with these delivery numbers, and returns them in the order in which they were

@@ -11,6 +11,9 @@ import (
 // FindLevel is the level from which a group notes what it drops, and the ids of its redeliveries and dead letters.
 const FindLevel codec.Level = 6
 
+// SteadyFindLevel is the level from which a group notes where it has begun, and which dead letters are outdated.
+const SteadyFindLevel codec.Level = 7
+
 // Dropped says which settled records of a partition a group has not handled (EX-55). It never has a record that the
 // group has yet to read, or has in a window, so an acknowledgement need not change it.
 type Dropped struct {
@@ -19,6 +22,8 @@ type Dropped struct {
 	// UnknownBelow is the offset below which Ranges may be incomplete. It takes no room, so it stands in for ranges
 	// that are too old, that do not fit on a full disk, or that damage has made uncertain.
 	UnknownBelow int64
+
+	Start int64 `level:"7"` // the records below this offset were only for earlier groups
 }
 
 // A DroppedRange has the offsets from First up to, but not including, End.
@@ -88,6 +93,7 @@ func (d *Dropped) RemoveFrom(offset int64) {
 	}
 	d.Ranges = d.Ranges[:kept]
 	d.UnknownBelow = min(d.UnknownBelow, offset)
+	d.Start = min(d.Start, offset)
 }
 
 // DoubtBelow says that the group may have dropped any record below the offset.

@@ -100,6 +100,9 @@ func (e *Estimate) AddRanges(n int) { e.Growth += int64(rangeBytes * n) }
 // AddRedeliveredID counts a [RedeliveredID].
 func (e *Estimate) AddRedeliveredID() { e.Growth += redeliveryBytes }
 
+// AddOutdated counts an element of [Group.Outdated].
+func (e *Estimate) AddOutdated() { e.Growth += 2 * numberBytes }
+
 // AddWindows counts a first entry for each window of a group.
 func (e *Estimate) AddWindows(partitions int) { e.Growth += int64(entryBytes * partitions) }
 

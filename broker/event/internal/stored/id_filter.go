@@ -22,8 +22,9 @@ func NewFilter(ids []ID) []byte {
 	return filter
 }
 
-// filterMayHave has no branch that depends on the filter, so the processor can load the next filter meanwhile.
-func filterMayHave(filter string, hash IDHash) bool {
+// FilterMayHave reports false only if the filter lacks the id. It has no branch that depends on the filter, so the
+// processor can load the next filter meanwhile.
+func FilterMayHave(filter string, hash IDHash) bool {
 	line := filter[hash.line(len(filter)):][:lineBytes]
 	all := int64(1)
 	for word := range lineWords {

@@ -108,7 +108,7 @@ func (ids *IDs) find(from remote.BlockReader, hash IDHash) (place string, found 
 	for depth := range ids.Depth + 1 {
 		runs := ids.Runs[hash.Node(depth)]
 		for i := len(runs) - 1; i >= 0; i-- {
-			if !filterMayHave(mustHaveIDs(remote.Hold(from, runs[i].Filter)), hash) {
+			if !FilterMayHave(mustHaveIDs(remote.Hold(from, runs[i].Filter)), hash) {
 				continue
 			}
 			if place, found := runs[i].find(from, hash); found {
@@ -122,7 +122,7 @@ func (ids *IDs) find(from remote.BlockReader, hash IDHash) (place string, found 
 // MayHave reports false only if the run lacks the id. It reads only the filter, and does not fail.
 func (r *IDRun) MayHave(from remote.BlockReader, hash IDHash) bool {
 	filter, err := remote.Hold(from, r.Filter)
-	return err != nil || filterMayHave(filter, hash)
+	return err != nil || FilterMayHave(filter, hash)
 }
 
 func (r *IDRun) find(from remote.BlockReader, hash IDHash) (place string, found bool) {

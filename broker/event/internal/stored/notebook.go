@@ -21,7 +21,8 @@ const maxNotes = 8 << 10
 // journal stores these notes with the call. A replay takes the same facts from the notes. So it repeats no search, and
 // has the same effect if a block is damaged by then.
 //
-// Blocks never change, so a note is only a shortcut: a replay that finds no note reads the block.
+// Blocks never change, so a note is only a shortcut: a replay that finds no note reads the block. Only a missing
+// outdatedNote means that the search has found nothing.
 type Notebook struct {
 	blocks remote.BlockReader
 	mode   notebookMode
@@ -68,6 +69,7 @@ const (
 	dueNote                        // the offset of a run's last block, and a [DueTime] => the result of [Run.Search]
 	numbersNote                    // the offset of a backlog's last block, and a limit => the result of [NumbersBelow]
 	pendingNote                    // nothing => the result of [RecallPending]
+	outdatedNote                   // the offset of the first block searched, and a hash => the deliveries found, if any
 )
 
 // NewNotebook returns a closed notebook, which only forwards.

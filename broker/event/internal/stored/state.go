@@ -77,6 +77,8 @@ type Group struct {
 
 	Dropped        []Dropped       `level:"6"` // by partition; empty if only earlier levels have joined it
 	RedeliveredIDs []RedeliveredID `level:"6"` // of its redeliveries, also in windows
+
+	Outdated []int64 `level:"7"` // the sorted deliveries of the dead letters whose id a later record has taken
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.

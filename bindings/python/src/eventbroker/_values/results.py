@@ -418,7 +418,7 @@ class GroupRecordStatus(Result):
     - "dead_letter": it is among the group's dead letters
     - "dropped": it was cancelled, discarded or skipped
     - "handled": the group has acknowledged it
-    - "unknown": it was never sent, or the topic has forgotten its id
+    - "unknown": it was never sent, or the topic no longer knows
     """
     attempt: int
     """The current or next attempt of a record that is running or retrying, or the last attempt
@@ -429,7 +429,10 @@ class GroupRecordStatus(Result):
     letter. In other states it is empty.
     """
     delivery: int
-    """The number with which a dead letter is redelivered or discarded. In other states it is 0."""
+    """The number with which a dead letter is redelivered or discarded. In other states it is 0,
+    with one exception: if a later record has taken a dead letter's id and is forgotten, the
+    state is unknown, and the delivery, attempt and reason are those of the outdated dead letter.
+    """
 
 
 def read_group_record_status(frame: ResultReader) -> GroupRecordStatus:
@@ -451,8 +454,9 @@ class RecordStatus(Result):
     """
 
     state: str
-    """The first of delayed, dead_letter, retrying, running, waiting, dropped, handled and
-    unknown that the record has in any group. A later version may add to these values:
+    """The first of delayed, dead_letter, retrying, running, waiting, dropped, unknown and
+    handled that the record has in any group. A group that was added too late for the record does
+    not count. A later version may add to these values:
     - "delayed": it has not entered its partition
     - "waiting": it waits for a worker, or behind an earlier record
     - "running": it is in flight
@@ -460,7 +464,7 @@ class RecordStatus(Result):
     - "dead_letter": it is among the group's dead letters
     - "dropped": it was cancelled, discarded or skipped
     - "handled": the group has acknowledged it
-    - "unknown": it was never sent, or the topic has forgotten its id
+    - "unknown": it was never sent, or the topic no longer knows
     """
     partition: int
     """The record's partition; -1 if the record is unknown."""

@@ -20,7 +20,7 @@ public sealed interface GroupRecordStatus permits Results.GroupRecordStatus {
      * <li>{@code "dead_letter"}: it is among the group's dead letters
      * <li>{@code "dropped"}: it was cancelled, discarded or skipped
      * <li>{@code "handled"}: the group has acknowledged it
-     * <li>{@code "unknown"}: it was never sent, or the topic has forgotten its id
+     * <li>{@code "unknown"}: it was never sent, or the topic no longer knows
      * </ul>
      */
     String state();
@@ -37,6 +37,10 @@ public sealed interface GroupRecordStatus permits Results.GroupRecordStatus {
      */
     String reason();
 
-    /** Returns the number with which a dead letter is redelivered or discarded. In other states it is 0. */
+    /**
+     * Returns the number with which a dead letter is redelivered or discarded. In other states it is 0, with one
+     * exception: if a later record has taken a dead letter's id and is forgotten, the state is unknown, and the
+     * delivery, attempt and reason are those of the outdated dead letter.
+     */
     long delivery();
 }

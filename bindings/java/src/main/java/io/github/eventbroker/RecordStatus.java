@@ -10,8 +10,9 @@ import java.util.List;
  */
 public sealed interface RecordStatus permits Results.RecordStatus {
     /**
-     * Returns the first of delayed, dead_letter, retrying, running, waiting, dropped, handled and unknown that the
-     * record has in any group. A later version may add to these values:
+     * Returns the first of delayed, dead_letter, retrying, running, waiting, dropped, unknown and handled that the
+     * record has in any group. A group that was added too late for the record does not count. A later version may add
+     * to these values:
      *
      * <ul>
      * <li>{@code "delayed"}: it has not entered its partition
@@ -21,7 +22,7 @@ public sealed interface RecordStatus permits Results.RecordStatus {
      * <li>{@code "dead_letter"}: it is among the group's dead letters
      * <li>{@code "dropped"}: it was cancelled, discarded or skipped
      * <li>{@code "handled"}: the group has acknowledged it
-     * <li>{@code "unknown"}: it was never sent, or the topic has forgotten its id
+     * <li>{@code "unknown"}: it was never sent, or the topic no longer knows
      * </ul>
      */
     String state();

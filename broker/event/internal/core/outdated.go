@@ -1,0 +1,67 @@
+package core
+
+import (
+	"math"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A dead letter is outdated if a later record has taken its id (EX-55). The group must note that when it happens,
+// because the dead letter outlives all that the topic knows about the later record.
+
+// How many of a group's last dead letters in blocks a new record is compared with. Each block costs a look into its
+// filter, so without a limit an outage would slow down every send with an id.
+const (
+	searchRecent = 1024
+	searchAll    = math.MaxInt
+)
+
+// outdateDeadLetters marks the dead letters that have the id of a new record.
+func (t *topicState) outdateDeadLetters(record stored.Record, depth int) {
+	for _, g := range t.groupList {
+		d := g.deliveries
+		if d == nil || d.dead.byID == nil && d.deadOnDisk == nil || !t.notesOutdated() {
+			continue
+		}
+		id := record.Frame().ID()
+		t.markOutdated(d, d.dead.byID[id]...)
+		t.markOutdated(d, d.deadOnDisk.DeliveriesWithID(t.replicated.blockReader(), id, depth)...)
+	}
+}
+
+// notesOutdated is false on a full disk, where a call that needs more disk would fail.
+func (t *topicState) notesOutdated() bool {
+	return t.ids != nil && t.replicated.hasLevel(stored.SteadyFindLevel) && !t.replicated.isDiskFull()
+}
+
+func (t *topicState) markOutdated(d *deliveryState, deliveries ...int64) {
+	for _, delivery := range deliveries {
+		if d.outdated == nil {
+			d.outdated = map[int64]bool{}
+		}
+		if t.replicated != nil && !d.outdated[delivery] {
+			t.replicated.Estimate.AddOutdated()
+		}
+		d.outdated[delivery] = true
+	}
+}
+
+// hasSuccessor reports whether the topic remembers the id of the group's record for a later published record. It
+// returns false if a block is damaged, because that must not stop the settlement.
+func (t *topicState) hasSuccessor(g *group, r *base.ConsumerRecord) bool {
+	if r.ID() == "" {
+		return false
+	}
+	defer remote.CatchBlockError(new(error))
+	place, found := t.findPlace(stored.HashID(r.ID()))
+	at := base.Position{Partition: int(place.Partition), Offset: place.Offset}
+	if !found || place.Delayed || place.Gone || at == (base.Position{Partition: r.Partition, Offset: r.Offset}) {
+		return false
+	}
+	return !g.mayBeRenumbered(at) && t.isRemembered(place)
+}
+
+// IsOutdated reports whether a later record has taken the id of the dead letter with this number.
+func (v GroupView) IsOutdated(delivery int64) bool { return v.group.deliveries.outdated[delivery] }

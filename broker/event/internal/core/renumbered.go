@@ -1,0 +1,46 @@
+package core
+
+import (
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// mayBeRenumbered reports whether the group may have a copy of this record at another offset. A salvage gives new
+// offsets only to the log and its ids, and leaves a doubt about all records that the group has read.
+func (g *group) mayBeRenumbered(at base.Position) bool {
+	return g.dropped != nil && at.Offset < g.dropped[at.Partition].UnknownBelow
+}
+
+// FindRenumbered returns the position at which the group still has a record that a salvage has given a new offset.
+// It reads the window's records of the same key, so call it only if the record's state is otherwise unknown.
+func (v GroupView) FindRenumbered(id string, record Found) (Found, bool) {
+	t, g := v.topic, v.group
+	if g.deliveries == nil || !g.mayBeRenumbered(record.Position) {
+		return Found{}, false
+	}
+	at := func(offset int64) Found {
+		return Found{Position: base.Position{Partition: record.Partition, Offset: offset}, key: record.key}
+	}
+	if held := g.deliveries.redeliveredIDs.held[stored.HashID(id)]; len(held) > 0 {
+		return Found{Position: held[0], key: record.key}, true
+	}
+	for _, e := range g.window(record.Partition).entries {
+		if !record.key.Fits(e.Key) || e.lowest >= record.Offset { // a salvage only raises offsets
+			continue
+		}
+		for i := e.backlog.len() - 1; i >= 0; i-- {
+			if held := t.heldBackAt(e, i); held.Record.Frame().ID() == id {
+				return at(held.Number), true
+			}
+		}
+		if t.entryRecord(e).Frame().ID() == id {
+			return at(e.Offset), true
+		}
+	}
+	for f := range v.DeadLettersWithID(id) {
+		if f.Record.Partition == record.Partition && !v.IsOutdated(f.Record.Delivery) {
+			return at(f.Record.Offset), true
+		}
+	}
+	return Found{}, false
+}
