@@ -316,6 +316,7 @@ cases:
   - id: find-sums-up-the-groups
     spec: [EX-55]
     why: the most urgent state wins, and the groups are sorted by name
+    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -335,13 +336,14 @@ cases:
       - {call: [find, t, a], returns: {state: dropped, partition: 1, offset: 0, due: 0, groups: [{name: g, state: handled, attempt: 0, reason: "", delivery: 0}, {name: h, state: dropped, attempt: 0, reason: "", delivery: 0}]}}
       - {call: [create_group, t, i, partition], returns: true}
       - {call: [delete_group, t, h], returns: true}
-      - {call: [find, t, a], returns: {state: dropped, partition: 1, offset: 0, due: 0, groups: [{name: g, state: handled, attempt: 0, reason: "", delivery: 0}, {name: i, state: dropped, attempt: 0, reason: "", delivery: 0}]}}
+      - {call: [find, t, a], returns: {state: handled, partition: 1, offset: 0, due: 0, groups: [{name: g, state: handled, attempt: 0, reason: "", delivery: 0}, {name: i, state: dropped, attempt: 0, reason: "", delivery: 0}]}}
       - {call: [join_with, t, h, m, {order: key}], returns: []}
-      - {call: [find, t, a], returns: {state: dropped, partition: 1, offset: 0, due: 0, groups: [{name: g, state: handled, attempt: 0, reason: "", delivery: 0}, {name: h, state: dropped, attempt: 0, reason: "", delivery: 0}, {name: i, state: dropped, attempt: 0, reason: "", delivery: 0}]}}
+      - {call: [find, t, a], returns: {state: handled, partition: 1, offset: 0, due: 0, groups: [{name: g, state: handled, attempt: 0, reason: "", delivery: 0}, {name: h, state: dropped, attempt: 0, reason: "", delivery: 0}, {name: i, state: dropped, attempt: 0, reason: "", delivery: 0}]}}
 
   - id: find-shows-where-a-group-began
     spec: [EX-55, EX-47]
     why: a group that begins in the history has dropped only the records before its start
+    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -356,7 +358,7 @@ cases:
       - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: v}]}
       - {call: [find, t, b], returns: {state: running, partition: 0, offset: 1, due: 0, groups: [{name: h, state: running, attempt: 1, reason: "", delivery: 0}]}}
       - {call: [ack, t, h, m, 0, 1], returns: true}
-      - {call: [find, t, a], returns: {state: dropped, partition: 0, offset: 0, due: 0, groups: [{name: h, state: dropped, attempt: 0, reason: "", delivery: 0}]}}
+      - {call: [find, t, a], returns: {state: unknown, partition: 0, offset: 0, due: 0, groups: [{name: h, state: dropped, attempt: 0, reason: "", delivery: 0}]}}
       - {call: [find, t, b], returns: {state: handled, partition: 0, offset: 1, due: 0, groups: [{name: h, state: handled, attempt: 0, reason: "", delivery: 0}]}}
 
   - id: find-follows-a-delayed-record
@@ -401,6 +403,7 @@ cases:
   - id: find-a-dead-letter-whose-id-is-forgotten
     spec: [EX-55, EX-36]
     why: the last dead letter counts, until a new record has the id
+    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -426,7 +429,7 @@ cases:
       - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: v, attempt: 1, delivery: 5, attributes: {time: 5, key: k, headers: [], id: a}}]}}
       - {call: [settle_with, t, g, m, [0, 5, ack, 0], "", 10], returns: 1}
       - {call: [discard, t, h, [2]], returns: 1}
-      - {call: [find, t, a], returns: {state: dead_letter, partition: 0, offset: 0, due: 0, groups: [{name: g, state: dead_letter, attempt: 1, reason: first, delivery: 1}, {name: h, state: unknown, attempt: 0, reason: "", delivery: 0}]}}
+      - {call: [find, t, a], returns: {state: unknown, partition: 0, offset: 0, due: 0, groups: [{name: g, state: unknown, attempt: 1, reason: first, delivery: 1}, {name: h, state: unknown, attempt: 0, reason: "", delivery: 0}]}}
       - {call: [discard, t, g, [1]], returns: 1}
       - {call: [find, t, a], returns: {state: unknown, partition: -1, offset: -1, due: 0, groups: [{name: g, state: unknown, attempt: 0, reason: "", delivery: 0}, {name: h, state: unknown, attempt: 0, reason: "", delivery: 0}]}}
 

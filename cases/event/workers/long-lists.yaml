@@ -148,3 +148,25 @@ cases:
                 reason: ""
                 member: m
                 time: $(i/64+1)
+
+  - id: dead-letters-of-more-than-one-step
+    spec: [EX-08]
+    why: the whole list is validated first, and each step of 65,536 numbers has the order of the dead letters
+    needs: [long_repairs]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, v], returns: 0}
+      - {call: [publish, t, 0, v], returns: 1}
+      - {call: [publish, t, 0, v], returns: 2}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: v, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 1, 10], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: v, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 1, 10], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: v, attempt: 1, delivery: 3}]}}
+      - {call: [next_at, t, g, m, [[0, 3, reject, 0]], 1, 10], returns: {settled: [1], records: []}}
+      - {call: [discard, t, g, [3, {for: i, from: 1, to: 65534, each: [99]}, 2, 0]], raises: invalid_argument}
+      - {call: [redeliver, t, g, [3, {for: i, from: 1, to: 65534, each: [99]}, 2, 1]], returns: 3}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: v, attempt: 1, delivery: 4}]}}
+      - {call: [next_at, t, g, m, [[0, 4, reject, 0]], 1, 10], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: v, attempt: 1, delivery: 5}]}}
+      - {call: [next_at, t, g, m, [[0, 5, reject, 0]], 1, 10], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: v, attempt: 1, delivery: 6}]}}
+      - {call: [discard, t, g, [4, {for: i, from: 1, to: 65534, each: [99]}, 99, 5]], returns: 2}

@@ -22,6 +22,12 @@
 //
 // A release is a commit in releases.txt, even without a tag.
 //
+// # Results of d0a62878 that were corrected
+//
+// In that release, a late group or an outdated dead letter decided the state of find (EX-55), and redeliver and discard
+// refused more than 65,536 numbers (EX-08). Add steady_find and long_repairs to an adapter's hello when its broker
+// follows these clauses. Replace a copy of that release's cases; kitReleases lists those that demand wrong results.
+//
 // # Results of b75652c3 that were corrected
 //
 // In that release, a start by time skipped delayed records and those of publish (EX-47), a history dropped records

@@ -63,6 +63,8 @@ final class Features {
             "retain_by_time",
             "redelivered_ids",
             "key_progress",
+            "steady_find",
+            "long_repairs",
             "services",
             "close_warning",
             "cancellation",

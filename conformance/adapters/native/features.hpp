@@ -64,6 +64,8 @@ inline const char *const features[] = {
     "retain_by_time",
     "redelivered_ids",
     "key_progress",
+    "steady_find",
+    "long_repairs",
     "services",
     "close_warning",
     "batches",

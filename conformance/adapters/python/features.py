@@ -60,6 +60,8 @@ FEATURES = (
     "retain_by_time",
     "redelivered_ids",
     "key_progress",
+    "steady_find",
+    "long_repairs",
     "services",
     "close_warning",
     "batches",

@@ -71,6 +71,8 @@ var affectedBy = map[string][]string{
 	surface.RetainByTime:  {surface.Retain},
 
 	surface.RedeliveredIDs: {surface.ID},
+	surface.SteadyFind:     {surface.FindRecord},
+	surface.LongRepairs:    {surface.Next},
 }
 
 // deriveNeeds adds the features that the case uses. The file need not name them, so it stays

@@ -111,6 +111,17 @@ func sendsRedeliveredID(m model.System, call corpus.Call) bool {
 	})
 }
 
+// needsSteadyFind reports whether the call is a find that may have another result without that feature (EX-55).
+func needsSteadyFind(m model.System, call corpus.Call) bool {
+	if call.Op != "find" {
+		return false
+	}
+	name, _ := call.Args[0].(string)
+	id, _ := call.Args[1].(string)
+	topic := m.(*model.Event).Topics[name]
+	return topic != nil && id != "" && topic.NeedsSteadyFind(id)
+}
+
 // addID sometimes gives a record an id, and lets it replace a delayed record or be the latest.
 func (d drawer) addID(options map[string]any, e *model.Event) {
 	if usesIDs(e) && d.oneIn(4) || !usesIDs(e) && !d.oneIn(12) {

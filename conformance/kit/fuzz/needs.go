@@ -31,6 +31,9 @@ func needs(c *corpus.Case) []string {
 	if needed[surface.Order] && (redelivers || needed[surface.MaxBytes]) && hasCall(c, mayNeedProgress) {
 		needed[surface.KeyProgress] = true
 	}
+	if needed[surface.ID] && needed[surface.FindRecord] && hasCall(c, needsSteadyFind) {
+		needed[surface.SteadyFind] = true
+	}
 	return inOrder(needed)
 }
 

@@ -145,6 +145,9 @@ func (t *teller) ask(call corpus.Call) bool {
 	if !slices.Contains(t.features, surface.KeyProgress) && mayNeedProgress(t.model, call) {
 		return false
 	}
+	if !slices.Contains(t.features, surface.SteadyFind) && needsSteadyFind(t.model, call) {
+		return false
+	}
 	countSituations, countHistory := t.reached.watch(t.model, call), t.reached.watchHistory(t.model, call)
 	value, err := t.model.Call(call.Op, call.Args)
 	if err == nil {

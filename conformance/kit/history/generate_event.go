@@ -108,6 +108,9 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 	if g.byKey && !d.has(surface.KeyProgress) || g.ids && !d.has(surface.RedeliveredIDs) {
 		d.mix = slices.DeleteFunc(slices.Clone(d.mix), func(w weight) bool { return w.op == "redeliver" })
 	}
+	if d.draws("find") && !d.has(surface.SteadyFind) { // then the order of the calls decides whether the model agrees
+		d.mix = slices.DeleteFunc(slices.Clone(d.mix), func(w weight) bool { return w.op == "find" })
+	}
 	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey && d.has(surface.JoinWith, surface.Next)
 	if g.ruled {
 		g.partitions, g.groups, g.members = max(2, g.partitions), []string{"g"}, []string{"a", "b", "c"}

@@ -39,7 +39,8 @@ func (t *EventTopic) copy() *EventTopic {
 	for name, group := range t.Groups {
 		to.Groups[name] = &EventGroup{slices.Clone(group.Members), slices.Clone(group.Cursors), maps.Clone(group.First),
 			slices.Clone(group.DeadLetters), slices.Clone(group.Again), maps.Clone(group.MemberRules),
-			slices.Clone(group.Windows), group.Counters, group.Paused, maps.Clone(group.Handled)}
+			slices.Clone(group.Windows), group.Counters, group.Paused, maps.Clone(group.Handled),
+			slices.Clone(group.Starts)}
 		for p, window := range group.Windows {
 			to.Groups[name].Windows[p] = slices.Clone(window)
 		}
@@ -67,7 +68,7 @@ func sameEventGroup(a, b *EventGroup) bool {
 	return slices.Equal(a.Members, b.Members) && slices.Equal(a.Cursors, b.Cursors) && maps.Equal(a.First, b.First) &&
 		slices.Equal(a.DeadLetters, b.DeadLetters) && slices.Equal(a.Again, b.Again) && maps.Equal(a.MemberRules, b.MemberRules) &&
 		slices.EqualFunc(a.Windows, b.Windows, slices.Equal) && a.Counters == b.Counters && a.Paused == b.Paused &&
-		maps.Equal(a.Handled, b.Handled)
+		maps.Equal(a.Handled, b.Handled) && slices.Equal(a.Starts, b.Starts)
 }
 
 // Copy returns a copy of the broker.

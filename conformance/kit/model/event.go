@@ -90,6 +90,8 @@ type EventGroup struct {
 
 	// Handled has the records with an id whose last ending in the group was an ack (EX-55).
 	Handled map[EventPosition]bool
+	// Starts has for each partition the offset below which the group is late for the records (EX-55).
+	Starts []int64
 }
 
 // Order returns "partition" or "key" (EX-22).
@@ -119,6 +121,7 @@ type EventLetter struct {
 	Attempt  int64
 	Delivery int64
 	Cause    EventCause
+	Outdated bool // a later record has taken its id (EX-55)
 }
 
 // An EventCursor is the position of a group in one partition.
@@ -282,6 +285,10 @@ func (e *Event) addGroup(c eventCall, start func(*EventPartition) int64) bool {
 		cursor := EventCursor{Committed: start(partition), InFlight: NoDelivery}
 		cursor.Replays = e.Rules.BeginsReplay(e, topic, p, cursor.Committed)
 		group.Cursors = append(group.Cursors, cursor)
+		group.Starts = append(group.Starts, cursor.Committed)
+		if len(topic.Groups) == 0 {
+			group.Starts[p] = min(cursor.Committed, earliestRetained(partition))
+		}
 	}
 	if c.order == "key" {
 		group.Windows = make([]EventWindow, len(topic.Partitions))
@@ -347,6 +354,7 @@ func (e *Event) append(t *EventTopic, partition int, record EventRecord) int64 {
 	record.Offset = log.Next
 	log.Retained = append(log.Retained, record)
 	log.Next++
+	t.outdate(record.ID)
 	if record.ID != "" && t.IDWindow > 0 {
 		t.RecentIDs[record.ID] = record.receipt(partition)
 	}
@@ -420,6 +428,7 @@ func (e *Event) move(topic *EventTopic, group *EventGroup, p int, offset int64) 
 			group.noteDropped(p, record)
 		}
 	}
+	group.Starts[p] = min(group.Starts[p], offset)
 	group.Cursors[p] = moveTo(group.Cursors[p], offset)
 	if e.Rules.BeginsReplay(e, topic, p, offset) {
 		group.Cursors[p].Replays = true

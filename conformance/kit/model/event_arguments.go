@@ -245,9 +245,6 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 		if !is {
 			return fmt.Errorf("%s: %T is not a list", name, value)
 		}
-		if most := 1 << 16; len(list) > most {
-			return &InvalidArgument{name, fmt.Sprintf("more than %d elements", most)}
-		}
 		for _, element := range list {
 			n, err := integer(name, element, e.Rules.Delivery)
 			if err != nil {

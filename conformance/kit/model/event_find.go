@@ -7,7 +7,7 @@ import (
 )
 
 // RecordStates has the states of EX-55 in the order in which they decide the state of the whole result.
-var RecordStates = []string{"delayed", "dead_letter", "retrying", "running", "waiting", "dropped", "handled", "unknown"}
+var RecordStates = []string{"delayed", "dead_letter", "retrying", "running", "waiting", "dropped", "unknown", "handled"}
 
 // nowhere is the position of a record that is unknown.
 var nowhere = EventPosition{-1, -1}
@@ -16,6 +16,7 @@ var nowhere = EventPosition{-1, -1}
 type finding struct {
 	state, reason     string
 	attempt, delivery int64
+	isOutdated        bool
 }
 
 // find says what has become of the record with the id (EX-55).
@@ -40,7 +41,9 @@ func (e *Event) find(c eventCall) any {
 		if common == "" {
 			f = topic.Groups[name].find(topic, at, isRemembered)
 		}
-		states = append(states, f.state)
+		if f.state != "dropped" || !topic.Groups[name].isLate(at) {
+			states = append(states, f.state)
+		}
 		groups = append(groups, map[string]any{
 			"name": name, "state": f.state, "attempt": f.attempt, "reason": f.reason, "delivery": f.delivery,
 		})
@@ -58,30 +61,85 @@ func (t *EventTopic) sumUp(states []string, at EventPosition) string {
 			return state
 		}
 	}
-	if at.Offset >= 0 && at.Offset >= earliestRetained(t.Partitions[at.Partition]) {
+	if len(t.Groups) == 0 && at.Offset >= 0 && at.Offset >= earliestRetained(t.Partitions[at.Partition]) {
 		return "waiting"
 	}
 	return "unknown"
 }
 
 // lastLetter returns the position of the dead letter with the id that has the highest delivery number in any group.
+// Outdated dead letters come last.
 func (t *EventTopic) lastLetter(id string) EventPosition {
-	at := nowhere
-	var highest int64
+	letters := t.lettersWith(id)
+	if len(letters) == 0 {
+		return nowhere
+	}
+	if current := slices.DeleteFunc(slices.Clone(letters), isOutdated); len(current) > 0 {
+		letters = current
+	}
+	return slices.MaxFunc(letters, func(a, b *EventLetter) int { return cmp.Compare(a.Delivery, b.Delivery) }).position()
+}
+
+func isOutdated(l *EventLetter) bool { return l.Outdated }
+
+// lettersWith returns the dead letters of all groups that have the id. The empty id has none.
+func (t *EventTopic) lettersWith(id string) (letters []*EventLetter) {
+	if id == "" {
+		return nil
+	}
 	for _, group := range t.Groups {
-		for _, letter := range group.DeadLetters {
-			if letter.ID == id && letter.Delivery > highest {
-				at, highest = letter.position(), letter.Delivery
+		for i, letter := range group.DeadLetters {
+			if letter.ID == id {
+				letters = append(letters, &group.DeadLetters[i])
 			}
 		}
 	}
-	return at
+	return letters
+}
+
+// outdate follows a new record with the id.
+func (t *EventTopic) outdate(id string) {
+	for _, letter := range t.lettersWith(id) {
+		letter.Outdated = true
+	}
+}
+
+// addLetter adds a dead letter. It is outdated if its id belongs to another published record that is no dead letter.
+func (t *EventTopic) addLetter(group *EventGroup, letter EventLetter) {
+	owner, found := t.RecentIDs[letter.ID]
+	if !found && letter.ID != "" {
+		owner, found = t.Kept(letter.ID)
+	}
+	letter.Outdated = found && owner.Offset >= 0 && EventPosition{owner.Partition, owner.Offset} != letter.position()
+	group.DeadLetters = append(group.DeadLetters, letter)
+}
+
+func (g *EventGroup) isLate(at EventPosition) bool {
+	return at.Offset >= 0 && at.Offset < g.Starts[at.Partition]
+}
+
+// NeedsSteadyFind reports whether a late group or an outdated dead letter may change what find returns for the id.
+func (t *EventTopic) NeedsSteadyFind(id string) bool {
+	r, isRemembered := recentOrKept(t, id)
+	if !isRemembered {
+		return slices.ContainsFunc(t.lettersWith(id), isOutdated)
+	}
+	for _, group := range t.Groups {
+		if group.isLate(EventPosition{r.Partition, r.Offset}) {
+			return true
+		}
+	}
+	return false
 }
 
 // find returns the first state that holds for the record. If its id is not remembered, only dead letters count.
 func (g *EventGroup) find(topic *EventTopic, at EventPosition, isRemembered bool) finding {
 	if !isRemembered {
-		return cmp.Or(g.findLetter(at), finding{state: "unknown"})
+		f := g.findLetter(at)
+		if f.state == "" || f.isOutdated {
+			f.state = "unknown"
+		}
+		return f
 	}
 	ending := finding{state: "dropped"}
 	if g.Handled[at] {
@@ -113,7 +171,7 @@ func (g *EventGroup) findUnsettled(topic *EventTopic, at EventPosition) finding 
 func (g *EventGroup) findLetter(at EventPosition) (f finding) {
 	for _, l := range g.DeadLetters {
 		if l.position() == at && l.Delivery > f.delivery {
-			f = finding{"dead_letter", l.Cause.Reason, l.Attempt, l.Delivery}
+			f = finding{"dead_letter", l.Cause.Reason, l.Attempt, l.Delivery, l.Outdated}
 		}
 	}
 	return f

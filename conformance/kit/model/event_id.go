@@ -226,5 +226,8 @@ func (t *EventTopic) forgetForLatest(records ...eventCall) {
 		if r.latest && !r.hasReplaced {
 			t.forget(r.id)
 		}
+		if r.latest {
+			t.outdate(r.id)
+		}
 	}
 }

@@ -141,7 +141,7 @@ func (e *Event) resolve(group *EventGroup, c, s eventCall, record EventLetter, a
 		group.noteHandled(record)
 	case "reject":
 		record.Cause = EventCause{e.Rules.Reason(c.reason), c.member, c.now}
-		group.DeadLetters = append(group.DeadLetters, record)
+		e.Topics[c.topic].addLetter(group, record)
 	}
 	return s, result
 }
@@ -225,7 +225,7 @@ func (e *Event) deadLetters(c eventCall) any {
 func (e *Event) redeliver(c eventCall) any {
 	letters := e.takeOff(c)
 	for _, letter := range letters {
-		letter.Attempt, letter.Cause, letter.Forgotten = 1, EventCause{}, false
+		letter.Attempt, letter.Cause, letter.Forgotten, letter.Outdated = 1, EventCause{}, false, false
 		group := e.Topics[c.topic].Groups[c.group]
 		group.Again = append(group.Again, letter)
 	}
@@ -240,19 +240,21 @@ func (e *Event) discard(c eventCall) any {
 	return int64(len(letters))
 }
 
-// takeOff removes dead letters from the list and returns them in the order of the list.
+// takeOff removes dead letters from the list and returns them, those of each step in the order of the list (EX-08).
 func (e *Event) takeOff(c eventCall) (letters []EventLetter) {
 	group := e.Topics[c.topic].Groups[c.group]
 	if group == nil {
 		return nil
 	}
-	group.DeadLetters = slices.DeleteFunc(group.DeadLetters, func(l EventLetter) bool {
-		named := slices.Contains(c.deliveries, l.Delivery)
-		if named {
-			letters = append(letters, l)
-		}
-		return named
-	})
+	for step := range slices.Chunk(c.deliveries, 1<<16) {
+		group.DeadLetters = slices.DeleteFunc(group.DeadLetters, func(l EventLetter) bool {
+			named := slices.Contains(step, l.Delivery)
+			if named {
+				letters = append(letters, l)
+			}
+			return named
+		})
+	}
 	return letters
 }
 

@@ -39,13 +39,13 @@ func (e *Event) reject(c eventCall) any {
 	topic := e.Topics[c.topic]
 	group := topic.Groups[c.group]
 	e.Deliveries++
-	letter := EventLetter{r.Partition, r.EventRecord, r.Attempts, e.Deliveries, EventCause{Time: Now}}
+	letter := EventLetter{r.Partition, r.EventRecord, r.Attempts, e.Deliveries, EventCause{Time: Now}, false}
 	letter.Cause.Reason = cmp.Or(r.Reason, operatorsReason)
 	if r.InFlight() {
 		letter.Attempt++
 		group.Counters.Failed++
 	}
-	group.DeadLetters = append(group.DeadLetters, letter)
+	topic.addLetter(group, letter)
 	group.remove(r)
 	e.RemoveAcknowledged(topic)
 	return true

@@ -38,7 +38,7 @@ var table = [...]struct {
 	}},
 	Workers: {"workers", "event: batches, attempts, back-offs, dead letters, seek", []string{
 		surface.Batch, "create_group", "delete_group", surface.JoinWith, surface.Next, surface.SettleWith, "wait_idle",
-		surface.Failures, "seek", "delete_topic", surface.Describe, surface.CreateWith,
+		surface.Failures, "seek", "delete_topic", surface.Describe, surface.CreateWith, surface.LongRepairs,
 	}},
 	Sending: {"sending", "event: send, order by key, delays, ids", []string{
 		"send", surface.SendMany, surface.Order, surface.RestingFronts, surface.Details, surface.Delay, surface.NotBefore,
@@ -50,7 +50,7 @@ var table = [...]struct {
 		surface.Pause, surface.Resume, surface.IsPaused, surface.RetryNow, surface.RetryRecordNow, surface.Reject,
 		surface.Retain, surface.RetainByTime, surface.History, surface.CreateGroupAt, surface.SeekTo, surface.SafeReplay,
 		surface.Inspect, surface.InspectMore, surface.Pending, surface.PendingReason, surface.Peek, surface.FailuresAfter,
-		surface.FindRecord, surface.Problems,
+		surface.FindRecord, surface.SteadyFind, surface.Problems,
 	}},
 	Services: {"services", "event: serve, consume, run, at", []string{
 		surface.Services, surface.CloseWarning, surface.Cancellation, surface.Batches, surface.WholeRecords,

@@ -183,6 +183,10 @@ const (
 	RetainByTime = "retain_by_time"
 	// RedeliveredIDs says that a dead letter keeps its id while it is offered again (EX-36).
 	RedeliveredIDs = "redelivered_ids"
+	// SteadyFind says that neither a late group nor an outdated dead letter decides the state of find (EX-55).
+	SteadyFind = "steady_find"
+	// LongRepairs says that redeliver and discard take more than 65,536 numbers (EX-08).
+	LongRepairs = "long_repairs"
 )
 
 // Features of the operations for watching. Each has the name of its operation.
@@ -212,6 +216,7 @@ var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, R
 var OperationFeatures = slices.Concat(
 	operationFeatures(), optionFeatures,
 	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs, KeyProgress},
+	[]string{SteadyFind, LongRepairs},
 )
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be

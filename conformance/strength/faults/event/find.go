@@ -23,6 +23,20 @@ var findings = []fault{
 		What:   "A seek back and forth leaves a record handled.",
 		Around: aroundInGroup(func(before, after *group, _ any) { after.Handled = before.Handled }, "seek"),
 	}, {
+		What:   "A group that was added later turns the state of a handled record to dropped.",
+		Around: findsIn(changesGroups(func(g *group) { g.Starts = make([]int64, len(g.Starts)) })),
+	}, {
+		What:   "A group stays late for the records that a seek has given to it.",
+		Around: aroundInGroup(func(before, after *group, _ any) { after.Starts = before.Starts }, "seek"),
+	}, {
+		What: "find calls a corrected record a dead letter when its id window is over.",
+		Around: findsIn(changesGroups(func(g *group) {
+			g.DeadLetters = slices.Clone(g.DeadLetters)
+			for i := range g.DeadLetters {
+				g.DeadLetters[i].Outdated = false
+			}
+		})),
+	}, {
 		What:   "find does not see the dead letters that wait to be offered again.",
 		Around: findsIn(changesGroups(func(g *group) { g.Again = nil })),
 	}, {
