@@ -117,7 +117,7 @@ cases:
       - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: v, attempt: 1, delivery: 2, attributes: {time: 5, key: k, headers: [], id: b}}]}}
       - {call: [settle_with, t, g, m, [0, 2, reject, 0], bad, 10], returns: 1}
       - {call: [send, t, v, {time: 5, id: a, key: k, not_before: 9, latest: true}], returns: {partition: 0, offset: -2}}
-      - {call: [send_many, t, [{payload: v, id: b, not_before: 9, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{payload: v, time: 5, id: b, not_before: 9, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
       - {call: [cancel, t, a], returns: true}
       - {call: [cancel, t, b], returns: true}
       - {call: [find, t, a], returns: {state: unknown, partition: 0, offset: 0, due: 0, groups: [{name: g, state: unknown, attempt: 1, reason: bad, delivery: 1}]}}
