@@ -174,6 +174,9 @@ func (s *salvager) salvageLog(partition int, groups []string) offsetMove {
 		loss.Group = name
 		s.loseRecords(loss, s.moveGroup(name, partition, move))
 		s.doubtEndings(name, partition)
+		if dropped := s.topic.Groups[name].Dropped; len(dropped) > 0 && dropped[partition].Start > old.First {
+			dropped[partition].Start = move.newOffset(dropped[partition].Start)
+		}
 	}
 	return move
 }
@@ -244,9 +247,6 @@ func (s *salvager) moveGroup(name string, partition int, move offsetMove) (ahead
 	}
 	if len(g.Windows) > 0 && g.Windows[partition].Replays > p.Committed {
 		g.Windows[partition].Replays = move.newOffset(g.Windows[partition].Replays)
-	}
-	if len(g.Dropped) > 0 && g.Dropped[partition].Start > 0 {
-		g.Dropped[partition].Start = move.newOffset(g.Dropped[partition].Start)
 	}
 	p.Committed = move.newOffset(p.Committed)
 	s.topic.Groups[name] = g
