@@ -32,7 +32,7 @@ var unnoticeable = map[string]string{
 	`event (cancel|cancel_keeping_id|forget|find|reject_id|end_delay): id is empty`: "an empty id is refused",
 
 	// Orders without a meaning.
-	`event (redeliver|discard): deliveries is reversed`:     "the numbers are a set",
+	`event discard: deliveries is reversed`:                 "the numbers are a set",
 	`assign range_assign: members(.\*.topics)? is reversed`: "range_assign sorts them",
 
 	// The model has no clock and no threads. Planted faults and other cases have these values.
