@@ -75,7 +75,8 @@ func (l *lostLetters) addRedeliveries(before, after []stored.RedeliveredID) {
 
 // mayHave is also true for a few other ids. A record that comes twice does less harm than one that cannot be sent.
 func (l *lostLetters) mayHave(id stored.IDHash) bool {
-	return l.redelivered[id] || slices.ContainsFunc(l.filters, func(f string) bool { return stored.FilterMayHave(f, id) })
+	mayHave := func(filter string) bool { return stored.FilterMayHave(filter, id) }
+	return l.redelivered[id] || slices.ContainsFunc(l.filters, mayHave)
 }
 
 // damagedIDs describes the damaged blocks of a topic's ids.
