@@ -106,3 +106,15 @@ func TestBeginAdditions_LiftsTheLimits(t *testing.T) {
 	counts := block.Must(f.saved.Fit(remote.Settings{Limit: 100}))
 	assert.EqualValues(t, 100+21*1000, counts.Records, "the dropped records stay out")
 }
+
+// MV-06
+func TestReplayAdditions_KeepsATopicThatWasCreatedWithItsGroups(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByPartition)
+	f.saved.BeginAdditions()
+	for _, c := range []protocol.Call{
+		{Op: "create_with", Topic: "new", Groups: []string{"g"}},
+		{Op: "publish", Topic: "new"},
+	} {
+		assert.Zero(t, f.saved.ReplayAdditions(remote.Entry{Level: codec.Latest, Call: encodeFor(c)}))
+	}
+}

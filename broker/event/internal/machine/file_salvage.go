@@ -27,7 +27,7 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 		return 0
 	}
 	switch protocol.Find(c.Op, e.Level) {
-	case protocol.Create, protocol.CreateGroup, protocol.Join, protocol.JoinNew, protocol.JoinWith:
+	case protocol.Create, protocol.CreateWith, protocol.CreateGroup, protocol.Join, protocol.JoinNew, protocol.JoinWith:
 	case protocol.Cancel, protocol.SetIDWindow: // they name no delivery
 	case protocol.CancelKeepingID, protocol.Forget, protocol.EndDelay: // likewise
 	case protocol.Pause, protocol.Resume, protocol.Retain: // likewise
