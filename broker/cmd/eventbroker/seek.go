@@ -38,8 +38,8 @@ The workers may keep running, because seek moves all partitions at one instant.
 
 In a group that is ordered by key, going back fails if it would lose an unsettled
 record. Settle that record first, or skip it with the offset that the error names.
-Without a history, --to oldest asks, and then skips it. In a group that is ordered by
-partition, a seek to a failing record ends its back-off and resets its attempts.
+In a group that is ordered by partition, a seek to a failing record ends its back-off
+and resets its attempts.
 
 ` + timeHelp,
 		Example: `  eventbroker seek orders.db orders billing --to end                skip all that wait now

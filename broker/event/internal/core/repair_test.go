@@ -218,8 +218,11 @@ func TestRepairSeek_LosesNoRecordOnTheWayBack(t *testing.T) {
 	r.send(0, "a", "b")
 	r.take(m, 2)
 	skip := []remote.SeekStep{step(0, 0, 2, 2, 0)}
+	_, err := r.trySeek(remote.Seek{To: remote.ToEarliest}, false)
+	assert.ErrorContains(t, err, "would lose offset 0")
+	r.level = safeRewindLevel - 1
 	assert.Equal(t, skip, r.plan(remote.Seek{To: remote.ToEarliest}), "as in the releases")
-	_, err := r.trySeek(remote.Seek{To: remote.ToTime}, true)
+	_, err = r.trySeek(remote.Seek{To: remote.ToTime}, true)
 	assert.ErrorContains(t, err, "would lose offset 0")
 
 	r.call(1, func() { block.Must(r.Broker.Retain("t", base.Retention{MaxBytes: 1 << 30})) })

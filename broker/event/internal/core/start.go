@@ -116,6 +116,6 @@ func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) 
 		return offset, false, nil
 	}
 	const format = "would lose offset %d of partition %d, which group %q has not settled, and the topic no longer " +
-		"has; settle it first, or skip it with a seek to offset %d"
+		"has; settle it first, or skip it with a seek to offset %d, which skips all records before that offset"
 	return offset, false, base.Invalid("start", format, committed, p.index, g.name, offset)
 }
