@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -38,7 +39,7 @@ type createPlan struct {
 	status    event.TopicStatus // empty if the topic is missing
 	retention event.Retention
 	groups    []string
-	order     event.Order  // empty with --like-at and without --order
+	order     event.Order  // empty without --order
 	start     *event.Start // nil without --start
 }
 
@@ -66,12 +67,14 @@ What exists already stays as it is, except that --id-window, --retain and
 --retain-bytes also change an existing topic. It asks before the topic forgets ids or
 drops records.
 
-Without --like-at, a new topic needs --partitions, a new broker needs --new-broker, and
-groups are ordered by partition. That suits programs that use "open" or "connect".
+Without --like-at, a new topic needs --partitions, and a new broker needs --new-broker.
+A new group gets the order of the topic's other groups. If there are none, or they
+differ, it is ordered by partition. That suits programs that use "open" or "connect".
 
-Without a history, a topic deletes a record when all its groups have acknowledged it,
-so create every group before you send. A new group begins at the first record that
-another group has not acknowledged, unless --start says otherwise.
+Without a history, a topic deletes a record when all its groups have read it, so
+create every group before you send. A new group begins at the first queued record,
+unless --start says otherwise. A group that is ordered by key reads ahead, so create
+warns if the new group misses records that such a group has not settled.
 
 ` + timeHelp,
 		Example: `  eventbroker create orders.db orders billing shipping --like-at
@@ -101,8 +104,8 @@ another group has not acknowledged, unless --start says otherwise.
 	flags.BoolVar(&f.likeAt, "like-at", false, `create all that is missing, with the defaults of "at"`)
 	flags.IntVar(&f.partitions, "partitions", 0,
 		"create the topic with `N` partitions, from 1 through 64 (--like-at: 1)")
-	flags.StringVar(&f.order, "order", string(event.ByPartition),
-		"the `ORDER` of the groups' records: partition or key (--like-at: key)")
+	flags.StringVar(&f.order, "order", "",
+		"the `ORDER` of the groups' records: partition or key (default: see above)")
 	flags.DurationVar(&f.idWindow, "id-window", 0, "remember the id of each record for this `TIME` (new topic: 1h)")
 	f.retention.add(flags, "retain", "retain-bytes")
 	flags.StringVar(&f.start, "start", "", "the `PLACE` at which new groups begin: oldest, end or a time")
@@ -127,11 +130,8 @@ another group has not acknowledged, unless --start says otherwise.
 
 func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, groups []string) error {
 	order := event.Order(strings.ToLower(strings.TrimSpace(f.order)))
-	if order != event.ByPartition && order != event.ByKey {
+	if f.given("order") && order != event.ByPartition && order != event.ByKey {
 		return usagef("--order must be partition or key")
-	}
-	if f.likeAt && !f.given("order") {
-		order = ""
 	}
 	if f.likeAt && !f.given("partitions") {
 		f.partitions = 1
@@ -262,10 +262,14 @@ func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) (
 		text = append(text, "It "+describeRetention(plan.retention)+".")
 	}
 	for _, group := range plan.groups {
+		order := plan.order
+		if order == "" && !f.likeAt {
+			order = orderAmong(plan.status.Groups, group)
+		}
 		if plan.start == nil {
-			created, err = b.CreateGroup(topic, group, plan.order)
+			created, err = b.CreateGroup(topic, group, order)
 		} else {
-			created, err = b.CreateGroupAt(topic, group, *plan.start, plan.order)
+			created, err = b.CreateGroupAt(topic, group, *plan.start, order)
 		}
 		if err != nil {
 			return fmt.Errorf("group %s: %w\n%s", group, err, strings.Join(text, "\n"))
@@ -285,6 +289,19 @@ func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) (
 		a.warn("--order has had no effect, because an order belongs to a group, and no GROUP is given")
 	}
 	return nil
+}
+
+// orderAmong returns the order of the named group if it exists, and otherwise the order that all groups share. Without
+// such an order, it returns the order by partition.
+func orderAmong(groups []event.GroupStatus, name string) event.Order {
+	if i := slices.IndexFunc(groups, func(g event.GroupStatus) bool { return g.Name == name }); i >= 0 {
+		return groups[i].Order
+	}
+	isByPartition := func(g event.GroupStatus) bool { return g.Order == event.ByPartition }
+	if len(groups) == 0 || slices.ContainsFunc(groups, isByPartition) {
+		return event.ByPartition
+	}
+	return event.ByKey
 }
 
 func checkNames(limits broker.Limits, topic string, groups []string) error {

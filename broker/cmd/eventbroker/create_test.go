@@ -40,3 +40,13 @@ func checkCreateLikeAt(t *testing.T, address string, maxBytes int64) {
 	assert.Equal(t, map[string]event.Order{"audit": event.ByPartition, "billing": event.ByKey, "report": event.ByKey},
 		orders)
 }
+
+func TestCreate_FollowsTheOrderOfTheOtherGroups(t *testing.T) {
+	f := newFixture(t, 1)
+	ok(t, "create", f.home, "orders", "billing", "--like-at")
+	ok(t, "create", f.home, "orders", "billing", "shipping")
+	assert.Equal(t, event.ByKey, f.group("shipping").Order)
+	ok(t, "create", f.home, "orders", "audit", "--order", "partition")
+	ok(t, "create", f.home, "orders", "billing", "audit", "report")
+	assert.Equal(t, event.ByPartition, f.group("report").Order, "the other groups differ")
+}
