@@ -14,6 +14,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
+// A broker in memory has no logger of its own. Its entries go to standard error in the same form as all others.
+func init() { slog.SetDefault((&connectionLog{isOpen: true}).logger()) }
+
 // putEntry gives an entry to the caller, or writes it to standard error if log is nil. The C function
 // has set log's level to EB_LOG_NONE.
 func putEntry(log *C.eb_log, e *notice.Entry) {

@@ -57,10 +57,10 @@ func (b *Broker) History(topic string) (History, error) {
 // CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start. A group that exists stays where it is, so
 // a program can call it each time it starts. It also fails with [broker.ErrInvalidArgument] if start is out of range.
 func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order) (bool, error) {
-	return b.createGroup(order, func(wanted Order) (bool, error) {
+	return b.createGroup(order, func(wanted Order) (base.AddedGroup, error) {
 		if b.remote != nil {
 			call := protocol.Call{Topic: topic, Group: group, Offset: int64(start), Order: wanted}
-			return client.Ask[bool](b.remote, protocol.CreateGroupAt, call)
+			return client.Ask[base.AddedGroup](b.remote, protocol.CreateGroupAt, call)
 		}
 		return b.local.CreateGroupAt(topic, group, int64(start), wanted)
 	})

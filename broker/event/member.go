@@ -55,13 +55,18 @@ func (c *Consumer) Join() ([]int, error) {
 
 // JoinWithin is Join with a limited buffer, like [Broker.JoinWithin].
 func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) {
+	var joined base.Joined
 	switch {
 	case c.pinned:
 		return nil, 0, base.Invalid("consumer", "was made for one new member, and cannot join again")
 	case c.remote != nil:
-		return c.remote.Join(room)
+		joined, err = c.remote.Join(room)
+		c.remote.Connection.Log(missedWarning(joined.Missed))
+	default:
+		joined, err = c.local.Join(room)
+		missedWarning(joined.Missed).Log()
 	}
-	return c.local.Join(room)
+	return joined.Items, joined.Need, err
 }
 
 // Rules say how the deliveries of a member end; see [Broker.JoinWith]. Their times are at most
@@ -157,9 +162,13 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 func (c *Consumer) joinNew(ctx context.Context, rules *base.Rules) (base.Added, error) {
 	c.pinned = true
 	if c.remote != nil {
-		return c.remote.JoinNew(ctx, rules)
+		added, err := c.remote.JoinNew(ctx, rules)
+		c.remote.Connection.Log(missedWarning(added.Missed))
+		return added, err
 	}
-	return c.local.JoinNew(rules)
+	added, err := c.local.JoinNew(rules)
+	missedWarning(added.Missed).Log()
+	return added, err
 }
 
 // Leave removes the member from the group, divides the partitions among the

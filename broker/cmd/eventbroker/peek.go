@@ -103,6 +103,14 @@ func (a *app) printUnlisted(t *target, list *listing, p *period) {
 	if p.untimed > 0 {
 		fmt.Fprintf(a.err, "Not listed: %s without a time, from publish.\n", figure.Count(p.untimed, "record"))
 	}
+	for _, g := range t.status.Groups {
+		// With a history, the status does not tell how many of the unsettled records the topic still has.
+		hasHistory := t.status.History.Duration > 0 || t.status.History.MaxBytes > 0 || g.Replaying
+		if n := g.Lag - g.Redeliveries - t.status.Retained; n > 0 && t.group == "" && !hasHistory {
+			fmt.Fprintf(a.err, "Not listed: at least %s in the window of %s. See: %s\n", figure.Count(n, "record"),
+				g.Name, a.commandLine("peek", t.home, []string{t.topic, g.Name}))
+		}
+	}
 	if n := t.groupStatus.Redeliveries; n > 0 {
 		fmt.Fprintf(a.err, "Not listed: %s that the group gets again.\n", figure.Count(n, "dead letter"))
 	}

@@ -56,8 +56,9 @@ func (n *Connection) newConsumer(member base.Member) *Consumer {
 // If rules is nil, the result does not say what the member owns. Call it before any other method.
 func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.Added, err error) {
 	if rules == nil {
-		c.member.Joined, err = AskUntil[int64](ctx, c.Connection, protocol.JoinNew, c.named(protocol.Call{}))
-		return added, err
+		result, err := AskUntil[protocol.JoinedNew](ctx, c.Connection, protocol.JoinNew, c.named(protocol.Call{}))
+		c.member.Joined = result.Joined
+		return base.Added{Missed: result.Missed}, err
 	}
 	if err := base.CheckOrder(rules.Order); err != nil { // keeps a long text out of the log
 		return added, err
@@ -84,14 +85,13 @@ func (c *Consumer) named(call protocol.Call) protocol.Call {
 	return call
 }
 
-// Join adds the member, unless the topic has more partitions than room. It returns the member's partitions, and the
-// number of all partitions.
-func (c *Consumer) Join(room int) (partitions []int, need int, err error) {
-	joined, err := Ask[protocol.Sized[int]](c.Connection, protocol.Join, c.named(protocol.Call{Room: room}))
+// Join adds the member, unless the topic has more partitions than room.
+func (c *Consumer) Join(room int) (base.Joined, error) {
+	joined, err := Ask[base.Joined](c.Connection, protocol.Join, c.named(protocol.Call{Room: room}))
 	if err == nil && joined.Items == nil {
 		joined.Items = []int{}
 	}
-	return joined.Items, joined.Need, err
+	return joined, err
 }
 
 // Leave removes the member, and reports whether it existed.

@@ -27,13 +27,13 @@ func (n *Connection) Create(topic string, partitions int) (bool, *notice.Entry, 
 // CreateWith is Create, and also adds the missing groups with this order. The number of partitions may be 0.
 func (n *Connection) CreateWith(
 	topic string, partitions int, groups []string, order base.Order,
-) (bool, *notice.Entry, error) {
+) (protocol.CreatedWith, *notice.Entry, error) {
 	call := protocol.Call{Topic: topic, Count: partitions, Groups: groups, Order: order}
 	result, err := Ask[protocol.CreatedWith](n, protocol.CreateWith, call)
 	if err != nil {
-		return false, nil, err
+		return result, nil, err
 	}
-	return result.Topic.IsNew, n.checkPartitions(topic, partitions, result.Topic.Partitions), nil
+	return result, n.checkPartitions(topic, partitions, result.Topic.Partitions), nil
 }
 
 // checkPartitions returns a warning if the topic has another number than the caller has asked for, but only once for

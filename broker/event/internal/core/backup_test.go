@@ -20,7 +20,7 @@ func TestSnapshot_FollowsASystemClockThatWasSet(t *testing.T) {
 		b.createdAt -= step.Milliseconds()
 		block.Must(b.Create("t", 1))
 		c := block.Must(b.Consumer("t", "g", "m"))
-		_, _, err := c.Join(1)
+		_, err := c.Join(1)
 		require.NoError(t, err)
 		sent := time.Now()
 		tomorrow := sent.Add(24 * time.Hour).Truncate(time.Second)

@@ -183,7 +183,7 @@ func TestReplay_OfANewGroupMakesRoomForASender(t *testing.T) {
 	for name, addGroup := range map[string]func(*replica){
 		"join": func(r *replica) { r.join(1, "g", "m", base.Rules{}) },
 		"create": func(r *replica) {
-			r.call(1, func() { _, _, _ = r.Broker.CreateWith("t", 0, []string{"g"}, base.ByPartition) })
+			r.call(1, func() { _, _, _, _ = r.Broker.CreateWith("t", 0, []string{"g"}, base.ByPartition) })
 		},
 	} {
 		r := newReplay(t, replayLevel, kib)

@@ -9,17 +9,17 @@ import (
 )
 
 // Join is [Consumer.Join], and claims the member for the session.
-func (r *Replicated) Join(m base.Member, room int) (partitions []int, need int, err error) {
+func (r *Replicated) Join(m base.Member, room int) (base.Joined, error) {
 	isNew := !r.isNameTaken(m)
 	c, err := r.Broker.Consumer(m.Topic, m.Group, m.Name)
 	if err != nil {
-		return nil, 0, err
+		return base.Joined{}, err
 	}
-	partitions, need, err = c.Join(room)
-	if err == nil && need <= room {
+	joined, err := c.Join(room)
+	if err == nil && joined.Need <= room {
 		r.claimMember(m, isNew)
 	}
-	return partitions, need, err
+	return joined, err
 }
 
 // JoinNew is [Consumer.JoinNew], and claims the member for the session.

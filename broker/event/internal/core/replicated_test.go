@@ -149,7 +149,7 @@ func TestReplicated_TellsMembersOfOneNameApart(t *testing.T) {
 		_, err := r.JoinNew(earlier, nil)
 		assert.ErrorContains(t, err, "wait until its lease ends")
 	})
-	r.call(1, func() { _, _, _ = r.Join(earlier, 1) })
+	r.call(1, func() { _, _ = r.Join(earlier, 1) })
 	require.True(t, r.leave(earlier), "a second join keeps the member")
 	assert.Empty(t, r.Snapshot().Topics["t"].Groups["g"].Claims.Members)
 	r.call(1, func() {

@@ -28,29 +28,31 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, e
 }
 
 // CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start (EX-47).
-func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Order) (bool, error) {
+func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Order) (base.AddedGroup, error) {
 	if err := cmp.Or(b.CheckOpen(), base.CheckStart(start), base.CheckOrder(order)); err != nil {
-		return false, err
+		return base.AddedGroup{}, err
 	}
 	t, existing, err := b.lockGroup(topic, group)
 	if err != nil {
-		return false, err
+		return base.AddedGroup{}, err
 	}
 	defer t.mu.Unlock()
 	t.dropExpired()
 	g, err := t.ensureGroup(group, order)
 	if existing != nil {
-		return false, err
+		return base.AddedGroup{}, err
 	}
 	g.replaying = 0 // only the start decides
-	t.seek(g, t.findStart(start)...)
+	to := t.findStart(start)
+	missed := t.missedBy(t.asksForAll(start, to), g)
+	t.seek(g, to...)
 	if len(t.groupList) > 1 { // otherwise this start has thrown the retained records away
 		for i := range t.partitions {
 			t.noteLateness(g, i)
 		}
 	}
 	t.finish(g)
-	return true, nil
+	return base.AddedGroup{IsNew: true, Missed: missed}, nil
 }
 
 // SeekTo makes the group continue at the start in all partitions, and returns its lag (EX-47).

@@ -12,7 +12,7 @@ import (
 // EX-51
 func TestCreateWith_LeavesExistingGroupsOutOfItsCount(t *testing.T) {
 	b, _ := newMember(t, 1)
-	_, newGroups, err := b.CreateWith("t", 0, []string{"g", "new"}, base.ByPartition)
+	_, newGroups, _, err := b.CreateWith("t", 0, []string{"g", "new"}, base.ByPartition)
 	require.NoError(t, err)
 	assert.Equal(t, 1, newGroups)
 }

@@ -20,7 +20,7 @@ func newMember(t *testing.T, partitions int) (*Broker, *Consumer) {
 	require.NoError(t, err)
 	c, err := b.Consumer("t", "g", "m")
 	require.NoError(t, err)
-	_, _, err = c.Join(partitions)
+	_, err = c.Join(partitions)
 	require.NoError(t, err)
 	return b, &c
 }

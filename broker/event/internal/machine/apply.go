@@ -61,9 +61,9 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		isNew, err := b.Create(c.Topic, c.Count)
 		return protocol.Created{IsNew: isNew, Partitions: r.Partitions(c.Topic)}, err
 	case protocol.CreateWith:
-		isNew, newGroups, err := b.CreateWith(c.Topic, c.Count, c.Groups, c.Order)
+		isNew, newGroups, missed, err := b.CreateWith(c.Topic, c.Count, c.Groups, c.Order)
 		topic := protocol.Created{IsNew: isNew, Partitions: r.Partitions(c.Topic)}
-		return protocol.CreatedWith{Topic: topic, NewGroups: newGroups}, err
+		return protocol.CreatedWith{Topic: topic, NewGroups: newGroups, Missed: missed}, err
 	case protocol.DeleteTopic:
 		return b.DeleteTopic(c.Topic)
 	case protocol.CreateGroup:
@@ -95,11 +95,10 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return b.SeekTo(c.Topic, c.Group, c.Offset)
 
 	case protocol.Join:
-		partitions, need, err := r.Join(c.NamedMember(), c.Room)
-		return protocol.Sized[int]{Items: partitions, Need: need}, err
+		return r.Join(c.NamedMember(), c.Room)
 	case protocol.JoinNew:
 		added, err := m.joinNew(c, nil)
-		return added.Joined, err
+		return protocol.JoinedNew{Joined: added.Joined, Missed: added.Missed}, err
 	case protocol.JoinWith:
 		return m.joinNew(c, cmp.Or(c.Rules, &base.Rules{}))
 	case protocol.Leave:

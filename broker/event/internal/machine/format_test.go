@@ -30,7 +30,7 @@ func TestReleasedLayout(t *testing.T) {
 		"details":      base.TopicDetails{},
 		"failures":     base.Failure{},
 		"inspect":      base.TopicStatus{},
-		"join":         protocol.Sized[int]{},
+		"join":         base.Joined{},
 		"join_with":    base.Added{},
 		"next":         base.NextResult{},
 		"ownership":    base.Ownership{},
@@ -49,6 +49,9 @@ func TestReleasedLayout(t *testing.T) {
 		"find":        base.RecordStatus{},
 		"history":     base.History{},
 		"plan_delete": remote.Deletion{},
+
+		"create_group": base.AddedGroup{},
+		"join_new":     protocol.JoinedNew{},
 	})
 }
 

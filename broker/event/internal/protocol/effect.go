@@ -42,6 +42,10 @@ func createWithEffect(c *Call, result any) remote.Effect {
 	return max(createEffect(c, created.Topic), effectIf(created.NewGroups > 0, remote.Joined))
 }
 
+func createGroupEffect(_ *Call, result any) remote.Effect {
+	return effectIf(result.(base.AddedGroup).IsNew, remote.Joined)
+}
+
 func repairSeekEffect(_ *Call, result any) remote.Effect {
 	return effectIf(len(result.(remote.SeekResult).Steps) > 0, remote.Changed)
 }

@@ -13,7 +13,7 @@ var (
 	Create      = define(1, "create", Changes, createEffect)
 	CreateWith  = define(6, "create_with", Changes, createWithEffect)
 	DeleteTopic = define(1, "delete_topic", Changes, ifTrue(remote.Changed))
-	CreateGroup = define(3, "create_group", Changes, ifTrue(remote.Joined))
+	CreateGroup = define(3, "create_group", Changes, createGroupEffect)
 	DeleteGroup = define(1, "delete_group", Changes, ifTrue(remote.Changed))
 	Seek        = define(1, "seek", Changes, ifTrue(remote.Changed))
 	Redeliver   = define(1, "redeliver", Changes, ifPositive(remote.DeadLettered))
@@ -24,8 +24,8 @@ var (
 	RetryNow       = define(5, "retry_now", Changes, ifPositive(remote.Changed))
 	RetryRecordNow = define(5, "retry_record_now", Changes, ifPositive(remote.Changed))
 	Retain         = define(5, "retain", Changes, ifTrue(remote.Changed))
-	CreateGroupAt  = define(5, "create_group_at", Changes, ifTrue(remote.Joined)) // Offset has the start
-	SeekTo         = define(5, "seek_to", Changes, always(remote.Changed))        // Offset has the start
+	CreateGroupAt  = define(5, "create_group_at", Changes, createGroupEffect) // Offset has the start
+	SeekTo         = define(5, "seek_to", Changes, always(remote.Changed))    // Offset has the start
 
 	Reject   = define(6, "reject", Changes, ifTrue(remote.DeadLettered))
 	RejectID = define(6, "reject_id", Changes, ifTrue(remote.DeadLettered))

@@ -1,0 +1,70 @@
+package core
+
+import (
+	"sort"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// missedBy counts what these new groups miss in a set of partitions, because only windows still have it (EX-57).
+func (t *topicState) missedBy(partitions uint64, added ...*group) (missed base.Missed) {
+	if len(added) == 0 {
+		return missed
+	}
+	for _, g := range t.groupList {
+		records := 0
+		for i := range g.keys.allWindows() {
+			if partitions&base.Bit(i) != 0 {
+				records += t.countLastCopies(g, i)
+			}
+		}
+		if records > missed.Records || records == missed.Records && g.name < missed.Other {
+			missed = base.Missed{Topic: t.name, Other: g.name, Records: records}
+		}
+	}
+	if missed.Records > 0 {
+		var names []string
+		for _, g := range added {
+			names = append(names, g.name)
+		}
+		missed.Groups = strings.Join(names, ",")
+	}
+	return missed
+}
+
+// countLastCopies returns the number of the window's records that the partition no longer has. It reads no block,
+// because damage must not keep a group from being created. So in a file, the result may be too low.
+func (t *topicState) countLastCopies(g *group, partition int) (n int) {
+	w := g.window(partition)
+	oldest := t.partitions[partition].oldest()
+	inLog := int(g.committed[partition] - oldest) // the partition has at most this many of the window's records
+	if inLog == 0 {
+		return w.records
+	}
+	for _, e := range w.entries {
+		if !e.Letter && e.Offset < oldest {
+			n++
+		}
+		if b := e.backlog; b != nil {
+			isInLog := func(i int) bool { return t.heldBackAt(e, b.onDisk.Len()+i).Number >= oldest }
+			if inMemory := sort.Search(b.log.Len(), isInLog); inMemory > 0 {
+				n += b.onDisk.Len() + inMemory
+			}
+		}
+	}
+	return max(n, w.records-inLog)
+}
+
+// asksForAll returns the set of partitions in which a start skips nothing on purpose. to is the result of findStart.
+func (t *topicState) asksForAll(start int64, to []base.Position) (partitions uint64) {
+	if start == base.End || t.isFuture(start) {
+		return 0
+	}
+	for _, p := range to {
+		if p.Offset == t.partitions[p.Partition].oldest() {
+			partitions |= base.Bit(p.Partition)
+		}
+	}
+	return partitions
+}
