@@ -107,7 +107,7 @@ func Look(b *event.Broker) (Overview, error) {
 func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, error) {
 	all := topics
 	for _, t := range topics {
-		if t.Blocked.ByBytes > 0 { // the ids of other topics may be the cause
+		if t.Blocked.ByBytes > 0 { // other topics may be the cause
 			var err error
 			if all, err = b.InspectAll(); err != nil {
 				return Overview{}, err
@@ -124,7 +124,7 @@ func look(b *event.Broker, topics, all map[string]event.TopicStatus) (Overview, 
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
 		t := NewTopic(name, topics[name])
 		if at := topics[name].HistoryCutAt; !at.IsZero() {
-			t.HistoryCut = newCut(at, b.Options().MaxBytes > 0)
+			t.HistoryCut = newCut(at, b.Options().MaxBytes > 0, b.Home() == "memory")
 		}
 		o.Topics = append(o.Topics, t)
 	}

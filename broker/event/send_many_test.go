@@ -96,7 +96,7 @@ func TestSendMany_AReservationSaysWhichGroupIsBehind(t *testing.T) {
 	l.start(2, 3) // waits only for the batch before it
 	for _, partitions := range [][]int{{2}, {3}, {4, anyPartition}} {
 		_, err := l.SendMany(t.Context(), recordsFor(partitions...), SendManyOptions{})
-		require.EqualError(t, err, `full: topic "t" keeps its room for an earlier batch that waits: `+
+		require.ErrorContains(t, err, `full: topic "t" keeps its room for an earlier batch that waits: `+
 			`room for 0 of 1 records in partition 1 of topic "t": `+
 			`group "g" has not acknowledged offset 0 of partition 1`, "%v", partitions)
 	}
@@ -143,7 +143,7 @@ func TestSendMany_AStoppedBatchFreesItsRoom(t *testing.T) {
 	second := l.start(1, 1)
 	require.True(t, waits(single) && waits(second))
 	_, err := first.StopMany()
-	require.EqualError(t, err, `full: room for 1 of 2 records in partition 0 of topic "t": `+
+	require.ErrorContains(t, err, `full: room for 1 of 2 records in partition 0 of topic "t": `+
 		`group "g" has not acknowledged offset 0 of partition 0`)
 	requirePublished(t, single, pos(0, 1))
 	requirePublished(t, second, pos(1, 0), pos(1, 1))
@@ -264,7 +264,7 @@ func TestSendMany_Errors(t *testing.T) {
 		"records: can never fit: the first 2 of 3 count as 1112 bytes, but the option max_bytes is 10")
 	refuses(make([]ProducerRecord, MaxBatch+1), "records: has 1025")
 	_, err := l.SendMany(t.Context(), make([]ProducerRecord, 4), SendManyOptions{})
-	require.EqualError(t, err, `full: room for 3 of 4 records in the partitions of topic "t": `+
+	require.ErrorContains(t, err, `full: room for 3 of 4 records in the partitions of topic "t": `+
 		`group "g" has not acknowledged offset 0 of partition 1`)
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -118,7 +118,7 @@ func TestSendErrors(t *testing.T) {
 	require.NoError(t, err, "neither the time nor the empty key counts")
 	_, err = b.Send(t.Context(), "t", "", SendOptions{Partition: new(0)})
 	require.ErrorIs(t, err, broker.ErrFull)
-	assert.EqualError(t, err, `full: partition 0 of topic "t": no group has joined, so it keeps all records`)
+	assert.ErrorContains(t, err, `full: partition 0 of topic "t": no group has joined, so it keeps all records`)
 	_, err = b.Join("t", "g", "m")
 	require.NoError(t, err)
 	_, err = b.Send(t.Context(), "t", "", SendOptions{Partition: new(0), Timeout: time.Millisecond})

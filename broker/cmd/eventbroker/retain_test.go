@@ -132,7 +132,7 @@ func TestSeekAndPeek_KnowARecordThatOnlyAWindowHas(t *testing.T) {
 		r := run(t, f.seekArgs("billing", "--to", "oldest", yes)...)
 		assert.Equal(t, exitFailed, r.code)
 		assert.Regexp(t, `eventbroker: nothing was changed, because this seek would lose offset 0 of partition 0`+
-			`.* a seek to offset 1\nTo see the record: eventbroker peek .* orders billing\n$`, r.err)
+			`.* a seek to offset 1,.*\nTo see the record: eventbroker peek .* orders billing\n$`, r.err)
 		assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1d", yes)...), "the group is already there")
 	}
 	assert.Equal(t, []string{"in flight", "waits"}, f.payloads("billing"))

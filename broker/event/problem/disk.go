@@ -10,7 +10,7 @@ import (
 )
 
 // checkDisk adds the problem of a file's disk. A disk whose room is unknown has none.
-func (f *finder) checkDisk(topics []topic) {
+func (f *finder) checkDisk(topics []topic, byName map[string]base.TopicStatus) {
 	disk, err := remote.DiskOf(f.broker)
 	if err != nil {
 		f.err = err
@@ -35,5 +35,6 @@ func (f *finder) checkDisk(topics []topic) {
 		return
 	}
 	p.Text += fmt.Sprintf(" Its records take %s of the disk's %s.", figure.Size(disk.Used), figure.Size(disk.Size))
+	p.Advice += describeLargest(byName)
 	f.add(p)
 }

@@ -57,7 +57,12 @@ func (f *finder) checkPending(t *topic, g *base.GroupStatus) (found []base.Probl
 	var pending []base.PendingRecord
 	if stuck || g.Retrying > 0 {
 		pending = read(f, func() ([]base.PendingRecord, error) {
-			return f.broker.Pending(t.name, g.Name, pendingRecords)
+			first, err := f.broker.Pending(t.name, g.Name, pendingRecords)
+			if err != nil || g.Retrying <= pendingRecords || slices.ContainsFunc(first, f.isFailing) {
+				return first, err
+			}
+			// The list is not sorted by back-off, so a later record may have a long one.
+			return f.broker.Pending(t.name, g.Name, base.MaxPage)
 		})
 	}
 	if stuck {
@@ -67,21 +72,26 @@ func (f *finder) checkPending(t *topic, g *base.GroupStatus) (found []base.Probl
 		found = append(found, p)
 	}
 	if g.FullWindows > 0 && (stuck || g.Retrying > 0) { // otherwise a busy key has filled it, and it drains by itself
-		found = append(found, windowFull(t, g))
+		found = append(found, f.windowFull(t, g))
 	}
 	return found
 }
 
-func windowFull(t *topic, g *base.GroupStatus) base.Problem {
+func (f *finder) windowFull(t *topic, g *base.GroupStatus) base.Problem {
+	limit := fmt.Sprintf("A group works on at most %s of a partition.", figure.Count(t.Capacity, "record"))
+	// A window at its capacity keeps a further record out, so the lag is then above the capacity.
+	if g.Lag-g.Redeliveries <= t.Capacity || min(g.InFlight, t.Capacity) >= base.MaxEntries {
+		limit = fmt.Sprintf("A group has at most %s of a partition in flight or under suspicion of a crash.",
+			figure.Count(base.MaxEntries, "record"))
+	}
 	return base.Problem{
 		Kind:    base.ProblemWindowFull,
 		Records: g.Retrying,
 		Text: fmt.Sprintf("Records of all keys wait in %s, because too many earlier records are not settled. "+
 			"The group is retrying %s.", figure.Count(g.FullWindows, "partition"), figure.Count(g.Retrying, "record")),
 		Reason: g.Reason,
-		Advice: fmt.Sprintf("A group works on at most %s of a partition. Mend the cause; the command retry "+
-			"then ends the back-offs. A shorter retry_for makes records dead letters sooner.",
-			figure.Count(t.Capacity, "record")),
+		Advice: limit + " Mend the cause; " + f.callOrCommand("retry_now", "retry") +
+			" then ends the back-offs. A shorter retry_for makes records dead letters sooner.",
 	}
 }
 
@@ -130,6 +140,10 @@ func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord) base.P
 		Advice: "Its handler hangs or is slow. Restart that worker to deliver the record again, or make it a dead " +
 			"letter with reject. The option handler_timeout ends such attempts by itself.",
 	}
+	if f.inMemory() {
+		p.Advice = "Its handler hangs or is slow. Make the record a dead letter with reject, and then redeliver it. " +
+			"The option handler_timeout ends such attempts by itself."
+	}
 	if i := slices.IndexFunc(pending, func(r base.PendingRecord) bool { return r.Since.Equal(g.Since) }); i >= 0 {
 		p.Text = fmt.Sprintf("%s has had a record for %s, and has not settled it.", pending[i].Member,
 			figure.Age(f.now.Sub(g.Since)))
@@ -144,9 +158,7 @@ func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord) base.P
 
 // failing returns the problem of the record that has failed most often, and whether there is one.
 func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRecord) (base.Problem, bool) {
-	failing := slices.DeleteFunc(slices.Clone(pending), func(r base.PendingRecord) bool {
-		return failures(r) < failingAfter && (failures(r) == 0 || r.RestsUntil.Sub(f.now) < longBackoff)
-	})
+	failing := slices.DeleteFunc(slices.Clone(pending), func(r base.PendingRecord) bool { return !f.isFailing(r) })
 	slices.SortStableFunc(failing, func(a, b base.PendingRecord) int { return cmp.Compare(failures(b), failures(a)) })
 	p := base.Problem{
 		Kind:    base.ProblemFailing,
@@ -154,22 +166,27 @@ func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRe
 		Text:    fmt.Sprintf("The group is retrying %s.", figure.Count(g.Retrying, "record")),
 		Advice:  failingAdvice(t, g, failing),
 	}
-	if len(failing) == 0 { // unless the finder has read too much to see the records, they are harmless
-		return p, g.Retrying > 0 && f.reads > maxReads
+	if len(failing) == 0 { // the records are harmless, unless the finder could not see them all
+		return p, g.Retrying > base.MaxPage || g.Retrying > 0 && f.reads > maxReads
 	}
 	worst := &failing[0]
 	p.Record = worst
 	p.Reason = worst.Reason
-	behind := "later records of its partition"
-	if g.Order == base.ByKey {
-		behind = "later records of its key"
+	behind := ""
+	if g.Order != base.ByKey {
+		behind = ", and later records of its partition wait for it"
+	} else if worst.Record.Key() != "" {
+		behind = ", and later records of its key wait for it"
 	}
-	p.Text = fmt.Sprintf("A record has had %s, and %s wait for it.",
-		figure.Count(failures(*worst), "failed attempt"), behind)
+	p.Text = fmt.Sprintf("A record has had %s%s.", figure.Count(failures(*worst), "failed attempt"), behind)
 	if g.Retrying > 1 {
 		p.Text += fmt.Sprintf(" The group is retrying %s in all.", figure.Count(g.Retrying, "record"))
 	}
 	return p, true
+}
+
+func (f *finder) isFailing(r base.PendingRecord) bool {
+	return failures(r) >= failingAfter || failures(r) > 0 && r.RestsUntil.Sub(f.now) >= longBackoff
 }
 
 // failingAdvice returns the advice for failing records, of which the first has failed most often.

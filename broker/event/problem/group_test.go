@@ -150,3 +150,58 @@ func TestProblems_GivesTheReasonOfTheFirstDeadLetter(t *testing.T) {
 	s.settle("g", event.Reject, "second")
 	assert.Equal(t, "first", must(s.Problems())[0].Reason)
 }
+
+func TestProblems_ARecordWithoutAKeyHoldsUpNoOther(t *testing.T) {
+	s := newShop(t, 10)
+	must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour}))
+	s.send("")
+	s.settle("g", event.Fail, "busy")
+	assert.Equal(t, []string{"failing g: A record has had 1 failed attempt."}, s.problems())
+}
+
+func TestProblems_FindsALongBackoffBehindShortOnes(t *testing.T) {
+	for _, short := range []int{4, 999, 1000} {
+		bubble.Test(t, func(t *testing.T) {
+			s := newShop(t, 2000)
+			must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Second}))
+			for range short {
+				s.send("")
+				s.settle("g", event.Fail, "busy")
+			}
+			assert.Empty(t, s.problems())
+			s.send("yacht")
+			yacht := s.take("g")
+			retry := yacht.Settle(event.Retry)
+			retry.Rest = time.Hour
+			must(s.SettleWith("t", "g", "m", retry, "", time.Now()))
+			if found := must(s.Problems()); assert.Len(t, found, 1, short) && short < 1000 {
+				assert.Equal(t, "yacht", found[0].Record.Record.Payload)
+			}
+		})
+	}
+}
+
+func TestProblems_NamesTheLimitOfAFullWindow(t *testing.T) {
+	for capacity, limit := range map[int]string{2: "2 records", 1_000_000: "1,024 records"} {
+		s := newShop(t, capacity)
+		must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour}))
+		s.send("yacht")
+		s.settle("g", event.Fail, "busy")
+		for range min(capacity-1, 1024) {
+			s.send("")
+			s.take("g")
+		}
+		s.send("book")
+		advice := must(s.Problems())[0].Advice
+		assert.Contains(t, advice, "at most "+limit)
+		assert.NotContains(t, advice, "command", "memory has none")
+	}
+}
+
+func TestProblems_AdvisesNoRestartInMemory(t *testing.T) {
+	s := newShop(t, 10)
+	must(s.JoinWith("t", "g", "m", event.Rules{}))
+	s.send("yacht")
+	must(s.NextAt("t", "g", "m", nil, 1, time.Now().Add(-time.Hour)))
+	assert.NotContains(t, must(s.Problems())[0].Advice, "Restart", "that would lose all records")
+}

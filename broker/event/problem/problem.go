@@ -7,6 +7,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -15,6 +16,7 @@ import (
 
 // A Broker is an *event.Broker.
 type Broker interface {
+	Home() string
 	Options() broker.Options
 	Pending(topic, group string, maxRecords int) ([]base.PendingRecord, error)
 	FailuresAfter(topic, group string, after int64, maxRecords int) ([]base.Failure, error)
@@ -51,10 +53,12 @@ type finder struct {
 	found  []Found
 	reads  int
 	err    error
+
+	bytesAdvice func() string // the same for all topics
 }
 
 // Find returns the problems of the disk and of the chosen topics, the worst first. all has every topic if max_bytes
-// blocks a chosen topic, because the ids of the others may be the cause.
+// blocks a chosen topic, because the others may be the cause.
 func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]Found, error) {
 	f := &finder{broker: b, now: now}
 	for _, t := range all {
@@ -64,7 +68,8 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 	for _, name := range slices.Sorted(maps.Keys(chosen)) {
 		topics = append(topics, topic{chosen[name], name})
 	}
-	f.checkDisk(topics)
+	f.bytesAdvice = sync.OnceValue(func() string { return f.adviseOnBytes(all) })
+	f.checkDisk(topics, chosen)
 	for i := range topics {
 		f.checkTopic(&topics[i])
 		for k := range topics[i].Groups {
@@ -83,6 +88,17 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 }
 
 func (f *finder) add(p base.Problem) { f.found = append(f.found, Found{Problem: p}) }
+
+// inMemory reports whether the command cannot reach the broker, and a restart would lose its records.
+func (f *finder) inMemory() bool { return f.broker.Home() == "memory" }
+
+// callOrCommand names a call for advice, and also its command if the broker's home has one.
+func (f *finder) callOrCommand(call, command string) string {
+	if f.inMemory() {
+		return call
+	}
+	return call + " or the command " + command
+}
 
 func (f *finder) addDeadLetter(p *Found) {
 	first := read(f, func() ([]base.Failure, error) {

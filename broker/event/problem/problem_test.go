@@ -176,3 +176,5 @@ func TestFind_AdvisesOnlyOnWhatFillsTheTopic(t *testing.T) {
 	assert.Contains(t, stub{}.words(topic{Full: 1}), "No group reads")
 	assert.Contains(t, stub{}.words(topic{Retained: 1}), "Start a worker")
 }
+
+func (stub) Home() string { return "file" }

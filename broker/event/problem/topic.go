@@ -3,6 +3,7 @@ package problem
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -15,7 +16,7 @@ const idBytes = 64
 
 func (f *finder) checkTopic(t *topic) {
 	p := base.Problem{Topic: t.name, Records: t.Retained + t.Delayed}
-	causes, advice := describeFull(t)
+	causes, advice := f.describeFull(t)
 	for _, g := range PausedCauses(&t.TopicStatus) {
 		causes = append(causes, fmt.Sprintf("The group %s has been paused for %s, and its lag is %s.", g.Name,
 			figure.Age(f.now.Sub(g.PausedSince)), figure.Count(g.Lag, "record")))
@@ -23,8 +24,8 @@ func (f *finder) checkTopic(t *topic) {
 	}
 	if cause := f.describeIDs(t); cause != "" {
 		causes = append(causes, cause)
-		advice = append(advice, "An id makes room when the id window is over. The command create --id-window "+
-			"shortens that time, and the command copy can raise max_bytes.")
+		advice = append(advice, "An id makes room when the id window is over. Shorten that time with "+
+			f.callOrCommand("set_id_window", "create --id-window")+".")
 	}
 	_, isOverdue := Overdue(t.NextDue, f.now)
 	switch {
@@ -76,7 +77,7 @@ func adviseOnSlowest(t *topic) (advice []string) {
 	slowest := slices.MaxFunc(groups, func(a, b base.GroupStatus) int { return cmp.Compare(a.Lag, b.Lag) })
 	if slowest.Replaying && t.Full > 0 && t.History.MaxBytes > 0 {
 		advice = append(advice, fmt.Sprintf("The records that wait for the replay of %s have used up the max_bytes of "+
-			"the history. The command retain raises it.", slowest.Name))
+			"the history. Raise it with retain.", slowest.Name))
 	}
 	if slowest.PausedSince.IsZero() {
 		among := ""
@@ -90,7 +91,7 @@ func adviseOnSlowest(t *topic) (advice []string) {
 }
 
 // describeFull returns a sentence for each cause for which partitions refuse records, and what to do.
-func describeFull(t *topic) (causes, advice []string) {
+func (f *finder) describeFull(t *topic) (causes, advice []string) {
 	add := func(partitions int, format string, args ...any) {
 		if partitions > 0 {
 			some := fmt.Sprintf("%s of %d", figure.Count(partitions, "partition"), t.Partitions)
@@ -108,16 +109,49 @@ func describeFull(t *topic) (causes, advice []string) {
 		advice = adviseOnSlowest(t)
 	}
 	if t.Blocked.ByBytes > 0 {
-		advice = append(advice, "The unsettled records, delayed records and dead letters of all topics count for "+
-			"max_bytes, so the cause may be in another topic. Work them off, or raise the limit with the command copy.")
+		advice = append(advice, f.bytesAdvice())
 	}
 	add(t.Blocked.ForDelays, "%s reached the capacity of %s, so a send with a delay fails.",
 		figure.Count(t.Capacity, "delayed record"))
 	if t.Blocked.ForDelays > 0 {
 		advice = append(advice, "A delayed record makes room when it is due and a worker runs. "+
-			"The command copy can raise the capacity.")
+			"Cancel some, or "+base.HowToRaise("capacity", f.inMemory())+".")
 	}
 	return causes, advice
+}
+
+// adviseOnBytes returns the advice for a broker that has reached max_bytes.
+func (f *finder) adviseOnBytes(all map[string]base.TopicStatus) string {
+	return "The unsettled records, delayed records and dead letters of all topics count for max_bytes." +
+		describeLargest(all) + " Work them off, or " + base.HowToRaise("max_bytes", f.inMemory()) + "."
+}
+
+// describeLargest returns a space and a sentence that names what keeps the most records, if there are any. It compares
+// their numbers, because a status has no sizes.
+func describeLargest(topics map[string]base.TopicStatus) (sentence string) {
+	most := 0
+	compare := func(records int, format string, names ...any) {
+		if records > most {
+			most = records
+			sentence = fmt.Sprintf(format, names...) + ": " + figure.Number(records) + "."
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(topics)) {
+		t := topics[name]
+		if len(t.Groups) == 0 {
+			compare(t.Retained, " The topic %s has no group, and the most records", name)
+		}
+		compare(t.Delayed, " The topic %s has the most delayed records", name)
+		for _, g := range t.Groups {
+			lag := g.Lag
+			if g.Replaying { // the history has the other records, and does not make the broker full
+				lag = min(lag, t.Retained)
+			}
+			compare(lag, " The group %s of %s has the highest lag", g.Name, name)
+			compare(g.DeadLetters, " The group %s of %s has the most dead letters", g.Name, name)
+		}
+	}
+	return sentence
 }
 
 // describeIDs returns a sentence if max_bytes blocks the topic, and ids are the main cause.

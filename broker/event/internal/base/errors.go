@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -20,6 +21,15 @@ func Invalid(argument, format string, args ...any) error {
 func InvalidItem(err error, argument, item string, index int) error {
 	invalid, _ := errors.AsType[*broker.ArgumentError](err) // validations return no other type
 	return Invalid(argument, "%s of %s %d: %s", invalid.Argument, item, index, invalid.Reason)
+}
+
+// HowToRaise returns the advice for a higher "capacity" or "max_bytes". A file or cluster refuses another value than
+// it was created with, and the command cannot reach a broker in memory.
+func HowToRaise(option string, inMemory bool) string {
+	if inMemory {
+		return "create the broker with a higher " + option
+	}
+	return "move to a larger broker with `eventbroker copy --" + strings.ReplaceAll(option, "_", "-") + "`"
 }
 
 // Holdups are the causes for which a wait for an idle group can be long, although its workers are well.

@@ -37,7 +37,7 @@ func TestBudget_ADeletedTopicFreesItsIDsAndItsHistory(t *testing.T) {
 	r.retain("t", base.Retention{MaxBytes: 1 << 30})
 	r.pass("t", 1, kib)
 	r.sendWith(base.SendOptions{ID: "a"})
-	assert.ErrorContains(t, r.Broker.budget.fullError(), "in remembered ids")
+	assert.ErrorContains(t, r.topic.budgetError(), "in remembered ids")
 	r.call(1, func() { block.Must(r.Broker.DeleteTopic("t")) })
 	assert.Zero(t, r.Broker.budget.usage)
 	assert.Empty(t, r.Broker.budget.histories)

@@ -181,7 +181,7 @@ func TestFullError_SaysWhyTheFirstGroupIsBehind(t *testing.T) {
 		block.Must(r.Broker.CreateGroup("t", "last", base.ByPartition))
 	})
 	reason := func() string { return r.topic.fullError(1, "no room").Error() }
-	assert.Regexp(t, `group "g" has not acknowledged offset 1 of partition 1$`, reason())
+	assert.Contains(t, reason(), `group "g" has not acknowledged offset 1 of partition 1, because it has no members`)
 	r.seekTo(1, 0)
 	assert.Contains(t, reason(), `group "last"`, "the history has room for the replay")
 	r.retain("t", base.Retention{MaxBytes: kib})

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // WaitIdle waits until the group has settled every record. It returns [base.ErrHeldUp] as soon as the
@@ -126,8 +127,25 @@ func (t *topicState) lag(g *group) int {
 	return records
 }
 
-// describeBacklog describes the unsettled records of a busy group.
+// backlogAdviceLevel is the level from which the text of a backlog has advice. A cluster stores it as a result.
+const backlogAdviceLevel codec.Level = 7
+
+// describeBacklog describes the unsettled records of a busy group, and what to do if the cause is known.
 func (t *topicState) describeBacklog(g *group) string {
+	text := t.describeUnsettled(g)
+	switch {
+	case !t.replicated.hasLevel(backlogAdviceLevel):
+	case g.isPaused():
+		text += "; resume it"
+	case len(g.byName) == 0:
+		text += "; it has no members, so start its worker"
+	case g.backsOff():
+		text += "; pending shows why records fail, and retry_now ends their back-offs"
+	}
+	return text
+}
+
+func (t *topicState) describeUnsettled(g *group) string {
 	text := fmt.Sprintf("group %q has not settled all records of topic %q: %d left", g.name, t.name, t.lag(g))
 	if t.delays != nil {
 		text += fmt.Sprintf(", %d of them delayed", t.delays.count)

@@ -8,29 +8,24 @@ import (
 )
 
 // missedBy counts what these new groups miss in a set of partitions, because only windows still have it (EX-57).
-func (t *topicState) missedBy(partitions uint64, added ...*group) (missed base.Missed) {
+func (t *topicState) missedBy(partitions uint64, added ...*group) base.Missed {
 	if len(added) == 0 {
-		return missed
+		return base.Missed{}
 	}
-	for _, g := range t.groupList {
-		records := 0
-		for i := range g.keys.allWindows() {
-			if partitions&base.Bit(i) != 0 {
-				records += t.countLastCopies(g, i)
-			}
+	other, records := t.groupWithMost(func(g *group, partition int) int {
+		if g.keys == nil || partitions&base.Bit(partition) == 0 {
+			return 0
 		}
-		if records > missed.Records || records == missed.Records && g.name < missed.Other {
-			missed = base.Missed{Topic: t.name, Other: g.name, Records: records}
-		}
+		return t.countLastCopies(g, partition)
+	})
+	if records == 0 {
+		return base.Missed{}
 	}
-	if missed.Records > 0 {
-		var names []string
-		for _, g := range added {
-			names = append(names, g.name)
-		}
-		missed.Groups = strings.Join(names, ",")
+	var names []string
+	for _, g := range added {
+		names = append(names, g.name)
 	}
-	return missed
+	return base.Missed{Topic: t.name, Groups: strings.Join(names, ","), Other: other.name, Records: records}
 }
 
 // countLastCopies returns the number of the window's records that the partition no longer has. It reads no block,

@@ -132,20 +132,24 @@ func (t *topicState) delayRoom(replaced []*delayedRecord) (r room) {
 
 func (t *topicState) delaysFullError(partition int) error {
 	if t.budget.isFull() {
-		return t.budget.fullError()
+		return t.budgetError()
 	}
-	return fmt.Errorf("%w: %s of topic %q has %d delayed records, as many as capacity_per_partition allows",
-		broker.ErrFull, partitionName(partition), t.name, t.capacity)
+	return fmt.Errorf("%w: %s of topic %q has %d delayed records, as many as capacity_per_partition allows; %s",
+		broker.ErrFull, partitionName(partition), t.name, t.capacity, t.adviseOnDelays())
+}
+
+func (t *topicState) adviseOnDelays() string {
+	return "let a worker take those that are due, cancel some, or " + base.HowToRaise("capacity", t.replicated == nil)
 }
 
 func (t *topicState) delayedBatchError(r *room, d *need) error {
 	if t.budget.isFull() {
-		return t.budget.fullError()
+		return t.budgetError()
 	}
 	free, wanted, where := r.all, d.records, "the partitions"
 	if lacks := r.lacking(d); lacks != nil {
 		free, wanted, where = int64(r.free[lacks.partition]), lacks.records, partitionName(lacks.partition)
 	}
-	return fmt.Errorf("%w: room for %d of %d delayed records in %s of topic %q, because capacity_per_partition is %d",
-		broker.ErrFull, free, wanted, where, t.name, t.capacity)
+	return fmt.Errorf("%w: room for %d of %d delayed records in %s of topic %q, because capacity_per_partition "+
+		"is %d; %s", broker.ErrFull, free, wanted, where, t.name, t.capacity, t.adviseOnDelays())
 }
