@@ -19,7 +19,7 @@ func TestCreate_LikeAt(t *testing.T) {
 
 func checkCreateLikeAt(t *testing.T, address string, maxBytes int64) {
 	ok(t, "create", address, "orders.v1", "billing", "--like-at", "--retain", "1d")
-	ok(t, "create", address, "orders.v1", "audit")
+	ok(t, "create", address, "orders.v1", "audit", "--order", "partition")
 	assert.Contains(t, ok(t, "create", address, "orders.v1", "audit", "report", "--like-at", "--start", "end"),
 		"The group audit exists already.")
 	ok(t, "retain", address, "orders.v1", "--for", "2d")

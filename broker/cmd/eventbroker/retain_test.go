@@ -140,13 +140,13 @@ func TestSeekAndPeek_KnowARecordThatOnlyAWindowHas(t *testing.T) {
 	assert.Equal(t, []string{"waits"}, f.payloads("billing"))
 }
 
-func TestSeek_WithoutAHistoryOnlyEarliestSkipsAWindow(t *testing.T) {
+func TestSeek_WithoutAHistoryOnlyGoingForwardsSkipsAWindow(t *testing.T) {
 	f := newFixture(t, 1)
 	ok(t, f.on("create", "billing", "--order", "key")...)
 	f.send("a", "in flight")
 	f.take("billing")
 	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "2h", "--yes")...).err, "would lose offset 0")
-	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "earliest", "--yes")...), "skip 1 record for good")
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1", "--yes")...), "skip 1 record for good")
 	assert.Empty(t, f.payloads("billing"))
 }
 

@@ -30,6 +30,8 @@ type stub struct {
 	diskErr error
 }
 
+func (stub) Home() string { return "file" }
+
 func (stub) Options() broker.Options { return broker.Options{MaxBytes: 1024} }
 
 func (s stub) Pending(string, string, int) ([]event.PendingRecord, error) {
@@ -142,7 +144,7 @@ func TestFind_AdvisesOnlyOnWhatFillsTheTopic(t *testing.T) {
 		slow   = "g has the highest lag."
 		resume = "Resume g"
 		replay = "replay of g"
-		others = "another topic"
+		others = "of all topics"
 		ids    = "--id-window"
 		delays = "when it is due"
 	)
@@ -176,5 +178,3 @@ func TestFind_AdvisesOnlyOnWhatFillsTheTopic(t *testing.T) {
 	assert.Contains(t, stub{}.words(topic{Full: 1}), "No group reads")
 	assert.Contains(t, stub{}.words(topic{Retained: 1}), "Start a worker")
 }
-
-func (stub) Home() string { return "file" }

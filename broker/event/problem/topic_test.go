@@ -68,7 +68,7 @@ func TestProblems_FindsATopicThatMaxBytesBlocks(t *testing.T) {
 	assert.Equal(t, []string{
 		"full : The broker has reached max_bytes, so senders to 1 partition of 2 wait or fail.",
 	}, s.problems(), "an empty partition still has room")
-	assert.NotContains(t, must(s.Problems())[0].Advice, "highest lag", "other topics count, too")
+	assert.Contains(t, must(s.Problems())[0].Advice, "The group g of t has the highest lag")
 }
 
 func TestProblems_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
@@ -100,7 +100,7 @@ func TestProblems_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
 	alone := must(problem.Find(s.Broker, map[string]event.TopicStatus{"t": all["t"]}, all, time.Now()))
 	require.Len(t, alone, 1)
 	assert.Contains(t, alone[0].Text, "The broker remembers 16 ids, 1 of them for this topic, in 1,024 bytes.")
-	assert.Contains(t, alone[0].Advice, "--id-window")
+	assert.Contains(t, alone[0].Advice, "set_id_window")
 
 	must(s.SetIDWindow("other", 0))
 	assert.Empty(t, s.problems())
