@@ -259,8 +259,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Deletes the group with its members and its progress, and returns true. It returns false if the group does
     /// not exist. Records that all other groups have acknowledged are deleted at once, so an abandoned group no
-    /// longer keeps partitions full. If no other group is left, the topic keeps its records. To send a deleted record
-    /// with its id again, call forget() first, or use ProducerRecord::set_latest.
+    /// longer keeps partitions full. If no other group is left, the topic keeps its records, except those that a
+    /// group ordered by key has read. To send a deleted record with its id again, call forget() first, or use
+    /// ProducerRecord::set_latest.
     bool delete_group(Text topic, Text group) { return call(eb_event_delete_group, topic, group) == 1; }
 
     /// Deletes the topic with its records and groups, and returns true. It returns false if the topic does not exist.
@@ -273,7 +274,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// not exist. The offset is that of a queued record, of a record in the history, or of the next record that will
     /// be published. If the group's current record is in flight, its delivery ends. Records that every group has passed
     /// are deleted, or enter the history; see retain(). To send a skipped record with its id again, call forget()
-    /// first, or use ProducerRecord::set_latest. To give up one failing record, use reject() instead.
+    /// first, or use ProducerRecord::set_latest. To give up one failing record, use reject() instead. A group ordered
+    /// by key loses all unsettled records before the offset, also in a seek to the earliest one.
     bool seek(Text topic, Text group, Integer partition, Integer offset) {
         return call(eb_event_seek, topic, group, partition.value("partition"), offset.value("offset")) == 1;
     }

@@ -654,8 +654,8 @@ class EventBroker(Broker[Payload]):
         """Low-level: create a consumer group with an order or a start. Otherwise create is enough.
 
         The topic keeps its records for the group, so call it before you send. A group that starts
-        later misses the records that all other groups have acknowledged, unless it has a start and
-        the topic keeps them; see retain.
+        later misses the records that all other groups have read, unless it has a start and the
+        topic keeps them; see retain. If some of these are not settled, a warning has their number.
 
         Args:
             topic: the name of the topic.
@@ -762,8 +762,9 @@ class EventBroker(Broker[Payload]):
 
         Records that all other groups have acknowledged are removed at once, so a
         group that is not used any more stops keeping partitions full. If no other
-        group is left, the topic keeps its records. To send a removed record with its
-        id again, call forget first, or pass latest.
+        group is left, the topic keeps its records, except those that a group ordered
+        by key has read. To send a removed record with its id again, call forget first,
+        or pass latest.
 
         Returns:
             True, or False if the group does not exist.
@@ -861,7 +862,8 @@ class EventBroker(Broker[Payload]):
                 None means without limit. A record with a delay or latest never waits for room.
             delay: deliver the record only after this many seconds, up to 3,650 days. Until then it
                 holds back no other record, and has no offset: the position has the offset DELAYED.
-                None or 0 means no delay.
+                It joins the order of its key when it is due and a worker asks for records, so a
+                later record can overtake one that is due. None or 0 means no delay.
             not_before: the same with a time. Pass at most one of the two.
             id: up to 256 bytes of text that identify the record. If the topic remembers this id,
                 the call needs no room, publishes nothing, and returns the first position, whose
@@ -1404,7 +1406,8 @@ class EventBroker(Broker[Payload]):
         If the group's current record is in flight, its delivery ends. Records that
         every group has passed are deleted, or enter the history; see retain. To send a
         skipped record with its id again, call forget first, or pass latest. To make one
-        failing record a dead letter, use reject instead.
+        failing record a dead letter, use reject instead. A group ordered by key loses all
+        unsettled records before the offset, also in a seek to the earliest one.
 
         Args:
             topic: the topic.

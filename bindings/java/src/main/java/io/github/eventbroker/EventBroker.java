@@ -119,7 +119,7 @@ public final class EventBroker implements AutoCloseable {
         }
     }
 
-    /** The offset that {@link #send} returns for a delayed record, which gets its real offset when it is due. */
+    /** The offset that {@link #send} returns for a delayed record, which gets its real offset later. */
     public static final long DELAYED = Abi.EVENT_DELAYED;
 
     /** The start of a group at the oldest record of each partition, also in the history; see {@link #seekTo}. */
@@ -569,7 +569,8 @@ public final class EventBroker implements AutoCloseable {
      * For operators: makes the group continue at a record of the partition, also in the history, or at its end. A
      * delivery in flight ends. Returns false if the group does not exist. To send a skipped record with its id again,
      * call {@link #forget} first, or use {@link SendOptions#latest}. To give up one failing record, use {@link
-     * #reject} instead.
+     * #reject} instead. A group ordered by key loses all unsettled records before the offset, also in a seek to the
+     * earliest one.
      */
     public boolean seek(String topic, String group, int partition, long offset) {
         return handle.call(c -> c.eventSeek(topic, group, partition, offset) == 1);

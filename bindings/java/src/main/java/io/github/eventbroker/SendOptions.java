@@ -53,9 +53,11 @@ public final class SendOptions {
     }
 
     /**
-     * Delays the record by at most 3,650 days. Until it is due, it holds back no other record, not even of its key.
-     * {@code send} returns the offset {@link EventBroker#DELAYED}, or throws {@link FullException} if the partition has
-     * {@code capacityPerPartition} delayed records. The default, zero, means no delay.
+     * Delays the record by at most 3,650 days. Until it is due and a worker asks for records, later records overtake
+     * it, also those of its key.
+     *
+     * <p>{@code send} returns the offset {@link EventBroker#DELAYED}, or throws {@link FullException} if the partition
+     * has {@code capacityPerPartition} delayed records. The default, zero, means no delay.
      */
     public SendOptions delay(Duration delay) {
         this.delay = Check.delayMillis("delay", delay);
