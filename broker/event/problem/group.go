@@ -81,7 +81,7 @@ func (f *finder) windowFull(t *topic, g *base.GroupStatus) base.Problem {
 	limit := fmt.Sprintf("A group works on at most %s of a partition.", figure.Count(t.Capacity, "record"))
 	// A window at its capacity keeps a further record out, so the lag is then above the capacity.
 	if g.Lag-g.Redeliveries <= t.Capacity || min(g.InFlight, t.Capacity) >= base.MaxEntries {
-		limit = fmt.Sprintf("A group has at most %s of a partition in flight or under suspicion of a crash.",
+		limit = fmt.Sprintf("A group has at most %s of a partition in flight.",
 			figure.Count(base.MaxEntries, "record"))
 	}
 	return base.Problem{
