@@ -104,8 +104,8 @@ warns if the new group misses records that such a group has not settled.
 	flags.BoolVar(&f.likeAt, "like-at", false, `create all that is missing, with the defaults of "at"`)
 	flags.IntVar(&f.partitions, "partitions", 0,
 		"create the topic with `N` partitions, from 1 through 64 (--like-at: 1)")
-	flags.StringVar(&f.order, "order", "",
-		"the `ORDER` of the groups' records: partition or key (default: see above)")
+	flags.StringVar(&f.order, "order", string(event.ByPartition),
+		"the `ORDER` of the groups' records: partition or key; if omitted, see above")
 	flags.DurationVar(&f.idWindow, "id-window", 0, "remember the id of each record for this `TIME` (new topic: 1h)")
 	f.retention.add(flags, "retain", "retain-bytes")
 	flags.StringVar(&f.start, "start", "", "the `PLACE` at which new groups begin: oldest, end or a time")
@@ -130,8 +130,11 @@ warns if the new group misses records that such a group has not settled.
 
 func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, groups []string) error {
 	order := event.Order(strings.ToLower(strings.TrimSpace(f.order)))
-	if f.given("order") && order != event.ByPartition && order != event.ByKey {
+	if order != event.ByPartition && order != event.ByKey {
 		return usagef("--order must be partition or key")
+	}
+	if !f.given("order") {
+		order = ""
 	}
 	if f.likeAt && !f.given("partitions") {
 		f.partitions = 1
