@@ -30,6 +30,7 @@ type Kind string
 const (
 	Damaged        Kind = "damaged"          // a damaged block of a file holds up a group
 	DiskFull       Kind = "disk_full"        // the disk of a file may refuse a record
+	Suspects       Kind = "suspects"         // records wait because some may have crashed a process
 	Stuck          Kind = "stuck"            // a record has been in flight for 10 seconds
 	WindowFull     Kind = "window_full"      // failing or stuck records hold up the records of other keys
 	Failing        Kind = "failing"          // a record has failed twice, or its back-off lasts 5 more seconds

@@ -339,3 +339,31 @@ func TestLoss_ASuspectThatWaitsHoldsUpOnlyItsPartition(t *testing.T) {
 		assert.Less(t, time.Since(began), time.Second)
 	})
 }
+
+func TestLoss_ProblemsExplainAnIsolation(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		must(b.Create("u", 1))
+		must(b.Publish("t", 0, "killer"))
+		must(b.Publish("u", 0, "other"))
+		for life := range 3 {
+			p, c := w.connect(Options{})
+			for maxAttempts, topic := range []string{"u", "t"} {
+				must(p.JoinWith(topic, "g", "m", event.Rules{MaxAttempts: maxAttempts}))
+				take(p, topic, "m")
+			}
+			if life < 2 {
+				lose(c)
+			}
+		}
+		must(b.Topics()) // a query shows the calls of other clients only up to this one
+		problems := must(b.Problems())
+		const isolation = "m takes no other records, because its process runs a suspect of the group g of t alone"
+		for i, topic := range []string{"t", "u"} {
+			assert.Equal(t, event.ProblemSuspects, problems[i].Kind)
+			assert.Equal(t, topic, problems[i].Topic)
+			assert.Contains(t, problems[i].Text, isolation)
+		}
+		assert.Contains(t, problems[0].Text, "1 record may have crashed a process")
+	})
+}

@@ -149,6 +149,8 @@ const (
 	ProblemDamaged ProblemKind = base.ProblemDamaged
 	// ProblemDiskFull is "disk_full": the disk of a file may refuse a record.
 	ProblemDiskFull ProblemKind = base.ProblemDiskFull
+	// ProblemSuspects is "suspects": records wait because some may have crashed a process.
+	ProblemSuspects ProblemKind = base.ProblemSuspects
 	// ProblemStuck is "stuck": a record has been in flight for 10 seconds.
 	ProblemStuck ProblemKind = base.ProblemStuck
 	// ProblemWindowFull is "window_full": failing or stuck records hold up other keys.

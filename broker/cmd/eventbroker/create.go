@@ -39,7 +39,7 @@ type createPlan struct {
 	status    event.TopicStatus // empty if the topic is missing
 	retention event.Retention
 	groups    []string
-	order     event.Order  // empty without --order
+	order     event.Order  // empty with --like-at and without --order
 	start     *event.Start // nil without --start
 }
 
@@ -67,9 +67,8 @@ What exists already stays as it is, except that --id-window, --retain and
 --retain-bytes also change an existing topic. It asks before the topic forgets ids or
 drops records.
 
-Without --like-at, a new topic needs --partitions, and a new broker needs --new-broker.
-A new group gets the order of the topic's other groups. If there are none, or they
-differ, it is ordered by partition. That suits programs that use "open" or "connect".
+Without --like-at, a new topic needs --partitions, a new broker needs --new-broker, and
+groups are ordered by partition. That suits programs that use "open" or "connect".
 
 Without a history, a topic deletes a record when all its groups have read it, so
 create every group before you send. A new group begins at the first queued record,
@@ -105,7 +104,7 @@ warns if the new group misses records that such a group has not settled.
 	flags.IntVar(&f.partitions, "partitions", 0,
 		"create the topic with `N` partitions, from 1 through 64 (--like-at: 1)")
 	flags.StringVar(&f.order, "order", string(event.ByPartition),
-		"the `ORDER` of the groups' records: partition or key; if omitted, see above")
+		"the `ORDER` of the groups' records: partition or key (--like-at: key)")
 	flags.DurationVar(&f.idWindow, "id-window", 0, "remember the id of each record for this `TIME` (new topic: 1h)")
 	f.retention.add(flags, "retain", "retain-bytes")
 	flags.StringVar(&f.start, "start", "", "the `PLACE` at which new groups begin: oldest, end or a time")
@@ -133,7 +132,7 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if order != event.ByPartition && order != event.ByKey {
 		return usagef("--order must be partition or key")
 	}
-	if !f.given("order") {
+	if f.likeAt && !f.given("order") {
 		order = ""
 	}
 	if f.likeAt && !f.given("partitions") {
@@ -265,19 +264,20 @@ func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) (
 		text = append(text, "It "+describeRetention(plan.retention)+".")
 	}
 	for _, group := range plan.groups {
-		order := plan.order
-		if order == "" && !f.likeAt {
-			order = orderAmong(plan.status.Groups, group)
-		}
 		if plan.start == nil {
-			created, err = b.CreateGroup(topic, group, order)
+			created, err = b.CreateGroup(topic, group, plan.order)
 		} else {
-			created, err = b.CreateGroupAt(topic, group, *plan.start, order)
+			created, err = b.CreateGroupAt(topic, group, *plan.start, plan.order)
 		}
 		if err != nil {
 			return fmt.Errorf("group %s: %w\n%s", group, err, strings.Join(text, "\n"))
 		}
 		add("group", group, created)
+		if created && !f.likeAt && !f.given("order") && slices.ContainsFunc(plan.status.Groups, isByKey) {
+			defer a.warn("%s is ordered by partition, unlike other groups of %s, so one failing record holds up its "+
+				"whole partition\nFor order by key, delete the group, and create it with --order key. "+
+				"--order partition avoids this warning.", group, topic)
+		}
 		if plan.start != nil && !created {
 			defer a.warn("--start has not moved %s, because the group exists; see eventbroker seek", group)
 		}
@@ -294,18 +294,7 @@ func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) (
 	return nil
 }
 
-// orderAmong returns the order of the named group if it exists, and otherwise the order that all groups share. Without
-// such an order, it returns the order by partition.
-func orderAmong(groups []event.GroupStatus, name string) event.Order {
-	if i := slices.IndexFunc(groups, func(g event.GroupStatus) bool { return g.Name == name }); i >= 0 {
-		return groups[i].Order
-	}
-	isByPartition := func(g event.GroupStatus) bool { return g.Order == event.ByPartition }
-	if len(groups) == 0 || slices.ContainsFunc(groups, isByPartition) {
-		return event.ByPartition
-	}
-	return event.ByKey
-}
+func isByKey(g event.GroupStatus) bool { return g.Order == event.ByKey }
 
 func checkNames(limits broker.Limits, topic string, groups []string) error {
 	err := limits.CheckName("topic", topic)

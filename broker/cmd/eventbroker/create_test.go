@@ -19,7 +19,7 @@ func TestCreate_LikeAt(t *testing.T) {
 
 func checkCreateLikeAt(t *testing.T, address string, maxBytes int64) {
 	ok(t, "create", address, "orders.v1", "billing", "--like-at", "--retain", "1d")
-	ok(t, "create", address, "orders.v1", "audit", "--order", "partition")
+	assert.Contains(t, run(t, "create", address, "orders.v1", "audit").err, "audit is ordered by partition, unlike")
 	assert.Contains(t, ok(t, "create", address, "orders.v1", "audit", "report", "--like-at", "--start", "end"),
 		"The group audit exists already.")
 	ok(t, "retain", address, "orders.v1", "--for", "2d")
@@ -39,14 +39,4 @@ func checkCreateLikeAt(t *testing.T, address string, maxBytes int64) {
 	}
 	assert.Equal(t, map[string]event.Order{"audit": event.ByPartition, "billing": event.ByKey, "report": event.ByKey},
 		orders)
-}
-
-func TestCreate_FollowsTheOrderOfTheOtherGroups(t *testing.T) {
-	f := newFixture(t, 1)
-	ok(t, "create", f.home, "orders", "billing", "--like-at")
-	ok(t, "create", f.home, "orders", "billing", "shipping")
-	assert.Equal(t, event.ByKey, f.group("shipping").Order)
-	ok(t, "create", f.home, "orders", "audit", "--order", "partition")
-	ok(t, "create", f.home, "orders", "billing", "audit", "report")
-	assert.Equal(t, event.ByPartition, f.group("report").Order, "the other groups differ")
 }

@@ -218,7 +218,7 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 		return suggestion{purpose, a.commandLine(command, t.home, names, flags...)}
 	}
 	switch p.Kind {
-	case admin.Stuck, admin.Failing:
+	case admin.Suspects, admin.Stuck, admin.Failing:
 		commands := []suggestion{line("see more", "peek", "--pending")}
 		if r := p.Record; r != nil {
 			place := positionFlags(r.Partition, r.Offset)

@@ -31,7 +31,7 @@ func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 		})
 	}
 	if g.PausedSince.IsZero() { // the records of a paused group wait on purpose
-		found = append(found, f.checkPending(t, g)...)
+		found = slices.Concat(found, f.checkSuspects(t, g), f.checkPending(t, g))
 		if p, waits := f.checkWaiting(t, g, len(found) > 0); waits {
 			found = append(found, p)
 		}
@@ -179,10 +179,24 @@ func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRe
 		behind = ", and later records of its key wait for it"
 	}
 	p.Text = fmt.Sprintf("A record has had %s%s.", figure.Count(failures(*worst), "failed attempt"), behind)
+	p.Text += f.explainWait(g, worst)
 	if g.Retrying > 1 {
 		p.Text += fmt.Sprintf(" The group is retrying %s in all.", figure.Count(g.Retrying, "record"))
 	}
 	return p, true
+}
+
+// explainWait returns a space and a sentence if a failing record waits for more than its back-off.
+func (f *finder) explainWait(g *base.GroupStatus, r *base.PendingRecord) string {
+	switch late := f.now.Sub(r.RestsUntil); {
+	case r.Member != "" || len(g.Members) == 0:
+	case r.RestsUntil.IsZero() && g.Redeliveries > 0:
+		return " Redeliveries may go before it."
+	case !r.RestsUntil.IsZero() && late >= stuckAfter:
+		return fmt.Sprintf(" Its retry has waited %s for a worker. After slow failures, other records go first.",
+			figure.Age(late))
+	}
+	return ""
 }
 
 func (f *finder) isFailing(r base.PendingRecord) bool {

@@ -205,3 +205,16 @@ func TestProblems_AdvisesNoRestartInMemory(t *testing.T) {
 	must(s.NextAt("t", "g", "m", nil, 1, time.Now().Add(-time.Hour)))
 	assert.NotContains(t, must(s.Problems())[0].Advice, "Restart", "that would lose all records")
 }
+
+func TestProblems_ExplainsALateRetry(t *testing.T) {
+	inEachOrder(t, func(t *testing.T, order event.Order) {
+		s := newShop(t, 10)
+		must(s.JoinWith("t", "g", "m", event.Rules{Order: order, Backoff: time.Second}))
+		s.send("yacht")
+		for range 2 {
+			s.settle("g", event.Fail, "busy")
+			time.Sleep(32 * time.Second)
+		}
+		assert.Contains(t, s.problems()[0], "Its retry has waited 30 s for a worker.")
+	})
+}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A Broker is an *event.Broker.
@@ -30,9 +31,9 @@ type Found struct {
 
 // kinds has the worst kind first.
 var kinds = []base.ProblemKind{
-	base.ProblemDamaged, base.ProblemDiskFull, base.ProblemStuck, base.ProblemWindowFull, base.ProblemFailing,
-	base.ProblemNoMembers, base.ProblemFull, base.ProblemDiskNearlyFull, base.ProblemDeadLetters, base.ProblemBehind,
-	base.ProblemNoGroups,
+	base.ProblemDamaged, base.ProblemDiskFull, base.ProblemSuspects, base.ProblemStuck, base.ProblemWindowFull,
+	base.ProblemFailing, base.ProblemNoMembers, base.ProblemFull, base.ProblemDiskNearlyFull, base.ProblemDeadLetters,
+	base.ProblemBehind, base.ProblemNoGroups,
 }
 
 // maxReads limits the calls that one search makes for the records of its problems.
@@ -54,7 +55,8 @@ type finder struct {
 	reads  int
 	err    error
 
-	bytesAdvice func() string // the same for all topics
+	bytesAdvice func() string            // the same for all topics
+	suspects    func() []remote.Suspects // likewise
 }
 
 // Find returns the problems of the disk and of the chosen topics, the worst first. all has every topic if max_bytes
@@ -69,6 +71,11 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 		topics = append(topics, topic{chosen[name], name})
 	}
 	f.bytesAdvice = sync.OnceValue(func() string { return f.adviseOnBytes(all) })
+	f.suspects = sync.OnceValue(func() []remote.Suspects {
+		found, err := remote.SuspectsOf(b)
+		f.err = cmp.Or(f.err, err)
+		return found
+	})
 	f.checkDisk(topics, chosen)
 	for i := range topics {
 		f.checkTopic(&topics[i])

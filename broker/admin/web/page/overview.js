@@ -7,6 +7,7 @@ const ROWS = 50; // groups on one page; a topic without groups counts as one
 const KINDS = {
   damaged: { word: "Damaged", tone: "bad" },
   disk_full: { word: "Disk full", tone: "bad" },
+  suspects: { word: "Suspects", tone: "bad", tab: "pending" },
   stuck: { word: "Stuck", tone: "bad", tab: "pending" },
   window_full: { word: "Window full", tone: "bad", tab: "pending" },
   failing: { word: "Failing", tone: "bad", tab: "pending" },

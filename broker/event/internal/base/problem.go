@@ -22,6 +22,7 @@ type ProblemKind string
 const (
 	ProblemDamaged        ProblemKind = "damaged"          // a damaged block of a file holds up a group
 	ProblemDiskFull       ProblemKind = "disk_full"        // the disk of a file may refuse a record
+	ProblemSuspects       ProblemKind = "suspects"         // records wait because some may have crashed a process
 	ProblemStuck          ProblemKind = "stuck"            // a record has been in flight for 10 seconds
 	ProblemWindowFull     ProblemKind = "window_full"      // failing or stuck records hold up other keys
 	ProblemFailing        ProblemKind = "failing"          // a record has failed twice, or waits 5 more seconds

@@ -30,3 +30,11 @@ func (n *Connection) PlanDelete(topic, group string) (remote.Deletion, error) {
 func (n *Connection) Delete(topic, group string, agreed *remote.Deletion) (remote.DeleteResult, error) {
 	return Ask[remote.DeleteResult](n, protocol.RepairDelete, protocol.Call{Topic: topic, Group: group, Loss: agreed})
 }
+
+// Suspects is for [remote.SuspectsOf]. n is nil in memory, where no process is lost.
+func (n *Connection) Suspects() ([]remote.Suspects, error) {
+	if n == nil {
+		return nil, nil
+	}
+	return Ask[[]remote.Suspects](n, protocol.Suspects, protocol.Call{})
+}

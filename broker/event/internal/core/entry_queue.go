@@ -7,8 +7,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
-// An entryQueue has heads that are not in flight, and first the head that is delivered next. Each entry knows its place,
-// so an operator can remove any of a million quickly.
+// An entryQueue has heads that are not in flight, and first the head that is delivered next. Each entry knows its
+// place, so an operator can remove any of a million quickly.
 type entryQueue []*entry
 
 // add and remove avoid the heap for the only entry, which is the usual case if the workers keep up.

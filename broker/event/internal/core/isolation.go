@@ -68,6 +68,7 @@ func (g *group) yieldDeliveries(yield func(claimedDelivery) bool) bool {
 // takeTimes has the times from which the suspects of a member's connection let the member take each kind of record.
 type takeTimes struct {
 	others, suspect int64
+	heldBy          *group // a group whose suspect causes others; only for operators, because ties have no order
 
 	// For the first prime suspect that waits for the member. Both are [base.Never] if there is none.
 	prime, booking int64
@@ -92,8 +93,8 @@ func (r *Replicated) takeTimes(m *member) takeTimes {
 			end, holdsOthers = d.deadline(1), d.holder.group == m.group
 		}
 		at.suspect = max(at.suspect, end)
-		if holdsOthers {
-			at.others = max(at.others, end)
+		if holdsOthers && end > at.others {
+			at.others, at.heldBy = end, d.holder.group
 		}
 	}
 	if due := m.primeDue(); due != base.Never {
@@ -104,9 +105,10 @@ func (r *Replicated) takeTimes(m *member) takeTimes {
 		}
 	}
 	for booker := range r.bookers {
-		// A handler that waits for room may need the other services of its process, so the booking would wait for itself.
-		if booker.session() == session && !r.waitsForRoom(session) {
-			at.others = max(at.others, booker.BookedUntil)
+		// A handler that waits for room may need the other services of its process, so the booking could wait for
+		// itself.
+		if booker.session() == session && booker.BookedUntil > at.others && !r.waitsForRoom(session) {
+			at.others, at.heldBy = booker.BookedUntil, booker.group
 		}
 	}
 	at.suspect = max(at.suspect, at.others)
@@ -126,7 +128,8 @@ func (m *member) primeDue() int64 {
 	}
 	d := g.deliveries
 	due := int64(base.Never)
-	for _, i := range base.Partitions(g.primes() & m.owned & (g.ready | d.toRedeliver) &^ (g.inFlight | g.quarantined)) {
+	waiting := m.owned & (g.ready | d.toRedeliver) &^ (g.inFlight | g.quarantined)
+	for _, i := range base.Partitions(g.primes() & waiting) {
 		if d.backingOff&base.Bit(i) == 0 {
 			return 0
 		}

@@ -93,6 +93,7 @@ var (
 	IsPaused      = define(5, "is_paused", Queries, nil)
 	History       = define(5, "history", Queries, nil)
 	FindRecord    = define(6, "find", Queries, nil)
+	Suspects      = define(7, "suspects", Queries, nil)
 )
 
 // An Operation is a line of the table.

@@ -1631,7 +1631,7 @@ class EventBroker(Broker[Payload]):
             retry_for: how long a record is retried before it becomes a dead letter, up to 3,650
                 days. Its back-offs count, and its failed attempts after the first. If you omit this
                 and max_attempts, a broker from at retries for an hour. With a limit of time, the
-                third process that crashes with a record makes it a dead letter, too.
+                third or fourth process that crashes with a record makes it a dead letter, too.
             max_attempts: how many attempts may fail before the record becomes a dead letter.
                 0 means no limit. If you omit it, there is no limit with retry_for or with a broker
                 from at, and otherwise it is 3. The first limit that a record reaches counts.

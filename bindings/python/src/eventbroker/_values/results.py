@@ -498,6 +498,7 @@ class Problem(Result, Generic[Payload]):
     """The kind of the problem. A later version may add to these values:
     - "damaged": a damaged block of a file holds up a group
     - "disk_full": the disk of a file may refuse a record
+    - "suspects": records wait because some may have crashed a process
     - "stuck": a record has been in flight for 10 seconds
     - "window_full": failing or stuck records hold up other keys
     - "failing": a record has failed twice, or waits 5 more seconds

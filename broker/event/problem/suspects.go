@@ -1,0 +1,42 @@
+package problem
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// checkSuspects returns the problem of the records that wait because of crashes, if there is one.
+func (f *finder) checkSuspects(t *topic, g *base.GroupStatus) []base.Problem {
+	if g.Lag == 0 {
+		return nil
+	}
+	all := f.suspects()
+	i := slices.IndexFunc(all, func(s remote.Suspects) bool { return s.Topic == t.name && s.Group == g.Name })
+	if i < 0 {
+		return nil
+	}
+	s := all[i]
+	p := base.Problem{
+		Kind:    base.ProblemSuspects,
+		Records: g.Lag,
+		Advice: "This ends by itself: a record that crashes a process alone becomes a dead letter. So do not kill a " +
+			"worker now. If you know which record is at fault, reject it.",
+	}
+	var text []string
+	if s.Records > 0 {
+		p.Records = s.Records
+		text = append(text, fmt.Sprintf("%s may have crashed a process, so each process tries only one at a time.",
+			figure.Count(s.Records, "record")))
+	}
+	if s.Member != "" {
+		text = append(text, fmt.Sprintf("%s takes no other records, because its process runs a suspect of the group %s "+
+			"of %s alone, or lets its handlers finish for that.", s.Member, s.PrimeGroup, s.PrimeTopic))
+	}
+	p.Text = strings.Join(text, " ")
+	return []base.Problem{p}
+}
