@@ -154,14 +154,11 @@ func (t *topicState) noteDiscards(g *group, discarded []base.ConsumerRecord) {
 		if settled == nil {
 			continue
 		}
-		for _, e := range g.window(partition).entries { // once for all records, because a window may be large
-			if !e.Letter {
-				delete(settled, e.Offset)
-			}
-		}
 		var ranges []stored.DroppedRange
 		for offset := range settled {
-			ranges = append(ranges, stored.DroppedRange{First: offset, End: offset + 1})
+			if !g.window(partition).hasEntry(offset) {
+				ranges = append(ranges, stored.DroppedRange{First: offset, End: offset + 1})
+			}
 		}
 		t.noteDropped(g, partition, ranges)
 	}

@@ -88,12 +88,18 @@ func (w *window) entriesWithID(id string) []*entry {
 	return filter(w.entries, func(e *entry) bool { return e.idHint() == hint || e.idHint() == stored.UnknownID })
 }
 
-// hasRecord reports whether the window has the record at this offset, not counting redeliveries.
+// hasEntry reports whether the record at this offset has an entry that is no redelivery.
+func (w *window) hasEntry(offset int64) bool {
+	isRecord := func(e *entry) bool { return !e.Letter }
+	return offset >= w.firstOffset() && slices.ContainsFunc(w.entriesAt(offset), isRecord)
+}
+
+// hasRecord is hasEntry, but also searches the backlogs.
 func (t *topicState) hasRecord(w *window, offset int64, key stored.KeyHint) bool {
 	if offset < w.firstOffset() {
 		return false
 	}
-	if slices.ContainsFunc(w.entriesAt(offset), func(e *entry) bool { return !e.Letter }) {
+	if w.hasEntry(offset) {
 		return true
 	}
 	// The backlogs come last, because they may be in blocks. A replay must read the same ones as the call.
