@@ -2,7 +2,7 @@ package core
 
 import (
 	"cmp"
-	"maps"
+	"math/bits"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -15,18 +15,40 @@ const indexedEntries = 2 * base.MaxEntries
 
 // A windowIndex finds entries in a large window, so that the repair of many records is not quadratic. It changes no
 // result, and is not stored.
-type windowIndex struct{ byOffset, byID, byKey entrySets }
+//
+// It is a hash table with chains, in which each entry is under three numbers. Many entries may share a number, and
+// Go's maps of sets would double the time in which a file loads a checkpoint.
+type windowIndex struct{ buckets []*indexLink }
+
+// An indexLink is an element of a chain.
+type indexLink struct {
+	entry *entry
+	next  *indexLink
+	from  **indexLink // the pointer to this link
+}
+
+// The kinds of numbers, and the indexes of entry.links.
+const (
+	byOffset = iota
+	byID
+	byKey
+	indexKinds
+)
 
 // addToEntries and removeFromEntries keep the index in step with the entries.
 func (w *window) addToEntries(e *entry) {
+	if len(w.entries) >= indexedEntries && (w.index == nil || len(w.entries) > len(w.index.buckets)) {
+		w.buildIndex(len(w.entries))
+	}
 	w.entries.add(e)
-	if w.index != nil {
+	w.index.add(e)
+}
+
+// buildIndex makes a new index that suits this many entries.
+func (w *window) buildIndex(entries int) {
+	w.index = &windowIndex{make([]*indexLink, indexKinds*entries)}
+	for _, e := range w.entries {
 		w.index.add(e)
-	} else if len(w.entries) >= indexedEntries {
-		w.index = &windowIndex{}
-		for _, e := range w.entries {
-			w.index.add(e)
-		}
 	}
 }
 
@@ -38,30 +60,59 @@ func (w *window) removeFromEntries(e *entry) {
 	w.index.remove(e)
 	if len(w.entries) <= indexedEntries/2 {
 		w.index = nil
+		for _, left := range w.entries {
+			left.links = nil // otherwise they would keep the table in memory
+		}
 	}
 }
 
 // add and remove do nothing if x is nil.
 func (x *windowIndex) add(e *entry) {
-	if x != nil {
-		x.update(e, (*entrySets).add)
+	if x != nil { // mostly false, so only this check is inlined
+		x.link(e)
+	}
+}
+
+func (x *windowIndex) link(e *entry) {
+	e.links = new([indexKinds]indexLink)
+	for kind := range e.links {
+		bucket := x.bucket(kind, e.indexNumber(kind))
+		link := &e.links[kind]
+		*link = indexLink{entry: e, next: *bucket, from: bucket}
+		if link.next != nil {
+			link.next.from = &link.next
+		}
+		*bucket = link
 	}
 }
 
 func (x *windowIndex) remove(e *entry) {
-	if x != nil {
-		x.update(e, (*entrySets).remove)
+	if x == nil {
+		return
+	}
+	for kind := range e.links {
+		link := &e.links[kind]
+		*link.from = link.next
+		if link.next != nil {
+			link.next.from = link.from
+		}
 	}
 }
 
-func (x *windowIndex) update(e *entry, change func(*entrySets, int64, *entry)) {
-	change(&x.byOffset, e.Offset, e)
-	if hint := e.idHint(); hint != stored.NoID {
-		change(&x.byID, int64(hint), e)
+func (x *windowIndex) bucket(kind int, number int64) **indexLink {
+	const golden = 0x9e3779b97f4a7c15 // 2⁶⁴ divided by the golden ratio, which spreads regular numbers evenly
+	i, _ := bits.Mul64(uint64(number*indexKinds+int64(kind))*golden, uint64(len(x.buckets)))
+	return &x.buckets[i]
+}
+
+func (e *entry) indexNumber(kind int) int64 {
+	switch kind {
+	case byID:
+		return int64(e.idHint())
+	case byKey:
+		return int64(stored.HintOf(e.Key))
 	}
-	if e.Key != 0 {
-		change(&x.byKey, int64(stored.HintOf(e.Key)), e)
-	}
+	return e.Offset
 }
 
 func (e *entry) idHint() stored.IDHint {
@@ -71,21 +122,25 @@ func (e *entry) idHint() stored.IDHint {
 	return e.record.IDHint()
 }
 
-// entriesAt returns the entries whose record has this offset, in no order.
-func (w *window) entriesAt(offset int64) []*entry {
-	if w.index != nil {
-		return w.index.byOffset.get(offset)
+// search returns the entries with this number, in no order.
+func (w *window) search(kind int, number int64) (found []*entry) {
+	if w.index == nil {
+		return filter(w.entries, func(e *entry) bool { return e.indexNumber(kind) == number })
 	}
-	return filter(w.entries, func(e *entry) bool { return e.Offset == offset })
+	for link := *w.index.bucket(kind, number); link != nil; link = link.next {
+		if e := link.entry; link == &e.links[kind] && e.indexNumber(kind) == number {
+			found = append(found, e)
+		}
+	}
+	return found
 }
 
-// entriesWithID returns the entries whose record may have this id, in no order.
+// entriesAt returns the entries whose record has this offset.
+func (w *window) entriesAt(offset int64) []*entry { return w.search(byOffset, offset) }
+
+// entriesWithID returns the entries whose record may have this id.
 func (w *window) entriesWithID(id string) []*entry {
-	hint := stored.HintOfID(id)
-	if w.index != nil {
-		return append(w.index.byID.get(int64(hint)), w.index.byID.get(int64(stored.UnknownID))...)
-	}
-	return filter(w.entries, func(e *entry) bool { return e.idHint() == hint || e.idHint() == stored.UnknownID })
+	return append(w.search(byID, int64(stored.HintOfID(id))), w.search(byID, int64(stored.UnknownID))...)
 }
 
 // hasEntry reports whether the record at this offset has an entry that is no redelivery.
@@ -104,12 +159,10 @@ func (t *topicState) hasRecord(w *window, offset int64, key stored.KeyHint) bool
 	}
 	// The backlogs come last, because they may be in blocks. A replay must read the same ones as the call.
 	heads := w.entries
-	if w.index != nil && key != 0 {
-		heads = w.index.byKey.get(int64(key))
+	if key != 0 {
+		heads = w.search(byKey, int64(key))
 	}
-	heads = filter(heads, func(e *entry) bool {
-		return e.backlog.len() > 0 && (e.Letter || e.Offset < offset) && key.Fits(e.Key)
-	})
+	heads = filter(heads, func(e *entry) bool { return e.backlog.len() > 0 && (e.Letter || e.Offset < offset) })
 	slices.SortFunc(heads, func(a, b *entry) int { return cmp.Compare(a.index, b.index) })
 	return slices.ContainsFunc(heads, func(e *entry) bool { return t.holdsBack(e, offset) })
 }
@@ -121,44 +174,4 @@ func filter(entries []*entry, chosen func(*entry) bool) (result []*entry) {
 		}
 	}
 	return result
-}
-
-// entrySets maps numbers to sets of entries. Most sets have one element, which needs no map of its own. The zero value
-// is empty.
-type entrySets struct {
-	first map[int64]*entry
-	rest  map[int64]map[*entry]bool
-}
-
-func (s *entrySets) add(number int64, e *entry) {
-	if s.first == nil {
-		*s = entrySets{map[int64]*entry{}, map[int64]map[*entry]bool{}}
-	}
-	switch {
-	case s.first[number] == nil:
-		s.first[number] = e
-	case s.rest[number] == nil:
-		s.rest[number] = map[*entry]bool{e: true}
-	default:
-		s.rest[number][e] = true
-	}
-}
-
-func (s *entrySets) remove(number int64, e *entry) {
-	if s.first[number] == e {
-		delete(s.first, number)
-		return
-	}
-	delete(s.rest[number], e)
-	if len(s.rest[number]) == 0 {
-		delete(s.rest, number)
-	}
-}
-
-func (s *entrySets) get(number int64) []*entry {
-	entries := slices.Collect(maps.Keys(s.rest[number]))
-	if first := s.first[number]; first != nil {
-		entries = append(entries, first)
-	}
-	return entries
 }
