@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
 // A client is a [remote.Client], with all its optional interfaces. Calls that come while a request is under way share
@@ -230,7 +232,7 @@ func (c *client) run(ctx context.Context) {
 // wait returns true when it is time for a request, and false if the client is closed and has
 // nothing left to send.
 func (c *client) wait() bool {
-	renewal := time.After(min(c.sender.hello.Lease, defaultLease) / 5)
+	renewal := time.After(cmp.Or(simulated.RenewalInterval, min(c.sender.hello.Lease, defaultLease)/5))
 	for {
 		runtime.Gosched() // callers that have just got their results often call again
 		c.mu.Lock()

@@ -17,6 +17,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
 const (
@@ -354,7 +355,7 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 		}
 	}
 	r.applied = time.Now()
-	r.setTick(tickInterval)
+	r.setTick(cmp.Or(simulated.TickInterval, tickInterval))
 	for w := range r.watches {
 		r.checkWatch(w)
 	}

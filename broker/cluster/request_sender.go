@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
 const (
@@ -265,7 +266,7 @@ func (s *requestSender) explainTimeout(reason error) error {
 // if the connection is broken, so that the caller gets the error from its next call.
 func (s *requestSender) watch(ctx context.Context, data []byte) bool {
 	for ctx.Err() == nil {
-		wait := longestWatch
+		wait := cmp.Or(simulated.WatchInterval, longestWatch)
 		if deadline, limited := ctx.Deadline(); limited {
 			wait = min(wait, time.Until(deadline))
 		}

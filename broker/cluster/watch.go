@@ -1,6 +1,11 @@
 package cluster
 
-import "time"
+import (
+	"cmp"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
+)
 
 // longestWatch is how long a replica keeps a watch. The client then asks again; otherwise it
 // would not notice that the replica has died.
@@ -25,7 +30,7 @@ func (r *Replica) addWatch(p pending) {
 		return
 	}
 	r.watches[w] = true
-	w.timer = time.AfterFunc(min(w.condition.Wait, longestWatch), func() {
+	w.timer = time.AfterFunc(min(w.condition.Wait, cmp.Or(simulated.WatchInterval, longestWatch)), func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		r.endWatch(w, answer{More: true})

@@ -36,8 +36,6 @@ type fakeSystem struct {
 	client *client
 }
 
-func offsetOf(word *atomic.Uint32) uintptr { return uintptr(unsafe.Pointer(word)) % pageSize }
-
 func (k *fakeKernel) locked(do func()) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

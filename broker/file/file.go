@@ -25,6 +25,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
 // Options are the options of [Open]. The zero value has the defaults.
@@ -85,6 +86,9 @@ var (
 //     program keeps the file to itself;
 //   - [broker.ErrTimedOut], [broker.ErrDiskFull] or [broker.ErrStorage], like every call.
 func Open(path string, o Options) (*event.Broker, error) {
+	if simulated.FileKernel != nil {
+		return openSimulated(path, o, simulated.FileKernel)
+	}
 	t := newTuning()
 	t.lookout = t.delay
 	c, err := open(path, o, t)

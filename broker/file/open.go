@@ -60,6 +60,9 @@ func (c *client) open() error {
 			return err
 		}
 	}
+	if c.tuning.kernel != nil {
+		c.system = simulatedSystem{c.system, c.tuning.kernel}
+	}
 	if err := c.takeLock(openLock, false, "another process is opening the file; is it stopped?"); err != nil {
 		return err
 	}

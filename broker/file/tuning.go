@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
 // A tuning has the sizes and times that only affect speed and space. Processes with different tunings can
@@ -22,6 +24,7 @@ type tuning struct {
 	portable      bool          // use lock files and a short poll
 
 	wrap      func(device) device                          // nil except in tests
+	kernel    simulated.Kernel                             // nil except in tests
 	diskSpace func(folder string) (available, total int64) // for [remote.Disk]
 }
 
