@@ -1,0 +1,40 @@
+// Package progress tests that healthy records go on while other records fail, hang or crash their processes. It runs
+// workers for up to two hours of a fake clock, in memory, in a file and on a cluster. They use only the public calls of
+// a broker from At, with its defaults, and the judge knows only the promise.
+//
+// # The promise
+//
+// It holds if the healthy records need at most a third of the workers. A is the longest failing attempt. H is the
+// longest handler: at most its handler_timeout, or else 15 minutes. A record's key is free when the earlier records and
+// the redeliveries of that key are settled. In a group ordered by partition, the partition takes the place of the key.
+//
+//  1. A healthy record whose key is free waits at most 10 s + 2 A + two healthy jobs. Some events add a delay, which
+//     wears off at a quarter of the speed of time. A pause adds its length. A crash adds the time until its process
+//     works again, and 2 H if it is the third crash for some record. A burst adds twice its work for each worker; the
+//     first attempts of sick records, redeliveries and replays are such work. A record of two crashes also waits H for
+//     each other such record.
+//  2. A healthy record never becomes a dead letter, unless a kill from outside is its third or a later crash, or it
+//     outlasts H.
+//  3. A killer crashes at most four processes, and one more for each other process in which its overdue handler runs.
+//  4. A failing record is a dead letter after retry_for + 2 minutes + 2 A, plus its waits for a worker.
+//  5. No service ends by itself while fewer than (workers + 64) / 3 records have left threads in it that hang for ever.
+//
+// A handler that hangs without a timeout keeps its worker, and so does the body of a loop even with a timeout. A batch
+// waits for its slowest record. Failing records that fill max_bytes stop the senders. A killer that needs more than
+// five minutes may take a healthy record with it. The plans stay within these limits.
+//
+// # Running it
+//
+//	go test ./broker/internal/progress                    # the scenarios, and a few seeds in each home
+//	go test ./broker/internal/progress -v -run Seeds -seeds 1-1000 -homes file,cluster
+//	go test ./broker/internal/progress -v -run Seeds -seeds 7 -troubles killer,long -events
+//
+// A seed fixes the plan, but not the order of goroutines, so a failure may need -count. After many crashes the bound is
+// loose, so also compare the waits that -v prints before and after a change.
+//
+// # What is simulated
+//
+// A process is a connection with its goroutines, and crashes only between two calls. Nothing crashes in memory. The
+// file is a real one, but is never synced, and its idle connections poll less often. The cluster has a real replica on
+// a log in memory, which loses nothing; its watches, ticks and renewals repeat less often. See package simulated.
+package progress

@@ -1,0 +1,128 @@
+package progress
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+// drawPlan returns the plan of a seed. If kinds is empty, the seed also chooses the kinds of trouble.
+func drawPlan(seed uint64, kinds []troubleKind, canCrash bool) plan {
+	r := rand.New(rand.NewPCG(seed, 0))
+	p := plan{
+		stages:     pick[stage](r, 2, 2, 3),
+		processes:  pick(r, 1, 1, 2, 3),
+		isSplit:    r.IntN(6) == 0,
+		workers:    pick(r, 1, 3, 10),
+		style:      pick(r, services, services, services, loops, batches),
+		partitions: pick(r, 1, 1, 4),
+		prefetch:   pick(r, 0, 0, 0, 64),
+		timeout:    pick(r, 0, 30*time.Second),
+		retains:    r.IntN(4) == 0,
+		job:        pick(r, 100*time.Millisecond, 100*time.Millisecond, time.Second, 4*time.Second),
+		restart:    pick(r, time.Second, 5*time.Second, 15*time.Second),
+	}
+	if r.IntN(3) == 0 {
+		p.partitions = pick(r, 4, 16)
+		for s := range p.orders {
+			p.orders[s] = pick(r, event.ByPartition, event.ByPartition, "")
+		}
+	}
+	if len(kinds) == 0 {
+		kinds = drawKinds(r, canCrash)
+	}
+	for _, kind := range kinds {
+		p.troubles = append(p.troubles, trouble{kind: kind})
+	}
+	p.fitToPromise()
+	for i, kind := range kinds {
+		p.troubles[i] = drawTrouble(r, p, kind)
+	}
+	return p.withDefaults()
+}
+
+// drawKinds returns a burst, one kind of sick records, and up to four other kinds.
+func drawKinds(r *rand.Rand, canCrash bool) []troubleKind {
+	kinds := []troubleKind{burst}
+	from := sickKinds
+	for count := 3 + r.IntN(4); len(kinds) < count; {
+		kind := pick(r, from...)
+		if canCrash || !slices.Contains(crashKinds, kind) {
+			kinds = append(kinds, kind)
+			from = allKinds
+		}
+	}
+	slices.Sort(kinds)
+	return slices.Compact(kinds)
+}
+
+// fitToPromise changes the deployment so that the promise covers its troubles.
+func (p *plan) fitToPromise() {
+	if p.has(fullBroker) { // the records behind a failing one would fill max_bytes
+		clear(p.orders[:])
+	}
+	if p.has(replay) {
+		p.stages = maxStages
+		p.retains = true
+	}
+	hasOwners := slices.Contains(p.orders[:], event.ByPartition)
+	if p.has(longJobs, hangs) && (p.style == batches || hasOwners) || p.has(hangs) && p.timeout != 0 {
+		p.style = services
+	}
+	if p.style != services {
+		p.workers = min(p.workers, 3) // each loop is a member, and costs processor time
+		p.prefetch = 0
+	}
+	if p.has(longJobs) || p.has(hangs) && p.timeout == 0 { // they keep some workers, so there must be others
+		p.workers = 10
+	}
+	if p.has(longJobs) && p.timeout != 0 {
+		p.timeout = longJob + time.Minute
+	}
+}
+
+func drawTrouble(r *rand.Rand, p plan, kind troubleKind) trouble {
+	t := trouble{
+		kind:  kind,
+		at:    time.Minute + time.Duration(r.IntN(600_000))*time.Millisecond,
+		stage: stage(r.IntN(int(p.stages))),
+		count: 1,
+	}
+	if p.has(fullBroker) && slices.Contains(sickKinds, kind) || p.has(replay) && t.stage == audit {
+		t.stage = mail // it exists from the start, and can hold up billing
+	}
+	switch kind {
+	case fastFailures:
+		t.count = pick(r, 1, 1, 12)
+	case slowFailures:
+		t.count = min(pick(r, 1, 6)*p.workersFor(t.stage), 60)
+	case hangs:
+		t.count = pick(r, 1, 2)
+	case killers:
+		t.count = pick(r, 1, 1, 3)
+	case storm:
+		t.count = 12
+	case kills:
+		t.at += 5 * time.Minute
+		t.count = pick(r, 2, 2, 3)
+		t.length = pick(r, 25*time.Second, 2*time.Minute)
+	case longJobs:
+		t.at /= 10
+		t.count = 8
+	case burst:
+		t.at += pick(r, 0, 30*time.Minute, 30*time.Minute)
+		t.count = 50
+	case delays:
+		t.count = 20
+		t.length = pick(r, 0, 97*time.Second)
+	case pause:
+		t.length = pick(r, time.Minute, 10*time.Minute)
+	case fullBroker, replay, repairs:
+		t.at += 8 * time.Minute
+	}
+	return t
+}

@@ -1,0 +1,166 @@
+package progress
+
+import (
+	"time"
+)
+
+// The numbers of the promise.
+const (
+	baseWait     = 10 * time.Second
+	wearOff      = 4 // a delay lasts this many times its length
+	handlerLimit = 15 * time.Minute
+	maxCrashes   = 4
+	retryFor     = time.Hour
+	retrySlack   = 2 * time.Minute
+)
+
+// A judge compares a ledger with the promise in the package's comment.
+type judge struct {
+	*ledger
+	verdict verdict
+
+	longestFailure time.Duration           // A
+	longestHandler time.Duration           // H
+	suspects       int                     // records of at least two crashes
+	worked         map[*task]time.Duration // the time that is a record's own work, and so no wait
+	busy           [maxStages][]span       // when a record may have found no worker
+}
+
+func judgeRun(l *ledger) verdict {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	j := &judge{ledger: l, worked: map[*task]time.Duration{}}
+	j.measure()
+	free := freeTimes(l)
+	for _, k := range l.tasks {
+		from, isFree := free[k]
+		switch {
+		case k.due == never:
+			j.checkSend(k)
+		case k.behavior == healthy && k.dead != never:
+			j.checkDeadLetter(k)
+		case k.behavior == healthy && isFree:
+			j.checkWait(k, from)
+		case k.behavior != healthy:
+			j.checkCrashes(k)
+			if isFree && l.attemptTime(k.takes) != forever {
+				j.checkRetries(k, from)
+			}
+		}
+	}
+	for _, end := range l.ends { // no plan has enough hanging records to excuse that
+		j.verdict.addFault(serviceEnds, "%s", end)
+	}
+	j.verdict.crashes = l.crashes
+	return j.verdict
+}
+
+func (j *judge) measure() {
+	for _, a := range j.attempts {
+		took := min(a.ended, j.now()) - a.began
+		j.longestHandler = max(j.longestHandler, min(j.attemptTime(max(took, a.takes)), handlerLimit))
+		for _, k := range a.tasks {
+			j.worked[k] += min(took, k.takes)
+			if takes := j.attemptTime(k.takes); k.behavior != healthy && takes != forever {
+				j.longestFailure = max(j.longestFailure, takes)
+			}
+		}
+	}
+	for _, k := range j.tasks {
+		if k.losses >= 2 {
+			j.suspects++
+		}
+	}
+	for stage := range j.stages {
+		j.busy[stage] = busySpans(j.ledger, stage)
+	}
+}
+
+// delay returns what the events add to the bound of a record that waits between these times.
+func (j *judge) delay(k *task, from, to time.Duration) (sum time.Duration) {
+	var worn time.Duration // until when the sum has worn off
+	for _, e := range j.events {
+		if e.at > to {
+			break
+		}
+		until := min(e.at, from)
+		sum = max(sum-(until-worn)/wearOff, 0) + e.standstill + 2*e.work
+		worn = until
+		if e.isThirdCrash {
+			sum += 2 * j.longestHandler
+		}
+	}
+	sum = max(sum-(from-worn)/wearOff, 0)
+	if k.losses >= 2 {
+		sum += time.Duration(j.suspects-1) * j.longestHandler
+	}
+	return sum
+}
+
+func (j *judge) waitBound(k *task, from, to time.Duration) time.Duration {
+	return baseWait + 2*j.longestFailure + 2*j.job + j.delay(k, from, to)
+}
+
+// checkWait has the first sentence.
+func (j *judge) checkWait(k *task, from time.Duration) {
+	to := min(k.handled, j.now())
+	wait := max(to-from-j.worked[k], 0)
+	bound := j.waitBound(k, from, to)
+	if wait > bound {
+		j.verdict.addFault(healthyWaits, "%v has waited %v from %v on, with %d crashes and %d failures; the bound is %v",
+			k, rounded(wait), rounded(from), k.losses, k.failures, rounded(bound))
+	}
+	if k.handled == never && (wait > 0 || k.takes > j.job || k.delay > 0) {
+		j.verdict.awaited++
+	}
+	j.verdict.waits.add(waits{count: 1, sum: wait, longest: wait, share: float64(wait) / float64(bound)})
+}
+
+// checkSend has the first sentence for a record that still waits for room.
+func (j *judge) checkSend(k *task) {
+	if k.offered == never {
+		return
+	}
+	j.verdict.awaited++
+	if j.now()-k.offered > j.waitBound(k, k.offered, j.now()) {
+		j.verdict.addFault(healthyWaits, "%v has found no room since %v", k, rounded(k.offered))
+	}
+}
+
+// checkDeadLetter has the second sentence.
+func (j *judge) checkDeadLetter(k *task) {
+	if !k.wasKilled || k.losses < 3 {
+		j.verdict.addFault(healthyDies, "%v at %v, after %d crashes: %s", k, rounded(k.dead), k.losses, k.reason)
+	}
+}
+
+// checkCrashes has the third sentence.
+func (j *judge) checkCrashes(k *task) {
+	bound := maxCrashes
+	if j.timeout != 0 && k.takes > j.timeout {
+		bound += j.processes - 1
+	}
+	if k.crashes > bound {
+		j.verdict.addFault(killerGoesOn, "%v has crashed %d processes; the bound is %d", k, k.crashes, bound)
+	}
+}
+
+// checkRetries has the fourth sentence.
+func (j *judge) checkRetries(k *task, from time.Duration) {
+	to := min(k.dead, j.now())
+	if k.dead == never && from < j.length-retryFor {
+		j.verdict.awaited++
+	}
+	bound := retryFor + retrySlack + 2*j.longestFailure
+	if to-from <= bound {
+		return
+	}
+	bound += j.delay(k, from, to)
+	for _, busy := range j.busy[k.stage] {
+		bound += max(min(busy.to, to)-max(busy.from, from), 0)
+	}
+	if to-from > bound {
+		j.verdict.addFault(failingStays, "%v was retried for %v from %v on; the bound is %v",
+			k, rounded(to-from), rounded(from), rounded(bound))
+	}
+}

@@ -1,0 +1,242 @@
+package progress
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// A ledger has what the senders, the handlers and the operator have seen. Any number of goroutines may use it.
+type ledger struct {
+	plan
+	began     time.Time
+	detection time.Duration // see [homeKind]
+
+	mu       sync.Mutex
+	tasks    []*task
+	current  [][maxStages]*task // by the number in the payload
+	attempts []*attempt
+	events   []delayingEvent
+	ends     []string // of services and loops
+	crashes  int
+}
+
+// A delayingEvent is a pause, a burst or a crash.
+type delayingEvent struct {
+	at           time.Duration
+	standstill   time.Duration
+	work         time.Duration // for each worker
+	isThirdCrash bool          // for some record
+}
+
+func newLedger(p plan, detection time.Duration) *ledger {
+	return &ledger{plan: p, began: time.Now(), detection: detection}
+}
+
+func (l *ledger) now() time.Duration { return time.Since(l.began) }
+
+func (l *ledger) trace(format string, arguments ...any) {
+	if *eventsFlag {
+		fmt.Printf("%12v %s\n", l.now().Round(time.Millisecond), fmt.Sprintf(format, arguments...))
+	}
+}
+
+// tasksOf needs the lock.
+func (l *ledger) tasksOf(payload string) *[maxStages]*task {
+	digits, _, _ := strings.Cut(payload, " ")
+	number, _ := strconv.Atoi(digits) // beginSend has written it
+	return &l.current[number]
+}
+
+// beginSend adds a task for each group of the record's topic, and returns the payload.
+func (l *ledger) beginSend(r record) string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var tasks [maxStages]*task
+	for stage := range l.stages {
+		if stage.topic() != r.stage.topic() {
+			continue
+		}
+		k := newTask(r, l.now())
+		if stage != r.stage {
+			k.stage = stage
+			k.behavior = healthy
+			k.takes = l.job
+		}
+		tasks[stage] = k
+		l.tasks = append(l.tasks, k)
+	}
+	l.current = append(l.current, tasks)
+	return strconv.Itoa(len(l.current)-1) + strings.Repeat(" ", r.padding)
+}
+
+func (l *ledger) endSend(payload string, position event.Position, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, k := range l.tasksOf(payload) {
+		switch {
+		case k == nil || k.due != never: // a handler may come first
+		case err != nil, l.has(fullBroker) && l.now() < l.startOf(k.stage): // a full broker drops its history
+			k.offered = never
+		default:
+			k.position = position
+			k.due = max(l.now()+k.delay, l.startOf(k.stage))
+		}
+	}
+}
+
+func (l *ledger) beginAttempt(p *process, stage stage, records []*event.HeldRecord) *attempt {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	a := &attempt{process: p, stage: stage, began: l.now(), ended: never}
+	if p.life.Err() != nil {
+		return a
+	}
+	for _, r := range records {
+		k := l.tasksOf(r.Payload)[stage]
+		k.position = event.Position{Partition: r.Partition, Offset: r.Offset}
+		k.due = min(k.due, l.now())
+		k.handled = never                                                    // a crash may have lost its acknowledgement
+		if k.behavior == healthy && (l.prefetch > 0 || l.style == batches) { // it may be lost outside a handler
+			k.losses = max(k.losses, min(r.Attempt-1-k.failures, l.crashes))
+		}
+		a.tasks = append(a.tasks, k)
+		a.takes = max(a.takes, k.takes)
+		l.trace("%p begins attempt %d of %v", p, r.Attempt, k)
+	}
+	l.attempts = append(l.attempts, a)
+	return a
+}
+
+func (l *ledger) endAttempt(a *attempt, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	a.ended = l.now()
+	isLate := l.timeout != 0 && a.ended-a.began > l.timeout
+	for _, k := range a.tasks {
+		if err != nil || isLate {
+			k.failures++
+		} else if k.behavior == healthy {
+			k.handled = a.ended
+		}
+	}
+}
+
+func (l *ledger) addCrash(p *process, killer *task) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	lost := map[*task]bool{}
+	for _, a := range l.attempts {
+		if a.process == p && a.ended == never {
+			a.ended = l.now()
+			for _, k := range a.tasks {
+				lost[k] = true
+			}
+		}
+	}
+	e := delayingEvent{at: l.now(), standstill: max(l.restart, l.detection)}
+	for k := range lost {
+		k.losses++
+		k.wasKilled = killer == nil
+		e.isThirdCrash = e.isThirdCrash || k.losses >= 3
+	}
+	l.events = append(l.events, e)
+	l.crashes++
+	if killer != nil {
+		killer.crashes++
+	}
+	l.trace("%p crashes with %d records; the killer is %v", p, len(lost), killer)
+}
+
+func (l *ledger) addEnd(stage stage, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.ends = append(l.ends, fmt.Sprintf("a member of %s has ended by %v: %v", stage.group(), rounded(l.now()), err))
+}
+
+func (l *ledger) addPause(length time.Duration) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.events = append(l.events, delayingEvent{at: l.now(), standstill: length})
+}
+
+// addBurst notes the work of these records in the group where it is longest.
+func (l *ledger) addBurst(count int, r record) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var each time.Duration
+	for stage := range l.stages {
+		takes := l.job
+		if stage == r.stage && l.attemptTime(r.takes) != forever {
+			takes = l.attemptTime(r.takes)
+		}
+		each = max(each, takes/time.Duration(l.workersFor(stage)))
+	}
+	l.events = append(l.events, delayingEvent{at: l.now(), work: time.Duration(count) * each})
+}
+
+func (l *ledger) addReplay(stage stage) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	e := delayingEvent{at: l.now()}
+	for _, k := range l.tasks {
+		if k.stage == stage {
+			e.work += k.takes / time.Duration(l.workersFor(stage))
+		}
+	}
+	l.events = append(l.events, e)
+}
+
+func (l *ledger) addDeadLetters(stage stage, failures []event.Failure) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, f := range failures {
+		if k := l.tasksOf(f.Record.Payload)[stage]; k.dead == never {
+			k.dead = f.Time.Sub(l.began)
+			k.reason = f.Reason
+			l.trace("%v is a dead letter since %v: %s", k, k.dead, k.reason)
+		}
+	}
+}
+
+// addRedeliveries returns the deliveries of the sick dead letters that neither crash nor hang. They will fail again.
+func (l *ledger) addRedeliveries(stage stage, failures []event.Failure) (deliveries []int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	e := delayingEvent{at: l.now()}
+	for _, f := range failures {
+		tasks := l.tasksOf(f.Record.Payload)
+		old := tasks[stage]
+		if old.behavior == healthy || old.behavior == killing || old.takes == forever {
+			continue
+		}
+		k := newTask(old.record, l.now())
+		k.behavior = failing
+		k.position = old.position
+		k.isRedelivery = true
+		k.due = l.now()
+		tasks[stage] = k
+		l.tasks = append(l.tasks, k)
+		e.work += k.takes / time.Duration(l.workersFor(stage))
+		deliveries = append(deliveries, f.Record.Delivery)
+	}
+	l.events = append(l.events, e)
+	l.trace("%d dead letters of %s are redelivered", len(deliveries), stage.group())
+	return deliveries
+}
+
+// findFailing returns the position of the group's first record that fails or hangs.
+func (l *ledger) findFailing(stage stage) (at event.Position, found bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, k := range l.tasks {
+		if k.stage == stage && k.behavior == failing && k.due != never {
+			return k.position, true
+		}
+	}
+	return at, false
+}

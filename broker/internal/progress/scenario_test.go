@@ -1,0 +1,70 @@
+package progress
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+var byPartition = [maxStages]event.Order{event.ByPartition, event.ByPartition}
+
+// Each scenario is a small plan in which the promise depends on one rule of the broker.
+var scenarios = []struct {
+	name string
+	plan plan
+}{
+	// The kills make suspects of the failing records. They must hold up neither other keys nor each other.
+	{"two kills beside failing keys", plan{troubles: []trouble{
+		{kind: slowFailures, at: time.Minute, count: 6},
+		{kind: kills, at: 65 * time.Second, count: 2, length: 15 * time.Second},
+	}}},
+	{"two kills beside hanging records", plan{length: 15 * time.Minute, troubles: []trouble{
+		{kind: hangs, at: time.Minute, count: 2},
+		{kind: kills, at: 2 * time.Minute, count: 2, length: time.Minute},
+	}}},
+	// Only the handlers of billing can make room, and they wait for room in the topic of the failing record.
+	{"failing record in a full pipeline", plan{length: 10 * time.Minute, troubles: []trouble{
+		{kind: fastFailures, at: time.Minute, stage: mail, count: 1},
+		{kind: fullBroker, at: 2 * time.Minute},
+	}}},
+	// Each send that waits for too long leaves an overdue handler behind.
+	{"timeouts in a full pipeline", plan{timeout: 30 * time.Second, length: 10 * time.Minute, troubles: []trouble{
+		{kind: fastFailures, at: time.Minute, stage: mail, count: 1},
+		{kind: fullBroker, at: 2 * time.Minute},
+	}}},
+	{"redeliveries of a failing key", plan{length: 10 * time.Minute, troubles: []trouble{
+		{kind: redeliveries, at: time.Minute},
+	}}},
+	// The burst comes when the delay of the first attempts has worn off.
+	{"burst beside slowly failing keys", plan{workers: 3, length: 30 * time.Minute, troubles: []trouble{
+		{kind: slowFailures, at: time.Minute, count: 18},
+		{kind: burst, at: 20 * time.Minute, count: 100},
+	}}},
+	{"records that always time out", plan{timeout: 5 * time.Second, troubles: []trouble{
+		{kind: hangs, at: time.Minute, count: 2},
+	}}},
+	{"killers beside a job of another group", plan{troubles: []trouble{
+		{kind: longJobs, at: time.Minute, stage: mail, count: 1},
+		{kind: storm, at: 2 * time.Minute, count: 12},
+	}}},
+	{"killer beside a job of its group", plan{troubles: []trouble{
+		{kind: longJobs, at: time.Minute, count: 1},
+		{kind: killers, at: 2 * time.Minute, count: 1},
+	}}},
+	{"killer that outlasts its timeout", plan{timeout: time.Second, length: 30 * time.Minute, troubles: []trouble{
+		{kind: slowKillers, at: time.Minute, count: 1},
+	}}},
+
+	{"partitions with two kills", plan{orders: byPartition, partitions: 16, troubles: []trouble{
+		{kind: slowFailures, at: time.Minute, count: 6},
+		{kind: kills, at: 65 * time.Second, count: 2, length: 15 * time.Second},
+	}}},
+	{"partitions with killers beside a job", plan{orders: byPartition, partitions: 16, troubles: []trouble{
+		{kind: longJobs, at: time.Minute, stage: mail, count: 1},
+		{kind: storm, at: 2 * time.Minute, count: 12},
+	}}},
+	{"partitions with an overdue killer", plan{
+		orders: byPartition, partitions: 4, timeout: time.Second, length: 30 * time.Minute,
+		troubles: []trouble{{kind: slowKillers, at: time.Minute, count: 1}},
+	}},
+}

@@ -1,0 +1,69 @@
+package progress
+
+import (
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// never is the time of an event that has not happened. All times count from the start of the run.
+const never time.Duration = math.MaxInt64
+
+// A behavior is what a handler does at the end of its work on a record.
+type behavior int
+
+const (
+	healthy behavior = iota
+	failing
+	killing
+	rejected
+)
+
+// A record has its behavior and duration in one group. It is an ordinary record for the other groups of its topic.
+type record struct {
+	key      string
+	stage    stage
+	behavior behavior
+	takes    time.Duration
+	delay    time.Duration
+	padding  int // bytes
+}
+
+// A task is a record as one group sees it. A redelivery is a new task.
+type task struct {
+	record
+	position     event.Position // the offset is negative while it is unknown
+	isRedelivery bool
+
+	offered time.Duration // when its send began; never if that has failed
+	due     time.Duration // when it was sent, plus its delay
+	handled time.Duration // when a handler last succeeded
+	dead    time.Duration // when it became a dead letter
+	reason  string        // of the dead letter
+
+	failures  int  // attempts that ended with an error
+	losses    int  // crashes of a process that held it
+	wasKilled bool // the last of them was a kill from outside
+	crashes   int  // that it has caused
+}
+
+func newTask(r record, now time.Duration) *task {
+	return &task{record: r, position: event.Position{Offset: -1}, offered: now, due: never, handled: never, dead: never}
+}
+
+func (k *task) settled() time.Duration { return min(k.handled, k.dead) }
+
+func (k *task) String() string {
+	return fmt.Sprintf("%s/%s(%d:%d)", k.stage.group(), k.key, k.position.Partition, k.position.Offset)
+}
+
+// An attempt is one call of a handler, with a record or a batch.
+type attempt struct {
+	process      *process
+	stage        stage
+	tasks        []*task
+	takes        time.Duration
+	began, ended time.Duration
+}
