@@ -3,6 +3,7 @@ package progress
 import (
 	"context"
 	"errors"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -32,6 +33,7 @@ type clusterHome struct {
 type replica struct {
 	*cluster.Replica
 	ended chan struct{}
+	err   error // of Run, once it has ended
 }
 
 func openCluster(t *testing.T, o eventbroker.Options) home {
@@ -44,8 +46,9 @@ func openCluster(t *testing.T, o eventbroker.Options) home {
 	var replacer sync.WaitGroup
 	replacer.Go(func() {
 		for {
-			<-h.replica.Load().ended
-			if t.Context().Err() != nil || t.Failed() {
+			r := h.replica.Load()
+			<-r.ended
+			if !assert.NoError(t, r.err) || t.Context().Err() != nil {
 				return
 			}
 			h.startReplica(t)
@@ -56,12 +59,13 @@ func openCluster(t *testing.T, o eventbroker.Options) home {
 }
 
 func (h *clusterHome) startReplica(t *testing.T) {
-	r := &replica{cluster.NewReplica(h.log, cluster.ReplicaOptions{SnapshotBytes: 16 << 10}), make(chan struct{})}
+	o := cluster.ReplicaOptions{SnapshotBytes: 16 << 10}
+	r := &replica{Replica: cluster.NewReplica(h.log, o), ended: make(chan struct{})}
 	go func() {
 		defer close(r.ended)
 		ctx, cancel := context.WithTimeout(t.Context(), replicaLife)
 		defer cancel()
-		assert.NoError(t, r.Run(ctx))
+		r.err = r.Run(ctx)
 	}()
 	select {
 	case <-r.Ready():
@@ -98,6 +102,7 @@ func (t *transport) Request(ctx context.Context, request []byte) ([]byte, error)
 		// The client does not retry after this error. A call that waits may hold a mutex, which stops the fake clock.
 		return nil, &broker.ArgumentError{Argument: "process", Reason: "is dead"}
 	}
+	runtime.Gosched() // otherwise a watch repeats itself at its deadline, and keeps its context from ending
 	r := t.home.replica.Load()
 	answers := make(chan []byte, 1)
 	r.Handle(request, func(answer []byte) { answers <- answer })

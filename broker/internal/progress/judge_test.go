@@ -148,7 +148,7 @@ func (j *judge) checkCrashes(k *task) {
 // checkRetries has the fourth sentence.
 func (j *judge) checkRetries(k *task, from time.Duration) {
 	to := min(k.dead, j.now())
-	if k.dead == never && from < j.length-retryFor {
+	if k.dead == never && (k.behavior == killing || from < j.length-retryFor) {
 		j.verdict.awaited++
 	}
 	bound := retryFor + retrySlack + 2*j.longestFailure

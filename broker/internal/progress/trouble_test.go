@@ -150,9 +150,10 @@ func (s *simulation) redeliverTooEarly(t trouble) {
 	}
 }
 
-// repair ends the back-offs, rejects a failing record of each group, and later redelivers the dead letters.
+// repair ends the back-offs, rejects a failing record in each group of the pipeline, and later redelivers.
 func (s *simulation) repair() {
-	for stage := range s.stages {
+	pipeline := []stage{billing, mail}
+	for _, stage := range pipeline {
 		s.check(s.operator.RetryNow(stage.topic(), stage.group()))
 		if at, found := s.ledger.findFailing(stage); found {
 			s.check(s.operator.Reject(stage.topic(), stage.group(), at.Partition, at.Offset))
@@ -161,7 +162,7 @@ func (s *simulation) repair() {
 	if !sleep(s.ctx, 10*time.Minute) {
 		return
 	}
-	for stage := range s.stages {
+	for _, stage := range pipeline {
 		s.redeliver(stage)
 	}
 }
