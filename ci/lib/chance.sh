@@ -8,7 +8,7 @@ source "$root/ci/lib/windows.sh"
 
 # chance_steps VISIT: the first column has the rounds that a release needs, and steps.sh explains the others.
 # A name says what one round does. EVENTBROKER_SEED chooses the calls of conform, of the promises and of a cluster's faults,
-# the states that are copied, the damage to the event broker's file, and the mix of processes that are killed.
+# the states that are copied, the damage to the event broker's file, the mix of processes that are killed, and the plans for progress.
 # All other chance is new in each run.
 chance_steps() {
     local mode
@@ -42,6 +42,7 @@ chance_steps() {
     done
 
     "$1" 10 go "kit" "Go: promises in memory and in a file" promises 40 -skip '^TestCluster_'
+    "$1" 5 go "kit" "Go: progress, 200 plans in each home" figures 5 simulate_progress 200
     "$1" 1 go "kit" "Go: fuzzing" go_fuzzing
     "$1" 5 go "kit" "Go: handlers" go_race_test -count=10 -run 'Slow|Concurrent|NothingBegins|MembersChange' ./broker/pubsub
     "$1" 3 go "kit" "Go: members" go_members
@@ -79,6 +80,11 @@ only_tables() { "$@" | awk '/^[|]|histories are linearizable/ { print; next } !/
 
 # promises ROUNDS OPTION...: without -v, a failure shows only its last calls.
 promises() { EVENTBROKER_ROUNDS=$1 go_test -count=1 "${@:2}" ./ci/suites/promises; }
+
+# simulate_progress COUNT: runs in the package's folder, because Go then prints the sums of the waits without -v.
+simulate_progress() {
+    cd "$root/broker/internal/progress" && go_test -run Seeds -seeds "$EVENTBROKER_SEED-$((EVENTBROKER_SEED + $1 - 1))"
+}
 
 seeded() { build/bin/conform "$@" --seed "$EVENTBROKER_SEED"; }
 
