@@ -107,7 +107,7 @@ func (j *judge) checkWait(k *task, from time.Duration) {
 	wait := max(to-from-j.worked[k], 0)
 	bound := j.waitBound(k, from, to)
 	if wait > bound {
-		j.verdict.addFault(healthyWaits, "%v has waited %v from %v on, with %d crashes and %d failures; the bound is %v",
+		j.verdict.addFault(healthyWaits, "%v has waited %v from %v on, with %d crashes, %d failures; the bound is %v",
 			k, rounded(wait), rounded(from), k.losses, k.failures, rounded(bound))
 	}
 	if k.handled == never && (wait > 0 || k.takes > j.job || k.delay > 0) {
@@ -129,7 +129,8 @@ func (j *judge) checkSend(k *task) {
 
 // checkDeadLetter has the second sentence.
 func (j *judge) checkDeadLetter(k *task) {
-	if !k.wasKilled || k.losses < 3 {
+	isUnlucky := k.wasKilled && k.losses >= 3
+	if !isUnlucky && k.lostAfter < handlerLimit {
 		j.verdict.addFault(healthyDies, "%v at %v, after %d crashes: %s", k, rounded(k.dead), k.losses, k.reason)
 	}
 }

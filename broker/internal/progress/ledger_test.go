@@ -100,8 +100,9 @@ func (l *ledger) beginAttempt(p *process, stage stage, records []*event.HeldReco
 		k := l.tasksOf(r.Payload)[stage]
 		k.position = event.Position{Partition: r.Partition, Offset: r.Offset}
 		k.due = min(k.due, l.now())
-		k.handled = never                                                    // a crash may have lost its acknowledgement
-		if k.behavior == healthy && (l.prefetch > 0 || l.style == batches) { // it may be lost outside a handler
+		k.handled = never // a crash may have lost its acknowledgement
+		// A record that was taken ahead may be lost outside a handler.
+		if k.behavior == healthy && (l.prefetch > 0 || l.style == batches) {
 			k.losses = max(k.losses, min(r.Attempt-1-k.failures, l.crashes))
 		}
 		a.tasks = append(a.tasks, k)
@@ -135,6 +136,7 @@ func (l *ledger) addCrash(p *process, killer *task) {
 			a.ended = l.now()
 			for _, k := range a.tasks {
 				lost[k] = true
+				k.lostAfter = a.ended - a.began
 			}
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -18,7 +19,7 @@ import (
 var (
 	seedsFlag    = flag.String("seeds", "1-5", "a seed, or the first and the last seed")
 	homesFlag    = flag.String("homes", "memory,file,cluster", "the homes, with commas")
-	troublesFlag = flag.String("troubles", "", fmt.Sprint("replaces the troubles of each seed; with commas: ", allKinds))
+	troublesFlag = flag.String("troubles", "", fmt.Sprint("the troubles of each seed, with commas: ", allKinds))
 	eventsFlag   = flag.Bool("events", false, "print a trace of the troubles, attempts, crashes and dead letters")
 )
 
@@ -32,7 +33,9 @@ func TestMain(m *testing.M) {
 func TestScenarios(t *testing.T) {
 	inEachHome(t, func(t *testing.T, kind homeKind) (sum waits) {
 		for _, s := range scenarios {
-			sum.add(runPlan(t, s.name, kind, s.plan.withDefaults()))
+			if p := s.plan.withDefaults(); !testing.Short() || p.length <= 15*time.Minute {
+				sum.add(runPlan(t, s.name, kind, p))
+			}
 		}
 		return sum
 	})
@@ -40,7 +43,7 @@ func TestScenarios(t *testing.T) {
 
 func TestSeeds(t *testing.T) {
 	if testing.Short() {
-		t.Skip("the scenarios are enough for a short run")
+		t.Skip("a short run has only the short scenarios")
 	}
 	from, to, _ := strings.Cut(*seedsFlag, "-")
 	first, err := strconv.ParseUint(from, 10, 63)

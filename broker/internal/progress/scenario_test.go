@@ -51,6 +51,19 @@ var scenarios = []struct {
 		{kind: longJobs, at: time.Minute, count: 1},
 		{kind: killers, at: 2 * time.Minute, count: 1},
 	}}},
+	// The killer must get the process to itself, although the workers of mail are never idle.
+	{"killer in a busy process", plan{workers: 3, length: 80 * time.Minute, troubles: []trouble{
+		{kind: slowFailures, at: time.Minute, stage: mail, count: 9},
+		{kind: slowFailures, at: 67 * time.Second, stage: mail, count: 9},
+		{kind: killers, at: 2 * time.Minute, count: 1},
+	}}},
+	// Each new killer hits the job, also when the job is a suspect.
+	{"killers one after the other", plan{troubles: []trouble{
+		{kind: longJobs, at: time.Minute, stage: mail, count: 1},
+		{kind: killers, at: 2 * time.Minute, count: 1},
+		{kind: killers, at: 5 * time.Minute, count: 1},
+		{kind: killers, at: 8 * time.Minute, count: 1},
+	}}},
 	{"killer that outlasts its timeout", plan{timeout: time.Second, length: 30 * time.Minute, troubles: []trouble{
 		{kind: slowKillers, at: time.Minute, count: 1},
 	}}},
@@ -66,5 +79,13 @@ var scenarios = []struct {
 	{"partitions with an overdue killer", plan{
 		orders: byPartition, partitions: 4, timeout: time.Second, length: 30 * time.Minute,
 		troubles: []trouble{{kind: slowKillers, at: time.Minute, count: 1}},
+	}},
+	// A turn for each partition would make each healthy record wait for all failing partitions.
+	{"partitions that fail slowly", plan{
+		orders: byPartition, partitions: 16, workers: 1, length: 30 * time.Minute,
+		troubles: []trouble{
+			{kind: slowFailures, at: time.Minute, count: 6},
+			{kind: burst, at: 20 * time.Minute, count: 50},
+		},
 	}},
 }

@@ -43,10 +43,11 @@ type task struct {
 	dead    time.Duration // when it became a dead letter
 	reason  string        // of the dead letter
 
-	failures  int  // attempts that ended with an error
-	losses    int  // crashes of a process that held it
-	wasKilled bool // the last of them was a kill from outside
-	crashes   int  // that it has caused
+	failures  int           // attempts that ended with an error
+	losses    int           // crashes of a process that held it
+	wasKilled bool          // the last of them was a kill from outside
+	lostAfter time.Duration // for how long its handler had run then
+	crashes   int           // that it has caused
 }
 
 func newTask(r record, now time.Duration) *task {
