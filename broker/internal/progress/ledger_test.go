@@ -113,13 +113,12 @@ func (l *ledger) beginAttempt(p *process, stage stage, records []*event.HeldReco
 	return a
 }
 
-func (l *ledger) endAttempt(a *attempt, err error) {
+func (l *ledger) endAttempt(a *attempt, hasFailed bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	a.ended = l.now()
-	isLate := l.timeout != 0 && a.ended-a.began > l.timeout
 	for _, k := range a.tasks {
-		if err != nil || isLate {
+		if hasFailed {
 			k.failures++
 		} else if k.behavior == healthy {
 			k.handled = a.ended

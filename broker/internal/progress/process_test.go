@@ -135,7 +135,9 @@ func (p *process) handle(ctx context.Context, stage stage, records ...*event.Hel
 		<-p.closed // a dead process settles nothing
 		return p.life.Err()
 	}
-	p.ledger.endAttempt(a, errors.Join(err, ctx.Err()))
+	// The broker decides whether the handler was late, because the change of a replica extends the timeout.
+	mayBeLate := p.timeout != 0 && p.ledger.now()-a.began >= p.timeout
+	p.ledger.endAttempt(a, err != nil || ctx.Err() != nil || mayBeLate && records[0].Revoked())
 	return err
 }
 
