@@ -88,4 +88,24 @@ var scenarios = []struct {
 			{kind: burst, at: 20 * time.Minute, count: 50},
 		},
 	}},
+
+	// The workers empty the first topic's log. The import must not get the room that their handlers need.
+	{"many workers in a full pipeline", plan{workers: 64, length: 10 * time.Minute, troubles: []trouble{
+		{kind: fastFailures, at: time.Minute, stage: mail, count: 1},
+		{kind: fullBroker, at: 2 * time.Minute},
+	}}},
+	// The handlers of billing time out while they wait for room, but they do not hang for ever.
+	{"pause in a full pipeline", plan{timeout: 30 * time.Second, length: 30 * time.Minute, troubles: []trouble{
+		{kind: pause, at: time.Minute, stage: mail, length: 10 * time.Minute},
+		{kind: fullBroker, at: 2 * time.Minute},
+	}}},
+	// The healthy records fail once, with the sick record of their batch. They must not wait for all due retries.
+	{"failed batch beside slowly failing keys", plan{
+		style: batches, workers: 1, length: 55 * time.Minute,
+		troubles: []trouble{
+			{kind: slowFailures, at: time.Minute, count: 12},
+			{kind: fastFailures, at: 40 * time.Minute, count: 1},
+			{kind: burst, at: 40 * time.Minute, count: 3},
+		},
+	}},
 }
