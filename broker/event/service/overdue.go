@@ -28,6 +28,8 @@ type OverdueMember interface {
 	Rejected() []int64
 	// SetOverdue tells a file or a cluster which records have overdue handlers in the service.
 	SetOverdue(ctx context.Context, records []Record) error
+	// WaitingSends returns the number of the calls that wait for room in other topics.
+	WaitingSends(ctx context.Context) (int, error)
 }
 
 // addOverdue moves a delivery from held to overdue. The caller holds the lock.
@@ -90,6 +92,20 @@ func (s *Service) reportOverdue(member OverdueMember) {
 		s.mu.Lock()
 		l.unreported -= changes
 	}
+}
+
+// hasBackPressure reports whether the service is about to end, although its overdue handlers probably only wait for
+// room in another topic. Its handlers then get more time (SV-16). In their own topic, they would wait for themselves.
+func (s *Service) hasBackPressure() bool {
+	member, ok := s.member.(OverdueMember)
+	s.mu.Lock()
+	isNearLimit := len(s.limits.overdue) >= spareOverdue // all workers may time out at once
+	s.mu.Unlock()
+	if !ok || !isNearLimit || s.options.Loop || s.isStopping() {
+		return false
+	}
+	sends, err := member.WaitingSends(s.membership)
+	return err == nil && sends >= spareOverdue/2
 }
 
 // checkOverdue ends the service if too many of its threads hang. The caller holds the lock.

@@ -20,8 +20,9 @@
 //  5. No service ends by itself while fewer than (workers + 64) / 3 records have left threads in it that hang for ever.
 //
 // A handler that hangs without a timeout keeps its worker, and so does the body of a loop even with a timeout. A batch
-// waits for its slowest record. Failing records that fill max_bytes stop the senders. A killer that needs more than
-// five minutes may take a healthy record with it. The plans stay within these limits.
+// waits for its slowest record. In a full broker, failing records with an eighth of max_bytes stop the senders to their
+// topic. A killer that needs more than five minutes may take a healthy record with it. The plans stay within these
+// limits.
 //
 // # Running it
 //

@@ -58,9 +58,9 @@ cases:
 
   - id: window-leaves-room-in-a-full-broker
     spec: [EX-24, OP-03]
-    why: a failing record does not stop the handlers that send to its partition; 264 + 32 is 237 and a quarter
+    why: a failing record does not stop the handlers that send to its partition; its 33 bytes are less than an eighth
     needs: [key_progress]
-    new: [9, {max_bytes: 237}]
+    new: [9, {max_bytes: 272}]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
@@ -68,15 +68,15 @@ cases:
       - {call: [publish, t, 0, x], returns: 0}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
       - {call: [next_at, t, g, m, [[0, 1, retry, 1000]], 0, 0], returns: {settled: [1], records: []}}
-      - {for: i, from: 0, to: 6, each: [{call: [publish, u, 0, x], returns: $(i)}]}
+      - {for: i, from: 0, to: 7, each: [{call: [publish, u, 0, x], returns: $(i)}]}
       - {call: [publish, u, 0, x], returns: -1}
       - {call: [publish, t, 0, x], returns: 1}
       - {call: [publish, t, 0, x], returns: -1}
 
-  - id: window-leaves-no-room-beyond-a-quarter
+  - id: window-leaves-no-room-from-an-eighth
     spec: [EX-24, OP-03]
     why: otherwise an outage would fill the memory
-    new: [9, {max_bytes: 236}]
+    new: [9, {max_bytes: 271}]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
@@ -84,6 +84,6 @@ cases:
       - {call: [publish, t, 0, x], returns: 0}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
       - {call: [next_at, t, g, m, [[0, 1, retry, 1000]], 0, 0], returns: {settled: [1], records: []}}
-      - {for: i, from: 0, to: 6, each: [{call: [publish, u, 0, x], returns: $(i)}]}
+      - {for: i, from: 0, to: 7, each: [{call: [publish, u, 0, x], returns: $(i)}]}
       - {call: [publish, u, 0, x], returns: -1}
       - {call: [publish, t, 0, x], returns: -1}

@@ -91,7 +91,7 @@ type EventRules struct {
 	// GivesWay reports whether a front leaves its turn to the dead letters of its key that are offered again (EX-24).
 	GivesWay func(EventEntry) bool
 
-	// Margin returns by how many bytes the broker may exceed max_bytes before windows make a partition full (EX-24).
+	// Margin returns from how many bytes on the windows of a topic take room in a full broker (EX-24).
 	Margin func(maxBytes int64) int64
 
 	// Droppable returns the partition whose first record the history drops next, of those that may lose it (EX-45).
@@ -162,7 +162,7 @@ func CorrectEventRules() EventRules {
 		Reason:         wholeCharacters,
 		Fronts:         frontsWithoutARest,
 		GivesWay:       isKeyedRecord,
-		Margin:         func(maxBytes int64) int64 { return maxBytes / 4 },
+		Margin:         func(maxBytes int64) int64 { return maxBytes / 8 },
 
 		HistoryDuration: Range{0, 315_360_000_000},
 		Droppable:       enteredFirst,

@@ -32,7 +32,11 @@ func (e *Event) HasRoom(topic *EventTopic, partition int) bool {
 
 // retains reports whether the partition has a record in its log, or beyond the margin in a window (EX-24).
 func (e *Event) retains(t *EventTopic, partition int) bool {
-	isBeyondMargin := e.Rules.Stored(e)+recordBytes-e.MaxBytes > e.Rules.Margin(e.MaxBytes)
+	var inWindows int64
+	for _, group := range t.Groups {
+		inWindows += group.inWindows(false)
+	}
+	isBeyondMargin := inWindows >= e.Rules.Margin(e.MaxBytes)
 	for _, group := range t.Groups {
 		if isBeyondMargin && len(group.window(partition)) > 0 {
 			return true

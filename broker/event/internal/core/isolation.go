@@ -27,6 +27,7 @@ const (
 type claimedDelivery struct {
 	holder    *member
 	session   remote.Session
+	taken     int64 // number of the call
 	since     int64 // without outages (CL-06)
 	suspicion suspicion
 }
@@ -50,14 +51,16 @@ func claimedDeliveries(groups iter.Seq[*group]) iter.Seq[claimedDelivery] {
 func (g *group) yieldDeliveries(yield func(claimedDelivery) bool) bool {
 	if g.keys != nil {
 		for _, e := range g.keys.inFlight {
-			if !yield(claimedDelivery{e.holder, e.Claim.Session, e.Since + e.Claim.Paused, e.suspicion()}) {
+			claim := e.Claim
+			if !yield(claimedDelivery{e.holder, claim.Session, claim.Taken, e.Since + claim.Paused, e.suspicion()}) {
 				return false
 			}
 		}
 	}
 	for _, i := range base.Partitions(g.inFlight & g.deliveries.numbered) {
 		claim := g.claims.Partitions[i]
-		d := claimedDelivery{g.holder(i), claim.Session, g.deliveries.progress[i].since + claim.Paused, g.suspicion(i)}
+		since := g.deliveries.progress[i].since + claim.Paused
+		d := claimedDelivery{g.holder(i), claim.Session, claim.Taken, since, g.suspicion(i)}
 		if d.holder.handsOver() && !yield(d) {
 			return false
 		}
@@ -84,13 +87,20 @@ func (r *Replicated) takeTimes(m *member) takeTimes {
 		return at
 	}
 	session := m.session()
+	var primeEnd int64 // of the prime suspect that the connection runs
 	for d := range claimedDeliveries(maps.Keys(r.suspectGroups)) {
 		if d.session != session || d.suspicion == cleared {
 			continue
 		}
-		end, holdsOthers := d.deadline(trialHandOvers), d.suspicion == primeSuspect
-		if !r.progressRules {
-			end, holdsOthers = d.deadline(1), d.holder.group == m.group
+		end := d.deadline(trialHandOvers)
+		holdsOthers := false
+		switch {
+		case !r.progressRules:
+			end = d.deadline(1)
+			holdsOthers = d.holder.group == m.group
+		case d.suspicion == primeSuspect:
+			primeEnd = max(primeEnd, end)
+			holdsOthers = !r.waitsForRoom(session, d.taken) // an earlier send is not that of its handler
 		}
 		at.suspect = max(at.suspect, end)
 		if holdsOthers && end > at.others {
@@ -98,16 +108,14 @@ func (r *Replicated) takeTimes(m *member) takeTimes {
 		}
 	}
 	if due := m.primeDue(); due != base.Never {
-		at.prime = max(due, at.others, r.idleAt(session))
-		at.booking = max(due, at.others)
+		at.prime = max(due, primeEnd, r.idleAt(session))
+		at.booking = max(due, primeEnd)
 		for rival := range m.rivals {
 			at.booking = max(at.booking, rival.BookedUntil)
 		}
 	}
 	for booker := range r.bookers {
-		// A handler that waits for room may need the other services of its process, so the booking could wait for
-		// itself.
-		if booker.session() == session && booker.BookedUntil > at.others && !r.waitsForRoom(session) {
+		if booker.session() == session && booker.BookedUntil > at.others && !r.waitsForRoom(session, 0) {
 			at.others, at.heldBy = booker.BookedUntil, booker.group
 		}
 	}
@@ -168,9 +176,11 @@ func (r *Replicated) idleAt(session remote.Session) (at int64) {
 	return at
 }
 
-func (r *Replicated) waitsForRoom(session remote.Session) bool {
+// waitsForRoom reports whether a send of the session waits that came after the call with this number. A handler that
+// waits for room may need the other services of its process, so an isolation would wait for itself.
+func (r *Replicated) waitsForRoom(session remote.Session, after int64) bool {
 	for _, s := range r.senders {
-		if s.session == session && s.isWaiting() {
+		if s.session == session && s.call > after && s.isWaiting() {
 			return true
 		}
 	}

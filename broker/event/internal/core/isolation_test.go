@@ -129,6 +129,21 @@ func TestIsolation_ABookingHoldsOnlyWhileItHelps(t *testing.T) {
 	}
 }
 
+func TestIsolation_OnlyItsOwnSendLetsOthersRunBesideAPrimeSuspect(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "healthy")
+		s.loseBesideOthers(3)
+		s.send(1, "1", "2", "3", "4")
+		waitForRoom := func() { block.Must(s.Send("t", "", base.SendOptions{Partition: new(1)}, true)) }
+		s.call(1, waitForRoom)
+		s.take(s.m, 1)
+		s.call(2, waitForRoom)
+		assert.Empty(t, s.takeOther())
+		s.call(1, waitForRoom)
+		assert.NotEmpty(t, s.takeOther())
+	})
+}
+
 func TestIsolation_ARecordThatCrashesInEveryOtherAttemptEnds(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.send(0, "killer")

@@ -2,6 +2,7 @@ package core
 
 import (
 	"math/bits"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -113,6 +114,16 @@ func (t *topicState) endBackoffs(g *group, only *base.Position) int {
 		return g.keys.endBackoffsByKey(only)
 	}
 	return t.endBackoffsByPartition(g, only)
+}
+
+// hasDueRetry reports whether a record waits for a worker although its back-off has ended.
+func (g *group) hasDueRetry(now int64) bool {
+	if g.keys != nil {
+		return slices.ContainsFunc(g.keys.windows, func(w window) bool { return w.backingOff.due() <= now })
+	}
+	d := g.deliveries
+	waiting := d.backingOff & (g.ready | d.toRedeliver) &^ g.inFlight
+	return slices.ContainsFunc(base.Partitions(waiting), func(i int) bool { return d.progress[i].backoffEnd <= now })
 }
 
 // retriesOf returns what the group knows of the failed attempts of a pending record.

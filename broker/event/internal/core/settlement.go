@@ -69,6 +69,9 @@ func (t *topicState) decideOutcome(
 	}
 	if outcome == base.Retry && m.retriesByTime() {
 		backoff = max(backoff, 1) // otherwise fast attempts would add no time, and take no turns with other records
+		if why.failedBatch && t.replicated.hasProgressRules() && m.group.hasDueRetry(now) {
+			backoff = 0 // the record is probably healthy, so it must not queue behind the retries of others (SV-27)
+		}
 		a.retries.Time = min(a.retryTime(now)+backoff, base.MaxDelay.Milliseconds())
 	}
 	if a.number > 1 && (outcome == base.Retry || outcome == base.Reject) && t.replicated.hasProgressRules() {

@@ -261,3 +261,16 @@ func (v View) FindStart(group string, partition int, start int64) int64 {
 	}
 	return p.offsetAt(start, read)
 }
+
+// WaitingSends returns the number of the calls that wait for room in all topics but one.
+func (b *Broker) WaitingSends(except string) (count int, err error) {
+	err = b.EachView(func(topic string, v View) {
+		if topic == except {
+			return
+		}
+		for _, queue := range v.topic.senders {
+			count += queue.Len()
+		}
+	})
+	return count, err
+}

@@ -163,6 +163,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return b.IsPaused(c.Topic, c.Group)
 	case protocol.History:
 		return inspect.History(b, c.Topic)
+	case protocol.WaitingSends:
+		return b.WaitingSends(c.Topic)
 	case protocol.Suspects:
 		return r.Suspects(), nil
 	case protocol.FindRecord:

@@ -94,6 +94,7 @@ var (
 	History       = define(5, "history", Queries, nil)
 	FindRecord    = define(6, "find", Queries, nil)
 	Suspects      = define(7, "suspects", Queries, nil)
+	WaitingSends  = define(7, "waiting_sends", Queries, nil)
 )
 
 // An Operation is a line of the table.

@@ -45,8 +45,8 @@ var workers = []fault{
 		What:  "In a full broker, a record in a window makes its partition full.",
 		Rules: func(r *rules) { r.Margin = func(int64) int64 { return 0 } },
 	}, {
-		What:  "Records in windows may exceed max_bytes by a third.",
-		Rules: func(r *rules) { r.Margin = func(maxBytes int64) int64 { return maxBytes / 3 } },
+		What:  "In a full broker, windows leave room up to a seventh of max_bytes.",
+		Rules: func(r *rules) { r.Margin = func(maxBytes int64) int64 { return maxBytes / 7 } },
 	}, {
 		What: "Dead letters that are offered again need no room.",
 		Rules: func(r *rules) {
