@@ -71,6 +71,15 @@ func (s *Service) noteOverdueChange() {
 	}
 }
 
+// repeatOverdue follows each change of the group's members, because the group forgets the list when a lease ends.
+func (s *Service) repeatOverdue() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.limits.overdue) > 0 {
+		s.noteOverdueChange()
+	}
+}
+
 func (s *Service) reportOverdue(member OverdueMember) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -136,7 +145,7 @@ func (s *Service) skipIfHung(d *Delivery) bool {
 			hung++
 		}
 	}
-	if hung < maxOverdueOfRecord || s.options.RetryFor == 0 || !s.options.Replaces {
+	if hung < maxOverdueOfRecord || s.options.RetryFor == 0 || s.options.HandlerTimeout == 0 || !s.options.Replaces {
 		return false
 	}
 	s.calls++

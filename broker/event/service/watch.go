@@ -15,6 +15,7 @@ func (s *Service) watch() {
 		if moved == nil {
 			s.checkMember(context.Background())
 		}
+		s.repeatOverdue()
 		s.replaceRejected()
 		select {
 		case scanDue <- struct{}{}:

@@ -11,8 +11,8 @@
 //  1. A healthy record whose key is free waits at most 10 s + 2 A + two healthy jobs. Some events add a delay, which
 //     wears off at a quarter of the speed of time. A pause adds its length. A crash adds the time until its process
 //     works again, and 2 H if it is at least the third for some record. A burst adds twice its work for each worker
-//     that can take it; the first attempts of sick records, redeliveries and replays are such work. A record of two
-//     crashes also waits H for each other such record.
+//     that can take it; the first attempts of sick records, redeliveries, replays and what an overdue handler sends
+//     are such work. A record of two crashes also waits H for each other such record.
 //  2. A healthy record never becomes a dead letter, unless a kill from outside is its third or a later crash, or it
 //     outlasts H.
 //  3. A killer crashes at most four processes, and one more for each other process in which its overdue handler runs.

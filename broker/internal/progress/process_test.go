@@ -137,7 +137,11 @@ func (p *process) handle(ctx context.Context, stage stage, records ...*event.Hel
 	}
 	// The broker decides whether the handler was late, because the change of a replica extends the timeout.
 	mayBeLate := p.timeout != 0 && p.ledger.now()-a.began >= p.timeout
-	p.ledger.endAttempt(a, err != nil || ctx.Err() != nil || mayBeLate && records[0].Revoked())
+	hasFailed := err != nil || ctx.Err() != nil || mayBeLate && records[0].Revoked()
+	p.ledger.endAttempt(a, hasFailed)
+	if hasFailed && err == nil && stage == billing { // it has sent its results, and so will the next attempt
+		p.ledger.addBurst(len(records), record{stage: mail, takes: p.job})
+	}
 	return err
 }
 

@@ -34,6 +34,9 @@ func (s *Sender) newIDs(yield func(int, stored.IDHash) bool) {
 // awaitIDs lists the ids of a sender that begins to wait.
 func (t *topicState) awaitIDs(s *Sender) {
 	for i, id := range s.newIDs {
+		if t.ids == nil { // a file must store even a call that is then refused, because the new state stays
+			t.progressCount++
+		}
 		t.ensureIDs()
 		t.ids.awaited[id] = append(t.ids.awaited[id], awaitedID{s, i})
 	}

@@ -1,7 +1,6 @@
 package core
 
 import (
-	"iter"
 	"maps"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -12,7 +11,7 @@ import (
 // has the states.
 //
 // A connection runs one suspect at a time, beside other records. A prime suspect runs alone. So a busy connection first
-// books it: the connection then takes no record in any group, until its handlers have finished.
+// books it: the connection then takes no record in any group, until its handlers have finished or are taken to hang.
 
 const (
 	// trialHandOvers is after how many hand-overs a suspect in flight is taken to hang. With only one, a healthy job of
@@ -27,7 +26,6 @@ const (
 type claimedDelivery struct {
 	holder    *member
 	session   remote.Session
-	taken     int64 // number of the call
 	since     int64 // without outages (CL-06)
 	suspicion suspicion
 }
@@ -37,35 +35,38 @@ func (d claimedDelivery) deadline(handOvers int64) int64 {
 	return d.since + handOvers*base.Milliseconds(d.holder.rules.HandOver)
 }
 
-// claimedDeliveries yields the deliveries of these groups, in no order.
-func claimedDeliveries(groups iter.Seq[*group]) iter.Seq[claimedDelivery] {
-	return func(yield func(claimedDelivery) bool) {
-		for g := range groups {
-			if !g.yieldDeliveries(yield) {
+func (e *entry) claimedDelivery() claimedDelivery {
+	return claimedDelivery{e.holder, e.Claim.Session, e.Since + e.Claim.Paused, e.suspicion()}
+}
+
+// claimedDeliveries returns the deliveries of these partitions in a group ordered by partition.
+func (g *group) claimedDeliveries(partitions uint64) (all []claimedDelivery) {
+	for _, i := range base.Partitions(partitions & g.inFlight & g.deliveries.numbered) {
+		if claim := g.claims.Partitions[i]; g.holder(i).handsOver() {
+			since := g.deliveries.progress[i].since + claim.Paused
+			all = append(all, claimedDelivery{g.holder(i), claim.Session, since, g.suspicion(i)})
+		}
+	}
+	return all
+}
+
+// runningSuspects yields the suspects in flight, in no order. Each watch calls it, so it reads no other deliveries.
+func (r *Replicated) runningSuspects(yield func(claimedDelivery) bool) {
+	for g := range r.suspectGroups {
+		for _, d := range g.claimedDeliveries(g.suspected()) {
+			if !yield(d) {
+				return
+			}
+		}
+		if g.keys == nil {
+			continue
+		}
+		for _, e := range g.keys.runningSuspects {
+			if !yield(e.claimedDelivery()) {
 				return
 			}
 		}
 	}
-}
-
-func (g *group) yieldDeliveries(yield func(claimedDelivery) bool) bool {
-	if g.keys != nil {
-		for _, e := range g.keys.inFlight {
-			claim := e.Claim
-			if !yield(claimedDelivery{e.holder, claim.Session, claim.Taken, e.Since + claim.Paused, e.suspicion()}) {
-				return false
-			}
-		}
-	}
-	for _, i := range base.Partitions(g.inFlight & g.deliveries.numbered) {
-		claim := g.claims.Partitions[i]
-		since := g.deliveries.progress[i].since + claim.Paused
-		d := claimedDelivery{g.holder(i), claim.Session, claim.Taken, since, g.suspicion(i)}
-		if d.holder.handsOver() && !yield(d) {
-			return false
-		}
-	}
-	return true
 }
 
 // takeTimes has the times from which the suspects of a member's connection let the member take each kind of record.
@@ -80,43 +81,49 @@ type takeTimes struct {
 // mayHaveSuspects is false if no group has a suspect. r may be nil.
 func (r *Replicated) mayHaveSuspects() bool { return r != nil && len(r.suspectGroups) > 0 }
 
-// takeTimes changes nothing.
-func (r *Replicated) takeTimes(m *member) takeTimes {
+// takeTimes is for a member of the topic. It changes nothing.
+func (t *topicState) takeTimes(m *member) takeTimes {
+	r := t.replicated
 	at := takeTimes{prime: base.Never, booking: base.Never}
 	if !m.handsOver() {
 		return at
 	}
 	session := m.session()
-	var primeEnd int64 // of the prime suspect that the connection runs
-	for d := range claimedDeliveries(maps.Keys(r.suspectGroups)) {
-		if d.session != session || d.suspicion == cleared {
-			continue
+	holdOthers := func(until int64, by *group) {
+		if until > at.others {
+			at.others = until
+			at.heldBy = by
 		}
-		end := d.deadline(trialHandOvers)
-		holdsOthers := false
-		switch {
+	}
+	// A handler that waits for room in this topic may need this member. So neither a suspect of another topic nor a
+	// booking holds it up then. A prime suspect does, and gets its room from lendRoom.
+	for d := range r.runningSuspects {
+		switch g := d.holder.group; {
+		case d.session != session:
+		case !r.progressRules && g == m.group:
+			holdOthers(d.deadline(1), g)
 		case !r.progressRules:
-			end = d.deadline(1)
-			holdsOthers = d.holder.group == m.group
+			at.suspect = max(at.suspect, d.deadline(1))
 		case d.suspicion == primeSuspect:
-			primeEnd = max(primeEnd, end)
-			holdsOthers = !r.waitsForRoom(session, d.taken) // an earlier send is not that of its handler
-		}
-		at.suspect = max(at.suspect, end)
-		if holdsOthers && end > at.others {
-			at.others, at.heldBy = end, d.holder.group
+			holdOthers(d.deadline(trialHandOvers), g)
+		case r.suspectGroups[g] == t || !r.waitsForRoom(session, t):
+			at.suspect = max(at.suspect, d.deadline(trialHandOvers))
 		}
 	}
 	if due := m.primeDue(); due != base.Never {
-		at.prime = max(due, primeEnd, r.idleAt(session))
-		at.booking = max(due, primeEnd)
-		for rival := range m.rivals {
-			at.booking = max(at.booking, rival.BookedUntil)
+		idle := r.idleAt(session)
+		if m.BookedUntil != 0 { // deliveries that have begun in spite of the booking must not put it off for ever
+			idle = min(idle, m.BookedUntil-bookingMargin)
 		}
+		at.booking = max(due, at.others)
+		at.prime = max(at.booking, idle)
 	}
 	for booker := range r.bookers {
-		if booker.session() == session && booker.BookedUntil > at.others && !r.waitsForRoom(session, 0) {
-			at.others, at.heldBy = booker.BookedUntil, booker.group
+		if m.sharesRecordsWith(booker) {
+			at.booking = max(at.booking, booker.BookedUntil)
+		}
+		if booker.session() == session && !r.waitsForRoom(session, t) {
+			holdOthers(booker.BookedUntil, booker.group)
 		}
 	}
 	at.suspect = max(at.suspect, at.others)
@@ -146,86 +153,112 @@ func (m *member) primeDue() int64 {
 	return due
 }
 
-// rivals yields the members that can take the same records as this member, including itself.
-func (m *member) rivals(yield func(*member) bool) {
-	for _, other := range m.group.byName {
-		if (other == m || m.group.keys != nil) && !yield(other) {
-			return
-		}
-	}
-}
-
-// bookers yields the members that have booked a prime suspect which still waits. The bookings may have expired.
-func (r *Replicated) bookers(yield func(*member) bool) {
-	for g := range r.suspectGroups {
-		for _, m := range g.byName {
-			if m.BookedUntil != 0 && m.primeDue() != base.Never && !yield(m) {
-				return
-			}
-		}
-	}
+func (m *member) sharesRecordsWith(other *member) bool {
+	return other == m || other.group == m.group && m.group.keys != nil
 }
 
 // idleAt returns the time from which a prime suspect waits for no delivery of the session.
 func (r *Replicated) idleAt(session remote.Session) (at int64) {
-	for d := range claimedDeliveries(r.allGroups) {
-		if d.session == session {
-			at = max(at, d.deadline(1))
+	for g := range r.allGroups {
+		for _, i := range g.takenBy(session, base.AllPartitions) {
+			at = max(at, g.deadline(i))
+		}
+		for _, e := range g.keys.takenBy(session) {
+			at = max(at, e.claimedDelivery().deadline(1))
 		}
 	}
 	return at
 }
 
-// waitsForRoom reports whether a send of the session waits that came after the call with this number. A handler that
-// waits for room may need the other services of its process, so an isolation would wait for itself.
-func (r *Replicated) waitsForRoom(session remote.Session, after int64) bool {
+// waitsForRoom reports whether a send of the session waits in this topic.
+func (r *Replicated) waitsForRoom(session remote.Session, t *topicState) bool {
 	for _, s := range r.senders {
-		if s.session == session && s.call > after && s.isWaiting() {
+		if s.session == session && s.state == t && s.isWaiting() {
 			return true
 		}
 	}
 	return false
 }
 
-// book precedes a take. It books a prime suspect for the member, or ends its bookings if the member can take it now.
-func (t *topicState) book(m *member, now int64) {
-	switch at := t.replicated.takeTimes(m); {
-	case at.prime <= now:
-		for rival := range m.rivals {
-			if rival.BookedUntil != 0 {
-				rival.BookedUntil = 0
-				t.progressCount++
-			}
+// lendRoom lets the current send exceed max_bytes by half if its connection runs a prime suspect. That handler may
+// otherwise wait for a service which its own isolation has stopped. The send never overtakes one of its connection. If
+// lendRoom returns true, the caller must call endLoan.
+func (r *Replicated) lendRoom(t *topicState) bool {
+	if !r.mayHaveSuspects() || !t.budget.isFull() || r.waitsForRoom(r.call.Session, t) {
+		return false
+	}
+	for d := range r.runningSuspects {
+		if d.session == r.call.Session && d.suspicion == primeSuspect && d.deadline(trialHandOvers) > r.now {
+			t.budget.lent = t.budget.max / 2
+			return true
 		}
-	case at.booking <= now:
+	}
+	return false
+}
+
+func (b *budget) endLoan() { b.lent = 0 }
+
+// book precedes a take. It books a prime suspect that the member cannot take yet.
+func (t *topicState) book(m *member, now int64) {
+	if at := t.takeTimes(m); at.booking <= now && now < at.prime {
 		m.BookedUntil = at.prime + bookingMargin
+		t.replicated.bookers[m] = true
 		t.progressCount++
 	}
 }
 
-// listSuspectGroups follows each change that may make a suspect.
-func (r *Replicated) listSuspectGroups() {
+// noteTaken follows a take. If the member has taken a prime suspect, the next one needs a new booking.
+func (r *Replicated) noteTaken(m *member, first *base.ConsumerRecord) {
+	taken := m.group.suspicion(first.Partition)
+	if k := m.group.keys; k != nil {
+		taken = k.inFlight[first.Delivery].suspicion()
+	}
+	if taken == primeSuspect {
+		r.endBookings(m.sharesRecordsWith)
+	}
+}
+
+// endBookings ends the bookings of the chosen members.
+func (r *Replicated) endBookings(chosen func(*member) bool) {
+	for m := range r.bookers {
+		if chosen(m) {
+			m.BookedUntil = 0
+			delete(r.bookers, m)
+		}
+	}
+}
+
+// listSuspects follows each change that may make a suspect.
+func (r *Replicated) listSuspects() {
 	r.suspectGroups = map[*group]*topicState{}
+	r.bookers = map[*member]bool{}
 	for _, t := range r.Broker.topics.all() {
 		for _, g := range t.groupList {
 			r.suspectGroups[g] = t
+			for _, m := range g.byName {
+				if m.BookedUntil != 0 {
+					r.bookers[m] = true
+				}
+			}
 		}
 	}
-	r.pruneSuspectGroups()
+	r.pruneSuspects()
 }
 
-// pruneSuspectGroups must not run during a take, because a record is then neither in a queue nor in flight.
-func (r *Replicated) pruneSuspectGroups() {
+// pruneSuspects follows each call. It must not run during a take, because a record is then neither in a queue nor in
+// flight.
+func (r *Replicated) pruneSuspects() {
 	maps.DeleteFunc(r.suspectGroups, func(g *group, t *topicState) bool {
 		return g.countSuspects() == 0 || t.stale.Load() || t.groups[g.name] != g
 	})
+	r.endBookings(func(m *member) bool { return r.suspectGroups[m.group] == nil || m.primeDue() == base.Never })
 	r.wasRestricted = r.isRestricted()
 }
 
 // isRestricted reports whether suspects may keep some connection from a record.
 func (r *Replicated) isRestricted() bool {
-	for d := range claimedDeliveries(maps.Keys(r.suspectGroups)) {
-		if d.suspicion != cleared && d.deadline(trialHandOvers) > r.now {
+	for d := range r.runningSuspects {
+		if d.deadline(trialHandOvers) > r.now {
 			return true
 		}
 	}

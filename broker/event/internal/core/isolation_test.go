@@ -3,6 +3,7 @@ package core
 import (
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
@@ -22,10 +23,14 @@ type crashScene struct {
 	m, n base.Member
 }
 
+const sceneBytes = 10_000
+
 func inCrashScenes(t *testing.T, test func(*testing.T, *crashScene)) {
 	for _, order := range bothOrders {
 		t.Run(string(order), func(t *testing.T) {
-			s := &crashScene{replica: newReplica(t, 4, 3)}
+			o := broker.Options{MaxBytes: sceneBytes, MaxPayload: sceneBytes}
+			s := &crashScene{replica: newEmptyReplica(t, 4, o)}
+			s.call(1, func() { block.Must(s.Broker.Create("t", 3)) })
 			s.m = s.join(1, "g", "m", base.Rules{Order: order, RetryFor: time.Hour, HandOver: time.Second})
 			s.n = base.Member{Topic: "u", Group: "h", Name: "n", Rules: &base.Rules{Order: order, HandOver: time.Second}}
 			s.sessions["n"] = 1
@@ -113,7 +118,7 @@ func TestIsolation_ABookingHoldsOnlyWhileItHelps(t *testing.T) {
 		"time":         func(s *crashScene) { s.MoveWaits(-2 * time.Second) },
 		"a send waits": func(s *crashScene) {
 			for range 5 {
-				block.Must(s.Send("t", "", base.SendOptions{Partition: new(1)}, true))
+				block.Must(s.Send("u", "", base.SendOptions{Partition: new(1)}, true))
 			}
 		},
 	} {
@@ -129,18 +134,37 @@ func TestIsolation_ABookingHoldsOnlyWhileItHelps(t *testing.T) {
 	}
 }
 
-func TestIsolation_OnlyItsOwnSendLetsOthersRunBesideAPrimeSuspect(t *testing.T) {
+func TestIsolation_AWaitingSendDoesNotStarveAPrimeSuspect(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.loseBesideOthers(3)
+		for range 9 {
+			s.call(1, func() { block.Must(s.Send("u", "", base.SendOptions{Partition: new(1)}, true)) })
+		}
+		for range 2 {
+			require.NotEmpty(t, s.takeOther())
+			s.take(s.m, 0)
+			s.now += 500
+		}
+		s.take(s.m, 1)
+	})
+}
+
+func TestIsolation_APrimeSuspectCanSendToAFullBroker(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		send := func(session remote.Session, bytes int) (isSent bool) {
+			s.call(session, func() {
+				isSent = block.Must(s.Send("u", strings.Repeat("x", bytes), base.SendOptions{}, true)).Waiting == 0
+			})
+			return isSent
+		}
 		s.send(0, "healthy")
 		s.loseBesideOthers(3)
-		s.send(1, "1", "2", "3", "4")
-		waitForRoom := func() { block.Must(s.Send("t", "", base.SendOptions{Partition: new(1)}, true)) }
-		s.call(1, waitForRoom)
+		require.True(t, send(2, sceneBytes))
 		s.take(s.m, 1)
-		s.call(2, waitForRoom)
-		assert.Empty(t, s.takeOther())
-		s.call(1, waitForRoom)
-		assert.NotEmpty(t, s.takeOther())
+		assert.False(t, send(2, 1), "another connection")
+		assert.True(t, send(1, sceneBytes/2))
+		assert.False(t, send(1, 1))
 	})
 }
 

@@ -137,7 +137,7 @@ func (g *group) retriesOf(p *Pending) *stored.Retries {
 // countSuspects returns the number of the group's suspects, including the prime suspects.
 func (g *group) countSuspects() int {
 	if k := g.keys; k != nil {
-		return len(k.suspects) + len(k.primes) + k.suspectsInFlight
+		return len(k.suspects) + len(k.primes) + len(k.runningSuspects)
 	}
 	d := g.ensureDeliveries()
 	return bits.OnesCount64(d.suspects) + bits.OnesCount64(d.suspectRedeliveries)

@@ -54,7 +54,13 @@ func (t *topicState) hasSuccessor(g *group, r *base.ConsumerRecord) bool {
 	if r.ID() == "" {
 		return false
 	}
-	defer remote.CatchBlockError(new(error))
+	var damage error
+	defer func() {
+		if damage != nil { // another process may have that block in its cache
+			stored.NoteGap(t.replicated.blockReader())
+		}
+	}()
+	defer remote.CatchBlockError(&damage)
 	place, found := t.findPlace(stored.HashID(r.ID()))
 	at := base.Position{Partition: int(place.Partition), Offset: place.Offset}
 	if !found || place.Delayed || place.Gone || at == (base.Position{Partition: r.Partition, Offset: r.Offset}) {

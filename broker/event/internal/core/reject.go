@@ -114,8 +114,8 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 	return true, nil
 }
 
-// noteRejected lets the holder's service find the worker that it must replace (SV-28). The list never shrinks, because
-// the service only reads it.
+// noteRejected lets the holder's service find the worker that it must replace (SV-28). The service only reads the
+// list, so old numbers leave it only when it is full.
 func (t *topicState) noteRejected(holder *member, delivery int64) {
 	if holder.rules == nil || !t.replicated.hasProgressRules() {
 		return

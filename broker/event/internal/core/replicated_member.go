@@ -171,6 +171,9 @@ func (r *Replicated) Next(
 	for i := range taken.Records {
 		r.claimDelivery(taker.group, taken.Records[i].Partition, taken.Records[i].Delivery)
 	}
+	if r.mayHaveSuspects() && len(taken.Records) > 0 {
+		r.noteTaken(taker, &taken.Records[0])
+	}
 	if k := taker.group.keys; k != nil && !r.isFile() {
 		k.turns.note(taker, len(taken.Records) > 0, r.time())
 	}

@@ -26,6 +26,9 @@ func (r *Replicated) Send(topic, payload string, o base.SendOptions, mayWait boo
 	if err != nil {
 		return base.Sent{}, err
 	}
+	if r.lendRoom(t.state) {
+		defer t.state.budget.endLoan()
+	}
 	o.Time = r.orCallTime(o.Time)
 	receipt, s, err := t.StartSend(payload, &o)
 	switch {
@@ -43,6 +46,9 @@ func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWa
 	t, err := r.Broker.Topic(topic)
 	if err != nil {
 		return base.Sent{}, err
+	}
+	if r.lendRoom(t.state) {
+		defer t.state.budget.endLoan()
 	}
 	var timeout time.Duration
 	if mayWait {

@@ -16,7 +16,7 @@ func (r *Replicated) Suspects() (found []remote.Suspects) {
 		for _, g := range t.sortedGroups() {
 			s := remote.Suspects{Topic: t.name, Group: g.name, Records: g.countSuspects()}
 			for _, name := range slices.Sorted(maps.Keys(g.byName)) {
-				if at := r.takeTimes(g.byName[name]); at.others > r.Broker.callTime() {
+				if at := t.takeTimes(g.byName[name]); at.others > r.Broker.callTime() {
 					s.Member = name
 					s.PrimeTopic = r.suspectGroups[at.heldBy].name
 					s.PrimeGroup = at.heldBy.name

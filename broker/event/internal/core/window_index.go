@@ -106,10 +106,12 @@ func (x *windowIndex) bucket(kind int, number int64) **indexLink {
 }
 
 func (e *entry) indexNumber(kind int) int64 {
-	switch kind {
-	case byID:
+	switch {
+	case kind == byID:
 		return int64(e.idHint())
-	case byKey:
+	case kind == byKey && e.Key == 0: // it has no backlog, so no search must meet it
+		return -1
+	case kind == byKey:
 		return int64(stored.HintOf(e.Key))
 	}
 	return e.Offset

@@ -254,6 +254,13 @@ func (n *Notebook) addSearch(fact note, found bool) {
 // hasSearched reports whether the current replay knows that the runs lack each id without a note. n may be nil.
 func (n *Notebook) hasSearched() bool { return n != nil && n.mode == notebookRecalling && n.lacksIDs }
 
+// NoteGap says that the current change depends on something that a replay may not find.
+func NoteGap(from remote.BlockReader) {
+	if n, _ := notebookOf(from); n != nil && n.mode == notebookTaking {
+		n.hasGap = true
+	}
+}
+
 // recall returns the result of a search in blocks, which a replay does not repeat.
 func recall(from remote.BlockReader, key noteKey, search func(blocks remote.BlockReader) string) string {
 	n, blocks := notebookOf(from)
