@@ -108,4 +108,22 @@ var scenarios = []struct {
 			{kind: burst, at: 40 * time.Minute, count: 3},
 		},
 	}},
+
+	// The handlers of billing need room that only mail can make, while both groups have suspects.
+	{"prime suspect in a full pipeline", drawPlan(82, []troubleKind{fullBroker, storm, slowKillers}, true)},
+	{"suspects in a full pipeline", drawPlan(83, []troubleKind{fullBroker, storm, slowKillers}, true)},
+	// If the jobs ran beside the killer again, each would then need the process for itself.
+	{"killer beside many jobs", plan{workers: 30, length: 3 * time.Hour, troubles: []trouble{
+		{kind: longJobs, at: time.Minute, count: 8, length: time.Second},
+		{kind: killers, at: 2 * time.Minute, count: 1},
+	}}},
+	// The job becomes a prime suspect. The slow killer must not begin while the job waits for the other handlers.
+	{"killer during a booking", plan{workers: 3, length: 80 * time.Minute, troubles: []trouble{
+		{kind: slowFailures, at: time.Minute, stage: mail, count: 9},
+		{kind: slowFailures, at: 67 * time.Second, stage: mail, count: 9},
+		{kind: longJobs, at: 30 * time.Second, count: 1},
+		{kind: kills, at: 40 * time.Second, count: 2, length: 15 * time.Second},
+		{kind: kills, at: 3 * time.Minute, count: 1},
+		{kind: slowKillers, at: 7 * time.Minute, count: 1},
+	}}},
 }

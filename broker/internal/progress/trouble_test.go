@@ -1,6 +1,7 @@
 package progress
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -46,7 +47,7 @@ type trouble struct {
 	at     time.Duration
 	stage  stage
 	count  int           // of records or kills
-	length time.Duration // of a pause, or between two kills or delayed records
+	length time.Duration // of a pause, or between two kills, jobs or delayed records
 }
 
 func (t trouble) String() string {
@@ -86,7 +87,7 @@ func (s *simulation) cause(t trouble) {
 	case longJobs:
 		for i := range t.count {
 			s.produce(record{key: t.key(i), stage: t.stage, takes: longJob})
-			sleep(s.ctx, longJob/2)
+			sleep(s.ctx, cmp.Or(t.length, longJob/2))
 		}
 	case delays:
 		s.sendDelayed(t)
