@@ -147,7 +147,8 @@ func TestSamples_StayReadable(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
 			read := func() string {
-				return answersOf(open(t, copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})), level)
+				restored := copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})
+				return answersOf(open(t, restored), level)
 			}
 			assert.Equal(t, want, codectest.WithRulesOf(level, read), path)
 			assert.Equal(t, codectest.Unordered(want, "(.+)"), codectest.Unordered(read(), "(.+)"), path)

@@ -34,8 +34,8 @@ func (f *finder) checkSuspects(t *topic, g *base.GroupStatus) []base.Problem {
 			figure.Count(s.Records, "record")))
 	}
 	if s.Member != "" {
-		text = append(text, fmt.Sprintf("%s takes no other records, because its process runs a suspect of the group %s "+
-			"of %s alone, or lets its handlers finish for that.", s.Member, s.PrimeGroup, s.PrimeTopic))
+		text = append(text, fmt.Sprintf("%s takes no other records, because its process runs a suspect of the group "+
+			"%s of %s alone, or lets its handlers finish for that.", s.Member, s.PrimeGroup, s.PrimeTopic))
 	}
 	p.Text = strings.Join(text, " ")
 	return []base.Problem{p}

@@ -5,8 +5,8 @@ type Suspects struct {
 	Topic, Group string
 	Records      int // the group's own suspects
 
-	// Member is the first member of the group whose connection runs or has booked a prime suspect, or empty. That record
-	// belongs to PrimeGroup of PrimeTopic.
+	// Member is the first member of the group whose connection runs or has booked a prime suspect, or empty. That
+	// record belongs to PrimeGroup of PrimeTopic.
 	Member, PrimeTopic, PrimeGroup string
 }
 

@@ -160,7 +160,7 @@ func (m *member) sharesRecordsWith(other *member) bool {
 // idleAt returns the time from which a prime suspect waits for no delivery of the session.
 func (r *Replicated) idleAt(session remote.Session) (at int64) {
 	for g := range r.allGroups {
-		for _, i := range g.takenBy(session, base.AllPartitions) {
+		for _, i := range g.takenBy(session) {
 			at = max(at, g.deadline(i))
 		}
 		for _, e := range g.keys.takenBy(session) {

@@ -83,9 +83,10 @@ func TestMachine_RandomLossesAndOutages(t *testing.T) {
 			x := newTrial(t, seed, seen)
 			x.call(1, protocol.Call{Op: "create", Count: trialPartitions}, nil)
 			for step := range 1000 {
-				if step == 100 { // until now, the snapshots had to fit the older level
+				switch step {
+				case 100: // until now, the snapshots had to fit the older level
 					x.level = remote.ProgressLevel - 1
-				} else if step == 400 {
+				case 400:
 					x.level = codec.Latest
 				}
 				x.act(trialMember{[]string{"g", "h"}[x.IntN(2)], remote.Session(1 + x.IntN(4))})
@@ -93,7 +94,9 @@ func TestMachine_RandomLossesAndOutages(t *testing.T) {
 			}
 		})
 	}
-	for _, rare := range []string{"settled after a move", "deadline", "suspect", "suspect redelivery", "prime suspect", "killer"} {
+	for _, rare := range []string{
+		"settled after a move", "deadline", "suspect", "suspect redelivery", "prime suspect", "killer",
+	} {
 		assert.Positive(t, seen[rare], rare)
 	}
 }
