@@ -51,7 +51,8 @@ func (a *app) rejectCommand() *cobra.Command {
 that the records behind it go on. It touches no other record. It shows the record
 with its reason, and asks. status and peek --pending show such records.
 
-A running handler is cancelled, but may have done its work. If the group is neither
+A running handler loses the record, but may have done its work, or may run on. A
+service replaces its worker; a loop waits for its body. If the group is neither
 retrying nor running the record, reject says why, and exits with 1.`,
 		Example: `  eventbroker reject orders.db orders billing --id order-17
   eventbroker reject orders.db orders billing --partition 2 --offset 17`,

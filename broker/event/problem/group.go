@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -31,7 +32,8 @@ func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 		})
 	}
 	if g.PausedSince.IsZero() { // the records of a paused group wait on purpose
-		found = slices.Concat(found, f.checkSuspects(t, g), f.checkPending(t, g))
+		suspects := f.checkSuspects(t, g)
+		found = slices.Concat(found, suspects, f.checkPending(t, g, len(suspects) > 0))
 		if p, waits := f.checkWaiting(t, g, len(found) > 0); waits {
 			found = append(found, p)
 		}
@@ -52,7 +54,7 @@ func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 }
 
 // checkPending returns the problems of the records that the group is working on.
-func (f *finder) checkPending(t *topic, g *base.GroupStatus) (found []base.Problem) {
+func (f *finder) checkPending(t *topic, g *base.GroupStatus, hasSuspects bool) (found []base.Problem) {
 	stuck := !g.Since.IsZero() && f.now.Sub(g.Since) >= stuckAfter
 	var pending []base.PendingRecord
 	if stuck || g.Retrying > 0 {
@@ -66,7 +68,7 @@ func (f *finder) checkPending(t *topic, g *base.GroupStatus) (found []base.Probl
 		})
 	}
 	if stuck {
-		found = append(found, f.stuck(g, pending))
+		found = append(found, f.stuck(g, pending, !f.inMemory() && !hasSuspects))
 	}
 	if p, fails := f.failing(t, g, pending); fails {
 		found = append(found, p)
@@ -132,7 +134,7 @@ func (f *finder) checkWaiting(t *topic, g *base.GroupStatus, hasCause bool) (bas
 	return base.Problem{}, false
 }
 
-func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord) base.Problem {
+func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord, mayRestart bool) base.Problem {
 	p := base.Problem{
 		Kind:    base.ProblemStuck,
 		Records: 1,
@@ -140,7 +142,7 @@ func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord) base.P
 		Advice: "Its handler hangs or is slow. Restart that worker to deliver the record again, or make it a dead " +
 			"letter with reject. The option handler_timeout ends such attempts by itself.",
 	}
-	if f.inMemory() {
+	if !mayRestart {
 		p.Advice = "Its handler hangs or is slow. Make the record a dead letter with reject, and then redeliver it. " +
 			"The option handler_timeout ends such attempts by itself."
 	}
@@ -208,6 +210,9 @@ func failingAdvice(t *topic, g *base.GroupStatus, failing []base.PendingRecord) 
 	switch {
 	case g.DeadLetters >= t.Capacity:
 		return "The dead letters of its partition may be full, so that it cannot become one. Redeliver or discard them."
+	case len(failing) > 0 && strings.HasSuffix(failing[0].Reason, "of its handlers still run"): // SV-29
+		return "Its service calls no further handler for it while three hang. Mend the cause, and then reject and " +
+			"redeliver the record."
 	// A poison record soon stands out, but in an outage the first record is as healthy as the others. Their reasons
 	// cannot tell the two apart, because a reason may name its record, or be the same for every failure.
 	case len(failing) > 1 && 2*failures(failing[1]) > failures(failing[0]):

@@ -1,6 +1,7 @@
 package problem_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -216,5 +217,19 @@ func TestProblems_ExplainsALateRetry(t *testing.T) {
 			time.Sleep(32 * time.Second)
 		}
 		assert.Contains(t, s.problems()[0], "Its retry has waited 30 s for a worker.")
+	})
+}
+
+func TestProblems_AdvisesOnARecordWhoseHandlersAllHang(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := newShop(t, 10)
+		s.send("yacht")
+		service := must(s.Serve("t", "g", func(context.Context, *event.HeldRecord) error {
+			<-t.Context().Done()
+			return nil
+		}, event.ServeOptions{HandlerTimeout: time.Second, RetryFor: time.Hour}))
+		defer service.Stop(t.Context())
+		time.Sleep(time.Minute)
+		assert.Contains(t, must(s.Problems())[0].Advice, "reject and redeliver")
 	})
 }

@@ -24,8 +24,8 @@ func (f *finder) checkSuspects(t *topic, g *base.GroupStatus) []base.Problem {
 	p := base.Problem{
 		Kind:    base.ProblemSuspects,
 		Records: g.Lag,
-		Advice: "This ends by itself: a record that crashes a process alone becomes a dead letter. So do not kill a " +
-			"worker now. If you know which record is at fault, reject it.",
+		Advice: "Each suspect holds up others until its attempt ends; without a handler_timeout, for at most 15 " +
+			"minutes. If you know which record hangs or crashes, reject it. A kill would count as another crash.",
 	}
 	var text []string
 	if s.Records > 0 {

@@ -26,6 +26,7 @@ const (
 type claimedDelivery struct {
 	holder    *member
 	session   remote.Session
+	taken     int64 // number of the call
 	since     int64 // without outages (CL-06)
 	suspicion suspicion
 }
@@ -36,7 +37,7 @@ func (d claimedDelivery) deadline(handOvers int64) int64 {
 }
 
 func (e *entry) claimedDelivery() claimedDelivery {
-	return claimedDelivery{e.holder, e.Claim.Session, e.Since + e.Claim.Paused, e.suspicion()}
+	return claimedDelivery{e.holder, e.Claim.Session, e.Claim.Taken, e.Since + e.Claim.Paused, e.suspicion()}
 }
 
 // claimedDeliveries returns the deliveries of these partitions in a group ordered by partition.
@@ -44,7 +45,7 @@ func (g *group) claimedDeliveries(partitions uint64) (all []claimedDelivery) {
 	for _, i := range base.Partitions(partitions & g.inFlight & g.deliveries.numbered) {
 		if claim := g.claims.Partitions[i]; g.holder(i).handsOver() {
 			since := g.deliveries.progress[i].since + claim.Paused
-			all = append(all, claimedDelivery{g.holder(i), claim.Session, since, g.suspicion(i)})
+			all = append(all, claimedDelivery{g.holder(i), claim.Session, claim.Taken, since, g.suspicion(i)})
 		}
 	}
 	return all
@@ -96,7 +97,8 @@ func (t *topicState) takeTimes(m *member) takeTimes {
 		}
 	}
 	// A handler that waits for room in this topic may need this member. So neither a suspect of another topic nor a
-	// booking holds it up then. A prime suspect does, and gets its room from lendRoom.
+	// booking holds it up then. Beside a prime suspect, that is a risk, so lendRoom avoids most such waits.
+	var primeEnd int64 // of the prime suspect that the connection runs
 	for d := range r.runningSuspects {
 		switch g := d.holder.group; {
 		case d.session != session:
@@ -105,8 +107,11 @@ func (t *topicState) takeTimes(m *member) takeTimes {
 		case !r.progressRules:
 			at.suspect = max(at.suspect, d.deadline(1))
 		case d.suspicion == primeSuspect:
-			holdOthers(d.deadline(trialHandOvers), g)
-		case r.suspectGroups[g] == t || !r.waitsForRoom(session, t):
+			primeEnd = max(primeEnd, d.deadline(trialHandOvers))
+			if !r.waitsForRoom(session, t, d.taken) { // an earlier send is not that of its handler
+				holdOthers(d.deadline(trialHandOvers), g)
+			}
+		case r.suspectGroups[g] == t || !r.waitsForRoom(session, t, 0):
 			at.suspect = max(at.suspect, d.deadline(trialHandOvers))
 		}
 	}
@@ -115,18 +120,18 @@ func (t *topicState) takeTimes(m *member) takeTimes {
 		if m.BookedUntil != 0 { // deliveries that have begun in spite of the booking must not put it off for ever
 			idle = min(idle, m.BookedUntil-bookingMargin)
 		}
-		at.booking = max(due, at.others)
+		at.booking = max(due, primeEnd)
 		at.prime = max(at.booking, idle)
 	}
 	for booker := range r.bookers {
 		if m.sharesRecordsWith(booker) {
 			at.booking = max(at.booking, booker.BookedUntil)
 		}
-		if booker.session() == session && !r.waitsForRoom(session, t) {
+		if booker.session() == session && !r.waitsForRoom(session, t, 0) {
 			holdOthers(booker.BookedUntil, booker.group)
 		}
 	}
-	at.suspect = max(at.suspect, at.others)
+	at.suspect = max(at.suspect, at.others, primeEnd)
 	return at
 }
 
@@ -170,10 +175,10 @@ func (r *Replicated) idleAt(session remote.Session) (at int64) {
 	return at
 }
 
-// waitsForRoom reports whether a send of the session waits in this topic.
-func (r *Replicated) waitsForRoom(session remote.Session, t *topicState) bool {
+// waitsForRoom reports whether a send of the session waits in this topic, and has come after this call.
+func (r *Replicated) waitsForRoom(session remote.Session, t *topicState, after int64) bool {
 	for _, s := range r.senders {
-		if s.session == session && s.state == t && s.isWaiting() {
+		if s.session == session && s.state == t && s.call > after && s.isWaiting() {
 			return true
 		}
 	}
@@ -184,7 +189,7 @@ func (r *Replicated) waitsForRoom(session remote.Session, t *topicState) bool {
 // otherwise wait for a service which its own isolation has stopped. The send never overtakes one of its connection. If
 // lendRoom returns true, the caller must call endLoan.
 func (r *Replicated) lendRoom(t *topicState) bool {
-	if !r.mayHaveSuspects() || !t.budget.isFull() || r.waitsForRoom(r.call.Session, t) {
+	if !r.mayHaveSuspects() || !t.budget.isFull() || r.waitsForRoom(r.call.Session, t, 0) {
 		return false
 	}
 	for d := range r.runningSuspects {

@@ -150,6 +150,22 @@ func TestIsolation_AWaitingSendDoesNotStarveAPrimeSuspect(t *testing.T) {
 	})
 }
 
+func TestIsolation_APrimeSuspectCanWaitForAServiceOfItsProcess(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "healthy")
+		s.loseBesideOthers(3)
+		send := func() { block.Must(s.Send("u", "", base.SendOptions{Partition: new(1)}, true)) }
+		for range 5 {
+			s.call(1, send)
+		}
+		s.take(s.m, 1)
+		s.call(2, send)
+		assert.Empty(t, s.takeOther(), "no waiting send is that of its handler")
+		s.call(1, send)
+		assert.NotEmpty(t, s.takeOther())
+	})
+}
+
 func TestIsolation_APrimeSuspectCanSendToAFullBroker(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		send := func(session remote.Session, bytes int) (isSent bool) {
