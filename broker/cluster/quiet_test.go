@@ -25,9 +25,9 @@ const (
 // keepSecret lets a record enter the history of the topic t.
 func keepSecret(t *testing.T, b *event.Broker) {
 	must(b.Retain("t", event.Retention{Duration: keptFor, MaxBytes: 1 << 20}))
-	must(b.CreateGroup("t", "g"))
+	_, _ = b.CreateGroup("t", "g") // an olderClient cannot read this answer; the seek shows that the group exists
 	must(b.Send(t.Context(), "t", secret, event.SendOptions{Partition: new(0)}))
-	must(b.Seek("t", "g", 0, 1))
+	require.True(t, must(b.Seek("t", "g", 0, 1)))
 }
 
 func (p *process) hasSecret(t *testing.T) bool {

@@ -126,7 +126,7 @@ def test_kills_lose_no_message(tmp_path: Path) -> None:
             shop.send(30)
             process.wait(HANG)  # the command ends if a worker dies
         while not shop.client.failures(*QUEUE):
-            assert len(shop.read("killed")) < 3
+            assert len(shop.read("killed")) < 4
             with shop.workers() as process:
                 process.wait(HANG)
         with shop.workers():
@@ -134,7 +134,7 @@ def test_kills_lose_no_message(tmp_path: Path) -> None:
         [failure] = shop.client.failures(*QUEUE)
 
     assert (failure.record.payload, failure.reason) == (killer.encode(), "the process was lost")
-    assert len(shop.read("killed")) == 3
+    assert len(shop.read("killed")) in (3, 4)  # 4 if other messages ran beside the third
     done = shop.read("done")
     assert set(done) == set(range(shop.sent))
     for first in range(0, 2 * KEYS, 2):

@@ -17,7 +17,6 @@ import (
 
 // A Broker is an *event.Broker.
 type Broker interface {
-	Home() string
 	Options() broker.Options
 	Pending(topic, group string, maxRecords int) ([]base.PendingRecord, error)
 	FailuresAfter(topic, group string, after int64, maxRecords int) ([]base.Failure, error)
@@ -97,7 +96,10 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 func (f *finder) add(p base.Problem) { f.found = append(f.found, Found{Problem: p}) }
 
 // inMemory reports whether the command cannot reach the broker, and a restart would lose its records.
-func (f *finder) inMemory() bool { return f.broker.Home() == "memory" }
+func (f *finder) inMemory() bool {
+	b, knows := f.broker.(interface{ Home() string }) // a released interface cannot get a method
+	return knows && b.Home() == "memory"
+}
 
 // callOrCommand names a call for advice, and also its command if the broker's home has one.
 func (f *finder) callOrCommand(call, command string) string {

@@ -44,8 +44,9 @@ func (s stub) FailuresAfter(string, string, int64, int) ([]event.Failure, error)
 
 // find returns the problems of a topic with the capacity 10.
 func (s stub) find(t topic, groups ...group) ([]problem.Found, error) {
-	before := remote.DiskOf
-	defer func() { remote.DiskOf = before }()
+	diskOf, suspectsOf := remote.DiskOf, remote.SuspectsOf
+	defer func() { remote.DiskOf, remote.SuspectsOf = diskOf, suspectsOf }()
+	remote.SuspectsOf = func(any) ([]remote.Suspects, error) { return nil, nil }
 	remote.DiskOf = func(any) (remote.Disk, error) { return s.disk, s.diskErr }
 	t.Capacity = 10
 	t.Groups = groups

@@ -161,13 +161,13 @@ func (r *rig) surviveKiller(b *event.Broker, worker program) {
 				deaths++
 			}
 		}
-		require.LessOrEqual(r.t, deaths, attempts+1)
+		require.LessOrEqual(r.t, deaths, max(attempts, 2)+1, "one more if it has not run alone")
 		// The first worker is alone. One of two has no more partitions than handlers, so it takes no record ahead.
 		for len(r.running) < min(1+deaths, 2) {
 			r.doom(r.start(worker))
 		}
 		// A record must be a suspect before its last attempt, so it kills at least twice.
-		return expect(idle && deaths == max(attempts, 2), fmt.Sprint("records are left, or too few deaths: ", deaths))
+		return expect(idle && deaths >= max(attempts, 2), fmt.Sprint("records are left, or too few deaths: ", deaths))
 	})
 	r.kill(r.running...)
 

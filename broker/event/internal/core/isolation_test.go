@@ -32,7 +32,8 @@ func inCrashScenes(t *testing.T, test func(*testing.T, *crashScene)) {
 			s := &crashScene{replica: newEmptyReplica(t, 4, o)}
 			s.call(1, func() { block.Must(s.Broker.Create("t", 3)) })
 			s.m = s.join(1, "g", "m", base.Rules{Order: order, RetryFor: time.Hour, HandOver: time.Second})
-			s.n = base.Member{Topic: "u", Group: "h", Name: "n", Rules: &base.Rules{Order: order, HandOver: time.Second}}
+			rules := &base.Rules{Order: order, HandOver: time.Second}
+			s.n = base.Member{Topic: "u", Group: "h", Name: "n", Rules: rules}
 			s.sessions["n"] = 1
 			s.call(1, func() {
 				block.Must(s.Broker.Create("u", 3))

@@ -81,8 +81,8 @@ func (t *topicState) decideOutcome(
 }
 
 // yieldAfter lets other records go first for as long as a failed retry has had a worker. So retries get at most half of
-// the time, although the core does not know the number of workers (SV-27). First attempts do not count, because a stream
-// of new failures would then starve all retries.
+// the time, although the core does not know the number of workers (SV-27). First attempts do not count, because a
+// stream of new failures would then starve all retries.
 func (m *member) yieldAfter(failed *attempt, now int64) {
 	if m.retriesByTime() {
 		m.YieldsUntil = max(m.YieldsUntil, now+min(now-failed.since, base.Milliseconds(m.rules.HandOver)))
