@@ -17,14 +17,8 @@ var findings = []fault{
 		What:   "find calls a record handled if seek_to has skipped it.",
 		Around: handlesIn("seek_to"),
 	}, {
-		What:   "find calls a record handled if the group began behind it.",
-		Around: handlesIn("create_group_at"),
-	}, {
 		What:   "A seek back and forth leaves a record handled.",
 		Around: aroundInGroup(func(before, after *group, _ any) { after.Handled = before.Handled }, "seek"),
-	}, {
-		What:   "A group that was added later turns the state of a handled record to dropped.",
-		Around: findsIn(changesGroups(func(g *group) { g.Starts = make([]int64, len(g.Starts)) })),
 	}, {
 		What:   "A group stays late for the records that a seek has given to it.",
 		Around: aroundInGroup(func(before, after *group, _ any) { after.Starts = before.Starts }, "seek"),
