@@ -116,7 +116,7 @@ broker/event/internal/core:
     GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
     keyCursor.Before: {survivors: 1, why: no two records have the same offset}
     GroupView.pendingByKey: {survivors: 2, why: "no caller stops early; gap: a pending entry after an entry that is not pending"}
-    GroupView.pendingByPartition: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
+    GroupView.pendingIn: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
     member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
     keyState.endDelivery: {survivors: 6, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
     topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
@@ -127,8 +127,6 @@ broker/event/internal/core:
     turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
     Replicated.setPresenceIn: {survivors: 1, why: "gap: a record that the session has taken for a member of another session"}
     topicState.failLost: {survivors: 1, why: setPresenceIn ends the same deliveries}
-    Replicated.isolate: {survivors: 4, why: "an early wake-up only takes time; gap: members without rules"}
-    Replicated.isolateByKey: {survivors: 1, why: a time that is not in the future holds up nothing}
     member.takeRebalance: {survivors: 1, why: "gap: a member without partitions whose topic or group is deleted"}
     Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
     topicState.takeByPartition: {survivors: 4, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
@@ -204,7 +202,7 @@ broker/event/internal/core:
     group.wakeOwner: {survivors: 5, why: a group by key has no owners; only needless wake-ups}
     group.wakeWatchers: {survivors: 3, why: only frees memory; only needless calls}
     group.wakeHolders: {survivors: 2, why: the loop wakes the same members; only needless calls}
-    entry.Before: {survivors: 2, why: no two entries are equal}
+    entryQueue.Less: {survivors: 2, why: no two entries are equal}
     topicState.admit: {survivors: 1, why: "any change of the count will do"}
     topicState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
     topicState.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
@@ -248,7 +246,6 @@ broker/event/internal/core:
     entryHeap.remove: {survivors: 1, why: only saves time}
     entryHeap.Pop: {survivors: 1, why: only frees memory}
     GroupView.PendingAt: {survivors: 3, why: "gap: a needless read of the first redelivery, and the order of two pending copies of a record"}
-    GroupView.mayHave: {survivors: 2, why: only saves time}
     GroupView.DeadLettersWithID: {survivors: 1, why: no caller stops early}
     topicState.forgetID: {survivors: 2, why: "gap: an id that only a redelivery holds, while a file still has its place as a delayed record"}
     Pending.ComparePosition: {survivors: 2, why: only the sign of the result counts}

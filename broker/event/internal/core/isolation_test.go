@@ -87,11 +87,17 @@ func TestIsolation_APrimeSuspectRunsAlone(t *testing.T) {
 		s.send(0, "killer")
 		s.loseBesideOthers(3)
 		require.Empty(t, s.deadLetters())
+		assert.False(t, s.ConcernsAllMembers())
 
 		other := s.takeOther()[0]
 		assert.Zero(t, s.RecordDue(s.m), "to book it")
 		s.take(s.m, 0)
+		assert.True(t, s.HasProgressed(), "a file must store the booking")
 		s.restart()
+		assert.Equal(t, []remote.Suspects{
+			{Topic: "t", Group: "g", Records: 1, Member: "m", PrimeTopic: "t", PrimeGroup: "g"},
+			{Topic: "u", Group: "h", Member: "n", PrimeTopic: "t", PrimeGroup: "g"},
+		}, s.Suspects())
 		assert.Empty(t, s.takeOther())
 		assert.Equal(t, s.now+1000, s.RecordDue(s.m))
 		assert.Equal(t, s.now+1000+bookingMargin, s.RecordDue(s.n))
@@ -105,6 +111,80 @@ func TestIsolation_APrimeSuspectRunsAlone(t *testing.T) {
 		s.lose()
 		require.Len(t, s.deadLetters(), 1)
 		assert.Equal(t, 4, s.deadLetters()[0].Record.Attempt)
+	})
+}
+
+// addPrimes makes prime suspects of records in the partitions 0 and 1.
+func (s *crashScene) addPrimes() {
+	s.send(0, "a")
+	s.send(1, "b")
+	for range 2 {
+		s.take(s.m, 2)
+		s.lose()
+	}
+	s.take(s.m, 1)
+	s.now += 3000
+	s.take(s.m, 1)
+	s.lose()
+}
+
+func (s *crashScene) bookedUntil(member string) int64 {
+	return s.Snapshot().Topics["t"].Groups["g"].Claims.Members[member].State.BookedUntil
+}
+
+func TestIsolation_APrimeSuspectWaitsForAnother(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.addPrimes()
+		other := s.takeOther()[0]
+		s.take(s.m, 0)
+		s.settle(s.n, other, base.Ack)
+		s.take(s.m, 1)
+		assert.Zero(t, s.bookedUntil("m"))
+		assert.Equal(t, s.now+3000, s.RecordDue(s.m))
+	})
+}
+
+func TestIsolation_ARecordHasOneBooking(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.addPrimes()
+		second := s.join(1, "g", "second", *s.m.Rules)
+		s.takeOther()
+		s.take(s.m, 0)
+		s.take(second, 0)
+		ownsAnother := s.m.Rules.Order == base.ByPartition
+		assert.Equal(t, ownsAnother, s.bookedUntil("second") != 0)
+	})
+}
+
+func TestIsolation_APrimeSuspectWithoutRoomStaysOne(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.loseBesideOthers(3)
+		s.take(s.m, 1)
+		s.SetPresence(Call{Session: 1, Time: time.UnixMilli(s.now), DiskFull: true}, remote.Absent)
+		s.setPresence(1, remote.Present)
+		s.takeOther()
+		s.take(s.m, 0)
+		assert.Zero(t, s.bookedUntil("m"), "it backs off")
+		s.now += noRoomBackoff
+		s.take(s.m, 1)
+		assert.Empty(t, s.takeOther())
+	})
+}
+
+func TestIsolation_ASuspectWaitsForAnotherTopicUnlessThatNeedsItsRoom(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.leave(s.n)
+		s.n.Rules = s.m.Rules
+		s.call(1, func() { block.Must(s.JoinNew(s.n, s.n.Rules)) })
+		s.send(0, "suspect")
+		s.loseBesideOthers(2)
+		s.take(s.m, 1)
+		assert.Equal(t, 1, s.takeOther()[0].Attempt)
+		for range 5 {
+			s.call(1, func() { block.Must(s.Send("u", "", base.SendOptions{Partition: new(2)}, true)) })
+		}
+		assert.Equal(t, 3, s.takeOther()[0].Attempt)
 	})
 }
 
@@ -180,7 +260,9 @@ func TestIsolation_APrimeSuspectCanSendToAFullBroker(t *testing.T) {
 		require.True(t, send(2, sceneBytes))
 		s.take(s.m, 1)
 		assert.False(t, send(2, 1), "another connection")
-		assert.True(t, send(1, sceneBytes/2))
+		assert.True(t, send(1, sceneBytes/3))
+		assert.False(t, send(2, 1), "the loan ends with its call")
+		assert.True(t, send(1, sceneBytes/6))
 		assert.False(t, send(1, 1))
 	})
 }
@@ -218,6 +300,40 @@ func TestOverdue_ThreeLossesMakeADeadLetter(t *testing.T) {
 		require.Len(t, s.deadLetters(), 1)
 		assert.Equal(t, reasonLost, s.deadLetters()[0].Reason)
 	})
+}
+
+func TestOverdue_NeedsDiskOnlyForALongerList(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		growth := func(records int) int64 {
+			before := s.Estimate.Growth
+			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, make([]base.Position, records))) })
+			return s.Estimate.Growth - before
+		}
+		assert.Positive(t, growth(1))
+		assert.Zero(t, growth(1))
+		s.diskFull = true
+		assert.Zero(t, growth(2))
+		assert.Len(t, s.Snapshot().Topics["t"].Groups["g"].Claims.Members["m"].State.Overdue, 1)
+	})
+}
+
+// CL-04
+func TestProgressRules_BeginInAllGroupsWithOneJoin(t *testing.T) {
+	r := newEmptyReplica(t, 9, broker.Options{MaxBytes: 1000, MaxPayload: 1000})
+	r.level = retriesLevel - 1
+	r.call(1, func() { block.Must(r.Broker.Create("t", 2)) })
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "hangs")
+	r.take(m, 1)
+	r.send(1, strings.Repeat("x", 480))
+	var sender int64
+	r.call(1, func() { sender = block.Must(r.Send("t", "", base.SendOptions{Partition: new(0)}, true)).Waiting })
+	require.Equal(t, never, r.SenderDue(sender))
+
+	r.level = codec.Latest
+	r.join(2, "h", "new", base.Rules{})
+	assert.Zero(t, r.SenderDue(sender))
+	assert.True(t, r.Snapshot().Topics["t"].Groups["g"].Widened)
 }
 
 func TestOverdue_AHandlerIsAnotherCauseOfALoss(t *testing.T) {
