@@ -69,6 +69,20 @@ broker/event/internal/client:
 
 broker/event/internal/core:
   functions:
+    Replicated.mayHaveSuspects: {survivors: 1, why: "only saves time"}
+    topicState.takeTimes: {survivors: 3, why: "ties have no order, and the first call is no send that waits"}
+    member.primeDue: {survivors: 2, why: "both times are in the past; gap: a clock that is set back after a back-off has ended"}
+    Replicated.waitsForRoom: {survivors: 1, why: "no call both takes and sends"}
+    Replicated.lendRoom: {survivors: 3, why: "the first call is no send that waits, and ending no loan is harmless; gap: the last millisecond of a loan"}
+    budget.endLoan: {survivors: 1, why: "gap: a broker that is full to the byte after a loan"}
+    topicState.book: {survivors: 4, why: "only the key of the map and a change of the count matter; gap: the exact millisecond of a booking"}
+    Replicated.listSuspects: {survivors: 3, why: "only the keys of the map matter, and the next call prunes the rest"}
+    Replicated.isRestricted: {survivors: 2, why: "it only wakes more processes for a millisecond"}
+    Replicated.describeLoss: {survivors: 1, why: "gap: two deliveries beside one overdue handler"}
+    loss.count: {survivors: 2, why: "gap: a record that members with and without retry_for have lost"}
+    Replicated.SetOverdue: {survivors: 1, why: "a list of the same length needs no disk"}
+    group.overdueIn: {survivors: 1, why: "only saves time"}
+    topicState.countOverdueLosses: {survivors: 2, why: "gap: an overdue record behind one that is settled or in quarantine"}
     leastUseful: {survivors: 1, why: either of two equally useful arrivals will do}
     Broker.Unhandled: {survivors: 4, why: "gap: a second report"}
     budget.sendWaiting: {survivors: 1, why: only saves time}
