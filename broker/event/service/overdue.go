@@ -134,9 +134,12 @@ func (s *Service) checkOverdue() {
 	s.member.Hurry()
 }
 
-// skipIfHung reports whether the record has so many overdue handlers that its attempt fails without another one
-// (SV-29). A dead letter would be too early, because an outage may show as timeouts.
+// skipIfHung fails the attempt without a handler if the record has maxOverdueOfRecord overdue handlers, and then
+// returns true (SV-29). A dead letter would be too early, because an outage may show as timeouts.
 func (s *Service) skipIfHung(d *Delivery) bool {
+	if s.options.RetryFor == 0 || s.options.HandlerTimeout == 0 || !s.options.Replaces {
+		return false
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	hung := 0
@@ -145,7 +148,7 @@ func (s *Service) skipIfHung(d *Delivery) bool {
 			hung++
 		}
 	}
-	if hung < maxOverdueOfRecord || s.options.RetryFor == 0 || s.options.HandlerTimeout == 0 || !s.options.Replaces {
+	if hung < maxOverdueOfRecord {
 		return false
 	}
 	s.calls++

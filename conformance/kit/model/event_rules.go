@@ -88,7 +88,7 @@ type EventRules struct {
 	// Fronts returns how many records of a window count for its 1,024 fronts (EX-23).
 	Fronts func(EventWindow) int64
 
-	// GivesWay reports whether a front leaves its turn to the dead letters of its key that are offered again (EX-24).
+	// GivesWay reports whether a head leaves its turn to the dead letters of its key that are offered again (EX-24).
 	GivesWay func(EventEntry) bool
 
 	// Margin returns from how many bytes on the windows of a topic take room in a full broker (EX-24).

@@ -131,28 +131,28 @@ func (e *Event) enterFront(topic *EventTopic, group *EventGroup, p int, heldBack
 	return -1
 }
 
-// enter adds a record to the window, and reports whether it is a front.
+// enter adds a record to the window, and reports whether it is a head.
 func (e *Event) enter(topic *EventTopic, group *EventGroup, p int, entry EventEntry) bool {
 	window := group.Windows[p]
-	front := slices.IndexFunc(window, func(other EventEntry) bool { return entry.Key != "" && other.Key == entry.Key })
+	head := slices.IndexFunc(window, func(other EventEntry) bool { return entry.Key != "" && other.Key == entry.Key })
 	at := len(window)
-	if entry.Again && front >= 0 { // behind the front and earlier dead letters (EX-24)
+	if entry.Again && head >= 0 { // behind the head and earlier dead letters (EX-24)
 		for i, other := range window {
-			if i == front || other.Again && other.Key == entry.Key {
+			if i == head || other.Again && other.Key == entry.Key {
 				at = i + 1
 			}
 		}
 	}
 	group.Windows[p] = slices.Insert(window, at, entry)
 	e.RemoveAcknowledged(topic) // only now, because the history counts the records of the window (EX-49)
-	return front < 0
+	return head < 0
 }
 
-func isKeyedRecord(front EventEntry) bool { return !front.Again && front.Key != "" }
+func isKeyedRecord(head EventEntry) bool { return !head.Again && head.Key != "" }
 
 // displace lets all dead letters that are offered again enter the window, and then puts those with the key of the
-// front ahead of it (EX-24). It returns the index of the record that is taken, or -1.
-func (e *Event) displace(topic *EventTopic, group *EventGroup, p int, front EventEntry, moved *work) int {
+// head ahead of it (EX-24). It returns the index of the record that is taken, or -1.
+func (e *Event) displace(topic *EventTopic, group *EventGroup, p int, head EventEntry, moved *work) int {
 	for group.firstAgain(p) >= 0 {
 		if moved.isEnough() {
 			return -1
@@ -162,7 +162,7 @@ func (e *Event) displace(topic *EventTopic, group *EventGroup, p int, front Even
 		moved.add(entry.EventRecord)
 	}
 	window := group.Windows[p]
-	first := slices.Index(window, front)
+	first := slices.Index(window, head)
 	at := first
 	for i := first + 1; i < len(window); i++ {
 		if window[i].Again && window[i].Key == window[at].Key {
@@ -174,7 +174,7 @@ func (e *Event) displace(topic *EventTopic, group *EventGroup, p int, front Even
 	return first
 }
 
-// frontsWithoutARest relies on the fact that only fronts have rests.
+// frontsWithoutARest relies on the fact that only heads have back-offs.
 func frontsWithoutARest(w EventWindow) int64 {
 	return int64(len(w.Fronts())) - w.Count(EventEntry.Rests)
 }

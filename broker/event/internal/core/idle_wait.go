@@ -74,8 +74,9 @@ func (g *group) backsOff() bool {
 	if d := g.deliveries; g.keys == nil {
 		return d != nil && d.backingOff&(g.ready|d.toRedeliver) != 0
 	}
+	hasBackoff := func(e *entry) bool { return e.Rests != 0 }
 	return slices.ContainsFunc(g.keys.windows, func(w window) bool { return len(w.backingOff) > 0 }) ||
-		slices.ContainsFunc(slices.Concat(g.keys.suspects, g.keys.primes), func(e *entry) bool { return e.Rests != 0 })
+		slices.ContainsFunc(g.keys.suspects, hasBackoff) || slices.ContainsFunc(g.keys.primes, hasBackoff)
 }
 
 // noteBackoff follows the beginning of a back-off.

@@ -75,7 +75,7 @@ type takeTimes struct {
 	others, suspect int64
 	heldBy          *group // a group whose suspect causes others; only for operators, because ties have no order
 
-	// For the first prime suspect that waits for the member. Both are [base.Never] if there is none.
+	// When the member can take, and can book, its first prime suspect; [base.Never] if no prime suspect waits.
 	prime, booking int64
 }
 
@@ -148,7 +148,7 @@ func (m *member) primeDue() int64 {
 	}
 	d := g.deliveries
 	due := int64(base.Never)
-	waiting := m.owned & (g.ready | d.toRedeliver) &^ (g.inFlight | g.quarantined)
+	waiting := m.owned & g.waiting() &^ g.quarantined
 	for _, i := range base.Partitions(g.primes() & waiting) {
 		if d.backingOff&base.Bit(i) == 0 {
 			return 0

@@ -122,7 +122,7 @@ func (g *group) hasDueRetry(now int64) bool {
 		return slices.ContainsFunc(g.keys.windows, func(w window) bool { return w.backingOff.due() <= now })
 	}
 	d := g.deliveries
-	waiting := d.backingOff & (g.ready | d.toRedeliver) &^ g.inFlight
+	waiting := d.backingOff & g.waiting()
 	return slices.ContainsFunc(base.Partitions(waiting), func(i int) bool { return d.progress[i].backoffEnd <= now })
 }
 

@@ -24,7 +24,7 @@ import (
 // Without the progress rules, all records of the process become suspects together, the last loss of a suspect
 // always makes a dead letter, and no attempt clears it.
 
-// A suspicion is one of the states above.
+// A suspicion says how likely it is that a record has crashed its process.
 type suspicion int
 
 const (

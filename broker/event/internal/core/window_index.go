@@ -142,7 +142,14 @@ func (w *window) entriesAt(offset int64) []*entry { return w.search(byOffset, of
 
 // entriesWithID returns the entries whose record may have this id.
 func (w *window) entriesWithID(id string) []*entry {
-	return append(w.search(byID, int64(stored.HintOfID(id))), w.search(byID, int64(stored.UnknownID))...)
+	wanted := stored.HintOfID(id)
+	if w.index == nil { // two searches would hash each id twice
+		return filter(w.entries, func(e *entry) bool {
+			hint := e.idHint()
+			return hint == wanted || hint == stored.UnknownID
+		})
+	}
+	return append(w.search(byID, int64(wanted)), w.search(byID, int64(stored.UnknownID))...)
 }
 
 // hasEntry reports whether the record at this offset has an entry that is no redelivery.

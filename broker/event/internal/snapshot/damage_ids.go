@@ -73,7 +73,8 @@ func (l *lostLetters) addRedeliveries(before, after []stored.RedeliveredID) {
 	}
 }
 
-// mayHave is also true for a few other ids. A record that comes twice does less harm than one that cannot be sent.
+// mayHave reports whether a lost dead letter may have had the id. A few false positives are acceptable, because a
+// repeated record does less harm than a refused send.
 func (l *lostLetters) mayHave(id stored.IDHash) bool {
 	mayHave := func(filter string) bool { return stored.FilterMayHave(filter, id) }
 	return l.redelivered[id] || slices.ContainsFunc(l.filters, mayHave)
