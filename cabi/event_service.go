@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"log/slog"
 	"strconv"
 	"strings"
 	"time"
@@ -24,6 +25,19 @@ type eventService struct {
 	maxRecord  int  // bytes of the longest record, which a worker's buffer must hold
 	supervised bool // whether a thread of the caller supervises the service; otherwise a goroutine does
 	drainFails bool // whether a drain returns the reason of a failed service
+	allLevels  bool // whether the caller knows all levels of entries
+}
+
+// putEntry is [putEntry] with the levels that only some callers know.
+func (s *eventService) putEntry(log *C.eb_log, e *notice.Entry) {
+	putEntry(log, e)
+	switch {
+	case e == nil || log == nil || !s.allLevels:
+	case e.OmitsStack:
+		log.level = C.EB_LOG_NO_STACK
+	case e.Level == slog.LevelInfo:
+		log.level = C.EB_LOG_INFO
+	}
 }
 
 // Wait makes the service a waiter for pollers.
@@ -47,6 +61,7 @@ func shim_go_event_service(
 				maxRecord:  maxRecord,
 				supervised: given.flags&C.EB_EVENT_SUPERVISED != 0,
 				drainFails: given.flags&C.EB_EVENT_DRAIN_FAILS != 0,
+				allLevels:  given.flags&C.EB_EVENT_ALL_LEVELS != 0,
 			}))
 		}
 		return int64(maxRecord), err
@@ -54,7 +69,8 @@ func shim_go_event_service(
 }
 
 // serviceFlags has the bits of enum eb_event_service_flag.
-const serviceFlags = 2*C.EB_EVENT_DRAIN_FAILS - 1 | C.EB_EVENT_DEFAULT_ATTEMPTS | C.EB_EVENT_NO_JITTER
+const serviceFlags = 2*C.EB_EVENT_DRAIN_FAILS - 1 | C.EB_EVENT_DEFAULT_ATTEMPTS | C.EB_EVENT_NO_JITTER |
+	C.EB_EVENT_ALL_LEVELS
 
 func checkServiceFlags(given *C.eb_event_service_options) error {
 	var reason string
@@ -146,7 +162,7 @@ func shim_go_event_service_supervise(handle C.uint64_t, slice C.int64_t, deliver
 			return 0, err
 		}
 		next := s.Supervise(readTimeout(slice))
-		putEntry(log, next.Entry)
+		s.putEntry(log, next.Entry)
 		switch {
 		case next.End:
 			return C.EB_EVENT_END, nil
@@ -315,7 +331,7 @@ func shim_go_event_service_fail(handle C.uint64_t, source, delivery C.int64_t, t
 		default:
 			return 0, broker.CheckRange("source", int(source), C.EB_EVENT_IN_HANDLER, C.EB_EVENT_IN_WORKER)
 		}
-		putEntry(log, entry)
+		s.putEntry(log, entry)
 		return int64(verdict), nil
 	})
 }

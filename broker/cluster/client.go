@@ -197,6 +197,14 @@ func (c *client) HomeID() uint64 {
 	return c.sender.log
 }
 
+// Address implements [remote.Addresser].
+func (c *client) Address() string {
+	if addresser, ok := c.sender.transport.(remote.Addresser); ok {
+		return addresser.Address()
+	}
+	return ""
+}
+
 // Contact implements [remote.Monitor].
 func (c *client) Contact() (answered time.Time, err error) {
 	s := c.sender

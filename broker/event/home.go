@@ -73,6 +73,9 @@ func init() {
 	remote.Advise = func(b any, backups remote.BackupWriter) {
 		b.(*Broker).advised = true
 		b.(*Broker).backups = backups
+		if n := b.(*Broker).remote; n != nil {
+			n.LogCreation()
+		}
 	}
 }
 

@@ -110,6 +110,7 @@ func (b *Broker) JoinWith(topic, group, member string, rules Rules) ([]int, erro
 	if err != nil {
 		return nil, err
 	}
+	logTo(b.remote, missedWarning(added.Missed))
 	return base.Partitions(added.Owned), nil
 }
 
@@ -149,12 +150,14 @@ func (b *Broker) joinInOrder(
 // member with the same name, so it cannot join again. If JoinNew fails on a cluster, no member remains.
 func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	c, err := t.consumer(group, member)
-	if err == nil {
-		_, err = c.joinNew(context.Background(), nil)
-	}
 	if err != nil {
 		return nil, err
 	}
+	added, err := c.joinNew(context.Background(), nil)
+	if err != nil {
+		return nil, err
+	}
+	logTo(t.remote, missedWarning(added.Missed))
 	return c, nil
 }
 
@@ -162,13 +165,9 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 func (c *Consumer) joinNew(ctx context.Context, rules *base.Rules) (base.Added, error) {
 	c.pinned = true
 	if c.remote != nil {
-		added, err := c.remote.JoinNew(ctx, rules)
-		c.remote.Connection.Log(missedWarning(added.Missed))
-		return added, err
+		return c.remote.JoinNew(ctx, rules)
 	}
-	added, err := c.local.JoinNew(rules)
-	missedWarning(added.Missed).Log()
-	return added, err
+	return c.local.JoinNew(rules)
 }
 
 // Leave removes the member from the group, divides the partitions among the

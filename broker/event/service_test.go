@@ -61,7 +61,7 @@ func TestService_Failures(t *testing.T) {
 		logs string
 	}{
 		"error": {func(*HeldRecord) error { return errNo }, "error=no"},
-		"panic": {func(*HeldRecord) error { panic("oh") }, `error="panic: oh" stack=`},
+		"panic": {func(*HeldRecord) error { panic("oh") }, `error="panic: oh`},
 		"goexit": {func(*HeldRecord) error {
 			runtime.Goexit()
 			return nil

@@ -37,6 +37,7 @@ type client struct {
 	id             uint64 // identifies the file
 	token          int64  // names the lock that all users of the shared page hold
 	session        uint32
+	hasCreated     bool // the file was missing or empty
 
 	closing    context.Context // ends when Close begins; canceled under mu
 	beginClose context.CancelFunc

@@ -101,4 +101,10 @@ func Open(path string, o Options) (*event.Broker, error) {
 // Logger is for the warnings of package event.
 func (c *client) Logger() *slog.Logger { return c.options.Logger }
 
+// Address implements [remote.Addresser].
+func (c *client) Address() string { return c.absolute }
+
+// HasCreated tells package event whether this connection has made a new broker.
+func (c *client) HasCreated() bool { return c.hasCreated }
+
 func (c *client) broker() *event.Broker { return event.NewRemote(c, c.settings.Limits) }

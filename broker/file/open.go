@@ -249,6 +249,7 @@ func (c *client) recover(created bool) error {
 	switch {
 	case isEmpty:
 		h, size, err = c.create()
+		c.hasCreated = true
 	case found.isTorn || found.at != h.End || len(headers) < 2 || headers[1] != h:
 		size, err = found.finish(size)
 		h = found.header

@@ -16,9 +16,10 @@ type Entry struct {
 	Level      slog.Level
 	Message    string
 	Attributes []slog.Attr
+	OmitsStack bool // the stack of its failure was logged before, or too many stacks were
 }
 
-// Log writes the entry, with further attributes, to [slog.Default]. It does nothing if e is nil.
+// Log writes the entry, with the attributes of a stack, to [slog.Default]. It does nothing if e is nil.
 func (e *Entry) Log(more ...slog.Attr) {
 	if e != nil { // workers call this for each record
 		e.LogTo(slog.Default(), more...)
@@ -29,6 +30,9 @@ func (e *Entry) Log(more ...slog.Attr) {
 func (e *Entry) LogTo(logger *slog.Logger, more ...slog.Attr) {
 	if e != nil {
 		defer func() { _ = recover() }() // a worker must go on, and there is no other place to report the panic
+		if e.OmitsStack {
+			more = nil
+		}
 		logger.LogAttrs(context.Background(), e.Level, e.Message, slices.Concat(e.Attributes, more)...)
 	}
 }
@@ -68,7 +72,7 @@ func (u Unhandled) Entry() *Entry {
 	if len(names) > listedGroups {
 		names = append(names[:listedGroups], "and "+strconv.Itoa(len(names)-listedGroups)+" more")
 	}
-	return &Entry{slog.LevelWarn, "records were not handled", []slog.Attr{
+	return &Entry{Level: slog.LevelWarn, Message: "records were not handled", Attributes: []slog.Attr{
 		slog.Int("records", records), slog.String("groups", strings.Join(names, ", ")),
 	}}
 }

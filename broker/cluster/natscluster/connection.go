@@ -41,6 +41,7 @@ const (
 type dialer struct {
 	name    string
 	hosts   []string // the hosts for error messages, because URLs may contain passwords
+	shown   string   // the address of the cluster, without logins
 	options nats.Options
 	logger  *slog.Logger
 
@@ -62,6 +63,7 @@ func newDialer(urls, name string, inbox subject, s Security, logger *slog.Logger
 	if new(broker.Limits).CheckName("name", name) != nil {
 		return nil, invalid("name", "%q is not 1 to %d characters out of A-Z a-z 0-9 _ -", name, broker.MaxIdentifier)
 	}
+	d.shown = addresses[0].Scheme + "://" + strings.Join(d.hosts, ",") + "/" + name
 	o.Name = "eventbroker " + name
 	o.MaxReconnect = -1
 	o.ReconnectWait = retryPause

@@ -141,3 +141,6 @@ func await(ctx context.Context, call func() ([]byte, error)) ([]byte, error) {
 		return nil, ctx.Err()
 	}
 }
+
+// Address returns the URL of the cluster without logins.
+func (t *transport) Address() string { return t.dialer.shown }

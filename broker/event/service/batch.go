@@ -211,6 +211,13 @@ func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 	}
 	s.mu.Unlock()
 	_, _ = s.sendSettlements(s.taking, settlements(surplus, Release, ""))
+	for _, d := range batch { // a record that may have crashed a process comes alone, so its entry precedes the body
+		if step.Entry == nil {
+			step.Entry = s.describeLoss(&d.Record)
+		} else {
+			s.notify(s.describeLoss(&d.Record))
+		}
+	}
 	return s.endNext(step)
 }
 
@@ -285,7 +292,8 @@ func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *not
 	s.mu.Unlock()
 	defer s.locked(s.endCall)
 	if results, _ := s.sendSettlements(expired(), settlements(batch, outcome, reason)); len(results) == 1 {
-		return s.checkRoom(batch[0], results[0]) // only a batch of one record can make a dead letter
+		// Only a batch of one record can make a dead letter.
+		return s.describeSettlement(batch[0], outcome, reason, results[0])
 	}
 	return nil
 }

@@ -87,7 +87,7 @@ func (s *Service) Settle(number int64, outcome Outcome, backoff time.Duration, r
 		return result != late && result != settledBefore, nil
 	}
 	result := s.settle(context.Background(), d, outcome, backoff, reason)
-	return result > late || result == noRoom, s.checkRoom(d, result)
+	return result > late || result == noRoom, s.describeSettlement(d, outcome, reason, result)
 }
 
 // Revoked reports whether the record was revoked before its worker settled it.
@@ -163,30 +163,23 @@ func (s *Service) sendSettlement(ctx context.Context, settlement Settlement) Res
 	return late // the member has left, or the broker is closed
 }
 
-// checkRoom returns an entry if the record found no room among the dead letters, and tells the calls
-// that drain the group.
-func (s *Service) checkRoom(d *Delivery, result Result) *notice.Entry {
-	if result != noRoom {
-		return nil
+// describeRecord returns a warning with the position of the record, the attributes, and its key and id.
+func (s *Service) describeRecord(message string, r *Record, attributes ...slog.Attr) *notice.Entry {
+	position := []slog.Attr{
+		slog.Int("partition", r.Partition), slog.Int64("offset", r.Offset), slog.Int("attempt", r.Attempt),
 	}
-	waits.noteNoRoom(s.group, d.Partition, d.Offset)
-	return s.warning("dead letters are full", append(d.position(), s.identity(d)...)...)
-}
-
-func (d *Delivery) position() []slog.Attr {
-	return []slog.Attr{slog.Int("partition", d.Partition), slog.Int64("offset", d.Offset),
-		slog.Int("attempt", d.Attempt)}
+	return s.warning(message, slices.Concat(position, attributes, s.identity(r))...)
 }
 
 // loggedKeyBytes limits the key in an entry, because a key may be as long as a payload.
 const loggedKeyBytes = 256
 
 // identity returns the key and the id of the record, as far as it has them.
-func (s *Service) identity(d *Delivery) (attributes []slog.Attr) {
+func (s *Service) identity(r *Record) (attributes []slog.Attr) {
 	if s.options.Identify == nil {
 		return nil
 	}
-	key, id := s.options.Identify(d.Attributes)
+	key, id := s.options.Identify(r.Attributes)
 	if len(key) > loggedKeyBytes {
 		key = key[:loggedKeyBytes] + "..."
 	}

@@ -1,10 +1,10 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
-	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -78,15 +78,23 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	if verdict == Ignored || s.options.OnError {
 		return verdict, nil
 	}
-	return verdict, s.describeFailure(d, result, err)
+	return verdict, s.describeFailure(d, result, err, reason)
 }
 
-func (s *Service) describeFailure(d *Delivery, result Result, err error) *notice.Entry {
-	e := s.checkRoom(d, result)
-	if e == nil {
-		e = s.warning("handler failed", slices.Concat(d.position(), s.consequence(d, result), s.identity(d))...)
+// describeFailure returns the entry for a failed attempt with this reason, or nil if it is left out.
+func (s *Service) describeFailure(d *Delivery, result Result, err error, reason string) (e *notice.Entry) {
+	hasNoRoom := s.checkNoRoom(d, result)
+	isLogged, hasStack := s.admitFailure(&d.Record, reason, result)
+	switch {
+	case !isLogged:
+		return nil
+	case hasNoRoom:
+		e = s.describeRecord(deadLettersAreFull, &d.Record)
+	default:
+		e = s.describeRecord("handler failed", &d.Record, s.consequence(d, result)...)
 	}
 	e.Attributes = append(e.Attributes, slog.Any("error", err))
+	e.OmitsStack = !hasStack
 	return e
 }
 
@@ -115,7 +123,7 @@ func (s *Service) settleReported(number int64) *notice.Entry {
 	s.calls++
 	s.mu.Unlock()
 	defer s.locked(s.endCall)
-	return s.checkRoom(d, s.settle(s.taking, d, Fail, 0, d.failure.reason))
+	return s.describeSettlement(d, Fail, d.failure.reason, s.settle(s.taking, d, Fail, 0, d.failure.reason))
 }
 
 // FailOnError returns the entry for a failure of the code that reports failures. It returns nil if that code is
@@ -123,10 +131,17 @@ func (s *Service) settleReported(number int64) *notice.Entry {
 func (s *Service) FailOnError(number int64, err error) *notice.Entry {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if d := s.find(number); d != nil && d.late.Load() || s.limits.findOverdue(number) >= 0 {
+	d := s.find(number)
+	if d != nil && d.late.Load() || s.limits.findOverdue(number) >= 0 {
 		return nil
 	}
-	return s.describeCallback("on_error", err)
+	isLogged, hasStack := s.admitFailure(&cmp.Or(d, &Delivery{}).Record, err.Error(), settled)
+	if !isLogged {
+		return nil
+	}
+	e := s.describeCallback("on_error", err)
+	e.OmitsStack = !hasStack
+	return e
 }
 
 // FailCallback reports that the running callback has failed. The service goes on.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
 // A Member is the membership of a service in its group. Package event implements it for every home
@@ -77,6 +79,7 @@ type Record struct {
 	Payload, Attributes string
 	Attempt             int
 	Delivery            int64
+	LastLoss            base.Loss // how its last delivery has ended with a process
 }
 
 // A Settlement is an event.Settlement.
@@ -100,11 +103,14 @@ const (
 	Keep    Outcome = "keep"
 )
 
+const reject Outcome = "reject"
+
 // A Result is what the broker says to a settlement, for example event.Settled.
 type Result int
 
 const (
 	late         Result = 0
+	settled      Result = 1
 	noRoom       Result = -1
 	deadLettered Result = 2
 

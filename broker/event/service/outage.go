@@ -82,3 +82,11 @@ func (s *Service) describeReturn(answered time.Time) *notice.Entry {
 	s.logged = loggedOutage{}
 	return s.warning("the cluster is back", slog.Duration("after", outage))
 }
+
+// pauseInOutage waits before a call is repeated.
+func (s *Service) pauseInOutage() {
+	select {
+	case <-time.After(retryInterval):
+	case <-s.membership.Done():
+	}
+}

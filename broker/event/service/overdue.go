@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -93,10 +92,7 @@ func (s *Service) reportOverdue(member OverdueMember) {
 		err := member.SetOverdue(s.membership, records)
 		if remote.IsOutage(err) { // the workers' own calls report other errors
 			changes = 0
-			select {
-			case <-time.After(retryInterval):
-			case <-s.membership.Done():
-			}
+			s.pauseInOutage()
 		}
 		s.mu.Lock()
 		l.unreported -= changes
@@ -155,7 +151,7 @@ func (s *Service) skipIfHung(d *Delivery) bool {
 	go func() { // because the caller may be an event loop, which must not wait
 		reason := fmt.Sprintf("%s, and %d of its handlers still run", s.timeoutReason(), hung)
 		result := s.settle(s.taking, d, Fail, 0, reason)
-		s.notify(s.describeFailure(d, result, errors.New(reason)))
+		s.notify(s.describeFailure(d, result, errors.New(reason), reason))
 		s.locked(s.endCall)
 	}()
 	return true

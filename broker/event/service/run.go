@@ -54,9 +54,15 @@ func (r *Run) Stop() {
 // services that still run go on.
 func (r *Run) Wait(ctx context.Context) (failed int, err error) {
 	defer r.endWaits()
+	go func() { // not awaited, because a cluster may not answer
+		for _, s := range r.services {
+			s.logStart()
+		}
+	}()
 	var all sync.WaitGroup
 	for _, s := range r.services {
 		all.Go(func() { r.follow(ctx, s) })
+		all.Go(func() { s.logAwaited(ctx) })
 	}
 	all.Wait()
 	if ctx.Err() != nil {

@@ -28,6 +28,7 @@ type Group struct {
 	Topic, Name string
 	Home        string // "file" or "cluster" if the broker is a connection
 	HomeID      uint64 // the same for all connections to this file or cluster; 0 in memory
+	Address     string // for the log: an absolute path, a URL without its login, or "memory:"
 }
 
 // family returns the same value for the group in all connections.
@@ -54,6 +55,8 @@ type Service struct {
 
 	prefetcher *prefetcher // nil if the service takes no records ahead
 
+	throttle throttle
+
 	siblings *siblings     // set by Join
 	threads  atomic.Uint64 // the union of Thread.bit of all threads that have held a record
 
@@ -76,6 +79,9 @@ type Service struct {
 	batches    batches
 	logged     loggedOutage
 	changed    chan struct{} // closed to wake await; nil if no call waits
+
+	announcesStop  bool // the call of announceStop is on its way
+	unloggedChecks int  // calls of checkUnlogged that logUnlogged has not followed yet
 }
 
 type phase int
@@ -145,13 +151,20 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	if s.group.Home == "cluster" {
 		go s.watchCluster()
 	}
+	s.checkUnlogged()
+	var warning *notice.Entry
+	if m, warns := s.member.(interface{ JoinWarning() *notice.Entry }); warns {
+		warning = m.JoinWarning()
+	}
 	if s.options.Loop {
-		return nil, nil
+		go s.watchLoop()
+		return warning, nil
 	}
 	go s.watch()
 	if s.options.Workers <= partitions || s.isByKey() {
-		return nil, nil
+		return warning, nil
 	}
+	s.notify(warning)
 	return s.warning("more workers than partitions", slog.Int("workers", s.options.Workers),
 		slog.Int("partitions", partitions)), nil
 }

@@ -30,6 +30,7 @@ func (s *Service) Stop() { s.StopWithin(false) }
 // StopWithin is Stop, but if the user has set a limit, the calls to a cluster keep their timeout.
 func (s *Service) StopWithin(limited bool) {
 	s.locked(func() {
+		s.announceStop()
 		s.stopTaking()
 		if !limited && s.phase >= joined {
 			s.member.Hurry()
@@ -39,6 +40,7 @@ func (s *Service) StopWithin(limited bool) {
 
 // Close stops, and leaves the group without waiting for handlers.
 func (s *Service) Close() {
+	s.finishLog()
 	var hasJoined bool
 	s.locked(func() {
 		s.closed = true
@@ -177,6 +179,7 @@ func (s *Service) leave() {
 	})
 	if first {
 		s.prefetcher.flush()
+		s.finishLog()
 		err := s.member.Leave() // also fails if the topic does not exist any more
 		s.removeSibling()
 		s.locked(func() {

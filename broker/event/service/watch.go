@@ -17,6 +17,7 @@ func (s *Service) watch() {
 		}
 		s.repeatOverdue()
 		s.replaceRejected()
+		s.checkUnlogged()
 		select {
 		case scanDue <- struct{}{}:
 		default:
@@ -29,6 +30,21 @@ func (s *Service) watch() {
 		case <-s.mayLeave:
 			s.leave()
 			return
+		}
+	}
+}
+
+// watchLoop notices the dead letters that a loop must log, until its member is gone.
+func (s *Service) watchLoop() {
+	for !s.hasLeft() {
+		changed := s.member.WatchDeliveries(s.membership)
+		if changed == nil {
+			return
+		}
+		s.checkUnlogged()
+		select {
+		case <-changed:
+		case <-s.membership.Done():
 		}
 	}
 }

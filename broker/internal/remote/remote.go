@@ -65,6 +65,12 @@ type Identifier interface {
 	HomeID() uint64
 }
 
+// An Addresser is a [Client], or the transport of a cluster, that can tell an operator where its broker is.
+type Addresser interface {
+	// Address returns an absolute path, a URL without its login, or "".
+	Address() string
+}
+
 // A Monitor is a [Client] that notices an outage without a call, because it renews its lease.
 type Monitor interface {
 	// Contact returns the time of the last answer, and an error if the last request has failed. It makes no call.

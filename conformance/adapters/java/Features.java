@@ -75,7 +75,8 @@ final class Features {
             "create_with",
             "retry_for",
             "run",
-            "problems");
+            "problems",
+            "worker_log");
 
     private Features() {}
 }

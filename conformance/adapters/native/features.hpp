@@ -76,6 +76,7 @@ inline const char *const features[] = {
     "retry_for",
     "run",
     "problems",
+    "worker_log",
 };
 // clang-format on
 

@@ -72,4 +72,5 @@ FEATURES = (
     "retry_for",
     "run",
     "problems",
+    "worker_log",
 )

@@ -41,6 +41,9 @@ func (r *reader) entry(n *yaml.Node) any {
 	if text, _ := entry.(string); strings.HasPrefix(text, surface.Unhandled) {
 		r.need(surface.CloseWarning)
 	}
+	if surface.IsWorkerEntry(entry) {
+		r.need(surface.WorkerLog)
+	}
 	return entry
 }
 

@@ -19,6 +19,9 @@ func inFormOfCase(op surface.Operation, got, want any, errors map[string]string)
 	case surface.Drained:
 		return drained(got, want)
 	case surface.List{Of: surface.Entry}:
+		if entries, ok := got.([]any); ok {
+			got = comparedEntries(entries, want)
+		}
 		return eachItem(got, want, func(got, want any) any { return withIdentity(entry(got), got, want) })
 	case surface.List{Of: surface.LetterError}:
 		return eachItem(got, want, letterError)
@@ -101,7 +104,7 @@ func entry(got any) any {
 		switch key, value := match[1], match[2]; key {
 		case "error": // is the last, and can contain anything
 			return message
-		case "then", "records", "callback":
+		case "then", "records", "callback", "existing", "lag":
 			if unquoted, err := strconv.Unquote(value); err == nil {
 				value = unquoted
 			}

@@ -156,8 +156,7 @@ func onlySends(c *corpus.Case) bool {
 
 // judgeSteps runs a sequential case.
 func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
-	s.asked++
-	response, err := s.adapter.Do(ctx, Request(s.asked, o.Case))
+	response, err := s.askSteps(ctx, o.Case)
 	if err != nil {
 		s.lost(o, err)
 		return

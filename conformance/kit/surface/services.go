@@ -1,6 +1,9 @@
 package surface
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Features of operations that the reference model does not have, because their results depend on
 // threads or files. Only their cases say what is correct. A hello must name them.
@@ -18,6 +21,7 @@ const (
 	RetryFor     = "retry_for"     // serve and consume have the option retry_for
 	Run          = "run"           // the operation run exists
 	Problems     = "problems"      // the operation problems exists
+	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
 )
 
 // FirstFile is the name of the file in which a case begins.
@@ -26,7 +30,7 @@ const FirstFile = "first"
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends,
-	At, CreateWith, RetryFor, Run, Problems,
+	At, CreateWith, RetryFor, Run, Problems, WorkerLog,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -43,7 +47,7 @@ const (
 	// Note is [operation, result]. In a case, the result of a step that fails is {raises: kind}.
 	Note Scalar = "note"
 	// Entry is an entry of the log. A case has its message, and after a colon the value of its key
-	// then, records or callback. It may go on with the entry's key=… and id=….
+	// then, records, callback, existing or lag. It may go on with the entry's key=… and id=….
 	Entry Scalar = "log entry"
 	// Thrown is the text of the adapter's own exception: PAYLOAD#ATTEMPT, or the name of a callback.
 	Thrown Scalar = "thrown text"
@@ -55,6 +59,16 @@ const (
 
 // Unhandled is the message of the log entry that needs [CloseWarning].
 const Unhandled = "records were not handled"
+
+// WorkerEntries are the messages of the log entries that need [WorkerLog]. The kit compares them only in a step that
+// expects one of them, so that cases without the feature stay valid.
+var WorkerEntries = []string{
+	"serving", "run waits for a handler", "created a group beside others", "new dead letter", "lines were left out",
+	"record comes again after a lost process",
+}
+
+// NewFile is the message of a log entry that the kit never compares, because it depends on the home.
+const NewFile = "created a new file"
 
 // ThrowIfCancelled is the result of a rule that needs [Cancellation].
 const ThrowIfCancelled = "throw_if_cancelled"
@@ -205,4 +219,10 @@ func (s System) FindAny(name string) (Operation, bool) {
 		return o, true
 	}
 	return System{Operations: s.Unmodelled}.Find(name)
+}
+
+// IsWorkerEntry reports whether an [Entry], in the form of a case or of an adapter, is among the [WorkerEntries].
+func IsWorkerEntry(entry any) bool {
+	text, _ := entry.(string)
+	return slices.ContainsFunc(WorkerEntries, func(message string) bool { return strings.HasPrefix(text, message) })
 }

@@ -3,6 +3,7 @@ package base
 import (
 	"cmp"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -67,7 +68,9 @@ type Added struct {
 
 	Partitions int `level:"3"` // number of partitions of the topic
 
-	Missed Missed `level:"7"`
+	Missed      Missed `level:"7"`
+	IsNewGroup  bool   `level:"7"`
+	HasUnlogged bool   `level:"7"` // see [Unlogged]
 }
 
 // Joined is the result of a join for a limited buffer.
@@ -99,7 +102,20 @@ type Ownership struct {
 	Moved uint64 // set of the partitions that changed their owner after the earlier call
 	Stamp int64  // the number of this call
 
-	Rejected []int64 `level:"7"` // the member's last deliveries that an operator has rejected
+	Rejected    []int64 `level:"7"` // the member's last deliveries that an operator has rejected
+	HasUnlogged bool    `level:"7"` // see [Unlogged]
+}
+
+// Unlogged lists dead letters that no worker has settled, and that no service has logged yet (SV-31).
+type Unlogged struct {
+	Deliveries []int64 // in the order in which they were added
+	LeftOut    int     // how many more the list had no room for
+}
+
+// Clone returns a copy that shares no memory.
+func (u Unlogged) Clone() Unlogged {
+	u.Deliveries = slices.Clone(u.Deliveries)
+	return u
 }
 
 // A Rebalance is a change of the partitions that a member owns, both in ascending order.

@@ -98,6 +98,9 @@ type Batch struct {
 	// With IsTimed, a client of a file or a cluster sets Asked before each of its calls.
 	IsTimed bool
 	Asked   time.Time
+
+	// Losses is set by such a client; see [NextResult].
+	Losses []Loss
 }
 
 // A BatchState says whether a call takes records for a batch.
@@ -120,4 +123,17 @@ type NextResult struct {
 	Return bool `level:"4"` // a record is available, but not for this call, for example because it does not fit
 
 	Quarantined uint64 `level:"5"` // the set of partitions in which a damaged block holds up records (FI-10)
+
+	Losses []Loss `level:"7"` // by record; empty if all are NotLost
 }
+
+// A Loss says how the last delivery of a record has ended with its process.
+type Loss int32
+
+// The losses. Their numbers are stored.
+const (
+	NotLost        Loss = iota
+	LostAlone           // the process had no other record
+	LostWithOthers      // it had other records, too
+	LostInStop          // the record's member was stopping (CL-12)
+)

@@ -24,7 +24,8 @@ type Consumer struct {
 	quarantined atomic.Uint64 // the partitions that any result has shown in quarantine
 	told        atomic.Uint64 // the partitions that Next has reported
 
-	rejected atomic.Value // the []int64 of the last call of WatchDeliveries
+	rejected    atomic.Value // the []int64 of the last call of WatchDeliveries
+	hasUnlogged atomic.Bool  // from the last call of JoinNew or WatchDeliveries
 
 	member   base.Member
 	hurried  context.Context    // ends with Hurry
@@ -66,6 +67,7 @@ func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.A
 	c.member.Rules = rules
 	added, err = AskUntil[base.Added](ctx, c.Connection, protocol.JoinWith, c.named(protocol.Call{}))
 	c.member.Joined = added.Joined
+	c.hasUnlogged.Store(added.HasUnlogged)
 	return added, err
 }
 
@@ -175,6 +177,7 @@ func (c *Consumer) Next(
 		batch.Closed = result.Return
 	}
 	dst.Records = append(dst.Records, result.Records...)
+	batch.Losses = result.Losses
 	if mayTell && err == nil && len(result.Records) == 0 && (maxRecords == 0 || c.hasNewQuarantine()) {
 		all := c.quarantined.Load()
 		err = remote.Quarantine(base.Partitions(all &^ c.told.Or(all)))
@@ -299,6 +302,7 @@ func (c *Consumer) WatchDeliveries(ctx context.Context) <-chan struct{} {
 		return nil
 	}
 	c.rejected.Store(now.Rejected)
+	c.hasUnlogged.Store(now.HasUnlogged)
 	changed := make(chan struct{})
 	go func() {
 		defer close(changed)
@@ -317,4 +321,18 @@ func (c *Consumer) Rejected() []int64 {
 func (c *Consumer) SetOverdue(ctx context.Context, records []base.Position) error {
 	_, err := AskUntil[bool](ctx, c.Connection, protocol.SetOverdue, c.named(protocol.Call{Positions: records}))
 	return err
+}
+
+// SetStopping tells the group that the member's service has been told to stop.
+func (c *Consumer) SetStopping(ctx context.Context) error {
+	_, err := AskUntil[bool](ctx, c.Connection, protocol.SetStopping, c.named(protocol.Call{}))
+	return err
+}
+
+// HasUnlogged reports whether the group had dead letters to log at the last call of JoinNew or WatchDeliveries.
+func (c *Consumer) HasUnlogged() bool { return c.hasUnlogged.Load() }
+
+// TakeUnlogged confirms that this many dead letters of its last result are logged, and returns the next dead letters.
+func (c *Consumer) TakeUnlogged(ctx context.Context, logged int) (base.Unlogged, error) {
+	return AskUntil[base.Unlogged](ctx, c.Connection, protocol.TakeUnlogged, c.named(protocol.Call{Count: logged}))
 }

@@ -1,9 +1,11 @@
 package client
 
 import (
+	"log/slog"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // Home returns "file" or "cluster".
@@ -12,6 +14,22 @@ func (n *Connection) Home() string {
 		return "file"
 	}
 	return "cluster"
+}
+
+// Address returns the result of [remote.Addresser], or that of Home if the client has none.
+func (n *Connection) Address() string {
+	if addresser, ok := n.client.(remote.Addresser); ok && addresser.Address() != "" {
+		return addresser.Address()
+	}
+	return n.Home()
+}
+
+// LogCreation logs it if this connection has created its file.
+func (n *Connection) LogCreation() {
+	if creator, ok := n.client.(interface{ HasCreated() bool }); ok && creator.HasCreated() {
+		path := slog.String("path", n.Address())
+		n.Log(&notice.Entry{Level: slog.LevelWarn, Message: "created a new file", Attributes: []slog.Attr{path}})
+	}
 }
 
 // Backup writes a backup of the broker. Its home must be a file.

@@ -205,7 +205,7 @@ func (t *topicState) verifyGroup(g *group) error {
 // verifyMembers checks the order of the members, and that each partition has the right owner.
 func (g *group) verifyMembers() error {
 	for i, m := range g.spares {
-		if m.spareIndex != i || g.spares.Less(i, max(i-1, 0)/2) {
+		if int(m.spareIndex) != i || g.spares.Less(i, max(i-1, 0)/2) {
 			return fmt.Errorf("spare %s is out of place", m.name)
 		}
 	}

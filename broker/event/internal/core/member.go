@@ -16,14 +16,14 @@ type member struct {
 	owned uint64 // set of its partitions
 	next  int    // partition with which Next begins
 
+	spareIndex int32 // its index in group.spares, if it owns no partition
+
 	watches  bool              // a call has begun to sleep since the member was last woken
 	sleepers sleep.Queue       // the calls that wait for its records
 	changes  *rebalanceChanges // nil until a call needs them
 
 	rules       *base.Rules // nil if it joined without; never changes
 	handingOver uint64      // set of the partitions whose delivery it holds, although it no longer owns them
-
-	spareIndex int // its index in group.spares, if it owns no partition
 
 	held   int           // the number of its deliveries, if the group is ordered by key
 	wakeUp remote.WakeUp // 0 until a file needs it

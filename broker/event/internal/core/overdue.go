@@ -42,9 +42,9 @@ func (r *Replicated) SetOverdue(m base.Member, records []base.Position) error {
 }
 
 // overdueIn returns the records that have an overdue handler in the session, each once and sorted.
-func (g *group) overdueIn(session remote.Session) (records []base.Position) {
+func (g *group) overdueIn(session remote.Session, withStopping bool) (records []base.Position) {
 	for _, m := range g.byName {
-		if len(m.Overdue) > 0 && m.session() == session {
+		if len(m.Overdue) > 0 && m.session() == session && (withStopping || !m.Stopping) {
 			records = append(records, m.Overdue...)
 		}
 	}
@@ -54,7 +54,7 @@ func (g *group) overdueIn(session remote.Session) (records []base.Position) {
 
 // countOverdueLosses follows the failed attempts of a lost session.
 func (t *topicState) countOverdueLosses(g *group, session remote.Session) {
-	for _, at := range g.overdueIn(session) {
+	for _, at := range g.overdueIn(session, false) {
 		if g.quarantined&base.Bit(at.Partition) != 0 { // the record may be unreadable
 			continue
 		}

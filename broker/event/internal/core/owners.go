@@ -31,7 +31,7 @@ func (g *group) removeOwner(m *member) {
 			g.owners = append(g.owners, heap.Pop(&g.spares).(*member))
 		}
 	} else {
-		heap.Remove(&g.spares, m.spareIndex)
+		heap.Remove(&g.spares, int(m.spareIndex))
 	}
 	m.remove()
 	g.rebalance(before, m.handingOver)
@@ -85,12 +85,12 @@ func (s spares) Less(i, j int) bool { return s[i].name < s[j].name }
 
 func (s spares) Swap(i, j int) {
 	s[i], s[j] = s[j], s[i]
-	s[i].spareIndex = i
-	s[j].spareIndex = j
+	s[i].spareIndex = int32(i)
+	s[j].spareIndex = int32(j)
 }
 
 func (s *spares) Push(m any) {
-	m.(*member).spareIndex = len(*s)
+	m.(*member).spareIndex = int32(len(*s))
 	*s = append(*s, m.(*member))
 }
 

@@ -110,6 +110,7 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 	}
 	t.addDeadLetter(g, "", record, cmp.Or(p.Reason, reasonRejected), t.broker.callTime())
 	t.removePending(g, p)
+	t.noteUnlogged(g, record.Delivery)
 	t.finish(g)
 	return true, nil
 }

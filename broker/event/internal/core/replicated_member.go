@@ -169,7 +169,14 @@ func (r *Replicated) Next(
 	taker := c.cached
 	result.Quarantined = t.quarantined(taker.group)
 	for i := range taken.Records {
-		r.claimDelivery(taker.group, taken.Records[i].Partition, taken.Records[i].Delivery)
+		last := r.claimDelivery(taker.group, taken.Records[i].Partition, taken.Records[i].Delivery)
+		if last == base.NotLost {
+			continue
+		}
+		if result.Losses == nil {
+			result.Losses = make([]base.Loss, len(taken.Records))
+		}
+		result.Losses[i] = last
 	}
 	if r.mayHaveSuspects() && len(taken.Records) > 0 {
 		r.noteTaken(taker, &taken.Records[0])
@@ -185,15 +192,23 @@ func (r *Replicated) Next(
 	return result, nil
 }
 
-func (r *Replicated) claimDelivery(g *group, partition int, delivery int64) {
+// claimDelivery also returns and clears the mark of the record's last loss.
+func (r *Replicated) claimDelivery(g *group, partition int, delivery int64) base.Loss {
+	var retries *stored.Retries
 	if g.keys != nil {
-		g.keys.inFlight[delivery].Claim = stored.DeliveryClaim{Session: r.call.Session, Taken: r.number}
-		return
+		e := g.keys.inFlight[delivery]
+		e.Claim = stored.DeliveryClaim{Session: r.call.Session, Taken: r.number}
+		retries = &e.Retries
+	} else {
+		p := &g.claims.Partitions[partition]
+		p.Session = r.call.Session
+		p.Taken = r.number
+		p.Paused = 0
+		retries = g.deliveries.progress[partition].retriesOf(g.deliveries.redelivering&base.Bit(partition) != 0)
 	}
-	p := &g.claims.Partitions[partition]
-	p.Session = r.call.Session
-	p.Taken = r.number
-	p.Paused = 0
+	last := retries.LastLoss
+	retries.LastLoss = base.NotLost
+	return last
 }
 
 // GiveBack ends the deliveries that the session has taken in the call with this number, because its caller is gone.
@@ -227,6 +242,7 @@ func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, erro
 		return base.Ownership{}, c.notMemberError()
 	}
 	o := base.Ownership{Owned: found.owned, Stamp: r.number, Rejected: found.Rejected}
+	o.HasUnlogged = found.group.hasUnlogged()
 	for i, p := range found.group.claims.Partitions {
 		if p.Moved > after {
 			o.Moved |= base.Bit(i)

@@ -109,6 +109,11 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return true, nil
 	case protocol.SetOverdue:
 		return true, r.SetOverdue(c.NamedMember(), c.Positions)
+	case protocol.SetStopping:
+		r.SetStopping(c.NamedMember())
+		return true, nil
+	case protocol.TakeUnlogged:
+		return r.TakeUnlogged(c.NamedMember(), c.Count)
 	case protocol.Quarantine:
 		return r.Quarantine(core.BlockUse{Topic: c.Topic, Group: c.Group, Partition: c.Partition, Entry: c.Offset}), nil
 	case protocol.ShedHistory:

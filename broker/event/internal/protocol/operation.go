@@ -59,7 +59,9 @@ var (
 	Next     = define(1, "next", Flows, nextEffect)
 	GiveBack = define(1, "give_back", Changes, always(remote.Changed))
 
-	SetOverdue = define(7, "set_overdue", Flows, always(remote.Changed))
+	SetOverdue   = define(7, "set_overdue", Flows, always(remote.Changed))
+	SetStopping  = define(7, "set_stopping", Releases, always(remote.Changed))
+	TakeUnlogged = define(7, "take_unlogged", Flows, always(remote.Changed))
 
 	// Only a file makes these calls.
 	Quarantine  = define(5, "quarantine", Changes, ifTrue(remote.Changed))
@@ -165,7 +167,11 @@ func (op *Operation) OnlyReads() bool { return op.Kind == Reads || op.Kind == Qu
 
 // IsWork reports whether the operation only takes or settles records.
 func (op *Operation) IsWork() bool {
-	return op == Next || op == Poll || op == Ack || op == AckMany || op == Retry || op == SetOverdue
+	switch op {
+	case Next, Poll, Ack, AckMany, Retry, SetOverdue, TakeUnlogged:
+		return true
+	}
+	return false
 }
 
 // MayInterrupt reports whether the operation may revoke deliveries, change the members of a group, or pause it.

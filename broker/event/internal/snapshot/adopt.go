@@ -180,6 +180,7 @@ func adoptGroup(g *stored.Group, s scope) error {
 	}
 	g.Members = nil
 	g.Kept = nil
+	g.Unlogged = base.Unlogged{}
 	g.Claims = stored.NewClaims(s.partitions)
 	g.InFlight = 0
 	g.Redelivered = 0

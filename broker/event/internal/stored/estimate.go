@@ -24,7 +24,7 @@ const (
 	rangeBytes      = 32                  // a range of dropped records
 	filterBytes     = lineBytes + 32      // the shortest filter of a block of dead letters, and its place
 	positionBytes   = 12                  // a position or a delivery in a [MemberState]
-	memberBytes     = 24                  // the rest of a [MemberState]
+	memberBytes     = 26                  // the rest of a [MemberState]
 	redeliveryBytes = 48                  // the id of a redelivery
 
 	// IDOverhead is the most bytes that an [ID] takes in a run, with its part of the filter.

@@ -78,7 +78,8 @@ type Group struct {
 	Dropped        []Dropped       `level:"6"` // by partition; empty if only earlier levels have joined it
 	RedeliveredIDs []RedeliveredID `level:"6"` // of its redeliveries, also in windows
 
-	Outdated []int64 `level:"7"` // the sorted deliveries of the dead letters whose id a later record has taken
+	Outdated []int64       `level:"7"` // the sorted deliveries of the dead letters whose id a later record has taken
+	Unlogged base.Unlogged `level:"7"`
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.
@@ -103,8 +104,9 @@ type Retries struct {
 
 	Reason string // of the last failed attempt; a stored [Entry] has only a reference to it
 
-	Prime         bool `level:"7"` // if the record is a suspect, it is a prime suspect (CL-05)
-	OverdueLosses int  `level:"7"` // processes that were lost with an overdue handler of the record (CL-11)
+	Prime         bool      `level:"7"` // if the record is a suspect, it is a prime suspect (CL-05)
+	LastLoss      base.Loss `level:"7"` // until the record is delivered again
+	OverdueLosses int       `level:"7"` // processes that were lost with an overdue handler of the record (CL-11)
 }
 
 // Counters count the settlements of a group (EX-29).

@@ -7,7 +7,7 @@ from ctypes import byref
 from functools import cache
 from typing import TYPE_CHECKING
 
-from .constants import LOG_ERROR, LOG_WARNING, WOULD_WAIT
+from .constants import LOG_ERROR, LOG_INFO, LOG_NO_STACK, LOG_WARNING, WOULD_WAIT
 from .error import report
 from .ffi import check
 from .structs import Log
@@ -16,7 +16,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from logging import Logger
 
-_LEVELS = {LOG_WARNING: 30, LOG_ERROR: 40}  # logging.WARNING and logging.ERROR
+_LEVELS = {LOG_WARNING: 30, LOG_NO_STACK: 30, LOG_ERROR: 40}  # those of logging
+_NAME = "eventbroker"
 
 
 @cache  # also because Ctrl-C in getLogger can leave the lock of logging locked
@@ -27,13 +28,47 @@ def find_logger() -> Logger:
     """
     import logging  # noqa: PLC0415
 
-    return logging.getLogger("eventbroker")
+    return logging.getLogger(_NAME)
+
+
+def _choose_logger() -> Logger:
+    """Return the logger, or a stand-in if it does not exist yet.
+
+    A program often opens its broker before it calls logging.config, which disables the loggers that
+    exist. So the entry about a new file would hide the failures of all services.
+    """
+    import logging  # noqa: PLC0415
+
+    if _NAME in logging.root.manager.loggerDict:
+        return find_logger()
+    stand_in = logging.Logger(_NAME)  # noqa: LOG001
+    stand_in.parent = logging.root
+    return stand_in
+
+
+def _inform(logger: Logger, message: str) -> None:
+    """Log at the level INFO. Unless the logger has its own level, that shows wherever warnings do."""
+    import logging  # noqa: PLC0415
+
+    needed = logging.INFO if logger.level else logging.WARNING
+    if not logger.isEnabledFor(needed) or logger.manager.disable >= logging.INFO:
+        return
+    record = logger.makeRecord(_NAME, logging.INFO, __file__, 0, message, (), None)
+    if logger.hasHandlers():
+        logger.handle(record)
+    elif logging.lastResort and logger.filter(record):
+        logging.lastResort.handle(record)
 
 
 def write(level: int, text: bytes, error: BaseException | None = None) -> None:
     """Log an entry, with the exception that it is about."""
     try:
-        find_logger().log(_LEVELS[level], text.decode(errors="replace"), exc_info=error)
+        message = text.decode(errors="replace")
+        if level == LOG_INFO:
+            _inform(_choose_logger(), message)
+        else:
+            stack = None if level == LOG_NO_STACK else error
+            _choose_logger().log(_LEVELS[level], message, exc_info=stack)
     except BaseException as broken:  # of a log handler or filter; it must not end a worker
         is_main = threading.current_thread() is threading.main_thread()
         if is_main and not isinstance(broken, Exception):  # Ctrl-C

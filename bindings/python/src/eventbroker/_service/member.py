@@ -27,6 +27,7 @@ from eventbroker._native.constants import (
     CONNECTED,
     EVENT_ACK,
     EVENT_AGAIN,
+    EVENT_ALL_LEVELS,
     EVENT_CALLBACKS,
     EVENT_DRAIN_FAILS,
     EVENT_END,
@@ -287,7 +288,7 @@ class Member(Owner):
 
 def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
     """Return the flags of a service with these callbacks."""
-    flags = EVENT_SUPERVISED | EVENT_DRAIN_FAILS
+    flags = EVENT_SUPERVISED | EVENT_DRAIN_FAILS | EVENT_ALL_LEVELS
     flags |= 0 if on_assigned is None and on_revoked is None else EVENT_CALLBACKS
     return flags | (0 if on_error is None else EVENT_ON_ERROR)
 

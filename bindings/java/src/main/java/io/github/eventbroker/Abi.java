@@ -71,6 +71,8 @@ abstract class Abi {
     static final int LOG_NONE = 0;
     static final int LOG_WARNING = 1;
     static final int LOG_ERROR = 2;
+    static final int LOG_INFO = 3;
+    static final int LOG_NO_STACK = 4;
     static final int EVENT_NO_LIMIT = 2147483647;
     static final int EVENT_LOOP = 1;
     static final int EVENT_CALLBACKS = 2;
@@ -82,6 +84,7 @@ abstract class Abi {
     static final int EVENT_DRAIN_FAILS = 128;
     static final int EVENT_DEFAULT_ATTEMPTS = 512;
     static final int EVENT_NO_JITTER = 1024;
+    static final int EVENT_ALL_LEVELS = 2048;
     static final int EVENT_END = 0;
     static final int EVENT_RECORD = 1;
     static final int EVENT_AGAIN = 2;

@@ -47,7 +47,9 @@ final class Log {
     static void entry(long address, Throwable cause) {
         try {
             var in = new FrameReader(address);
-            write(in.int64() == Abi.LOG_ERROR ? Level.ERROR : Level.WARNING, in.text(in.int64()), cause);
+            long kind = in.int64();
+            Level level = kind == Abi.LOG_ERROR ? Level.ERROR : kind == Abi.LOG_INFO ? Level.INFO : Level.WARNING;
+            write(level, in.text(in.int64()), kind == Abi.LOG_NO_STACK ? null : cause);
         } catch (VirtualMachineError _) {
             // The call itself has succeeded.
         }

@@ -60,7 +60,7 @@ public final class Service implements AutoCloseable {
         limited = options.handlerTimeout > 0;
         boolean listens = onAssigned != null || onRevoked != null;
         long flags = (listens ? Abi.EVENT_CALLBACKS : 0) | (onError != null ? Abi.EVENT_ON_ERROR : 0);
-        member = new Member(broker, topic, group, options, flags | Abi.EVENT_SUPERVISED);
+        member = new Member(broker, topic, group, options, flags | Abi.EVENT_SUPERVISED | Abi.EVENT_ALL_LEVELS);
         try {
             while (workers.size() < options.workers + (listens ? 1 : 0)) {
                 workers.add(new Worker(workers.size() == options.workers));

@@ -1,0 +1,86 @@
+package core
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// No worker has settled a dead letter that a lost process or an operator has made, and the group may have no member at
+// that time. So the group lists such dead letters until a service has logged them (SV-31). One member at a time takes
+// the beginning of the list. It confirms that afterwards, because the next record may crash its process, too.
+
+const (
+	maxUnlogged   = 1024 // the group only counts further dead letters
+	unloggedChunk = 16   // how many a member takes at once
+)
+
+// noteUnlogged lists a new dead letter, and wakes the group's services.
+func (t *topicState) noteUnlogged(g *group, delivery int64) {
+	if !t.replicated.hasProgressRules() {
+		return
+	}
+	list := &g.deliveries.unlogged
+	if len(list.Deliveries) == maxUnlogged {
+		list.LeftOut++
+		return
+	}
+	list.Deliveries = append(list.Deliveries, delivery)
+	if t.replicated != nil {
+		t.replicated.Estimate.AddPositions(2) // the second is for LeftOut
+	}
+	g.revoke(0, 0)
+}
+
+func (g *group) hasUnlogged() bool {
+	return g.deliveries != nil && len(g.deliveries.unlogged.Deliveries) > 0
+}
+
+// TakeUnlogged confirms that the member has logged this many dead letters of its last result, and returns the next
+// dead letters. It returns none while another member has some.
+func (c *Consumer) TakeUnlogged(logged int) (base.Unlogged, error) {
+	t, m, err := c.lockMember(nil)
+	if err != nil {
+		return base.Unlogged{}, err
+	}
+	defer t.mu.Unlock()
+	if err := broker.CheckRange("count", logged, 0, unloggedChunk); err != nil {
+		return base.Unlogged{}, err
+	}
+	list := &m.group.ensureDeliveries().unlogged
+	list.Deliveries = list.Deliveries[min(logged, int(m.Logging)):]
+	m.Logging = 0
+	if len(list.Deliveries) == 0 {
+		*list = base.Unlogged{}
+		return base.Unlogged{}, nil
+	}
+	for _, other := range m.group.byName {
+		if other.Logging > 0 {
+			return base.Unlogged{}, nil
+		}
+	}
+	m.Logging = int32(min(len(list.Deliveries), unloggedChunk))
+	taken := base.Unlogged{Deliveries: slices.Clone(list.Deliveries[:m.Logging]), LeftOut: list.LeftOut}
+	list.LeftOut = 0
+	return taken, nil
+}
+
+// HasUnlogged reports whether the member's group has dead letters that no service has logged.
+func (c *Consumer) HasUnlogged() bool {
+	t, m, err := c.lockMember(nil)
+	if err != nil {
+		return false
+	}
+	defer t.mu.Unlock()
+	return m.group.hasUnlogged()
+}
+
+// TakeUnlogged is [Consumer.TakeUnlogged].
+func (r *Replicated) TakeUnlogged(m base.Member, logged int) (base.Unlogged, error) {
+	c, err := r.consumer(&m)
+	if err != nil {
+		return base.Unlogged{}, err
+	}
+	return c.TakeUnlogged(logged)
+}

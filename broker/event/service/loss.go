@@ -1,0 +1,51 @@
+package service
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// A StoppingMember is a [Member] of a file or a cluster, which tells a stop from a crash (CL-12).
+type StoppingMember interface {
+	Member
+	// SetStopping makes the loss of the process cost the member's records no attempt. In an outage, the connection
+	// repeats the call.
+	SetStopping(ctx context.Context) error
+}
+
+// announceStop tells the group that a kill may follow, if handlers run. A service that has failed was not told to
+// stop, and the cause of its failure may yet crash the process. The caller holds the lock, and has not stopped yet.
+func (s *Service) announceStop() {
+	member, ok := s.member.(StoppingMember)
+	if !ok || s.group.Home == "" || s.isStopping() || s.closed || s.reason != nil {
+		return
+	}
+	if len(s.held)+len(s.limits.overdue) == 0 {
+		return
+	}
+	s.announcesStop = true
+	go func() { // because a stop returns at once
+		_ = member.SetStopping(s.membership) // the workers' own calls report errors
+		s.locked(func() { s.announcesStop = false })
+	}()
+}
+
+var lossTexts = map[base.Loss]string{
+	base.LostAlone:      "the process had only this record",
+	base.LostWithOthers: "the process had other records, too",
+	base.LostInStop:     "the process was stopping, so no attempt counts",
+}
+
+// describeLoss returns the entry for a record whose last delivery has ended with its process, or nil. The worker logs
+// it before it calls the handler, which may crash this process, too.
+func (s *Service) describeLoss(r *Record) *notice.Entry {
+	if r.LastLoss == base.NotLost || !s.admit(lossLine) {
+		return nil
+	}
+	e := s.describeRecord("record comes again after a lost process", r)
+	e.Attributes = append(e.Attributes, slog.String("detail", lossTexts[r.LastLoss]))
+	return e
+}

@@ -1,0 +1,144 @@
+package service
+
+import (
+	"log/slog"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// The limits of a service's entries about records (SV-32).
+const (
+	throttlePeriod  = time.Minute
+	maxFailureLines = 100  // in a period, for known errors, and again for new errors
+	maxStacks       = 10   // likewise
+	maxFinalLines   = 1000 // in a period, for dead letters, and again for records of lost processes
+	maxRemembered   = 1024 // errors, and stacks
+	summaryDelay    = 10 * time.Second
+)
+
+// A lineKind has a limit of its own, so that an outage hides neither another error nor a dead letter.
+type lineKind int
+
+const (
+	knownErrorLine lineKind = iota
+	newErrorLine
+	deadLetterLine
+	lossLine
+	lineKinds
+)
+
+// A throttle decides which entries about records a service logs, and counts the others.
+type throttle struct {
+	mu            sync.Mutex    // guards everything below; the service's lock may be held before it
+	periodEnd     time.Duration // see [Service.now]
+	lines, stacks [lineKinds]int
+
+	errors recent[string]  // the texts that were logged
+	shown  recent[stackOf] // the stacks that were logged
+
+	leftOut, leftOutDeadLetters int
+	lastError                   []byte      // of the lines that were left out
+	timer                       *time.Timer // logs the summary; nil unless lines were left out
+}
+
+type stackOf struct {
+	partition int
+	offset    int64
+	text      string
+}
+
+// A recent is a set that forgets everything when it is full. That only repeats some entries.
+type recent[Key comparable] map[Key]bool
+
+func (r *recent[Key]) add(key Key) {
+	if *r == nil || len(*r) == maxRemembered {
+		*r = recent[Key]{}
+	}
+	(*r)[key] = true
+}
+
+// admit reports whether the service logs a line that has no stack.
+func (s *Service) admit(kind lineKind) bool {
+	s.throttle.mu.Lock()
+	defer s.throttle.mu.Unlock()
+	return s.countLine(kind, maxFinalLines)
+}
+
+// admitFailure reports whether the service logs a failure of the record, and whether the entry has its stack.
+func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged, hasStack bool) {
+	text = text[:min(len(text), base.MaxReason)]
+	t := &s.throttle
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	kind, limit := newErrorLine, maxFailureLines
+	if result == deadLettered {
+		kind, limit = deadLetterLine, maxFinalLines
+	} else if t.errors[text] {
+		kind = knownErrorLine
+	}
+	if !s.countLine(kind, limit) {
+		t.lastError = append(t.lastError[:0], text...)
+		return false, false
+	}
+	text = strings.Clone(text) // the C interface reuses its memory
+	t.errors.add(text)
+	stack := stackOf{r.Partition, r.Offset, text}
+	if t.shown[stack] || t.stacks[kind] == maxStacks {
+		return true, false
+	}
+	t.stacks[kind]++
+	t.shown.add(stack)
+	return true, true
+}
+
+// countLine reports whether the limit allows another line. The caller holds the throttle's lock.
+func (s *Service) countLine(kind lineKind, limit int) bool {
+	t := &s.throttle
+	if now := s.now(); now >= t.periodEnd {
+		t.periodEnd = now + throttlePeriod
+		clear(t.lines[:])
+		clear(t.stacks[:])
+	}
+	if t.lines[kind] < limit {
+		t.lines[kind]++
+		return true
+	}
+	t.leftOut++
+	if kind == deadLetterLine {
+		t.leftOutDeadLetters++
+	}
+	if t.timer == nil {
+		t.timer = time.AfterFunc(summaryDelay, s.logSummary)
+	}
+	return false
+}
+
+// logSummary says how many lines were left out since the last summary, if any were.
+func (s *Service) logSummary() {
+	s.mu.Lock() // first, so that the service cannot end between the count and its notice
+	defer s.mu.Unlock()
+	t := &s.throttle
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.timer == nil {
+		return
+	}
+	entry := s.describeLeftOut(t.leftOut, t.leftOutDeadLetters)
+	if len(t.lastError) > 0 {
+		entry.Attributes = append(entry.Attributes, slog.String("last_error", base.CutReason(string(t.lastError))))
+	}
+	s.addNotice(Notice{Entry: entry})
+	t.timer.Stop()
+	t.timer = nil
+	t.leftOut = 0
+	t.leftOutDeadLetters = 0
+	t.lastError = nil
+}
+
+func (s *Service) describeLeftOut(lines, deadLetters int) *notice.Entry {
+	return s.warning("lines were left out", slog.Int("lines", lines), slog.Int("dead_letters", deadLetters))
+}

@@ -1,0 +1,61 @@
+package runner
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+)
+
+// comparedEntries returns the entries that a step with this expected result judges.
+func comparedEntries(entries []any, want any) []any {
+	wanted, _ := want.([]any)
+	judgesWorkers := slices.ContainsFunc(wanted, surface.IsWorkerEntry)
+	return slices.DeleteFunc(slices.Clone(entries), func(entry any) bool {
+		text, _ := entry.(string)
+		return strings.HasPrefix(text, surface.NewFile) || !judgesWorkers && surface.IsWorkerEntry(entry)
+	})
+}
+
+// maxLogRepeats ends the repetitions for a broker that logs without end.
+const maxLogRepeats = 10
+
+// askSteps sends a sequential case. An adapter counts all entries for the step log, so entries that the step does not
+// judge can end its wait too early. The case then runs again, and that step also waits for these entries.
+func (s *Session) askSteps(ctx context.Context, c *corpus.Case) (adapter.Response, error) {
+	request := Request(0, c)
+	for repeats := 0; ; repeats++ {
+		s.asked++
+		request.ID = s.asked
+		response, err := s.adapter.Do(ctx, request)
+		if err != nil || repeats == maxLogRepeats {
+			return response, err
+		}
+		wrong := JudgeIn(s.surface.Profiles, c, response, s.Report.Hello.Errors)
+		if wrong == nil || wrong.Step == Constructor {
+			return response, nil
+		}
+		if !extendWait(&request.Threads[0][wrong.Step], c.Steps[wrong.Step], response.Results[0][wrong.Step].Value) {
+			return response, nil
+		}
+	}
+}
+
+// extendWait raises the count of a call of log that has returned too early, and reports whether it has.
+func extendWait(sent *corpus.Call, step corpus.Step, got any) bool {
+	if sent.Op != "log" {
+		return false
+	}
+	entries, _ := got.([]any)
+	wanted, _ := step.Call.Args[0].(int64)
+	awaited, _ := sent.Args[0].(int64)
+	missing := wanted - int64(len(comparedEntries(entries, step.Returns)))
+	if missing <= 0 || int64(len(entries)) < awaited {
+		return false
+	}
+	sent.Args = []any{int64(len(entries)) + missing}
+	return true
+}
