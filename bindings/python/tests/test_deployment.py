@@ -1,0 +1,136 @@
+"""Workers in processes of their own, which are stopped, killed, and judged by their logs."""
+
+from __future__ import annotations
+
+import os
+import random
+import signal
+import subprocess
+import sys
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+from handlers import HANG, eventually
+from homes import new_home
+from marks import needs_unix
+
+import eventbroker
+from eventbroker import EventBroker
+
+pytestmark = needs_unix("SIGTERM")
+
+JOBS = 3
+WORKER = f"""
+import asyncio, os, sys
+from eventbroker import EventBroker, arun, run
+
+def work(job):
+    if job.payload == "poison":
+        os.kill(os.getpid(), 9)
+    os.write(2, b"began attempt %d\\n" % job.attempt)
+    os.read(0, 1)  # until the test closes the pipe
+
+async def awork(job):
+    await asyncio.to_thread(work, job)
+
+with EventBroker.at(sys.argv[1], lease=3) as b:
+    if sys.argv[2] == "run":
+        run(b.serve("jobs", "g", work, workers={JOBS}))
+    else:
+        asyncio.run(arun(b.aserve("jobs", "g", awork, workers={JOBS})))
+"""
+
+
+class Worker(subprocess.Popen):
+    def __init__(self, address, folder, form):
+        self.log = folder / "worker.log"
+        package = str(Path(eventbroker.__file__).parents[1])
+        with self.log.open("w") as log:
+            super().__init__(
+                [sys.executable, "-c", WORKER, address, form],
+                env={**os.environ, "PYTHONPATH": package},
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=log,
+                start_new_session=True,
+            )
+
+    def count(self, text):
+        return self.log.read_text().count(text)
+
+    def await_lines(self, text, count=1):
+        eventually(lambda: self.poll() is not None or self.count(text) >= count)
+        assert self.count(text) == count, self.log.read_text()
+
+
+@contextmanager
+def started(address, folder, form="run"):
+    with Worker(address, folder, form) as worker:
+        try:
+            yield worker
+        finally:
+            worker.kill()
+        assert worker.stdout.read() == b""
+
+
+def deploy(worker, signals, is_killed):
+    worker.await_lines("began attempt 1", JOBS)
+    worker.await_lines("serving: topic=jobs group=g ")
+    for send, number in signals:
+        send(worker.pid, number)
+    worker.await_lines("run waits for a handler: ", JOBS)
+    if is_killed:
+        os.killpg(worker.pid, signal.SIGKILL)
+    worker.stdin.close()
+    assert worker.wait(HANG) == (-signal.SIGKILL if is_killed else 0)
+
+
+STOPS = [
+    [(os.kill, signal.SIGTERM)],
+    [(os.killpg, signal.SIGTERM)],
+    [(os.killpg, signal.SIGTERM), (os.kill, signal.SIGTERM)],
+    [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)],
+]
+
+
+@pytest.mark.parametrize(
+    ("home", "rounds"),
+    [
+        ("file", 5),
+        pytest.param("file", 200, marks=pytest.mark.slow),
+        pytest.param("cluster", 200, marks=pytest.mark.slow),
+    ],
+)
+def test_deployments_cost_no_attempt(home, rounds, tmp_path):
+    chance = random.Random(1)
+    with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
+        broker.create("jobs", groups=["g"])
+        was_killed = False
+        for i in range(rounds):
+            if not was_killed:
+                broker.send_many("jobs", ["long"] * JOBS)
+            is_killed = i < 4 or (i < rounds - 1 and chance.random() < 0.5)
+            with started(address, tmp_path, chance.choice(["run", "arun"])) as worker:
+                deploy(worker, chance.choice(STOPS), is_killed)
+            assert worker.count(f" home={address} workers={JOBS} lag={JOBS}\n") == 1
+            assert worker.count("was stopping, so no attempt counts") == JOBS * was_killed
+            was_killed = is_killed
+        [group] = broker.inspect("jobs").groups
+        assert (group.failed, group.dead_letters, group.lag) == (0, 0, 0)
+
+
+@pytest.mark.parametrize("home", ["file", pytest.param("cluster", marks=pytest.mark.slow)])
+def test_the_logs_name_a_record_that_kills(home, tmp_path):
+    record = "topic=jobs group=g partition=0 offset=0"
+    with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
+        broker.create("jobs", groups=["g"])
+        broker.send("jobs", "poison", key="ann", id="j-1")
+        for attempt, form in [(1, "run"), (2, "run"), (3, "arun")]:
+            with started(address, tmp_path, form) as worker:
+                assert worker.wait(HANG) == -signal.SIGKILL
+            line = f"after a lost process: {record} attempt={attempt} key=ann id=j-1 "
+            assert worker.count(line + 'detail="the process had only this record"') == (attempt > 1)
+        with started(address, tmp_path) as worker:
+            worker.await_lines(f"new dead letter: {record} attempt=3 ")
+        assert worker.count('key=ann id=j-1 reason="the process was lost"\n') == 1

@@ -1,0 +1,100 @@
+package event
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
+)
+
+// sumOf adds the values of a key in the log.
+func sumOf(key, log string) (sum int) {
+	for _, match := range regexp.MustCompile(" "+key+`=(\d+)`).FindAllStringSubmatch(log, -1) {
+		n, _ := strconv.Atoi(match[1])
+		sum += n
+	}
+	return sum
+}
+
+func newKeys(t *testing.T, count int) *Broker {
+	b, err := New(10_000, Options{KafkaLimits: true})
+	require.NoError(t, err)
+	_, err = b.Create("t", 1)
+	require.NoError(t, err)
+	for i := range count {
+		_, err = b.Send(t.Context(), "t", "outage", SendOptions{Key: strconv.Itoa(i)})
+		require.NoError(t, err)
+	}
+	return b
+}
+
+func TestLog_HasAStackOnceForARecordAndItsError(t *testing.T) {
+	text := logged(t)
+	bubble.Test(t, func(t *testing.T) {
+		handler := func(_ context.Context, r *HeldRecord) error { panic(fmt.Sprint("error ", r.Attempt%2)) }
+		serve(t, newTopic(t, 2), handler, ServeOptions{MaxAttempts: 6}).Drain(t.Context())
+	})
+	assert.Equal(t, 12, strings.Count(text.String(), "handler failed"))
+	assert.Equal(t, 4, strings.Count(text.String(), " stack="))
+}
+
+func TestLog_SumsUpAnOutage(t *testing.T) {
+	const keys = 1500
+	text := logged(t)
+	bubble.Test(t, func(t *testing.T) {
+		b := newKeys(t, keys)
+		_, err := b.Send(t.Context(), "t", "another cause", SendOptions{})
+		require.NoError(t, err)
+		handler := func(_ context.Context, r *HeldRecord) error { panic(r.Payload) }
+		s := serve(t, b, handler, ServeOptions{Order: ByKey, MaxAttempts: 3, Backoff: time.Minute})
+		time.Sleep(10 * time.Second)
+		synctest.Wait()
+		assert.Equal(t, 102, strings.Count(text.String(), "then=retry"))
+		assert.Equal(t, 12, strings.Count(text.String(), " stack="))
+		assert.Regexp(t, `another cause.* stack=`, text.String())
+		assert.Contains(t, text.String(), `lines=1399 dead_letters=0 last_error="panic: outage`)
+		s.Drain(t.Context())
+	})
+	log := text.String()
+	assert.Equal(t, 202, strings.Count(log, "then=retry"))
+	assert.Equal(t, 3*(keys+1), strings.Count(log, "handler failed")+sumOf("lines", log))
+	assert.Equal(t, 1000, strings.Count(log, `then="dead letter"`))
+	assert.Equal(t, keys+1-1000, sumOf("dead_letters", log))
+}
+
+func TestLog_ALoopSumsUpBeforeItEnds(t *testing.T) {
+	text := logged(t)
+	bubble.Test(t, func(t *testing.T) {
+		for r, err := range newKeys(t, 1007).Consume(t.Context(), "t", "g", ConsumeOptions{Timeout: time.Second}) {
+			require.NoError(t, err)
+			r.RejectBecause("no")
+		}
+	})
+	assert.Equal(t, 1000, strings.Count(text.String(), "new dead letter"))
+	assert.Contains(t, text.String(), "lines=7 dead_letters=7\n")
+}
+
+func TestLog_RunNamesItsFirstHandlers(t *testing.T) {
+	text := logged(t)
+	bubble.Test(t, func(t *testing.T) {
+		s := serve(t, newKeys(t, 50), func(context.Context, *HeldRecord) error {
+			time.Sleep(3 * time.Second)
+			return nil
+		}, ServeOptions{Order: ByKey, Workers: 40})
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		require.NoError(t, Run(ctx, s))
+	})
+	assert.Contains(t, text.String(), "level=INFO msg=serving topic=t group=g home=memory: workers=40 lag=50\n")
+	assert.Equal(t, 32, strings.Count(text.String(), "attempt=1 running=1s key="))
+	assert.Equal(t, 8, sumOf("lines", text.String()))
+}
