@@ -2,6 +2,7 @@ package file
 
 import (
 	"path/filepath"
+	"syscall"
 
 	"golang.org/x/sys/unix"
 
@@ -9,6 +10,9 @@ import (
 )
 
 func (f dataFile) Sync() error { return osfile.Sync(f.File) }
+
+// blockUnit returns the bytes of the blocks that s counts.
+func blockUnit(s *syscall.Statfs_t) int64 { return int64(s.Bsize) }
 
 // networkFileSystem returns the name of the path's file system, or "" if it is local or unknown.
 func networkFileSystem(path string) string {

@@ -1,7 +1,9 @@
 package file
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"sync/atomic"
@@ -42,6 +44,10 @@ func (s linuxSystem) lock(number int64, shared bool) (bool, error) {
 	_, err := s.control(unix.F_OFD_SETLK, kind, number, 1)
 	if errors.Is(err, unix.EAGAIN) || errors.Is(err, unix.EACCES) {
 		return false, nil
+	}
+	if errors.Is(err, unix.EINVAL) { // the kernel does not know the command
+		err = fmt.Errorf("this system has no open file description locks (F_OFD_SETLK: %w); "+
+			"use Linux 3.15 or later, or a newer gVisor", err)
 	}
 	return err == nil, systemError(s.path, err)
 }
@@ -93,6 +99,12 @@ func (f dataFile) Sync() error {
 			return err
 		}
 	}
+}
+
+// blockUnit returns the bytes of the blocks that s counts. Bsize is only the best size of a transfer, which is 256
+// times as large on virtiofs.
+func blockUnit(s *syscall.Statfs_t) int64 {
+	return int64(cmp.Or(s.Frsize, s.Bsize)) //nolint:unconvert // the type depends on the processor
 }
 
 // networkFileSystems has the names of the file systems that several machines share, by their number.

@@ -59,7 +59,7 @@ func diskSpace(folder string) (available, total int64) {
 	if syscall.Statfs(folder, &s) != nil || s.Blocks == 0 {
 		return 0, 0
 	}
-	block := int64(s.Bsize) //nolint:unconvert // the type depends on the system
+	block := blockUnit(&s)
 	return int64(s.Bavail) * block, int64(s.Blocks) * block
 }
 
