@@ -72,6 +72,20 @@ TEST_F(Ids, PrintsAndPagesDelayedRecords) {
                          R"(sequence=1))");
 }
 
+TEST(NotBefore, IsRoundedUp) {
+    EventBroker broker(10);
+    broker.create("t", 1);
+    const std::chrono::system_clock::time_point epoch;
+    eventbroker::SendOptions options;
+    options.not_before = epoch + 7s + 1us;
+    broker.send("t", "x", options);
+    EXPECT_EQ(broker.details("t").next_due, 7001ms);
+    broker.send_many("t", {ProducerRecord("x").set_not_before(epoch + 5s + 999us)});
+    EXPECT_EQ(broker.details("t").next_due, 5001ms);
+    options.not_before = epoch - 1us;
+    EXPECT_TRUE(refuses("not_before", [&] { broker.send("t", "x", options); }));
+}
+
 TEST_F(Ids, AStoppedSenderLeavesItsIdFree) {
     Sender sender = broker.start_send_many("t", {order});
     EXPECT_NE(thrown<eventbroker::full_error>([&] { sender.stop_with_receipts(); }), "");

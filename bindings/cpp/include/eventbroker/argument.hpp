@@ -68,20 +68,31 @@ class Integer {
     bool fits_;
 };
 
-/// A time. You can pass any time_point of std::chrono::system_clock; parts of a millisecond are cut off.
+class Time;
+
+namespace detail {
+inline std::int64_t not_before_ms(const std::optional<Time> &not_before);
+} // namespace detail
+
+/// A time. You can pass any time_point of std::chrono::system_clock; parts of a millisecond are cut off. Only
+/// not_before is rounded up, so that no record is due early.
 class Time {
   public:
     template <typename Duration>
     constexpr Time(std::chrono::time_point<std::chrono::system_clock, Duration> time)
-        : since_1970_(saturate(time.time_since_epoch())) {}
+        : since_1970_(saturate(time.time_since_epoch())),
+          is_cut_(since_1970_.count() >= 0 && since_1970_ < limit && since_1970_ < time.time_since_epoch()) {}
 
     [[nodiscard]] constexpr std::chrono::milliseconds since_1970() const noexcept { return since_1970_; }
 
   private:
+    friend std::int64_t detail::not_before_ms(const std::optional<Time> &not_before);
+
+    static constexpr std::chrono::milliseconds limit{std::int64_t{1} << 62};
+
     /// Converts to milliseconds. A time that might overflow stays out of range, so that calls refuse it.
     template <typename Duration>
     static constexpr std::chrono::milliseconds saturate(Duration time) {
-        constexpr std::chrono::milliseconds limit(std::int64_t{1} << 62);
         const std::chrono::duration<double, std::milli> rough = time;
         if (-limit < rough && rough < limit) {
             return std::chrono::floor<std::chrono::milliseconds>(time);
@@ -90,9 +101,15 @@ class Time {
     }
 
     std::chrono::milliseconds since_1970_;
+    bool is_cut_; ///< whether a time from 1970 on has lost a part of a millisecond
 };
 
 namespace detail {
+
+/// Returns the argument not_before_ms of the C interface.
+inline std::int64_t not_before_ms(const std::optional<Time> &not_before) {
+    return not_before ? not_before->since_1970().count() + (not_before->is_cut_ ? 1 : 0) : 0;
+}
 
 template <typename Container>
 using ElementOf = std::decay_t<decltype(*std::begin(std::declval<const Container &>()))>;

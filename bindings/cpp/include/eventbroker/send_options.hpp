@@ -52,6 +52,7 @@ struct SendOptions {
 
     /// How long to wait for room, up to 24 h, or std::nullopt to wait without limit. By default, send() does not wait.
     /// Closing the broker ends the wait. To cancel a single wait, use EventBroker::start_send.
+    /// It does not shorten the wait in an outage; AtOptions::timeout does.
     std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0);
 
     /// Delays the record by this time, up to 3,650 days, or until not_before. Set at most one of them. send() then
@@ -96,11 +97,6 @@ std::int64_t call_with(const SendOptions &options, Function function) {
         write(header.value);
     });
     return check(function(partition, static_cast<const char *>(attributes.data()), attributes.size()));
-}
-
-/// Returns the argument not_before_ms of the C interface.
-inline std::int64_t not_before_ms(const std::optional<Time> &not_before) {
-    return not_before ? not_before->since_1970().count() : 0;
 }
 
 /// Returns the position of the record that function(partition, attributes, attributes_len, delay_ms, not_before_ms,
