@@ -82,6 +82,22 @@ python_servers() {
     cd "$root/bindings/python" && "$build/venv-servers/bin/pytest" -q tests/forking_servers.py
 }
 
+# python_django takes PostgreSQL from conda-forge if the machine lacks it, because Debian's package starts a server.
+python_django() {
+    local found=(/usr/lib/postgresql/*/bin/initdb)
+    local programs=${found[0]%/*}
+    if [[ ! -x $programs/initdb ]]; then
+        command -v micromamba >/dev/null || { echo 'needs PostgreSQL, or micromamba to install it' && exit "$exit_skipped"; }
+        folder=$(mktemp -d) # the server may run as another user, who cannot read the checkout
+        trap 'rm -rf "$folder"' EXIT
+        chmod 755 "$folder"
+        micromamba create --yes --quiet --prefix "$folder/postgresql" --override-channels --channel conda-forge postgresql=17
+        programs=$folder/postgresql/bin
+    fi
+    python_environment python3 "$build/venv-django" django==5.2.20 'psycopg[binary]==3.3.11'
+    cd "$root/bindings/python" && PATH=$programs:$PATH "$build/venv-django/bin/pytest" -q tests/django_worker.py
+}
+
 python_shop() {
     python_environment python3 "$build/venv-servers" gunicorn==27.0.1 fastapi httpx
     cd "$root/bindings/python" && "$build/venv-servers/bin/pytest" -qs examples/fastapi_in_gunicorn.py

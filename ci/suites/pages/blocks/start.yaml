@@ -25,6 +25,8 @@ broker/docs/recipes.md:
     prints: |
       a password
       a newsletter
+  - starts: from django
+    skip: it needs Django and PostgreSQL, so bindings/python/tests/django_worker.py runs it
   - starts: from eventbroker
     stop: ready
     prints: ready
