@@ -9,7 +9,7 @@ import (
 // SendManyOptions are the options of [Broker.SendMany]. The zero value has the defaults.
 type SendManyOptions struct {
 	// Timeout is how long to wait for room, at most [MaxWait], or [Forever] to wait until the
-	// context ends. By default SendMany does not wait.
+	// context ends. By default SendMany does not wait. For an outage, see SendOptions.Timeout.
 	Timeout time.Duration
 }
 

@@ -860,6 +860,7 @@ class EventBroker(Broker[Payload]):
             partition: the partition, if the key should not decide.
             timeout: how many seconds to wait for room if the partition is full, up to 86,400.
                 None means without limit. A record with a delay or latest never waits for room.
+                It does not shorten the wait in an outage; the timeout of at does.
             delay: deliver the record only after this many seconds, up to 3,650 days. Until then it
                 holds back no other record, and has no offset: the position has the offset DELAYED.
                 It joins the order of its key when it is due and a worker asks for records, so a

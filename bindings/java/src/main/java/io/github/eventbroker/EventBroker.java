@@ -227,7 +227,8 @@ public final class EventBroker implements AutoCloseable {
     /**
      * Publishes a record, and waits for room if there is none. Calls get room in the order in which they came. A
      * record with a delay or {@link SendOptions#latest} does not wait for room. On a cluster, a record with an id waits
-     * this long for a late answer.
+     * this long for a late answer. The timeout does not shorten the wait in an outage; the timeout with which the
+     * broker was opened does.
      *
      * @throws FullException if there is no room after the timeout
      * @throws InterruptedException if the thread is interrupted; then the record is not published. If it is published
