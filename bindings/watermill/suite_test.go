@@ -96,5 +96,20 @@ func TestSuite_Reconnect(t *testing.T) {
 	}()
 	defer func() { assert.Equal(t, 2, <-restarts) }()
 	c := tests.TestContext{TestID: tests.NewTestID(), Features: tests.Features{RestartServiceCommand: []string{"touch", request}}}
-	tests.TestReconnect(t, c, s.inOneGroup)
+	tests.TestReconnect(t, c, s.withLateLastMessage)
+}
+
+// TestReconnect reads its list of sent messages as soon as the last one arrives, which can be before Publish has
+// returned. The list is private, so there is no state to wait for.
+func (s suite) withLateLastMessage(t *testing.T) (message.Publisher, message.Subscriber) {
+	publisher, subscriber := s.inOneGroup(t)
+	seen := map[string]bool{}
+	subscriber, err := message.MessageTransformSubscriberDecorator(func(m *message.Message) {
+		seen[m.UUID] = true
+		if len(seen) == 10_000 {
+			time.Sleep(time.Second)
+		}
+	})(subscriber)
+	require.NoError(t, err)
+	return publisher, subscriber
 }
