@@ -2,10 +2,11 @@ package ebwatermill
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/ThreeDotsLabs/watermill/message"
@@ -30,8 +31,7 @@ type PublisherConfig struct {
 type Publisher struct {
 	broker  *event.Broker
 	config  PublisherConfig
-	created sync.Map // its keys are the topics that exist
-	closed  atomic.Bool
+	created sync.Map // topic that was created => whether it is known to exist
 }
 
 // NewPublisher returns a Publisher. For payloads that are not UTF-8, the broker needs the option Binary.
@@ -43,14 +43,19 @@ func NewPublisher(b *event.Broker, config PublisherConfig) (*Publisher, error) {
 }
 
 // Publish creates the topic if it is missing, and sends the messages in batches of [event.MaxBatch]. A batch is stored
-// whole or not at all. It waits for room for up to 30 seconds. Publish fails like [event.Broker.SendMany].
-// It ignores the contexts of the messages, because middleware such as Timeout leaves them cancelled.
+// whole or not at all. Publish fails like [event.Broker.SendMany], and warns once if the topic has no group.
+//
+// A batch waits for room for up to 30 seconds, or until the context of one of its messages ends. If there is room, it
+// is sent even after that, so that a handler can finish during a shutdown. But if a [Subscriber] has cancelled a
+// handler, Publish refuses its message from the middleware PoisonQueue, because the message will come again.
+//
+// The metadata of Watermill's package delay delays a message. A batch with such a message does not wait for room.
 func (p *Publisher) Publish(topic string, messages ...*message.Message) error {
-	if p.closed.Load() {
-		return fmt.Errorf("publish after Close: %w", broker.ErrClosed)
-	}
 	if i := slices.Index(messages, nil); i >= 0 {
 		return fmt.Errorf("%w: message %d is nil", broker.ErrInvalidArgument, i)
+	}
+	if slices.ContainsFunc(messages, isFalsePoison) {
+		return fmt.Errorf("the message goes back to its group, not to %s: %w", topic, context.Canceled)
 	}
 	if err := p.create(topic); err != nil {
 		return err
@@ -58,7 +63,7 @@ func (p *Publisher) Publish(topic string, messages ...*message.Message) error {
 	sent := 0
 	for batch := range slices.Chunk(messages, event.MaxBatch) {
 		if err := p.send(topic, batch); err != nil {
-			p.created.Delete(topic) // it may have been deleted
+			p.created.Store(topic, false) // it may have been deleted
 			return fmt.Errorf("publish to %s, after %d of %d messages: %w", topic, sent, len(messages), err)
 		}
 		sent += len(batch)
@@ -67,7 +72,7 @@ func (p *Publisher) Publish(topic string, messages ...*message.Message) error {
 }
 
 func (p *Publisher) create(topic string) error {
-	if _, ok := p.created.Load(topic); ok {
+	if exists, _ := p.created.Load(topic); exists == true {
 		return nil
 	}
 	if _, err := p.broker.CreateWith(topic, event.CreateOptions{}); err != nil {
@@ -78,24 +83,57 @@ func (p *Publisher) create(topic string) error {
 			return err
 		}
 	}
-	p.created.Store(topic, nil)
+	if _, wasCreated := p.created.Swap(topic, true); !wasCreated {
+		p.warnOfMissingGroup(topic)
+	}
 	return nil
+}
+
+func (p *Publisher) warnOfMissingGroup(topic string) {
+	if groups, err := p.broker.Groups(topic); err == nil && len(groups) == 0 {
+		slog.Warn("a topic without a group keeps all messages", "topic", topic,
+			"advice", "subscribe to it, or it will fill the broker")
+	}
 }
 
 func (p *Publisher) send(topic string, batch []*message.Message) error {
 	records := make([]event.ProducerRecord, len(batch))
 	for i, m := range batch {
-		records[i] = toRecord(m)
+		var err error
+		if records[i], err = toRecord(m); err != nil {
+			return err
+		}
 		if p.config.Key != nil {
 			records[i].Key = p.config.Key(topic, m)
 		}
 	}
-	_, err := p.broker.SendMany(context.Background(), topic, records, event.SendManyOptions{Timeout: roomTimeout})
+	sender, err := p.broker.StartSendManyWithin(topic, records, roomTimeout)
+	if err != nil {
+		return err
+	}
+	ended := waitForRoom(sender, batch)
+	_, err = sender.StopWithReceipts()
+	if ended != nil && errors.Is(err, broker.ErrFull) {
+		return fmt.Errorf("%w: %w", ended, err)
+	}
 	return err
 }
 
-// Close makes later calls of Publish fail with [broker.ErrClosed]. The broker stays open.
-func (p *Publisher) Close() error {
-	p.closed.Store(true)
-	return nil
+// waitForRoom returns the error of the message's context that has ended the wait, or nil.
+func waitForRoom(sender *event.Sender, batch []*message.Message) error {
+	all, cancel := context.WithCancelCause(context.Background())
+	defer cancel(nil)
+	for _, m := range batch {
+		if ctx := roomContext(m); ctx.Done() != nil {
+			defer context.AfterFunc(ctx, func() { cancel(ctx.Err()) })()
+		}
+	}
+	limit, stopTimer := context.WithTimeout(all, roomTimeout)
+	defer stopTimer()
+	_ = sender.Wait(limit)
+	return context.Cause(all)
 }
+
+// Close does nothing, because a router calls it as soon as one of the handlers that share the Publisher ends.
+// Publish works until the broker is closed.
+func (*Publisher) Close() error { return nil }

@@ -226,9 +226,9 @@ func TestWrongCalls(t *testing.T) {
 	_, err = ebwatermill.NewSubscriber(s.broker, ebwatermill.SubscriberConfig{Group: "g", CloseTimeout: -1})
 	assert.ErrorContains(t, err, "CloseTimeout is negative")
 
-	require.NoError(t, s.publisher.Close())
-	assert.ErrorIs(t, s.publisher.Publish("orders"), broker.ErrClosed)
 	require.NoError(t, s.subscriber.Close())
 	_, err = s.subscriber.Subscribe(t.Context(), "orders")
 	assert.ErrorIs(t, err, broker.ErrClosed)
+	require.NoError(t, s.broker.Close())
+	assert.ErrorIs(t, s.publisher.Publish("orders", message.NewMessage("a1", nil)), broker.ErrClosed)
 }

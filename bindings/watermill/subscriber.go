@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync"
 	"time"
 
@@ -13,6 +14,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
+
+// Each reply of Watermill's package requestreply has this metadata.
+const replyKey = "_watermill_requestreply_has_error"
 
 // SubscriberConfig has the options of [NewSubscriber].
 type SubscriberConfig struct {
@@ -35,6 +39,9 @@ type Subscriber struct {
 	mu      sync.Mutex // guards failure, and keeps Subscribe from adding to running after Close
 	running sync.WaitGroup
 	failure error
+
+	headerWarning sync.Once
+	replyWarning  sync.Once
 }
 
 // NewSubscriber returns a Subscriber. Subscribe validates the group's name and the options in Serve.
@@ -75,7 +82,7 @@ func (s *Subscriber) Subscribe(ctx context.Context, topic string) (<-chan *messa
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	sub := &subscription{ctx: ctx, out: make(chan *message.Message)}
+	sub := &subscription{owner: s, ctx: ctx, out: make(chan *message.Message)}
 	service, err := s.broker.Serve(topic, s.config.Group, sub.deliver, s.config.Serve)
 	if err != nil {
 		cancel()
@@ -108,18 +115,33 @@ func (s *Subscriber) Close() error {
 	return s.failure
 }
 
+// warnOfSharedReplies warns if several requests listen in one group, because each drops the replies of the others.
+func (s *Subscriber) warnOfSharedReplies(topic string) {
+	status, _ := s.broker.Inspect(topic) // the service reports a broker that fails
+	for _, group := range status.Groups {
+		if group.Name == s.config.Group && len(group.Members) > 1 {
+			s.replyWarning.Do(func() {
+				slog.Warn("requests that share a group lose replies", "topic", topic, "group", group.Name,
+					"advice", "give each request its own group")
+			})
+		}
+	}
+}
+
 type subscription struct {
-	ctx     context.Context // ends before out is closed
-	out     chan *message.Message
-	sending sync.RWMutex // guards the closing of out, because Stop may leave a handler running
+	owner      *Subscriber
+	firstReply sync.Once
+	ctx        context.Context // ends before out is closed
+	out        chan *message.Message
+	sending    sync.RWMutex // guards the closing of out, because Stop may leave a handler running
 }
 
 // deliver is the service's handler. The context held ends if the service takes the record away.
 func (s *subscription) deliver(held context.Context, r *event.HeldRecord) error {
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()
-	m := toMessage(r)
-	m.SetContext(ctx)
+	m := s.read(r)
+	m.SetContext(context.WithValue(ctx, deliveryKey{}, &delivery{subscription: s.ctx, ctx: ctx, acked: m.Acked()}))
 	if s.send(held, m) {
 		select {
 		case <-m.Acked():
@@ -133,6 +155,20 @@ func (s *subscription) deliver(held context.Context, r *event.HeldRecord) error 
 	}
 	r.Release(0) // has no effect after a retry
 	return nil
+}
+
+// read returns the record's message, and warns if headers or replies get lost.
+func (s *subscription) read(r *event.HeldRecord) *message.Message {
+	m, repeated := toMessage(r)
+	if repeated != nil {
+		s.owner.headerWarning.Do(func() {
+			slog.Warn("metadata keeps only the last value of a header", "record", r.String(), "header", repeated[0])
+		})
+	}
+	if m.Metadata[replyKey] != "" {
+		s.firstReply.Do(func() { s.owner.warnOfSharedReplies(r.Topic) })
+	}
+	return m
 }
 
 func (s *subscription) send(held context.Context, m *message.Message) bool {
