@@ -12,34 +12,41 @@ import (
 
 // DeadLetters returns the records that workers of the group have rejected, in the order in
 // which they were rejected, each as it was last delivered. The result is empty if the group
-// does not exist.
+// does not exist; the first such call logs a warning.
 //
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the name is
 // malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) DeadLetters(topic, group string) ([]ConsumerRecord, error) {
-	if b.remote != nil {
-		return client.Ask[[]ConsumerRecord](b.remote, protocol.DeadLetters, protocol.Call{Topic: topic, Group: group})
-	}
-	return b.local.DeadLetters(topic, group)
+	return listOfGroup(b, topic, group, func() ([]ConsumerRecord, error) {
+		if b.remote != nil {
+			call := protocol.Call{Topic: topic, Group: group}
+			return client.Ask[[]ConsumerRecord](b.remote, protocol.DeadLetters, call)
+		}
+		return b.local.DeadLetters(topic, group)
+	})
 }
 
 // Failures is [Broker.DeadLetters] with the cause of each dead letter.
 func (b *Broker) Failures(topic, group string) ([]Failure, error) {
-	if b.remote != nil {
-		return client.Ask[[]Failure](b.remote, protocol.Failures, protocol.Call{Topic: topic, Group: group})
-	}
-	return b.local.Failures(topic, group)
+	return listOfGroup(b, topic, group, func() ([]Failure, error) {
+		if b.remote != nil {
+			return client.Ask[[]Failure](b.remote, protocol.Failures, protocol.Call{Topic: topic, Group: group})
+		}
+		return b.local.Failures(topic, group)
+	})
 }
 
 // FailuresAfter returns a page of [Broker.Failures]: the dead letters whose delivery numbers are above after, in the
 // order of these numbers. Begin with 0, and go on with the number of the last dead letter until a page is empty. It
 // has the limits and errors of [Broker.Peek].
 func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int) ([]Failure, error) {
-	if b.remote != nil {
-		call := protocol.Call{Topic: topic, Group: group, Delivery: after, Count: maxRecords}
-		return client.Ask[[]Failure](b.remote, protocol.FailuresAfter, call)
-	}
-	return inspect.FailuresAfter(&b.local, topic, group, after, maxRecords)
+	return listOfGroup(b, topic, group, func() ([]Failure, error) {
+		if b.remote != nil {
+			call := protocol.Call{Topic: topic, Group: group, Delivery: after, Count: maxRecords}
+			return client.Ask[[]Failure](b.remote, protocol.FailuresAfter, call)
+		}
+		return inspect.FailuresAfter(&b.local, topic, group, after, maxRecords)
+	})
 }
 
 // Redeliver makes [Consumer.Next] return the dead letters with these delivery numbers again,

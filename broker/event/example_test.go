@@ -180,7 +180,7 @@ func ExampleBroker_Publish() {
 	// Output:
 	// 0 <nil>
 	// true
-	// invalid argument: topic: "order" does not exist true
+	// invalid argument: topic: "order" does not exist; the topics are: orders true
 }
 
 // A member gets one record of a partition at a time: the next one after an ack,

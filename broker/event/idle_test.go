@@ -53,9 +53,10 @@ func TestWaitIdle(t *testing.T) {
 		}, timedOut + "2 left, the first in partition 0 at offset 0, attempt 1"},
 		"delete_group": {func(s *scene) {
 			_, _ = s.DeleteGroup("t", "g")
-		}, `invalid argument: group: "g" does not exist`},
-		"delete_topic": {func(s *scene) { _, _ = s.DeleteTopic("t") }, `invalid argument: topic: "t" does not exist`},
-		"close":        {func(s *scene) { _ = s.Close() }, "broker is closed"},
+		}, `invalid argument: group: "g" does not exist; there are no groups`},
+		"delete_topic": {func(s *scene) { _, _ = s.DeleteTopic("t") },
+			`invalid argument: topic: "t" does not exist; there are no topics`},
+		"close": {func(s *scene) { _ = s.Close() }, "broker is closed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {

@@ -230,7 +230,7 @@ func TestNext_Context(t *testing.T) {
 		require.ErrorIs(t, err, context.DeadlineExceeded, "takes nothing after the end of its context")
 		assert.Equal(t, []int{Settled}, taken.Settled, "but settles")
 		_, err = s.NextAt("t", "g", "other", nil, 1, time.Now())
-		assert.EqualError(t, err, `invalid argument: member: "other" is not in the group "g"`)
+		assert.EqualError(t, err, `invalid argument: member: "other" is not in the group "g"; the members are: m`)
 		assert.ErrorIs(t, err, broker.ErrInvalidArgument)
 	})
 }

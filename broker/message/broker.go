@@ -22,11 +22,13 @@ package message
 import (
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"sync"
 	"sync/atomic"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -261,7 +263,10 @@ func (b *Broker) find(name string) (*topic, error) {
 	if t := b.topics[name]; t != nil {
 		return t, nil
 	}
-	return nil, b.limits.UnknownTopic(name)
+	if err := b.limits.CheckName("topic", name); err != nil {
+		return nil, err
+	}
+	return nil, namelist.Unknown("topic", name, maps.Keys(b.topics))
 }
 
 // findFor returns the topic and also validates the group's name.

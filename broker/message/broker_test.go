@@ -207,3 +207,12 @@ func brokerWith(t *testing.T, maxAttempts int, payloads ...string) *Broker {
 	}
 	return b
 }
+
+func TestUnknownTopicListsTheTopics(t *testing.T) {
+	b, err := New(1, Options{})
+	require.NoError(t, err)
+	_, err = b.CreateTopic("orders")
+	require.NoError(t, err)
+	_, err = b.Publish("order", "a")
+	assert.ErrorContains(t, err, `"order" does not exist; the topics are: orders`)
+}

@@ -324,3 +324,13 @@ func nested(depth int, call func()) {
 	nested(depth-1, call)
 	runtime.KeepAlive(depth)
 }
+
+func TestUnknownTopicListsTheTopics(t *testing.T) {
+	b, err := New(Options{})
+	require.NoError(t, err)
+	_, err = b.CreateTopic("orders")
+	require.NoError(t, err)
+	err = b.Subscribe("order", "billing", func(context.Context, Message) error { return nil })
+	assert.ErrorContains(t, err, `"order" does not exist; the topics are: orders`)
+	require.NoError(t, b.Close())
+}

@@ -3,7 +3,7 @@
 
 #include <pthread.h>
 
-static const char refused[] = "invalid argument: topic: \"orders\" does not exist";
+static const char refused[] = "invalid argument: topic: \"orders\" does not exist; the topics are: t";
 
 static void fail_once(uint64_t broker) {
     CHECK_FAILS(eb_event_publish(broker, S("orders"), 0, S("x")), EB_INVALID_ARGUMENT, refused);

@@ -14,6 +14,7 @@ package engine
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,6 +23,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -177,7 +179,9 @@ func (e *Engine) Subscribe(topic, name string, tag any, options SubscribeOptions
 		return nil, err
 	}
 	if t == nil {
-		return nil, e.limits.UnknownTopic(topic)
+		e.mu.RLock()
+		defer e.mu.RUnlock()
+		return nil, namelist.Unknown("topic", topic, maps.Keys(e.topics))
 	}
 	s := &Subscription{name: strings.Clone(name), tag: tag}
 	if e.options.Dispatcher == Lanes {

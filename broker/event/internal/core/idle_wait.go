@@ -3,11 +3,12 @@ package core
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
-	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 )
 
 // WaitIdle waits until the group has settled every record. It returns [base.ErrHeldUp] as soon as the
@@ -23,8 +24,9 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.
 			continue
 		}
 		if g == nil {
+			err := t.unknownGroup(group)
 			t.mu.Unlock()
-			return unknownGroup(group)
+			return err
 		}
 		if t.isHeldUp(g, unless) {
 			t.mu.Unlock()
@@ -46,8 +48,9 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.
 	}
 }
 
-func unknownGroup(group string) error {
-	return base.Invalid("group", "%s does not exist", strconv.Quote(group))
+// unknownGroup needs the topic's lock.
+func (t *topicState) unknownGroup(group string) error {
+	return namelist.Unknown("group", group, maps.Keys(t.groups))
 }
 
 // An idleWait ends when a group has settled every record.

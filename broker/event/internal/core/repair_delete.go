@@ -9,7 +9,7 @@ func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
 		return remote.Deletion{}, err
 	}
 	if name != "" && t.groups[name] == nil {
-		return remote.Deletion{}, unknownGroup(name)
+		return remote.Deletion{}, t.unknownGroup(name)
 	}
 	l := remote.Deletion{Delayed: t.delays.len(), Accepted: int64(t.delays.len())}
 	for i := range t.partitions {
