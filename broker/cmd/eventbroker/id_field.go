@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
 	"unicode/utf8"
@@ -11,8 +12,9 @@ import (
 // numbers.
 func idOf(payload, field string) (string, error) {
 	var object map[string]json.RawMessage
-	if json.Unmarshal([]byte(payload), &object) != nil || object == nil {
-		return "", fmt.Errorf("it is not a JSON object, so it has no field %q for --id-field", field)
+	if err := json.Unmarshal([]byte(payload), &object); err != nil || object == nil {
+		return "", fmt.Errorf("it is not a JSON object, so it has no field %q for --id-field: %s", field,
+			whyNoObject(payload, err))
 	}
 	value, found := object[field]
 	if !found {
@@ -30,4 +32,41 @@ func idOf(payload, field string) (string, error) {
 		return "", fmt.Errorf("its field %q has a character that is broken, or was replaced with U+FFFD", field)
 	}
 	return id, nil
+}
+
+// whyNoObject explains the result of decoding a payload as an object.
+func whyNoObject(payload string, err error) string {
+	if strings.HasPrefix(strings.TrimSpace(payload), "[") {
+		return "it begins like an array; " + arrayAdvice
+	}
+	syntax, isMalformed := errors.AsType[*json.SyntaxError](err)
+	if !isMalformed {
+		return "it is a single value"
+	}
+	// With a space at the end, an error in the last byte differs from an early end.
+	errors.As(json.Unmarshal([]byte(payload+" "), new(json.RawMessage)), &syntax)
+	before := payload[:max(syntax.Offset-1, 0)]
+	rest := payload[len(before):]
+	place := fmt.Sprintf("column %d", 1+utf8.RuneCountInString(before[strings.LastIndex(before, "\n")+1:]))
+	if lines := strings.Count(before, "\n"); lines > 0 {
+		place = fmt.Sprintf("line %d, %s", lines+1, place)
+	}
+	return fmt.Sprintf("at %s, %s", place, syntaxCause(before, rest, syntax))
+}
+
+// syntaxCause names the mistake between the valid beginning of a JSON text and its rest.
+func syntaxCause(before, rest string, syntax *json.SyntaxError) string {
+	next, _ := utf8.DecodeRuneInString(rest)
+	switch {
+	case rest == "":
+		return "it ends too early"
+	case strings.HasPrefix(rest, "NaN") || strings.HasPrefix(rest, "Infinity"):
+		return "JSON allows neither NaN nor Infinity; write null or a string"
+	case strings.TrimSpace(rest) == ",",
+		strings.HasSuffix(strings.TrimSpace(before), ",") && strings.ContainsRune("}]", next):
+		return "JSON allows no trailing comma"
+	case next >= utf8.RuneSelf: // the error would name only its first byte
+		return fmt.Sprintf("invalid character %q", next)
+	}
+	return syntax.Error()
 }

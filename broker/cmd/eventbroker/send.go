@@ -37,7 +37,8 @@ that begins with -, or that is the name of a file or a group.
 
 send checks a whole file first, and sends nothing if a line is unreadable, too long or
 without its --id-field. From standard input or a pipe, it sends each line as it arrives.
-At the first record that fails, it stops and says where to continue.
+At the first record that fails, it stops and says where to continue. It warns
+if the lines look like one JSON array, or like a table with a title row.
 
 A record whose id the topic remembers is a duplicate: send skips and counts it.
 So with --id or --id-field, you can repeat the command within the id window.
@@ -152,6 +153,7 @@ func (f *sendFlags) optionsFor(payload string) (options event.SendOptions, err e
 // send sends the arguments, or the source if there is no PAYLOAD.
 func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reader) error {
 	result := f.newResult()
+	var first []string
 	n, blank, err := f.input.forEach(ctx, source, func(payload string) error {
 		options, err := f.optionsFor(payload)
 		if err != nil {
@@ -160,6 +162,9 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 		receipt, err := t.SendWithReceipt(ctx, t.topic, payload, options)
 		if err == nil {
 			result.add(receipt, options.ID)
+		}
+		if err == nil && len(first) < 2 {
+			first = append(first, payload)
 		}
 		return err
 	})
@@ -178,5 +183,6 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 	a.report(result, "%s", result.describe(t.topic, f))
 	a.noteDuplicates(t, &result)
 	a.warnOfDoubts(f, result.accepted)
+	a.warnOfShape(&f.input, first)
 	return nil
 }

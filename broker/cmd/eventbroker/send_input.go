@@ -22,6 +22,9 @@ import (
 var errIndented = errors.New("the input looks like indented JSON, but send makes a record of each line; " +
 	"to send it as one record, add --whole")
 
+var errIndentedArray = errors.New("the input looks like an indented JSON array; " + arrayAdvice +
+	"; for one record with all items, add --whole")
+
 // A sendInput says where the payloads of send are, and how they are written.
 type sendInput struct {
 	args         []string
@@ -147,6 +150,9 @@ func (in *sendInput) checkPayload(payload string, isFirst bool) error {
 	switch {
 	case len(in.args) > 0:
 	case in.hasLines() && isFirst && strings.Trim(payload, "[{ \t") == "":
+		if strings.HasPrefix(strings.TrimSpace(payload), "[") {
+			return errIndentedArray
+		}
 		return errIndented
 	case payload == "" && in.hasFile():
 		return errors.New("the file is empty")
