@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/signal"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -55,6 +56,7 @@ func main() {
 	a := &app{in: standardInput(ctx), out: os.Stdout, err: os.Stderr,
 		redirected:  err == nil && input.Mode()&os.ModeCharDevice == 0,
 		interactive: isTerminal(os.Stdin) && isTerminal(os.Stderr)}
+	slog.SetDefault(a.logger())
 	os.Exit(a.execute(ctx, os.Args[1:]))
 }
 
@@ -66,6 +68,8 @@ type app struct {
 	interactive bool      // whether a person can answer a question
 	redirected  bool      // whether in is a file or a pipe
 	inspects    bool      // whether the command changes nothing by itself
+
+	warnings sync.Mutex // lets goroutines of the library warn one at a time
 
 	json, yes bool
 	timeout   time.Duration
@@ -131,9 +135,4 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		return exitUsage
 	}
 	return exitFailed
-}
-
-// logger returns the logger for the warnings of a broker.
-func (a *app) logger() *slog.Logger {
-	return slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelWarn}))
 }

@@ -36,6 +36,8 @@ func (a *app) report(value any, format string, args ...any) {
 
 // warn prints a warning about a command that has succeeded.
 func (a *app) warn(format string, args ...any) {
+	a.warnings.Lock()
+	defer a.warnings.Unlock()
 	fmt.Fprintln(a.err, "eventbroker: warning:", printableLines(fmt.Sprintf(format, args...)))
 }
 
