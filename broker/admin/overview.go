@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/problem"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // An Overview is the state of a broker. Its lists are never nil, and a missing time is nil.
@@ -37,6 +38,10 @@ type Topic struct {
 	History History `json:"history,omitzero"`
 	// HistoryCut is nil unless the history lacks records that its limits would keep. [NewTopic] does not set it.
 	HistoryCut *Cut `json:"history_cut,omitempty"`
+	// Queued is the number of records that some group has not settled, without redelivered dead letters. Unlike
+	// Retained, it counts windows and replays. If several groups have large windows, it may be too low, but it is at
+	// least the number of each group. [NewTopic] sets only that minimum.
+	Queued int `json:"queued"`
 }
 
 // A History is an [event.History]. A limit of 0 is none.
@@ -128,12 +133,39 @@ func look(b *event.Broker, topics, all map[string]event.TopicStatus) (Overview, 
 		}
 		o.Topics = append(o.Topics, t)
 	}
+	if err := countQueued(b, o.Topics); err != nil {
+		return Overview{}, err
+	}
 	o.Time = time.Now().UTC().Truncate(time.Millisecond)
 	found, err := problem.Find(b, topics, all, o.Time)
 	for i := range found {
 		o.Problems = append(o.Problems, newProblem(&found[i]))
 	}
 	return o, err
+}
+
+// countQueued corrects Queued of the topics whose groups may wait for different records.
+func countQueued(b *event.Broker, topics []Topic) error {
+	if !slices.ContainsFunc(topics, hasSeveralLags) {
+		return nil
+	}
+	only := ""
+	if len(topics) == 1 {
+		only = topics[0].Name
+	}
+	queued, err := remote.QueuedOf(b, only)
+	for i, t := range topics {
+		if hasSeveralLags(t) {
+			topics[i].Queued = max(t.Queued, queued[t.Name])
+		}
+	}
+	return err
+}
+
+func hasSeveralLags(t Topic) bool {
+	hasLag := func(g Group) bool { return g.Lag > g.Redeliveries }
+	first := slices.IndexFunc(t.Groups, hasLag)
+	return slices.ContainsFunc(t.Groups[first+1:], hasLag)
 }
 
 // NewTopic converts the current status of a topic.
@@ -144,6 +176,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 		Capacity:   s.Capacity,
 		Full:       s.Full,
 		Retained:   s.Retained,
+		Queued:     s.Retained,
 		Sent:       s.Sent,
 		Delayed:    s.Delayed,
 		NextDue:    optional(s.NextDue),
@@ -157,6 +190,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 	}
 	now := time.Now()
 	for _, g := range s.Groups {
+		t.Queued = max(t.Queued, g.Lag-g.Redeliveries)
 		t.Groups = append(t.Groups, Group{
 			Name:         g.Name,
 			Order:        g.Order,

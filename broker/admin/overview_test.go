@@ -87,7 +87,7 @@ func TestLook_AsJSON(t *testing.T) {
 		o := must(LookAt(s.Broker, map[string]event.TopicStatus{"t": must(s.Inspect("t"))}))
 		assert.JSONEq(t,
 			`{"time": "2000-01-01T00:00:00Z", "problems": [], "topics": [{"name": "t", "partitions": 1, "capacity": 10,
-			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null,
+			"full": 0, "retained": 1, "queued": 1, "sent": 1, "delayed": 0, "next_due": null,
 			"blocked": {"by_bytes": 0, "by_batch": 0, "for_delays": 0},
 			"groups": [{"name": "g", "order": "partition",
 			"members": ["m"], "lag": 1, "in_flight": 0, "retrying": 0, "dead_letters": 0, "oldest": null, "since": null,

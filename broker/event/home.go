@@ -70,6 +70,8 @@ func init() {
 	remote.RepairerOf = func(b any) remote.Repairer { return b.(*Broker).remote }
 	remote.DiskOf = func(b any) (remote.Disk, error) { return b.(*Broker).remote.Disk() }
 	remote.SuspectsOf = func(b any) ([]remote.Suspects, error) { return b.(*Broker).remote.Suspects() }
+	remote.QueuedOf = queuedOf
+	remote.HoldsUp = holdsUp
 	remote.Advise = func(b any, backups remote.BackupWriter) {
 		b.(*Broker).advised = true
 		b.(*Broker).backups = backups

@@ -3,6 +3,8 @@ package event
 import (
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/client"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/problem"
 )
 
@@ -25,4 +27,23 @@ func (b *Broker) Problems() ([]Problem, error) {
 		problems[i] = found[i].Problem
 	}
 	return problems, nil
+}
+
+// queuedOf is for remote.QueuedOf.
+func queuedOf(eventBroker any, topic string) (map[string]int, error) {
+	b := eventBroker.(*Broker)
+	if b.remote != nil {
+		return client.Ask[map[string]int](b.remote, protocol.Queued, protocol.Call{Topic: topic})
+	}
+	return b.local.Queued(topic)
+}
+
+// holdsUp is for remote.HoldsUp.
+func holdsUp(eventBroker any, topic, group string, partition int, offset int64) (bool, error) {
+	b := eventBroker.(*Broker)
+	if b.remote != nil {
+		call := protocol.Call{Topic: topic, Group: group, Partition: partition, Offset: offset}
+		return client.Ask[bool](b.remote, protocol.HoldsUp, call)
+	}
+	return b.local.HoldsUp(topic, group, partition, offset)
 }

@@ -110,6 +110,7 @@ var endpoints = map[string]endpoint{
 	"delayed":   {false, bounded((*Handler).delayed)},
 	"letters":   {false, bounded((*Handler).deadLetters)},
 	"find":      {false, bounded((*Handler).find)},
+	"search":    {false, bounded((*Handler).search)},
 	"count":     {true, bounded((*Handler).count)},
 	"redeliver": {true, bounded((*Handler).redeliver)},
 	"discard":   {true, bounded((*Handler).discard)},

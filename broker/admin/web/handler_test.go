@@ -194,6 +194,7 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 		"resume":    "POST",
 		"retry":     "POST",
 		"find":      "GET",
+		"search":    "GET",
 		"reject":    "POST",
 		"forget":    "POST",
 		"end-delay": "POST",

@@ -1,10 +1,12 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -75,8 +77,12 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	}
 	page := newList()
 	for int(partition) < topic.Partitions && ctx.Err() == nil {
-		records, err := h.broker.Peek(query.Get("topic"), query.Get("group"), int(partition), offset,
-			pageSize+1-len(page.Records))
+		groups := []string{query.Get("group")}
+		oldest := topic.History.Oldest // only windows have the records below these offsets
+		if groups[0] == "" && int(partition) < len(oldest) && offset < oldest[partition] {
+			groups = append(groups, groupsWithWindows(&topic)...)
+		}
+		records, err := h.peek(query.Get("topic"), groups, int(partition), offset, pageSize+1-len(page.Records))
 		if err != nil {
 			return nil, err
 		}
@@ -94,6 +100,37 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 		}
 	}
 	return page, ctx.Err()
+}
+
+func groupsWithWindows(topic *event.TopicStatus) (names []string) {
+	for _, g := range topic.Groups {
+		if g.Order == event.ByKey && g.Lag > g.Redeliveries {
+			names = append(names, g.Name)
+		}
+	}
+	return names
+}
+
+// peek merges the results of [event.Broker.Peek] for the groups. Each may be cut short, so the list ends with the
+// result that ends first.
+func (h *Handler) peek(
+	topic string, groups []string, partition int, offset int64, limit int,
+) (merged []event.ConsumerRecord, _ error) {
+	last := int64(math.MaxInt64)
+	for _, group := range groups {
+		records, err := h.broker.Peek(topic, group, partition, offset, limit)
+		if err != nil {
+			return nil, err
+		}
+		if len(records) > 0 {
+			last = min(last, records[len(records)-1].Offset)
+		}
+		merged = append(merged, records...)
+		merged = slices.DeleteFunc(merged, func(r event.ConsumerRecord) bool { return r.Offset > last })
+		slices.SortFunc(merged, func(a, b event.ConsumerRecord) int { return cmp.Compare(a.Offset, b.Offset) })
+		merged = slices.CompactFunc(merged, func(a, b event.ConsumerRecord) bool { return a.Offset == b.Offset })
+	}
+	return merged, nil
 }
 
 // delayed lists the delayed records of a topic by the time at which they are due. "from" is an [admin.Cursor].

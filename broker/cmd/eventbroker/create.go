@@ -71,7 +71,7 @@ Without --like-at, a new topic needs --partitions, a new broker needs --new-brok
 groups are ordered by partition. That suits programs that use "open" or "connect".
 
 Without a history, a topic deletes a record when all its groups have read it, so
-create every group before you send. A new group begins at the first queued record,
+create every group before you send. A new group begins at the first retained record,
 unless --start says otherwise. A group that is ordered by key reads ahead, so create
 warns if the new group misses records that such a group has not settled.
 

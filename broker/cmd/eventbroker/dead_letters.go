@@ -19,8 +19,9 @@ func (a *app) deadLettersCommand() *cobra.Command {
 		Use:   "dead-letters BROKER TOPIC GROUP",
 		Short: "show a group's dead letters, and their reasons",
 		Long: `dead-letters shows a group's dead letters with their reason, time and member. Each
-has a number, which redeliver and discard accept. With --json it prints one line
-for each dead letter, and the number is called delivery.`,
+has a number, which redeliver and discard accept. It is the number of a delivery, and
+does not count dead letters. With --json it prints one line for each dead letter, and
+the number is called delivery.`,
 		Example: `  eventbroker dead-letters orders.db orders billing
   eventbroker dead-letters orders.db orders billing --count   how many for each reason
   eventbroker dead-letters orders.db orders billing --limit 0 --json > letters.jsonl`,
@@ -67,7 +68,8 @@ func (a *app) listDeadLetters(ctx context.Context, t *target, list *listing, rea
 			break
 		}
 		after = deadLetter.Record.Delivery
-		if err := list.print(fmt.Sprintf("number %d: ", after), admin.NewLetter(deadLetter, list.cut())); err != nil {
+		title := fmt.Sprintf("dead letter (select it with --number %d): ", after)
+		if err := list.print(title, admin.NewLetter(deadLetter, list.cut())); err != nil {
 			return err
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 func (a *app) findCommand() *cobra.Command {
@@ -116,11 +117,8 @@ func describeGroupState(s admin.RecordStatus, g admin.GroupRecordStatus) string 
 	} else if isOutdated(g) {
 		text += "; a later record took the id of this outdated dead letter"
 	}
-	if g.Delivery > 0 {
-		text += fmt.Sprintf(", number %d", g.Delivery)
-	}
-	if g.Attempt > 0 {
-		text += fmt.Sprintf(", attempt %d", g.Attempt)
+	if failed := failedAttempts(g.Attempt, g.Delivery > 0); failed > 0 {
+		text += ", " + figure.Count(failed, "failed attempt")
 	}
 	if g.Reason != "" {
 		text += ", reason: " + admin.Printable(g.Reason)

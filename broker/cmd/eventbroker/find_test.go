@@ -21,10 +21,10 @@ func TestFind(t *testing.T) {
 	f.moveGroup("report", 0, 1)
 	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
   audit: waiting
-  billing: dead_letter, number 1, attempt 1, reason: declined
+  billing: dead_letter, 1 failed attempt, reason: declined
     try again: eventbroker redeliver orders.db orders billing --number 1
     delete:    eventbroker discard orders.db orders billing --number 1
-  mail: retrying, attempt 2, reason: no such\naddress
+  mail: retrying, 1 failed attempt, reason: no such\naddress
     reject:    eventbroker reject orders.db orders mail --partition 0 --offset 0
     try now:   eventbroker retry orders.db orders mail --partition 0 --offset 0
   report: dropped
@@ -59,7 +59,7 @@ func TestFind_InvitesNoRepairOfAHandledRecord(t *testing.T) {
 `, ok(t, f.on("find", "a")...))
 	ok(t, f.on("forget", "a", "--yes")...)
 	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
-  billing: unknown; a later record took the id of this outdated dead letter, number 1, attempt 1, reason: declined
+  billing: unknown; a later record took the id of this outdated dead letter, 1 failed attempt, reason: declined
     delete:    eventbroker discard orders.db orders billing --number 1
   shipping: unknown
 `, ok(t, f.on("find", "a")...))

@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
 // A home is where a broker is: in a file, or in a cluster.
@@ -43,6 +44,16 @@ func (h home) isCluster() bool { return h.path == "" }
 
 // String returns the home without passwords.
 func (h home) String() string { return h.shown }
+
+// absolute is String with the absolute path of a file, if the file still exists.
+func (h home) absolute() string {
+	if !h.isCluster() {
+		if path, err := osfile.RealPath(h.path); err == nil {
+			return path
+		}
+	}
+	return h.shown
+}
 
 func (a *app) fileOptions() file.Options {
 	return file.Options{NoCreate: true, Timeout: a.timeout, Logger: a.logger()}

@@ -36,7 +36,9 @@ func (f *fixture) makeTrouble() {
 func (f *fixture) checkTrouble(expected []byte) {
 	t := f.t
 	before := f.status()
-	printed := ok(t, "status", f.home)
+	h, err := parseHome(f.home)
+	require.NoError(t, err)
+	printed := strings.Replace(ok(t, "status", f.home), "Broker: "+h.absolute(), "Broker: /srv/shop/orders.db", 1)
 	assert.Equal(t, string(expected),
 		strings.NewReplacer(f.home, "orders.db", f.then.UTC().Format(time.RFC3339), "TIME").Replace(printed))
 

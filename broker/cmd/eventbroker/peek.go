@@ -20,7 +20,7 @@ func (a *app) peekCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "peek BROKER TOPIC [GROUP]",
 		Short: "show records without taking them, also those in flight",
-		Long: `peek shows the first records of each partition: the history and then the queued
+		Long: `peek shows the first records of each partition: the history and then the other
 records, or with a GROUP those that the group has not settled. With --pending
 it shows the group's records in flight, the longest first, and then those that wait
 for another attempt, each with the reason of its own last failure. With --json it

@@ -96,7 +96,7 @@ func details(r *admin.Record, now time.Time) string {
 			fmt.Fprintln(&lines, field(label, text))
 		}
 	}
-	add("attempt", attempt(r, now))
+	add("attempts", attempts(r, now))
 	add("member", r.Member)
 	add("reason", r.Reason)
 	add("id", r.ID)
@@ -118,20 +118,30 @@ func details(r *admin.Record, now time.Time) string {
 	return lines.String()
 }
 
-// attempt describes the attempt of a pending record or a dead letter. It is empty for other records.
-func attempt(r *admin.Record, now time.Time) string {
-	switch {
-	case r.Attempt == 0:
+// attempts counts the failed attempts of a pending record or a dead letter. It is empty for other records.
+func attempts(r *admin.Record, now time.Time) string {
+	if r.Attempt == 0 {
 		return ""
+	}
+	text := figure.Number(failedAttempts(r.Attempt, r.Delivery > 0 && r.Since == nil)) + " failed"
+	switch {
 	case r.FailedAt != nil:
-		return fmt.Sprintf("%d, failed %s ago, at %s", r.Attempt, admin.Age(now.Sub(*r.FailedAt)),
+		text += fmt.Sprintf("; given up %s ago, at %s", admin.Age(now.Sub(*r.FailedAt)),
 			r.FailedAt.Format(time.RFC3339))
 	case r.Since != nil:
-		return fmt.Sprintf("%d, in flight for %s", r.Attempt, admin.Age(now.Sub(*r.Since)))
+		text += "; one is in flight for " + admin.Age(now.Sub(*r.Since))
 	case r.RestsUntil != nil && r.RestsUntil.Sub(now) >= time.Second:
-		return fmt.Sprintf("%d, begins in %s", r.Attempt, admin.Age(r.RestsUntil.Sub(now)))
+		text += "; the next begins in " + admin.Age(r.RestsUntil.Sub(now))
 	}
-	return figure.Number(r.Attempt)
+	return text
+}
+
+// failedAttempts converts the last attempt of a dead letter, or the current or next attempt of a pending record.
+func failedAttempts(attempt int, isDead bool) int {
+	if isDead {
+		return attempt
+	}
+	return attempt - 1
 }
 
 // field returns a label and any text as one line, without a line feed.

@@ -104,7 +104,7 @@ func (a *app) reject(ctx context.Context, t *target, name recordName) error {
 	}
 	err = a.confirm(ctx, fmt.Sprintf("%s\nThis makes the record %s a dead letter of the group %s.\n%s",
 		strings.TrimSuffix(shown, "\n"), name, t.group,
-		"A handler that has it is cancelled, but may have done its work."))
+		"A handler that has it may run on and do its work, but its result no longer counts."))
 	if err != nil {
 		return err
 	}
@@ -169,10 +169,10 @@ func (a *app) reportRejected(ctx context.Context, t *target, name recordName) {
 	if letter == nil { // without a number, redeliver and discard would take all dead letters
 		text += "\n" + field("see more", a.commandLine("dead-letters", t.home, t.names()))
 	} else {
-		text += fmt.Sprintf(" It is now dead letter %d.\n", letter.Delivery)
+		text += " It is now a dead letter.\n"
 		if a.yes { // otherwise the question has shown this
 			text += details(letter, time.Now())
-			text += "If a handler was running it, that handler may have done its work.\n"
+			text += "If a handler was running it, that handler may have done its work, or may run on.\n"
 		}
 		text += a.letterCommands(t, letter)
 	}
@@ -212,7 +212,7 @@ func (a *app) whereIs(ctx context.Context, t *target, name recordName) string {
 		return "That record waits for its first attempt.\n"
 	}
 	if letter := t.lastLetter(ctx, name, shownBytes); letter != nil {
-		return fmt.Sprintf("That record is dead letter %d already.\n%s\n", letter.Delivery, a.letterCommands(t, letter))
+		return fmt.Sprintf("That record is a dead letter already.\n%s\n", a.letterCommands(t, letter))
 	}
 	return "The group has settled that record, or the record does not exist.\n"
 }

@@ -215,7 +215,7 @@ func TestReject_ReachesARecordBeyondTheListOfPendingRecords(t *testing.T) {
 
 	r := typed(t, "y\n", nil, f.on("reject", "billing", "--id", fmt.Sprint(event.MaxPage))...)
 	assert.Contains(t, r.err, "too many pending records")
-	assert.Contains(t, r.out, "It is now dead letter")
+	assert.Contains(t, r.out, "It is now a dead letter")
 	assert.Equal(t, 1, f.group("billing").DeadLetters)
 }
 

@@ -129,7 +129,7 @@ func TestDelete(t *testing.T) {
 		"an empty group must not mean the topic")
 	assert.Equal(t, []string{"billing"}, groupNames(f.status()))
 	assert.Contains(t, ok(t, "delete", f.home, "orders", "--yes"), "Deleted the topic orders, with 1 record")
-	assert.Equal(t, "The broker has no topics.\n", ok(t, "status", f.home))
+	assert.Regexp(t, `^The broker has no topics\.\n\nBroker: .+\n$`, ok(t, "status", f.home))
 }
 
 func (f *fixture) pipe(in io.Reader, flags ...string) result {

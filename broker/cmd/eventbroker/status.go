@@ -39,9 +39,10 @@ func (a *app) statusCommand() *cobra.Command {
 		Short: "show what is stuck and why, and all topics and groups",
 		Long: `status lists the problems, the worst first, each with the commands that show more
 or fix it. The paused groups, the histories that were cut short, the topics and all
-groups follow; with a TOPIC, so do the members' names.
+groups follow; with a TOPIC, so do the members' names. The last line names the broker,
+with the absolute path of a file.
 
-  QUEUED     records that wait in the topic's partitions, without the history
+  QUEUED     records that some group has not settled, or that wait for a first group
   DELAYED    records that have not entered their partition, and when the first is due
   IDS        ids that the topic remembers for its id window, and for how long
   HISTORY    settled records that the topic keeps, too; see eventbroker retain
@@ -54,9 +55,8 @@ groups follow; with a TOPIC, so do the members' names.
   DEAD       dead letters: records that were rejected, or whose last attempt has failed
   ACKED      all acknowledged records so far; FAILED: all failed attempts
 
-LAG can be above QUEUED. A group that is ordered by key reads records into its window
-before it handles them, and they stay queued only for other groups. LAG also counts
-redelivered dead letters, and the history that the group has yet to replay.
+LAG also counts redelivered dead letters, so it can be above QUEUED. If several groups
+that are ordered by key are far behind with different records, QUEUED may be too low.
 
 These are not problems, so they do not make --check fail:
   - a pause, unless it makes a partition full
@@ -115,9 +115,11 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 		problems = append(problems, problem{p, a.suggest(t, p, &topic), g.Members})
 	}
 	if a.json {
-		_ = a.printJSON(map[string]any{"time": o.Time, "problems": problems, "topics": o.Topics}) // execute reports it
+		status := map[string]any{"broker": t.home.absolute(), "time": o.Time, "problems": problems, "topics": o.Topics}
+		_ = a.printJSON(status) // execute reports it
 		return
 	}
+	defer fmt.Fprintf(a.out, "\nBroker: %s\n", printableLines(t.home.absolute()))
 	switch {
 	case len(o.Topics) == 0 && len(problems) == 0:
 		fmt.Fprintln(a.out, "The broker has no topics.")

@@ -35,7 +35,7 @@ func topicTable(shown []admin.Topic, now time.Time) []string {
 		if t.NextDue != nil {
 			delayed += " (" + describeDue(&t, now) + ")"
 		}
-		row := []string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent)}
+		row := []string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Queued), delayed, figure.Number(t.Sent)}
 		if showsIDs {
 			row = append(row, describeWindow(&t))
 		}

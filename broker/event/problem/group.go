@@ -2,14 +2,18 @@ package problem
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 	"github.com/eventbroker/eventbroker/broker/internal/membername"
+	"github.com/eventbroker/eventbroker/broker/internal/namelist"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 const (
@@ -112,7 +116,7 @@ func (f *finder) checkWaiting(t *topic, g *base.GroupStatus, hasCause bool) (bas
 			Kind:    base.ProblemNoMembers,
 			Records: g.Lag,
 			Text:    text + f.overdueSentence(t),
-			Advice:  "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records.",
+			Advice:  noMembersAdvice(t, g),
 		}, true
 	case hasCause || since.IsZero() || f.now.Sub(since) < behindAfter:
 	case g.Lag > g.InFlight:
@@ -132,6 +136,27 @@ func (f *finder) checkWaiting(t *topic, g *base.GroupStatus, hasCause bool) (bas
 		}, true
 	}
 	return base.Problem{}, false
+}
+
+// noMembersAdvice names the groups that run, because a worker creates its group even if the name is misspelled.
+func noMembersAdvice(t *topic, g *base.GroupStatus) string {
+	const deletion = "If nobody needs the group, delete it, because it keeps the topic's records."
+	if t.running == "" {
+		return "Start its worker. " + deletion
+	}
+	return fmt.Sprintf("Start its worker, or check which group that worker names. Workers run only: %s. "+
+		"If such a name should be %s, correct the worker, and keep this group. %s", t.running, g.Name, deletion)
+}
+
+// runningGroups lists the groups that have members.
+func runningGroups(groups []base.GroupStatus) string {
+	var names []string
+	for i := range groups {
+		if len(groups[i].Members) > 0 {
+			names = append(names, groups[i].Name)
+		}
+	}
+	return namelist.Near("", slices.Values(names))
 }
 
 func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord, mayRestart bool) base.Problem {
@@ -175,10 +200,8 @@ func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRe
 	p.Record = worst
 	p.Reason = worst.Reason
 	behind := ""
-	if g.Order != base.ByKey {
-		behind = ", and later records of its partition wait for it"
-	} else if worst.Record.Key() != "" {
-		behind = ", and later records of its key wait for it"
+	if g.Lag > 1 && f.holdsUp(t, g, &worst.Record) {
+		behind = fmt.Sprintf(", and later records of its %s wait for it", g.Order)
 	}
 	p.Text = fmt.Sprintf("A record has had %s%s.", figure.Count(failures(*worst), "failed attempt"), behind)
 	p.Text += f.explainWait(g, worst)
@@ -186,6 +209,15 @@ func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRe
 		p.Text += fmt.Sprintf(" The group is retrying %s in all.", figure.Count(g.Retrying, "record"))
 	}
 	return p, true
+}
+
+// holdsUp reports whether other records wait for the record. A group that was deleted meanwhile is no error.
+func (f *finder) holdsUp(t *topic, g *base.GroupStatus, r *base.ConsumerRecord) bool {
+	holds, err := remote.HoldsUp(f.broker, t.name, g.Name, r.Partition, r.Offset)
+	if !errors.Is(err, broker.ErrInvalidArgument) {
+		f.err = cmp.Or(f.err, err)
+	}
+	return holds
 }
 
 // explainWait returns a space and a sentence if a failing record waits for more than its back-off.

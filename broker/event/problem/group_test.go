@@ -45,8 +45,7 @@ func TestProblems_FindsARecordThatKeepsFailing(t *testing.T) {
 		s.settle("g", event.Fail, "busy")
 		assert.Empty(t, s.problems(), "one failure is normal")
 		s.settle("g", event.Fail, "no credit")
-		assert.Equal(t, []string{"failing g: A record has had 2 failed attempts, and later records of its " +
-			string(order) + " wait for it."}, s.problems())
+		assert.Equal(t, []string{"failing g: A record has had 2 failed attempts."}, s.problems())
 		p := must(s.Problems())[0]
 		assert.Equal(t, []string{"no credit", "yacht"}, []string{p.Reason, p.Record.Record.Payload})
 
@@ -84,6 +83,10 @@ func TestProblems_FindsALongBackoff(t *testing.T) {
 		must(s.JoinWith("t", "g", "m", event.Rules{Order: order, Backoff: time.Minute}))
 		s.send("yacht")
 		s.settle("g", event.Fail, "busy")
+		s.send("book")
+		assert.Equal(t, order == event.ByPartition, strings.Contains(s.problems()[0], "later records"))
+		s.send("yacht")
+		must(s.NextAt("t", "g", "m", nil, 2, time.Now()))
 		assert.Equal(t, []string{"failing g: A record has had 1 failed attempt, and later records of its " +
 			string(order) + " wait for it."}, s.problems())
 	})

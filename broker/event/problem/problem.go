@@ -42,7 +42,8 @@ const damageAdvice = "The command check lists what is lost, and salvage saves th
 
 type topic struct {
 	base.TopicStatus
-	name string
+	name    string
+	running string // the list of the groups with members
 }
 
 // A finder collects the problems of one search.
@@ -67,7 +68,7 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 	}
 	var topics []topic
 	for _, name := range slices.Sorted(maps.Keys(chosen)) {
-		topics = append(topics, topic{chosen[name], name})
+		topics = append(topics, topic{chosen[name], name, runningGroups(chosen[name].Groups)})
 	}
 	f.bytesAdvice = sync.OnceValue(func() string { return f.adviseOnBytes(all) })
 	f.suspects = sync.OnceValue(func() []remote.Suspects {

@@ -79,7 +79,7 @@ func (s *shell) follow(terminal string) {
 
 // run waits for a command, which must succeed.
 func (s *shell) run(line string) {
-	if strings.HasPrefix(line, "kill $!") {
+	if strings.HasPrefix(line, "kill $") {
 		sigterm.AwaitHandler(s.job)
 	}
 	start := len(s.output())

@@ -51,6 +51,7 @@
  * @property {number} full
  * @property {{by_bytes: number, by_batch: number, for_delays: number}} blocked
  * @property {number} retained
+ * @property {number} queued
  * @property {number} sent
  * @property {number} delayed
  * @property {string?} next_due
@@ -85,6 +86,7 @@
 /** @typedef {Omit<BrokerRecord, "payload" | "size">} RecordOutline what a search by id knows of a record */
 /** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
 /** @typedef {{records: BrokerRecord[], next: string}} List */
+/** @typedef {{search: string, matches: {topic: string, record: RecordStatus}[]}} SearchResult */
 /** @typedef {Record<string, string | undefined>} Query */
 
 // The program gives up after 5 and 30 seconds, and says why. These limits are for a program that is silent.

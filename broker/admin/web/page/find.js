@@ -48,7 +48,7 @@ function groupState(topic, { id, partition, offset }, { name, state, attempt, re
     html(
       "div",
       { class: "progress" },
-      facts({ Attempt: attempt ? number(attempt) : null, Reason: reasonOf(reason) }),
+      facts({ Attempts: record && failedAttempts(record), Reason: reasonOf(reason) }),
       record && stateButtons({ topic, group: name }, state, record),
     ),
   );
@@ -79,4 +79,29 @@ function findTab(topic, route) {
     return list && "id" in list && list.id === route.id ? foundRecord(topic.name, list) : emptyState("Loading…");
   };
   return [html("div", { class: "tools" }, searchField(route, "id", "The whole id of a record")), result()];
+}
+
+/**
+ * matchesOf returns the records whose id is the route's search, or null until they have arrived.
+ * @param {Query} route
+ */
+function matchesOf(route) {
+  const { list } = state;
+  return list && "matches" in list && list.search === route.search?.trim() ? list.matches : null;
+}
+
+/** @type {(route: Query) => Child} */
+function idMatches(route) {
+  if (route.search && state.list instanceof RequestError) return emptyState("The ids cannot be searched", visible(state.list.message));
+  return matchesOf(route)?.map(({ topic, record }) => {
+    const link = html("a", { href: address({ topic, tab: "find", id: record.id }) }, topic);
+    return html("section", { class: "list match", "data-key": topic }, html("h3", {}, "A record in ", link), foundRecord(topic, record));
+  });
+}
+
+/** @type {(route: Query) => Child} */
+function noNameMatches(route) {
+  const matches = matchesOf(route);
+  if (!matches) return emptyState("No topic or group matches", state.list instanceof RequestError ? "" : "Looking for a record with this id…");
+  return matches.length === 0 && emptyState("No topic, group or id matches", "Search for a part of a name, or for a whole id. Topics forget the ids of settled records after a while.");
 }

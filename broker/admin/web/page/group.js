@@ -18,7 +18,7 @@ function pendingRow(scope, record) {
   const status = member ? `${member}${since ? ` · for ${duration(age(since))}` : ""}` : "waits for a retry";
   const reason = record.reason && html("span", { class: "reason" }, visible(record.reason));
   const buttons = buttonRow(retryButton(scope, record), rejectButton(scope, record));
-  return recordRow(record, [reason, attempt > 1 && chip("warning", `attempt ${number(attempt)}`), status], buttons);
+  return recordRow(record, [reason, attempt > 1 && chip("warning", plural(attempt - 1, "failed attempt")), status], buttons);
 }
 
 /** @param {BrokerRecord} record */
@@ -62,7 +62,7 @@ function waitingList(topic, route) {
     ? emptyState(Number(route.partition) ? `No records from partition ${route.partition} on` : "No records to list")
     : route.group
       ? emptyState("No lag", "The group has settled every record of the topic.")
-      : emptyState("No queued records", "A record is queued until each group has settled it, or has read it into its window.");
+      : emptyState("No queued records", "A record is queued until each group has settled it.");
   return [
     topic.partitions > 1 && html("nav", { class: "partitions", "aria-label": "Partitions" }, html("span", { class: "faint" }, "From partition"), partitions),
     unlisted && html("p", { class: "totals unlisted" }, "Not listed: ", delayed, delayed && redelivered && " · ", redelivered),
@@ -132,7 +132,7 @@ function historyFacts({ history, history_cut: cut }) {
 /** @type {(topic: Topic, route: Query) => Child} */
 const topicLists = (topic, route) =>
   tabbed(route, route.tab === "delayed" || route.tab === "find" ? route.tab : "waiting", {
-    waiting: [topic.history ? "History and queued" : "Queued", number(topic.retained + (topic.history?.records ?? 0)), () => waitingList(topic, route)],
+    waiting: [topic.history ? "History and queued" : "Queued", number(Math.max(topic.queued, topic.retained + (topic.history?.records ?? 0))), () => waitingList(topic, route)],
     delayed: ["Delayed", number(topic.delayed), () => delayedList(topic, route)],
     find: ["Find an id", "", () => findTab(topic, route)],
   });

@@ -97,9 +97,7 @@ function delayedOf({ delayed, next_due: due }) {
   return `${number(delayed)} delayed (${age(due) >= 0 ? `first overdue by ${duration(age(due))}` : `next in ${duration(-age(due))}`})`;
 }
 
-const QUEUED =
-  "Records that wait in the partitions, without the history. A lag can be higher: it also counts the records that " +
-  "a group ordered by key has read into its window, redelivered dead letters, and a replay of the history.";
+const QUEUED = "Records that some group has not settled. A lag also counts redelivered dead letters.";
 
 /** @type {(topic: Topic) => Child} */
 const topicSummary = (topic) =>
@@ -108,7 +106,7 @@ const topicSummary = (topic) =>
     topic.full > 0 && `${number(topic.full)} full`,
     topic.blocked.by_bytes > 0 && `${number(topic.blocked.by_bytes)} blocked by max_bytes`,
     topic.blocked.by_batch > 0 && `${number(topic.blocked.by_batch)} reserved for a batch`,
-    html("span", { title: QUEUED }, `${number(topic.retained)} queued`),
+    html("span", { title: QUEUED }, `${number(topic.queued)} queued`),
     topic.history && `${number(topic.history.records)} in the history`,
     topic.history_cut && `history cut short ${duration(age(topic.history_cut.time))} ago`,
     delayedOf(topic),
@@ -160,7 +158,7 @@ function groupTable(topics, problems, route) {
   const rows = topics
     .flatMap((topic) => (topic.groups.length > 0 ? topic.groups : [null]).map((group) => ({ topic, group })))
     .filter(({ topic, group }) => words.every((word) => `${topic.name} ${group?.name ?? ""}`.toLowerCase().includes(word)));
-  if (rows.length === 0) return emptyState("No topic or group matches", "Search for a part of a name.");
+  if (rows.length === 0) return noNameMatches(route);
   const first = Number(route.pages?.split(",").at(-1)) || 0;
   const page = rows.slice(first, first + ROWS);
   const wide = { colspan: COLUMNS.length + 1 };
@@ -220,7 +218,8 @@ function overviewPage({ topics, problems }, route) {
     html(
       "section",
       { class: "topics" },
-      html("div", { class: "tools" }, html("h2", {}, "Topics and groups"), searchField(route, "search", "Search topics and groups")),
+      html("div", { class: "tools" }, html("h2", {}, "Topics and groups"), searchField(route, "search", "Search topics, groups and ids")),
+      idMatches(route),
       groupTable(topics, problems, route),
     ),
   ];

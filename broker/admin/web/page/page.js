@@ -1,7 +1,7 @@
 // Keeps the page up to date. The route is in the address, for example #topic=orders&group=billing&tab=letters.
 
 const INTERVAL = 2000; // milliseconds from an answer to the next request
-const SLOW_INTERVAL = 10_000; // for a hidden tab, and for a search through dead letters
+const SLOW_INTERVAL = 10_000; // for a hidden tab, and for a search through dead letters or topics
 const TYPING_PAUSE = 250;
 
 const state = {
@@ -9,7 +9,7 @@ const state = {
   overview: null,
   /** @type {RequestError | null} why the last request for the overview has failed */
   error: null,
-  /** @type {List | RecordStatus | RequestError | null} the records of the route; null while they load */
+  /** @type {List | RecordStatus | SearchResult | RequestError | null} the records of the route; null while they load */
   list: null,
   listTime: 0, // when the list has arrived
   problems: FEW_PROBLEMS, // how many are shown
@@ -29,10 +29,11 @@ const currentRoute = () => Object.fromEntries(new URLSearchParams(location.hash.
  * @returns {Query | null}
  */
 function listQuery() {
-  const { topic, group, tab, reason, pages, partition, id } = currentRoute();
+  const { topic, group, tab, reason, pages, partition, id, search } = currentRoute();
+  if (!topic) return search?.trim() ? { api: "search", id: search.trim() } : null;
   if (topic && !group && tab === "find") return id ? { api: "find", topic, id } : null;
   const api = group || tab === "delayed" ? tab : "waiting";
-  if (!topic || !api || api === "members") return null;
+  if (!api || api === "members") return null;
   return { api, topic, group, reason, from: pages?.split(",").at(-1) ?? partition };
 }
 
@@ -98,7 +99,7 @@ async function load(turn, routine) {
   const query = listQuery();
   if (!query || state.error) return;
   // A search may read every dead letter, so it is repeated less often.
-  if (routine && query.reason && state.list && Date.now() - state.listTime < SLOW_INTERVAL) return;
+  if (routine && (query.reason || query.api === "search") && state.list && Date.now() - state.listTime < SLOW_INTERVAL) return;
   const list = await request("GET", query).catch(asRequestError);
   if (turn !== state.turn) return;
   state.list = list;

@@ -22,6 +22,17 @@ const code = (text) => text && html("code", {}, visible(text));
 const reasonOf = (text) => text && html("code", { class: "reason" }, visible(text));
 
 /**
+ * failedAttempts counts them, or returns null if there is none. The attempt of a dead letter is its last one, and that of
+ * a pending record has not failed.
+ * @param {RecordOutline} record
+ */
+function failedAttempts({ attempt = 0, delivery, since }) {
+  const isDead = delivery && !since;
+  const failed = isDead ? attempt : attempt - 1;
+  return failed > 0 ? `${number(failed)} failed` : null;
+}
+
+/**
  * recordFacts returns what is known about a record, for facts.
  * @param {BrokerRecord} record
  * @param {string} [reason]
@@ -31,7 +42,7 @@ const recordFacts = (record, reason = record.reason) => ({
   Taken: record.since && moment(record.since),
   Failed: record.failed_at && moment(record.failed_at),
   Reason: reasonOf(reason),
-  Attempt: record.attempt ? number(record.attempt) : null,
+  Attempts: failedAttempts(record),
   "Next attempt": record.rests_until && (age(record.rests_until) < 0 ? moment(record.rests_until) : "when a worker takes it"),
   Sent: record.time ? moment(record.time) : "unknown",
   Due: record.due && moment(record.due),
@@ -90,7 +101,7 @@ function pager(route, next) {
  */
 function recordList(route, row, empty) {
   const { list } = state;
-  if (!list || "id" in list) return emptyState("Loading…");
+  if (!list || "id" in list || "matches" in list) return emptyState("Loading…");
   if (list instanceof RequestError) return emptyState("The list cannot be shown", visible(list.message));
   const nothing = route.pages ? emptyState("No records are left on this page") : empty;
   return [list.records.length > 0 ? html("ul", { class: "records" }, list.records.map(row)) : nothing, pager(route, list.next)];

@@ -107,13 +107,13 @@ function reject(scope, record) {
     facts({
       Group: nameOf(scope),
       Record: placeOf(record),
-      Attempt: record.attempt ? number(record.attempt) : null,
+      Attempts: failedAttempts(record),
       Reason: reasonOf(record.reason),
       Id: code(record.id),
       Key: code(record.key),
       Payload: "payload" in record && payloadOf(/** @type {BrokerRecord} */ (record)),
     }),
-    html("p", {}, "It becomes a dead letter, and the records behind it go on. A handler that has it is cancelled, but may have done its work."),
+    html("p", {}, "It becomes a dead letter, and the records behind it go on. A handler that has it may run on and do its work, but its result no longer counts."),
   ];
   return change(
     "reject",

@@ -231,6 +231,36 @@ def test_reject_find_and_forget(page: Page, shop: Shop) -> None:
     expect(page.locator(".members .chip").first).to_have_text("dead letter")
 
 
+def test_search_finds_an_id(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("poison", "reminders").link)
+    search, match = page.get_by_label("Search topics"), page.locator(".match")
+    search.press_sequentially("order-0 ")
+    expect(match).to_contain_text(re.compile("in orders.*billing retrying.*Attempts3 failed"))
+    expect(search).to_be_focused()
+    expect(page.locator(".empty")).to_have_count(0)
+    page.screenshot(path=SCREENSHOTS / "web-search.png", full_page=True)
+    match.get_by_role("button", name="Reject").click()
+    expect(page.locator("dialog")).to_contain_text(re.compile("Attempts3 failed.*may run on"))
+    click(page, "Reject the record")
+    expect(match).to_contain_text(re.compile("billing dead letter.*Attempts3 failed"))
+    search.fill("é" * 200)  # too long for an id
+    expect(page.locator(".empty b")).to_have_text("No topic, group or id matches")
+    search.fill("call-1")
+    match.get_by_role("link", name="reminders").click()
+    expect(page.get_by_label("The whole id")).to_have_value("call-1")
+
+
+def test_failing_records_are_queued(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("poison").link)
+    card = page.locator("article")
+    expect(card).to_contain_text(re.compile(r"had 3 failed attempts\..*Attempts3 failed"))
+    expect(page.locator(".topic")).to_contain_text("2 queued")
+    expect(page.locator(".topic a")).to_have_css("text-decoration-line", "underline")
+    click(page, "orders", "link")
+    click(page, "Queued 2", "link")
+    expect(page.locator(".place")).to_have_text(["0:0", "0:1"])
+
+
 def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     page.get_by_label("Filter by reason").press_sequentially("declined")

@@ -41,14 +41,20 @@ func (t *topicState) countLastCopies(g *group, partition int) (n int) {
 		if !e.Letter && e.Offset < oldest {
 			n++
 		}
-		if b := e.backlog; b != nil {
-			isInLog := func(i int) bool { return t.heldBackAt(e, b.onDisk.Len()+i).Number >= oldest }
-			if inMemory := sort.Search(b.log.Len(), isInLog); inMemory > 0 {
-				n += b.onDisk.Len() + inMemory
-			}
-		}
+		n += t.countHeldBack(e, oldest)
 	}
 	return max(n, w.records-inLog)
+}
+
+// countHeldBack counts the records below the offset in the entry's backlog. It returns 0 if only a block could tell.
+func (t *topicState) countHeldBack(e *entry, below int64) int {
+	if b := e.backlog; b != nil {
+		isLater := func(i int) bool { return t.heldBackAt(e, b.onDisk.Len()+i).Number >= below }
+		if inMemory := sort.Search(b.log.Len(), isLater); inMemory > 0 {
+			return b.onDisk.Len() + inMemory
+		}
+	}
+	return 0
 }
 
 // asksForAll returns the set of partitions in which a start skips nothing on purpose. to is the result of findStart.

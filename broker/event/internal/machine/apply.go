@@ -172,6 +172,10 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return b.WaitingSends(c.Topic)
 	case protocol.Suspects:
 		return r.Suspects(), nil
+	case protocol.Queued:
+		return b.Queued(c.Topic)
+	case protocol.HoldsUp:
+		return b.HoldsUp(c.Topic, c.Group, c.Partition, c.Offset)
 	case protocol.FindRecord:
 		return inspect.Find(b, c.Topic, c.ID)
 	}

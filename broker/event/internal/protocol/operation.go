@@ -95,6 +95,8 @@ var (
 	IsPaused      = define(5, "is_paused", Queries, nil)
 	History       = define(5, "history", Queries, nil)
 	FindRecord    = define(6, "find", Queries, nil)
+	Queued        = define(7, "queued", Queries, nil)
+	HoldsUp       = define(7, "holds_up", Queries, nil)
 	Suspects      = define(7, "suspects", Queries, nil)
 	WaitingSends  = define(7, "waiting_sends", Queries, nil)
 )
