@@ -87,6 +87,7 @@ linters:
             - $gostd
             - *broker
             - *codec
+            - &namelist github.com/eventbroker/eventbroker/broker/internal/namelist$
             - &offsetlog github.com/eventbroker/eventbroker/broker/internal/offsetlog$
             - *remote
             - *base
@@ -137,6 +138,7 @@ linters:
             - *broker
             - github.com/eventbroker/eventbroker/broker/internal/figure$
             - &membername github.com/eventbroker/eventbroker/broker/internal/membername$
+            - *namelist
             - *remote
             - *base
         event:
@@ -150,6 +152,7 @@ linters:
             - *codec
             - &handler github.com/eventbroker/eventbroker/broker/internal/handler$
             - *membername
+            - *namelist
             - github.com/eventbroker/eventbroker/broker/event/problem$
             - *remote
             - *base

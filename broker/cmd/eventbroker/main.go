@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/signal"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 
@@ -68,8 +67,6 @@ type app struct {
 	interactive bool      // whether a person can answer a question
 	redirected  bool      // whether in is a file or a pipe
 	inspects    bool      // whether the command changes nothing by itself
-
-	warnings sync.Mutex // lets goroutines of the library warn one at a time
 
 	json, yes bool
 	timeout   time.Duration

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf16"
 
@@ -34,10 +35,13 @@ func (a *app) report(value any, format string, args ...any) {
 	}
 }
 
+// warnings lets the goroutines of the library warn one at a time.
+var warnings sync.Mutex
+
 // warn prints a warning about a command that has succeeded.
 func (a *app) warn(format string, args ...any) {
-	a.warnings.Lock()
-	defer a.warnings.Unlock()
+	warnings.Lock()
+	defer warnings.Unlock()
 	fmt.Fprintln(a.err, "eventbroker: warning:", printableLines(fmt.Sprintf(format, args...)))
 }
 
