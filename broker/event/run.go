@@ -10,11 +10,13 @@ import (
 
 // Run waits until ctx ends, one of the services fails, or all have ended. Then all services stop taking records at
 // once. Run waits for their handlers and callbacks, and they leave their groups. The services may belong to several
-// brokers. To stop on Ctrl-C and SIGTERM, and let a second signal end the process:
+// brokers. To stop on Ctrl-C and SIGTERM, and let a later signal end the process:
 //
 //	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-//	context.AfterFunc(ctx, stop)
+//	context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, stop) })
 //	err := event.Run(ctx, billing, mail)
+//
+// The delay is for launchers such as timeout, which make one signal arrive twice.
 //
 // Run returns the error of [Service.Wait] for the service that has failed first, or nil. The end of ctx is no error,
 // nor is a closed broker or a handler that fails.

@@ -18,6 +18,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/replica"
@@ -42,8 +43,8 @@ func main() {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	context.AfterFunc(ctx, func() {
-		stop() // a second Ctrl-C ends the program at once
-		time.Sleep(time.Second)
+		time.Sleep(service.SignalRepeat)
+		stop() // a later Ctrl-C ends the program at once
 		fmt.Fprintln(os.Stderr, "eventbroker: waiting for the broker; press Ctrl-C again to end at once")
 	})
 	signal.Ignore(syscall.SIGPIPE) // the write fails instead, so the command still closes its broker

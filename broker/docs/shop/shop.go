@@ -81,7 +81,7 @@ func run(ctx context.Context, args []string) (err error) {
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop) // a second signal ends the program at once
+	context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, stop) }) // a later signal ends the program at once
 	if err := run(ctx, os.Args[1:]); err != nil {
 		log.Fatal(err)
 	}

@@ -13,12 +13,14 @@ import (
 	"strings"
 	"syscall"
 	"text/tabwriter"
+	"time"
 
 	"github.com/spf13/pflag"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
@@ -59,7 +61,7 @@ func usagef(format string, args ...any) error { return usageError{fmt.Errorf(for
 // before the arguments.
 func Main(program string, arguments []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop) // a second signal kills
+	context.AfterFunc(ctx, func() { time.AfterFunc(service.SignalRepeat, stop) }) // a later signal kills
 	err := Run(ctx, program, arguments, os.Stdout)
 	if errors.As(err, new(usageError)) {
 		fmt.Fprintf(os.Stderr, "%s: %v; see %[1]s --help\n", program, err)
