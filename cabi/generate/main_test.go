@@ -84,6 +84,10 @@ NOW = -9223372036854775808
 EVENT_BY_PARTITION = 0
 EVENT_BY_KEY = 1
 ORDER_NAMES: Final = ("partition", "key")
+
+# seconds, from broker/event/service
+SIGNAL_REPEAT: float = 1
+SIGNAL_LINGER: float = 0.3
 `, module)
 }
 

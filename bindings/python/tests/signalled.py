@@ -8,13 +8,16 @@ import os
 import random
 import signal
 import socket
+import subprocess
 import sys
 import threading
+import warnings
 from contextlib import suppress
 from functools import partial
 from math import inf
 from queue import SimpleQueue
-from time import sleep
+from time import perf_counter, sleep
+from traceback import walk_stack
 from typing import TYPE_CHECKING, Any, NoReturn
 from unittest.mock import patch
 
@@ -88,11 +91,14 @@ def each_signal_ends_an_idle_run() -> None:
     module._LONGEST_SLEEP = longest
 
 
-def a_signal_lets_the_handler_finish() -> None:
+@patch.object(signals, "SIGNAL_REPEAT", inf)
+def a_repeated_signal_lets_the_handler_finish() -> None:
     def handle(_: object) -> None:
         eventually(lambda: handlers() != before)
         send_signal(signal.SIGTERM)
         eventually(lambda: not service.running)
+        for number in NUMBERS:  # as a launcher does
+            send_signal(number)
 
     before = handlers()
     service: Any = broker.serve("t", "g", handle)
@@ -102,6 +108,24 @@ def a_signal_lets_the_handler_finish() -> None:
     asyncio.run(eventbroker.arun(service))
     with broker.consume("t", "g", timeout=0) as records:
         assert [(record.payload, record.attempt) for record in records] == [("c", 1)]
+
+
+def an_idle_run_waits_for_a_repeat() -> None:
+    def send() -> None:
+        eventually(lambda: handlers()[0] != before[0])
+        times.append(perf_counter())
+        send_signal(signal.SIGTERM)
+
+    before = handlers()
+    times: list[float] = []
+    loop = asyncio.new_event_loop()
+    runs: list[Any] = [run_threads, partial(run_tasks, loop)]
+    for run in runs:
+        in_thread(send)
+        run(id)
+        assert perf_counter() - times.pop() > 0.2  # the delay of uv
+        assert handlers() == before
+    loop.close()
 
 
 def a_signal_during_the_start_is_kept() -> None:
@@ -166,7 +190,9 @@ def a_second_ctrl_c_cancels_arun() -> None:
 def a_second_sigterm_ends_a_blocked_loop() -> None:
     def block(_: object) -> None:
         signal.raise_signal(signal.SIGTERM)
+        signal.raise_signal(signal.SIGINT)
         os.write(1, b"after the first")
+        sleep(1.05)
         signal.raise_signal(signal.SIGTERM)
         os.write(1, b", and the second")
 
@@ -225,6 +251,34 @@ def a_forked_child_has_the_earlier_handlers() -> None:
     assert codes == [-signal.SIGTERM]
 
 
+def a_new_child_can_be_terminated() -> None:
+    def fork(_: object) -> None:
+        for _ in range(20):
+            reader, writer = os.pipe()
+            if (child := os.fork()) == 0:
+                os.read(reader, 1)
+                os._exit(0)
+            os.kill(child, signal.SIGTERM)
+            os.write(writer, b"x")
+            codes.add(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
+            os.close(reader)
+            os.close(writer)
+        for prepare in (None, int):  # only with a function, subprocess runs the hooks of a fork
+            codes.add(subprocess.call(["sh", "-c", "kill $$"], preexec_fn=prepare))
+        masks.append(signal.pthread_sigmask(signal.SIG_BLOCK, ()))
+        eventually(lambda: handlers()[0] != signal.SIG_DFL)
+        send_signal(signal.SIGTERM)
+
+    warnings.filterwarnings("ignore", ".*multi-threaded", DeprecationWarning)
+    codes: set[int] = set()
+    masks: list[object] = []
+    broker.send("t", "a")
+    run_threads(fork)
+    broker.send("t", "b")
+    asyncio.run(eventbroker.arun(broker.aserve("t", "g", fork)))  # forks on the main thread
+    assert (codes, masks) == ({-signal.SIGTERM}, [set(), set()])
+
+
 class EarlierError(Exception):
     """Comes from the handler that run replaces."""
 
@@ -241,7 +295,7 @@ def signal_at(line: int, numbers: Sequence[int], call: Callable[[], object]) -> 
         nonlocal count
         if frame.f_code.co_filename not in (module.__file__, signals.__file__):
             return None
-        if frame.f_code.co_name == "_tick" and len(numbers) > 1:
+        if len(numbers) > 1 and any(f.f_code.co_name == "_tick" for f, _ in walk_stack(frame)):
             return None  # the second signal raises, and asyncio would log that for a callback
         count += event == "line"
         if event == "line" and count == line:
@@ -260,6 +314,7 @@ def signal_at(line: int, numbers: Sequence[int], call: Callable[[], object]) -> 
     return count
 
 
+@patch.object(signals, "SIGNAL_REPEAT", 0)  # so that the second signal raises
 def signals_come_at_every_line() -> None:
     module.SLICE = 1  # type: ignore[attr-defined]  # so that a run reaches its last lines soon
     module._LONGEST_SLEEP = 0.001
@@ -274,26 +329,35 @@ def signals_come_at_every_line() -> None:
         for line in range(1, lines + 1):
             for numbers in (NUMBERS[:1], NUMBERS[:2]):
                 signal_at(line, numbers, partial(run, ended))
-                assert (handlers(), signals._listeners) == (before, set()), line
+                assert (handlers(), signals._listeners) == (before, {}), line
             with broker.serve("t", "g", id) as running:  # it hangs if the signal is lost
                 signal_at(line, [NUMBERS[line % 2]], partial(run, running))
     loop.close()
 
 
+@patch.object(signals, "SIGNAL_LINGER", 0)
+@patch.object(signals, "SIGNAL_REPEAT", 0.05)
+@patch.object(module, "_LONGEST_SLEEP", 0.05)
 def main() -> None:
     """Run the programs that can share a process, because its start costs more than they do."""
     each_signal_ends_an_idle_run()
-    a_signal_lets_the_handler_finish()
     a_signal_during_the_start_is_kept()
     a_second_ctrl_c_interrupts_run()
     a_second_ctrl_c_cancels_arun()
     one_signal_ends_all_calls_of_arun()
     if hasattr(os, "fork"):
         a_forked_child_has_the_earlier_handlers()
+        a_new_child_can_be_terminated()
     the_programs_own_settings_remain()  # the last two replace the handlers
     signals_come_at_every_line()
 
 
+def repeats() -> None:
+    an_idle_run_waits_for_a_repeat()
+    a_repeated_signal_lets_the_handler_finish()
+
+
+@patch.object(signals, "SIGNAL_LINGER", 0)
 def storm(form: str, rounds: int) -> None:
     """End a busy run in each round, by one signal at a random instant."""
 

@@ -94,3 +94,25 @@ def test_waits_let_other_greenlets_run(
         *[f"{refused} EventBroker.serve"] * 2,
     ]
     assert (done.stderr, done.returncode) == ("", 0)
+
+
+RUN_IN_A_GREENLET = """
+import signal, threading, time
+from eventbroker import EventBroker, run
+events = EventBroker(10)
+events.create("t", 1)
+service = events.serve("t", "g", id)
+def send():
+    while signal.getsignal(signal.SIGTERM) == signal.SIG_DFL: time.sleep(0.001)
+    signal.raise_signal(signal.SIGTERM)
+threading.Thread(target=send).start()
+run(service)
+other = threading.Thread(target=run, args=[service])
+other.start(); other.join()
+"""
+
+
+@pytest.mark.parametrize("package", PATCHES)
+def test_run_warns_outside_the_main_greenlet(run_python: RunPython, package: str) -> None:
+    done = run_python(PATCHES[package] + RUN_IN_A_GREENLET, PYTHONWARNINGS="ignore")
+    assert (done.stderr.count("run gets no signals"), done.returncode) == (1, 0)

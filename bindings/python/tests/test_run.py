@@ -54,6 +54,10 @@ def test_signals(run_python: RunPython) -> None:
     assert start(run_python, "main()") == ("", "", 0)
 
 
+def test_repeats_of_a_signal(run_python: RunPython) -> None:
+    assert start(run_python, "repeats()") == ("", "", 0)
+
+
 def test_a_second_sigterm_ends_a_blocked_loop(run_python: RunPython) -> None:
     code = 3 if sys.platform == "win32" else -signal.SIGTERM  # 3 is from the C runtime
     ended = start(run_python, "a_second_sigterm_ends_a_blocked_loop()")
@@ -66,7 +70,7 @@ def test_a_storm(run_python: RunPython, form: str, rounds: int) -> None:
     assert start(run_python, f"storm({form!r}, {rounds})") == ("", "", 0)
 
 
-def test_another_thread_only_waits(broker: EventBroker) -> None:
+def test_another_thread_only_waits(broker: EventBroker, caplog: pytest.LogCaptureFixture) -> None:
     before = signal.getsignal(signal.SIGTERM)
     with ThreadPoolExecutor(1) as pool, broker.serve("t", "g", id) as service:
         thread = pool.submit(threading.get_ident).result()
@@ -74,6 +78,25 @@ def test_another_thread_only_waits(broker: EventBroker) -> None:
         eventually(lambda: waits(thread))
         assert (signal.getsignal(signal.SIGTERM), service.running) == (before, True)
     assert ended.result() is None
+    assert caplog.text.count("run gets no signals outside the main thread") == 1
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="its loops have no add_signal_handler")
+def test_arun_warns_of_a_later_signal_handler(
+    broker: EventBroker, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def displace() -> None:
+        async with broker.aserve("t", "g", id) as service:
+            running = asyncio.create_task(arun(service))
+            await asyncio.sleep(0)
+            assert "signal=" not in caplog.text
+            asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, int)
+            await asyncio.to_thread(eventually, lambda: "signal=SIGTERM" in caplog.text)
+        await running
+
+    monkeypatch.setattr("eventbroker._service.run._LONGEST_SLEEP", 0.01)
+    asyncio.run(displace())
+    assert caplog.text.count("run does not get a signal") == 1
 
 
 def test_the_exception_of_a_crashed_worker_is_raised(

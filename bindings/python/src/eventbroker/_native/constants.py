@@ -165,3 +165,7 @@ POLICY_NAMES: Final = ("drop", "disconnect", "block")
 PUBSUB_CONFIRMED = 0
 PUBSUB_FAILED = 1
 PUBSUB_FILTERED = 2
+
+# seconds, from broker/event/service
+SIGNAL_REPEAT: float = 1
+SIGNAL_LINGER: float = 0.3

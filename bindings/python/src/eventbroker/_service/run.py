@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Coroutine, Generator
 from contextlib import AsyncExitStack, suppress
 from ctypes import byref, c_uint64
@@ -13,7 +14,7 @@ from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import SLICE, repeat
 from eventbroker._native import abi, log
-from eventbroker._native.constants import EVENT_AGAIN, EVENT_UNTIL_ENDED
+from eventbroker._native.constants import EVENT_AGAIN, EVENT_UNTIL_ENDED, LOG_WARNING
 from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio
 from eventbroker._values.argument import type_error
@@ -43,10 +44,14 @@ def run(*services: Service[Any]) -> None:
 
     run takes the signals only from its call on, so call it directly after serve.
 
-    After a signal, run returns normally. A second signal does what it would have done without
-    run, so a second Ctrl-C raises KeyboardInterrupt without waiting for the handlers. run restores
-    the earlier signal handlers, and an ignored signal stays ignored. On Windows, it also takes
-    Ctrl-Break. Only the main thread gets signals; other threads just wait for the services.
+    After a signal, run returns normally. It ignores further signals for a second, because
+    launchers such as uv make one signal arrive twice. For the same reason, it returns no sooner
+    than 0.3 s after the signal. A later signal does what it would have done without run, so a
+    later Ctrl-C raises KeyboardInterrupt without waiting for the handlers. run restores the earlier
+    signal handlers, and an ignored signal stays ignored. On Windows, it also takes Ctrl-Break.
+
+    Only the main thread gets signals. In another thread or greenlet, run logs a warning, and just
+    waits for the services. In handlers, prefer subprocess to os.system, which ignores Ctrl-C.
 
     If services have failed, it raises the reason of the first, like Service.wait. An exception
     in a handler is only a failed attempt, and does not end the run.
@@ -66,6 +71,8 @@ def run(*services: Service[Any]) -> None:
         signals.listen(waiter.note_signal)
         waiter.begin(caller)
         repeat(waiter.wait, SLICE, waiter.sleep)
+        if linger := signals.find_linger(waiter.note_signal):
+            time.sleep(linger)
         waiter.close()
     except BaseException:  # not finally: an earlier handler may raise in the middle of close
         waiter.close()
@@ -79,9 +86,10 @@ async def arun(*services: AsyncService[Any] | Service[Any]) -> None:
         await eventbroker.arun(broker.aserve("orders", "billing", bill, workers=20))
 
     If it is cancelled, the services stop, too. As at the end of `async with`, it then cancels the
-    handlers of aserve and waits for them, and their records are released. A second Ctrl-C under
+    handlers of aserve and waits for them, and their records are released. A later Ctrl-C under
     asyncio.run is such a cancellation. If a service cannot start, arun stops those that it has
-    started. A callback from the event loop's add_signal_handler still gets every signal.
+    started. A callback from the event loop's add_signal_handler still gets every signal. Add it
+    before arun begins; otherwise it takes the signal away, and arun logs a warning.
     """
     _check_services("arun", services, (AsyncService, Service))
     in_tasks = [service for service in services if isinstance(service, AsyncService)]
@@ -97,6 +105,8 @@ async def arun(*services: AsyncService[Any] | Service[Any]) -> None:
         waiter.begin(find_caller(EVENT_UNTIL_ENDED))
         while waiter.wait(0) == EVENT_AGAIN:
             await poller.wait(waiter.handle.value, inf)
+        if linger := signals.find_linger(waiter.note_signal):
+            await asyncio.sleep(linger)
         waiter.close()
     except BaseException as error:
         waiter.close()
@@ -119,6 +129,7 @@ class _Waiter:
         self._loop = loop
         self._timer: asyncio.TimerHandle | None = None
         self._has_signal = False
+        self._warnings: set[str] = set()  # that are logged
         self._failure: Exception | None = None
 
     def note_signal(self) -> None:
@@ -136,6 +147,7 @@ class _Waiter:
     def wait(self, milliseconds: int) -> int:
         """Return EVENT_AGAIN if the run goes on after this time. Keep its failure for later."""
         self._stop_after_signal()
+        self._check_signals()
         try:
             result = log.call(abi.event_waiter_wait, self.handle, milliseconds)
             if result != EVENT_AGAIN and (failed := abi.event_waiter_failed(self.handle)) >= 0:
@@ -149,7 +161,7 @@ class _Waiter:
 
     def sleep(self) -> None:
         """Sleep until wait has something to do."""
-        sleep_until_ready(self.handle.value, inf, lambda: self._has_signal)
+        sleep_until_ready(self.handle.value, inf, self._is_due)
 
     def raise_failure(self) -> None:
         if self._failure is not None:
@@ -167,12 +179,22 @@ class _Waiter:
         """Wake the event loop regularly until close, without a call of the library."""
         if self._loop is not None:
             self._timer = self._loop.call_later(_LONGEST_SLEEP, self._tick)
+            self._check_signals()
+
+    def _is_due(self) -> bool:
+        return self._has_signal or signals.awaits_repeats(self.note_signal)
+
+    def _check_signals(self) -> None:
+        signals.expire(self.note_signal)
+        for warning in signals.list_warnings(self.note_signal):
+            if warning not in self._warnings:
+                self._warnings.add(warning)
+                log.write(LOG_WARNING, warning.encode())
 
     def _stop_after_signal(self) -> None:
         if self._has_signal and self.handle:
             self._has_signal = False
             abi.event_waiter_stop(self.handle)
-            signals.forget(self.note_signal)
 
 
 async def _abandon(services: Sequence[BaseService[Any]], error: BaseException) -> None:

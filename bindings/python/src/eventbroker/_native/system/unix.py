@@ -36,6 +36,11 @@ def after_fork(function: Callable[[], object]) -> None:
     os.register_at_fork(after_in_child=function)
 
 
+def around_fork(before: Callable[[], object], in_parent: Callable[[], object]) -> None:
+    """Call the functions before and after every fork, on the thread that forks."""
+    os.register_at_fork(before=before, after_in_parent=in_parent)
+
+
 def hold_during_fork(lock: RLock) -> None:
     """Let every fork wait for the lock."""
     os.register_at_fork(before=lock.acquire, after_in_parent=lock.release)

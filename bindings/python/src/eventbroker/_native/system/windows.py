@@ -44,6 +44,10 @@ def after_fork(_function: Callable[[], object]) -> None:
     pass  # Windows has no fork
 
 
+def around_fork(_before: Callable[[], object], _in_parent: Callable[[], object]) -> None:
+    pass
+
+
 def hold_during_fork(_lock: RLock) -> None:
     pass
 
