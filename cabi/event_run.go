@@ -52,9 +52,7 @@ func shim_go_event_run(
 	if w == nil {
 		return status
 	}
-	signals.add(w.ofRun)
-	defer signals.remove(w.ofRun)
-	w.waitForRun(context.Background())
+	signals.catchDuring(w.ofRun, func() { w.waitForRun(context.Background()) })
 	*failed = C.int64_t(w.failed)
 	flags, err := w.result(nil)
 	if err != nil {

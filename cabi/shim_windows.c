@@ -122,14 +122,15 @@ int shim_sleep(int64_t nanoseconds) {
 
 /* ---- the signals of eb_event_run ----------------------------------------- */
 
-static volatile LONG catching;
+static volatile LONG catching, awaits_first;
 static HANDLE signal_pipe;
 
 static BOOL WINAPI catch_first(DWORD event) {
     DWORD written;
-    if (event == CTRL_LOGOFF_EVENT || InterlockedExchange(&catching, 0) == 0)
+    if (event == CTRL_LOGOFF_EVENT || !catching)
         return FALSE;
-    WriteFile(signal_pipe, "", 1, &written, NULL);
+    if (InterlockedExchange(&awaits_first, 0))
+        WriteFile(signal_pipe, "", 1, &written, NULL);
     if (event == CTRL_CLOSE_EVENT || event == CTRL_SHUTDOWN_EVENT)
         Sleep(INFINITE); /* Windows ends the process when this handler returns, or after a few seconds */
     return TRUE;
@@ -137,6 +138,7 @@ static BOOL WINAPI catch_first(DWORD event) {
 
 /* Makes the handler the newest, because Windows calls that one first. */
 void shim_catch_signals(uintptr_t writer) {
+    InterlockedExchange(&awaits_first, 1);
     if (catching)
         return;
     signal_pipe = (HANDLE)writer;
@@ -147,6 +149,13 @@ void shim_catch_signals(uintptr_t writer) {
 
 /* The handler stays, because removing it would wait for a running handler, which may wait for this thread. */
 void shim_release_signals(void) { InterlockedExchange(&catching, 0); }
+
+/* Windows does not tell which handlers a process has. */
+int shim_check_signals(void) { return 0; }
+
+void shim_watch_sigint(void) {}
+
+void shim_end_sigint_watch(uint64_t thread) { (void)thread; }
 
 /* ---- the warning about unhandled records --------------------------------- */
 

@@ -1,10 +1,12 @@
-/* eb_event_run takes the first SIGINT or SIGTERM, and no other. An argument is the number of rounds of the storm. */
+/* eb_event_run takes the first SIGINT or SIGTERM and its repeats. An argument is the number of rounds of the storm. */
 #include "run.h"
 
+#include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdatomic.h>
 #include <sys/wait.h>
+#include <time.h>
 
 extern char **environ;
 
@@ -49,18 +51,41 @@ static void check_killed(pid_t child, int number) {
     CHECK_EQ(WTERMSIG(status), number);
 }
 
-static void test_the_second_signal_reaches_the_program(int first, int second) {
+static void await_handler(int number, void (*handler)(int)) {
+    while (action_of(number).sa_handler != handler)
+        usleep(1000);
+}
+
+static void test_only_a_later_signal_reaches_the_program(int first, int second) {
     struct run run = busy_service();
     handled = 0;
     begin_catching(&run);
     raise(first);
+    raise(second);
+    await_stop(run);
+    raise(second);
     CHECK_EQ(handled, 0);
+    await_handler(second, count);
     raise(second);
     CHECK_EQ(handled, 1);
-    await_stop(run);
     end_run(&run);
     check_installed(SIGINT, count);
     check_installed(SIGTERM, count);
+}
+
+static void test_a_run_without_work_waits_for_a_repeat(void) {
+    struct run run = busy_service();
+    struct timespec begin, end;
+    begin_catching(&run);
+    clock_gettime(CLOCK_MONOTONIC, &begin);
+    raise(SIGINT);
+    finish(run);
+    await_handler(SIGINT, count);
+    clock_gettime(CLOCK_MONOTONIC, &end);
+    const int64_t milliseconds = (end.tv_sec - begin.tv_sec) * 1000 + (end.tv_nsec - begin.tv_nsec) / 1000000;
+    CHECK(milliseconds > 200); /* the delay of uv */
+    CHECK_EQ(pthread_join(run.thread, NULL), 0);
+    close_service(run);
 }
 
 /* The role "stuck": its handler never finishes. */
@@ -71,13 +96,8 @@ static void be_stuck(void) {
     begin_catching(&run);
     raise(SIGTERM);
     await_stop(run);
+    await_handler(SIGINT, SIG_DFL);
     raise(SIGINT);
-}
-
-static void test_the_second_signal_ends_the_process(char *program) {
-    pid_t child;
-    CHECK_EQ(posix_spawn(&child, program, NULL, NULL, (char *[]){program, "stuck", NULL}, environ), 0);
-    check_killed(child, SIGINT);
 }
 
 static void test_an_ignored_signal_and_a_later_handler_stay(void) {
@@ -86,7 +106,17 @@ static void test_an_ignored_signal_and_a_later_handler_stay(void) {
     install(SIGTERM, SIG_DFL);
     begin_catching(&run);
     check_installed(SIGINT, SIG_IGN);
+    int log[2];
+    char warning[200] = "";
+    const int errors = dup(STDERR_FILENO);
+    CHECK_EQ(pipe(log), 0);
+    dup2(log[1], STDERR_FILENO);
     install(SIGTERM, count);
+    FILE *lines = fdopen(log[0], "r");
+    while (strstr(warning, "run does not get a signal") == NULL)
+        CHECK(fgets(warning, sizeof warning, lines) != NULL);
+    dup2(errors, STDERR_FILENO);
+    CHECK(strstr(warning, "signal=SIGTERM") != NULL);
     CHECK_EQ(eb_event_service_stop(run.service), EB_OK);
     end_run(&run);
     check_installed(SIGINT, SIG_IGN);
@@ -154,11 +184,75 @@ static void test_a_new_run_catches_again_while_another_stops(void) {
         begin_catching(&runs[i]);
         raise(SIGINT);
         await_stop(runs[i]);
+        if (i == 0)
+            await_handler(SIGINT, count);
     }
     end_run(&runs[0]);
     end_run(&runs[1]);
     check_installed(SIGINT, count);
 }
+
+/* ---- system() ------------------------------------------------------------ */
+
+static int command_input[2];
+static pthread_t command;
+
+static void *call_system(void *unused) {
+    CHECK_EQ(system("read line"), 0);
+    return unused;
+}
+
+static void begin_system(void) {
+    CHECK_EQ(pipe(command_input), 0);
+    CHECK_EQ(fcntl(command_input[1], F_SETFD, FD_CLOEXEC), 0); /* so the command ends with this process */
+    CHECK_EQ(dup2(command_input[0], STDIN_FILENO), STDIN_FILENO);
+    CHECK_EQ(pthread_create(&command, NULL, call_system, NULL), 0);
+    await_handler(SIGINT, SIG_IGN);
+}
+
+static void end_system(void) {
+    CHECK_EQ(write(command_input[1], "\n", 1), 1);
+    CHECK_EQ(pthread_join(command, NULL), 0);
+}
+
+static void test_a_run_that_begins_during_system_gets_ctrl_c(void) {
+    struct run run = busy_service();
+    begin_system();
+    begin_catching(&run);
+    end_system();
+    await_handler(SIGINT, action_of(SIGTERM).sa_handler);
+    raise(SIGINT);
+    await_stop(run);
+    end_run(&run);
+    check_installed(SIGINT, count);
+}
+
+#ifdef __linux__
+/* Repeats Ctrl-C, because the run may not have begun. */
+static void *press_during_system(void *argument) {
+    const struct run *run = argument;
+    while (eb_event_service_running(run->service) == 1) {
+        CHECK_EQ(kill(getpid(), SIGINT), 0);
+        usleep(1000);
+    }
+    end_system();
+    finish(*run);
+    return NULL;
+}
+
+static void test_the_main_thread_gets_ctrl_c_during_system(void) {
+    struct run run = busy_service();
+    sigset_t mask;
+    begin_system();
+    CHECK_EQ(pthread_create(&run.thread, NULL, press_during_system, &run), 0);
+    run_without_failure(&run.service);
+    CHECK_EQ(pthread_join(run.thread, NULL), 0);
+    close_service(run);
+    check_installed(SIGINT, count);
+    CHECK_EQ(pthread_sigmask(SIG_BLOCK, NULL, &mask), 0);
+    CHECK(!sigismember(&mask, SIGINT));
+}
+#endif
 
 /* ---- the storm ----------------------------------------------------------- */
 
@@ -174,7 +268,7 @@ static void *work(void *argument) {
     return NULL;
 }
 
-/* Each signal ends the run or reaches the program's handler. Sometimes two come at once, on two threads. */
+/* Each signal reaches the run or the program's handler. Sometimes two come at once, on two threads. */
 static void *send_signals(void *unused) {
     for (int sent = 0; !returned;) {
         usleep((useconds_t)(rand() % 400));
@@ -182,9 +276,10 @@ static void *send_signals(void *unused) {
         CHECK_EQ(kill(getpid(), is_pair || rand() % 2 ? SIGINT : SIGTERM), 0);
         if (is_pair)
             raise(SIGTERM);
-        for (sent += 1 + is_pair; handled + returned < sent;)
+        for (sent += 1 + is_pair; handled < sent && !returned;)
             usleep(50);
-        CHECK_EQ(handled + returned, sent);
+        const int taken = sent - handled;
+        CHECK(returned ? taken == 1 || taken == 1 + is_pair : taken == 0);
     }
     return unused;
 }
@@ -204,20 +299,53 @@ static void test_a_signal_at_a_random_instant(void) {
     close_service(run);
 }
 
+/* ---- roles, which run side by side because a run waits after its signal --- */
+
+enum { STORMS = 20 };
+
+static void play(const char *role) {
+    if (strcmp(role, "stuck") == 0) {
+        be_stuck();
+    } else if (strcmp(role, "repeats") == 0) {
+        test_only_a_later_signal_reaches_the_program(SIGINT, SIGINT);
+        test_only_a_later_signal_reaches_the_program(SIGTERM, SIGINT);
+        test_only_a_later_signal_reaches_the_program(SIGINT, SIGTERM);
+    } else if (strcmp(role, "idle") == 0) {
+        test_a_run_without_work_waits_for_a_repeat();
+    } else if (strcmp(role, "system") == 0) {
+        test_a_run_that_begins_during_system_gets_ctrl_c();
+#ifdef __linux__
+        test_the_main_thread_gets_ctrl_c_during_system();
+#endif
+    } else {
+        for (int rounds = atoi(role); rounds > 0; rounds -= STORMS)
+            test_a_signal_at_a_random_instant();
+    }
+}
+
+static pid_t start(char *program, char *role) {
+    pid_t child;
+    CHECK_EQ(posix_spawn(&child, program, NULL, NULL, (char *[]){program, "role", role, NULL}, environ), 0);
+    return child;
+}
+
 int main(int argument_count, char **arguments) {
     sigset_t none;
     sigemptyset(&none);
     CHECK_EQ(pthread_sigmask(SIG_SETMASK, &none, NULL), 0); /* a parent may have blocked signals */
-    if (argument_count > 1 && strcmp(arguments[1], "stuck") == 0) {
-        be_stuck();
-        return 1;
-    }
     install(SIGINT, count);
     install(SIGTERM, count);
-    test_the_second_signal_reaches_the_program(SIGINT, SIGINT);
-    test_the_second_signal_reaches_the_program(SIGTERM, SIGINT);
-    test_the_second_signal_reaches_the_program(SIGINT, SIGTERM);
-    test_the_second_signal_ends_the_process(arguments[0]);
+    if (argument_count > 2) {
+        srand((unsigned)getpid());
+        play(arguments[2]);
+        return 0;
+    }
+    const pid_t stuck = start(arguments[0], "stuck");
+    start(arguments[0], "repeats");
+    start(arguments[0], "idle");
+    start(arguments[0], "system");
+    for (int i = 0; i < STORMS; i++)
+        start(arguments[0], argument_count > 1 ? arguments[1] : "100");
     test_an_ignored_signal_and_a_later_handler_stay();
 #ifdef __linux__
     test_a_blocked_signal_stays_for_sigwait();
@@ -226,7 +354,8 @@ int main(int argument_count, char **arguments) {
     for (int round = 1; !one_signal_stops_two_runs(); round++)
         CHECK(round < 1000);
     test_a_new_run_catches_again_while_another_stops();
-    for (int rounds = argument_count > 1 ? atoi(arguments[1]) : 100; rounds > 0; rounds--)
-        test_a_signal_at_a_random_instant();
+    check_killed(stuck, SIGINT);
+    for (int status; wait(&status) != -1;)
+        CHECK_EQ(status, 0);
     return 0;
 }

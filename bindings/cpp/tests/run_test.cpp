@@ -59,6 +59,7 @@ bool has_own_handler(int signal) {
         EXPECT_TRUE(eventually([&] { return !has_own_handler(signal); }));
         std::raise(signal);
         EXPECT_TRUE(eventually([&] { return !other.running(); }));
+        std::raise(signal); // as a launcher does
     };
     broker.send("t", "x");
     const Service busy = broker.serve("t", "a", handler);

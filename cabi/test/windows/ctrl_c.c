@@ -94,22 +94,26 @@ static void wait_while_a_handler_waits_for_this_thread(uint64_t impatient) {
     holding = 0;
 }
 
-/* Repeats Ctrl-C while it reaches the program's handler, because the run may not have begun. The next one reaches that
- * handler again. */
+/* Repeats Ctrl-C while it reaches the program's handler, because the run may not have begun. For a second, no further
+ * Ctrl-C reaches that handler. */
 static void end_a_run(void) {
     struct run run = busy_service();
     begin_run(&run);
     LONG before;
+    ULONGLONG first;
     do {
+        first = GetTickCount64();
         before = handled;
         CHECK(GenerateConsoleCtrlEvent(CTRL_C_EVENT, 0));
         while (handled == before && eb_event_service_running(run.service) == 1)
             Sleep(5);
     } while (eb_event_service_running(run.service) == 1);
     CHECK_EQ(handled, before);
-    CHECK(GenerateConsoleCtrlEvent(CTRL_C_EVENT, 0));
-    while (handled == before)
-        Sleep(5);
+    while (handled == before) {
+        CHECK(GenerateConsoleCtrlEvent(CTRL_C_EVENT, 0));
+        Sleep(200);
+    }
+    CHECK(GetTickCount64() - first > 900);
     end_run(&run);
 }
 

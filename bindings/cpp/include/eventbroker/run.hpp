@@ -20,9 +20,10 @@ namespace eventbroker {
 /// service has failed, it throws the first failure, like Service::wait. An exception of a handler is only a failed
 /// attempt, and does not end run(). The services may belong to several brokers.
 ///
-/// run() replaces your handlers of SIGINT and SIGTERM until the first signal arrives, or until it returns. So a second
-/// signal does what it would have done without run(). It takes the signals only from its call on, so call it directly
-/// after the services have started.
+/// run() replaces your handlers of SIGINT and SIGTERM until a second after the first signal, or until it returns. So a
+/// signal that arrives twice is one stop, and a later signal does what it would have done without run(). It takes the
+/// signals only from its call on, so call it directly after the services have started. While a handler is in
+/// std::system, Ctrl-C reaches run() only on the main thread of Linux.
 ///
 /// It stops no service if it throws closed_error for a Service that was moved, or timed_out_error because a handler has
 /// called it and would wait for itself.

@@ -312,10 +312,10 @@ public final class EventBroker implements AutoCloseable {
      * taking records at once. The method waits for their handlers, and the services leave their groups. They may belong
      * to several brokers.
      *
-     * <p>The first signal only makes this method return, so your program goes on and can close its broker. A second
-     * signal ends the JVM as usual, and runs its shutdown hooks. The method takes the signals only from its call on, so
-     * call it directly after the services have started. On Windows, it also takes Ctrl-Break, but {@code taskkill /f}
-     * and {@link Process#destroy} end the JVM at once.
+     * <p>The first signal only makes this method return, so your program goes on and can close its broker. Its repeats
+     * within a second have no effect while the method runs. A later signal ends the JVM as usual, and runs its shutdown
+     * hooks. The method takes the signals only from its call on, so call it directly after the services have started.
+     * On Windows, it also takes Ctrl-Break, but {@code taskkill /f} and {@link Process#destroy} end the JVM at once.
      *
      * <p>If a framework takes the signals, do not call this method. Call {@link Service#stop} in its shutdown hook, or
      * in memory {@link Service#drain}, while the broker is still open. A handler that calls {@link System#exit} never

@@ -85,7 +85,7 @@ class RunTest {
         }
     }
 
-    /** A program that calls run twice. The first call gets one signal, and the second call gets two. */
+    /** A program that calls run twice. The first call gets one stop, and the second call gets later signals, too. */
     public static void main(String[] arguments) throws Throwable {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("the hooks run")));
         if (WINDOWS.isCurrentOs()) {
@@ -101,7 +101,10 @@ class RunTest {
                 if (WINDOWS.isCurrentOs()) {
                     WindowsTest.swallowControlC(false);
                 }
-                signalThisProcess();
+                while (true) { // until the signal is no repeat
+                    signalThisProcess();
+                    Thread.sleep(100);
+                }
             });
         }
     }
@@ -122,6 +125,7 @@ class RunTest {
                         }
                         signalThisProcess();
                         eventually(() -> !busy.service.isRunning());
+                        signalThisProcess(); // as a launcher does
                     }
                     next.execute();
                 }));
@@ -138,7 +142,7 @@ class RunTest {
     }
 
     @Test
-    void aSignalEndsRunAndASecondSignalEndsTheJvm(@TempDir Path folder) throws Exception {
+    void aSignalEndsRunAndALaterSignalEndsTheJvm(@TempDir Path folder) throws Exception {
         Process child = LibraryTest.startChild(RunTest.class, "", folder, "-XX:TieredStopAtLevel=1");
         LibraryTest.assertContains("the broker is closed\nthe hooks run\n", LibraryTest.outputOf(child));
         assertEquals(WINDOWS.isCurrentOs() ? 130 : 143, child.exitValue());
