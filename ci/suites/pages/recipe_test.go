@@ -150,7 +150,7 @@ func signalledWorker(t *testing.T, code string) recipe {
 def bill(order):
     while signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:  # until run begins
         time.sleep(0.001)
-    if (order.offset, order.attempt) == (0, 1):  # a second signal would kill the process
+    if (order.offset, order.attempt) == (0, 1):  # a later signal would kill the process
         os.kill(os.getpid(), signal.SIGTERM)
     while billing.running:
         time.sleep(0.001)
