@@ -25,6 +25,8 @@ func inFormOfCase(op surface.Operation, got, want any, errors map[string]string)
 		return eachItem(got, want, func(got, want any) any { return withIdentity(entry(got), got, want) })
 	case surface.List{Of: surface.LetterError}:
 		return eachItem(got, want, letterError)
+	case surface.List{Of: surface.Cause}:
+		return eachItem(got, want, withoutPlace)
 	case surface.List{Of: surface.Note}:
 		return eachItem(got, want, func(got, want any) any { return note(got, want, errors) })
 	}
@@ -72,6 +74,20 @@ func letterError(got, want any) any {
 		return want
 	}
 	return got
+}
+
+var thrownAt = regexp.MustCompile(`(?s)^(threw .*); at [^\s:;]+:\d+ in [^\s;]+$`)
+
+// withoutPlace removes the place from the reason for a rule's exception (SV-02), because no case can know it.
+func withoutPlace(got, _ any) any {
+	reason, _ := item(got, 2).(string)
+	match := thrownAt.FindStringSubmatch(reason)
+	if match == nil {
+		return got
+	}
+	cause := slices.Clone(got.([]any))
+	cause[2] = match[1]
+	return cause
 }
 
 // note converts [operation, {"ok": …}] or [operation, {"error": …}].

@@ -14,6 +14,7 @@ import (
 func TestJudge_ConvertsResultsOfServices(t *testing.T) {
 	const (
 		late    = `{"late": [[0, 1]], "idle": false}`
+		threw   = `[[0, 0, "threw a#1", "m"]]`
 		refused = `[["stop", {"raises": "invalid_argument"}]]`
 	)
 	for _, tc := range []struct {
@@ -36,6 +37,13 @@ func TestJudge_ConvertsResultsOfServices(t *testing.T) {
 		{"notes", refused, refused, false},
 		{"notes", `[["drain", ` + late + `]]`, `[["drain", {"ok": false}]]`, true},
 		{"notes", `[]`, `[["drain", {"ok": false}], 1]`, false},
+		{"causes", threw, threw, true},
+		{"causes", threw, `[[0, 0, "threw a#1; at rules.py:7 in follow", "m"]]`, true},
+		{"causes", threw, `[[0, 0, "threw a#2; at rules.py:7 in follow", "m"]]`, false},
+		{"causes", threw, `[[0, 0, "threw a#1; at rules.py:7 in follow", "o"]]`, false},
+		{"causes", threw, `[[0, 0, "threw a#1; at rules.py", "m"]]`, false},
+		{"causes", threw, `[[0, 0, "threw a#1; caused by b; at rules.py:7 in follow", "m"]]`, false},
+		{"causes", `[[0, 0, "busy", "m"]]`, `[[0, 0, "busy; at rules.py:7 in follow", "m"]]`, false},
 		{"letter_errors", `[["t", "boom"]]`, `[["t", "Error: boom"]]`, true},
 		{"letter_errors", `[["t", "boom"]]`, `[["t", "Error"]]`, false},
 		{"letter_errors", `[["t", "boom"]]`, `[["u", "boom"]]`, false},
