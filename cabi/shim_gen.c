@@ -722,6 +722,13 @@ int64_t eb_event_service_fail(uint64_t service, int64_t source, int64_t delivery
     return shim_go_event_service_fail(service, source, delivery, SHIM_ANY_TEXT(error), log);
 }
 
+int64_t eb_event_reason(const char *error, int64_t error_len, const char *cause, int64_t cause_len, const char *file, int64_t file_len, int64_t line, const char *function, int64_t function_len, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ARGUMENT("buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ARGUMENT("cap", shim_check_size(cap));
+    return shim_go_event_reason(SHIM_ANY_TEXT(error), SHIM_ANY_TEXT(cause), SHIM_ANY_TEXT(file), line, SHIM_ANY_TEXT(function), (void *)buf, cap);
+}
+
 int64_t eb_event_service_next_callback(uint64_t service, int64_t slice_ms, uint64_t *partitions) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_service_check, service, "partitions", shim_check_pointer(partitions, 8));

@@ -155,7 +155,7 @@ func TestConsume_APanicIsTheReason(t *testing.T) {
 			panic("oh")
 		}
 	})
-	assert.Equal(t, "panic: oh", failures(t, b)[0].Reason)
+	assert.Regexp(t, `^panic: oh; at service_limit_test.go:\d+ in Test\S+$`, failures(t, b)[0].Reason)
 }
 
 // Each pulled iterator has a goroutine of its own, but the caller waits for both. The partition comes to

@@ -37,7 +37,8 @@ func (f function) shim() string {
 		arg := p.name
 		problem := ""
 		switch {
-		case strings.HasPrefix(f.name, "eb_event_service_") && (p.name == "error" || p.name == "reason"):
+		case strings.HasPrefix(f.name, "eb_event_service_") && (p.name == "error" || p.name == "reason"),
+			f.name == "eb_event_reason" && p.ctype == "const char *":
 			arg = fmt.Sprintf("SHIM_ANY_TEXT(%s)", p.name)
 		case p.name == "thread":
 			arg = "SHIM_THREAD(thread)"

@@ -240,6 +240,15 @@ static void test_the_end_of_the_process(const char *program) {
     CHECK(fgetc(output) == EOF && pclose(output) == 0);
 }
 
+static void test_a_reason(void) {
+    int64_t buf[EB_EVENT_MAX_REASON / 8];
+    CHECK_EQ(eb_event_reason(S("a"), S("b"), S("src/w.c"), 7, S("f"), buf, 28), EB_BUFFER_TOO_SMALL);
+    CHECK_EQ(eb_needed(), 29);
+    CHECK_EQ(eb_event_reason(S("a"), S("b"), S("src/w.c"), 7, S("f"), buf, 29), 29);
+    CHECK_EQ(memcmp(buf, "a; caused by b; at w.c:7 in f", 29), 0);
+    CHECK_EQ(eb_event_reason(NULL, 1, NULL, 1, "w.c", -1, 0, NULL, 1, buf, sizeof buf), 0);
+}
+
 int main(int count, char **arguments) {
     if (count > 1) {
         busy_service(broker_with_topic(4, 1));
@@ -254,6 +263,7 @@ int main(int count, char **arguments) {
     test_a_drain_of_a_failed_service(0, EB_EVENT_NOT_IDLE);
     test_a_drain_of_a_failed_service(EB_EVENT_DRAIN_FAILS, EB_EVENT_CRASHED);
     test_jitter();
+    test_a_reason();
     test_a_supervisor_gets_the_overdue_delivery();
     test_a_time_limit_without_a_supervisor();
     test_numbers_stand_for_threads();

@@ -47,6 +47,37 @@ TEST(Service, DrainThrowsWhyTheServiceHasFailed) {
     EXPECT_TRUE(service.stop().empty());
 }
 
+struct BillingError : std::runtime_error, std::nested_exception {
+    using std::runtime_error::runtime_error;
+};
+
+/// Throws a chain of this many wrappers around the root.
+void throw_chain(int wrappers, const std::string &text) {
+    if (wrappers == 0) {
+        throw std::out_of_range("price");
+    }
+    try {
+        throw_chain(wrappers - 1, "middle");
+    } catch (...) {
+        std::throw_with_nested(std::runtime_error(text));
+    }
+}
+
+TEST(Service, AReasonHasTheRootOfNestedExceptions) {
+    const auto text_after_type = [](auto code) {
+        EventBroker broker = with_records(1);
+        const auto handler = [&](const HeldRecord &) { code(); };
+        const Service service = broker.serve("t", "g", handler, quiet(1, 1));
+        broker.wait_idle("t", "g");
+        const std::string reason = broker.failures("t", "g").at(0).reason;
+        return reason.substr(reason.find(": ") + 2);
+    };
+    EXPECT_EQ(text_after_type([] { throw_chain(2, "outer"); }), "outer; caused by std::out_of_range: price");
+    EXPECT_EQ(text_after_type([] { throw BillingError("nothing is nested"); }), "nothing is nested");
+    const std::string cut = text_after_type([] { throw_chain(1, std::string(9999, 'x')); });
+    EXPECT_EQ(cut.substr(cut.find_first_not_of('x')), "...; caused by std::out_of_range: price");
+}
+
 TEST(Service, SettlesTheRecordAsTheHandlerEnds) {
     EventBroker broker = with_records(4);
     std::mutex mutex;

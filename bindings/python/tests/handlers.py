@@ -26,6 +26,12 @@ PROGRAM_HANG = 300  # seconds after which it stops waiting for a program, on a b
 _looking = threading.Lock()  # held while stack_of has switched off the garbage collector
 
 
+def place(function: Callable[..., object], lines: int) -> str:
+    """Return the end of the reason for an exception this many lines below the function's `def`."""
+    code = function.__code__
+    return f"; at {Path(code.co_filename).name}:{code.co_firstlineno + lines} in {code.co_name}"
+
+
 def eventually(holds: Callable[[], object]) -> None:
     """Wait until the condition holds."""
     end = time.monotonic() + HANG

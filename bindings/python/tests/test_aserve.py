@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from unittest.mock import AsyncMock
 
 import pytest
-from handlers import HANG
+from handlers import HANG, place
 
 from eventbroker import EventBroker, HeldRecord
 from eventbroker._native.system import system
@@ -181,7 +181,8 @@ def test_a_cancellation_stays_with_its_record(broker: EventBroker, waits: bool) 
 
     run(main())
     failures = [(*one.record[1:3], one.reason) for one in broker.failures("t", "g")]
-    assert (progress(broker), failures) == ((0, 16, 0), [(0, 0, "CancelledError")] * waits)
+    reason = "CancelledError" + place(handle, 5)
+    assert (progress(broker), failures) == ((0, 16, 0), [(0, 0, reason)] * waits)
 
 
 def test_callbacks_go_on_after_their_task_was_cancelled(broker: EventBroker) -> None:

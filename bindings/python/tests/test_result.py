@@ -10,7 +10,7 @@ from contextvars import ContextVar, copy_context
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG
+from handlers import HANG, place
 
 from eventbroker import EventBroker, PubSub
 
@@ -119,8 +119,8 @@ class Pool:
 @pytest.mark.parametrize(
     ("work", "reason"),
     [
-        (fail, "ValueError: late"),
-        (lambda: asyncio.ensure_future(fail()), "ValueError: late"),
+        (fail, "ValueError: late" + place(fail, 2)),
+        (lambda: asyncio.ensure_future(fail()), "ValueError: late" + place(fail, 2)),
         (fail_in_future, "ValueError: late"),
         (generate, "TypeError: the handler returned a generator, whose body has not run"),
         (

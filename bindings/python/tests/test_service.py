@@ -14,7 +14,7 @@ import weakref
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, eventually, waits
+from handlers import HANG, eventually, place, waits
 from marks import needs_fork
 from systems import send_signal
 
@@ -91,7 +91,7 @@ def test_the_logger_gets_levels_and_exceptions(
     eventually(lambda: len(caplog.records) == 2)
     failed, ended = caplog.records
     assert (failed.name, failed.levelno) == ("eventbroker", logging.WARNING)
-    assert failed.getMessage().endswith('error="LookupError: 100%s"')
+    assert failed.getMessage().endswith(f'error="LookupError: 100%s{place(fail, 2)}"')
     assert failed.exc_info
     assert failed.exc_info[1] is error
     assert (ended.levelno, ended.exc_info) == (logging.ERROR, None)

@@ -21,7 +21,8 @@ var inGo = []string{
 	"python worker.py", "shop work",
 	"$ pytest -q\n2 passed in …\n", "",
 	"ConnectionError: ", "",
-	"KeyError: 'yacht'", "no price for yacht",
+	"; at worker.py:… in charge", "",
+	"KeyError: 'yacht'; at worker.py:… in bill", "no price for yacht",
 }
 
 // Follows the tutorial from its first block to its last, in one folder and one shell. It needs pytest in build/venv.

@@ -198,12 +198,13 @@ abstract class ServiceTarget extends Target {
     }
 
     public List<?> causes(String topic, String group) {
-        String thrown = "^" + Pattern.quote(Failure.class.getName() + ": ");
+        String type = Pattern.quote(Failure.class.getName());
+        String thrown = "(?s)^" + type + ": (.*); at ServiceTarget\\.java:\\d+ in follow$";
         return broker.failures(topic, group).stream()
                 .map(f -> List.of(
                         f.record().partition(),
                         f.record().offset(),
-                        f.reason().replaceFirst(thrown, "threw "),
+                        f.reason().replaceFirst(thrown, "threw $1"),
                         f.member()))
                 .toList();
     }

@@ -154,8 +154,9 @@ class Steps:
         return {"members": len(found.members), "partitions": partitions}
 
     async def causes(self, topic: str, group: str) -> list[Any]:
+        thrown = r"(?s)^RuleError: (.*); at services\.py:\d+ in _follow$"
         return [
-            [record.partition, record.offset, re.sub("^RuleError: ", "threw ", reason), member]
+            [record.partition, record.offset, re.sub(thrown, r"threw \1", reason), member]
             for record, reason, member, _ in await self._invoke("failures", topic, group)
         ]
 

@@ -260,7 +260,7 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: on_error gets no record, at: 'onError.accept(«record»', to: 'null'}
   - {what: on_error gets another error, at: 'onError.accept(record, «error»)', to: new RuntimeException(error)}
   - {what: on_assigned and on_revoked get no partitions, at: 'partitions(«c.read().int64()»)', to: 0L}
-  - {what: serve drops the reason of a handler that throws, at: '«Log.describe(error)»', to: '""'}
+  - {what: serve drops the reason of a handler that throws, at: '«Reason.of(error)»', to: '""'}
   - {what: running is always true, at: '«member.call(Call::eventServiceRunning) == 1»', to: 'true'}
   - {what: stop drains, at: '«Abi.EVENT_UNTIL_STOPPED», Deadline.NO_LIMIT', to: Abi.EVENT_UNTIL_DRAINED}
   - {what: stop with a limit drains, at: '«Abi.EVENT_UNTIL_STOPPED», Check', to: Abi.EVENT_UNTIL_DRAINED}
@@ -292,7 +292,7 @@ bindings/java/src/main/java/io/github/eventbroker/Records.java:
   - {what: batches wait is too short, at: '«Check.millis("wait", wait)»', to: «» / 1000, test: TimeoutTest#taking}
   - {what: batches without wait drop size, at: 'batches(«size», Duration.ZERO)', to: '1', test: ApiTest#takesLongBinaryRecordsInOneCall}
   - {what: consume acks a body that throws, at: '«Abi.EVENT_FAIL»', to: Abi.EVENT_ACK}
-  - {what: consume drops the reason of a body that throws, at: '«Log.describe(e)»', to: 'null', test: WorkerTest#aReasonMayHaveHalfOfASurrogatePair}
+  - {what: consume drops the reason of a body that throws, at: '«Reason.of(e)»', to: 'null', test: WorkerTest#aReasonMayHaveHalfOfASurrogatePair}
 bindings/java/src/main/java/io/github/eventbroker/Member.java:
   - {what: a handler's record has group for topic, at: 'read(«member.topic», in', to: member.group}
   - {what: a batch has group for topic, at: 'read(«member.topic», count', to: member.group}

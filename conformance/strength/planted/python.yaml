@@ -384,7 +384,7 @@ bindings/python/src/eventbroker/_native/ffi.py:
 
 bindings/python/src/eventbroker/_native/log.py:
   - {what: log swaps its levels, at: '_LEVELS[«level»]', to: '3 - level', test: tests/test_service.py::test_the_logger_gets_levels_and_exceptions}
-  - {what: log loses the exception, at: 'exc_info=«error»', to: None, test: tests/test_service.py::test_the_logger_gets_levels_and_exceptions}
+  - {what: log loses the exception, at: 'make_exc_info(«error»)', to: None, test: tests/test_service.py::test_the_logger_gets_levels_and_exceptions}
 
 bindings/python/src/eventbroker/_service/member.py:
   - {what: serve handler_timeout is too short, at: '«to_milliseconds("handler_timeout", limit)»', to: '-(-«» // 1000)'}

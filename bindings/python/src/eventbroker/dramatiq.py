@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 import dramatiq
 
 from eventbroker import EventBroker, HeldRecord, Position, Records, TimedOutError
+from eventbroker._calls.reason import make_reason
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -220,7 +221,8 @@ class _Delivery(dramatiq.MessageProxy):
 
     def stuff_exception(self, exception: BaseException) -> None:
         super().stuff_exception(exception)
-        self.reason = "".join(traceback.format_exception_only(exception)).strip()
+        text = "".join(traceback.format_exception_only(exception)).strip()
+        self.reason = make_reason(exception, text.encode(errors="replace")).decode()
 
     def settle(self, method: Callable[..., bool], *arguments: object) -> None:
         if finish := self.finish:

@@ -119,6 +119,7 @@ event_service_batch = function("eb_event_service_batch", handle, int64, pointer,
 event_service_finish = function("eb_event_service_finish", handle, int64, int64, string, int64, pointer)
 event_service_settle = function("eb_event_service_settle", handle, int64, int64, int64, string, int64, pointer)
 event_service_fail = function("eb_event_service_fail", handle, int64, int64, string, int64, pointer)
+event_reason = function("eb_event_reason", string, int64, string, int64, string, int64, int64, string, int64, pointer, int64)
 event_service_next_callback = function("eb_event_service_next_callback", handle, int64, pointer)
 event_service_supervise = function("eb_event_service_supervise", handle, int64, pointer, pointer)
 event_service_stop = function("eb_event_service_stop", handle)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from .constants import LOG_ERROR, LOG_INFO, LOG_NO_STACK, LOG_WARNING, WOULD_WAIT
 from .error import report
 from .ffi import check
+from .stack import make_exc_info
 from .structs import Log
 
 if TYPE_CHECKING:
@@ -67,7 +68,7 @@ def write(level: int, text: bytes, error: BaseException | None = None) -> None:
         if level == LOG_INFO:
             _inform(_choose_logger(), message)
         else:
-            stack = None if level == LOG_NO_STACK else error
+            stack = None if level == LOG_NO_STACK else make_exc_info(error)
             _choose_logger().log(_LEVELS[level], message, exc_info=stack)
     except BaseException as broken:  # of a log handler or filter; it must not end a worker
         is_main = threading.current_thread() is threading.main_thread()

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
 from eventbroker._calls.worker import ThreadWorker, find_worker
 from eventbroker._native import abi, log
@@ -19,6 +20,7 @@ from eventbroker._native.constants import (
     EVENT_CRASHED,
     EVENT_FAILED,
     EVENT_IGNORED,
+    EVENT_IN_HANDLER,
     EVENT_IN_WORKER,
     EVENT_UNTIL_DRAINED,
     EVENT_UNTIL_ENDED,
@@ -157,6 +159,8 @@ class BaseService(Generic[Payload]):
         text = b"an exception without a text"
         with suppress(BaseException):
             text = describe_error(error)
+            if source == EVENT_IN_HANDLER:
+                text = make_reason(error, text)
         arguments = (source, delivery, text, len(text))
         result = self._member.call(abi.event_service_fail, *arguments, error=error)
         if result == EVENT_COUNTED_FIRST:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from weakref import WeakKeyDictionary, WeakSet
 
 from eventbroker._calls.background_call import BackgroundCall, arun
+from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import this_thread
@@ -106,7 +107,9 @@ class Records(Generic[Payload]):
     ) -> None:
         try:
             self.stop()
-            reason = describe_error(error) if isinstance(error, Exception) else b""
+            reason = b""
+            if isinstance(error, Exception):
+                reason = make_reason(error, describe_error(error))
             for slot in self._slots:
                 slot.settle(failed=bool(reason), reason=reason)
         finally:

@@ -129,7 +129,7 @@ class Failure(NamedTuple, Generic[Payload]):
 
     record: ConsumerRecord[Payload]
     reason: str
-    """For example "ValueError: no credit", at most 512 bytes. It is empty if none was given."""
+    """For example "KeyError: 7; at shop.py:12 in bill". At most 512 bytes, and may be empty."""
     member: str
     """The member that had the record."""
     time: float

@@ -1001,6 +1001,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_reason = Library.function("eb_event_reason");
+    final long eventReason(String error, String cause, String file, long line, String function) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_reason, copy("error", error), copiedLength(), copy("cause", cause), copiedLength(), copy("file", file), copiedLength(), line, copy("function", function), copiedLength(), output(), outputSize(), 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_service_next_callback = Library.function("eb_event_service_next_callback");
     final long eventServiceNextCallback(long sliceMs, long partitions) throws Throwable {
         long result;

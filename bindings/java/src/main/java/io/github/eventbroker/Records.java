@@ -196,7 +196,7 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
                 try {
                     action.accept(element);
                 } catch (Throwable e) {
-                    member.finish(cursor.delivery, Abi.EVENT_FAIL, Log.describe(e));
+                    member.finish(cursor.delivery, Abi.EVENT_FAIL, Reason.of(e));
                     close();
                     throw e;
                 }

@@ -301,7 +301,7 @@ public final class Service implements AutoCloseable {
 
     /** Reports a failure to the library, and returns an eb_event_verdict. */
     private long fail(long source, long delivery, Throwable error) {
-        String text = Log.describe(error);
+        String text = source == Abi.EVENT_IN_HANDLER ? Reason.of(error) : Log.describe(error);
         long result = member.call(c -> c.eventServiceFail(source, delivery, text, c.log(error)));
         if (result == Abi.EVENT_COUNTED_FIRST) {
             failure = error;

@@ -297,7 +297,9 @@ class WorkerTest {
                 thrown,
                 assertThrows(CompletionException.class, () -> service.waitIdle(HANG_LIMIT))
                         .getCause());
-        assertSame(thrown, warnings.await("handler failed: topic=t group=logs").getThrown());
+        assertEquals(
+                thrown.toString(),
+                warnings.await("handler failed: topic=t group=logs").getThrown().toString());
         broker.deleteTopic("t");
         assertEquals(
                 Level.SEVERE,
