@@ -29,6 +29,9 @@
 // steady_find, long_repairs and key_progress to an adapter's hello when its broker follows these clauses.
 // Replace a copy of that release's cases; kitReleases lists those that demand wrong results.
 //
+// The reason for an exception lacked its cause and its place (SV-02). A program that compares such a reason must
+// compare its beginning. An adapter for the kit needs no change.
+//
 // # Results of b75652c3 that were corrected
 //
 // In that release, a start by time skipped delayed records and those of publish (EX-47), a history dropped records

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -65,8 +66,8 @@ func TestInterface_Watermill(t *testing.T) {
 type frameworkProgram func(path, verb string) string
 
 // exchangeMessages lets today's adapter work on the messages of each compared release that has the source, and the
-// other way round.
-func exchangeMessages(t *testing.T, source, want string, build func(tree) frameworkProgram) {
+// other way round. want is the output of today's adapter, and wantOld that of a release's.
+func exchangeMessages(t *testing.T, source, want, wantOld string, build func(tree) frameworkProgram) {
 	releases := comparedReleasesWith(t, source)
 	today := build(todaysTree(t))
 	exchange := func(sender, worker frameworkProgram) string {
@@ -77,19 +78,20 @@ func exchangeMessages(t *testing.T, source, want string, build func(tree) framew
 	for _, release := range releases {
 		old := build(release)
 		assert.Equal(t, want, exchange(old, today), "%s sends", release.name)
-		assert.Equal(t, want, exchange(today, old), "%s works", release.name)
+		assert.Equal(t, wantOld, exchange(today, old), "%s works", release.name)
 	}
 }
 
 func TestMessages_Dramatiq(t *testing.T) {
 	t.Parallel()
-	const want = `default ['dramatiq'] [b'ann', b'7', b'shop']
+	const wantOld = `default ['dramatiq'] [b'ann', b'7', b'shop']
 other ['dramatiq'] [b'00000000-0000-0000-0000-000000000001']
 ['book', 'lamp', 'pen'] ['ValueError: no credit']
 capacity 100
 `
+	want := strings.Replace(wantOld, "no credit", "no credit; at tasks.py:20 in bill", 1)
 	program := todaysTree(t).path("ci/suites/released/testdata/dramatiq/tasks.py")
-	exchangeMessages(t, dramatiqFile, want, func(tr tree) frameworkProgram {
+	exchangeMessages(t, dramatiqFile, want, wantOld, func(tr tree) frameworkProgram {
 		return func(path, verb string) string { return tr.run(t, pythonWithDramatiq(t), program, path, verb) }
 	})
 }
@@ -100,7 +102,7 @@ func TestMessages_Watermill(t *testing.T) {
 [billing] key ann history 1h0m0s
 `
 	source := todaysTree(t).path("ci/suites/released/testdata/watermill/main.go")
-	exchangeMessages(t, watermillFolder, want, func(tr tree) frameworkProgram {
+	exchangeMessages(t, watermillFolder, want, want, func(tr tree) frameworkProgram {
 		program := watermillModule(t).buildAlone(t, source, withWatermillOf(t, tr))
 		return func(path, verb string) string { return tr.run(t, program, path, verb) }
 	})

@@ -18,13 +18,16 @@ import (
 )
 
 // overruledOutputs has the programs that print something else today: the released text, and today's.
-// They print dead letters, which have the five fields of 377815b. The upgrade step is in doc.go.
+// They print dead letters, which have the five fields of 377815b, or a reason, which has its place.
+// The upgrade steps are in doc.go.
 var overruledOutputs = map[string][2]string{
 	"cb97c13/broker/README.md:248":         {"[{0 a book", "[{orders 0 a book"},
 	"cb97c13/bindings/python/README.md:41": {"attempts=1)", "attempts=1, error='')"},
 	"cb97c13/bindings/python/README.md:57": {"[Letter(", "[DeadLetter(topic='orders', "},
 	"cb97c13/bindings/cpp/README.md:81":    {`"bad", 2)`, `"bad", 2, "")`},
 	"cb97c13/bindings/cpp/README.md:107":   {"Letter(", `DeadLetter("orders", `},
+	"a94940a/bindings/java/README.md:23":   {"Exception: no credit", "Exception: no credit; at Main.java:7 in bill"},
+	"b75652c/bindings/java/README.md:23":   {"Exception: no credit", "Exception: no credit; at Main.java:7 in bill"},
 }
 
 // The pages of these releases have this many programs. Fewer would mean that pagePrograms misses some.
