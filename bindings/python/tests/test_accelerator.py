@@ -55,6 +55,13 @@ def test_a_variable_turns_it_off(run_python: RunPython, pure: str, used: bool) -
     assert run_python(SHOW, EVENTBROKER_PURE=pure).stdout == f"{used} True\n"
 
 
+def test_results_have_the_hash_of_their_fields(broker: EventBroker) -> None:
+    positions = [broker.send("t", "a"), *broker.send_many("t", ["b"])]
+    broker.join("t", "g", "m")
+    for result in (*positions, *broker.poll("t", "g", "m", 2)):
+        assert hash(result) == hash((*result,))
+
+
 def test_a_broken_file_is_ignored(tmp_path: Path, run_python: RunPython) -> None:
     ignored = shutil.ignore_patterns("__pycache__", ACCELERATOR)
     package = shutil.copytree(
