@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 def start(run_python: RunPython, call: str) -> tuple[str, str, int]:
     program = f"import signalled; signalled.{call}"
-    done = run_python(program, OWN_CONSOLE, PYTHONWARNINGS="error")
+    done = run_python(program, OWN_CONSOLE, PYTHONWARNINGS="error,ignore:This process")  # a fork
     # For the error of Wine that signalled.py ignores, Python 3.11 prints a line before the hook.
     heading = "Exception ignored when trying to send to the signal wakeup fd:\n"
     errors = done.stderr.replace(heading, "") if sys.platform == "win32" else done.stderr
