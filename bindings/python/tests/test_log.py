@@ -164,6 +164,23 @@ print(logging.getLogger("eventbroker").disabled)
     assert (done.stdout, done.stderr, done.returncode) == ("1 1\nFalse\n", "", 0)
 
 
+@pytest.mark.parametrize("install", ["settrace", "setprofile"])
+def test_a_debugger_does_not_reveal_the_thread(
+    path: Path, run_python: RunPython, install: str
+) -> None:
+    done = run_python(f"""
+import threading
+from eventbroker import *
+def trace(*_):
+    threading.current_thread()
+    return trace
+threading.{install}(trace)
+broker = EventBroker.open({str(path)!r})
+print([thread.name for thread in threading.enumerate()])
+""")
+    assert (done.stdout, done.returncode) == ("['MainThread']\n", 0)
+
+
 @needs_unix("sigwait")
 def test_the_thread_leaves_signals_to_the_program(path: Path, run_python: RunPython) -> None:
     done = run_python(f"""

@@ -6,6 +6,8 @@ import sys
 import threading
 from contextlib import suppress
 from ctypes import byref
+from functools import partial
+from operator import methodcaller
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING
 
@@ -70,14 +72,18 @@ def _run(broker: int, is_hidden: SimpleQueue[None]) -> None:
     listed = getattr(threading, "_active", {})  # threading has no public way
     thread = threading.current_thread()
     entry = Log()
+    steps = (
+        partial(listed.pop, thread.ident, None),
+        partial(is_hidden.put, None),
+        partial(abi.next_log, broker, -1, byref(entry)),
+        partial(listed.update, {thread.ident: thread}),  # logging and the thread's end look it up
+    )
     while True:
-        listed.pop(thread.ident, None)
-        try:
-            is_hidden.put(None)
-            if abi.next_log(broker, -1, byref(entry)) != 1:
-                return
-        finally:
-            listed[thread.ident] = thread  # logging and the end of the thread look it up
+        # No Python code runs between the steps. Otherwise a debugger or a profiler could ask for
+        # the current thread, and threading would list a dummy that cannot be joined.
+        _, _, status, _ = map(methodcaller("__call__"), steps)
+        if status != 1:
+            return
         log.write(entry.level, entry.text)
 
 
