@@ -1,11 +1,14 @@
-"""The parts of the package import each other in one direction, also for type checkers."""
+"""The parts of the package import each other in one direction, and never lazily."""
 
 from __future__ import annotations
 
 import ast
+import sys
 from importlib.util import resolve_name
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
+
+import pytest
 
 import eventbroker
 
@@ -52,3 +55,32 @@ def test_imports_run_one_way() -> None:
             if root == "eventbroker" and part != importer and level >= LEVELS[importer]:
                 wrong.append(f"{file.relative_to(PACKAGE)} imports {name}")
     assert wrong == []
+
+
+@pytest.mark.skipif(sys.version_info < (3, 15), reason="needs lazy imports")
+def test_lazy_imports_change_nothing(run_python: Any) -> None:
+    program = """if True:
+        import sys, threading, eventbroker
+        from eventbroker.dramatiq import Broker
+        Broker("memory:")
+        print(eventbroker.FullError, eventbroker.EventBroker)
+        print(sorted(name for name in sys.modules if name.startswith("eventbroker")))
+        sys.modules["eventbroker._exit"]._GRACE = 60
+        from eventbroker._calls.worker import exiting
+
+        def handle(record):
+            has_begun.set()
+            exiting.wait()
+            print("handled")
+
+        has_begun = threading.Event()
+        broker = eventbroker.EventBroker.at("memory:")
+        broker.create("t", groups=["g"])
+        broker.send("t", "a")
+        service = broker.serve("t", "g", handle)
+        has_begun.wait()
+    """
+    lazy = run_python(program, PYTHON_LAZY_IMPORTS="all")
+    usual = run_python(program)
+    assert (lazy.stdout, lazy.stderr) == (usual.stdout, usual.stderr)
+    assert lazy.stdout.endswith("handled\n")

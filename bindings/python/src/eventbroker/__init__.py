@@ -93,6 +93,8 @@ Subinterpreters:
     With their own GIL, they use ctypes and need Python 3.13. Lanes and pools raise RuntimeError.
 """
 
+import sys as _sys
+
 from ._native.accelerate import accelerated
 from ._native.constants import EVENT_DELAYED as _EVENT_DELAYED
 from ._native.error import (
@@ -181,6 +183,22 @@ DELAYED = _EVENT_DELAYED
 """The offset that EventBroker.send returns for a delayed record."""
 
 
+def _finish_imports() -> None:
+    """Run the imports of this package that `-X lazy_imports=all` has put off.
+
+    They check the library, and register hooks for the exit and for forks. Also, their first use
+    may come at the exit or in a signal handler, where an import can fail.
+    """
+    if not hasattr(_sys, "get_lazy_imports") or _sys.get_lazy_imports() != "all":
+        return
+    done = {f"{__name__}.dramatiq"}  # one of its imports may be the caller
+    while new := {name for name in _sys.modules.copy() if name.split(".")[0] == __name__} - done:
+        done |= new
+        for module in filter(None, map(_sys.modules.get, sorted(new))):
+            for name in vars(module).copy():
+                getattr(module, name)
+
+
 def _set_modules(names: dict[str, object]) -> None:
     """Let tracebacks, pickles and help() show the names that users import."""
     for name in (*__all__, *_FUNCTIONS):
@@ -196,9 +214,11 @@ def _import(name: str) -> object:
         if name == "assign":
             import eventbroker.assign  # noqa: PLC0415 - with "from", it would come here again
 
+            _finish_imports()
             return eventbroker.assign
         from . import _classes  # noqa: PLC0415
 
+        _finish_imports()
         _set_modules(vars(_classes))
         for known in _classes.__all__:
             globals().setdefault(known, getattr(_classes, known))  # a test may have replaced it
@@ -209,6 +229,7 @@ def __dir__() -> list[str]:
     return sorted({*globals(), *__all__, *_FUNCTIONS})
 
 
+_finish_imports()
 _set_modules(globals())
 if not TYPE_CHECKING:  # otherwise type checkers would accept every name
     __getattr__ = _import
