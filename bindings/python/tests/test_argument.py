@@ -330,6 +330,10 @@ def test_seconds_are_rounded_to_milliseconds() -> None:
     assert to_milliseconds("t", 0.0017) == 2
 
 
+def test_only_zero_is_rounded_to_zero() -> None:
+    assert [to_milliseconds("rest", seconds, 0) for seconds in (0, 1e-9, 0.0005)] == [0, 1, 1]
+
+
 def test_a_path_that_is_not_utf8() -> None:
     with pytest.raises(ValueError, match=r"^invalid argument: path: has a lone surrogate"):
         PubSub(path="/tmp/\udcff")

@@ -58,6 +58,21 @@ def test_every_form_sends_json(binary: Any, value: object, text: str) -> None:
                 send(json=value)
 
 
+@pytest.mark.parametrize(("before", "changed"), [(1, 1), (500, 500)])
+def test_a_key_that_changes_is_logged_once(run_python: Any, before: int, changed: int) -> None:
+    program = f"""if True:
+        from eventbroker import ProducerRecord
+        for _ in range({before}):
+            ProducerRecord(json={{"1": (1.5, None)}})
+        for _ in range({changed}):
+            record = ProducerRecord(json={{"a": [({{7: 1}},)]}})
+        print(record.payload)
+    """
+    done = run_python(program, PYTHONWARNINGS="error")
+    assert done.stdout == '{"a":[[{"7":1}]]}\n'
+    assert done.stderr == "json: a dict has a key of type int, which arrives as a str\n"
+
+
 def make_cycle() -> list[Any]:
     cycle: list[Any] = []
     cycle.append(cycle)

@@ -852,6 +852,7 @@ class EventBroker(Broker[Payload]):
             topic: name of the topic.
             payload: the payload. Pass either this or json.
             json: a value to send as JSON, which record.json() returns. None is sent as null.
+                A tuple arrives as a list, and each key of a dict as a str.
             key: what the record is about. Records with the same key are in the same partition:
                 the partition that Kafka's Java producer chooses. Without a key, the partitions
                 take turns. An empty key is the same as None.

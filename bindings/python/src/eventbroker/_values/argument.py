@@ -260,9 +260,15 @@ def to_milliseconds(
 ) -> int:
     """Return 0, or a duration from low through high seconds, in milliseconds, rounded.
 
+    Only 0 becomes 0, because that means not to wait at all.
+
     Raises like to_seconds(), and ValueError if duration is NaN or out of range.
     """
     seconds = to_seconds(name, duration)
+    return _round_seconds(name, seconds, low, high) or int(seconds > 0)
+
+
+def _round_seconds(name: str, seconds: float, low: float, high: float) -> int:
     if seconds != 0 and not low <= seconds <= high:
         shown = _shorten(seconds) if isinstance(seconds, int) else float.__repr__(seconds)
         zero = ", and is not 0" if low else ""
@@ -273,7 +279,7 @@ def to_milliseconds(
 def round_up(name: str, duration: Duration, high: float = MAX_DELAY) -> int:
     """Do the same as to_milliseconds(), but round up, so that nothing happens early."""
     seconds = to_seconds(name, duration)
-    milliseconds = to_milliseconds(name, seconds, 0, high)
+    milliseconds = _round_seconds(name, seconds, 0, high)
     return milliseconds + (milliseconds / 1000 < seconds)
 
 
@@ -282,7 +288,7 @@ def encode_time(name: str, time: Time) -> int:
 
     Raises like to_timestamp(), and ValueError if time is NaN, before 1970 or after 9999.
     """
-    return to_milliseconds(name, to_timestamp(name, time), 0, MAX_TIME)
+    return _round_seconds(name, to_timestamp(name, time), 0, MAX_TIME)
 
 
 def check_timeout(timeout: Duration | None) -> float | None:
@@ -293,7 +299,7 @@ def check_timeout(timeout: Duration | None) -> float | None:
     if timeout is None:
         return None
     seconds = to_seconds("timeout", timeout)
-    to_milliseconds("timeout", seconds, 0)
+    _round_seconds("timeout", seconds, 0, _MAX_SECONDS)
     return float(seconds)
 
 

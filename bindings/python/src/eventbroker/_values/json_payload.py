@@ -3,16 +3,23 @@
 from __future__ import annotations
 
 from functools import cache
+from itertools import count
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.lazy import json
 
 from .argument import encode, value_error
+from .warning import warn_once
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
 NO_PAYLOAD = "invalid argument: payload: is missing; pass a payload or json="
+
+# Checking the keys takes as long as encoding, so after the first values only samples are checked.
+_FIRST_VALUES = 100
+_SAMPLE_DISTANCE = 211  # a prime, because kinds of values may take turns
+_numbers = count()
 
 
 def write_json(payload: object, value: object, binary: bool) -> Any:
@@ -31,10 +38,29 @@ def write_json(payload: object, value: object, binary: bool) -> Any:
         raise TypeError(f"invalid argument: json: {error}; {cure}") from None
     except (ValueError, RecursionError) as error:
         raise value_error("json", str(error)) from None
+    number = next(_numbers)
+    if number < _FIRST_VALUES or number % _SAMPLE_DISTANCE == 0:
+        _check_keys(value)
     if binary or not text.isascii():
         data = encode("json", text)  # so that the error for a surrogate names this argument
         return data if binary else text
     return text
+
+
+def _check_keys(value: object) -> None:
+    """Warn if JSON changes a key of a dict in value, which must not contain itself."""
+    parts = [value]
+    while parts:
+        part = parts.pop()
+        if isinstance(part, (list, tuple)):
+            parts += part
+        elif isinstance(part, dict):
+            parts += part.values()
+            for key in part:
+                if not isinstance(key, str):
+                    kind = type(key).__name__
+                    warn_once(f"json: a dict has a key of type {kind}, which arrives as a str")
+                    return
 
 
 @cache
