@@ -5,7 +5,8 @@ from __future__ import annotations
 import os
 import threading
 import time
-from contextlib import closing
+from contextlib import closing, contextmanager
+from enum import Enum
 from typing import TYPE_CHECKING, Any
 
 import dramatiq
@@ -13,10 +14,11 @@ import pytest
 from dramatiq.results import ResultMissing, Results
 from dramatiq.results.backends.stub import StubBackend
 from handlers import HANG, eventually, place
-from homes import HOMES, new_home
-from marks import needs_fork
+from homes import HOMES, Cluster, new_home
+from marks import needs_fork, needs_unix
 
-from eventbroker import EventBroker
+from eventbroker import EventBroker, StorageError
+from eventbroker._values.warning import warn_once
 from eventbroker.dramatiq import Broker
 
 if TYPE_CHECKING:
@@ -50,21 +52,36 @@ class App:
         if not self.worker.workers:
             self.worker.start()
         self.broker.join("default", timeout=HANG * 1000)
-        return [failure.reason for failure in self.client.failures(*QUEUE)]
+        return [failure.reason for failure in self.broker.client.failures(*QUEUE)]
 
     def members(self) -> list[str]:
         return self.client.describe("default").groups[0].members
 
 
-@pytest.fixture(params=HOMES if "NATS_SERVER" in os.environ else HOMES[:2])
-def app(
-    request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> Iterator[App]:
+@pytest.fixture(autouse=True)
+def quick_restarts(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("dramatiq.worker.CONSUMER_RESTART_DELAY_SECS", 0.01)
-    with new_home(request.param, tmp_path) as address, closing(Broker(address)) as broker:
+
+
+@pytest.fixture(autouse=True)
+def no_earlier_warnings() -> None:
+    warn_once.cache_clear()
+
+
+@contextmanager
+def open_app(address: str | Path) -> Iterator[App]:
+    with closing(Broker(address)) as broker:
         made = App(broker)
+        try:
+            yield made
+        finally:
+            made.worker.stop()
+
+
+@pytest.fixture(params=HOMES if "NATS_SERVER" in os.environ else HOMES[:2])
+def app(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[App]:
+    with new_home(request.param, tmp_path) as address, open_app(address) as made:
         yield made
-        made.worker.stop()
 
 
 def fail_if_bad(argument: str) -> None:
@@ -81,7 +98,9 @@ def test_a_key_keeps_its_order_across_retries(app: App) -> None:
 
 
 @pytest.mark.parametrize(("hours", "rest"), [(2, 2), (72, 24)])
-def test_a_retry_holds_back_only_its_key(app: App, hours: int, rest: int) -> None:
+def test_a_retry_holds_back_only_its_key(
+    app: App, hours: int, rest: int, caplog: pytest.LogCaptureFixture
+) -> None:
     def postpone(name: str) -> None:
         if name == "a1":
             raise dramatiq.Retry("no stock", delay=hours * HOUR)
@@ -94,6 +113,7 @@ def test_a_retry_holds_back_only_its_key(app: App, hours: int, rest: int) -> Non
     [resting] = app.client.pending(*QUEUE)
     assert resting.reason == "dramatiq.errors.Retry: no stock" + place(postpone, 2)
     assert resting.rests_until == pytest.approx(time.time() + rest * 3600, abs=600)
+    assert ("a retry of work with a key waits at most a day" in caplog.text) == (hours != rest)
     work.send("b1")
     eventually(lambda: app.calls == ["a1", "b1"])
 
@@ -111,6 +131,46 @@ def test_keys(app: App) -> None:
         app.actor(actor_name="other", key="argument")
     keys = [record.key for record in app.client.peek(*QUEUE, 0)]
     assert keys == ["ä".encode(), b"0", None, b"b", None]
+
+
+def test_an_enum_has_the_key_of_its_value(app: App) -> None:
+    class Shop(str, Enum):
+        ACME = "acme"
+
+    class Floor(int, Enum):
+        TOP = 7
+
+    work = app.actor(key=lambda argument: argument)
+    for argument in (Shop.ACME, "acme", Floor.TOP, 7, True):
+        work.send(argument)
+    keys = [record.key for record in app.client.peek(*QUEUE, 0)]
+    assert keys == [b"acme", b"acme", b"7", b"7", b"True"]
+
+
+def test_an_empty_key_is_logged_once(app: App, caplog: pytest.LogCaptureFixture) -> None:
+    work = app.actor(key=lambda argument: argument)
+    work.send("")
+    work.send("")
+    assert caplog.messages.count("a key of work is empty, so such messages keep no order") == 1
+
+
+def test_a_delayed_message_has_an_eta_until_it_is_due(app: App) -> None:
+    class Admin(dramatiq.Middleware):
+        def after_enqueue(self, _broker: Any, message: Any, _delay: Any) -> None:
+            etas.append(message.options.get("eta"))
+
+    etas: list[int] = []
+    app.broker.add_middleware(Admin())
+    message = app.actor().send_with_options(args=("a",), delay=HOUR)
+    app.broker.enqueue(message)
+    eta = message.options["eta"]
+    assert eta / 1000 == pytest.approx(time.time() + 3600, abs=600)
+    dues = [delayed.due for delayed in app.client.delayed("default")]
+    assert dues == pytest.approx([eta / 1000] * 2, abs=600)
+    app.client.end_delays("default")
+    assert app.finish() == []
+    assert app.calls == ["a", "a"]
+    assert etas == [eta, eta]
 
 
 def test_a_consumer_returns_messages_in_the_order_of_sending(app: App) -> None:
@@ -252,6 +312,114 @@ def test_senders_and_workers_create_a_deleted_queue_again(app: App) -> None:
     work.send("b")
     app.finish()
     assert app.calls == ["a", "b"]
+
+
+def test_senders_and_workers_go_on_after_close(app: App) -> None:
+    work = app.actor()
+    for number, close in enumerate([app.client.close, app.broker.close]):
+        app.finish()
+        close()
+        work.send(number)
+    assert app.finish() == []
+    assert app.calls == [0, 1]
+
+
+@needs_unix("way to delete an open file")
+@pytest.mark.parametrize("held", [0, 1, 4])
+def test_a_worker_waits_for_a_restored_file(
+    path: Path, held: int, caplog: pytest.LogCaptureFixture
+) -> None:
+    backup = path.with_name("backup.db")
+    go_on = threading.Event()
+    with open_app(path) as app, closing(Broker(path)) as sender:
+        work = app.actor(lambda _: go_on.wait(HANG))
+        app.finish()
+        sender.client.backup(backup)
+        for _ in range(held):
+            sender.enqueue(work.message("lost"))
+        eventually(lambda: app.worker.work_queue.unfinished_tasks == held)
+        eventually(lambda: len(app.calls) == min(held, 2))
+        path.unlink()
+        for client in (app.client, sender.client):
+            with pytest.raises(StorageError):
+                eventually(lambda client=client: not client.topics())  # type: ignore[misc]
+        go_on.set()
+        eventually(lambda: caplog.text.count("Consumer encountered") >= 2)
+        app.worker.join()
+        with pytest.raises(StorageError, match="deleted"):
+            sender.enqueue(work.message("refused"))
+        assert not path.exists()
+        backup.rename(path)
+        sender.enqueue(work.message("new"))
+        eventually(lambda: "new" in app.calls)
+        assert app.finish() == []
+    assert app.calls == [*["lost"] * min(held, 2), "new"]
+    assert "bug in Dramatiq" not in caplog.text
+    assert "Failed to process" not in caplog.text
+
+
+def test_a_worker_goes_on_after_a_cluster_has_lost_its_log(tmp_path: Path) -> None:
+    cluster = Cluster(tmp_path)
+    with cluster.processes:
+        cluster.start_empty()
+        with open_app(f"{cluster.url}/n") as app:
+            work = app.actor()
+            work.send("a")
+            app.finish()
+            cluster.start_empty()
+            eventually(lambda: app.broker.client is not app.client)
+            work.send("b")
+            assert app.finish() == []
+    assert app.calls == ["a", "b"]
+
+
+@pytest.mark.parametrize(
+    ("existing", "used"),
+    [([], "first"), (["first"], "first"), (["later"], "later"), (["first", "later"], "first")],
+)
+def test_a_change_of_the_folder_makes_no_second_file(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    caplog: pytest.LogCaptureFixture,
+    existing: list[str],
+    used: str,
+) -> None:
+    (tmp_path / "first").mkdir()
+    (tmp_path / "later").mkdir()
+    for folder in existing:
+        EventBroker.at(tmp_path / folder / "tasks.db", binary=True).close()
+    monkeypatch.chdir(tmp_path / "first")
+    brokers = [Broker("tasks.db"), Broker("memory:")]
+    for folder in ("later", "."):
+        monkeypatch.chdir(tmp_path / folder)
+        for broker in brokers:
+            broker.enqueue(dramatiq.Message("default", "work", (), {}, {}))
+            broker.close()
+    assert {file.parent.name for file in tmp_path.rglob("*") if file.is_file()} == {*existing, used}
+    assert ("the current folder has changed" in caplog.text) == ("later" in existing)
+    with EventBroker.at(tmp_path / used / "tasks.db") as client:
+        assert len(client.peek(*QUEUE, 0)) == 2
+
+
+def test_suspects_do_not_hold_up_the_queue(path: Path, run_python: Any) -> None:
+    go_on = threading.Event()
+    with open_app(path) as app:
+        work = app.actor(lambda number: number >= 16 or go_on.wait(2 * HANG))
+        for number in range(32):
+            work.send(number)
+        for _ in range(2):
+            run_python(f"""if True:
+                import os, eventbroker.dramatiq
+                consumer = eventbroker.dramatiq.Broker({str(path)!r}).consume("default", 16)
+                held = [next(consumer) for _ in range(16)]
+                os._exit(1)
+            """)
+            eventually(lambda: app.members() == [])
+        app.worker.start()
+        eventually(lambda: sorted(app.calls) == [0, *range(16, 32)])
+        go_on.set()
+        assert app.finish() == []
+    assert sorted(app.calls) == [*range(32)]
 
 
 def test_wrong_arguments(path: Path) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import threading
 import traceback
 import uuid
@@ -9,13 +10,28 @@ from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
 from inspect import signature
+from math import ceil
+from pathlib import Path
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import dramatiq
+from dramatiq.common import current_millis
 
-from eventbroker import EventBroker, HeldRecord, Position, Records, TimedOutError
+from eventbroker import (
+    ClosedError,
+    DamagedError,
+    EventBroker,
+    HeldRecord,
+    InternalError,
+    Position,
+    Records,
+    StorageError,
+    TimedOutError,
+)
 from eventbroker._calls.reason import make_reason
+from eventbroker._calls.worker import exiting
+from eventbroker._values.warning import warn_once
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -23,10 +39,13 @@ if TYPE_CHECKING:
 
 __all__ = ["Broker"]
 
+_T = TypeVar("_T")
+
 _GROUP = "dramatiq"
 _ROOM_TIMEOUT = 30  # seconds for which a message waits for room in a full queue
 _MAX_REST = 86_400  # seconds
 _RETRY_FOR = 3650 * 86_400  # the maximum, because dramatiq ends the retries
+_ENDED = (ClosedError, DamagedError, InternalError, StorageError)  # what an ended connection raises
 
 # Set while middleware handles the success of a message, for example to send a pipeline's next step.
 # dramatiq only logs the errors of middleware, and would then acknowledge the message.
@@ -54,11 +73,13 @@ class Broker(dramatiq.Broker):
         """Remember the address. The first use opens it, so the process may fork until then.
 
         The address and the options are those of EventBroker.at, except that binary is always set.
+        A relative path begins in the folder that is current now.
         """
         signature(EventBroker.at).bind(address, binary=True, **options)  # refuses unknown options
         self._address = address
+        self._file = _find_file(address)
         self._options = options
-        self._opening = threading.Lock()  # guards _client
+        self._opening = threading.Lock()  # guards _client, _address and _file
         self._client: EventBroker[bytes] | None = None
         self._created: set[str] = set()  # queues whose topic and group exist
         super().__init__(middleware)
@@ -90,14 +111,22 @@ class Broker(dramatiq.Broker):
         self, message: dramatiq.Message[Any], *, delay: int | None = None
     ) -> dramatiq.Message[Any]:
         """Send a message, after the delay in milliseconds. Raises like EventBroker.send."""
+        original = message
+        now = current_millis()
+        if delay is None and isinstance(eta := message.options.get("eta"), int | float):
+            delay = ceil(eta - now)
         seconds = max(delay or 0, 0) / 1000
+        if delay is not None:
+            message = message.copy(options={"eta": now + delay})
         self.emit_before("enqueue", message, delay)
-        if isinstance(message, _Delivery) and message.reason and message.finish:
+        if isinstance(original, _Delivery) and original.reason and original.finish:
             # A retry. The record stays until a copy is sent, and with a key to keep its place.
-            message.rest = min(seconds, _MAX_REST)
-            if message.record.key is None:
+            original.rest = min(seconds, _MAX_REST)
+            if original.record.key is None:
                 self._send(message, None, seconds)
-                message.rest = None
+                original.rest = None
+            elif seconds > _MAX_REST:
+                warn_once(f"a retry of {message.actor_name} with a key waits at most a day")
         else:
             try:
                 self._send(message, self._find_key(message), seconds)
@@ -160,30 +189,60 @@ class Broker(dramatiq.Broker):
             self.flush(queue_name)
 
     def close(self) -> None:
-        """Close the connection if it is open. Unfinished messages go back to their queues."""
+        """Close the connection until the next use. Unfinished messages go back to their queues."""
         with self._opening:
             if self._client is not None:
                 self._client.close()
+                self._client = None
 
     def _open(self) -> EventBroker[bytes]:
+        self._created.clear()
+        if self._file and self._file != (here := _find_file(self._address)):
+            if here and here.exists():  # versions up to 0.3.0 have kept their messages there
+                self._file = self._file if self._file.exists() else here
+                warn_once(f"the current folder has changed since Broker(); using {self._file}")
+            self._address = self._file
         try:
-            return EventBroker.at(self._address, binary=True, **self._options)
+            client = EventBroker.at(self._address, binary=True, **self._options)
         except ValueError as error:
             if not str(error).startswith("invalid argument: binary:"):
                 raise
-        raise ValueError("address: this broker holds text, but dramatiq needs bytes; use a new one")
+            reason = "this broker holds text, but dramatiq needs bytes; use a new one"
+            raise ValueError(f"address: {reason}") from None
+        self._address = self._file or self._address  # not earlier: at finds typos in the original
+        return client
 
-    def _create(self, queue_name: str) -> None:
-        if self.client.create(queue_name, groups=[_GROUP]):
-            self.client.set_id_window(queue_name, 0)  # ids are only for flush
+    def _call(self, work: Callable[[EventBroker[bytes]], _T]) -> _T:
+        """Return work(client). If the connection has ended, try once more with a new one."""
+        client = self.client
+        try:
+            return work(client)
+        except _ENDED as error:
+            # A new connection would create an empty file, which is in the way of a restore.
+            is_missing = self._file is not None and not self._file.exists()
+            if is_missing or exiting.is_set() or not _has_ended(client):
+                raise
+            dramatiq.get_logger(__name__).warning("connecting again after this error: %s", error)
+        with self._opening:
+            client.close()
+            if self._client is client:  # another thread may have replaced it
+                self._client = None
+        return work(self.client)
+
+    def _create(self, client: EventBroker[bytes], queue_name: str) -> None:
+        if client.create(queue_name, groups=[_GROUP]):
+            client.set_id_window(queue_name, 0)  # ids are only for flush
         self._created.add(queue_name)
 
     def _find(self, queue_name: str) -> EventBroker[bytes]:
-        if queue_name in self.queues:
-            self._create(queue_name)
-        elif queue_name not in self.client.topics() or _GROUP not in self.client.groups(queue_name):
-            raise dramatiq.QueueNotFound(queue_name)
-        return self.client
+        def find(client: EventBroker[bytes]) -> EventBroker[bytes]:
+            if queue_name in self.queues:
+                self._create(client, queue_name)
+            elif queue_name not in client.topics() or _GROUP not in client.groups(queue_name):
+                raise dramatiq.QueueNotFound(queue_name)
+            return client
+
+        return self._call(find)
 
     def _find_key(self, message: dramatiq.Message[Any]) -> bytes | None:
         key = message.options.get("key")
@@ -193,17 +252,52 @@ class Broker(dramatiq.Broker):
         if not isinstance(key, str | int | uuid.UUID | None):
             kind = type(key).__name__
             raise TypeError(f"key of {message.actor_name}: must be str, int or UUID, not {kind}")
+        if key == "":
+            warn_once(f"a key of {message.actor_name} is empty, so such messages keep no order")
+        # The actor gets the value of an enum, but str would return its name.
+        if isinstance(key, str):
+            return str.encode(key)
+        if isinstance(key, int) and not isinstance(key, bool):
+            return b"%d" % key
         return None if key is None else str(key).encode()
 
     def _send(self, message: dramatiq.Message[Any], key: bytes | None, delay: float) -> Position:
         topic = message.queue_name
         new_id = uuid.uuid4().hex if delay else None  # a retry repeats the message_id
-        send = partial(self.client.send, key=key, delay=delay, id=new_id, timeout=_ROOM_TIMEOUT)
-        if topic in self._created:
-            with suppress(ValueError):  # the topic may be deleted; any other error comes again
-                return send(topic, message.encode())
-        self._create(topic)
-        return send(topic, message.encode())
+        if "eta" in message.options:  # a worker would send the message again, behind later ones
+            message = message.copy()
+            del message.options["eta"]
+        payload = message.encode()
+
+        def create_and_send(client: EventBroker[bytes]) -> Position:
+            send = partial(client.send, key=key, delay=delay, id=new_id, timeout=_ROOM_TIMEOUT)
+            if topic in self._created:
+                with suppress(ValueError):  # the topic may be deleted; any other error comes again
+                    return send(topic, payload)
+            self._create(client, topic)
+            return send(topic, payload)
+
+        return self._call(create_and_send)
+
+
+def _find_file(address: str | PathLike[str]) -> Path | None:
+    """Return the absolute path, or None if the address may name memory or a cluster.
+
+    It cannot ask the library, because that would not survive a fork.
+    """
+    if not isinstance(address, str | bytes | os.PathLike):  # the first use refuses it
+        return None
+    path = Path(os.fsdecode(address))
+    return path.absolute() if path.is_absolute() or ":" not in str(path) else None
+
+
+def _has_ended(client: EventBroker[bytes]) -> bool:
+    """Return whether all calls fail. A damaged block, for example, fails only some."""
+    try:
+        client.topics()
+    except _ENDED:
+        return True
+    return False
 
 
 class _Delivery(dramatiq.MessageProxy):
@@ -257,6 +351,8 @@ class _Consumer(dramatiq.Consumer):
                 for _ in range(prefetch):
                     while record := next(loop := free.get(), None):
                         self._pass_on(record, partial(free.put, loop))
+            if not self._is_closed:  # the connection is closed
+                self._failure = StopIteration()
         except Exception as error:
             self._failure = error
 
