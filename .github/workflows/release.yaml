@@ -48,12 +48,12 @@ jobs:
         with:
           name: dist
           path: build/dist
-  # One wheel serves all versions of Python, so the oldest, the newest and its free-threaded build test it.
+  # One wheel serves all versions of Python, so the oldest, the newest and a free-threaded build test it.
   wheel:
     needs: build
     strategy:
       matrix:
-        python: ["3.10", "3.14", "3.14t"]
+        python: ["3.10", "3.15", "3.14t"]
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
@@ -73,7 +73,7 @@ jobs:
     strategy:
       matrix:
         system: [macos-15, macos-15-intel, windows-2025]
-        python: ["3.10", "3.14"]
+        python: ["3.10", "3.15"]
     runs-on: ${{ matrix.system }}
     steps:
       - uses: actions/checkout@v6

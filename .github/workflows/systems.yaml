@@ -32,7 +32,7 @@ jobs:
           check-latest: true
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.14"
+          python-version: "3.15"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

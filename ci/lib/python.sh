@@ -6,23 +6,23 @@ python_tests() (
     cd "$root/bindings/python" && EVENTBROKER_PURE=$1 flock --shared --close "$build/python.lock" "$build/venv/bin/pytest" -q "${@:2}"
 )
 
-# The oldest version, the newest, and its free-threaded build. release.yaml has the same list.
-python_versions=(3.10 3.14 3.14t)
+# The oldest version, the newest, and a free-threaded build. release.yaml has the same list.
+python_versions=(3.10 3.15 3.14t)
 
 # find_python VERSION: prints the path of this Python. It looks in the PATH and in pyenv, and then takes it
 # from conda-forge if the machine has micromamba.
 find_python() {
-    local python tool=$build/tools/python-$1 package='python-gil'
+    local python tool=$build/tools/python-$1 package="python=$1.*=*_cp${1/./}"
     local show='import sys; print("%d.%d%s" % (*sys.version_info[:2], sys.abiflags))'
     for python in "python$1" "${PYENV_ROOT:-$HOME/.pyenv}/versions/${1%t}"*/bin/python "$tool/bin/python"; do
         [[ $("$python" -c "import ctypes, ensurepip; $show" 2>/dev/null) != "$1" ]] || { command -v "$python" && return; }
     done
     case $1 in
-        *t) package='python-freethreading' ;;
-        3.9 | 3.10) package=python ;; # each has only one build
+        *t) package=python-freethreading=${1%t} ;;
+        3.9 | 3.10) package=python=$1 ;; # each has only one build
     esac
     command -v micromamba >/dev/null &&
-        micromamba create --yes --quiet --prefix "$tool" --override-channels --channel conda-forge "$package=${1%t}" >&2 &&
+        micromamba create --yes --quiet --prefix "$tool" --override-channels --channel conda-forge "$package" >&2 &&
         echo "$tool/bin/python"
 }
 
@@ -43,11 +43,10 @@ python_interpreters() {
         python=$(find_python "$version") || { missing+=("$version") && continue; }
         python_environment "$python" "$folder/$version" dramatiq pyinstaller pytest-xdist
         tests/installed.sh "$folder/$version" "$folder"/eventbroker-*.whl
-        case $version in
-            # All tests, because only here threads run at once. gevent has no wheel for this build.
-            *t) "$folder/$version/bin/pytest" -q -n auto --ignore tests/test_greenlets.py ;;
-            *) with_gil+=("$version") ;;
-        esac
+        # All tests, because a new version may break the accelerator, and only without the GIL threads run at once.
+        # gevent may have no wheel for these builds.
+        [[ $version == "${python_versions[0]}" ]] || "$folder/$version/bin/pytest" -q -n auto --ignore tests/test_greenlets.py
+        [[ $version == *t ]] || with_gil+=("$version")
         tested+=("$version")
     done
     [[ ${#tested[@]} -gt 0 ]] || { echo "needs Python ${missing[*]}, or micromamba to install them" && exit "$exit_skipped"; }

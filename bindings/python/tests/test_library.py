@@ -207,7 +207,8 @@ def test_a_program_that_links_the_library_shares_its_broker(tmp_path: Path) -> N
     python = sysconfig.get_config_vars()
     if sys.platform == "win32":
         pytest.skip("the test compiles with gcc and the flags of Unix")
-    if not python.get("Py_ENABLE_SHARED") or not Path(python["INCLUDEPY"], "Python.h").exists():
+    is_shared = python.get("Py_ENABLE_SHARED") and any(Path(python["LIBDIR"]).glob("libpython3*"))
+    if not is_shared or not Path(python["INCLUDEPY"], "Python.h").exists():
         pytest.skip("this Python cannot be embedded")
     (tmp_path / "host.c").write_text(HOST, encoding="utf-8")
     folder = python["LIBDIR"]
