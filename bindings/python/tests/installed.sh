@@ -84,6 +84,12 @@ packages_of_venv() { "$venv/bin/python" -c 'import sysconfig; print(sysconfig.ge
 
 # PyInstaller finds the library by the package's hook.
 check_program() {
+    local prefix
+    prefix=$("$venv/bin/python" -c 'import sys; print(sys.base_prefix)')
+    if [[ -d $prefix/conda-meta ]] && ! compgen -G "$prefix/lib/libpython3*" >/dev/null; then
+        echo "left out: PyInstaller, because $prefix has no libpython"
+        return
+    fi
     cat >"$work/worker.py" <<END
 import eventbroker
 with eventbroker.EventBroker(1) as broker:
