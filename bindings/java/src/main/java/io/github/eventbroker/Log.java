@@ -75,7 +75,7 @@ final class Log {
         try {
             try {
                 if (!isShuttingDown()) { // loggers are closed by shutdown hooks of their own
-                    System.getLogger("io.github.eventbroker").log(level, message, LoggedException.of(cause));
+                    System.getLogger("io.github.eventbroker").log(level, message, Reason.dropOwnFrames(cause));
                 }
             } finally {
                 if (isShuttingDown()) { // also if it has begun meanwhile, because the logger may have dropped the entry

@@ -3,6 +3,7 @@ package io.github.eventbroker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 /** Finds the parts of the reason for an exception, which the library joins. */
 final class Reason {
     private static final int LONGEST_CHAIN = 100; // because getCause may return a new exception each time
+    private static final String OWN = Reason.class.getPackageName() + ".";
     private static final StackTraceElement NOWHERE = new StackTraceElement("", "", "", 0);
 
     // The beginning of a class's name that says whose it is: "com.acme.", "uk.co.acme.", "io.github.ann." or "shop.".
@@ -33,6 +35,29 @@ final class Reason {
         } catch (Throwable _) { // from a method of the user's exception, or the heap is full
             return text;
         }
+    }
+
+    /**
+     * Removes the binding's frames from an exception of the user's code and from its causes, and returns it. It may be
+     * null. A copy would have another class, by which loggers and error trackers group exceptions.
+     */
+    static Throwable dropOwnFrames(Throwable thrown) {
+        try {
+            for (Throwable link : chain(thrown)) {
+                if (handler(link) != null) {
+                    link.setStackTrace(Arrays.stream(link.getStackTrace())
+                            .filter(frame -> !isOwn(frame))
+                            .toArray(StackTraceElement[]::new));
+                }
+            }
+        } catch (Throwable _) {
+            // A method of the user's exception has failed, or the heap is full. The entry matters more.
+        }
+        return thrown;
+    }
+
+    private static boolean isOwn(StackTraceElement frame) {
+        return frame.getClassName().startsWith(OWN);
     }
 
     /** Returns the exception and its causes, each once. */
@@ -76,7 +101,7 @@ final class Reason {
         StackTraceElement outermost = null;
         for (StackTraceElement frame : thrown.getStackTrace()) {
             String module = Objects.requireNonNullElse(frame.getModuleName(), "");
-            boolean isOwn = LoggedException.isOwn(frame);
+            boolean isOwn = isOwn(frame);
             if (isOwn && frame.getMethodName().equals("forEach")) { // the rest is outside the loop
                 break;
             }

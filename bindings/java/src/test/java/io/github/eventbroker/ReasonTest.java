@@ -74,8 +74,8 @@ class ReasonTest {
     }
 
     @Test
-    void onlyTheLogLacksOurFrames() throws Exception {
-        assertTrue(print(serve(Billing::bill)).contains("Service.java"));
+    void theLogLacksOurFrames() throws Exception {
+        assertSame(serve(Billing::bill), logged());
         String text = print(logged());
         assertTrue(text.startsWith("java.lang.IllegalStateException: outer"), text);
         assertTrue(text.contains("Caused by: java.net.ConnectException: refused"), text);

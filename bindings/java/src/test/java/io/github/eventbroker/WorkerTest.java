@@ -297,9 +297,7 @@ class WorkerTest {
                 thrown,
                 assertThrows(CompletionException.class, () -> service.waitIdle(HANG_LIMIT))
                         .getCause());
-        assertEquals(
-                thrown.toString(),
-                warnings.await("handler failed: topic=t group=logs").getThrown().toString());
+        assertSame(thrown, warnings.await("handler failed: topic=t group=logs").getThrown());
         broker.deleteTopic("t");
         assertEquals(
                 Level.SEVERE,
