@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import dramatiq
+import pytest
 from handlers import HANG, eventually
 from marks import needs_fork
 
@@ -55,6 +56,19 @@ def kill():
         time.sleep(0.01)
     note("killed", 1)
     os.kill(os.getpid(), signal.SIGKILL)
+
+class Docker(dramatiq.Middleware):
+    def before_worker_shutdown(self, broker, worker):
+        time.sleep(0.5)  # its period of grace
+        os.killpg(0, signal.SIGKILL)
+
+@dramatiq.actor
+def outlast_a_deployment():
+    dramatiq.get_broker().add_middleware(Docker())
+    while not os.path.exists(f"started-{os.getppid()}"):
+        time.sleep(0.01)
+    os.kill(os.getpid(), signal.SIGTERM)
+    time.sleep(3600)
 """
 
 
@@ -140,6 +154,18 @@ def test_kills_lose_no_message(tmp_path: Path) -> None:
     for first in range(0, 2 * KEYS, 2):
         of_key = (number for number in done if number % (2 * KEYS) == first)
         assert [number for number, _ in groupby(of_key)] == list(range(first, shop.sent, 2 * KEYS))
+
+
+@needs_fork
+@pytest.mark.slow
+def test_a_kill_during_a_shutdown_is_no_crash(tmp_path: Path) -> None:
+    with closing(Broker(tmp_path / "tasks.db")) as broker:
+        shop = Shop(broker, tmp_path)
+        broker.enqueue(dramatiq.Message("default", "outlast_a_deployment", (), {}, {}))
+        with shop.workers() as process:
+            assert process.wait(HANG) == -signal.SIGKILL
+        [group] = shop.client.inspect("default").groups
+        assert (group.lag, group.failed) == (1, 0)
 
 
 @needs_fork

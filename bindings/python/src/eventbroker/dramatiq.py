@@ -140,6 +140,11 @@ class Broker(dramatiq.Broker):
 
     def emit_before(self, signal: str, *args: Any, **kwargs: Any) -> None:
         """Call the middleware, but skip a message that was taken away while it was prefetched."""
+        if signal == "worker_shutdown":
+            # dramatiq closes them only after its actors, so a kill meanwhile would be a crash.
+            for thread in list(args[0].consumers.values()):
+                if consumer := thread.consumer:
+                    consumer.close()
         is_start = signal == "process_message" and isinstance(args[0], _Delivery)
         if is_start and args[0].record.revoked:
             args[0].settle(HeldRecord.release)
@@ -360,9 +365,7 @@ class _Consumer(dramatiq.Consumer):
         try:
             self._taken.put(_Delivery(record, finish))
         except (dramatiq.DecodeError, TypeError) as error:
-            reason = f"dramatiq cannot decode the message: {error.__cause__ or error}"
-            dramatiq.get_logger(__name__).error("dead letter in %s: %r", record.topic, reason)
-            record.reject(reason)
+            record.reject(f"dramatiq cannot decode the message: {error.__cause__ or error}")
             finish()
         if self._is_closed:  # close may have missed this record
             self.close()
