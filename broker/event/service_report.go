@@ -4,10 +4,10 @@ import (
 	"context"
 	"log/slog"
 	"slices"
-	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -27,7 +27,7 @@ func (m *serviceMember) JoinWarning() *notice.Entry {
 	if len(groups) == 0 {
 		return e
 	}
-	existing := slog.String("existing", strings.Join(groups, ", "))
+	existing := slog.String("existing", namelist.Near(m.group, slices.Values(groups)))
 	if e != nil {
 		e.Attributes = append(e.Attributes, existing)
 		return e

@@ -74,7 +74,7 @@ TEST_F(Run, ReturnsAfterASignalAndRestoresTheHandler) {
     GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
     for (const int signal : {SIGINT, SIGTERM}) {
         EXPECT_EXIT(signal_during_a_handler(broker, serve("b"), signal), testing::ExitedWithCode(0),
-                    "^acknowledged=1 members=0 own_signals=0 restored=1$");
+                    "^(eventbroker: (serving|run waits)[^\n]*\n)*acknowledged=1 members=0 own_signals=0 restored=1$");
     }
 }
 #endif

@@ -103,7 +103,7 @@ class Shop:
         self.read_until("Application shutdown complete")
         self.output += self.process.stdout or ()
         assert self.process.wait(HANG) == -signal.SIGTERM  # uvicorn raises it again at its end
-        return [line for line in self.output if not line.startswith("INFO:")]
+        return [line for line in self.output if not line.startswith(("INFO:", "created a new"))]
 
 
 @pytest.fixture

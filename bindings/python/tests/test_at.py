@@ -102,7 +102,9 @@ def test_a_file_has_a_log_thread_and_the_exit_closes_a_broker(
 ) -> None:
     done = run_python(FORGOTTEN, FILE=str(path))
     assert (done.stdout, done.returncode) == ("True\n", 0)
-    assert done.stderr.startswith("logged: records were not handled: records=1")
+    created, unhandled = done.stderr.splitlines()
+    assert created.startswith("logged: created a new file: ")
+    assert unhandled.startswith("logged: records were not handled: records=1")
 
 
 def test_tasks_run_during_a_backup_of_memory(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 PROGRAM = """
 import asyncio, threading
 events = EventBroker(10)
-events.create("t", 1)
+events.create("t", 1, groups=["g", "h"])
 changes, late = [], []
 service = events.serve("t", "g", lambda record: late.append(record), on_assigned=changes.append)
 with events.consume("t", "h") as records:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import signal
+import re
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -30,6 +31,7 @@ def start(run_python: RunPython, call: str) -> tuple[str, str, int]:
     # For the error of Wine that signalled.py ignores, Python 3.11 prints a line before the hook.
     heading = "Exception ignored when trying to send to the signal wakeup fd:\n"
     errors = done.stderr.replace(heading, "") if sys.platform == "win32" else done.stderr
+    errors = re.sub("(?m)^(serving|run waits for a handler): .*\n", "", errors)
     return done.stdout, errors, done.returncode
 
 

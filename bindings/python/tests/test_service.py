@@ -560,6 +560,7 @@ def refused(call):
     try: return call()
     except ForkedError: return "refused"
 count = []
+b.create("t", groups=["g", "h"])
 loop = b.consume("t", "h", handler_timeout=3600)
 with b.serve("t", "g", count.append, workers=2) as s, loop as records:
     b.publish("t", 0, "x")

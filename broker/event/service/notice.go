@@ -15,7 +15,8 @@ type Notice struct {
 	End     bool
 
 	failure *Failure
-	isDone  *bool // set under the lock when the supervisor has dealt with the notice; may be nil
+	// If not nil, this is only a mark, which Supervise sets under the lock when all earlier notices are dealt with.
+	isReached *bool
 }
 
 // Supervise notes that the last notice is dealt with, and waits at most for the slice until a handler
@@ -27,9 +28,6 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	s.await(ctx, func() bool {
 		if done := l.taken; done != nil {
 			l.taken = nil
-			if done.isDone != nil {
-				*done.isDone = true
-			}
 			if done.failure != nil {
 				s.finishFailure(done.failure)
 			}
@@ -38,6 +36,11 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 		if s.unlogged != nil && s.hasEnded() { // every worker may be overdue
 			l.notices = append(l.notices, Notice{Entry: s.unlogged})
 			s.unlogged = nil
+		}
+		for len(l.notices) > 0 && l.notices[0].isReached != nil {
+			*l.notices[0].isReached = true
+			l.notices = slices.Delete(l.notices, 0, 1)
+			s.update()
 		}
 		if len(l.notices) > 0 {
 			next = l.notices[0]
@@ -69,7 +72,7 @@ func (s *Service) notifyAndWait(ctx context.Context, entries ...*notice.Entry) (
 		s.notify(entry)
 	}
 	isDone := false
-	s.locked(func() { s.addNotice(Notice{isDone: &isDone}) })
+	s.locked(func() { s.addNotice(Notice{isReached: &isDone}) })
 	s.await(ctx, func() bool {
 		isLogged = isDone
 		return isDone || s.noticesAreOver()

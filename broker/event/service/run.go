@@ -54,7 +54,9 @@ func (r *Run) Stop() {
 // services that still run go on.
 func (r *Run) Wait(ctx context.Context) (failed int, err error) {
 	defer r.endWaits()
+	started := make(chan struct{})
 	go func() { // not awaited, because a cluster may not answer
+		defer close(started)
 		for _, s := range r.services {
 			s.logStart()
 		}
@@ -62,7 +64,7 @@ func (r *Run) Wait(ctx context.Context) (failed int, err error) {
 	var all sync.WaitGroup
 	for _, s := range r.services {
 		all.Go(func() { r.follow(ctx, s) })
-		all.Go(func() { s.logAwaited(ctx) })
+		all.Go(func() { s.logAwaited(ctx, started) })
 	}
 	all.Wait()
 	if ctx.Err() != nil {

@@ -24,12 +24,17 @@ func (s *Service) logStart() {
 
 // logAwaited waits until the service stops, and names its running handlers. It first waits briefly until the group
 // knows of the stop, so that a kill after these lines costs no attempt.
-func (s *Service) logAwaited(ctx context.Context) {
+func (s *Service) logAwaited(ctx context.Context, started <-chan struct{}) {
 	if !s.await(ctx, func() bool { return s.isStopping() || s.isOver() }) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, quietOutage)
 	defer cancel()
+	select {
+	case <-started: // the run has logged its start
+	case <-s.membership.Done():
+	case <-ctx.Done():
+	}
 	s.await(ctx, func() bool { return !s.announcesStop || s.isOver() })
 	s.mu.Lock()
 	defer s.mu.Unlock()
