@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -23,6 +24,9 @@ func (warningHandler) Enabled(_ context.Context, level slog.Level) bool {
 }
 
 func (h warningHandler) Handle(_ context.Context, r slog.Record) error {
+	if r.Message == remote.NewFileMessage { // only create makes a file, and says that itself
+		return nil
+	}
 	entry := notice.Entry{Message: r.Message, Attributes: slices.Clone(h.attributes)}
 	advice := ""
 	for attribute := range r.Attrs {

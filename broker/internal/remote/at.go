@@ -27,3 +27,6 @@ type Downloader interface {
 	// an empty destination, and again if the replica is lost.
 	Download(begin func() (io.Writer, error)) error
 }
+
+// NewFileMessage is what At logs if it has created a file.
+const NewFileMessage = "created a new file"

@@ -3,7 +3,6 @@ package runner
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -15,8 +14,7 @@ func comparedEntries(entries []any, want any) []any {
 	wanted, _ := want.([]any)
 	judgesWorkers := slices.ContainsFunc(wanted, surface.IsWorkerEntry)
 	return slices.DeleteFunc(slices.Clone(entries), func(entry any) bool {
-		text, _ := entry.(string)
-		return strings.HasPrefix(text, surface.NewFile) || !judgesWorkers && surface.IsWorkerEntry(entry)
+		return surface.IsEntryOf(surface.UnjudgedEntries, entry) || !judgesWorkers && surface.IsWorkerEntry(entry)
 	})
 }
 

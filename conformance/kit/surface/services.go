@@ -67,8 +67,8 @@ var WorkerEntries = []string{
 	"record comes again after a lost process",
 }
 
-// NewFile is the message of a log entry that the kit never compares, because it depends on the home.
-const NewFile = "created a new file"
+// UnjudgedEntries are the beginnings of the log entries that depend on the home or on the adapter's threads.
+var UnjudgedEntries = []string{"created a new file", "run gets no signals"}
 
 // ThrowIfCancelled is the result of a rule that needs [Cancellation].
 const ThrowIfCancelled = "throw_if_cancelled"
@@ -222,7 +222,10 @@ func (s System) FindAny(name string) (Operation, bool) {
 }
 
 // IsWorkerEntry reports whether an [Entry], in the form of a case or of an adapter, is among the [WorkerEntries].
-func IsWorkerEntry(entry any) bool {
+func IsWorkerEntry(entry any) bool { return IsEntryOf(WorkerEntries, entry) }
+
+// IsEntryOf reports whether an [Entry] begins with one of the messages.
+func IsEntryOf(messages []string, entry any) bool {
 	text, _ := entry.(string)
-	return slices.ContainsFunc(WorkerEntries, func(message string) bool { return strings.HasPrefix(text, message) })
+	return slices.ContainsFunc(messages, func(message string) bool { return strings.HasPrefix(text, message) })
 }

@@ -28,7 +28,7 @@ func (n *Connection) Address() string {
 func (n *Connection) LogCreation() {
 	if creator, ok := n.client.(interface{ HasCreated() bool }); ok && creator.HasCreated() {
 		path := slog.String("path", n.Address())
-		n.Log(&notice.Entry{Level: slog.LevelWarn, Message: "created a new file", Attributes: []slog.Attr{path}})
+		n.Log(&notice.Entry{Level: slog.LevelWarn, Message: remote.NewFileMessage, Attributes: []slog.Attr{path}})
 	}
 }
 
