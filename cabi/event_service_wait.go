@@ -163,7 +163,7 @@ func shim_go_event_service_waiter(
 			return 0, err
 		}
 		if until == C.EB_EVENT_UNTIL_STOPPED { // now, because the caller may close the waiter at once
-			s.StopWithin(timeout != -1)
+			s.StopBy(w.caller, timeout != -1)
 		}
 		ctx, abandon := context.WithCancelCause(context.Background())
 		*out = C.uint64_t(handles.store(&entry{

@@ -54,7 +54,7 @@ func TestLog_SumsUpAnOutage(t *testing.T) {
 		b := newKeys(t, keys)
 		_, err := b.Send(t.Context(), "t", "another cause", SendOptions{})
 		require.NoError(t, err)
-		handler := func(_ context.Context, r *HeldRecord) error { panic(r.Payload) }
+		handler := func(_ context.Context, r *HeldRecord) error { panic(r.Payload + r.Key()) }
 		s := serve(t, b, handler, ServeOptions{Order: ByKey, MaxAttempts: 3, Backoff: time.Minute})
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
@@ -86,7 +86,10 @@ func TestLog_ALoopSumsUpBeforeItEnds(t *testing.T) {
 func TestLog_RunNamesItsFirstHandlers(t *testing.T) {
 	text := logged(t)
 	bubble.Test(t, func(t *testing.T) {
-		s := serve(t, newKeys(t, 50), func(context.Context, *HeldRecord) error {
+		b := newKeys(t, 50)
+		_, err := b.CreateGroup("t", "gg")
+		require.NoError(t, err)
+		s := serve(t, b, func(context.Context, *HeldRecord) error {
 			time.Sleep(3 * time.Second)
 			return nil
 		}, ServeOptions{Order: ByKey, Workers: 40})
@@ -94,7 +97,7 @@ func TestLog_RunNamesItsFirstHandlers(t *testing.T) {
 		defer cancel()
 		require.NoError(t, Run(ctx, s))
 	})
-	assert.Contains(t, text.String(), "level=INFO msg=serving topic=t group=g home=memory: workers=40 lag=50\n")
+	assert.Contains(t, text.String(), "INFO msg=serving topic=t group=g home=memory: workers=40 lag=50 other_groups=gg\n")
 	assert.Equal(t, 32, strings.Count(text.String(), "attempt=1 running=1s key="))
 	assert.Equal(t, 8, sumOf("lines", text.String()))
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/client"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -16,18 +18,23 @@ import (
 
 var _ service.ReportingMember = (*serviceMember)(nil)
 
+var lossTexts = map[base.Loss]string{
+	base.LostAlone:      "the process had only this record",
+	base.LostWithOthers: "the process had other records, too",
+	base.LostInStop:     "the process was stopping, so no attempt counts",
+}
+
 // JoinWarning returns the entry for a group that Join has created beside other groups, or nil (SV-30).
-func (m *serviceMember) JoinWarning() *notice.Entry {
+func (m *serviceMember) JoinWarning(ctx context.Context) *notice.Entry {
 	if !m.added.IsNewGroup {
 		return nil
 	}
-	groups, _ := m.broker.Groups(m.topic) // the service's next call reports an error
-	groups = slices.DeleteFunc(groups, func(name string) bool { return name == m.group })
+	others := m.OtherGroups(ctx)
 	e := missedWarning(m.added.Missed)
-	if len(groups) == 0 {
+	if others == "" {
 		return e
 	}
-	existing := slog.String("existing", namelist.Near(m.group, slices.Values(groups)))
+	existing := slog.String("existing", others)
 	if e != nil {
 		e.Attributes = append(e.Attributes, existing)
 		return e
@@ -36,6 +43,18 @@ func (m *serviceMember) JoinWarning() *notice.Entry {
 		slog.String("topic", m.topic), slog.String("group", m.group), existing,
 		slog.String("advice", "each group gets every record; check the name, or declare the group in create"),
 	}}
+}
+
+// OtherGroups names the topic's other groups. It returns "" after an error, which the service's next call reports.
+func (m *serviceMember) OtherGroups(ctx context.Context) string {
+	var groups []string
+	if n := m.broker.remote; n != nil {
+		groups, _ = client.AskUntil[[]string](ctx, n, protocol.Groups, protocol.Call{Topic: m.topic})
+	} else {
+		groups, _ = m.broker.local.Groups(m.topic)
+	}
+	groups = slices.DeleteFunc(groups, func(name string) bool { return name == m.group })
+	return namelist.Near(m.group, slices.Values(groups))
 }
 
 func (m *serviceMember) HasUnlogged() bool {

@@ -191,13 +191,14 @@ def a_second_sigterm_ends_a_blocked_loop() -> None:
     def block(_: object) -> None:
         signal.raise_signal(signal.SIGTERM)
         signal.raise_signal(signal.SIGINT)
-        os.write(1, b"after the first")
+        os.write(1, b"still running" if service.running else b"after the first")
         sleep(1.05)
         signal.raise_signal(signal.SIGTERM)
         os.write(1, b", and the second")
 
     broker.send("t", "a")
-    asyncio.run(eventbroker.arun(broker.aserve("t", "g", block)))
+    service = broker.aserve("t", "g", block)
+    asyncio.run(eventbroker.arun(service))
 
 
 def one_signal_ends_all_calls_of_arun() -> None:

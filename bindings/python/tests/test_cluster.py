@@ -568,6 +568,7 @@ from systems import suspend
 from eventbroker import EventBroker, _exit
 broker = EventBroker.connect({cluster.url!r}, name="n", capacity=2, timeout={NEVER}, lease={NEVER})
 broker.join("t", "g", "m")
+broker.create_group("t", "h")
 broker.serve("t", "h", id).wait_idle({HANG})
 if {outage}:
     suspend({cluster.server})

@@ -9,6 +9,7 @@ import subprocess
 import sys
 from contextlib import contextmanager
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 from handlers import HANG, eventually
@@ -18,15 +19,23 @@ from marks import needs_unix
 import eventbroker
 from eventbroker import EventBroker
 
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
 pytestmark = needs_unix("SIGTERM")
 
 JOBS = 3
 WORKER = f"""
-import asyncio, os, sys
+import asyncio, os, sys, threading
 from eventbroker import EventBroker, arun, run
+
+started = threading.Event()
 
 def work(job):
     if job.payload == "poison":
+        if sys.argv[2] == "run":
+            started.wait()
+            service.stop()  # a handler's own stop is no excuse
         os.kill(os.getpid(), 9)
     os.write(2, b"began attempt %d\\n" % job.attempt)
     os.read(0, 1)  # until the test closes the pipe
@@ -36,14 +45,18 @@ async def awork(job):
 
 with EventBroker.at(sys.argv[1], lease=3) as b:
     if sys.argv[2] == "run":
-        run(b.serve("jobs", "g", work, workers={JOBS}))
+        service = b.serve("jobs", "g", work, workers={JOBS})
+        started.set()
+        run(service)
     else:
         asyncio.run(arun(b.aserve("jobs", "g", awork, workers={JOBS})))
 """
 
 
-class Worker(subprocess.Popen):
-    def __init__(self, address, folder, form):
+class Worker(subprocess.Popen[bytes]):
+    """A process that runs WORKER, with its standard error in a file."""
+
+    def __init__(self, address: str, folder: Path, form: str) -> None:
         self.log = folder / "worker.log"
         package = str(Path(eventbroker.__file__).parents[1])
         with self.log.open("w") as log:
@@ -56,41 +69,43 @@ class Worker(subprocess.Popen):
                 start_new_session=True,
             )
 
-    def count(self, text):
+    def count(self, text: str) -> int:
         return self.log.read_text().count(text)
 
-    def await_lines(self, text, count=1):
+    def await_lines(self, text: str, count: int = 1) -> None:
         eventually(lambda: self.poll() is not None or self.count(text) >= count)
         assert self.count(text) == count, self.log.read_text()
 
 
 @contextmanager
-def started(address, folder, form="run"):
+def started(address: str, folder: Path, form: str = "run") -> Iterator[Worker]:
     with Worker(address, folder, form) as worker:
         try:
             yield worker
         finally:
             worker.kill()
+        assert worker.stdout
         assert worker.stdout.read() == b""
 
 
-def deploy(worker, signals, is_killed):
+def deploy(worker: Worker, signals: list[tuple[str, signal.Signals]], is_killed: bool) -> None:
     worker.await_lines("began attempt 1", JOBS)
     worker.await_lines("serving: topic=jobs group=g ")
     for send, number in signals:
-        send(worker.pid, number)
+        getattr(os, send)(worker.pid, number)
     worker.await_lines("run waits for a handler: ", JOBS)
     if is_killed:
         os.killpg(worker.pid, signal.SIGKILL)
+    assert worker.stdin
     worker.stdin.close()
     assert worker.wait(HANG) == (-signal.SIGKILL if is_killed else 0)
 
 
 STOPS = [
-    [(os.kill, signal.SIGTERM)],
-    [(os.killpg, signal.SIGTERM)],
-    [(os.killpg, signal.SIGTERM), (os.kill, signal.SIGTERM)],
-    [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)],
+    [("kill", signal.SIGTERM)],
+    [("killpg", signal.SIGTERM)],
+    [("killpg", signal.SIGTERM), ("kill", signal.SIGTERM)],
+    [("killpg", signal.SIGINT), ("kill", signal.SIGTERM)],
 ]
 
 
@@ -102,7 +117,7 @@ STOPS = [
         pytest.param("cluster", 200, marks=pytest.mark.slow),
     ],
 )
-def test_deployments_cost_no_attempt(home, rounds, tmp_path):
+def test_deployments_cost_no_attempt(home: str, rounds: int, tmp_path: Path) -> None:
     chance = random.Random(1)
     with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
         broker.create("jobs", groups=["g"])
@@ -121,7 +136,7 @@ def test_deployments_cost_no_attempt(home, rounds, tmp_path):
 
 
 @pytest.mark.parametrize("home", ["file", pytest.param("cluster", marks=pytest.mark.slow)])
-def test_the_logs_name_a_record_that_kills(home, tmp_path):
+def test_the_logs_name_a_record_that_kills(home: str, tmp_path: Path) -> None:
     record = "topic=jobs group=g partition=0 offset=0"
     with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
         broker.create("jobs", groups=["g"])

@@ -102,7 +102,10 @@ def test_a_loop(broker: EventBroker, batches: bool) -> None:
         ({"__cause__": OSError("\ud800\0")}, "; caused by OSError: ?\0"),
     ],
 )
-def test_cause_and_context(broker: EventBroker, links: dict[str, Any], cause: str) -> None:
+def test_cause_and_context(
+    broker: EventBroker, links: dict[str, Any], cause: str, caplog: pytest.LogCaptureFixture
+) -> None:
+    caplog.set_level("ERROR", "eventbroker")  # pytest-xdist cannot pass on a logged surrogate
     error = ValueError("a")
     for name, link in links.items():
         setattr(error, name, link)

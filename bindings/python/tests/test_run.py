@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import signal
 import re
+import signal
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor

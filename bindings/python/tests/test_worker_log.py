@@ -1,6 +1,9 @@
 """How the entries of a worker reach the module logging."""
 
 import logging
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -38,7 +41,9 @@ EventBroker.at("orders.db").close()
         ("logging.disable(logging.INFO)", None),
     ],
 )
-def test_the_start_shows_unless_it_is_switched_off(setup, prefix, run_python, tmp_path):
+def test_the_start_shows_unless_it_is_switched_off(
+    setup: str, prefix: str | None, run_python: Callable[..., Any], tmp_path: Path
+) -> None:
     done = run_python(PROGRAM.format(setup=setup), FOLDER=str(tmp_path))
     path = (tmp_path / "orders.db").resolve()
     lines = [f"created a new file: path={path}"]
@@ -48,7 +53,7 @@ def test_the_start_shows_unless_it_is_switched_off(setup, prefix, run_python, tm
     assert (done.stdout, unquoted.splitlines()) == ("", lines)
 
 
-def test_only_the_first_failure_of_a_record_has_its_stack(caplog):
+def test_only_the_first_failure_of_a_record_has_its_stack(caplog: pytest.LogCaptureFixture) -> None:
     with EventBroker.at("memory:") as broker:
         broker.create("t", groups=["g"])
         broker.send("t", "x")

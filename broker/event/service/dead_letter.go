@@ -5,7 +5,6 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -36,7 +35,7 @@ type DeadLetter struct {
 // describeSettlement returns the entry for a settlement that no other entry reports, or nil.
 func (s *Service) describeSettlement(d *Delivery, outcome Outcome, reason string, result Result) *notice.Entry {
 	if result == deadLettered || result == settled && outcome == reject {
-		return s.describeDeadLetter(&d.Record, base.CutReason(reason))
+		return s.describeDeadLetter(&d.Record, cut(reason, loggedReasonBytes))
 	}
 	if !s.checkNoRoom(d, result) {
 		return nil

@@ -23,7 +23,7 @@ func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stoppe
 	w.forGroup = true
 	w.refused = make(chan struct{}, 1)
 	if !waits.begin(w) {
-		s.StopWithin(limited)
+		s.StopBy(caller, limited)
 		return s.countLeft(Stopped{}, Partition.waiting)
 	}
 	defer context.AfterFunc(ctx, func() { // at once, although a cluster may delay the end of the wait

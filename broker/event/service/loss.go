@@ -4,7 +4,6 @@ import (
 	"context"
 	"log/slog"
 
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -17,12 +16,13 @@ type StoppingMember interface {
 }
 
 // announceStop tells the group that a kill may follow, if handlers run. A service that has failed was not told to
-// stop, and the cause of its failure may yet crash the process. The caller holds the lock, and has not stopped yet.
+// stop, and the cause of its failure may yet crash the process. The caller holds the lock.
 func (s *Service) announceStop() {
 	member, ok := s.member.(StoppingMember)
-	if !ok || s.group.Home == "" || s.isStopping() || s.closed || s.reason != nil {
+	if !ok || s.group.Home == "" || s.wasToldToStop || s.closed || s.reason != nil {
 		return
 	}
+	s.wasToldToStop = true
 	if len(s.held)+len(s.limits.overdue) == 0 {
 		return
 	}
@@ -33,19 +33,14 @@ func (s *Service) announceStop() {
 	}()
 }
 
-var lossTexts = map[base.Loss]string{
-	base.LostAlone:      "the process had only this record",
-	base.LostWithOthers: "the process had other records, too",
-	base.LostInStop:     "the process was stopping, so no attempt counts",
-}
-
 // describeLoss returns the entry for a record whose last delivery has ended with its process, or nil. The worker logs
 // it before it calls the handler, which may crash this process, too.
 func (s *Service) describeLoss(r *Record) *notice.Entry {
-	if r.LastLoss == base.NotLost || !s.admit(lossLine) {
+	if r.LastLoss == "" || !s.admit(lossLine) {
 		return nil
 	}
 	e := s.describeRecord("record comes again after a lost process", r)
-	e.Attributes = append(e.Attributes, slog.String("detail", lossTexts[r.LastLoss]))
+	e.Attributes = append(e.Attributes, slog.String("detail", r.LastLoss),
+		slog.String("home", s.group.Address)) // in a loop of crashes, the entry of a run may come too late
 	return e
 }

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"time"
-
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
 // A Member is the membership of a service in its group. Package event implements it for every home
@@ -79,7 +77,7 @@ type Record struct {
 	Payload, Attributes string
 	Attempt             int
 	Delivery            int64
-	LastLoss            base.Loss // how its last delivery has ended with a process
+	LastLoss            string // how its last delivery has ended with a process, or ""
 }
 
 // A Settlement is an event.Settlement.

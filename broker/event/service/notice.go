@@ -33,9 +33,9 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 			}
 			s.update()
 		}
-		if s.unlogged != nil && s.hasEnded() { // every worker may be overdue
-			l.notices = append(l.notices, Notice{Entry: s.unlogged})
-			s.unlogged = nil
+		if s.endEntry != nil && s.hasEnded() { // every worker may be overdue
+			l.notices = append(l.notices, Notice{Entry: s.endEntry})
+			s.endEntry = nil
 		}
 		for len(l.notices) > 0 && l.notices[0].isReached != nil {
 			*l.notices[0].isReached = true

@@ -72,7 +72,7 @@ type Service struct {
 	failure    *Failure      // the first failure since the last ClearFailure, or nil
 	reason     error         // why the service has failed
 	failedAs   uint64        // the value of failedServices when reason was set
-	unlogged   *notice.Entry // the log entry for reason, until a worker takes it
+	endEntry   *notice.Entry // the log entry for reason, until a worker takes it
 	leaveError error         // the error of a leave that a cluster has not answered, or nil
 	callback   callbacks
 	limits     limits
@@ -80,6 +80,7 @@ type Service struct {
 	logged     loggedOutage
 	changed    chan struct{} // closed to wake await; nil if no call waits
 
+	wasToldToStop  bool // by other code than its own handlers
 	announcesStop  bool // the call of announceStop is on its way
 	unloggedChecks int  // calls of checkUnlogged that logUnlogged has not followed yet
 }
@@ -153,8 +154,10 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	}
 	s.checkUnlogged()
 	var warning *notice.Entry
-	if m, warns := s.member.(interface{ JoinWarning() *notice.Entry }); warns {
-		warning = m.JoinWarning()
+	if m, warns := s.member.(interface {
+		JoinWarning(context.Context) *notice.Entry
+	}); warns {
+		warning = m.JoinWarning(remote.WithWaiting(ctx))
 	}
 	if s.options.Loop {
 		go s.watchLoop()
@@ -267,7 +270,7 @@ func (s *Service) checkMember(ctx context.Context) {
 func (s *Service) noteGone(err error) {
 	s.locked(func() {
 		if !s.isStopping() && !errors.Is(err, broker.ErrClosed) {
-			s.unlogged = s.setReason(err)
+			s.endEntry = s.setReason(err)
 		}
 		s.stopTaking()
 	})

@@ -28,9 +28,15 @@ type Stopped struct {
 func (s *Service) Stop() { s.StopWithin(false) }
 
 // StopWithin is Stop, but if the user has set a limit, the calls to a cluster keep their timeout.
-func (s *Service) StopWithin(limited bool) {
+func (s *Service) StopWithin(limited bool) { s.StopBy(Caller{}, limited) }
+
+// StopBy is StopWithin for a caller that may be a handler. A handler's stop excuses no crash, because it may give up on
+// the process in that way with each attempt.
+func (s *Service) StopBy(caller Caller, limited bool) {
 	s.locked(func() {
-		s.announceStop()
+		if caller.Service != s {
+			s.announceStop()
+		}
 		s.stopTaking()
 		if !limited && s.phase >= joined {
 			s.member.Hurry()
@@ -57,7 +63,7 @@ func (s *Service) Close() {
 // waits only briefly for a cluster. [Service.CheckWait] must have succeeded.
 func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) Stopped {
 	ctx = remote.WithWaiting(ctx)
-	s.StopWithin(limited)
+	s.StopBy(caller, limited)
 	if s.options.WaitForOthers && caller.Service == s && caller.Delivery > 0 {
 		return s.waitForOthers(ctx, caller)
 	}
@@ -120,7 +126,7 @@ func (s *Service) handling() []*Delivery {
 // markLate takes the records from the running handlers. It first lets the calls in progress end, so that
 // each record is either settled as its handler wanted, or in the result.
 func (s *Service) markLate(exceptStopping bool) (result Stopped) {
-	s.Stop()
+	s.StopBy(Caller{Service: s}, false) // its caller has announced the stop if that is due
 	s.await(context.Background(), func() bool {
 		if s.calls > 0 {
 			return false

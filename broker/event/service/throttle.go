@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -19,6 +18,9 @@ const (
 	maxRemembered   = 1024 // errors, and stacks
 	summaryDelay    = 10 * time.Second
 )
+
+// loggedReasonBytes is as much of a reason as a dead letter keeps.
+const loggedReasonBytes = 512
 
 // A lineKind has a limit of its own, so that an outage hides neither another error nor a dead letter.
 type lineKind int
@@ -37,7 +39,7 @@ type throttle struct {
 	periodEnd     time.Duration // see [Service.now]
 	lines, stacks [lineKinds]int
 
-	errors recent[string]  // the texts that were logged
+	errors recent[uint64]  // the results of errorClass that were logged
 	shown  recent[stackOf] // the stacks that were logged
 
 	leftOut, leftOutDeadLetters int
@@ -70,14 +72,15 @@ func (s *Service) admit(kind lineKind) bool {
 
 // admitFailure reports whether the service logs a failure of the record, and whether the entry has its stack.
 func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged, hasStack bool) {
-	text = text[:min(len(text), base.MaxReason)]
+	text = prefix(text, loggedReasonBytes)
 	t := &s.throttle
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	class := errorClass(text)
 	kind, limit := newErrorLine, maxFailureLines
 	if result == deadLettered {
 		kind, limit = deadLetterLine, maxFinalLines
-	} else if t.errors[text] {
+	} else if t.errors[class] {
 		kind = knownErrorLine
 	}
 	if !s.countLine(kind, limit) {
@@ -85,7 +88,7 @@ func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged,
 		return false, false
 	}
 	text = strings.Clone(text) // the C interface reuses its memory
-	t.errors.add(text)
+	t.errors.add(class)
 	stack := stackOf{r.Partition, r.Offset, text}
 	if t.shown[stack] || t.stacks[kind] == maxStacks {
 		return true, false
@@ -93,6 +96,16 @@ func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged,
 	t.stacks[kind]++
 	t.shown.add(stack)
 	return true, true
+}
+
+// errorClass returns a hash of the text without its digits, because the errors of an outage often name their records.
+func errorClass(text string) (hash uint64) {
+	for _, c := range []byte(text) {
+		if c < '0' || c > '9' {
+			hash = hash*31 + uint64(c)
+		}
+	}
+	return hash
 }
 
 // countLine reports whether the limit allows another line. The caller holds the throttle's lock.
@@ -129,7 +142,7 @@ func (s *Service) logSummary() {
 	}
 	entry := s.describeLeftOut(t.leftOut, t.leftOutDeadLetters)
 	if len(t.lastError) > 0 {
-		entry.Attributes = append(entry.Attributes, slog.String("last_error", base.CutReason(string(t.lastError))))
+		entry.Attributes = append(entry.Attributes, slog.String("last_error", string(t.lastError)))
 	}
 	s.addNotice(Notice{Entry: entry})
 	t.timer.Stop()

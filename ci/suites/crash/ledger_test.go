@@ -4,6 +4,7 @@ package crash
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 	"sync"
@@ -91,6 +92,7 @@ func (l *ledger) enter(line string) {
 		l.verbs[verb](words[2:])
 	case strings.Contains(line, "waiting for the file") && strings.Contains(line, "holds the lock"):
 		// A worker with prefetch may log this after two seconds without the lock, which happens on a busy machine.
+	case expectedEntry.MatchString(line):
 	default:
 		l.complain("%s", line)
 	}
@@ -169,3 +171,8 @@ func (l *ledger) balance(group string, letters []event.ConsumerRecord) {
 func letterOf(group string, r event.ConsumerRecord) letter {
 	return letter{stream{group, r.Key()}, number(r.Payload)}
 }
+
+// expectedEntry matches what workers log about their rejections and about kills, and Java's line before each entry. A
+// summary with a last_error does not match, because no handler may fail.
+var expectedEntry = regexp.MustCompile(`(new dead letter|record comes again after a lost process):? topic=|` +
+	`lines were left out.* dead_letters=\d+\s*$|io\.github\.eventbroker\.Log write\s*$`)

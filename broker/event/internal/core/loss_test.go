@@ -26,8 +26,8 @@ func newOldReplica(t *testing.T, capacity, partitions int) *replica {
 	return r
 }
 
-func (r *replica) failedAttempts(group string) int64 {
-	return r.Snapshot().Topics["t"].Groups[group].Tally.Failed
+func (r *replica) failedAttempts(topic, group string) int64 {
+	return r.Snapshot().Topics[topic].Groups[group].Tally.Failed
 }
 
 // CL-05
@@ -41,7 +41,7 @@ func TestOldLoss_OnlyTheLossOfASuspectMakesADeadLetter(t *testing.T) {
 		r.lose()
 		assert.Equal(t, 2, r.take(m, 2)[0].Attempt, "two attempts are left, so there are no suspects")
 		r.lose()
-		assert.EqualValues(t, 4, r.failedAttempts("g"))
+		assert.EqualValues(t, 4, r.failedAttempts("t", "g"))
 
 		r.send(2, "other")
 		assert.Zero(t, r.RecordDue(m))
@@ -59,7 +59,7 @@ func TestOldLoss_OnlyTheLossOfASuspectMakesADeadLetter(t *testing.T) {
 		require.Len(t, failures, 1)
 		assert.Equal(t, "killer", failures[0].Record.Payload)
 		assert.Equal(t, reasonLost, failures[0].Reason)
-		assert.EqualValues(t, 5, r.failedAttempts("g"))
+		assert.EqualValues(t, 5, r.failedAttempts("t", "g"))
 		assert.Equal(t, "other", r.take(m, 1)[0].Payload)
 	}
 }

@@ -61,8 +61,10 @@ func (c *Consumer) TakeUnlogged(logged int) (base.Unlogged, error) {
 		}
 	}
 	m.Logging = int32(min(len(list.Deliveries), unloggedChunk))
-	taken := base.Unlogged{Deliveries: slices.Clone(list.Deliveries[:m.Logging]), LeftOut: list.LeftOut}
-	list.LeftOut = 0
+	taken := base.Unlogged{Deliveries: slices.Clone(list.Deliveries[:m.Logging])}
+	if len(taken.Deliveries) == len(list.Deliveries) { // so the count stays until the whole list is confirmed
+		taken.LeftOut = list.LeftOut
+	}
 	return taken, nil
 }
 

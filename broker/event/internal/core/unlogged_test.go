@@ -31,12 +31,24 @@ func TestLoss_InAStopCostsOnlyOtherMembersAnAttempt(t *testing.T) {
 			})
 			s.restart()
 			s.lose()
-			assert.EqualValues(t, i+1, s.Snapshot().Topics["u"].Groups["h"].Tally.Failed)
+			assert.EqualValues(t, i+1, s.failedAttempts("u", "h"))
 		}
-		assert.Zero(t, s.failedAttempts("g"))
+		assert.Zero(t, s.failedAttempts("t", "g"))
 		s.take(s.m, 2)
 		s.lose()
-		assert.EqualValues(t, 2, s.failedAttempts("g"), "the stop has ended with the member")
+		assert.EqualValues(t, 2, s.failedAttempts("t", "g"), "the stop has ended with the member")
+	})
+}
+
+func TestLoss_InAStopIsNotFreeForEver(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "provokes a stop")
+		for range maxStopLosses + maxLosses {
+			s.take(s.m, 1)
+			s.call(1, func() { s.SetStopping(s.m) })
+			s.lose()
+		}
+		assert.Len(t, s.deadLetters(), 1)
 	})
 }
 

@@ -240,7 +240,8 @@ func adoptProgress(g *stored.Group, partition int, s scope) error {
 }
 
 func validRetries(r stored.Retries) bool {
-	return areCounts(r.Time) && isFailureCount(r.Losses) && isFailureCount(r.OverdueLosses) && isReason(r.Reason)
+	validLosses := isFailureCount(r.Losses) && isFailureCount(int(r.OverdueLosses)) && isFailureCount(int(r.StopLosses))
+	return areCounts(r.Time) && validLosses && isReason(r.Reason)
 }
 
 // validReasons reports whether each entry of the group's windows has a valid reason, or none.

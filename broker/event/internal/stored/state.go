@@ -106,7 +106,8 @@ type Retries struct {
 
 	Prime         bool      `level:"7"` // if the record is a suspect, it is a prime suspect (CL-05)
 	LastLoss      base.Loss `level:"7"` // until the record is delivered again
-	OverdueLosses int       `level:"7"` // processes that were lost with an overdue handler of the record (CL-11)
+	StopLosses    int32     `level:"7"` // losses that have cost no attempt (CL-12)
+	OverdueLosses int32     `level:"7"` // processes that were lost with an overdue handler of the record (CL-11)
 }
 
 // Counters count the settlements of a group (EX-29).

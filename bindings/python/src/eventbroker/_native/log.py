@@ -42,13 +42,13 @@ def _choose_logger() -> Logger:
 
     if _NAME in logging.root.manager.loggerDict:
         return find_logger()
-    stand_in = logging.Logger(_NAME)  # noqa: LOG001
+    stand_in = logging.Logger(_NAME)
     stand_in.parent = logging.root
     return stand_in
 
 
 def _inform(logger: Logger, message: str) -> None:
-    """Log at the level INFO. Unless the logger has its own level, that shows wherever warnings do."""
+    """Log at the level INFO. Unless the logger has a level, that shows wherever warnings do."""
     import logging  # noqa: PLC0415
 
     needed = logging.INFO if logger.level else logging.WARNING

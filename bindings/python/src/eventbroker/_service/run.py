@@ -133,9 +133,12 @@ class _Waiter:
         self._failure: Exception | None = None
 
     def note_signal(self) -> None:
-        """Set the flag and wake the event loop, without a lock: a signal handler calls this."""
+        """Set the flag and wake the event loop. A signal handler calls this."""
         self._has_signal = True
         if self._loop is not None:
+            # Now, because a handler may block the event loop until the process is killed. The
+            # library holds no lock that this call needs while Python's code runs.
+            self._stop_after_signal()
             with suppress(RuntimeError):  # the loop is closed
                 self._loop.call_soon_threadsafe(self._stop_after_signal)
 

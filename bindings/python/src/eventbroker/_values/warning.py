@@ -2,10 +2,11 @@
 
 from functools import cache
 
-from eventbroker._native.log import find_logger
+from eventbroker._native import log
+from eventbroker._native.constants import LOG_WARNING
 
 
 @cache
 def warn_once(text: str) -> None:
     """Log each text once. warnings.warn would raise in a program that runs with -W error."""
-    find_logger().warning(text)
+    log.write(LOG_WARNING, text.encode(errors="replace"))

@@ -144,7 +144,8 @@ class RunTest {
     @Test
     void aSignalEndsRunAndALaterSignalEndsTheJvm(@TempDir Path folder) throws Exception {
         Process child = LibraryTest.startChild(RunTest.class, "", folder, "-XX:TieredStopAtLevel=1");
-        LibraryTest.assertContains("the broker is closed\nthe hooks run\n", LibraryTest.outputOf(child));
+        String output = LibraryTest.outputOf(child).replaceAll(".*\\R.*: (serving|run waits for a handler): .*\\R", "");
+        LibraryTest.assertContains("the broker is closed\nthe hooks run\n", output);
         assertEquals(WINDOWS.isCurrentOs() ? 130 : 143, child.exitValue());
     }
 }
