@@ -57,6 +57,9 @@ func parseCluster(text, subject string) (Address, error) {
 		return Address{}, errors.New(subject +
 			" lacks the name of the cluster, as in nats://HOST:PORT/NAME; NAME is the --name of its replicas")
 	}
+	if strings.Contains(a.Name, "?") { // not quoted, because it may have a password
+		return Address{}, errors.New(subject + " has a query after the name of the cluster; put a login first")
+	}
 	a.Shown = scheme + withoutLogins(a.Servers[len(scheme):]) + "/" + a.Name
 	if a.Servers == scheme {
 		a.Servers = os.Getenv("NATS_URL")
