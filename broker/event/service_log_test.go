@@ -97,7 +97,8 @@ func TestLog_RunNamesItsFirstHandlers(t *testing.T) {
 		defer cancel()
 		require.NoError(t, Run(ctx, s))
 	})
-	assert.Contains(t, text.String(), "INFO msg=serving topic=t group=g home=memory: workers=40 lag=50 other_groups=gg\n")
+	assert.Contains(t, text.String(),
+		"INFO msg=serving topic=t group=g home=memory: workers=40 lag=50 other_groups=gg\n")
 	assert.Equal(t, 32, strings.Count(text.String(), "attempt=1 running=1s key="))
 	assert.Equal(t, 8, sumOf("lines", text.String()))
 }
