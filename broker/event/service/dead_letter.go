@@ -9,10 +9,14 @@ import (
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
-// A ReportingMember is a [Member] whose group lists the dead letters that no worker has settled (SV-31).
+// A ReportingMember is a [Member] that tells its service what to log about the group (SV-30, SV-31).
 type ReportingMember interface {
 	Member
-	// HasUnlogged reports whether that list had any at the last call of Join or WatchDeliveries.
+	// JoinWarning returns the entry for a group that Join has created beside other groups, or nil.
+	JoinWarning(ctx context.Context) *notice.Entry
+	// OtherGroups returns the names of the topic's other groups, or "".
+	OtherGroups(ctx context.Context) string
+	// HasUnlogged reports whether the group had dead letters to log at the last call of Join or WatchDeliveries.
 	HasUnlogged() bool
 	// TakeUnlogged confirms that this many of the last result are logged, and returns the next dead letters.
 	TakeUnlogged(ctx context.Context, logged int) (Unlogged, error)

@@ -17,7 +17,7 @@ func (s *Service) logStart() {
 	if backlog, err := s.member.Backlog(expired()); err == nil {
 		e.Attributes = append(e.Attributes, slog.Int("lag", backlog.count(Partition.unsettled)))
 		// A name that is also misspelled in create gets no warning, so this is the only hint.
-		if m, knows := s.member.(interface{ OtherGroups(context.Context) string }); knows {
+		if m, knows := s.member.(ReportingMember); knows {
 			if others := m.OtherGroups(expired()); others != "" {
 				e.Attributes = append(e.Attributes, slog.String("other_groups", others))
 			}

@@ -154,9 +154,7 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	}
 	s.checkUnlogged()
 	var warning *notice.Entry
-	if m, warns := s.member.(interface {
-		JoinWarning(context.Context) *notice.Entry
-	}); warns {
+	if m, warns := s.member.(ReportingMember); warns {
 		warning = m.JoinWarning(remote.WithWaiting(ctx))
 	}
 	if s.options.Loop {

@@ -11,12 +11,10 @@ import (
 
 // The limits of a service's entries about records (SV-32).
 const (
-	throttlePeriod  = time.Minute
-	maxFailureLines = 100  // in a period, for known errors, and again for new errors
-	maxStacks       = 10   // likewise
-	maxFinalLines   = 1000 // in a period, for dead letters, and again for records of lost processes
-	maxRemembered   = 1024 // errors, and stacks
-	summaryDelay    = 10 * time.Second
+	throttlePeriod = time.Minute
+	maxStacks      = 10   // in a period, for each kind of line
+	maxRemembered  = 1024 // errors, and stacks
+	summaryDelay   = 10 * time.Second
 )
 
 // loggedReasonBytes is as much of a reason as a dead letter keeps.
@@ -32,6 +30,9 @@ const (
 	lossLine
 	lineKinds
 )
+
+// maxLines has the limit of each kind in a period.
+var maxLines = [lineKinds]int{knownErrorLine: 100, newErrorLine: 100, deadLetterLine: 1000, lossLine: 1000}
 
 // A throttle decides which entries about records a service logs, and counts the others.
 type throttle struct {
@@ -67,7 +68,7 @@ func (r *recent[Key]) add(key Key) {
 func (s *Service) admit(kind lineKind) bool {
 	s.throttle.mu.Lock()
 	defer s.throttle.mu.Unlock()
-	return s.countLine(kind, maxFinalLines)
+	return s.countLine(kind)
 }
 
 // admitFailure reports whether the service logs a failure of the record, and whether the entry has its stack.
@@ -77,13 +78,13 @@ func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged,
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	class := errorClass(text)
-	kind, limit := newErrorLine, maxFailureLines
+	kind := newErrorLine
 	if result == deadLettered {
-		kind, limit = deadLetterLine, maxFinalLines
+		kind = deadLetterLine
 	} else if t.errors[class] {
 		kind = knownErrorLine
 	}
-	if !s.countLine(kind, limit) {
+	if !s.countLine(kind) {
 		t.lastError = append(t.lastError[:0], text...)
 		return false, false
 	}
@@ -109,14 +110,14 @@ func errorClass(text string) (hash uint64) {
 }
 
 // countLine reports whether the limit allows another line. The caller holds the throttle's lock.
-func (s *Service) countLine(kind lineKind, limit int) bool {
+func (s *Service) countLine(kind lineKind) bool {
 	t := &s.throttle
 	if now := s.now(); now >= t.periodEnd {
 		t.periodEnd = now + throttlePeriod
 		clear(t.lines[:])
 		clear(t.stacks[:])
 	}
-	if t.lines[kind] < limit {
+	if t.lines[kind] < maxLines[kind] {
 		t.lines[kind]++
 		return true
 	}

@@ -6,8 +6,8 @@ import "io"
 // full before its process runs out of memory.
 const AdvisedMaxBytes = 256 << 20
 
-// Advise makes a new *event.Broker a broker from At: it gets the advised defaults, and a backup in every home. It logs
-// a file that was just created. Package event sets it, because a function there would be public.
+// Advise makes a new *event.Broker a broker from At: it gets the production defaults, and a backup in every home. It
+// logs a file that was just created. Package event sets it, because a function there would be public.
 var Advise func(eventBroker any, backups BackupWriter)
 
 // A BackupWriter writes the backups of a broker from At that is not in a file. Package event cannot, because package

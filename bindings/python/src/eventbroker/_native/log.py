@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from logging import Logger
 
-_LEVELS = {LOG_WARNING: 30, LOG_NO_STACK: 30, LOG_ERROR: 40}  # those of logging
+_LEVELS = {LOG_WARNING: 30, LOG_NO_STACK: 30, LOG_ERROR: 40}  # logging.WARNING and logging.ERROR
 _NAME = "eventbroker"
 
 

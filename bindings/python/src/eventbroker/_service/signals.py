@@ -2,6 +2,7 @@
 
 Python calls a signal handler between any two instructions of the main thread, which may hold a
 lock then. So nothing here takes a lock or calls the library, and each step can be repeated.
+A listener may make only calls that need no lock of the main thread.
 
 The wakeup descriptor is left alone here, because an event loop would lose its other signals.
 """
