@@ -14,7 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
-// A broker in memory has no logger of its own. Its entries go to standard error in the same form as all others.
+// A broker in memory has no logger of its own. Its entries go to the queue of the process, or to standard error.
 func init() { slog.SetDefault((&connectionLog{isOpen: true}).logger()) }
 
 // putEntry gives an entry to the caller, or writes it to standard error if log is nil. The C function

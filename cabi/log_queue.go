@@ -4,6 +4,7 @@ package main
 import "C"
 
 import (
+	"cmp"
 	"log/slog"
 	"maps"
 	"slices"
@@ -30,6 +31,9 @@ type logQueue struct {
 // logQueueSize is the number of entries that can wait. eventbroker.h has that number, too.
 const logQueueSize = 64
 
+// processLog stands in logQueues for all brokers that have no queue of their own.
+const processLog = uint64(C.EB_PROCESS_LOG)
+
 // logQueues has a queue for each broker from its first eb_next_log, until the broker is closed and the queue is empty.
 var logQueues = struct {
 	mu sync.Mutex
@@ -45,7 +49,7 @@ func shim_go_next_log(handle C.uint64_t, timeout C.int64_t, log *C.eb_log) (resu
 	if hasNoWait(handle) {
 		return report(errNoWait)
 	}
-	q := openLogQueue(uint64(handle))
+	q := openLogQueue(uint64(handle), timeout)
 	if q == nil {
 		return -1
 	}
@@ -58,9 +62,16 @@ func shim_go_next_log(handle C.uint64_t, timeout C.int64_t, log *C.eb_log) (resu
 
 // openLogQueue returns the queue of a broker, and creates it if the broker is open. It returns nil if the broker is
 // closed and no entry is left.
-func openLogQueue(handle uint64) *logQueue {
+func openLogQueue(handle uint64, timeout C.int64_t) *logQueue {
 	logQueues.mu.Lock()
 	defer logQueues.mu.Unlock()
+	if handle == processLog {
+		// A call that waits never begins the queue, because its thread must notice that another thread has ended it.
+		if q := logQueues.of[handle]; timeout == 0 && (q == nil || q.hasEnded) {
+			logQueues.of[handle] = &logQueue{lines: make(chan logLine, logQueueSize)}
+		}
+		return logQueues.of[handle]
+	}
 	isOpen := isOpenBroker(handle) // false before endLogQueue takes the lock, so every queue is ended
 	q := logQueues.of[handle]
 	switch {
@@ -113,7 +124,7 @@ func queueEntry(broker uint64, e *notice.Entry) {
 // It never waits for the program, because the caller may hold the lock of a file.
 func queueLine(broker uint64, line logLine) {
 	logQueues.mu.Lock()
-	q := logQueues.of[broker]
+	q := cmp.Or(logQueues.of[broker], logQueues.of[processLog])
 	fits := q != nil && !q.hasEnded && len(q.lines) < cap(q.lines)
 	if fits {
 		q.lines <- line

@@ -69,7 +69,8 @@ target_link_libraries(cpp_test PRIVATE hidden)
 set_target_properties(cpp_test PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 10)
 add_executable(memory_test memory_test.cpp)
 add_executable(stub_test stub_test.cpp)
-set(programs cpp_test memory_test stub_test)
+add_executable(broker_test broker_test.cpp) # alone, because a Logger would also get the late entries of other tests
+set(programs cpp_test broker_test memory_test stub_test)
 if(NOT APPLE AND NOT MSVC) # a program cannot replace the function that their std::thread calls
   add_executable(refused_thread_test refused_thread_test.cpp)
   target_link_options(refused_thread_test PRIVATE $<$<PLATFORM_ID:Windows>:LINKER:--wrap=pthread_create>)
@@ -108,6 +109,13 @@ else() # tests for which sanitizers are useless
       set_target_properties(${target} PROPERTIES CXX_STANDARD ${standard} CXX_STANDARD_REQUIRED ON)
     endforeach()
   endforeach()
+
+  add_library(dropped_result OBJECT EXCLUDE_FROM_ALL dropped_result.cpp)
+  target_link_libraries(dropped_result PRIVATE eventbroker::eventbroker)
+  add_test(NAME Broker.RefusesAHandlerWithAResult
+           COMMAND "${CMAKE_COMMAND}" --build "${PROJECT_BINARY_DIR}" --target dropped_result)
+  set_tests_properties(Broker.RefusesAHandlerWithAResult
+                       PROPERTIES PASS_REGULAR_EXPRESSION "failed[^\n]*would be dropped.*failed[^\n]*would be dropped")
 
   # C++ and Python use the same broker. Not with sanitizers, because Python leaks memory.
   if(NOT CMAKE_CROSSCOMPILING) # CMake would find this machine's Python

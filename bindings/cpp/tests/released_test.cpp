@@ -29,6 +29,16 @@ static_assert(std::is_same_v<decltype(run(std::declval<Service &>())), int>);
 static_assert(std::is_same_v<decltype(run(std::declval<std::vector<Service> &>())), int>);
 } // namespace own
 
+// The released headers leave these names to the program.
+namespace own_names {
+struct Broker {};
+struct Logger {};
+} // namespace own_names
+namespace both {
+using namespace own_names;
+static_assert(std::is_empty_v<Broker> && std::is_empty_v<Logger>);
+} // namespace both
+
 // 0 is no duration, and must not pass as a null reason.
 template <typename Record, typename = void>
 struct RetriesWithZero : std::false_type {};

@@ -3,7 +3,7 @@
 #include "system.hpp"
 #include "throws.hpp"
 
-#include <eventbroker/event.hpp>
+#include <eventbroker/broker.hpp>
 #include <eventbroker/message.hpp>
 #include <eventbroker/pubsub.hpp>
 
@@ -347,6 +347,15 @@ TEST_F(Stub, PayloadLimit) {
     EXPECT_EQ(broker.topic("t").publish_many(messages), (std::vector<int64_t>{0, 1}));
 }
 
+TEST_F(Stub, AnEventBrokerOrdersGroupsByPartition) {
+    EventBroker opened(2);
+    opened.create("t", 1);
+    opened.create_group("t", "a");
+    opened.create_group_at("t", "b", Start::end());
+    EXPECT_EQ(opened.details("t").groups.at(0).order, Order::partition);
+    EXPECT_EQ(opened.details("t").groups.at(1).order, Order::partition);
+}
+
 TEST_F(Stub, Timeouts) {
     SendOptions patient;
     patient.timeout = std::nullopt;
@@ -359,6 +368,8 @@ TEST_F(Stub, Timeouts) {
     EXPECT_NOTED(broker.wait_idle("t", "g"), "wait_idle 10000");
     EXPECT_NOTED(broker.wait_idle("t", "g", 7s), "wait_idle 7000");
     EXPECT_NOTED(broker.serve("t", "g", [](const HeldRecord &) {}).wait_idle(), "service 10000");
+    EXPECT_NOTED(Broker::from_handle(broker.handle()).send("t", "x"), "send 0");
+    EXPECT_NOTED(Broker::from_handle(broker.handle()).send_many("t", {"x"}), "send_records 0");
     EXPECT_NOTED(PubSub().wait_idle(), "pubsub wait_idle 10000");
     EXPECT_NOTED(PubSub().wait_idle(7s), "pubsub wait_idle 7000");
 }

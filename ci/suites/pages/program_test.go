@@ -105,7 +105,7 @@ func TestPrograms_Cpp(t *testing.T) {
 	checkCpp(t, programs(t, "cpp"))
 }
 
-func checkCpp(t *testing.T, all []program) { checkCompiled(t, all, "c++", "-std=c++17") }
+func checkCpp(t *testing.T, all []program) { checkCompiled(t, all, "c++", "-std=c++20") }
 
 func TestPrograms_Python(t *testing.T) {
 	t.Parallel()

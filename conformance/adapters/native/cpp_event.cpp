@@ -1,10 +1,10 @@
-// cpp_event.cpp - eventbroker::EventBroker.
+// cpp_event.cpp - eventbroker::Broker.
 #include "cpp_method.hpp"
 #include "cpp_plain.hpp"
 #include "cpp_results.hpp"
 #include "services.hpp"
 
-#include <eventbroker/event.hpp>
+#include <eventbroker/broker.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -135,13 +135,13 @@ using Instant = std::chrono::time_point<std::chrono::system_clock, milliseconds>
 template <typename Record>
 static void read_attributes(const json &value, Record &record) {
     record.time = Instant(milliseconds(integer(value.at("time"))));
-    record.key = String(value.value("key", json(""))).bytes();
+    if (value.contains("key")) {
+        record.key = String(value["key"]).bytes();
+    }
     for (const json &header : value.value("headers", json::array())) {
         record.headers.push_back({String(header.at(0)).bytes(), String(header.at(1)).bytes()});
     }
-    if (value.contains("partition")) {
-        record.partition = integer(value["partition"]);
-    }
+    read_option(value, "partition", record.partition);
 }
 
 static std::optional<Time> read(const json &value, As<std::optional<Time>>) {
@@ -170,7 +170,7 @@ static SendOptions read_send_options(const json &fields) {
     read_attributes(fields, options);
     options.delay = read_duration(fields, "delay");
     options.not_before = read_not_before(fields);
-    options.timeout = read_duration(fields, "timeout");
+    read_option(fields, "timeout", options.timeout);
     return options;
 }
 
@@ -185,32 +185,33 @@ static ProducerRecord read_producer_record(const json &payload, const json &fiel
     return record;
 }
 
-/// Carries out the operation send with an EventBroker and the topic's name, or with a Topic.
-template <typename Target, typename... Name>
-static json send_to(Target &target, const json &call, Span &span, const Name &...topic) {
+static std::vector<ProducerRecord> read_producer_records(const json &list) {
+    std::vector<ProducerRecord> records;
+    for (const json &fields : list) {
+        records.push_back(read_producer_record(fields.at("payload"), fields));
+    }
+    return records;
+}
+
+static json send_to(Topic &target, const json &call, Span &span) {
     const json &fields = call.at(3);
     if (uses_ids(fields)) {
         const ProducerRecord record = read_producer_record(call.at(2), fields);
         const milliseconds timeout = read_duration(fields, "timeout");
-        return span.measure([&] { return target.send_with_receipt(topic..., record, timeout); });
+        return span.measure([&] { return target.send_with_receipt(record, timeout); });
     }
     const TextArgument payload(call.at(2));
     const SendOptions options = read_send_options(fields);
-    return span.measure([&] { return target.send(topic..., payload, options); });
+    return span.measure([&] { return target.send(payload, options); });
 }
 
-/// Does the same as send_to for send_many.
-template <typename Target, typename... Name>
-static json send_many_to(Target &target, const json &call, Span &span, const Name &...topic) {
-    std::vector<ProducerRecord> records;
-    for (const json &fields : call.at(2)) {
-        records.push_back(read_producer_record(fields.at("payload"), fields));
-    }
+static json send_many_to(Topic &target, const json &call, Span &span) {
+    const std::vector<ProducerRecord> records = read_producer_records(call.at(2));
     const milliseconds timeout = read_duration(call.at(3), "timeout");
     if (std::any_of(call[2].begin(), call[2].end(), uses_ids)) {
-        return span.measure([&] { return target.send_many_with_receipts(topic..., records, timeout); });
+        return span.measure([&] { return target.send_many_with_receipts(records, timeout); });
     }
-    return span.measure([&] { return target.send_many(topic..., records, timeout); });
+    return span.measure([&] { return target.send_many(records, timeout); });
 }
 
 static milliseconds read(const json &value, As<milliseconds>) { return milliseconds(integer(value)); }
@@ -221,15 +222,8 @@ static std::optional<milliseconds> read(const json &value, As<std::optional<mill
 
 namespace {
 
-template <typename Value>
-void read_option(const json &given, const char *name, std::optional<Value> &option) {
-    if (given.contains(name)) {
-        given[name].get_to(option.emplace());
-    }
-}
-
 /// Takes a capacity, or 0, and options with an address.
-EventBroker open_at(const json &arguments) {
+Broker open_at(const json &arguments) {
     const json &given = arguments.at(1);
     AtOptions options;
     if (arguments.at(0) != 0) {
@@ -241,7 +235,7 @@ EventBroker open_at(const json &arguments) {
     options.sync = given.value("sync", options.sync);
     options.sync_sends = given.value("sync_sends", options.sync_sends);
     options.lease = std::chrono::hours(1);
-    return EventBroker::at(TextArgument(address(given)), options);
+    return Broker::at(TextArgument(address(given)), options);
 }
 
 /// Takes a path and the options of the step reopen.
@@ -261,9 +255,6 @@ EventBroker open_file(const json &arguments) {
 
 /// Creates a broker, or opens it or connects to it if the adapter runs on a file or a cluster.
 EventBroker open_broker(const json &arguments) {
-    if (has_address(arguments)) {
-        return open_at(arguments);
-    }
     if (in_file()) {
         return open_file(arguments);
     }
@@ -275,12 +266,15 @@ EventBroker open_broker(const json &arguments) {
                : EventBroker::connect_with(cluster_url(), "corpus", capacity, options, max_bytes(arguments));
 }
 
-/// Creates a Topic and a Consumer for all names when they are first used, and keeps them.
-class Broker : public EventBroker {
+/// A Broker from at, or for the broker of another constructor. It creates a Topic and a Consumer for all names when
+/// they are first used, and keeps them.
+class Connection : public Broker {
   public:
-    explicit Broker(const json &arguments) : EventBroker(open_broker(arguments)), is_from_at(has_address(arguments)) {}
-
-    const bool is_from_at;
+    explicit Connection(const json &arguments) : Broker(has_address(arguments) ? open_at(arguments) : from_handle(0)) {
+        if (!has_address(arguments)) {
+            EventBroker::operator=(open_broker(arguments)); // so that every case runs the methods of Broker
+        }
+    }
 
     [[nodiscard]] std::uint64_t id() const { return handle(); }
 
@@ -362,7 +356,7 @@ class Broker : public EventBroker {
     std::map<std::vector<std::string>, Consumer> consumers_;
 };
 
-json create_with(Broker &broker, const json &call, Span &span) {
+json create_with(Connection &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1));
     const json given = call.size() > 2 ? call[2] : json::object();
     std::vector<std::string> groups;
@@ -370,62 +364,65 @@ json create_with(Broker &broker, const json &call, Span &span) {
         groups.emplace_back(String(name).bytes());
     }
     return span.measure([&] {
-        return given.contains("partition_count") ? broker.create_with(topic, groups, integer(given["partition_count"]))
-                                                 : broker.create_with(topic, groups);
+        if (!given.contains("partition_count")) {
+            return groups.empty() ? broker.create(topic) : broker.create(topic, groups);
+        }
+        const std::int64_t count = integer(given["partition_count"]);
+        return groups.empty() ? broker.create(topic, count) : broker.create(topic, groups, count);
     });
-}
-
-/// Returns the last argument of create_group or create_group_at, if the adapter must pass it. The default of these
-/// methods is Order::partition, so in a broker from at, C++ spells an omitted order as default_order.
-std::optional<Order> order_argument(const Broker &broker, const json &call, std::size_t index) {
-    if (call.size() > index) {
-        return static_cast<Order>(order(call[index]));
-    }
-    return broker.is_from_at ? std::optional(default_order) : std::nullopt;
 }
 
 json create_group(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), group(call.at(2));
-    const std::optional<Order> given = order_argument(broker, call, 3);
-    return span.measure(
-        [&] { return given ? broker.create_group(topic, group, *given) : broker.create_group(topic, group); });
+    return span.measure([&] {
+        return call.size() > 3 ? broker.create_group(topic, group, static_cast<Order>(order(call[3])))
+                               : broker.create_group(topic, group);
+    });
 }
 
 json create_group_at(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), group(call.at(2));
     const Start start = read(call.at(3), As<Start>());
-    const std::optional<Order> given = order_argument(broker, call, 4);
     return span.measure([&] {
-        return given ? broker.create_group_at(topic, group, start, *given)
-                     : broker.create_group_at(topic, group, start);
+        return call.size() > 4 ? broker.create_group_at(topic, group, start, static_cast<Order>(order(call[4])))
+                               : broker.create_group_at(topic, group, start);
     });
 }
 
 json join_with(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), group(call.at(2)), member(call.at(3));
-    const json &given = call.at(4);
-    JoinOptions options;
-    options.max_attempts = given.value("max_attempts", options.max_attempts);
-    options.backoff = milliseconds(given.value("backoff", options.backoff.count()));
-    options.max_backoff = milliseconds(given.value("max_backoff", options.max_backoff.count()));
-    options.jitter = given.value("jitter", options.jitter);
-    options.hand_over = milliseconds(given.value("hand_over", options.hand_over.count()));
-    read_order(given, options);
+    auto options = read_rules<Broker::JoinOptions>(call.at(4));
+    read_option(call[4], "hand_over", options.hand_over);
     return span.measure([&] { return broker.join_with(topic, group, member, options); });
 }
 
-json send(EventBroker &broker, const json &call, Span &span) {
-    return send_to(broker, call, span, TextArgument(call.at(1)));
+json send(Broker &broker, const json &call, Span &span) {
+    const TextArgument topic(call.at(1)), payload(call.at(2));
+    const json &fields = call.at(3);
+    Broker::SendOptions options;
+    read_attributes(fields, options);
+    read_option(fields, "id", options.id);
+    read_option(fields, "delay", options.delay);
+    options.not_before = read_not_before(fields);
+    options.replace = fields.value("replace", options.replace);
+    options.latest = fields.value("latest", options.latest);
+    read_option(fields, "timeout", options.timeout);
+    return span.measure([&] { return broker.send(topic, payload, options); });
 }
 
-json send_many(EventBroker &broker, const json &call, Span &span) {
-    return send_many_to(broker, call, span, TextArgument(call.at(1)));
+json send_many(Broker &broker, const json &call, Span &span) {
+    const TextArgument topic(call.at(1));
+    const std::vector<ProducerRecord> records = read_producer_records(call.at(2));
+    std::optional<milliseconds> timeout;
+    read_option(call.at(3), "timeout", timeout);
+    return span.measure(
+        [&] { return timeout ? broker.send_many(topic, records, timeout) : broker.send_many(topic, records); });
 }
 
 /// Selects the overload of redeliver and discard that takes delivery numbers.
 using WithNumbers = std::int64_t (EventBroker::*)(Text, Text, std::vector<std::int64_t>);
 
-const Operations<Broker> operations = with_plain_operations<Broker>({
+const Operations<Connection> operations = with_plain_operations<Connection>({
     {"create_with", create_with},
     {"create_group", create_group},
     {"create_group_at", create_group_at},
@@ -434,19 +431,19 @@ const Operations<Broker> operations = with_plain_operations<Broker>({
     {"publish_many", method(&EventBroker::publish_many)},
     {"send", send},
     {"send_many", send_many},
-    {"set_id_window", method(&Broker::set_id_window)},
+    {"set_id_window", method(&Connection::set_id_window)},
     {"poll", method(&EventBroker::poll)},
     {"ack_many", method(&EventBroker::ack_many)},
-    {"next_at", method(&Broker::next_at)},
-    {"next", method(&Broker::next)},
+    {"next_at", method(&Connection::next_at)},
+    {"next", method(&Connection::next)},
     {"settle_with", method(&EventBroker::settle_with)},
-    {"wait_idle", method(&Broker::wait_idle)},
+    {"wait_idle", method(&Connection::wait_idle)},
     {"dead_letters", method(&EventBroker::dead_letters)},
     {"failures", method(&EventBroker::failures)},
     {"redeliver", method(WithNumbers{&EventBroker::redeliver})},
     {"discard", method(WithNumbers{&EventBroker::discard})},
-    {"redeliver_all", method(&Broker::redeliver_all)},
-    {"discard_all", method(&Broker::discard_all)},
+    {"redeliver_all", method(&Connection::redeliver_all)},
+    {"discard_all", method(&Connection::discard_all)},
     {"seek_to", method(&EventBroker::seek_to)},
     {"retain", method(&EventBroker::retain)},
     {"history", method(&EventBroker::history)},
@@ -462,23 +459,23 @@ const Operations<Broker> operations = with_plain_operations<Broker>({
     {"delayed", method(&EventBroker::delayed)},
     {"failures_after", method(&EventBroker::failures_after)},
     {"backup",
-     [](Broker &broker, const json &call, Span &) { return broker.backup(TextArgument(call.at(1))), json(); }},
-    {"close", [](Broker &broker, const json &, Span &) { return broker.close(), json(); }},
+     [](Connection &broker, const json &call, Span &) { return broker.backup(TextArgument(call.at(1))), json(); }},
+    {"close", [](Connection &broker, const json &, Span &) { return broker.close(), json(); }},
 });
 
 /// Uses handles for the operations that they have, and the broker itself for all others.
-Operations<Broker> handle_operations() {
-    Operations<Broker> all = {
-        {"join", method(&Broker::join)},       {"leave", method(&Broker::leave)},
-        {"publish", method(&Broker::publish)}, {"send", std::mem_fn(&Broker::topic_send)},
-        {"poll", method(&Broker::poll)},       {"ack", method(&Broker::ack)},
-        {"retry", method(&Broker::retry)},     {"send_many", std::mem_fn(&Broker::topic_send_many)},
+Operations<Connection> handle_operations() {
+    Operations<Connection> all = {
+        {"join", method(&Connection::join)},       {"leave", method(&Connection::leave)},
+        {"publish", method(&Connection::publish)}, {"send", std::mem_fn(&Connection::topic_send)},
+        {"poll", method(&Connection::poll)},       {"ack", method(&Connection::ack)},
+        {"retry", method(&Connection::retry)},     {"send_many", std::mem_fn(&Connection::topic_send_many)},
     };
     all.insert(operations.begin(), operations.end());
     return all;
 }
 
-const Operations<Broker> by_handle = handle_operations();
+const Operations<Connection> by_handle = handle_operations();
 
 } // namespace
 

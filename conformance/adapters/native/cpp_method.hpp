@@ -7,6 +7,7 @@
 #include <eventbroker/attributes.hpp>
 #include <eventbroker/dead_letter.hpp>
 #include <eventbroker/order.hpp>
+#include <eventbroker/send_options.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -38,11 +39,11 @@ adapter::json record_fields(const Record &r) {
                            {"attempt", r.attempt}};
     if (!r.attributes.empty()) {
         value["attributes"] = {{"time", r.attributes.time().time_since_epoch().count()},
-                               {"key", adapter::text(r.attributes.key())},
+                               {"key", adapter::text(r.key())},
                                {"headers", r.attributes.headers()}};
     }
-    if (!r.attributes.id().empty()) {
-        value["attributes"]["id"] = adapter::text(r.attributes.id());
+    if (!r.id().empty()) {
+        value["attributes"]["id"] = adapter::text(r.id());
     }
     return value;
 }
@@ -91,13 +92,36 @@ auto method(Result (Owner::*method)(Parameters...)) {
     return adapter::method(method, std::index_sequence_for<Parameters...>());
 }
 
-/// Reads the option order of a member, a service or a loop.
-template <typename Options>
-void read_order(const json &given, Options &options) {
-    if (given.contains("order")) {
-        options.order = static_cast<eventbroker::Order>(order(given["order"]));
-        options.given.order = true;
+/// Sets an option only if the case gives it.
+template <typename Value>
+void read_option(const json &given, const char *name, std::optional<Value> &option) {
+    if (!given.contains(name)) {
+        return;
     }
+    const json &value = given[name];
+    if constexpr (std::is_same_v<Value, bool>) {
+        option = value.get<bool>();
+    } else if constexpr (std::is_same_v<Value, eventbroker::Order>) {
+        option = static_cast<Value>(order(value));
+    } else if constexpr (std::is_same_v<Value, std::string>) {
+        option = String(value).bytes();
+    } else if constexpr (std::is_same_v<Value, eventbroker::Key>) {
+        option = TextArgument(value);
+    } else {
+        option.emplace(integer(value));
+    }
+}
+
+/// Reads the options that a member, a service and a loop have.
+template <typename Options>
+Options read_rules(const json &given) {
+    Options options;
+    read_option(given, "order", options.order);
+    read_option(given, "max_attempts", options.max_attempts);
+    read_option(given, "backoff", options.backoff);
+    read_option(given, "max_backoff", options.max_backoff);
+    read_option(given, "jitter", options.jitter);
+    return options;
 }
 
 /// Reads the options that all brokers have.

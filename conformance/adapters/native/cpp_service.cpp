@@ -2,7 +2,7 @@
 #include "cpp_method.hpp"
 #include "services.hpp"
 
-#include <eventbroker/event.hpp>
+#include <eventbroker/broker.hpp>
 
 #include <future>
 
@@ -46,21 +46,10 @@ HeldBatch convert(const Batch &batch) {
 /// Reads the options that services and loops have.
 template <typename Options>
 Options read_options(const json &given) {
-    Options options;
-    options.max_attempts = given.value("max_attempts", options.max_attempts);
-    options.backoff = milliseconds(given.value("backoff", options.backoff.count()));
-    options.max_backoff = milliseconds(given.value("max_backoff", options.max_backoff.count()));
-    options.jitter = given.value("jitter", options.jitter);
-    options.handler_timeout = milliseconds(given.value("handler_timeout", options.handler_timeout.count()));
-    options.given.max_attempts = given.contains("max_attempts");
-    options.given.jitter = given.contains("jitter");
-    read_order(given, options);
-    if (given.contains("retry_for")) {
-        options.retry_for = milliseconds(integer(given["retry_for"]));
-    }
-    if (given.contains("member")) {
-        options.member = String(given["member"]).bytes();
-    }
+    auto options = read_rules<Options>(given);
+    read_option(given, "retry_for", options.retry_for);
+    read_option(given, "handler_timeout", options.handler_timeout);
+    read_option(given, "member", options.member);
     return options;
 }
 
@@ -104,9 +93,9 @@ class CppService : public Started {
 } // namespace
 
 std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) {
-    auto options = read_options<ServeOptions>(job.options);
-    options.workers = job.options.value("workers", options.workers);
-    options.prefetch = job.options.value("prefetch", options.prefetch);
+    auto options = read_options<Broker::ServeOptions>(job.options);
+    read_option(job.options, "workers", options.workers);
+    read_option(job.options, "prefetch", options.prefetch);
     options.on_assigned = job.on_assigned;
     options.on_revoked = job.on_revoked;
     if (job.on_error) {
@@ -120,7 +109,7 @@ std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) {
     }
     const auto promise = std::make_shared<std::promise<void>>();
     const auto handler = [follow = job.handler, promise](const HeldRecord &record) { follow(convert(record)); };
-    return std::make_shared<CppService>(EventBroker::from_handle(broker).serve(job.topic, job.group, handler, options),
+    return std::make_shared<CppService>(Broker::from_handle(broker).serve(job.topic, job.group, handler, options),
                                         promise->get_future());
 }
 
@@ -133,12 +122,10 @@ void run_services(const std::vector<std::shared_ptr<Started>> &services) {
 }
 
 void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
-    auto options = read_options<ConsumeOptions>(job.options);
-    if (job.options.contains("timeout")) {
-        options.timeout = milliseconds(integer(job.options["timeout"]));
-    }
+    auto options = read_options<Broker::ConsumeOptions>(job.options);
+    read_option(job.options, "timeout", options.timeout);
     const std::shared_ptr<Records> records(
-        new Records(EventBroker::from_handle(broker).consume(job.topic, job.group, options)));
+        new Records(Broker::from_handle(broker).consume(job.topic, job.group, options)));
     announce([weak = std::weak_ptr(records)] {
         if (const std::shared_ptr<Records> running = weak.lock()) {
             running->stop();

@@ -74,6 +74,27 @@ bindings/cpp/include/eventbroker/error.hpp:
   - {what: unreachable drops its cause, at: '«eb_last_cause()»', to: '0', test: Stub.UnreachableHasACause}
   - {what: an error drops its message, at: '«size <= 0»', to: 'true', test: Stub.ErrorNamesTheArgument}
 
+# The calls and options of Broker.
+bindings/cpp/include/eventbroker/broker.hpp:
+  - {what: at of Broker drops its options, at: 'at(address, «options»)', to: AtOptions()}
+  - {what: create_group of Broker orders by partition, at: 'group, order.value_or(«default_order»)', to: 'Order::partition'}
+  - {what: create_group_at of Broker orders by partition, at: 'start, order.value_or(«default_order»)', to: 'Order::partition'}
+  - {what: send of Broker with an id drops timeout, at: '«options.timeout»', to: 'std::chrono::milliseconds(0)'}
+  - {what: send of Broker with an id drops partition, at: '«options.partition»', to: 'std::nullopt'}
+  - {what: send of Broker with an id drops headers, at: '«options.headers»', to: 'std::vector<Header>()'}
+  - {what: send of Broker with an id drops not_before, at: '«options.not_before»', to: 'std::nullopt'}
+  - {what: send of Broker without an id drops replace, at: '|| «options.replace»', to: 'false'}
+  - {what: send of Broker without an id drops latest, at: '|| «options.latest»', to: 'false'}
+  - {what: send_many of Broker waits by default, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
+
+bindings/cpp/include/eventbroker/named_options.hpp:
+  - {what: send of Broker waits by default, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
+
+bindings/cpp/include/eventbroker/plain_options.hpp:
+  - {what: Broker ignores a written order by partition, at: '«options.order.has_value()»', to: 'false'}
+  - {what: Broker ignores a written max_attempts of 3, at: '«options.max_attempts.has_value()»', to: 'false'}
+  - {what: Broker ignores a written jitter of false, at: '«options.jitter.has_value()»', to: 'false'}
+
 # The calls of EventBroker.
 bindings/cpp/include/eventbroker/event.hpp:
   - {what: connect capacity is off by one, at: 'name, «capacity_per_partition.value("capacity_per_partition")»', to: «» + 1, test: Stub.Connect}
@@ -83,8 +104,8 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
   - {what: create_with drops partition_count, at: '«count», names.data()', to: '0'}
   - {what: create_with takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
-  - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key'}
-  - {what: create_group_at orders by key by default, at: 'start, Order order = «Order::partition»', to: 'Order::key'}
+  - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key', test: Stub.AnEventBrokerOrdersGroupsByPartition}
+  - {what: create_group_at orders by key by default, at: 'start, Order order = «Order::partition»', to: 'Order::key', test: Stub.AnEventBrokerOrdersGroupsByPartition}
   - {what: join cuts member short, after: eb_event_join(, at: '«member.size()»', to: 'std::min<std::int64_t>(«», 1)'}
   - {what: retain max_bytes is too large, after: eb_event_retain(, at: '«max_bytes.value("max_bytes")»', to: '«» > 0 && «» < 1000000 ? 2 * «» : «»'}
   - {what: publish_many lacks max_payload, at: 'messages, «payload_limit()»', to: EB_EVENT_DEFAULT_PAYLOAD}
@@ -92,7 +113,7 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: start_send drops payload, after: eb_event_sender_later(, at: '«payload.size()»', to: '0', test: Stub.StartSend}
   - {what: start_send delay is too short, at: '«options.delay.count()»', to: «» / 1000, test: Stub.StartSendDelays}
   - {what: start_send drops not_before, at: '«detail::not_before_ms(options.not_before)»', to: '0', test: Stub.StartSendDelays}
-  - {what: send_many drops timeout, at: 'send_many( records, «timeout»', to: 'std::chrono::milliseconds(0)'}
+  - {what: send_many drops timeout, at: 'send_many( records, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.Timeouts}
   - {what: send_many waits by default, after: 'send_many(Text topic, const std::vector<ProducerRecord> &records, std::optional', at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
   - {what: send_many with an id drops timeout, at: 'receipts(topic, records, «timeout»)', to: 'std::chrono::milliseconds(0)', test: Stub.SendManyKeepsEachOption}
   - {what: send with an id drops timeout, at: 'send_with_receipt(record, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
@@ -123,7 +144,7 @@ bindings/cpp/include/eventbroker/batch.hpp:
 bindings/cpp/include/eventbroker/send_options.hpp:
   - {what: send drops partition without attributes, at: 'function(«partition», ""', to: '-1', test: Stub.StartSend}
   - {what: send drops a time without key, at: '«!options.time» &&', to: 'true'}
-  - {what: send drops a key without time, at: '«options.key.text()->empty()»', to: 'true', test: Stub.StartSend}
+  - {what: send drops a key without time, at: '«key.size() == 0»', to: 'true', test: Stub.StartSend}
   - {what: send drops headers without time, at: '«options.headers.empty()»', to: 'true', test: Stub.StartSend}
   - {what: send takes 1970 for the current time, at: ': «EB_EVENT_NOW»', to: '0', test: Stub.StartSend}
   - {what: send timeout is too short, at: '«check_time("timeout", *options.timeout).count()»', to: «» / 1000}

@@ -29,13 +29,13 @@ count_python() {
 }
 
 count_cpp() {
-    local classes='(detail::Deprecated)?(Topic|Consumer)|EventBroker|MessageBroker|PubSub|Subscription|Assignment'
+    local classes='(detail::Deprecated)?(Topic|Consumer)|Broker|EventBroker|MessageBroker|PubSub|Subscription|Assignment'
     {
         cmake -S conformance/adapters -B "$work" -G Ninja -DCMAKE_CXX_COMPILER=g++ -DCMAKE_CXX_FLAGS=--coverage \
             "-DCMAKE_RUNTIME_OUTPUT_DIRECTORY=$work"
         cmake --build "$work" --target adapter-cpp
         # The adapter has only the inline functions that it uses. This object has all, and never runs.
-        printf '#include <eventbroker/%s.hpp>\n' event message pubsub assign >"$work/all.cpp"
+        printf '#include <eventbroker/%s.hpp>\n' broker message pubsub assign >"$work/all.cpp"
         g++ -std=c++17 --coverage -fkeep-inline-functions -Ibindings/cpp/include -Icabi -c "$work/all.cpp" -o "$work/all.o"
     } >&2
     find "$work" -name '*.gcda' -delete

@@ -23,7 +23,8 @@ cpp:
   Consumer.next_rebalance(: NextRebalance
   DeprecatedConsumer.ack_many(: BatchesByHandle
   DeprecatedTopic.publish_many(: BatchesByHandle
-  EventBroker.create_with(Text, std::initializer_list<: Groups
+  EventBroker.send(: Timeouts
+  EventBroker.send_many(: SendManyKeepsEachOption
   EventBroker.start_send(: StartSend
   EventBroker.start_send_many(: StartSendMany
   Topic.join(: TopicJoins

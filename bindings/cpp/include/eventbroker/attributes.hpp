@@ -1,8 +1,8 @@
 /// attributes.hpp - Attributes: the key, the headers, the time and the id of a record.
 ///
-///     broker.send("orders", "a book", {"customer-7", {{"traceparent", trace}}});
+///     broker.send("orders", "a book", {.key = "ann", .headers = {{"traceparent", trace}}});
 ///     for (const eventbroker::HeldRecord &record : broker.consume("orders", "billing")) {
-///         bill(record.attributes.key(), record.payload);
+///         bill(record.key(), record.attributes.header("traceparent"));
 ///     }
 #pragma once
 
@@ -85,7 +85,7 @@ class Attributes {
         return std::chrono::time_point<std::chrono::system_clock, std::chrono::milliseconds>(since_1970);
     }
 
-    /// Returns the id, or "" if the record has none. See ProducerRecord::set_id.
+    /// Returns the id, or "" if the record has none.
     [[nodiscard]] std::string id() const {
         if (frame_.empty()) {
             return "";

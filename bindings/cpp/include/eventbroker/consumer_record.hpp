@@ -25,6 +25,12 @@ struct ConsumerRecord {
     std::int32_t attempt;    ///< 1 plus the number of failed attempts
     std::int64_t delivery;   ///< number of this delivery; the broker never uses it again
     Attributes attributes{}; ///< key, headers, time and id
+
+    /// Returns the key, or "" if the record has none.
+    [[nodiscard]] std::string key() const { return attributes.key(); }
+
+    /// Returns the id, or "" if the record has none.
+    [[nodiscard]] std::string id() const { return attributes.id(); }
 };
 
 [[nodiscard]] inline bool operator==(const ConsumerRecord &a, const ConsumerRecord &b) {

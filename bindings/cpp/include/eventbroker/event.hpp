@@ -1,9 +1,6 @@
 /// event.hpp - EventBroker: topics with partitions, which the members of a consumer group divide among them.
 ///
-///     auto broker = eventbroker::EventBroker::at("shop.db");
-///     broker.create_with("orders", {"billing"});
-///     broker.send("orders", "a book", {"customer-7"});
-///     eventbroker::run(broker.serve("orders", "billing", bill, {10})); // 10 workers, until Ctrl-C or SIGTERM
+/// Start with Broker in broker.hpp, which has the everyday calls, and inherits all others from this class.
 ///
 /// Needs C++17. Link with libeventbroker and threads.
 #pragma once
@@ -65,24 +62,11 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 /// consumer group gets every record of its topic, and its members divide the work among them. A group keeps its
 /// progress when members join or leave.
 ///
-/// The everyday calls:
-///
-///     at                    opens the broker at an address
-///     create_with           declares a topic with its groups
-///     send, send_many       send records, now or later
-///     cancel                removes a delayed record
-///     serve, consume        handle records, with threads or in a loop
-///     eventbroker::run      keeps services running until Ctrl-C or SIGTERM
-///     retain                keeps a history
-///     inspect               returns the totals of a topic and its groups
-///     find                  returns what has become of the record with an id
-///     problems              returns what is wrong, for a health check
-///     failures, redeliver   list dead letters, and deliver them again
-///     backup, close
+/// Prefer the derived class Broker, because here three options count as omitted while they have their initial value;
+/// see ServeOptions::given.
 ///
 /// For operators: pause, resume, retry_now, reject, forget, end_delay, seek_to, discard, the calls that delete, and
-/// those that list or describe. The others are low-level, such as the constructors, open, connect, publish, join, poll,
-/// ack and topic.
+/// those that list or describe. Low-level: the constructors, open, connect, publish, join, poll, ack and topic.
 ///
 /// Every call can throw these errors, and has then changed nothing:
 ///
@@ -103,21 +87,12 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 /// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A broker in a file or on a
 /// cluster keeps its records.
 ///
-/// Most warnings go to std::cerr. But the library writes the warnings of an open file, and of an outage in a loop,
-/// directly to standard error. To log these your own way, pass handle() to eb_next_log.
+/// Warnings go to standard error, most of them through std::cerr, unless a Logger exists; see logger.hpp.
 class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker> {
   public:
     using Options = BrokerOptions;
 
-    /// Opens the broker at the address, and creates it if it is missing:
-    ///
-    ///     memory: or :memory:   a new broker in the memory of this process
-    ///     a path                a file that the processes of one machine share; see open() for its errors
-    ///     nats://HOST/NAME      a broker in a cluster, also with tls://, ws:// or wss://; see connect() for its errors
-    ///     nats:///NAME          the same, with the servers in the environment variable NATS_URL
-    ///
-    /// For a std::filesystem::path, pass path.native(). On Windows, paths are UTF-8, so pass path.u8string(); from
-    /// C++20, copy that into a std::string.
+    /// Opens the broker at the address, like Broker::at. On Windows, a path is UTF-8.
     ///
     /// A new broker has the same limits in every home; see AtOptions. The returned object has its own defaults, also
     /// for a broker that exists: create_with(), serve() and consume() order a new group by key, and a failing record is

@@ -33,8 +33,8 @@ namespace detail {
 class RecordBuffer;
 }
 
-/// A record that your code is handling, in a loop over EventBroker::consume or in a handler of EventBroker::serve. The
-/// loop or the service uses the same object for the next record, so copy it if you want to keep it.
+/// A record that your code is handling, in a loop over Broker::consume or in a handler of Broker::serve. The loop or
+/// the service uses the same object for the next record, so copy it if you want to keep it.
 ///
 /// You rarely need its methods, because the loop or the service settles the record when your code has finished. Each
 /// method settles it at once; what your code does with the record afterwards has no effect. The methods return whether
@@ -49,6 +49,12 @@ class HeldRecord {
     std::string payload;
     std::int32_t attempt = 0; ///< 1 plus the number of failed attempts
     Attributes attributes;    ///< key, headers, time and id
+
+    /// Returns the key, or "" if the record has none.
+    [[nodiscard]] std::string key() const { return attributes.key(); }
+
+    /// Returns the id, or "" if the record has none.
+    [[nodiscard]] std::string id() const { return attributes.id(); }
 
     /// Returns whether the record is no longer yours, for example because handler_timeout is over. The result of
     /// your code then has no effect, so a long computation can stop early.

@@ -1,14 +1,71 @@
-/// log.hpp - prints the log entries of the library to std::cerr.
+/// log.hpp - passes the log entries of the library to the Logger, or prints them to std::cerr.
 #pragma once
 
 #include <eventbroker.h>
+#include <eventbroker/system.hpp>
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <iostream>
+#include <mutex>
+#include <new>
 #include <string_view>
 
 namespace eventbroker::detail {
+
+/// Knows the function of the Logger, if there is one.
+class EVENTBROKER_VISIBLE LogTarget {
+  public:
+    using Write = std::function<void(const eb_log &)>;
+
+    /// Whether this thread is in the function, and so holds the mutex.
+    static inline thread_local bool is_writing = false;
+
+    /// Returns false if there is a function already. The function must live until detach().
+    bool attach(const Write &function) {
+        const std::lock_guard guard(mutex_);
+        if (write_ != nullptr) {
+            return false;
+        }
+        write_ = &function;
+        return true;
+    }
+
+    /// Waits for a call of the function on another thread.
+    void detach() noexcept {
+        const std::lock_guard guard(mutex_);
+        write_ = nullptr;
+    }
+
+    /// Returns whether the function has taken the entry.
+    bool write(const eb_log &entry) noexcept {
+        const std::lock_guard guard(mutex_);
+        if (write_ == nullptr || is_writing) {
+            return false;
+        }
+        bool is_taken = true;
+        is_writing = true;
+        try {
+            (*write_)(entry);
+        } catch (...) {
+            is_taken = false;
+        }
+        is_writing = false;
+        return is_taken;
+    }
+
+  private:
+    std::recursive_mutex mutex_; // guards write_; held during its call
+    const Write *write_ = nullptr;
+};
+
+/// Returns the target of the process. It is never destroyed, because static brokers and overdue handlers log late.
+EVENTBROKER_VISIBLE inline LogTarget &log_target() noexcept {
+    alignas(LogTarget) static unsigned char memory[sizeof(LogTarget)];
+    static LogTarget *const target = ::new (memory) LogTarget;
+    return *target;
+}
 
 /// Receives the log entry of one call, and prints it in its destructor. Pass Log().entry() to the call.
 class Log {
@@ -17,7 +74,7 @@ class Log {
     Log(const Log &) = delete;
     Log &operator=(const Log &) = delete;
     ~Log() {
-        if (entry_.level != EB_LOG_NONE) {
+        if (entry_.level != EB_LOG_NONE && !log_target().write(entry_)) {
             print();
         }
     }
@@ -40,19 +97,21 @@ class Log {
     eb_log entry_;
 };
 
+/// Prints the entries of eb_next_log until none comes within the timeout.
+inline void print_entries(std::uint64_t source, std::int64_t timeout) noexcept {
+    while (eb_next_log(source, timeout, Log().entry()) == 1) {
+    }
+}
+
 /// Calls close, and prints what closing the broker has logged, for example how many records are lost.
 ///
-/// The library writes the earlier entries of a file to standard error itself. A thread that passed them to std::cerr
-/// would race with a program that has given std::cerr its own buffer, and std::terminate could lose them.
+/// Without a Logger, the library writes the earlier entries to standard error itself. A thread that passed them to
+/// std::cerr would race with a program that has given std::cerr its own buffer, and std::terminate could lose them.
 template <typename Close>
 void close_and_print(std::uint64_t broker, Close close) noexcept {
-    const auto print = [broker] {
-        while (eb_next_log(broker, 0, Log().entry()) == 1) {
-        }
-    };
-    print(); // from this call on, the library keeps the entries
+    print_entries(broker, 0); // from this call on, the library keeps the entries
     close();
-    print();
+    print_entries(broker, 0);
 }
 
 /// Makes the end of the process print the lost records of all open brokers. It is registered before the static objects

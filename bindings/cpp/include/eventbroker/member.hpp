@@ -29,7 +29,7 @@ struct Member {
                                                workers,
                                                default_attempts ? 0 : given.max_attempts,
                                                given.backoff.count(),
-                                               flags | EB_EVENT_NO_DEFAULTS,
+                                               flags | EB_EVENT_NO_DEFAULTS | EB_EVENT_ALL_LEVELS,
                                                name.data(),
                                                name.size(),
                                                given.max_backoff.count(),

@@ -12,7 +12,7 @@
 
 namespace eventbroker {
 
-/// Options of EventBroker::at. The broker keeps the first four. Those that are not set are taken from the broker, or
+/// Options of Broker::at. The broker keeps the first four. Those that are not set are taken from the broker, or
 /// get their default if it is new; the others must match. An option that a home lacks is validated, and has no effect.
 struct AtOptions {
     std::optional<std::int64_t> capacity{};    ///< records of a partition; the default is 1,000,000

@@ -1,4 +1,4 @@
-/// receipt.hpp - Receipt: what EventBroker::send_with_receipt returns.
+/// receipt.hpp - Receipt: what Broker::send returns.
 #pragma once
 
 #include <eventbroker.h>
@@ -12,8 +12,8 @@
 
 namespace eventbroker {
 
-/// The result of sending a record. To send a duplicate again, call EventBroker::forget first, or use
-/// ProducerRecord::set_latest.
+/// The result of sending a record. To send a duplicate again, call EventBroker::forget first, or use the option
+/// latest.
 struct Receipt {
     std::int64_t partition;
     std::int64_t offset; ///< delayed_offset if the record was delayed

@@ -25,7 +25,7 @@ namespace eventbroker {
 
 class EventBroker;
 
-/// Options of EventBroker::consume.
+/// Options of EventBroker::consume. A Broker takes Broker::ConsumeOptions.
 struct ConsumeOptions {
     /// How often a record may fail before it becomes a dead letter. 0 means no limit. For 3, see `given`.
     std::int64_t max_attempts = 3;

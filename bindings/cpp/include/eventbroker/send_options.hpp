@@ -35,7 +35,7 @@ class Key {
 };
 
 /// Options of EventBroker::send, for example {"customer-7"} or, in C++20, {.key = "customer-7", .timeout = 10s}.
-/// For a record with an id, use EventBroker::send_with_receipt.
+/// For a record with an id, use EventBroker::send_with_receipt. A Broker takes Broker::SendOptions.
 struct SendOptions {
     /// What the record is about. Records with the same key are in the same partition: the partition that Kafka's Java
     /// producer chooses. If the key is empty, the partitions take turns.
@@ -72,11 +72,17 @@ inline std::int64_t check_partition(const std::optional<Integer> &partition) {
     return partition ? check_range("partition", partition->value("partition"), 0, EB_EVENT_MAX_PARTITIONS - 1) : -1;
 }
 
-/// Converts the options, and returns the result of function(partition, attributes, attributes_len).
-template <typename Function>
-std::int64_t call_with(const SendOptions &options, Function function) {
+inline Text text_of(const Key &key) { return key.text() ? Text(*key.text()) : Text(nullptr); }
+
+inline Text text_of(const std::optional<Key> &key) { return key ? text_of(*key) : Text(""); }
+
+/// Converts the SendOptions of an EventBroker or a Broker, and returns the result of function(partition, attributes,
+/// attributes_len).
+template <typename Options, typename Function>
+std::int64_t call_with(const Options &options, Function function) {
     const std::int64_t partition = check_partition(options.partition);
-    if (!options.time && options.key.text() && options.key.text()->empty() && options.headers.empty()) {
+    const Text key = text_of(options.key);
+    if (!options.time && key.data() != nullptr && key.size() == 0 && options.headers.empty()) {
         return check(function(partition, "", std::int64_t{0})); // needs no memory for a frame
     }
     WordWriter attributes;
@@ -87,8 +93,8 @@ std::int64_t call_with(const SendOptions &options, Function function) {
         }
     };
     attributes.number(options.time ? options.time->since_1970().count() : EB_EVENT_NOW);
-    if (options.key.text()) {
-        write(*options.key.text());
+    if (key.data() != nullptr) {
+        write({key.data(), static_cast<std::size_t>(key.size())});
     } else {
         attributes.number(WordWriter::null);
     }
@@ -101,12 +107,13 @@ std::int64_t call_with(const SendOptions &options, Function function) {
 
 /// Returns the position of the record that function(partition, attributes, attributes_len, delay_ms, not_before_ms,
 /// timeout_ms, offset) sends.
-template <typename Function>
-BrokerPosition send(const SendOptions &options, Function function) {
+template <typename Options, typename Function>
+BrokerPosition send(const Options &options, Function function) {
     const std::int64_t timeout = options.timeout ? check_time("timeout", *options.timeout).count() : -1;
+    const std::optional<std::chrono::milliseconds> delay = options.delay;
     std::int64_t offset = 0;
     const std::int64_t chosen = call_with(options, [&](auto... record) {
-        return function(record..., options.delay.count(), not_before_ms(options.not_before), timeout, &offset);
+        return function(record..., delay ? delay->count() : 0, not_before_ms(options.not_before), timeout, &offset);
     });
     return {chosen, offset};
 }

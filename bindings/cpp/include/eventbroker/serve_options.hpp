@@ -23,7 +23,7 @@ namespace eventbroker {
 /// the reason of a failure has the exception's type only for a std::exception, and only with RTTI.
 using RecordHandler = std::function<void(const HeldRecord &)>;
 
-/// Options of EventBroker::serve.
+/// Options of EventBroker::serve. A Broker takes Broker::ServeOptions.
 struct ServeOptions {
     /// How many records the service handles at the same time, from 1 through 1,024. More workers than partitions are of
     /// no use, except with Order::key.

@@ -1,6 +1,6 @@
 /// service.hpp - Service: threads that call your handler with the records of a topic.
 ///
-///     eventbroker::Service billing = broker.serve("orders", "billing", bill, {10}); // 10 workers
+///     eventbroker::Service billing = broker.serve("orders", "billing", bill, {.workers = 10});
 ///     eventbroker::run(billing);
 #pragma once
 

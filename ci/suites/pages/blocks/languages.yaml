@@ -1,7 +1,7 @@
 # How to test the blocks of the pages of the languages. ../entry_test.go explains the keys.
 
 bindings/cpp/README.md:
-  - starts: '#include <eventbroker/event.hpp>'
+  - starts: '#include <eventbroker/broker.hpp>'
     stop: billed book
     prints: billed book
 

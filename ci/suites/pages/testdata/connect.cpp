@@ -1,4 +1,4 @@
-#include <eventbroker/event.hpp>
+#include <eventbroker/broker.hpp>
 
 #include <iostream>
 

@@ -13,7 +13,7 @@ py() {
 }
 
 # program: prints the source of a program that makes a broker.
-program() { echo '#include <eventbroker/event.hpp>
+program() { echo '#include <eventbroker/broker.hpp>
     int main() { eventbroker::EventBroker b(1); b.create("t", 1); }'; }
 
 # cpp FLAG...: compiles standard input to ./app.

@@ -1,0 +1,115 @@
+// Broker and Logger: what no case can show. The corpus runs on Broker.
+#include "seen.hpp"
+#include "throws.hpp"
+
+#include <eventbroker/broker.hpp>
+
+#include <atomic>
+#include <cstdlib>
+#include <filesystem>
+#include <random>
+
+namespace broker_test {
+
+namespace fs = std::filesystem;
+using eventbroker::Broker;
+using eventbroker::HeldRecord;
+using eventbroker::Logger;
+using Level = Logger::Level;
+
+TEST(Broker, TakesAPath) {
+    const fs::path folder = fs::temp_directory_path() / ("broker-" + std::to_string(std::random_device()()));
+    fs::create_directory(folder);
+    const fs::path file = folder / fs::u8path("b\xC3\xBC\xE2\x82\xAC.db");
+    Broker::Options options;
+    options.max_payload = 1;
+    Broker::at(file, options).create("t", {"g"});
+    EXPECT_TRUE(fs::exists(file));
+    Broker::at(file).backup(folder / "backup");
+    EXPECT_EQ(Broker::at(folder / "backup").groups("t"), std::vector<std::string>{"g"});
+    EXPECT_TRUE(refuses("payload", [&] { Broker::at(file).send("t", "xy"); }));
+    EXPECT_TRUE(refuses("address", [] { return Broker::at(fs::path("memory:")); }));
+    fs::remove_all(folder);
+}
+
+TEST(Broker, RefusesNullAndOverflow) {
+    Broker broker = Broker::at("memory:");
+    broker.create("t");
+    const char *null = nullptr;
+    EXPECT_TRUE(refuses("id", [&] { broker.send("t", "x", {"key", null}); }));
+    EXPECT_TRUE(refuses("payload", [&] { broker.send("t", null, {"key", "id"}); }));
+    EXPECT_THROW(broker.send("t", "x", {null}), std::invalid_argument);
+    EXPECT_THROW(broker.send("t", "x", {null, "id"}), std::invalid_argument);
+    EXPECT_TRUE(refuses("workers", [&] { return broker.serve("t", "g", [](const HeldRecord &) {}, {UINT64_MAX}); }));
+}
+
+/// Makes the library log an entry that belongs to no call.
+void ask_for_unknown_group() {
+    Broker broker = Broker::at("memory:");
+    broker.create("t");
+    EXPECT_TRUE(broker.failures("t", "biling").empty());
+}
+
+/// Makes the library return an entry to this thread.
+void lose_a_record() {
+    Broker broker = Broker::at("memory:");
+    broker.create("t");
+    static_cast<void>(broker.consume("t", "g"));
+    broker.send("t", "x");
+}
+
+TEST(Logger, GetsEveryKindOfEntry) {
+    std::string lines; // needs no lock
+    testing::internal::CaptureStderr();
+    {
+        std::atomic<bool> is_serving = false;
+        const Logger logger([&](Level level, std::string_view line) {
+            lines += level == Level::info ? "info: " : level == Level::warning ? "warning: " : "error: ";
+            lines += std::string(line) + '\n';
+            is_serving = is_serving || line.find("serving") == 0;
+        });
+        Broker broker = Broker::at("memory:");
+        broker.create("t", {"g"});
+        auto service = broker.serve("t", "g", [](const HeldRecord &) { throw std::runtime_error("no credit"); });
+        std::thread running([&] { EXPECT_THROW(eventbroker::run(service), std::invalid_argument); });
+        EXPECT_TRUE(eventually([&] { return is_serving.load(); }));
+        broker.send("t", "x");
+        EXPECT_THROW(service.wait_idle(hang_limit), std::runtime_error);
+        broker.delete_topic("t");
+        running.join();
+        lose_a_record();
+        ask_for_unknown_group();
+    }
+    EXPECT_EQ(testing::internal::GetCapturedStderr(), "");
+    for (const char *part :
+         {"info: serving", "no credit", "\nerror: ", "warning: records were not handled", "biling"}) {
+        EXPECT_NE(lines.find(part), std::string::npos) << part << " in " << lines;
+    }
+}
+
+TEST(Logger, FollowsAnotherButNeverJoinsIt) {
+    EXPECT_TRUE(refuses("logger", [] { const Logger empty(nullptr); }));
+    for (int round = 0; round < 50; ++round) {
+        std::atomic<int> lines = 0;
+        const Logger logger([&](Level, std::string_view) { ++lines; });
+        EXPECT_TRUE(refuses("logger", [] { const Logger second([](Level, std::string_view) {}); }));
+        ask_for_unknown_group();
+        ASSERT_TRUE(eventually([&] { return lines > 0; }));
+    }
+}
+
+TEST(Logger, LeavesToStandardErrorWhatItCannotTake) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
+    const auto program = [] {
+        {
+            const Logger throwing([](Level, std::string_view) { throw std::runtime_error("the log is full"); });
+            lose_a_record();
+        }
+        ask_for_unknown_group();
+        static const Logger exiting([](Level, std::string_view) { std::exit(3); });
+        lose_a_record();
+    };
+    EXPECT_EXIT(program(), testing::ExitedWithCode(3), "records were not handled.*\n.*biling");
+}
+
+} // namespace broker_test
