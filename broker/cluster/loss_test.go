@@ -63,6 +63,37 @@ func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan e
 	}
 }
 
+// CL-12.
+func TestLoss_AfterAHandlersStopCostsOnlyItsOwnServiceAnAttempt(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		serviceLog(t)
+		b, c := w.connect(Options{})
+		must(b.Create("u", 1))
+		var services []*event.Service
+		for _, topic := range []string{"t", "u"} {
+			s := must(b.Serve(topic, "g", func(ctx context.Context, r *event.HeldRecord) error {
+				if r.Topic == "u" {
+					services[0].Stop(ctx)
+					services[1].Stop(ctx)
+				}
+				<-t.Context().Done()
+				return nil
+			}, event.ServeOptions{}))
+			t.Cleanup(func() { s.Stop(t.Context()) })
+			services = append(services, s)
+		}
+		for _, topic := range []string{"t", "u"} {
+			must(b.Publish(topic, 0, "a"))
+			time.Sleep(time.Second)
+		}
+		lose(c)
+
+		b, _ = w.connect(Options{})
+		assert.Zero(t, must(b.Describe("t")).Groups[0].Partitions[0].Attempts)
+		assert.Equal(t, 1, must(b.Describe("u")).Groups[0].Partitions[0].Attempts)
+	})
+}
+
 func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 	for _, test := range []struct {
 		order                event.Order

@@ -148,6 +148,67 @@ cases:
       - {call: [progress, t, g], returns: {members: 1, partitions: [[1, 0, 0], [0, 0, 0]]}}
       - {call: [log, 0], returns: []}
 
+  - id: service-handler-drains-a-service-of-another-group
+    spec: [SV-05, SV-06]
+    why: the caller does not hold up that group, so the call waits for all its records
+    needs: [handler_drain]
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [serve, r, t, h, []], returns: null}
+      - {call: [pause, t, h], returns: true}
+      - {call: [serve, s, t, g, [{do: [[note, own, [drain, r, null]]]}]], returns: null}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [log, 1], returns: ["drain waits for a paused group: 1"]}
+      - {call: [resume, t, h], returns: true}
+      - {call: [notes, own, 1], returns: [[drain, {late: [], idle: true}]]}
+      - {call: [progress, t, h], returns: {members: 0, partitions: [[1, 0, 0]]}}
+
+  - id: service-on-revoked-drains-another-service
+    spec: [SV-05, SV-06, SV-08]
+    why: the next stage of a pipeline finishes its records, including a retry
+    needs: [handler_drain]
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [serve, r, u, h, [{times: 1, do: [[settle, retry, 20]]}]], returns: null}
+      - {call: [serve, s, t, g, [], {on_revoked: {do: [[publish, u, 0, a], [note, own, [drain, r, null]]]}}], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [notes, own, 0], returns: [[drain, {late: [], idle: true}]]}
+      - {call: [handled, r], returns: [[0, 0, a, 1], [0, 0, a, 2]]}
+      - {call: [log, 0], returns: []}
+
+  - id: service-handler-drains-another-service-until-its-limit
+    spec: [SV-04, SV-06]
+    why: the caller gets the late record, like any other caller
+    needs: [handler_drain]
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, r, t, h, [{do: [[gate, x]]}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [serve, s, t, g, [{do: [[note, own, [drain, r, 1]]]}]], returns: null}
+      - {call: [notes, own, 1], returns: [[drain, {late: [[0, 0]], idle: false}]]}
+      - {call: [log, 0], returns: ["service stops before its group is idle: 1"]}
+
+  - id: service-handlers-drain-each-other
+    spec: [SV-05, SV-06]
+    why: the second call would wait for itself through the first, so it only stops
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [serve, r, t, h, [{do: [[gate, x], [drain, s, null]]}]], returns: null}
+      - {call: [serve, s, t, g, [{do: [[gate, x], [drain, r, null]]}]], returns: null}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [reached, x, 2], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [service_wait, r, null], returns: null}
+      - {call: [service_wait, s, null], returns: null}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
+      - {call: [progress, t, h], returns: {members: 0, partitions: [[1, 0, 0]]}}
+
   - id: service-handler-closes-the-broker
     spec: [SV-07, SV-10]
     why: its settlement comes too late, and the service ends without a failure

@@ -76,7 +76,8 @@ final class Features {
             "retry_for",
             "run",
             "problems",
-            "worker_log");
+            "worker_log",
+            "handler_drain");
 
     private Features() {}
 }

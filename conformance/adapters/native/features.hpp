@@ -77,6 +77,7 @@ inline const char *const features[] = {
     "run",
     "problems",
     "worker_log",
+    "handler_drain",
 };
 // clang-format on
 

@@ -73,4 +73,5 @@ FEATURES = (
     "run",
     "problems",
     "worker_log",
+    "handler_drain",
 )

@@ -14,7 +14,7 @@ from eventbroker._calls import coroutines
 from eventbroker._calls.result import finish_in_thread
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.sleep import sleep_until_ready
-from eventbroker._calls.wait import repeat, slices
+from eventbroker._calls.wait import find_deadline, repeat, slices
 from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
 from eventbroker._native import abi, log
 from eventbroker._native.constants import (
@@ -30,8 +30,10 @@ from eventbroker._native.constants import (
     WOULD_WAIT,
 )
 from eventbroker._native.greenlets import find_greenlet_package
+from eventbroker._native.lazy import find_running_loop
 from eventbroker._native.owner import Owner
-from eventbroker._values.argument import Duration  # noqa: TC001 - for typing.get_type_hints
+from eventbroker._native.system import monotonic
+from eventbroker._values.argument import Duration, check_timeout
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
@@ -99,7 +101,7 @@ class Service(BaseService[Payload], Owner):
         """Take no more records, let the running handlers finish, and leave the group.
 
         The records that wait remain in the group; see drain. It does not wait for handlers that
-        have exceeded handler_timeout.
+        have exceeded handler_timeout, or that were too late for an earlier stop.
 
         You can call it from any thread, and more than once. In a handler it does not wait for
         that handler, and in one that is `async def` it does not wait at all; then the service
@@ -127,18 +129,24 @@ class Service(BaseService[Payload], Owner):
 
         Use it at the end of a program, because the records that still wait would be lost with
         the process. Stop publishing first. If the time is over before, the service has stopped,
-        or full dead letters block the records, it logs how many are left. In a handler it only
-        stops. In a file or on a cluster, use stop: the records remain, and other processes may go
-        on publishing. If the group is paused, drain logs a warning, and waits for resume.
+        or full dead letters block the records, it logs how many are left. In a file or on a
+        cluster, use stop: the records remain, and other processes may go on publishing. If the
+        group is paused, drain logs a warning, and waits for resume.
+
+        It only stops if the caller would wait for itself, as a handler of the same group would.
+        So it does in any handler that is `async def`; use adrain there.
 
         The argument, the result and the errors are those of stop. If records may be left because
         the service has failed, it also raises the reason, like wait, unless the topic or group was
         deleted before the call. It raises DamagedError if damage holds up all remaining records.
         """
-        if coroutines.inside.get() or find_worker() is not None:
-            self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left
-            return self.stop(timeout)
-        return self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=False)
+        if not coroutines.inside.get() and find_worker() is None:
+            return self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=False)
+        end = find_deadline(timeout)
+        is_async = coroutines.inside.get() or find_running_loop() is not None
+        late = self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=is_async)
+        # If the drain could not wait, stop may still wait for the other handlers.
+        return late or self.stop(None if timeout is None else max(0, end - monotonic()))
 
     def close(self) -> None:
         """Stop without a time limit."""
@@ -209,7 +217,12 @@ class Service(BaseService[Payload], Owner):
     ) -> list[HeldRecord[Payload]]:
         """Do what eb_event_service_wait does, in slices, and return the late records."""
         late: list[HeldRecord[Payload]] = []
-        caller = (self._handle, 0) if at_once else find_caller(until)
+        caller = find_caller(until)
+        if at_once:  # the library does not wait in the service's own callback
+            check_timeout(timeout)
+            if until <= EVENT_UNTIL_DRAINED and caller[0] != self._handle:
+                abi.event_service_stop(self._handle)  # only a stop from outside counts for CL-12
+            caller = (self._handle, 0)
         with (
             suppress(*find_ignored_errors(until)),
             self._waiter(until, timeout, caller, late) as waiter,
