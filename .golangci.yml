@@ -150,6 +150,7 @@ linters:
             - &service github.com/eventbroker/eventbroker/broker/event/service$
             - *notice
             - *codec
+            - github.com/eventbroker/eventbroker/broker/internal/ctxerr$
             - &handler github.com/eventbroker/eventbroker/broker/internal/handler$
             - *membername
             - *namelist

@@ -19,9 +19,9 @@ var (
 	// says which group is behind.
 	ErrFull = errors.New("full")
 
-	// ErrTimedOut means that the call waited until its timeout, or was not allowed
-	// to wait. The text says what it was waiting for. A publish has published
-	// nothing.
+	// ErrTimedOut means that the call waited until its timeout, or was not allowed to wait. The text says what it was
+	// waiting for. A publish has published nothing. If the deadline of the call's context has ended the wait, the error
+	// also matches [context.DeadlineExceeded].
 	ErrTimedOut = errors.New("timed out")
 
 	// ErrInUse means that the file is already open, in this process or another.

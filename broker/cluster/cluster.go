@@ -39,6 +39,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/message"
 )
@@ -163,7 +164,7 @@ func connect(ctx context.Context, t Transport, system string, limit *int, o Opti
 	}
 	if err != nil {
 		t.Close()
-		return nil, err
+		return nil, ctxerr.Add(ctx, err)
 	}
 	return startClient(sender, timeout, cmp.Or(o.Logger, slog.Default())), nil
 }
@@ -172,11 +173,11 @@ func connect(ctx context.Context, t Transport, system string, limit *int, o Opti
 // between tests, when no client is connected.
 func Reset(ctx context.Context, t Transport) error {
 	defer t.Close()
-	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
+	limited, cancel := context.WithTimeout(ctx, defaultTimeout)
 	defer cancel()
 	sender := &requestSender{transport: t, level: clientLevel, hello: hello{Lease: defaultLease}}
-	if err := sender.open(ctx); err != nil {
-		return err
+	if err := sender.open(limited); err != nil {
+		return ctxerr.Add(ctx, err)
 	}
-	return sender.end(ctx, resetRequest)
+	return ctxerr.Add(ctx, sender.end(limited, resetRequest))
 }

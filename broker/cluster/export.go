@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -32,7 +33,7 @@ func (m *Move) Download(ctx context.Context, begin func() (io.Writer, error)) (c
 		_ = from.Close()
 		<-ended
 		if !errors.Is(err, errAnswerLost) {
-			return clients, err
+			return clients, ctxerr.Add(ctx, err)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -40,7 +41,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 	opening, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := sender.open(opening); err != nil {
-		return err
+		return ctxerr.Add(ctx, err)
 	}
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), remote.Grace)
@@ -54,7 +55,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.ExistingBroker, err error) {
 	var data bytes.Buffer
 	if err := m.sender.query(ctx, query{Occupants: true}, m.timeout, &data); err != nil {
-		return nil, err
+		return nil, ctxerr.Add(ctx, err)
 	}
 	return found, m.sender.level.Decode(data.Bytes(), &found)
 }
@@ -140,7 +141,7 @@ func (p *partSender) send(part []byte) error {
 		sender.countAnswer()
 		return nil
 	case ctx.Err() != nil:
-		return withCancel(ctx, sender.timeoutError())
+		return ctxerr.Add(p.ctx, withCancel(ctx, sender.timeoutError()))
 	default: // only the text, because without the last part the outcome is known
 		return fmt.Errorf("the cluster has dropped the copy (%s)", err.Error())
 	}

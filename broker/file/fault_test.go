@@ -35,6 +35,25 @@ func stop(c *client) (resume func()) {
 	}
 }
 
+func TestStoppedHolder_ErrorsMatchTheirContext(t *testing.T) {
+	path := tempPath(t)
+	_, holder := connect(t, path, Options{}, small(&fakeDisk{}))
+	slow := small(&fakeDisk{})
+	slow.delay = time.Hour
+	b, c := connect(t, path, Options{}, slow)
+	must(b.Create("t", 1))
+	defer stop(holder)()
+	c.options.Timeout = time.Millisecond
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	var last error
+	for _, err := range b.Consume(ended, "t", "g", event.ConsumeOptions{}) {
+		last = err
+	}
+	assert.ErrorIs(t, last, broker.ErrTimedOut)
+	assert.ErrorIs(t, last, context.Canceled)
+}
+
 func TestStoppedHolder(t *testing.T) {
 	path := tempPath(t)
 	other, holder := connect(t, path, Options{}, small(&fakeDisk{}))

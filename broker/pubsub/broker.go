@@ -43,6 +43,7 @@ import (
 	"sync"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
@@ -276,15 +277,12 @@ func (b *Broker) Drain() (confirmed int, err error) {
 // enough. It does not wait for subscriptions without a handler, which come from
 // a journal.
 //
-// If ctx ends first, the error says what is left. It matches [broker.ErrTimedOut]
-// after a deadline, and otherwise the error of ctx. Inside a handler, WaitIdle
-// would wait for itself, so it fails with [broker.ErrTimedOut] at once. It fails
-// with [broker.ErrClosed] if the broker is closed.
+// If ctx ends first, the error says what is left. It matches ctx.Err(), and after a deadline also [broker.ErrTimedOut].
+// Inside a handler, WaitIdle would wait for itself, so it fails with [broker.ErrTimedOut] at once. It fails with
+// [broker.ErrClosed] if the broker is closed.
 func (b *Broker) WaitIdle(ctx context.Context) error {
 	if insideHandler() {
-		over, cancel := context.WithTimeout(ctx, 0)
-		defer cancel()
-		ctx = over
+		ctx = ctxerr.Expired(ctx)
 	}
 	return b.engine.WaitIdle(ctx)
 }

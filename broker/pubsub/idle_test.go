@@ -136,6 +136,7 @@ func TestWaitIdleSaysWhatIsLeft_PS18(t *testing.T) {
 		err := b.WaitIdle(ctx)
 		require.EqualError(t, err, test.want)
 		require.ErrorIs(t, err, broker.ErrTimedOut)
+		require.ErrorIs(t, err, context.DeadlineExceeded)
 	}
 	ctx, cancel = context.WithCancel(t.Context())
 	cancel()
@@ -153,6 +154,7 @@ func TestWaitIdleInAHandler_PS18(t *testing.T) {
 		publish(t, b, "x")
 		idleAfter(t, b, 0)
 		require.EqualError(t, err, "timed out: t/a has 1 message")
+		require.NotErrorIs(t, err, context.DeadlineExceeded, "the caller has set no deadline")
 	})
 }
 

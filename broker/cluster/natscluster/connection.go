@@ -12,6 +12,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -175,7 +176,7 @@ func endOfWait(ctx context.Context, text string) error {
 	if cause == nil || errors.Is(cause, broker.ErrUnreachable) {
 		return cause
 	}
-	return fmt.Errorf("%w: %s: %w", broker.ErrTimedOut, text, cause)
+	return ctxerr.Add(ctx, fmt.Errorf("%w: %s: %w", broker.ErrTimedOut, text, cause))
 }
 
 // switchServer connects to the next server. A server that is cut off from the others still answers

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -301,8 +302,4 @@ func within(ctx context.Context, slice time.Duration) (context.Context, context.
 
 // expired returns a context whose deadline is over. A call with it does not wait for the broker's
 // state, and waits only briefly for the answer of a cluster.
-func expired() context.Context {
-	ctx, cancel := context.WithTimeout(context.Background(), 0)
-	cancel()
-	return ctx
-}
+func expired() context.Context { return ctxerr.Expired(context.Background()) }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -59,7 +60,7 @@ func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
 // cause returns the error for a wait whose context has ended.
 func cause(ctx context.Context) error {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return broker.ErrTimedOut
+		return ctxerr.Add(ctx, broker.ErrTimedOut)
 	}
 	return ctx.Err()
 }

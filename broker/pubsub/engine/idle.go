@@ -6,12 +6,12 @@ import (
 	"fmt"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
-// WaitIdle waits until no subscription has a message that waits or is being handled. If the
-// context ends first, the error says what is left. It matches [broker.ErrTimedOut] after a
-// deadline, and otherwise the error of the context.
+// WaitIdle waits until no subscription has a message that waits or is being handled. If the context ends first, the
+// error says what is left. It matches ctx.Err(), and after a deadline also [broker.ErrTimedOut].
 func (e *Engine) WaitIdle(ctx context.Context) error {
 	for {
 		over := ctx.Err() // before the check, so that the last check comes after the end
@@ -20,7 +20,7 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 			return err
 		}
 		if errors.Is(over, context.DeadlineExceeded) {
-			over = broker.ErrTimedOut
+			over = ctxerr.Add(ctx, broker.ErrTimedOut)
 		}
 		if over != nil {
 			return fmt.Errorf("%w: %s", over, left)
