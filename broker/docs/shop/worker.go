@@ -31,8 +31,7 @@ func bill(b *event.Broker) event.Handler {
 	return func(_ context.Context, order *event.HeldRecord) error {
 		var ordered cart
 		if err := json.Unmarshal([]byte(order.Payload), &ordered); err != nil {
-			order.RejectBecause(err.Error()) // a dead letter at once, because no retry can help
-			return nil
+			return fmt.Errorf("%w: %w", event.ErrReject, err) // a dead letter at once, because no retry can help
 		}
 		price, err := priceOf(ordered.Item)
 		if err != nil {
