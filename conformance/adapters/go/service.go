@@ -17,6 +17,24 @@ type thrown string
 
 func (t thrown) Error() string { return string(t) }
 
+// A rejection is the error with which a handler rejects its record. Its text is the reason.
+type rejection string
+
+func (r rejection) Error() string { return string(r) }
+
+func (rejection) Unwrap() error { return event.ErrReject }
+
+// onlyRejects reports whether all that the rule does is to reject its record with a reason.
+func (r rule) onlyRejects() (reason string, only bool) {
+	if len(r.Do) != 1 || r.Ret != nil {
+		return "", false
+	}
+	if call := r.Do[0].([]any); len(call) == 4 && call[0] == "settle" && call[1] == "reject" {
+		reason, only = call[3].(string)
+	}
+	return reason, only
+}
+
 // textOf returns the text of the adapter's own failure, or else the error.
 func textOf(err error) (*thrown, error) {
 	if t, is := errors.AsType[thrown](err); is {
@@ -228,7 +246,11 @@ func (s *stage) serve(name, topic, group string, rules []rule, options ...serveO
 	service, err := s.broker().Serve(topic, group, func(ctx context.Context, r *event.HeldRecord) error {
 		s.handlers.Add(1)
 		defer s.handlers.Add(-1)
-		switch body(scope{ctx: ctx, record: r}) {
+		result := body(scope{ctx: ctx, record: r, returnsError: true})
+		if err, is := result.(rejection); is {
+			return err
+		}
+		switch result {
 		case "throw":
 			return thrownBy(r.Payload, r.Attempt)
 		case surface.ThrowIfCancelled:
@@ -330,6 +352,9 @@ func (s *stage) callBack(name string, r rule, record *event.HeldRecord, argument
 }
 
 func (s *stage) follow(r rule, in scope) any {
+	if reason, only := r.onlyRejects(); only && in.returnsError {
+		return rejection(reason)
+	}
 	for _, step := range r.Do {
 		s.perform(in, step.([]any))
 	}

@@ -42,6 +42,8 @@ type scope struct {
 	record   *event.HeldRecord
 	batch    event.Batch // of the record, in a loop over batches
 	argument any
+
+	returnsError bool // the rule runs as the handler of a service
 }
 
 // withServices returns the system event with the given operations and the operations of services.
