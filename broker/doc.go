@@ -1,11 +1,22 @@
-// Package broker has the errors and limits that all brokers share. The brokers
-// are separate packages:
+// Package broker has the errors and limits of EventBroker: consumer groups, retries and dead letters, in memory, in a
+// file or on a cluster. A program begins with At of package eventbroker. These are its everyday calls:
 //
-//	broker/event      event broker: partitioned topics and consumer groups
-//	broker/message    message broker: one log per topic, retries and dead letters
-//	broker/pubsub     pub-sub broker: calls your handlers
-//	broker/cluster    one event broker or message broker for many processes
-//	broker/assign     Kafka's range assignment
+//	b, err := eventbroker.At(ctx, "orders.db", eventbroker.Options{})
+//	_, err = b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+//	_, err = b.Send(ctx, "orders", "book", event.SendOptions{Key: "ann", ID: "order-1"})
+//	billing, err := b.Serve("orders", "billing", bill, event.ServeOptions{Workers: 10})
+//	err = event.Run(ctx, billing)
 //
-// The manual is in the folder docs. ARCHITECTURE.md has the invariants and locks.
+// Go on with [github.com/eventbroker/eventbroker/broker/event], which has the whole program. Import this package to
+// test for an error, as in errors.Is(err, broker.ErrFull). Only the brokers themselves need its functions.
+//
+// # Packages
+//
+//	broker/eventbroker  At, which opens an event broker
+//	broker/event        the calls, options and records of an event broker
+//	broker/message      message broker: one log per topic, retries and dead letters
+//	broker/pubsub       pub-sub broker: calls your handlers
+//	broker/assign       Kafka's range assignment
+//
+// The manual is in the folder docs.
 package broker

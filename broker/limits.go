@@ -15,7 +15,8 @@ const (
 	RecordBytes       = 32      // what the option MaxBytes counts for a record beside its content
 )
 
-// Options are the options that all brokers have. The zero value has the defaults.
+// Options are the options that all brokers have. The zero value has the defaults. eventbroker.At has its own options,
+// with higher defaults.
 type Options struct {
 	// MaxPayload is the maximum length of a payload in bytes, from 1 through
 	// 1,048,576. The default, 0, means 1,024.

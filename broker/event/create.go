@@ -18,17 +18,17 @@ type CreateOptions struct {
 }
 
 // CreateWith creates the topic and the groups that are missing, at one instant, and reports whether the topic was new.
-// Call it each time a program starts. The topic keeps each record until all its groups have handled it. A new group
-// gets the default [Order], and a group that exists stays as it is.
+// Call it each time a program starts. The topic keeps each record until all its groups have handled it. A new group is
+// ordered [ByKey] (see [Order]), and a group that exists stays as it is.
 //
 // It fails and warns like [Broker.Create], and also warns like [Broker.CreateGroup].
 func (b *Broker) CreateWith(topic string, o CreateOptions) (bool, error) {
 	return b.logWarning(b.CreateWithOptionsAndWarning(topic, o))
 }
 
-// Create adds a topic with partitionCount empty partitions, from 1 through 64,
-// and returns true. If the topic exists, it returns false and changes nothing. If a topic in a file or
-// a cluster has another number of partitions, the Logger of the connection gets a warning, once.
+// Create is low-level: prefer [Broker.CreateWith], which also creates the groups. It adds a topic with partitionCount
+// empty partitions, from 1 through 64, and returns true. If the topic exists, it returns false and changes nothing. If
+// a topic in a file or a cluster has another number of partitions, the Logger of the connection gets a warning, once.
 //
 // It fails with [broker.ErrInvalidArgument] if a name is malformed or the
 // count is out of range, and with [broker.ErrClosed] after [Broker.Close].

@@ -10,9 +10,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 )
 
-// DeadLetters returns the records that workers of the group have rejected, in the order in
-// which they were rejected, each as it was last delivered. The result is empty if the group
-// does not exist; the first such call logs a warning.
+// DeadLetters returns the records that workers of the group have rejected or given up, the earliest first, each as it
+// was last delivered. The result is empty if the group does not exist; the first such call logs a warning.
 //
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the name is
 // malformed, and with [broker.ErrClosed] after [Broker.Close].
@@ -26,7 +25,8 @@ func (b *Broker) DeadLetters(topic, group string) ([]ConsumerRecord, error) {
 	})
 }
 
-// Failures is [Broker.DeadLetters] with the cause of each dead letter.
+// Failures returns the group's dead letters with their reasons, for example for [Broker.Redeliver]. It has the order
+// and the errors of [Broker.DeadLetters].
 func (b *Broker) Failures(topic, group string) ([]Failure, error) {
 	return listOfGroup(b, topic, group, func() ([]Failure, error) {
 		if b.remote != nil {
@@ -49,10 +49,9 @@ func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int)
 	})
 }
 
-// Redeliver makes [Consumer.Next] return the dead letters with these delivery numbers again,
-// before other records of their partitions, and returns how many it has found. Their attempts
-// are counted from 1 again. [Consumer.Poll] does not return them. [Deliveries] returns the
-// numbers of a list of dead letters.
+// Redeliver makes the group handle the dead letters with these delivery numbers again, before other records of their
+// partitions, and returns how many it has found. Their attempts are counted from 1 again. [Consumer.Poll] does not
+// return them. [Deliveries] returns the numbers of a list of dead letters.
 //
 // It takes the numbers in steps of [MaxDeadLetters]. If a step fails, the earlier steps stay, and
 // it returns their count with the error. Repeating the call is safe.

@@ -4,263 +4,368 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
+// A worker runs until its context ends. The other examples leave out most checks of errors.
 func Example() {
-	b, err := event.New(1000, event.Options{}) // at most 1,000 records a partition
+	ctx, stop := context.WithCancel(context.Background()) // in a program: signal.NotifyContext
+	defer stop()
+	b, err := eventbroker.At(ctx, "memory:", eventbroker.Options{}) // or a file, such as "orders.db"
 	if err != nil {
 		panic(err)
 	}
 	defer b.Close()
-
-	b.Create("orders", 1)
-	b.CreateGroup("orders", "billing") // the topic keeps every record for this group
-	offset, _ := b.Publish("orders", 0, "a book")
-	fmt.Println("published at", offset)
-
-	owned, _ := b.Join("orders", "billing", "m1")
-	fmt.Println("m1 owns", owned)
-	records, _ := b.Poll("orders", "billing", "m1", event.MaxRecords)
-	fmt.Println(records)
-	acked, _ := b.Ack("orders", "billing", "m1", records[0].Partition, records[0].Offset)
-	fmt.Println(acked)
-	// Output:
-	// published at 0
-	// m1 owns [0]
-	// [{orders 0 0 a book}]
-	// true
-}
-
-// The loop waits for records and acknowledges each when the body has finished.
-func ExampleBroker_Consume() {
-	b, _ := event.New(10, event.Options{})
-	defer b.Close()
-	b.Create("orders", 1)
-	b.CreateGroup("orders", "billing")
-	b.Publish("orders", 0, "a book")
-	b.Publish("orders", 0, "a pen")
-
-	ctx, stop := context.WithCancel(context.Background())
-	defer stop()
-	for record, err := range b.Consume(ctx, "orders", "billing", event.ConsumeOptions{}) {
-		if err != nil {
-			panic(err)
-		}
-		fmt.Println(record.Payload, record.Attempt)
-		switch {
-		case record.Attempt == 1:
-			record.Retry() // the attempt has failed: deliver the record again
-		case record.Payload == "a pen":
-			stop() // ends the loop after this record
-		}
+	if _, err := b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}); err != nil {
+		panic(err)
 	}
-	// Output:
-	// a book 1
-	// a book 2
-	// a pen 1
-	// a pen 2
-}
-
-// Workers call the handler with each record. An error means that the attempt has failed.
-func ExampleBroker_Serve() {
-	b, _ := event.New(10, event.Options{})
-	defer b.Close()
-	b.Create("orders", 6)
+	if _, err := b.Send(ctx, "orders", "book", event.SendOptions{Key: "ann", ID: "order-1"}); err != nil {
+		panic(err)
+	}
 
 	bill := func(_ context.Context, order *event.HeldRecord) error {
-		if order.Payload == "a yacht" {
+		stop() // like Ctrl-C; Run lets the handler finish
+		fmt.Println("billed", order.Key(), order.Payload)
+		return nil // an error is retried for an hour
+	}
+	billing, err := b.Serve("orders", "billing", bill, event.ServeOptions{Workers: 10})
+	if err != nil {
+		panic(err)
+	}
+	if err := event.Run(ctx, billing); err != nil {
+		panic(err)
+	}
+	// Output: billed ann book
+}
+
+// A record can have a key, an ID and headers.
+func ExampleBroker_Send() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+
+	b.Send(ctx, "orders", `{"item": "book"}`, event.SendOptions{
+		Key:     "ann",
+		ID:      "order-1",
+		Headers: []event.Header{{Name: "currency", Value: "EUR"}},
+	})
+
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		fmt.Println(order.Key(), order.ID(), order.Header("currency"), order.Payload)
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
+	billing.WaitIdle(ctx)
+	// Output: ann order-1 EUR {"item": "book"}
+}
+
+// Send waits for room only if it has a Timeout.
+func ExampleBroker_Send_backPressure() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{Capacity: 1})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Send(ctx, "orders", "book", event.SendOptions{})
+
+	_, err := b.Send(ctx, "orders", "pen", event.SendOptions{})
+	fmt.Println("full:", errors.Is(err, broker.ErrFull))
+
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		fmt.Println("billed", order.Payload)
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
+	b.Send(ctx, "orders", "pen", event.SendOptions{Timeout: event.Forever}) // until ctx ends
+	billing.WaitIdle(ctx)
+	// Output:
+	// full: true
+	// billed book
+	// billed pen
+}
+
+// A delayed record can be replaced or cancelled by its ID.
+func ExampleBroker_Send_delay() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+
+	b.Send(ctx, "orders", "one book", event.SendOptions{ID: "cart-1", Delay: time.Hour, Latest: true})
+	b.Send(ctx, "orders", "two books", event.SendOptions{ID: "cart-1", Delay: time.Hour, Latest: true})
+	b.Send(ctx, "orders", "pen", event.SendOptions{ID: "cart-2", Delay: time.Hour})
+	b.Cancel("orders", "cart-2")
+
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		fmt.Println("billed", order.Payload)
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
+	b.EndDelays("orders") // skips the hour
+	billing.WaitIdle(ctx)
+	// Output: billed two books
+}
+
+// An ID makes it safe to repeat a send.
+func ExampleBroker_SendWithReceipt() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+
+	for range 2 {
+		receipt, _ := b.SendWithReceipt(ctx, "orders", "book", event.SendOptions{ID: "order-1"})
+		fmt.Println("duplicate:", receipt.Duplicate)
+	}
+	// Output:
+	// duplicate: false
+	// duplicate: true
+}
+
+// A batch is stored whole or not at all.
+func ExampleBroker_SendMany() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+
+	positions, err := b.SendMany(ctx, "orders", []event.ProducerRecord{
+		{Payload: "book", Key: "ann", ID: "order-1"},
+		{Payload: "pen", Key: "bob", ID: "order-2"},
+	}, event.SendManyOptions{})
+	fmt.Println(len(positions), err)
+	// Output: 2 <nil>
+}
+
+// A failing record is retried. The later records of its key wait for it, and other keys go on.
+func ExampleBroker_Serve() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Send(ctx, "orders", "yacht", event.SendOptions{Key: "bob"})
+	b.Send(ctx, "orders", "anchor", event.SendOptions{Key: "bob"})
+	b.Send(ctx, "orders", "book", event.SendOptions{Key: "ann"})
+
+	var hasCredit atomic.Bool
+	billed := make(chan string)
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		if order.Payload == "yacht" && !hasCredit.Load() {
 			return errors.New("no credit")
+		}
+		billed <- order.Payload
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{Workers: 10, HandlerTimeout: time.Minute})
+	defer billing.Close()
+	fmt.Println(<-billed)
+	hasCredit.Store(true)
+	fmt.Println(<-billed, <-billed)
+	// Output:
+	// book
+	// yacht anchor
+}
+
+// Code below the handler can decide that no retry will help.
+func Example_reject() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Send(ctx, "orders", "unicorn", event.SendOptions{ID: "order-1"})
+
+	reserve := func(item string) error { return fmt.Errorf("%w: no such item: %s", event.ErrReject, item) }
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		if err := reserve(order.Payload); err != nil {
+			return fmt.Errorf("bill %s: %w", order.ID(), err)
 		}
 		return nil
 	}
-	billing, err := b.Serve("orders", "billing", bill, event.ServeOptions{Workers: 3, MaxAttempts: 2})
-	if err != nil {
-		panic(err)
-	}
-	b.Publish("orders", 0, "a book")
-	fmt.Println(billing.WaitIdle(context.Background()))
-	b.Publish("orders", 1, "a yacht")
-	fmt.Println(billing.WaitIdle(context.Background())) // returns at once when a handler fails
-
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
-	defer cancel()
-	fmt.Println(billing.Stop(ctx)) // the records whose handlers are late
-	// Output:
-	// <nil>
-	// orders/1/0: attempt 1: no credit
-	// []
-}
-
-// A dead letter says why its last attempt has failed, and can be delivered again.
-func ExampleBroker_Failures() {
-	b, _ := event.New(10, event.Options{})
-	defer b.Close()
-	b.Create("orders", 1)
-	b.CreateGroup("orders", "billing")
-	b.Publish("orders", 0, "a yacht")
-	for record := range b.Consume(context.Background(), "orders", "billing", event.ConsumeOptions{Member: "m1"}) {
-		record.RejectBecause("no credit")
-		break
-	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
+	billing.WaitIdle(ctx)
 
 	failures, _ := b.Failures("orders", "billing")
-	for _, f := range failures {
-		fmt.Printf("%s gave up %s: %s\n", f.Member, f.Record.Payload, f.Reason)
-	}
-	fmt.Println(b.Redeliver("orders", "billing", event.Deliveries(failures)))
-	// Output:
-	// m1 gave up a yacht: no credit
-	// 1 <nil>
+	fmt.Println(failures[0].Reason)
+	// Output: bill order-1: rejected: no such item: unicorn
 }
 
-// A worker settles the records that it has handled and takes the next ones in one call.
-func ExampleConsumer_Next() {
-	b, _ := event.New(10, event.Options{})
+// The loop acknowledges each record when its body has finished, so the body must report a failure.
+func ExampleBroker_Consume() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
-	b.Create("orders", 1)
-	orders, _ := b.Topic("orders")
-	orders.Publish(0, "a book")
-	worker, _ := orders.Join("billing", "m1")
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Send(ctx, "orders", "book", event.SendOptions{})
 
-	ctx, stop := context.WithCancel(context.Background())
+	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	var done []event.Settlement
-	for {
-		taken, err := worker.Next(ctx, done, 1)
-		if err != nil { // the context has ended, and the last record is settled
-			break
+	for order, err := range b.Consume(ctx, "orders", "billing", event.ConsumeOptions{}) {
+		if err != nil {
+			panic(err)
 		}
-		done = done[:0]
-		for _, r := range taken.Records {
-			fmt.Println(r.Payload, r.Attempt)
-			if r.Attempt < 3 {
-				done = append(done, r.Settle(event.Retry))
-			} else {
-				done = append(done, r.Settle(event.Ack))
-				stop()
-			}
+		if order.Attempt == 1 {
+			order.RetryBecause("the bank does not answer")
+			continue
 		}
+		fmt.Println("billed", order.Payload, "in attempt", order.Attempt)
+		stop() // ends the loop after this record
 	}
-	// Output:
-	// a book 1
-	// a book 2
-	// a book 3
+	// Output: billed book in attempt 2
 }
 
-func ExampleBroker_Join() {
-	b, _ := event.New(10, event.Options{})
+// A batch suits one transaction of a database. It has at most one record of each key.
+func ExampleBroker_ConsumeBatches() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
-	b.Create("orders", 3)
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Send(ctx, "orders", "book", event.SendOptions{Key: "ann"})
+	b.Send(ctx, "orders", "pen", event.SendOptions{Key: "bob"})
 
-	a, _ := b.Join("orders", "billing", "a")
-	fmt.Println("a owns", a)
-	other, _ := b.Join("orders", "billing", "b")
-	a, _ = b.Join("orders", "billing", "a") // joining again returns the current partitions
-	fmt.Println("a owns", a, "and b owns", other)
-	// Output:
-	// a owns [0 1 2]
-	// a owns [0 2] and b owns [1]
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	for batch, err := range b.ConsumeBatches(ctx, "orders", "billing", event.ConsumeOptions{}, event.BatchOptions{}) {
+		if err != nil {
+			panic(err)
+		}
+		if _, err := fmt.Println("billed", len(batch), "orders"); err != nil {
+			batch.RetryBecause(err.Error())
+		}
+		stop()
+	}
+	// Output: billed 2 orders
 }
 
-// If a partition is full, Publish returns Full: the groups are behind.
-func ExampleBroker_Publish() {
-	b, _ := event.New(1, event.Options{})
+// A test needs no sleep: WaitIdle returns when all records are handled, or at the first error of a handler.
+func ExampleService_WaitIdle() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
-	b.Create("orders", 1)
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Send(ctx, "orders", "book", event.SendOptions{})
 
-	fmt.Println(b.Publish("orders", 0, "a"))
-	offset, _ := b.Publish("orders", 0, "b")
-	fmt.Println(offset == event.Full)
-	_, err := b.Publish("order", 0, "b")
-	fmt.Println(err, errors.Is(err, broker.ErrInvalidArgument))
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		if order.Attempt == 1 {
+			return errors.New("the bank does not answer")
+		}
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
+	fmt.Println(billing.WaitIdle(ctx))
+	b.RetryNow("orders", "billing") // skips the back-off
+	fmt.Println(billing.WaitIdle(ctx))
 	// Output:
-	// 0 <nil>
-	// true
-	// invalid argument: topic: "order" does not exist; the topics are: orders true
+	// orders/0/0: attempt 1: the bank does not answer
+	// <nil>
 }
 
-// A member gets one record of a partition at a time: the next one after an ack,
-// the same one after a retry.
-func ExampleBroker_Retry() {
-	b, _ := event.New(2, event.Options{})
+// Problems reports dead letters. When their cause is fixed, Redeliver tries them again.
+func ExampleBroker_Redeliver() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
-	b.Create("orders", 1)
-	b.Publish("orders", 0, "a")
-	b.Publish("orders", 0, "b")
-	b.Join("orders", "billing", "m1")
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Send(ctx, "orders", "yacht", event.SendOptions{})
 
-	fmt.Println(b.Poll("orders", "billing", "m1", 2))
-	b.Retry("orders", "billing", "m1", 0, 0) // deliver it again
-	fmt.Println(b.Poll("orders", "billing", "m1", 2))
-	b.Ack("orders", "billing", "m1", 0, 0)
-	fmt.Println(b.Poll("orders", "billing", "m1", 2))
+	var hasPrice atomic.Bool
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		if !hasPrice.Load() {
+			return fmt.Errorf("%w: no price", event.ErrReject)
+		}
+		fmt.Println("billed", order.Payload)
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
+	billing.WaitIdle(ctx)
+	problems, _ := b.Problems()
+	for _, p := range problems {
+		fmt.Printf("%s in %s: %s\n", p.Kind, p.Group, p.Reason)
+	}
+
+	hasPrice.Store(true)
+	failures, _ := b.Failures("orders", "billing")
+	b.Redeliver("orders", "billing", event.Deliveries(failures))
+	billing.WaitIdle(ctx)
 	// Output:
-	// [{orders 0 0 a}] <nil>
-	// [{orders 0 0 a}] <nil>
-	// [{orders 0 1 b}] <nil>
+	// dead_letters in billing: rejected: no price
+	// billed yacht
 }
 
-// Handles look up names once.
-func ExampleBroker_Topic() {
-	b, _ := event.New(10, event.Options{})
+// A paused group keeps its records, and Find says what has become of each.
+func ExampleBroker_Pause() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
-	b.Create("orders", 1)
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		fmt.Println("billed", order.Payload)
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
 
-	orders, err := b.Topic("orders")
-	if err != nil {
+	b.Pause("orders", "billing")
+	b.Send(ctx, "orders", "book", event.SendOptions{ID: "order-1"})
+	status, _ := b.Find("orders", "order-1")
+	fmt.Println(status.State)
+	b.Resume("orders", "billing")
+	billing.WaitIdle(ctx)
+	// Output:
+	// waiting
+	// billed book
+}
+
+// With a history, a group can replay the records that it has handled.
+func ExampleBroker_Retain() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	b.Retain("orders", event.Retention{Duration: 7 * 24 * time.Hour})
+	b.Send(ctx, "orders", "book", event.SendOptions{})
+
+	bill := func(_ context.Context, order *event.HeldRecord) error {
+		fmt.Println("billed", order.Payload)
+		return nil
+	}
+	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
+	defer billing.Close()
+	billing.WaitIdle(ctx)
+	b.SeekTo("orders", "billing", event.Oldest)
+	billing.WaitIdle(ctx)
+	// Output:
+	// billed book
+	// billed book
+}
+
+// A backup opens like any other file.
+func ExampleBroker_Backup() {
+	ctx := context.Background()
+	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
+	defer b.Close()
+	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+	folder, _ := os.MkdirTemp("", "shop")
+	defer os.RemoveAll(folder)
+
+	path := filepath.Join(folder, "backup.db")
+	if err := b.Backup(path); err != nil {
 		panic(err)
 	}
-	m1, err := orders.Join("billing", "m1")
-	if err != nil {
-		panic(err)
-	}
-	orders.Publish(0, "a book")
-	records, _ := m1.Poll(event.MaxRecords)
-	for _, r := range records {
-		fmt.Println(r.Partition, r.Offset, r.Payload)
-		m1.Ack(r.Partition, r.Offset)
-	}
-	// Output:
-	// 0 0 a book
-}
-
-// A batch publishes all messages in one atomic call.
-func ExampleBroker_PublishMany() {
-	b, _ := event.New(2, event.Options{})
-	defer b.Close()
-	b.Create("orders", 2)
-
-	offsets, _ := b.PublishMany("orders", []event.Message{
-		{Partition: 0, Payload: "a"},
-		{Partition: 1, Payload: "b"},
-		{Partition: 0, Payload: "c"},
-		{Partition: 0, Payload: "d"},
-	})
-	fmt.Println(offsets) // partition 0 was full for the last one
-	_, err := b.PublishMany("orders", []event.Message{{Partition: 1, Payload: "e"}, {Partition: 2, Payload: "f"}})
-	fmt.Println(err) // and nothing was published
-	// Output:
-	// [0 0 1 -1]
-	// invalid argument: messages: partition of message 1: 2 is outside 0 through 1
-}
-
-func ExampleBroker_AckMany() {
-	b, _ := event.New(2, event.Options{})
-	defer b.Close()
-	b.Create("orders", 2)
-	b.PublishMany("orders", []event.Message{{Partition: 0, Payload: "a"}, {Partition: 1, Payload: "b"}})
-	b.Join("orders", "billing", "m1")
-	records, _ := b.Poll("orders", "billing", "m1", event.MaxRecords)
-
-	var done []event.Position
-	for _, r := range records {
-		done = append(done, event.Position{Partition: r.Partition, Offset: r.Offset})
-	}
-	fmt.Println(b.AckMany("orders", "billing", "m1", done))
-	// Output:
-	// [true true] <nil>
+	restored, _ := eventbroker.At(ctx, path, eventbroker.Options{})
+	defer restored.Close()
+	fmt.Println(restored.Groups("orders"))
+	// Output: [billing] <nil>
 }

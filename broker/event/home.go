@@ -50,10 +50,11 @@ func (b *Broker) Home() string {
 	return b.remote.Home()
 }
 
-// WithoutWaiting returns a context for the calls of an event loop, such as [Broker.Send], [Broker.SendMany] and
-// [Consumer.AppendNext]. Such a call to a file fails with [broker.ErrWouldWait] in place of waiting for a lock, a sync,
-// a checkpoint, a disk that has lately been slow, or room. It has then changed nothing, so repeat it with another
-// context on a thread that may wait. A call to a cluster always fails like this, and so does AppendNext with a timeout.
+// WithoutWaiting is low-level, for event loops and bindings: it returns a context for the calls of an event loop, such
+// as [Broker.Send], [Broker.SendMany] and [Consumer.AppendNext]. Such a call to a file fails with [broker.ErrWouldWait]
+// in place of waiting for a lock, a sync, a checkpoint, a disk that has lately been slow, or room. It has then changed
+// nothing, so repeat it with another context on a thread that may wait. A call to a cluster always fails like this, and
+// so does AppendNext with a timeout.
 //
 // A call of AppendNext that has carried out settlements does not fail, but may take no record although one waits.
 // The context has no such effect on a broker in memory, on services and loops, and on [Sender.Wait].

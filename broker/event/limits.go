@@ -4,7 +4,7 @@ import "github.com/eventbroker/eventbroker/broker/event/internal/base"
 
 // Limits of the arguments.
 const (
-	MaxCapacity   = base.MaxCapacity   // 1,000: records that a partition can hold, without the option KafkaLimits
+	MaxCapacity   = base.MaxCapacity   // 1,000: records that a partition can hold, without At or KafkaLimits
 	MaxPartitions = base.MaxPartitions // 64: partitions of a topic
 	MaxRecords    = base.MaxRecords    // 64: records returned by one call
 	MaxBatch      = base.MaxBatch      // 1,024: items of one batch
@@ -30,5 +30,6 @@ const Delayed = base.Delayed
 // Forever is -1. It is the timeout of a call that waits without limit.
 const Forever = base.Forever
 
-// RecordOverhead is 16. [Broker.AppendPollWithin] counts this many bytes for a record in addition to its payload.
+// RecordOverhead is low-level, for the C library, and is 16. [Broker.AppendPollWithin] counts this many bytes for a
+// record in addition to its payload.
 const RecordOverhead = base.RecordOverhead

@@ -7,10 +7,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
-// Join adds the member to the group and returns the partitions that the member
-// now owns, in ascending order; the list may be empty. If the group does not
-// exist, Join creates it. A new group starts at the earliest record of each
-// partition.
+// Join is low-level: it adds the member to the group and returns the partitions that the member now owns, in ascending
+// order; the list may be empty. If the group does not exist, Join creates it. A new group starts at the earliest record
+// of each partition.
 //
 // The partitions are divided anew: with n members sorted by name, partition p
 // belongs to member p mod n. If a partition changes its owner, its record in
@@ -24,9 +23,9 @@ func (b *Broker) Join(topic, group, member string) ([]int, error) {
 	return partitions, err
 }
 
-// JoinWithin is [Broker.Join] for a caller with a limited buffer. room is the number
-// of partitions that fit in the buffer, and need is the number of partitions of the
-// topic. If need is greater than room, the member does not join.
+// JoinWithin is low-level, for the C library: it is [Broker.Join] for a caller with a limited buffer. room is the
+// number of partitions that fit in the buffer, and need is the number of partitions of the topic. If need is greater
+// than room, the member does not join.
 func (b *Broker) JoinWithin(topic, group, member string, room int) (partitions []int, need int, err error) {
 	c, err := b.consumerForCall(topic, group, member)
 	if err != nil {
@@ -35,8 +34,7 @@ func (b *Broker) JoinWithin(topic, group, member string, room int) (partitions [
 	return c.JoinWithin(room)
 }
 
-// Join adds the member to the group, like [Broker.Join], and returns a handle
-// for the member.
+// Join is low-level: it adds the member to the group, like [Broker.Join], and returns a handle for the member.
 func (t *Topic) Join(group, member string) (*Consumer, error) {
 	c, err := t.Consumer(group, member)
 	if err != nil {
@@ -53,7 +51,7 @@ func (c *Consumer) Join() ([]int, error) {
 	return partitions, err
 }
 
-// JoinWithin is Join with a limited buffer, like [Broker.JoinWithin].
+// JoinWithin is low-level, for the C library: it is Join with a limited buffer, like [Broker.JoinWithin].
 func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) {
 	var joined base.Joined
 	switch {
@@ -87,14 +85,15 @@ type Rules struct {
 	// HandOver is how long after its beginning a delivery may hold up the new owner of its partition.
 	// 0 means five minutes.
 	HandOver time.Duration
-	// Order must be the group's order, and a new group gets it. [Order] has the default.
+	// Order must be the group's order, and a new group gets it. The default is the group's order, and [ByKey] for a new
+	// group; see [Order].
 	Order Order
 }
 
-// JoinWith is [Broker.Join] for a new member that has rules. In [Consumer.Next], the member may
-// settle a record with [Fail], and the broker decides between another attempt and a dead letter.
-// If a partition moves between members with rules, the old owner still settles the record that it has
-// taken with Next, and the new owner waits for that. The member keeps its rules until it leaves.
+// JoinWith is low-level: it is [Broker.Join] for a new member that has rules. In [Consumer.Next], the member may settle
+// a record with [Fail], and the broker decides between another attempt and a dead letter. If a partition moves between
+// members with rules, the old owner still settles the record that it has taken with Next, and the new owner waits for
+// that. The member keeps its rules until it leaves.
 //
 // It fails like Join, and with [broker.ErrInvalidArgument] if a rule is out of range, or the group
 // has another order or already has a member of this name.
@@ -145,9 +144,9 @@ func (b *Broker) joinInOrder(
 	return c, added, err
 }
 
-// JoinNew is [Topic.Join] for a name that is not in the group yet; otherwise it fails with
-// [broker.ErrInvalidArgument]. The consumer stands only for this member, and never for a later
-// member with the same name, so it cannot join again. If JoinNew fails on a cluster, no member remains.
+// JoinNew is low-level: it is [Topic.Join] for a name that is not in the group yet; otherwise it fails with
+// [broker.ErrInvalidArgument]. The consumer stands only for this member, and never for a later member with the same
+// name, so it cannot join again. If JoinNew fails on a cluster, no member remains.
 func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	c, err := t.consumer(group, member)
 	if err != nil {
@@ -170,10 +169,9 @@ func (c *Consumer) joinNew(ctx context.Context, rules *base.Rules) (base.Added, 
 	return c.local.JoinNew(rules)
 }
 
-// Leave removes the member from the group, divides the partitions among the
-// remaining members as [Broker.Join] does, and returns true. It returns false if
-// the group or the member does not exist. The group keeps its progress, even
-// without members.
+// Leave is low-level: it removes the member from the group, divides the partitions among the remaining members as
+// [Broker.Join] does, and returns true. It returns false if the group or the member does not exist. The group keeps its
+// progress, even without members.
 //
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or a
 // name is malformed, and with [broker.ErrClosed] after [Broker.Close].

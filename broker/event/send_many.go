@@ -68,13 +68,14 @@ func (t *Topic) SendManyWithReceipts(
 	return receipts, nil
 }
 
-// StartSendMany does the same as [Topic.SendMany], but does not wait: if there is no room, the batch
-// waits in a queue until you call [Sender.StopMany], which returns the result.
+// StartSendMany is low-level, for event loops and bindings: it does the same as [Topic.SendMany], but does not wait: if
+// there is no room, the batch waits in a queue until you call [Sender.StopMany], which returns the result.
 func (t *Topic) StartSendMany(records []ProducerRecord) (*Sender, error) {
 	return t.StartSendManyWithin(records, Forever)
 }
 
-// StartSendManyWithin is [Topic.StartSendMany] with the timeout of [Topic.StartSendWithin].
+// StartSendManyWithin is low-level, for event loops and bindings: it is [Topic.StartSendMany] with the timeout of
+// [Topic.StartSendWithin].
 func (t *Topic) StartSendManyWithin(records []ProducerRecord, timeout time.Duration) (*Sender, error) {
 	s, err := t.startSendMany(context.Background(), records, cmp.Or(timeout, shortestWait))
 	if err != nil {
@@ -83,7 +84,8 @@ func (t *Topic) StartSendManyWithin(records []ProducerRecord, timeout time.Durat
 	return new(s), nil
 }
 
-// StartSendManyWithin is [Topic.StartSendManyWithin] without a handle, like [Broker.StartSendWithin].
+// StartSendManyWithin is low-level, for event loops and bindings: it is [Topic.StartSendManyWithin] without a handle,
+// like [Broker.StartSendWithin].
 func (b *Broker) StartSendManyWithin(topic string, records []ProducerRecord, timeout time.Duration) (*Sender, error) {
 	t, err := b.topicForCall(topic)
 	if err != nil {

@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// A Sender sends a record or a batch for programs that must not wait in a call; others call [Broker.Send] or
-// [Broker.SendMany]. The broker publishes as soon as there is room, unless the sender was stopped before.
+// A Sender is low-level, for event loops and bindings: it sends a record or a batch for programs that must not wait in
+// a call; others call [Broker.Send] or [Broker.SendMany]. The broker publishes as soon as there is room, unless the
+// sender was stopped before.
 type Sender struct {
 	receipt Receipt      // of a single record that had room at once
 	queued  queuedSender // nil for such a record

@@ -1,8 +1,16 @@
 // Package eventbroker opens an event broker in memory, in a file or on a cluster. Start here:
 //
 //	b, err := eventbroker.At(ctx, "orders.db", eventbroker.Options{})
+//	_, err = b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
+//	_, err = b.Send(ctx, "orders", "book", event.SendOptions{Key: "ann", ID: "order-1"})
+//	billing, err := b.Serve("orders", "billing", bill, event.ServeOptions{Workers: 10})
+//	err = event.Run(ctx, billing)
 //
-// Package event describes the calls of the broker. A program links NATS only if it asks for clusters, with this import:
+// The records of a key are handled in order. If the handler bill returns an error, its record is retried for an hour,
+// and then becomes a dead letter. [github.com/eventbroker/eventbroker/broker/event] has the whole program, the other
+// everyday calls, and an example for each task.
+//
+// A program links NATS only if it asks for clusters, with this import:
 //
 //	import _ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 package eventbroker
@@ -30,9 +38,10 @@ import (
 // services retry a failing record for an hour. [event.Broker.Backup] works in every home. ctx only limits the wait for
 // a cluster.
 //
-// At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from an existing broker's value,
-// or if the address looks mistyped, such as "memory" or "host:4222". For a file with such a name, write "./memory".
-// It also fails like [file.Open], or like Connect of package natscluster.
+// At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from an existing broker's value, or
+// if the address looks mistyped, such as "memory" or "host:4222". For a file with such a name, write "./memory". It
+// also fails like [file.Open], or like Connect of package natscluster: at once with [broker.ErrUnreachable] if no
+// server accepts the connection.
 func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 	a, err := addresses.ParseStrictly(address)
 	if err != nil {

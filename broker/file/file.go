@@ -3,6 +3,8 @@
 //
 //	b, err := file.Open("orders.db", file.Options{})
 //
+// Prefer eventbroker.At, which opens the same file. A broker from [Open] has the order and the retries of [event.New].
+//
 // A call that has returned survives the death of any process. With [Options.Sync] it also survives a
 // loss of power, and with [Options.SyncSends] a send does.
 // The members of a dead process leave their groups within a fraction of a second.

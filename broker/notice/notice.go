@@ -1,5 +1,5 @@
-// Package notice has the entries that brokers and services want logged. The library decides what an
-// entry says, and each language writes it to its usual log. Only bindings need this package.
+// Package notice is for the bindings of other languages. It has the entries that brokers and services want logged. The
+// library decides what an entry says, and each language writes it to its usual log.
 package notice
 
 import (

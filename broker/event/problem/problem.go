@@ -1,5 +1,5 @@
-// Package problem finds what an operator should look at (EX-56), for event.Broker.Problems and for package admin. It is
-// not for users.
+// Package problem is for packages event and admin; programs call event.Broker.Problems. It finds what an operator
+// should look at (EX-56).
 package problem
 
 import (

@@ -1,5 +1,5 @@
-// Package service has the rules of services and loops for all languages: how a worker starts, stops
-// and waits, and what is logged. Programs use Serve and Consume of package event instead.
+// Package service is for the bindings of other languages. It has the rules of services and loops for all languages: how
+// a worker starts, stops and waits, and what is logged. Programs use Serve and Consume of package event instead.
 //
 // A [Service] has no workers and calls no handler. A binding runs threads that repeat [Service.Next],
 // report failures, and write the entries that calls return to the language's log. One more thread repeats

@@ -1,7 +1,6 @@
-// Package engine is the part of the pub-sub broker that all languages share. It
-// does not call handlers. Instead, the host (package pubsub, or the binding of
-// another language) takes a [Delivery] from a [Worker] or a [Walk], calls the
-// handler on one of its threads, and reports the result with [Delivery.Settle].
+// Package engine is low-level: it is the part of the pub-sub broker that all languages share. It does not call
+// handlers. Instead, the host (package pubsub, or the binding of another language) takes a [Delivery] from a [Worker]
+// or a [Walk], calls the handler on one of its threads, and reports the result with [Delivery.Settle].
 //
 // Programs use package pubsub instead. They need this package only to implement
 // a [Journal] of their own.

@@ -18,7 +18,7 @@ import (
 
 // packages are the public ones.
 var packages = []string{"broker", "broker/event", "broker/message", "broker/pubsub", "broker/pubsub/disk", "broker/assign",
-	"broker/cluster", "broker/cluster/natscluster"}
+	"broker/cluster", "broker/cluster/natscluster", "broker/eventbroker"}
 
 // Checks that names in brackets are links: go doc shows a broken one with its brackets.
 func TestGoDoc_Links(t *testing.T) {
@@ -38,6 +38,25 @@ func TestGoDoc_Links(t *testing.T) {
 		}
 	}
 	assert.NotZero(t, links)
+}
+
+// The overview of package event has a whole program, because go doc shows no examples. Shorter overviews have its calls.
+func TestGoDoc_FirstProgram(t *testing.T) {
+	t.Parallel()
+	firstCode := func(folder string) string {
+		shown := documented(t, folder)
+		for _, block := range shown.Parser().Parse(shown.Doc).Content {
+			if code, is := block.(*comment.Code); is {
+				return code.Text
+			}
+		}
+		return ""
+	}
+	calls := firstCode("broker")
+	assert.Equal(t, calls, firstCode("broker/eventbroker"))
+	text := firstCode("broker/event") + "func _(ctx context.Context) {\n" + calls + "_ = err\n}\n"
+	const prints = "billed ann book"
+	checkGo(t, []program{{name: "overview", where: "broker/event/doc.go", text: text, prints: prints, stop: prints}})
 }
 
 var bracketed = regexp.MustCompile(`\[\*?[A-Za-z]+(\.[A-Za-z]+)*\]`)
