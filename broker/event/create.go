@@ -18,8 +18,8 @@ type CreateOptions struct {
 }
 
 // CreateWith creates the topic and the groups that are missing, at one instant, and reports whether the topic was new.
-// Call it each time a program starts. The topic keeps each record until all its groups have handled it. A new group is
-// ordered [ByKey] (see [Order]), and a group that exists stays as it is.
+// Call it each time a program starts. The topic keeps each record until all its groups have handled it. A new group
+// gets the default [Order], which is [ByKey] with eventbroker.At. A group that exists stays as it is.
 //
 // It fails and warns like [Broker.Create], and also warns like [Broker.CreateGroup].
 func (b *Broker) CreateWith(topic string, o CreateOptions) (bool, error) {

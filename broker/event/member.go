@@ -85,8 +85,8 @@ type Rules struct {
 	// HandOver is how long after its beginning a delivery may hold up the new owner of its partition.
 	// 0 means five minutes.
 	HandOver time.Duration
-	// Order must be the group's order, and a new group gets it. The default is the group's order, and [ByKey] for a new
-	// group; see [Order].
+	// Order must be the group's order, and a new group gets it. With At, the default is the group's order, and [ByKey]
+	// for a new group; see [Order].
 	Order Order
 }
 
