@@ -29,6 +29,7 @@ func isRejection(err error) bool {
 		if visited > mostWrapped {
 			return false
 		}
+		//nolint:errorlint // this function unwraps
 		if custom, ok := err.(interface{ Is(error) bool }); err == ErrReject || ok && custom.Is(ErrReject) {
 			return true
 		}
