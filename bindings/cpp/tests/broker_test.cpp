@@ -17,6 +17,12 @@ using eventbroker::HeldRecord;
 using eventbroker::Logger;
 using Level = Logger::Level;
 
+constexpr auto consumes = [](auto &&b) -> decltype(void(std::forward<decltype(b)>(b).consume("t", "g"))) {};
+static_assert(std::is_invocable_v<decltype(consumes), Broker &> && !std::is_invocable_v<decltype(consumes), Broker>);
+
+constexpr auto misplaces_a_header = [](auto &b) -> decltype(void(b.send("t", "x", {"name", "value"}))) {};
+static_assert(!std::is_invocable_v<decltype(misplaces_a_header), Broker &>);
+
 TEST(Broker, TakesAPath) {
     const fs::path folder = fs::temp_directory_path() / ("broker-" + std::to_string(std::random_device()()));
     fs::create_directory(folder);
@@ -36,10 +42,10 @@ TEST(Broker, RefusesNullAndOverflow) {
     Broker broker = Broker::at("memory:");
     broker.create("t");
     const char *null = nullptr;
-    EXPECT_TRUE(refuses("id", [&] { broker.send("t", "x", {"key", null}); }));
-    EXPECT_TRUE(refuses("payload", [&] { broker.send("t", null, {"key", "id"}); }));
+    EXPECT_TRUE(refuses("id", [&] { broker.send("t", "x", {"key", {}, null}); }));
+    EXPECT_TRUE(refuses("payload", [&] { broker.send("t", null, {"key", {}, "id"}); }));
     EXPECT_THROW(broker.send("t", "x", {null}), std::invalid_argument);
-    EXPECT_THROW(broker.send("t", "x", {null, "id"}), std::invalid_argument);
+    EXPECT_THROW(broker.send("t", "x", {null, {}, "id"}), std::invalid_argument);
     EXPECT_TRUE(refuses("workers", [&] { return broker.serve("t", "g", [](const HeldRecord &) {}, {UINT64_MAX}); }));
 }
 
@@ -98,6 +104,21 @@ TEST(Logger, FollowsAnotherButNeverJoinsIt) {
     }
 }
 
+TEST(Logger, MayShareALockWithTheCaller) {
+    std::mutex output;
+    int lines = 0;
+    {
+        const Logger logger([&](Level, std::string_view) {
+            const std::lock_guard guard(output);
+            ++lines;
+        });
+        const std::lock_guard guard(output);
+        lose_a_record();
+        lose_a_record();
+    }
+    EXPECT_EQ(lines, 2);
+}
+
 TEST(Logger, LeavesToStandardErrorWhatItCannotTake) {
     GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
     const auto program = [] {
@@ -108,6 +129,7 @@ TEST(Logger, LeavesToStandardErrorWhatItCannotTake) {
         ask_for_unknown_group();
         static const Logger exiting([](Level, std::string_view) { std::exit(3); });
         lose_a_record();
+        std::this_thread::sleep_for(hang_limit);
     };
     EXPECT_EXIT(program(), testing::ExitedWithCode(3), "records were not handled.*\n.*biling");
 }

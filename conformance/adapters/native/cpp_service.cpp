@@ -109,8 +109,8 @@ std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) {
     }
     const auto promise = std::make_shared<std::promise<void>>();
     const auto handler = [follow = job.handler, promise](const HeldRecord &record) { follow(convert(record)); };
-    return std::make_shared<CppService>(Broker::from_handle(broker).serve(job.topic, job.group, handler, options),
-                                        promise->get_future());
+    Broker borrowed = Broker::from_handle(broker);
+    return std::make_shared<CppService>(borrowed.serve(job.topic, job.group, handler, options), promise->get_future());
 }
 
 void run_services(const std::vector<std::shared_ptr<Started>> &services) {
@@ -124,8 +124,8 @@ void run_services(const std::vector<std::shared_ptr<Started>> &services) {
 void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
     auto options = read_options<Broker::ConsumeOptions>(job.options);
     read_option(job.options, "timeout", options.timeout);
-    const std::shared_ptr<Records> records(
-        new Records(Broker::from_handle(broker).consume(job.topic, job.group, options)));
+    Broker borrowed = Broker::from_handle(broker);
+    const std::shared_ptr<Records> records(new Records(borrowed.consume(job.topic, job.group, options)));
     announce([weak = std::weak_ptr(records)] {
         if (const std::shared_ptr<Records> running = weak.lock()) {
             running->stop();

@@ -144,9 +144,11 @@ class Broker : public EventBroker {
     /// and then becomes a dead letter. Other keys go on meanwhile. A handler with a result does not compile, because
     /// its record would be acknowledged even after `return false`, or before a future is ready.
     ///
+    /// A temporary Broker has neither serve() nor consume(), because its destructor would end them at once.
+    ///
     /// Throws std::system_error if the system has no thread left.
     template <typename Handler>
-    [[nodiscard]] Service serve(Text topic, Text group, Handler handler, ServeOptions options = {}) {
+    [[nodiscard]] Service serve(Text topic, Text group, Handler handler, ServeOptions options = {}) & {
         static_assert(std::is_invocable_v<Handler &, const HeldRecord &>, "a handler takes a const HeldRecord &");
         static_assert(std::is_void_v<std::invoke_result_t<Handler &, const HeldRecord &>>,
                       "the handler's result would be dropped: return nothing, throw to fail, and wait for a future");
@@ -154,7 +156,7 @@ class Broker : public EventBroker {
     }
 
     /// Joins the group as a new member, and returns a loop over its records. EventBroker::consume describes it.
-    [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) {
+    [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) & {
         return EventBroker::consume(topic, group, detail::plain_options(options));
     }
 

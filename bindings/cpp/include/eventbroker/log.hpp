@@ -2,69 +2,25 @@
 #pragma once
 
 #include <eventbroker.h>
-#include <eventbroker/system.hpp>
+#include <eventbroker/log_queue.hpp>
 
 #include <algorithm>
 #include <cstdint>
-#include <functional>
 #include <iostream>
-#include <mutex>
-#include <new>
 #include <string_view>
 
 namespace eventbroker::detail {
 
-/// Knows the function of the Logger, if there is one.
-class EVENTBROKER_VISIBLE LogTarget {
-  public:
-    using Write = std::function<void(const eb_log &)>;
-
-    /// Whether this thread is in the function, and so holds the mutex.
-    static inline thread_local bool is_writing = false;
-
-    /// Returns false if there is a function already. The function must live until detach().
-    bool attach(const Write &function) {
-        const std::lock_guard guard(mutex_);
-        if (write_ != nullptr) {
-            return false;
-        }
-        write_ = &function;
-        return true;
+/// Writes the line in one piece, because other threads may print, too. It allocates no memory.
+inline void print_entry(const eb_log &entry) noexcept {
+    constexpr std::string_view prefix = "eventbroker: ";
+    char line[prefix.size() + EB_LOG_SIZE];
+    char *end = std::copy_n(entry.text, entry.len, std::copy(prefix.begin(), prefix.end(), line));
+    *end++ = '\n';
+    try {
+        std::cerr.write(line, end - line);
+    } catch (...) { // there is no other place to report the error
     }
-
-    /// Waits for a call of the function on another thread.
-    void detach() noexcept {
-        const std::lock_guard guard(mutex_);
-        write_ = nullptr;
-    }
-
-    /// Returns whether the function has taken the entry.
-    bool write(const eb_log &entry) noexcept {
-        const std::lock_guard guard(mutex_);
-        if (write_ == nullptr || is_writing) {
-            return false;
-        }
-        bool is_taken = true;
-        is_writing = true;
-        try {
-            (*write_)(entry);
-        } catch (...) {
-            is_taken = false;
-        }
-        is_writing = false;
-        return is_taken;
-    }
-
-  private:
-    std::recursive_mutex mutex_; // guards write_; held during its call
-    const Write *write_ = nullptr;
-};
-
-/// Returns the target of the process. It is never destroyed, because static brokers and overdue handlers log late.
-EVENTBROKER_VISIBLE inline LogTarget &log_target() noexcept {
-    alignas(LogTarget) static unsigned char memory[sizeof(LogTarget)];
-    static LogTarget *const target = ::new (memory) LogTarget;
-    return *target;
 }
 
 /// Receives the log entry of one call, and prints it in its destructor. Pass Log().entry() to the call.
@@ -74,26 +30,14 @@ class Log {
     Log(const Log &) = delete;
     Log &operator=(const Log &) = delete;
     ~Log() {
-        if (entry_.level != EB_LOG_NONE && !log_target().write(entry_)) {
-            print();
+        if (entry_.level != EB_LOG_NONE && !log_queue().add(entry_)) {
+            print_entry(entry_);
         }
     }
 
     [[nodiscard]] eb_log *entry() noexcept { return &entry_; }
 
   private:
-    /// Writes the line in one piece, because other threads may print, too. It allocates no memory.
-    void print() const noexcept {
-        constexpr std::string_view prefix = "eventbroker: ";
-        char line[prefix.size() + EB_LOG_SIZE];
-        char *end = std::copy_n(entry_.text, entry_.len, std::copy(prefix.begin(), prefix.end(), line));
-        *end++ = '\n';
-        try {
-            std::cerr.write(line, end - line);
-        } catch (...) { // there is no other place to report the error
-        }
-    }
-
     eb_log entry_;
 };
 

@@ -6,6 +6,7 @@
 #include <eventbroker.h>
 #include <eventbroker/error.hpp>
 #include <eventbroker/log.hpp>
+#include <eventbroker/log_queue.hpp>
 #include <eventbroker/system.hpp>
 
 #include <cstddef>
@@ -18,10 +19,13 @@
 namespace eventbroker {
 
 /// While a Logger exists, its function gets the log entries of all brokers, which otherwise go to standard error.
-/// Create it before the brokers, because opening and closing log, too. A process has at most one Logger.
+/// Create it in main, before the brokers, because opening and closing log, too. A process has at most one Logger.
 ///
-/// The function gets one line at a time, without a line end, on any thread. It must not call the library. A line goes
-/// to standard error if the function throws, or if 64 lines from the library's own threads are waiting for it.
+/// The function gets one line at a time, without a line end, on the Logger's own thread. A call that logs waits at most
+/// 10 ms for it. So if the process ends without the destructor, a slow function misses the last lines.
+///
+/// A line goes to standard error if the function throws or is too far behind: by 1,024 lines, or by 64 from the
+/// library's own threads. So does the warning about a broker that is still open when the process ends.
 ///
 /// On Windows, the calls of another DLL still print their entries, because DLLs do not share the Logger.
 class Logger {
@@ -30,19 +34,18 @@ class Logger {
 
     /// Throws std::invalid_argument if the function is empty or another Logger exists, and std::system_error if the
     /// system has no thread left.
-    [[nodiscard]] explicit Logger(std::function<void(Level, std::string_view)> function) {
+    [[nodiscard]] explicit Logger(std::function<void(Level, std::string_view)> function)
+        : function_(std::move(function)) {
         detail::require_abi(eb_abi_version());
-        if (!function) {
+        if (!function_) {
             detail::refuse("logger", "is empty");
         }
-        write_ = [function = std::move(function)](const eb_log &entry) {
-            function(level_of(entry), {entry.text, static_cast<std::size_t>(entry.len)});
-        };
-        if (!detail::log_target().attach(write_)) {
+        if (!detail::log_queue().open()) {
             detail::refuse("logger", "another Logger exists");
         }
         try {
-            detail::check(eb_next_log(EB_PROCESS_LOG, 0, detail::Log().entry())); // begins to queue the entries
+            detail::check(eb_next_log(EB_PROCESS_LOG, 0, detail::Log().entry())); // begins to keep the entries
+            writer_ = std::thread([this] { detail::log_queue().write_all([this](const eb_log &e) { write(e); }); });
             reader_ = std::thread(detail::print_entries, EB_PROCESS_LOG, -1);
         } catch (...) {
             end();
@@ -65,24 +68,38 @@ class Logger {
         }
     }
 
+    void write(const eb_log &entry) const noexcept {
+        try {
+            function_(level_of(entry), {entry.text, static_cast<std::size_t>(entry.len)});
+        } catch (...) {
+            detail::print_entry(entry);
+        }
+    }
+
     void end() noexcept {
-        if (process_.is_forked()) {
-            ::new (std::nothrow) std::thread(std::move(reader_)); // the thread does not exist in this process
+        if (process_.is_forked()) { // the threads do not exist in this process
+            ::new (std::nothrow) std::pair(std::move(reader_), std::move(writer_));
             return;
         }
         detail::print_entries(EB_PROCESS_LOG, 0);
         eb_next_log(EB_PROCESS_LOG, 0, nullptr); // ends the reader
-        if (detail::LogTarget::is_writing) {     // the function has called exit(), and the reader may wait for it
-            reader_.detach();
-        } else if (reader_.joinable()) {
+        if (reader_.joinable()) {
             reader_.join();
         }
-        detail::log_target().detach();
+        detail::log_queue().close();
+        if (writer_.get_id() == std::this_thread::get_id()) { // the function has called exit()
+            writer_.detach();
+        } else if (writer_.joinable()) {
+            writer_.join();
+        }
+        detail::log_queue().write_all(detail::print_entry); // entries are left only if no writer has finished
+        detail::log_queue().release();
     }
 
-    detail::LogTarget::Write write_;
+    const std::function<void(Level, std::string_view)> function_;
     const detail::Process process_{};
-    std::thread reader_; // takes the entries that belong to no call
+    std::thread reader_; // adds the entries that belong to no call to the queue
+    std::thread writer_; // calls the function
 };
 
 } // namespace eventbroker

@@ -27,11 +27,11 @@ struct SendOptions {
     /// Any string that says what the record is about. The records of a key are handled in order.
     std::optional<Key> key{};
 
+    /// Data beside the payload, for example {{"traceparent", trace}}.
+    std::vector<Header> headers{}; // before id, so that a misplaced {"name", "value"} does not compile
+
     /// Any string of at most 256 bytes. If the topic remembers the id, the record is a duplicate, and nothing changes.
     std::optional<Key> id{};
-
-    /// Data beside the payload, for example {{"traceparent", trace}}.
-    std::vector<Header> headers{};
 
     /// Delays the record by this time, up to 3,650 days, or until not_before. Set at most one of them. The record never
     /// waits for room, and has the offset delayed_offset. Later records overtake it, also those of its key.
