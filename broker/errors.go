@@ -42,7 +42,7 @@ var (
 	// changed nothing. An [*UnreachableError] has the cause.
 	ErrUnreachable = errors.New("unreachable")
 
-	// ErrUnknownOutcome means that the cluster did not answer in time. The call takes effect
+	// ErrUnknownOutcome means that a cluster or a locked file did not answer in time. The call takes effect
 	// before all later calls of this connection, or never.
 	ErrUnknownOutcome = errors.New("unknown outcome")
 

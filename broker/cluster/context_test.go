@@ -58,6 +58,19 @@ func TestContext_EndsCallsInAnOutage(t *testing.T) {
 	}
 }
 
+func TestContext_HidesNoLostSettlement(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		member := join(b, "m")
+		c.cut.Store(true)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		_, err := member.Next(ctx, []event.Settlement{{Delivery: 1, Outcome: event.Ack}}, 1)
+		assert.True(t, remote.IsOutage(err), err)
+		assert.NotErrorIs(t, err, context.DeadlineExceeded)
+	})
+}
+
 func TestContext_EndsAMoveInAnOutage(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.connect(Options{})

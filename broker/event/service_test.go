@@ -302,7 +302,7 @@ func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
 	}
 }
 
-// Stop waits in no handler, but Wait does in the handler of another service.
+// Stop and Drain wait in no handler, but Wait does in the handler of another service.
 func TestService_InTheHandlerOfAnotherService(t *testing.T) {
 	logged(t)
 	bubble.Test(t, func(t *testing.T) {
@@ -314,7 +314,7 @@ func TestService_InTheHandlerOfAnotherService(t *testing.T) {
 		}, ServeOptions{})
 		synctest.Wait()
 		s := serve(t, newTopic(t, 1), func(ctx context.Context, _ *HeldRecord) error {
-			assert.Empty(t, slow.Stop(ctx))
+			assert.Empty(t, append(slow.Drain(ctx), slow.Stop(ctx)...))
 			assert.Zero(t, time.Since(began))
 			return slow.Wait(ctx)
 		}, ServeOptions{})

@@ -262,8 +262,7 @@ def test_stop_returns_a_late_record_once(broker: EventBroker) -> None:
     gate.open.set()
 
 
-@pytest.mark.parametrize("method", ["stop", "drain"])
-def test_stop_in_a_handler_waits_for_the_other_handlers(broker: EventBroker, method: str) -> None:
+def test_stop_in_a_handler_waits_for_the_other_handlers(broker: EventBroker) -> None:
     gate = Gate()
     late = []
 
@@ -272,7 +271,7 @@ def test_stop_in_a_handler_waits_for_the_other_handlers(broker: EventBroker, met
             return gate(record)
         gate.until(1)
         eventually(lambda: services)
-        return late.append(getattr(services[0], method)(0.01))
+        return late.append(services[0].stop(0.01))
 
     services: list[Service] = []
     services.append(broker.serve("t", "g", handle, workers=2))
@@ -314,22 +313,27 @@ def test_a_copy_of_the_context_of_a_handler_is_no_handler(broker: EventBroker, m
     assert late == gate.records[:1]
 
 
-def test_blocking_calls_do_not_wait_in_an_async_handler(broker: EventBroker) -> None:
-    """The handler of the other service needs the same event loop."""
+@pytest.mark.parametrize("kind", ["plain", "async"])
+def test_handlers_do_not_drain_another_service(broker: EventBroker, kind: str) -> None:
+    """In any handler drain is stop. An async handler waits neither in stop nor in wait."""
     gate = Gate()
     results = []
     other = broker.serve("t", "h", gate.wait)
     gate.until(1)
 
-    async def handle(_: HeldRecord) -> None:
+    def handle(_: HeldRecord) -> None:
+        results.append((len(other.drain(0 if kind == "plain" else None)), other.running))
+
+    async def ahandle(record: HeldRecord) -> None:
         with pytest.raises(TimedOutError):
             other.wait()
-        results.append((other.drain(), other.running, other.stop()))
+        assert other.stop() == []
+        handle(record)
 
-    with broker.serve("t", "g", handle) as service:
+    with broker.serve("t", "g", handle if kind == "plain" else ahandle) as service:
         service.wait_idle(HANG)
     gate.open.set()
-    assert results == [([], False, [])] * 4
+    assert results == [(1 if kind == "plain" else 0, False)] + [(0, False)] * 3
 
 
 @pytest.mark.alone

@@ -29,9 +29,6 @@
 // steady_find, long_repairs and key_progress to an adapter's hello when its broker follows these clauses.
 // Replace a copy of that release's cases; kitReleases lists those that demand wrong results.
 //
-// In Go and Python, drain only stopped if a handler or callback of another service called it (SV-06). Add handler_drain
-// to an adapter's hello when it waits there.
-//
 // The reason for an exception lacked its cause and its place (SV-02). A program that compares such a reason must
 // compare its beginning. An adapter for the kit needs no change.
 //

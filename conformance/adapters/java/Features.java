@@ -76,8 +76,7 @@ final class Features {
             "retry_for",
             "run",
             "problems",
-            "worker_log",
-            "handler_drain");
+            "worker_log");
 
     private Features() {}
 }

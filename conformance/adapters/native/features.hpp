@@ -77,7 +77,6 @@ inline const char *const features[] = {
     "run",
     "problems",
     "worker_log",
-    "handler_drain",
 };
 // clang-format on
 

@@ -73,5 +73,4 @@ FEATURES = (
     "run",
     "problems",
     "worker_log",
-    "handler_drain",
 )

@@ -73,7 +73,6 @@ var affectedBy = map[string][]string{
 	surface.RedeliveredIDs: {surface.ID},
 	surface.SteadyFind:     {surface.FindRecord},
 	surface.LongRepairs:    {surface.Next},
-	surface.HandlerDrain:   {surface.Services},
 }
 
 // deriveNeeds adds the features that the case uses. The file need not name them, so it stays

@@ -22,7 +22,6 @@ const (
 	Run          = "run"           // the operation run exists
 	Problems     = "problems"      // the operation problems exists
 	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
-	HandlerDrain = "handler_drain" // drain waits in a handler or callback of another service
 )
 
 // FirstFile is the name of the file in which a case begins.
@@ -31,7 +30,7 @@ const FirstFile = "first"
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends,
-	At, CreateWith, RetryFor, Run, Problems, WorkerLog, HandlerDrain,
+	At, CreateWith, RetryFor, Run, Problems, WorkerLog,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.

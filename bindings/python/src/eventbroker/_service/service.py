@@ -14,7 +14,7 @@ from eventbroker._calls import coroutines
 from eventbroker._calls.result import finish_in_thread
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.sleep import sleep_until_ready
-from eventbroker._calls.wait import find_deadline, repeat, slices
+from eventbroker._calls.wait import repeat, slices
 from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
 from eventbroker._native import abi, log
 from eventbroker._native.constants import (
@@ -30,9 +30,7 @@ from eventbroker._native.constants import (
     WOULD_WAIT,
 )
 from eventbroker._native.greenlets import find_greenlet_package
-from eventbroker._native.lazy import find_running_loop
 from eventbroker._native.owner import Owner
-from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration, check_timeout
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
@@ -129,24 +127,18 @@ class Service(BaseService[Payload], Owner):
 
         Use it at the end of a program, because the records that still wait would be lost with
         the process. Stop publishing first. If the time is over before, the service has stopped,
-        or full dead letters block the records, it logs how many are left. In a file or on a
-        cluster, use stop: the records remain, and other processes may go on publishing. If the
-        group is paused, drain logs a warning, and waits for resume.
-
-        It only stops if the caller would wait for itself, as a handler of the same group would.
-        So it does in any handler that is `async def`; use adrain there.
+        or full dead letters block the records, it logs how many are left. In a handler it only
+        stops. In a file or on a cluster, use stop: the records remain, and other processes may go
+        on publishing. If the group is paused, drain logs a warning, and waits for resume.
 
         The argument, the result and the errors are those of stop. If records may be left because
         the service has failed, it also raises the reason, like wait, unless the topic or group was
         deleted before the call. It raises DamagedError if damage holds up all remaining records.
         """
-        if not coroutines.inside.get() and find_worker() is None:
-            return self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=False)
-        end = find_deadline(timeout)
-        is_async = coroutines.inside.get() or find_running_loop() is not None
-        late = self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=is_async)
-        # If the drain could not wait, stop may still wait for the other handlers.
-        return late or self.stop(None if timeout is None else max(0, end - monotonic()))
+        if coroutines.inside.get() or find_worker() is not None:
+            self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left
+            return self.stop(timeout)
+        return self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=False)
 
     def close(self) -> None:
         """Stop without a time limit."""
