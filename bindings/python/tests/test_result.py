@@ -1,4 +1,4 @@
-"""What a handler leaves behind: context variables, and work that is not finished."""
+"""What a handler leaves behind: context variables, unfinished work, and returned failures."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import decimal
 import warnings
 from concurrent.futures import Future
 from contextvars import ContextVar, copy_context
+from functools import wraps
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -15,7 +16,7 @@ from handlers import HANG, place
 from eventbroker import EventBroker, PubSub
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Generator
+    from collections.abc import AsyncIterator, Generator, Iterator
 
 tenant: ContextVar[str] = ContextVar("tenant", default="nobody")
 
@@ -160,3 +161,114 @@ def test_serve_warns_once_of_returned_work(
         assert handle_all(broker, "serve", names["handle"]) == []
     found = [(one.filename, str(one.message).partition(",")[0]) for one in caught]
     assert found == ([(file, f"the handler handle returned {work}")] if work else [])
+
+
+def finished(result: object) -> Future[object]:
+    future: Future[object] = Future()
+    future.set_result(result)
+    return future
+
+
+class Refusal:
+    """An awaitable that is neither a coroutine nor a future."""
+
+    def __await__(self) -> Generator[None, None, bool]:
+        yield
+        return False
+
+
+async def refuse(_: object) -> bool:
+    return False
+
+
+async def reject_and_refuse(record: Any) -> bool:
+    return not await record.areject("no")
+
+
+async def refuse_the_second(record: Any) -> bool | None:
+    if record.payload == "b":
+        return False
+    await record.aack()
+    return None
+
+
+@pytest.fixture
+def caught(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[warnings.WarningMessage]]:
+    """The warnings of the test, also about handlers that earlier tests have used."""
+    monkeypatch.setattr("eventbroker._calls.result._warned", set())
+    with warnings.catch_warnings(record=True) as found:
+        warnings.simplefilter("always")
+        yield found
+
+
+def name_results(caught: list[warnings.WarningMessage]) -> list[str]:
+    assert all((one.category, one.filename) == (RuntimeWarning, __file__) for one in caught)
+    return [str(one.message).partition(" returned ")[2].partition(",")[0] for one in caught]
+
+
+@pytest.mark.parametrize("how", ["serve", "aserve"])
+@pytest.mark.parametrize(
+    ("handler", "results", "dead_letters"),
+    [
+        (lambda _: False, ["False"], 0),
+        (refuse, ["False"], 0),
+        (refuse_the_second, ["False"], 0),
+        (lambda _: asyncio.sleep(0, result=False), ["False"], 0),
+        (lambda _: Refusal(), ["False"], 0),
+        (lambda record: record.revoked, ["False"], 0),
+        (lambda record: ValueError(record.payload), ["an exception"], 0),
+        (lambda _: ValueError, ["an exception"], 0),
+        (lambda record: record.offset > 0 and ValueError(), ["False", "an exception"], 0),
+        (lambda record: [True, 0, ""][record.offset], [], 0),
+        (lambda record: record.ack() and record.ack(), [], 0),
+        (lambda record: record.retry("no") and ValueError(), [], 3),
+        (reject_and_refuse, [], 3),
+    ],
+)
+def test_a_returned_failure_is_acknowledged_with_one_warning(
+    how: str, handler: Any, results: list[str], dead_letters: int, caught: Any
+) -> None:
+    with EventBroker.at("memory:") as broker:
+        broker.create("t")
+        assert len(handle_all(broker, how, handler)) == dead_letters
+        assert broker.inspect("t").groups[0].lag == 0
+    assert name_results(caught) == results
+
+
+@pytest.mark.parametrize(("how", "result"), [("serve", "a future"), ("aserve", "False")])
+def test_a_future_with_false(broker: EventBroker, how: str, result: str, caught: Any) -> None:
+    assert handle_all(broker, how, lambda _: finished(result=False)) == []
+    assert name_results(caught) == [result]
+
+
+@pytest.mark.parametrize("how", ["serve", "aserve"])
+def test_false_gets_no_warning_from_a_callback_or_for_a_revoked_record(
+    broker: EventBroker, how: str, caught: Any
+) -> None:
+    def handle(record: Any) -> bool:
+        if record.offset == 0:
+            raise ValueError
+        broker.seek("t", "g", 0, record.offset + 1)
+        return not record.revoked
+
+    callbacks = dict.fromkeys(("on_assigned", "on_revoked", "on_error"), lambda *_: False)
+    assert len(handle_all(broker, how, handle, **callbacks)) == 1
+    assert caught == []
+
+
+def test_handlers_with_one_decorator_each_get_a_warning(broker: EventBroker, caught: Any) -> None:
+    for handler in (refuse, refuse_the_second):
+        handle_all(broker, "serve", wraps(handler)(lambda record, inner=handler: inner(record)))
+    assert name_results(caught) == ["False"] * 2
+
+
+@pytest.mark.usefixtures("caught")
+@pytest.mark.parametrize("how", ["serve", "aserve"])
+def test_a_warning_that_raises_fails_no_record(
+    broker: EventBroker, how: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    reported: list[Exception] = []
+    monkeypatch.setattr("eventbroker._calls.result.report", reported.append)
+    warnings.simplefilter("error")
+    assert handle_all(broker, how, refuse) == []
+    assert [type(error) for error in reported] == [RuntimeWarning]

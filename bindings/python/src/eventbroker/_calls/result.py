@@ -1,4 +1,4 @@
-"""What a handler returns or raises: unfinished work, warnings about it, and exceptions as text."""
+"""What a handler returns or raises: unfinished work, warnings, and exceptions as text."""
 
 from __future__ import annotations
 
@@ -21,27 +21,27 @@ if TYPE_CHECKING:
 
 _MAX_REASON = 1024  # bytes that the library keeps, so no more characters are needed
 
-_warned: set[object] = set()  # code or names of handlers
+_warned: set[object] = set()  # handlers, each with the text of its warning
 
 
 @coroutine
 def call_in_task(
     context: Context, on_wait: Callable[[], object], function: Callable[..., object], *given: object
-) -> Generator[Any, Any, None]:
+) -> Generator[Any, Any, object]:
     """Call a handler of aserve, and await the work that it returns, all in the context.
 
     A task has a context of its own, too, but costs more than a record. on_wait is called before
-    each wait.
+    each wait. The result is that of the last work.
 
     Raises:
         TypeError: the handler has returned a generator.
     """
     result: Any = context.run(function, *given)
     while result is not None:
-        if type(result) is not CoroutineType and (result := _find_work(result)) is None:
-            return
-        work = result
-        step = result.send
+        work = result if type(result) is CoroutineType else _find_work(result)
+        if work is None:
+            break
+        step: Callable[[Any], object] = work.send
         sent = None
         while True:
             try:
@@ -58,6 +58,7 @@ def call_in_task(
             except BaseException as error:
                 step = work.throw
                 sent = error
+    return result
 
 
 def _find_work(result: Any) -> Coroutine[Any, Any, object] | None:
@@ -72,21 +73,44 @@ def _find_work(result: Any) -> Coroutine[Any, Any, object] | None:
 
 async def _await(work: Awaitable[object]) -> object:
     result = await work
-    return result if asyncio.isfuture(work) else None  # pools and clients return themselves
+    if asyncio.isfuture(work) or _name_failure(result):
+        return result
+    return None  # pools and clients return themselves
 
 
 def finish_in_thread(
     handler: object, result: object, admit: Admit, follow: Follow | None = None
-) -> None:
-    """Await what a handler of serve has returned, and warn of work that is left after that."""
+) -> object:
+    """Return the awaited result of a handler of serve, and warn if it is unfinished work."""
     if inspect.isawaitable(result):
         result = coroutines.run(result, admit, follow)
     if work := _name_work(result):
         text = f"returned {work}, but serve does not wait for it, and counts the call as a success"
-        try:
-            warn_about(handler, f"{text}: finish the work in the handler")
-        except RuntimeWarning as error:  # the user has turned warnings into exceptions
-            report(error)
+        _warn_without_raising(handler, f"{text}: finish the work in the handler")
+    return result
+
+
+def warn_of_failure(handler: object, result: object, record: object) -> None:
+    """Warn if the result means a failure, although the record will be acknowledged (SV-34)."""
+    if (failure := _name_failure(result)) and not hasattr(record, "_is_gone"):
+        text = f"returned {failure}, but its record is acknowledged"
+        hint = "to fail, raise an exception, or call record.retry() or record.reject()"
+        _warn_without_raising(handler, f"{text}: {hint}")
+
+
+def _name_failure(result: object) -> str:
+    """Return what kind of failure the result is, or ""."""
+    if result is False:
+        return "False"
+    kind: Any = result if type(result) is type else type(result)
+    return "an exception" if issubclass(kind, BaseException) else ""
+
+
+def _warn_without_raising(handler: object, text: str) -> None:
+    try:
+        warn_about(handler, text)
+    except Exception as error:  # for example, the user has turned warnings into exceptions
+        report(error)
 
 
 def _name_work(result: object) -> str:
@@ -114,14 +138,14 @@ def describe_error(error: BaseException) -> bytes:
 
 
 def warn_about(handler: Any, text: str) -> None:
-    """Warn once for each function, at its definition, because no caller of it is the user's."""
+    """Warn once for each function and text, at its definition, because no caller is the user's."""
     while isinstance(handler, partial):
         handler = handler.func
     code = getattr(handler, "__code__", None) or getattr(type(handler).__call__, "__code__", None)
     name = getattr(handler, "__qualname__", type(handler).__qualname__)
-    key = (code.co_filename, code) if code else name
+    file, line = (code.co_filename, code.co_firstlineno) if code else ("eventbroker", 0)
+    key = (file, code, name, text)  # functions with the same decorator differ only in their names
     if key in _warned:
         return
     _warned.add(key)
-    file, line = (code.co_filename, code.co_firstlineno) if code else ("eventbroker", 0)
     warnings.warn_explicit(f"the handler {name} {text}", RuntimeWarning, file, line)

@@ -1680,10 +1680,11 @@ class EventBroker(Broker[Payload]):
         """Call a handler with each record of a topic, on background threads.
 
         serve joins the group as a new member and returns. A record is acknowledged when the
-        handler returns; what it returns does not matter, but a future or a generator gets a
-        warning. If it raises an exception, the record is delivered again, as consume describes, and
-        the exception is logged as a warning of the logger "eventbroker". Each call begins with the
-        context variables that the caller of serve had.
+        handler returns, whatever it returns. So a future or a generator gets a RuntimeWarning,
+        once. So does False or an exception as the result, unless the handler has settled the
+        record. If the handler raises an exception, the record is delivered again, as consume
+        describes, and the exception is logged as a warning of the logger "eventbroker". Each call
+        begins with the context variables that the caller of serve had.
 
         In a group that is ordered by key, as a broker from at makes it, the workers handle
         different keys at the same time. Otherwise they share the partitions of the member, each of
@@ -1769,7 +1770,7 @@ class EventBroker(Broker[Payload]):
         A record is acknowledged when the handler has finished, and so has a coroutine, task or
         future that it returns. If it returns a generator, the attempt fails. A handler is cancelled
         when handler_timeout or the timeout of stop takes its record away. The service cannot see
-        a task that the handler only starts.
+        a task that the handler only starts. A result such as False gets the warning of serve.
 
         A handler that blocks holds up all the others, so they may exceed their handler_timeout.
         send, send_many and wait_idle warn if they block the event loop. A handler that hangs in

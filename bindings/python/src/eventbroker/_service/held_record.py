@@ -74,7 +74,7 @@ class HeldRecord(Held, Generic[Payload]):
     True
     """
 
-    __slots__ = ()
+    __slots__ = ("_is_gone",)  # unset until the user has settled the record, or found it revoked
     __match_args__ = ("topic", "partition", "offset", "payload", "attempt")
 
     def __init__(self, record: ConsumerRecord[Payload], member: Member) -> None:
@@ -216,7 +216,10 @@ class HeldRecord(Held, Generic[Payload]):
             text,
             len(text),
         )
-        return self._member.call(abi.event_service_settle, self._delivery, *settlement) == 1
+        was_held = self._member.call(abi.event_service_settle, self._delivery, *settlement) == 1
+        if outcome != "keep" or not was_held:
+            self._is_gone = True
+        return was_held
 
     _asettle = awaitable(_settle)
 

@@ -11,7 +11,7 @@ from math import inf
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
-from eventbroker._calls.result import finish_in_thread
+from eventbroker._calls.result import finish_in_thread, warn_of_failure
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import repeat, slices
@@ -259,9 +259,12 @@ class Service(BaseService[Payload], Owner):
             run = started.copy().run
             try:
                 if in_loop is not None:
-                    run(finish_in_thread, handler, in_loop.handle(), admit, in_loop.follow)
+                    work = in_loop.handle()
+                    returned = run(finish_in_thread, handler, work, admit, in_loop.follow)
+                    run(warn_of_failure, handler, returned, worker.record)
                 elif (returned := run(handler, record)) is not None:
-                    run(finish_in_thread, handler, returned, admit)
+                    returned = run(finish_in_thread, handler, returned, admit)
+                    run(warn_of_failure, handler, returned, record)
             except BaseException as error:  # SystemExit, too
                 if run(self._fail, EVENT_IN_HANDLER, worker.delivery, error):
                     run(self._call, worker, EVENT_IN_ON_ERROR, "on_error", worker.record, error)

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls.background_call import BackgroundCall, arun
 from eventbroker._calls.cancellation import with_on_cancel
-from eventbroker._calls.result import call_in_task
+from eventbroker._calls.result import call_in_task, warn_of_failure
 from eventbroker._calls.wait import this_thread
 from eventbroker._calls.worker import Worker, current
 from eventbroker._native import abi, log
@@ -239,13 +239,16 @@ class TaskService(BaseService[Payload]):
             context = self._context.copy()
             context.run(current.set, (worker, worker.delivery))
             try:
-                await call_in_task(context, on_wait, handler, record)
+                returned = await call_in_task(context, on_wait, handler, record)
             except BaseException as error:
                 if await self._report(context, EVENT_IN_HANDLER, worker, error):
                     await self._call(context, worker, EVENT_IN_ON_ERROR, "on_error", record, error)
                 break
             if self._is_aborted:
                 break
+            if returned is not None:
+                warn_of_failure(handler, returned, record)
+                returned = None  # an idle worker must not keep it alive
             worker.succeeded = worker.delivery
             worker.delivery = 0
             if not self._shares_tasks or cancelling():
