@@ -163,7 +163,9 @@ def test_the_defaults_in_the_signature_count_as_omitted() -> None:
         broker.create("t")
         bound = inspect.signature(broker.consume).bind("t", "g")
         bound.apply_defaults()
-        released = [bound.kwargs[name] for name in ("max_attempts", "jitter", "order")]
-        assert released == [3, False, "partition"]
+        released = {"max_attempts": 3, "max_backoff": 0, "jitter": False, "order": "partition"}
+        for name, value in released.items():
+            default = bound.kwargs[name]
+            assert (default, str(default), f"{default}") == (value, str(value), str(value))
         with broker.consume(*bound.args, **copy.deepcopy(bound.kwargs)):
             assert broker.details("t").groups[0].order == "key"

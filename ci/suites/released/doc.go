@@ -32,6 +32,9 @@
 // The reason for an exception lacked its cause and its place (SV-02). A program that compares such a reason must
 // compare its beginning. An adapter for the kit needs no change.
 //
+// Python's signatures showed defaults that a broker from at does not have; omittedInPython lists them. Only their repr
+// has changed.
+//
 // # Results of b75652c3 that were corrected
 //
 // In that release, a start by time skipped delayed records and those of publish (EX-47), a history dropped records

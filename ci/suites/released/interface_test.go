@@ -119,9 +119,32 @@ func TestAPI_Breaks(t *testing.T) {
 	}
 }
 
+// omittedInPython maps methods of EventBroker to the parameters whose defaults show as <omitted>. Up to d0a62878,
+// they showed their values, which must stay the same.
+var omittedInPython = map[string][]string{
+	"create_group":  {"order"},
+	"acreate_group": {"order"},
+	"join_with":     {"max_backoff", "hand_over", "order"},
+	"ajoin_with":    {"max_backoff", "hand_over", "order"},
+	"consume":       {"max_attempts", "max_backoff", "jitter", "order"},
+	"serve":         {"max_attempts", "max_backoff", "jitter", "order"},
+	"aserve":        {"max_attempts", "max_backoff", "jitter", "order"},
+}
+
 func TestInterface_Python(t *testing.T) {
 	t.Parallel()
-	compareAPIs(t, "bindings/python", func(t *testing.T, tr tree) api { return listPython(t, tr, "python3", "eventbroker") })
+	compareAPIs(t, "bindings/python", func(t *testing.T, tr tree) api {
+		listed := listPython(t, tr, "python3", "eventbroker")
+		for method, parameters := range omittedInPython {
+			for _, parameter := range parameters {
+				facts := listed[fmt.Sprintf("eventbroker.EventBroker.%s(%s)", method, parameter)]
+				for i, fact := range facts {
+					facts[i] = strings.Replace(fact, "default <omitted> ", "default ", 1)
+				}
+			}
+		}
+		return listed
+	})
 }
 
 func listPython(t *testing.T, tr tree, python, module string) api {

@@ -73,7 +73,14 @@ def describe_function(name: str, function: Callable[..., object]) -> Facts:
         if p.kind in (p.KEYWORD_ONLY, p.POSITIONAL_OR_KEYWORD):
             yield parameter, "keyword"
         if p.default is not p.empty:
-            yield parameter, "default " + re.sub(" at 0x[0-9a-f]+", "", repr(p.default))
+            yield parameter, "default " + describe_default(p.default)
+
+
+def describe_default(value: object) -> str:
+    """Return what help shows of a default, and the value that it hides."""
+    if repr(value) == "<omitted>":
+        return f"<omitted> {str(value)!r}" if isinstance(value, str) else f"<omitted> {value}"
+    return re.sub(" at 0x[0-9a-f]+", "", repr(value))
 
 
 if __name__ == "__main__":

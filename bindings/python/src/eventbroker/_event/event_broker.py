@@ -82,6 +82,7 @@ from eventbroker._values.results import (
 )
 from eventbroker._values.rules import (
     OMITTED_ATTEMPTS,
+    OMITTED_DURATION,
     OMITTED_JITTER,
     OMITTED_ORDER,
     encode_order,
@@ -709,9 +710,9 @@ class EventBroker(Broker[Payload]):
         *,
         max_attempts: int = 0,
         backoff: Duration = 0,
-        max_backoff: Duration = 0,
+        max_backoff: Duration = OMITTED_DURATION,
         jitter: bool = False,
-        hand_over: Duration = 0,
+        hand_over: Duration = OMITTED_DURATION,
         order: Order = OMITTED_ORDER,
     ) -> list[int]:
         """Low-level: join as a new member, with the rules that ConsumerRecord.fail follows.
@@ -725,10 +726,11 @@ class EventBroker(Broker[Payload]):
             member: the name of the new member.
             max_attempts: see consume. A retry in the last attempt also makes a dead letter.
             backoff: see consume.
-            max_backoff: where the doubling ends. 0 means 10 seconds, or backoff if that is longer.
+            max_backoff: where the doubling ends. Omitting it or 0 means 10 seconds, or backoff if
+                that is longer.
             jitter: whether each back-off is shortened by up to a half.
             hand_over: for how many seconds after its beginning a delivery may hold up a new owner,
-                up to 86,400. 0 means 300.
+                up to 86,400. Omitting it or 0 means 300.
             order: see create_group. By key, partitions have no owners, so the result is empty.
 
         Raises:
@@ -1582,7 +1584,7 @@ class EventBroker(Broker[Payload]):
         max_attempts: int = OMITTED_ATTEMPTS,
         backoff: Duration = 0.1,
         timeout: Duration | None = None,
-        max_backoff: Duration = 0,
+        max_backoff: Duration = OMITTED_DURATION,
         jitter: bool = OMITTED_JITTER,
         handler_timeout: Duration | None = None,
         order: Order = OMITTED_ORDER,
@@ -1640,8 +1642,8 @@ class EventBroker(Broker[Payload]):
             backoff: how many seconds a record waits after the first failed attempt. The time
                 doubles with each failure, up to max_backoff. Other keys or partitions go on.
             timeout: end the loop if no record comes for this many seconds. None means never.
-            max_backoff: where the doubling ends, from backoff through 86,400 seconds. 0 means 60
-                with a broker from at and otherwise 10, or backoff if that is longer.
+            max_backoff: where the doubling ends, from backoff through 86,400 seconds. Omitting it
+                or 0 means 60 with a broker from at and otherwise 10, or backoff if that is longer.
             jitter: whether each back-off is shortened by up to a half, which spreads the retries.
                 If you omit it, it is on with a broker from at, and otherwise off.
             handler_timeout: how many seconds the body may take for a record, from 0.001 through
@@ -1671,7 +1673,7 @@ class EventBroker(Broker[Payload]):
         on_assigned: OnPartitions | None = None,
         on_revoked: OnPartitions | None = None,
         on_error: OnError[Payload] | None = None,
-        max_backoff: Duration = 0,
+        max_backoff: Duration = OMITTED_DURATION,
         jitter: bool = OMITTED_JITTER,
         handler_timeout: Duration | None = None,
         order: Order = OMITTED_ORDER,
@@ -1701,8 +1703,9 @@ class EventBroker(Broker[Payload]):
                 loop. An attempt that is overdue before the package's loop runs it never starts.
             workers: how many records to handle at the same time, from 1 through 1,024.
             member: see consume.
-            retry_for: see consume.
-            max_attempts: see consume.
+            retry_for: see consume. With a broker from at, the default is an hour, unless you pass
+                max_attempts.
+            max_attempts: see consume. With a broker from at, the default is no limit.
             backoff: see consume.
             on_assigned: function that is called with a list of partitions when the member has
                 got them, on a thread of the service. It needs the order "partition", which a broker
@@ -1710,13 +1713,13 @@ class EventBroker(Broker[Payload]):
             on_revoked: the same when it has lost them, also at the end of the service.
             on_error: function that gets the record and the BaseException of a failed handler, in
                 place of the log. It may settle the record, which otherwise counts a failed attempt.
-            max_backoff: see consume.
-            jitter: see consume.
+            max_backoff: see consume. With a broker from at, the default is 60 seconds.
+            jitter: see consume. With a broker from at, the default is True.
             handler_timeout: how many seconds a handler may take, from 0.001 through 86,400. After
                 that, the attempt has failed, and another worker takes its place. An async handler
                 is cancelled; any other runs on, and can ask record.revoked. The service fails if
                 workers + 64 such handlers are still running. None or 0 means no limit.
-            order: see consume.
+            order: see consume. With a broker from at, a new group gets "key" by default.
             prefetch: how many records the service may take before a worker is free, from 0 through
                 1,024. It then also sends its acknowledgements together. That is faster in a file
                 and on a cluster, but more records come again after a crash. No effect in memory.
@@ -1752,7 +1755,7 @@ class EventBroker(Broker[Payload]):
         on_assigned: OnPartitions | None = None,
         on_revoked: OnPartitions | None = None,
         on_error: OnError[Payload] | None = None,
-        max_backoff: Duration = 0,
+        max_backoff: Duration = OMITTED_DURATION,
         jitter: bool = OMITTED_JITTER,
         handler_timeout: Duration | None = None,
         order: Order = OMITTED_ORDER,

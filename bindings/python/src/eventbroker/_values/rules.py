@@ -30,25 +30,35 @@ Order: TypeAlias = Literal["partition", "key"]
 Rules: TypeAlias = tuple[int, Duration, Duration, bool, Order]  # the arguments of encode_rules
 
 
-class _OmittedStr(str):
+class _Omitted:
+    """A default that the library chooses. Signatures show no value for it."""
+
+    __slots__ = ()
+
+    def __repr__(self) -> str:
+        return "<omitted>"
+
+
+class _OmittedStr(_Omitted, str):
     __slots__ = ()
 
 
-class _OmittedInt(int):
-    pass
+class _OmittedInt(_Omitted, int):
+    def __str__(self) -> str:
+        return repr(int(self))
 
 
-class _OmittedBool(int):  # bool can have no subclass
-    def __repr__(self) -> str:
+class _OmittedBool(_Omitted, int):  # bool can have no subclass
+    def __str__(self) -> str:
         return repr(bool(self))
 
 
-# The defaults that depend on the broker. Their types tell them from the caller's values, so that
-# the library can choose. Their values are what it chooses for a broker that is not from at, because
-# signatures show them, and programs may read them there.
+# Their types tell them from the caller's values. They equal the released defaults, because programs
+# may read these from a signature and compute with them.
 OMITTED_ORDER: Any = _OmittedStr("partition")
 OMITTED_ATTEMPTS: Any = _OmittedInt(3)
 OMITTED_JITTER: Any = _OmittedBool(0)
+OMITTED_DURATION: Any = _OmittedInt(0)
 
 
 def encode_rules(
@@ -101,4 +111,4 @@ def _encode_retry_for(retry_for: Duration | None) -> int:
 
 
 def _is_omitted(value: object) -> bool:
-    return type(value) in (_OmittedStr, _OmittedInt, _OmittedBool)
+    return isinstance(value, _Omitted)
