@@ -13,8 +13,10 @@ if TYPE_CHECKING:
 
 def test_a_missing_limit_is_none(broker: EventBroker) -> None:
     assert broker.retain("t", max_bytes=100)
+    assert not broker.retain("t", seconds=0, max_bytes=100)
     assert broker.history("t") == (None, 100, 0, 0, [0, 0], None)
     assert broker.retain("t", seconds=0)
+    assert not broker.retain("t", max_bytes=0)
     assert broker.history("t") == (None, None, 0, 0, [0, 0], None)
 
 

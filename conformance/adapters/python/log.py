@@ -1,11 +1,18 @@
-"""The log of a case: what the binding writes to its logger, and its warning at close."""
+"""The log of a case: what the binding writes to its logger, and its warning at close.
+
+Any other warning, and any exception that no caller gets, ends the adapter. A user would see them.
+"""
 
 import logging
+import os
 import re
+import sys
+import threading
 import time
+import traceback
 import warnings
 from collections.abc import Callable
-from typing import Any
+from typing import Any, NoReturn
 
 from forms import sleep
 
@@ -40,9 +47,20 @@ class Collector(logging.Handler):
 
 def keep_warning(message: Warning | str, *_: object, **__: object) -> None:
     """Add the entry that the warning of PubSub.close has in parentheses."""
-    entries.extend(re.findall(r"^closed before handlers got all messages \((.*)\)", str(message)))
+    found = re.match(r"closed before handlers got all messages \((.*)\)", str(message))
+    if found is None:
+        abort(message if isinstance(message, Warning) else Warning(message))
+    entries.append(found[1])
+
+
+def abort(error: BaseException | None) -> NoReturn:
+    """Print the error, and end the adapter from any thread, so that the case fails."""
+    traceback.print_exception(error)
+    os._exit(1)
 
 
 logging.getLogger("eventbroker").addHandler(Collector())
-warnings.simplefilter("always", RuntimeWarning)
+warnings.simplefilter("always")
 warnings.showwarning = keep_warning
+threading.excepthook = lambda lost: abort(lost.exc_value)
+sys.unraisablehook = lambda lost: abort(lost.exc_value)

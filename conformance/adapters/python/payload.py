@@ -2,21 +2,25 @@
 
 from typing import Any
 
-from eventbroker import EventBroker, MessageBroker, PubSub
-
-Broker = EventBroker | MessageBroker | PubSub
-
-_expected: list[type] = [str]  # the type that the broker of the current case returns
+_expected: list[type] = [str]  # the type that the broker of the current case takes and returns
+_files: dict[str, type] = {}  # path => the type of the broker that was written there
 
 
-def expect(broker: Broker) -> None:
-    """Make decode accept only the type that this broker must return."""
-    _expected[0] = bytes if broker._binary else str
+def expect(options: dict[str, Any], path: str | None = None) -> None:
+    """Choose the type by the options of the broker, or by those that have created its file."""
+    _expected[0] = bytes if options.get("binary") else str
+    if path is not None:
+        _expected[0] = _files.setdefault(path, _expected[0])
 
 
-def encode(broker: Broker, value: Any) -> Any:
+def expect_in_backup(path: str) -> None:
+    """Remember that this file has the type of the current broker."""
+    _files[path] = _expected[0]
+
+
+def encode(value: Any) -> Any:
     """Convert a string of the protocol to the type that the broker takes."""
-    return value.encode() if broker._binary and isinstance(value, str) else value
+    return value.encode() if _expected[0] is bytes and isinstance(value, str) else value
 
 
 def decode(value: Any) -> Any:

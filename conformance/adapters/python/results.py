@@ -3,15 +3,21 @@
 from typing import Any
 
 from eventbroker import TopicHistory
-from eventbroker._values.growing import GrowingTuple, Result
 
-GROWING = (Result, GrowingTuple, TopicHistory)
 PROTOCOL_NAMES = {"seconds": "duration"}
+
+
+def can_grow(value: Any) -> bool:
+    """Report whether the value is a history, or a result with fields beside a tuple's items."""
+    if not isinstance(value, tuple):
+        return hasattr(value, "_asdict")
+    later_fields = getattr(type(value).__new__, "__kwdefaults__", None)
+    return isinstance(value, TopicHistory) or bool(later_fields)
 
 
 def fields_of(result: Any) -> dict[str, Any]:
     """Return all fields of a result, also those beside a tuple's items."""
-    declaration = type(result) if isinstance(result, Result) else type(result).__new__
+    declaration = type(result).__new__ if isinstance(result, tuple) else type(result)
     return {
         PROTOCOL_NAMES.get(name, name): convert(getattr(result, name), annotation)
         for name, annotation in declaration.__annotations__.items()

@@ -17,7 +17,6 @@ from threads import attempt
 
 import eventbroker
 from eventbroker import Batch, EventBroker, HeldRecord, Records
-from eventbroker._calls.worker import threads as worker_threads
 
 Step = list[Any]
 Rule = dict[str, Any]
@@ -62,7 +61,7 @@ class Case:
                 await result_of(service.stop())
             await require(lambda: all(has_ended() for has_ended in self.started))
         # Overdue handlers and supervisors may still log.
-        await require(lambda: not worker_threads and not (ASYNC and len(asyncio.all_tasks()) > 1))
+        await require(lambda: not has_workers())
 
 
 class Steps:
@@ -213,15 +212,18 @@ class Steps:
         return await forms.invoke(self._record, outcome, *arguments)
 
     async def fail(self, reason: str | None = None) -> Any:
-        options = {} if reason is None else {"reason": reason}
-        return await forms.invoke(self._record, "retry", **options)
+        arguments = [] if reason is None else [reason]
+        return await forms.invoke(self._record, "retry", *arguments)
 
     async def record(self) -> Any:
         return self._record
 
     async def header(self, name: str) -> Any:
-        value = self._record and self._record.header(name)
-        return "" if value is None else payload.decode(value)
+        record: Any = self._record
+        value = record.header(name)
+        if name in dict(record.headers):
+            return payload.decode(value)
+        return "" if value is None else f"{value!r} is not None"
 
     async def batch(self) -> list[Any]:
         return [payload.decode(record.payload) for record in self._batch]
@@ -258,7 +260,9 @@ class Steps:
         return self._case.services[name]
 
     async def _wait(self, name: str, method: str, limit: int | None) -> Any:
-        return await result_of(getattr(await self._service(name), method)(to_seconds(limit)))
+        is_default = limit is None and method != "wait_idle"
+        arguments = [] if is_default else [to_seconds(limit)]
+        return await result_of(getattr(await self._service(name), method)(*arguments))
 
     def _make_handler(self, name: str, rules: list[Rule]) -> AsyncFunction:
         """Return a handler that follows the first rule that matches the record."""
@@ -294,6 +298,13 @@ class Steps:
         if rule.get("ret") == "throw_if_cancelled" and await self("cancelled"):
             raise asyncio.CancelledError
         return rule.get("ret")
+
+
+def has_workers() -> bool:
+    """Report whether a thread or task of a service or loop is still running."""
+    if ASYNC and len(asyncio.all_tasks()) > 1:
+        return True
+    return any(thread.name == "eventbroker-service" for thread in threading.enumerate())
 
 
 async def require(holds: Callable[[], object]) -> None:

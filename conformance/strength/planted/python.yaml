@@ -161,7 +161,7 @@ bindings/python/src/eventbroker/_event/send.py:
   - {what: send time is 0 by default, at: 'words.count(«EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}
   - {what: send partition is 0 by default, at: 'return «ANY_PARTITION»', to: '0'}
   - {what: send keeps one of the headers with a name, at: '«check_iterable("headers", given)»', to: dict(«»).items()}
-  - {what: send drops headers in a mapping, at: '«headers.items()»', to: '()', test: tests/test_values.py::test_headers}
+  - {what: send drops headers in a mapping, at: '«headers.items()»', to: '()'}
   - {what: send swaps partition and offset, at: '«Position(check(status), self._offset.value)»', to: 'Position(*«»[::-1])'}
   - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], NO_ATTRIBUTES, 24)'}
 
@@ -363,6 +363,8 @@ bindings/python/src/eventbroker/_calls/awaitable.py:
 
 bindings/python/src/eventbroker/_calls/result.py:
   - {what: causes lose the text of an exception, at: 'if «message» else', to: 'False'}
+  - {what: a handler that returns True gets a warning, at: '«result is False»', to: 'isinstance(result, bool)',
+     test: tests/test_result.py::test_a_returned_failure_is_acknowledged_with_one_warning}
 
 bindings/python/src/eventbroker/_native/ffi.py:
   - {what: invalid_argument is another error, at: 'INVALID_ARGUMENT: «ValueError»', to: TypeError}
@@ -413,8 +415,8 @@ bindings/python/src/eventbroker/_service/held_record.py:
   - {what: settle retry drops rest, at: '"retry", «rest»,', to: '0'}
   - {what: settle retry drops reason, at: '"retry", rest, «reason»', to: '""'}
   - {what: settle retry without a rest has no backoff, at: '_settle(«"fail"», 0, reason)', to: '"retry"'}
-  - {what: settle retry without a rest drops reason, at: '"fail", 0, «reason»', to: '""'}
-  - {what: settle retry drops a reason that comes first, at: '"fail", 0, «rest»', to: '""', test: tests/test_consume.py::test_retry_takes_a_reason_or_a_timedelta}
+  - {what: settle retry without a rest drops reason, at: '"fail", 0, «reason»', to: '""', test: tests/test_consume.py::test_a_reason_may_have_any_text}
+  - {what: settle retry drops a reason that comes first, at: '"fail", 0, «rest»', to: '""'}
   - {what: settle reject fails, at: '_settle(«"reject"»,', to: '"fail"'}
   - {what: settle reject drops reason, at: '"reject", 0, «reason»', to: '""'}
   - {what: settle release retries, at: '_settle(«"release"»,', to: '"retry"'}
@@ -545,8 +547,7 @@ bindings/python/src/eventbroker/assign.py:
 bindings/python/accel/record.c:
   - {what: fast send drops key, at: 'add_text(frame, «&key»)', to: '&(Text){"", 0}', on: python-c}
   - {what: fast send drops headers, at: 'self, «given[HEADERS]»);', to: 'NULL', on: python-c}
-  - {what: fast send swaps name and value in a mapping, at: '«add_header(frame, self, name, value)»', to: 'add_header(frame, self, value, name)',
-     test: tests/test_values.py::test_headers}
+  - {what: fast send swaps name and value in a mapping, at: '«add_header(frame, self, name, value)»', to: 'add_header(frame, self, value, name)', on: python-c}
   - {what: fast send time is too early, at: '«to_milliseconds(time)»', to: «» / 1000, on: python-c}
   - {what: fast send time is 0 by default, at: '? «EB_EVENT_NOW»', to: INT64_C(0), test: tests/test_send.py::test_a_published_record_has_no_attributes}
   - {what: fast send drops partition, at: 'get_partition(«given[PARTITION]»', to: 'NULL', on: python-c}
