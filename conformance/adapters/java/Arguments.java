@@ -2,8 +2,8 @@ package adapter;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.github.eventbroker.BrokerOptions;
 import io.github.eventbroker.Bytes;
-import io.github.eventbroker.EventBroker.Order;
 import java.lang.reflect.Executable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -59,6 +59,26 @@ final class Arguments {
         return json.isJsonObject() ? Bytes.asString(bytes(json)) : json.getAsString();
     }
 
+    /** Calls the setter of an option. An empty order is a missing order (EX-22), so the binding chooses. */
+    static void set(Object options, String name, JsonElement value) throws Exception {
+        if (!name.equals("order") || !"".equals(string(value))) {
+            Reflection.call(options, name, List.of(value));
+        }
+    }
+
+    /** Sets the options of a broker. It passes limits only if the fields have any. */
+    static void setWithLimits(Object options, JsonObject fields) throws Exception {
+        var limits = new BrokerOptions();
+        for (String name : fields.keySet()) {
+            if (Reflection.has(BrokerOptions.class, name, 1)) {
+                set(limits, name, fields.get(name));
+                Reflection.invoke(options, "limits", List.of(limits));
+            } else {
+                set(options, name, fields.get(name));
+            }
+        }
+    }
+
     private static Object read(Type type, JsonElement json) throws Exception {
         return switch (type) {
             case Class<?> c when c.isInstance(json) -> json;
@@ -66,7 +86,6 @@ final class Arguments {
             case Type _ when READERS.containsKey(type) -> READERS.get(type).apply(json);
             case ParameterizedType p when p.getRawType() == List.class -> list(p.getActualTypeArguments()[0], json);
             case ParameterizedType p -> map(p.getActualTypeArguments()[1], json.getAsJsonObject());
-            case Type _ when type == Order.class && string(json).isEmpty() -> Order.PARTITION;
             case Class<?> c when c.isEnum() -> constant(c, string(json));
             case Class<?> c when c.isRecord() -> Reflection.construct(c, components(c, json));
             default -> options((Class<?>) type, json.getAsJsonObject());
@@ -77,7 +96,7 @@ final class Arguments {
         return Long.parseLong(json.getAsString()); // getAsLong would truncate
     }
 
-    private static byte[] bytes(JsonElement json) {
+    static byte[] bytes(JsonElement json) {
         return HexFormat.of().parseHex(json.getAsJsonObject().get("hex").getAsString());
     }
 
@@ -118,7 +137,7 @@ final class Arguments {
     private static Object options(Class<?> type, JsonObject fields) throws Exception {
         Object options = Reflection.construct(type, List.of());
         for (String name : fields.keySet()) {
-            Reflection.call(options, name, List.of(fields.get(name)));
+            set(options, name, fields.get(name));
         }
         return options;
     }

@@ -2,13 +2,14 @@ package adapter;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,13 +97,14 @@ final class Calls {
 
     /** Returns how many calls have overlapped, or -1 unless the library was built with the tag ebtest. */
     static long countOverlaps() throws Throwable {
-        // Only the binding knows which file it has loaded.
-        Method find = Class.forName("io.github.eventbroker.Library").getDeclaredMethod("function", String.class);
-        find.setAccessible(true);
-        try {
-            return (long) COUNTER.invokeExact((MemorySegment) find.invoke(null, "eb_test_overlap"));
-        } catch (InvocationTargetException _) { // the library has no such function
+        String path = System.getenv().getOrDefault("EVENTBROKER_LIBRARY", "");
+        if (path.isEmpty()) {
             return -1;
+        }
+        try (var arena = Arena.ofConfined()) {
+            var library = SymbolLookup.libraryLookup(Path.of(path), arena);
+            MemorySegment function = library.find("eb_test_overlap").orElse(null);
+            return function == null ? -1 : (long) COUNTER.invokeExact(function);
         }
     }
 }

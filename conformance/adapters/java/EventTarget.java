@@ -3,6 +3,7 @@ package adapter;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.github.eventbroker.Consumer;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.ProducerRecord;
@@ -30,6 +31,11 @@ final class EventTarget extends ServiceTarget {
     @Override
     Object call(String operation, List<JsonElement> arguments) throws Exception {
         int count = arguments.size();
+        if (operation.startsWith("create_group")
+                && count > 2
+                && arguments.getLast().equals(new JsonPrimitive(""))) {
+            return super.call(operation, arguments.subList(0, count - 1)); // an empty order is a missing order (EX-22)
+        }
         boolean byHandle = handles || !Reflection.has(EventBroker.class, operation, count);
         if (byHandle && Reflection.has(Consumer.class, operation, count - 3)) {
             return Reflection.call(consumer(arguments.subList(0, 3)), operation, arguments.subList(3, count));
@@ -57,10 +63,15 @@ final class EventTarget extends ServiceTarget {
                 : broker.create(topic, groups);
     }
 
-    /** Asks for a receipt only if the record has an id, so that the cases reach both kinds of methods. */
-    public Object send(JsonElement topic, String payload, JsonObject fields) throws Exception {
+    /** Calls the method that the page teaches: with a receipt for an id, and sendBytes for bytes. */
+    public Object send(JsonElement topic, JsonElement payload, JsonObject fields) throws Exception {
         SendOptions options = set(new SendOptions(), fields, "timeout");
-        return sendBy(fields.has("id") ? "sendWithReceipt" : "send", topic, fields, payload, options);
+        if (fields.has("id")) {
+            return sendBy("sendWithReceipt", topic, fields, Arguments.string(payload), options);
+        }
+        return payload.isJsonObject()
+                ? sendBy("sendBytes", topic, fields, Arguments.bytes(payload), options)
+                : sendBy("send", topic, fields, Arguments.string(payload), options);
     }
 
     public Object sendMany(JsonElement topic, List<JsonObject> items, JsonObject options) throws Exception {

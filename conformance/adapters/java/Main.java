@@ -7,7 +7,6 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.github.eventbroker.BrokerOptions;
 import io.github.eventbroker.ConnectOptions;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.FullException;
@@ -134,15 +133,14 @@ record Main(boolean handles, boolean virtual) {
     /** Calls at with only the options that the case has. */
     private static EventBroker openAt(int capacity, JsonObject fields) throws Exception {
         String address = Arguments.string(fields.remove("at"));
+        if ("".equals(address) && capacity == 0 && fields.keySet().isEmpty()) {
+            return EventBroker.at("memory:"); // only a cluster needs the lease
+        }
         var options = new ConnectOptions().lease(Duration.ofHours(1));
-        var limits = new BrokerOptions();
         if (capacity != 0) {
             options.capacityPerPartition(capacity);
         }
-        for (String name : fields.keySet()) {
-            Object receiver = Reflection.has(BrokerOptions.class, name, 1) ? limits : options;
-            Reflection.call(receiver, name, List.of(fields.get(name)));
-        }
-        return EventBroker.at("".equals(address) ? "memory:" : address, options.limits(limits));
+        Arguments.setWithLimits(options, fields);
+        return EventBroker.at("".equals(address) ? "memory:" : address, options);
     }
 }

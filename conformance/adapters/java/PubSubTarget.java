@@ -3,7 +3,6 @@ package adapter;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.github.eventbroker.BrokerOptions;
 import io.github.eventbroker.PubSub;
 import io.github.eventbroker.PubSubOptions;
 import io.github.eventbroker.SubscribeOptions;
@@ -34,14 +33,10 @@ final class PubSubTarget extends Target {
 
     static PubSubTarget open(JsonObject fields) throws Exception {
         var options = new PubSubOptions();
-        var limits = new BrokerOptions();
-        for (String name : fields.keySet()) {
-            Object receiver = Reflection.has(BrokerOptions.class, name, 1) ? limits : options;
-            Reflection.call(receiver, name, List.of(fields.get(name)));
-        }
+        Arguments.setWithLimits(options, fields);
         boolean threads =
                 fields.has("dispatcher") && !fields.get("dispatcher").equals(new JsonPrimitive("synchronous"));
-        return new PubSubTarget(new PubSub(options.limits(limits)), Duration.ofMinutes(threads ? 1 : 0));
+        return new PubSubTarget(new PubSub(options), Duration.ofMinutes(threads ? 1 : 0));
     }
 
     public boolean createTopic(String topic, Map<String, Integer> options) {

@@ -7,7 +7,7 @@ import io.github.eventbroker.Bytes;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.HeldRecord;
 import io.github.eventbroker.Receipt;
-import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -57,13 +57,22 @@ final class Results {
         return fields;
     }
 
+    /** Returns the type through which a program reads the record. A result that can grow is behind an interface. */
+    private static Class<?> visibleType(Record record) {
+        Class<?> type = record.getClass();
+        Class<?>[] interfaces = type.getInterfaces();
+        return Modifier.isPublic(type.getModifiers()) || interfaces.length == 0 ? type : interfaces[0];
+    }
+
     private static Map<String, Object> fields(Record record) {
         var fields = new HashMap<String, Object>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             try {
-                Method accessor = component.getAccessor();
-                accessor.setAccessible(true); // the record may be hidden behind an interface
-                Object value = accessor.invoke(record);
+                Object value =
+                        visibleType(record).getMethod(component.getName()).invoke(record);
+                if (Instant.EPOCH.equals(value) && !(record instanceof Attributes)) {
+                    value = "1970 instead of null"; // the protocol has 0 for both, but only a sender can choose 1970
+                }
                 if (NO_ATTRIBUTES.equals(value)) {
                     continue;
                 }

@@ -58,8 +58,8 @@ abstract class ServiceTarget extends Target {
         threads = virtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
     }
 
-    public void serve(String name, String topic, String group, List<JsonObject> rules) throws Exception {
-        serve(name, topic, group, rules, new JsonObject());
+    public void serve(String name, String topic, String group, List<JsonObject> rules) {
+        services.put(name, broker.serve(topic, group, handler(name, rules)));
     }
 
     public void serve(String name, String topic, String group, List<JsonObject> rules, JsonObject fields)
@@ -74,15 +74,19 @@ abstract class ServiceTarget extends Target {
                 case "on_revoked" -> options.onRevoked(listener);
                 case "on_error" ->
                     options.onError((record, e) -> follow(value.getAsJsonObject(), new Scope(record, text(e)), field));
-                default -> Reflection.call(options, field, List.of(value));
+                default -> Arguments.set(options, field, value);
             }
         }
+        services.put(name, broker.serve(topic, group, options, handler(name, rules)));
+    }
+
+    private Service.Handler handler(String name, List<JsonObject> rules) {
         var body = new Rules(rules);
-        services.put(name, broker.serve(topic, group, options, record -> {
+        return record -> {
             if (Rules.ends(handle(name, body, record, null), "throw_if_cancelled") && Thread.interrupted()) {
                 throw new InterruptedException();
             }
-        }));
+        };
     }
 
     public String consume(String name, String topic, String group, List<JsonObject> rules) throws Exception {
@@ -94,17 +98,18 @@ abstract class ServiceTarget extends Target {
         var options = new ConsumeOptions();
         for (String field : fields.keySet()) {
             if (!field.equals("batches")) {
-                Reflection.call(options, field, List.of(fields.get(field)));
+                Arguments.set(options, field, fields.get(field));
             }
         }
         var body = new Rules(rules);
-        try (var records = broker.consume(topic, group, options)) {
+        try (var records =
+                fields.keySet().isEmpty() ? broker.consume(topic, group) : broker.consume(topic, group, options)) {
             loops.put(name, records);
             if (fields.get("batches") instanceof JsonArray batches) {
+                int size = batches.get(0).getAsInt();
+                Duration wait = Duration.ofMillis(batches.get(1).getAsLong());
                 loop(
-                        records.batches(
-                                batches.get(0).getAsInt(),
-                                Duration.ofMillis(batches.get(1).getAsLong())),
+                        wait.isZero() ? records.batches(size) : records.batches(size, wait),
                         rules,
                         batch -> batch.stream()
                                 .anyMatch(record -> Rules.ends(handle(name, body, record, batch), "break")));
@@ -119,7 +124,7 @@ abstract class ServiceTarget extends Target {
 
     /** Runs a loop whose body returns true for break. */
     private static <T> void loop(Iterable<T> turns, List<JsonObject> rules, Predicate<T> body) {
-        if (rules.stream().anyMatch(rule -> Rules.ends(rule, "throw"))) { // only forEach sees an exception
+        if (rules.stream().noneMatch(rule -> Rules.ends(rule, "break"))) { // forEach has no break
             turns.forEach(body::test);
             return;
         }

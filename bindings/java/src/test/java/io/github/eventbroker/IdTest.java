@@ -44,6 +44,22 @@ class IdTest {
     }
 
     @Test
+    void anIdWaitsForRoomWithoutAReceipt() throws Exception {
+        try (var small = EventBroker.at("memory:", new ConnectOptions().capacityPerPartition(1))) {
+            small.create("t", List.of("g"));
+            small.send("t", "a");
+            var one = Threads.start(false, () -> small.send("t", "b", new SendOptions().id("b"), HANG_LIMIT));
+            one.parked();
+            var batch = List.of(new ProducerRecord("c").id("c"));
+            var many = Threads.start(false, () -> small.sendMany("t", batch, HANG_LIMIT));
+            many.parked();
+            small.serve("t", "g", _ -> {});
+            assertEquals(new Position(0, 1), one.result());
+            assertEquals(List.of(new Position(0, 2)), many.result());
+        }
+    }
+
+    @Test
     void nullIsNoId() {
         broker.send("t", "a", new SendOptions().id("i").id(null));
         broker.sendMany("t", List.of(new ProducerRecord("b").id("i").id(null)));
