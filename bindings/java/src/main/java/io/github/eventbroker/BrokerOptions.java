@@ -2,7 +2,7 @@ package io.github.eventbroker;
 
 /**
  * The limits of a broker, for example {@code new BrokerOptions().maxPayload(100_000).binary(true)}. {@link
- * EventBroker#at} has other defaults; see {@link ConnectOptions#limits}.
+ * EventBroker#at} takes them through {@link ConnectOptions#limits}.
  */
 public final class BrokerOptions {
     int maxPayload;
@@ -14,7 +14,10 @@ public final class BrokerOptions {
     /** Creates the default options. */
     public BrokerOptions() {}
 
-    /** Sets the most bytes of a payload with its key and headers, up to 1,048,576. The default, 0, means 1,024. */
+    /**
+     * Sets the most bytes of a payload with its key and headers, up to 1,048,576. The default, 0, means 1,048,576 with
+     * {@link EventBroker#at}, and 1,024 with a constructor or {@code connect}.
+     */
     public BrokerOptions maxPayload(int maxPayload) {
         this.maxPayload = maxPayload;
         return this;
@@ -29,7 +32,7 @@ public final class BrokerOptions {
 
     /**
      * Allows the names that Kafka allows: up to 249 characters, also with dots, except for "." and "..". It also allows
-     * partitions with more than 1,000 records.
+     * partitions with more than 1,000 records. A broker that {@link EventBroker#at} creates always allows both.
      */
     public BrokerOptions kafkaLimits(boolean kafkaLimits) {
         this.kafkaLimits = kafkaLimits ? 1 : 0;
@@ -38,7 +41,8 @@ public final class BrokerOptions {
 
     /**
      * Sets the number of stored bytes at which the broker is full. A record counts its payload, its key and headers,
-     * and a few bytes more. The default, 0, means no limit. A {@link PubSub} does not take this limit.
+     * and a few bytes more. The default, 0, means 256 MiB with {@link EventBroker#at}, but no limit in a file, or with
+     * a constructor or {@code connect}. A {@link PubSub} does not take this limit.
      */
     public BrokerOptions maxBytes(long maxBytes) {
         this.maxBytes = maxBytes;

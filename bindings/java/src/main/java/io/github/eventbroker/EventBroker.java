@@ -163,6 +163,19 @@ public final class EventBroker implements AutoCloseable {
         return adopt((c, adopted) -> c.eventAt(address, options.writeForAt(c), adopted, c.output()));
     }
 
+    /**
+     * Does the same as {@link #at(String)} for a file. A path never stands for memory or a cluster.
+     *
+     * @param options at most one
+     */
+    public static EventBroker at(Path path, ConnectOptions... options) {
+        // Without varargs, at(null) and at(settings.get("broker")) with a generic result would be ambiguous.
+        if (Check.notNull("options", options).length > 1) {
+            throw Check.invalid("options", "at most one is allowed");
+        }
+        return at(Check.path("address", path), options.length == 0 ? new ConnectOptions() : options[0]);
+    }
+
     /** Adds a topic with one partition. Returns false, and changes nothing, if the topic exists. */
     public boolean create(String topic) {
         return create(topic, List.of());
@@ -295,12 +308,12 @@ public final class EventBroker implements AutoCloseable {
         return new Service(handle, topic, group, Check.notNull("options", options), Check.notNull("handler", handler));
     }
 
-    /** Adds a new member to the group, and returns its records for a {@code for} loop; see {@link Records}. */
+    /** Adds a new member to the group, and returns its records for a loop; see {@link Records}. */
     public Records consume(String topic, String group) {
         return consume(topic, group, new ConsumeOptions());
     }
 
-    /** Returns the records for a {@code for} loop, with options. */
+    /** Returns the records for a loop, with options. */
     public Records consume(String topic, String group, ConsumeOptions options) {
         handle.checkOpen();
         Check.notNull("options", options);

@@ -13,22 +13,21 @@ import java.util.function.Supplier;
  *
  * {@snippet :
  * try (var orders = broker.consume("orders", "billing")) {
- *     for (var order : orders) {
- *         bill(order.payload());
- *     }
+ *     orders.forEach(order -> bill(order.payload()));
  * }
  * }
  *
- * The loop acknowledges a record when it asks for the next record. It ends, and the member leaves its group, after
+ * If the action throws, the attempt has failed, and the exception ends the loop.
+ *
+ * <p>The loop acknowledges a record when it asks for the next record. It ends, and the member leaves its group, after
  * {@link #stop}, after its timeout, when the broker is closed, or when the thread is interrupted; the interrupt remains
  * set. If you catch an InterruptedException in the body, call {@link HeldRecord#release} and restore the interrupt.
  * Otherwise the unfinished record is acknowledged. The loop throws {@link IllegalArgumentException} if the member is
  * removed or the topic deleted.
  *
- * <p>Java does not tell an iterator about {@code break}, {@code return} or an exception. So use {@code try}: {@link
- * #close} releases the record, and counts no attempt. Without {@code try}, the member keeps its partitions until the
- * garbage collector finds it. To count an exception as an attempt, catch it and call {@link HeldRecord#retry}, or use
- * {@link #forEach}.
+ * <p>A {@code for} loop also works, but cannot see {@code break}, {@code return} or an exception. {@link #close} then
+ * releases the record, and counts no attempt. So catch exceptions in its body, and call {@link HeldRecord#retry}.
+ * Without {@code try}, the member keeps its partitions until the garbage collector finds it.
  */
 public final class Records implements Iterable<HeldRecord>, AutoCloseable {
     private final Member member;

@@ -36,8 +36,8 @@ public final class ServeOptions {
     public ServeOptions() {}
 
     /**
-     * Sets the number of threads, from 1, the default, through 1,024. A partition keeps at most one thread busy, unless
-     * the {@link #order} is by key.
+     * Sets the number of threads, from 1, the default, through 1,024. If the {@link #order} is by partition, each
+     * partition keeps at most one thread busy.
      */
     public ServeOptions workers(int workers) {
         this.workers = Check.range("workers", workers, 1, 1024);
@@ -45,9 +45,11 @@ public final class ServeOptions {
     }
 
     /**
-     * Sets the order, which an existing group must have too. With {@code KEY}, partitions have no owners, so {@link
-     * #onAssigned} and {@link #onRevoked} are invalid arguments. With these listeners, the default for a new group is
-     * {@code PARTITION}.
+     * Sets the order, which an existing group must have too. With {@link EventBroker#at}, the default is the group's
+     * order, and {@code KEY} for a new group. Otherwise it is {@code PARTITION}.
+     *
+     * <p>With {@code KEY}, partitions have no owners, so {@link #onAssigned} and {@link #onRevoked} are invalid
+     * arguments. With these listeners, the default for a new group is {@code PARTITION}.
      */
     public ServeOptions order(EventBroker.Order order) {
         this.order = Check.notNull("order", order).ordinal();
@@ -57,14 +59,18 @@ public final class ServeOptions {
     /**
      * Sets how long a failing record is retried before it becomes a dead letter, up to 3,650 days. The record's
      * back-offs count, and its failed attempts after the first. The time that it waits for a worker does not count.
-     * With {@link #maxAttempts}, the first limit that is reached holds.
+     * With {@link #maxAttempts}, the first limit that is reached holds. If you set neither, a record is retried for an
+     * hour with {@link EventBroker#at}, and otherwise gets 3 attempts.
      */
     public ServeOptions retryFor(Duration retryFor) {
         this.retryFor = Check.retryMillis(retryFor);
         return this;
     }
 
-    /** Sets how often a record may fail before it becomes a dead letter; 0 means no limit. */
+    /**
+     * Sets how often a record may fail before it becomes a dead letter; 0 means no limit. By default, only the time is
+     * limited with {@link EventBroker#at} or {@link #retryFor}. Otherwise the default is 3.
+     */
     public ServeOptions maxAttempts(int maxAttempts) {
         this.maxAttempts = Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE);
         return this;
@@ -81,14 +87,17 @@ public final class ServeOptions {
 
     /**
      * Sets the longest back-off, which must be at least {@link #backoff}. Zero selects the default, or the first
-     * back-off if that is longer.
+     * back-off if that is longer. The default is a minute with {@link EventBroker#at}, and otherwise ten seconds.
      */
     public ServeOptions maxBackoff(Duration maxBackoff) {
         this.maxBackoff = Check.millis("max_backoff", maxBackoff);
         return this;
     }
 
-    /** Shortens each back-off by up to a half, so that records that fail together are not retried together. */
+    /**
+     * Shortens each back-off by up to a half, so that records that fail together are not retried together. The default
+     * is true with {@link EventBroker#at}, and otherwise false.
+     */
     public ServeOptions jitter(boolean jitter) {
         this.jitter = jitter;
         return this;

@@ -15,11 +15,14 @@
  * cases: a call with an {@link UnknownOutcomeException} may still take effect, and {@link PubSub#drain}
  * and {@link PubSub#close} do their work before they throw a {@link StorageException}.
  *
- * <p><b>Values.</b> Names of topics, groups, members and subscriptions have 1 to 64 characters: letters A-Z and a-z,
- * digits, _ and -. Payloads have up to 1,024 bytes in UTF-8. {@link BrokerOptions} lift these limits, and a broker
- * from {@link EventBroker#at} takes Kafka's names and 1 MiB by default. Durations are rounded up to milliseconds, and
- * may be up to 24 hours. Results are immutable, or copies. A method reads its options when you call it, so you can
- * change them afterwards.
+ * <p><b>Limits.</b> In a broker that {@link EventBroker#at} has created, a record has up to 1 MiB of text in UTF-8,
+ * with its key and headers, and a partition holds 1,000,000 records. In memory and in a cluster, the broker is full at
+ * 256 MiB. {@link ConnectOptions} change these limits. Names of topics, groups and members have 1 to 249 characters:
+ * letters A-Z and a-z, digits, dots, _ and -. With a constructor or {@code connect}, a record has up to 1,024 bytes,
+ * and a name up to 64 characters without dots, unless you pass {@link BrokerOptions}.
+ *
+ * <p><b>Values.</b> Durations are rounded up to milliseconds, and may be up to 24 hours, unless a method allows more.
+ * Results are immutable, or copies. A method reads its options when you call it, so you can change them afterwards.
  *
  * <p><b>Threads.</b> Any number of platform threads and virtual threads may use the same broker. Each call is atomic.
  * Virtual threads free their carrier while they wait; with a file or a cluster, each of their calls borrows a platform

@@ -136,6 +136,7 @@ class ApiTest {
                 Path.of("t"),
                 EventBroker.Order.KEY,
                 new Settlement(0, 1, Outcome.ACK, Duration.ZERO),
+                new ConnectOptions[0],
                 new long[0],
                 new byte[0],
                 (Service.Handler) _ -> {},

@@ -35,6 +35,43 @@ class FileTest {
     }
 
     @Test
+    void atTakesAPath() {
+        try (var broker = EventBroker.at(path, new ConnectOptions().capacityPerPartition(1));
+                var same = EventBroker.at(path.toString())) {
+            broker.create("t", List.of("g"));
+            same.send("t", "a");
+            assertThrows(FullException.class, () -> broker.send("t", "b"));
+            assertEquals(
+                    EventBroker.Order.KEY, same.inspect("t").groups().getFirst().order());
+        }
+        refuses("address", () -> EventBroker.at((Path) null));
+        refuses("address", () -> EventBroker.at(Path.of("")));
+        refuses("options", () -> EventBroker.at(path, (ConnectOptions) null));
+        refuses("options", () -> EventBroker.at(path, new ConnectOptions(), new ConnectOptions()));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a name cannot have a colon")
+    void aPathIsNeverMemory() throws Exception {
+        Path relative = Path.of("memory:");
+        EventBroker.at(relative).close();
+        Files.deleteIfExists(Path.of("memory:-lock"));
+        assertTrue(Files.deleteIfExists(relative));
+    }
+
+    @Test
+    void anAddressWithoutATypeIsAString() {
+        refuses("address", () -> EventBroker.at(null));
+        refuses("address", () -> EventBroker.at(null, new ConnectOptions()));
+        EventBroker.at(setting("memory:")).close();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T> T setting(Object value) {
+        return (T) value;
+    }
+
+    @Test
     void batchesHaveTheLimitOfTheFile() {
         try (var broker = EventBroker.open(path)) {
             broker.create("t", 1);
@@ -105,8 +142,7 @@ class FileTest {
             String torn = Files.readString(path, ISO_8859_1).replace("the last call", "The last call");
             EventBroker.open(Files.writeString(copy, torn, ISO_8859_1)).close();
             assertEquals(1, warnings.with("incomplete").size());
-            EventBroker.at(Files.writeString(path.resolveSibling("other"), torn, ISO_8859_1)
-                            .toString())
+            EventBroker.at(Files.writeString(path.resolveSibling("other"), torn, ISO_8859_1))
                     .close();
             assertEquals(2, warnings.with("incomplete").size());
         }
