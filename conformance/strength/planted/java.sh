@@ -16,7 +16,7 @@ build_tests() {
     [[ -e $junit ]] || maven org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
         "-Dartifact=org.junit.platform:junit-platform-console-standalone:$version" "-DoutputDirectory=$build/tools"
     javac "-J$short_jvm" --release 22 -cp "$build/adapter-java:$junit" -d "$tests" \
-        bindings/java/src/test/java/io/github/eventbroker/*.java
+        -sourcepath bindings/java/src/test/java bindings/java/src/test/java/io/github/eventbroker/*.java
 }
 
 run_test() {
