@@ -25,21 +25,22 @@ gradle_run() {
     gradle --no-daemon "-Dorg.gradle.jvmargs=$short_jvm" "$maven_repository" run
 }
 
-# java_examples NAME...: builds and runs these folders of bindings/java/examples outside the
-# checkout, with the library that is inside the jar.
-java_examples() {
-    local name
+# enter_java_example NAME: installs the jar, and changes to a copy of this folder of bindings/java/examples
+# outside the checkout. Programs then use the library that is inside the jar.
+enter_java_example() {
     maven --file "$root/bindings/java" -Dmaven.test.skip -Dmaven.javadoc.skip install
     unset EVENTBROKER_LIBRARY LD_LIBRARY_PATH
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT # runs at the end of the step, which is a subshell
-    for name in "$@"; do
-        cp -r "$root/bindings/java/examples/$name" "$folder/"
-        cd "$folder/$name" || return
-        if [[ -e pom.xml ]]; then maven compile exec:exec; else gradle_run; fi 2>&1 | tee output
-        grep -qx 'billed book' output || die "the example $name did not print: billed book"
-        ! grep 'called by io.github.eventbroker' output || die "the example $name does not enable native access"
-    done
+    cp -r "$root/bindings/java/examples/$1" "$folder/"
+    cd "$folder/$1" || return
+}
+
+java_example() { # NAME
+    enter_java_example "$1"
+    if [[ -e pom.xml ]]; then maven compile exec:exec; else gradle_run; fi 2>&1 | tee output
+    grep -qx 'billed book' output || die "the example $1 did not print: billed book"
+    ! grep 'called by io.github.eventbroker' output || die "the example $1 does not enable native access"
 }
 
 # java_storm SECONDS MODE: runs bindings/java/storm with the classes and the library of the kit.

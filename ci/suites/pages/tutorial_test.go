@@ -15,25 +15,45 @@ import (
 
 const tutorialPage = "broker/docs/tutorial.md"
 
-// inGo has pairs of a text of the tutorial and its form for the shop in Go. That package runs its own test.
-var inGo = []string{
-	"python shop.py", "shop",
-	"python worker.py", "shop work",
-	"$ pytest -q\n2 passed in …\n", "",
-	"ConnectionError: ", "",
-	"; at worker.py:… in charge", "",
-	"KeyError: 'yacht'; at worker.py:… in bill", "no price for yacht",
+// shops has, for each language, pairs of a text of the tutorial and its form for that shop.
+var shops = map[string][]string{
+	"python": nil,
+	"go":     compiledShop("the bank does not answer", "no price for yacht"),
+	"java": append(compiledShop(
+		"java.io.IOException: the bank does not answer; at Worker.java:… in charge",
+		"java.util.NoSuchElementException: no price for yacht; at Worker.java:… in priceOf"),
+		// A JVM always catches SIGTERM, so only the log tells that run has taken the signal.
+		"$ kill ", `$ ((++runs)); until (($(grep -c 'serving: topic=orders' worker.log) == runs)); do `+
+			`sleep 0.02; done; kill `),
+}
+
+// compiledShop returns the pairs for a program named shop that gives these reasons. Its own build runs its tests.
+func compiledShop(outage, badOrder string) []string {
+	return []string{
+		"python shop.py", "shop",
+		"python worker.py", "shop work",
+		"$ pytest -q\n2 passed in …\n", "",
+		"ConnectionError: the bank does not answer; at worker.py:… in charge", outage,
+		"KeyError: 'yacht'; at worker.py:… in bill", badOrder,
+	}
 }
 
 // Follows the tutorial from its first block to its last, in one folder and one shell. It needs pytest in build/venv.
+// With EVENTBROKER_SHOP=LANGUAGE:FOLDER, it runs the shop in that folder, instead of those in Python and Go.
 func TestTutorial(t *testing.T) {
 	t.Parallel()
-	for language, replacements := range map[string][]string{"python": nil, "go": inGo} {
+	languages, path := []string{"python", "go"}, ""
+	if language, folder, isSet := strings.Cut(os.Getenv("EVENTBROKER_SHOP"), ":"); isSet {
+		require.Contains(t, shops, language)
+		require.FileExists(t, filepath.Join(folder, "shop"))
+		languages, path = []string{language}, folder+":"
+	}
+	for _, language := range languages {
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()
 			url := natstest.New(t, 1, natstest.Options{}).URL() // on a free port, in place of the page's server
-			replacer := strings.NewReplacer(append(replacements, pageURL, url, "$ nats-server ", "$ true ")...)
-			s := startShell(t, tutorialPath(t))
+			replacer := strings.NewReplacer(append(shops[language], pageURL, url, "$ nats-server ", "$ true ")...)
+			s := startShell(t, path+tutorialPath(t))
 			defer func() {
 				log, _ := os.ReadFile(filepath.Join(s.folder, "worker.log"))
 				t.Logf("worker.log:\n%s", log)
@@ -47,7 +67,8 @@ func TestTutorial(t *testing.T) {
 					s.follow(replacer.Replace(b.text))
 				}
 			}
-			s.follow("$ eventbroker find $BROKER orders order-7\nbilling: handled\n$ kill $! && wait $!")
+			s.follow("$ eventbroker find $BROKER orders order-7\nbilling: handled")
+			s.follow(replacer.Replace("$ kill $! && wait $!"))
 			// Nothing is billed or mailed twice, or out of order.
 			effects := regexp.MustCompile(`(?m)^(billed|mailed) .*`)
 			assert.Equal(t, effects.FindAllString(read(t, tutorialPage), -1), effects.FindAllString(s.output(), -1))

@@ -26,7 +26,8 @@ func TestVersion(t *testing.T) {
 	installed := regexp.MustCompile(`(?:eventbroker-|eventbroker:|eventbroker</artifactId>\s*<version>|/v|TAG v)(\d+\.\d+\.\d+)`)
 	for _, page := range []string{
 		"broker/docs/install.md", "bindings/java/README.md",
-		"bindings/java/examples/maven/pom.xml", "bindings/java/examples/kotlin/pom.xml", "bindings/java/examples/gradle/build.gradle",
+		"bindings/java/examples/shop/pom.xml", "bindings/java/examples/kotlin/pom.xml",
+		"bindings/java/examples/gradle/build.gradle",
 	} {
 		found := installed.FindAllStringSubmatch(read(t, page), -1)
 		assert.NotEmpty(t, found, page)

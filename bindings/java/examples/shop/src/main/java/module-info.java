@@ -1,0 +1,7 @@
+module shop {
+    requires com.google.gson;
+    requires io.github.eventbroker;
+
+    opens shop to
+            com.google.gson;
+}
