@@ -41,7 +41,7 @@ bindings/java/src/main/java/io/github/eventbroker/BrokerOptions.java:
   - {what: new takes binary false for true, at: '«binary» ? 1 : 0', to: 'true', test: ApiTest#binaryFalseAllowsOnlyText}
   - {what: new takes kafka_limits false for true, at: '«kafkaLimits» ? 1 : 0', to: 'true'}
   - {what: at drops binary false, at: 'binary ? Abi.ON : «Abi.OFF»', to: '0', on: java-file}
-  - {what: at takes an omitted binary for false, at: '«binaryIfSet == 0»', to: 'false', on: java-file}
+  - {what: at takes an omitted binary for false, at: '«binaryIfSet == 0»', to: 'false', test: FileTest#limitsThatAreNotSetNeedNotMatch}
   - {what: publish_many and send_many ignore max_payload, at: '«maxPayload == 0» ?', to: 'true'}
   - {what: connect limits drop max_bytes, at: '.maxBytes(«maxBytes»)', to: 0L, test: OptionsTest#connect}
 bindings/java/src/main/java/io/github/eventbroker/FileOptions.java:

@@ -72,6 +72,17 @@ class FileTest {
     }
 
     @Test
+    void limitsThatAreNotSetNeedNotMatch() {
+        var limits = new BrokerOptions().maxPayload(10);
+        var withoutBinary = new ConnectOptions().limits(limits);
+        EventBroker.at(path, new ConnectOptions().limits(limits.binary(true))).close();
+        try (var broker = EventBroker.at(path, withoutBinary)) {
+            broker.create("t");
+            assertEquals(0, broker.sendBytes("t", new byte[] {-1}).offset());
+        }
+    }
+
+    @Test
     void batchesHaveTheLimitOfTheFile() {
         try (var broker = EventBroker.open(path)) {
             broker.create("t", 1);
