@@ -19,6 +19,7 @@ const tutorialPage = "broker/docs/tutorial.md"
 var shops = map[string][]string{
 	"python": nil,
 	"go":     compiledShop("the bank does not answer", "no price for yacht"),
+	"cpp":    compiledShop("std::runtime_error: the bank does not answer", "std::runtime_error: no price for yacht"),
 	"java": append(compiledShop(
 		"java.io.IOException: the bank does not answer; at Worker.java:… in charge",
 		"java.util.NoSuchElementException: no price for yacht; at Worker.java:… in priceOf"),

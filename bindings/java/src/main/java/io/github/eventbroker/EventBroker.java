@@ -164,7 +164,7 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * Does the same as {@link #at(String)} for a file. A path never stands for memory or a cluster.
+     * Does the same as {@link #at(String)} for a file. The path counts as its text, but never means memory.
      *
      * @param options at most one
      */
@@ -173,7 +173,14 @@ public final class EventBroker implements AutoCloseable {
         if (Check.notNull("options", options).length > 1) {
             throw Check.invalid("options", "at most one is allowed");
         }
-        return at(Check.path("address", path), options.length == 0 ? new ConnectOptions() : options[0]);
+        String absolute = Check.path("address", path);
+        String address = path.isAbsolute() ? absolute : path.toString(); // so that the library sees a typo
+        EventBroker broker = at(address, options.length == 0 ? new ConnectOptions() : options[0]);
+        if (!Call.isConnected(broker.handle())) {
+            broker.close();
+            throw Check.invalid("address", "a path cannot name a broker in memory; pass a string");
+        }
+        return broker;
     }
 
     /** Adds a topic with one partition. Returns false, and changes nothing, if the topic exists. */

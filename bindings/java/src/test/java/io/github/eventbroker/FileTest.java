@@ -52,11 +52,9 @@ class FileTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a name cannot have a colon")
-    void aPathIsNeverMemory() throws Exception {
-        Path relative = Path.of("memory:");
-        EventBroker.at(relative).close();
-        Files.deleteIfExists(Path.of("memory:-lock"));
-        assertTrue(Files.deleteIfExists(relative));
+    void aPathIsNeitherMemoryNorATypo() {
+        refuses("address", () -> EventBroker.at(Path.of("memory:")));
+        refuses("address", () -> EventBroker.at(Path.of("$BROKER")));
     }
 
     @Test
