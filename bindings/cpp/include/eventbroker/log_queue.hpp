@@ -47,8 +47,11 @@ class EVENTBROKER_VISIBLE LogQueue {
         }
         const std::uint64_t number = ++added_;
         changed_.notify_all();
-        // Waits briefly, because the last line before a crash matters most.
-        changed_.wait_for(guard, std::chrono::milliseconds(10), [&] { return written_ >= number; });
+        // Waits briefly, because the last line before a crash matters most, but not while the Logger is behind.
+        const auto is_written = [&] { return written_ >= number; };
+        if (written_ < last_late_ || !changed_.wait_for(guard, std::chrono::milliseconds(10), is_written)) {
+            last_late_ = added_;
+        }
         return true;
     }
 
@@ -88,6 +91,7 @@ class EVENTBROKER_VISIBLE LogQueue {
     std::list<eb_log> entries_;
     std::uint64_t added_ = 0;
     std::uint64_t written_ = 0;
+    std::uint64_t last_late_ = 0; // the number of the last entry that was not written in time
 };
 
 /// Returns the queue of the process. It is never destroyed, because static brokers and overdue handlers log late.

@@ -27,7 +27,9 @@ namespace eventbroker {
 /// A line goes to standard error if the function throws or is too far behind: by 1,024 lines, or by 64 from the
 /// library's own threads. So does the warning about a broker that is still open when the process ends.
 ///
-/// On Windows, the calls of another DLL still print their entries, because DLLs do not share the Logger.
+/// The function also runs during exit(), so it should own what it uses, for example in a std::shared_ptr.
+///
+/// The calls of another DLL still print their entries, and so do those of a plugin if the program lacks -rdynamic.
 class Logger {
   public:
     enum class Level { info, warning, error };
@@ -56,7 +58,8 @@ class Logger {
     Logger(const Logger &) = delete;
     Logger &operator=(const Logger &) = delete;
 
-    /// Passes on the entries that wait. Afterwards, the function is not called again.
+    /// Waits until the function has got all lines. So do not destroy the Logger in its function, or while you hold a
+    /// lock that the function needs.
     ~Logger() { end(); }
 
   private:
