@@ -19,7 +19,7 @@ import (
 
 const schemaFile = "case.schema.json"
 
-var update = flag.Bool("update", false, "write "+schemaFile)
+var update = flag.Bool("update", false, "write "+schemaFile+" and the derived cases")
 
 // The schema follows the tables of package surface. After a change of those:
 //

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,7 +48,8 @@ func textOf(err error) (*thrown, error) {
 }
 
 type serveOptions struct {
-	Workers, MaxAttempts, Prefetch      int
+	Workers, Prefetch                   int
+	MaxAttempts                         *int
 	Member                              string
 	Backoff, MaxBackoff, HandlerTimeout time.Duration
 	Jitter                              *bool
@@ -58,7 +60,7 @@ type serveOptions struct {
 
 type consumeOptions struct {
 	Member                                       string
-	MaxAttempts                                  int
+	MaxAttempts                                  *int
 	Backoff, MaxBackoff, HandlerTimeout, Timeout time.Duration
 	Jitter                                       *bool
 	RetryFor                                     time.Duration
@@ -68,6 +70,14 @@ type consumeOptions struct {
 
 // isSetTo reports whether the option is given, and has this value.
 func isSetTo(option *bool, value bool) bool { return option != nil && *option == value }
+
+// maxAttempts returns the option as the reference spells it for Go.
+func maxAttempts(option *int) int {
+	if option == nil {
+		return 0
+	}
+	return cmp.Or(*option, event.NoLimit)
+}
 
 // heldRecord has the public fields of an event.HeldRecord.
 type heldRecord struct {
@@ -226,9 +236,9 @@ func positions(records []*event.HeldRecord) (list [][]any) {
 func (s *stage) serve(name, topic, group string, rules []rule, options ...serveOptions) error {
 	o := append(options, serveOptions{})[0]
 	native := event.ServeOptions{
-		Workers: o.Workers, Member: o.Member, MaxAttempts: o.MaxAttempts, Order: o.Order, Prefetch: o.Prefetch,
+		Workers: o.Workers, Member: o.Member, Order: o.Order, Prefetch: o.Prefetch,
 		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, RetryFor: o.RetryFor, HandlerTimeout: o.HandlerTimeout,
-		Jitter: isSetTo(o.Jitter, true), NoJitter: isSetTo(o.Jitter, false),
+		Jitter: isSetTo(o.Jitter, true), NoJitter: isSetTo(o.Jitter, false), MaxAttempts: maxAttempts(o.MaxAttempts),
 	}
 	if o.OnAssigned != nil {
 		native.OnAssigned = func(partitions []int) { s.callBack("on_assigned", *o.OnAssigned, nil, partitions) }
@@ -309,9 +319,9 @@ func (s *stage) consume(name, topic, group string, rules []rule, options ...cons
 // loop returns the loop that the options ask for. A loop over records gives each one as a batch.
 func (s *stage) loop(ctx context.Context, topic, group string, o consumeOptions) iter.Seq2[event.Batch, error] {
 	native := event.ConsumeOptions{
-		Member: o.Member, MaxAttempts: o.MaxAttempts, Order: o.Order, Timeout: o.Timeout,
+		Member: o.Member, Order: o.Order, Timeout: o.Timeout,
 		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, RetryFor: o.RetryFor, HandlerTimeout: o.HandlerTimeout,
-		Jitter: isSetTo(o.Jitter, true), NoJitter: isSetTo(o.Jitter, false),
+		Jitter: isSetTo(o.Jitter, true), NoJitter: isSetTo(o.Jitter, false), MaxAttempts: maxAttempts(o.MaxAttempts),
 	}
 	if o.Batches != nil {
 		return s.broker().ConsumeBatches(ctx, topic, group, native, *o.Batches)

@@ -71,6 +71,7 @@ final class Features {
             "batches",
             "whole_records",
             "prefetch",
+            "no_limit",
             "at",
             "create_with",
             "retry_for",

@@ -71,6 +71,7 @@ inline const char *const features[] = {
     "batches",
     "whole_records",
     "prefetch",
+    "no_limit",
     "at",
     "create_with",
     "retry_for",

@@ -67,6 +67,7 @@ FEATURES = (
     "batches",
     "whole_records",
     "prefetch",
+    "no_limit",
     "at",
     "create_with",
     "retry_for",

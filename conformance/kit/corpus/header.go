@@ -66,6 +66,7 @@ func (r *reader) names(n *yaml.Node, what string) []string {
 // affectedBy maps the feature of a rule to the features of the calls whose results can depend on that rule.
 var affectedBy = map[string][]string{
 	surface.SafeReplay:    {surface.Retain, surface.CreateGroupAt, surface.SeekTo, surface.Services},
+	surface.NoLimit:       {surface.Services},
 	surface.RestingFronts: {surface.Order},
 	surface.KeyProgress:   {surface.Order, surface.Services},
 	surface.RetainByTime:  {surface.Retain},

@@ -54,7 +54,7 @@ var table = [...]struct {
 	}},
 	Services: {"services", "event: serve, consume, run, at", []string{
 		surface.Services, surface.CloseWarning, surface.Cancellation, surface.Batches, surface.WholeRecords,
-		surface.Prefetch, surface.At, surface.RetryFor, surface.Run, surface.WorkerLog,
+		surface.Prefetch, surface.At, surface.RetryFor, surface.NoLimit, surface.Run, surface.WorkerLog,
 	}},
 	Storage: {"storage", "event: files, clusters, backups", []string{surface.File, surface.SyncSends}},
 	Subscriptions: {"subscriptions", "pubsub: dead letters, dispatchers, filters, groups", []string{

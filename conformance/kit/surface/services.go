@@ -19,6 +19,7 @@ const (
 	At           = "at"            // the event broker's constructor and reopen have the option at
 	CreateWith   = "create_with"   // the operation create_with exists
 	RetryFor     = "retry_for"     // serve and consume have the option retry_for
+	NoLimit      = "no_limit"      // serve and consume take max_attempts 0 for no limit
 	Run          = "run"           // the operation run exists
 	Problems     = "problems"      // the operation problems exists
 	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
@@ -29,7 +30,7 @@ const FirstFile = "first"
 
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
-	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends,
+	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit,
 	At, CreateWith, RetryFor, Run, Problems, WorkerLog,
 }
 
