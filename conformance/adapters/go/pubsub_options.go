@@ -47,15 +47,18 @@ func (o subscribeOptions) native(note func(pubsub.Message)) (with []pubsub.Subsc
 			return o.Filter.lets(m)
 		}))
 	}
-	policy := choose(o.Policy, []string{"drop", "disconnect", "block"}, pubsub.Drop, pubsub.Disconnect, pubsub.Block)
-	return append(with, pubsub.WithPolicy(policy))
+	if o.Policy != nil {
+		words := []string{"drop", "disconnect", "block"}
+		with = append(with, pubsub.WithPolicy(choose(o.Policy, words, pubsub.Drop, pubsub.Disconnect, pubsub.Block)))
+	}
+	return with
 }
 
-// choose returns the value at the index of the word. For nil it returns the first value, and
+// choose returns the value at the index of the word. For nil it returns the zero value, and
 // for an unknown word -1, which the broker must refuse.
 func choose[T ~int](word *string, words []string, values ...T) T {
 	if word == nil {
-		return values[0]
+		return 0
 	}
 	if i := slices.Index(words, *word); i >= 0 {
 		return values[i]

@@ -48,7 +48,8 @@ std::uint64_t open_address(const json &arguments) {
     options.sync = read_sync(given);
     options.lease = 3600000;
     std::uint64_t broker = 0;
-    check(eb_event_at(where.data(), where.size(), &options, nullptr, &broker));
+    const bool has_options = options.capacity_per_partition != 0 || given.size() > 1 || cluster_url() != nullptr;
+    check(eb_event_at(where.data(), where.size(), has_options ? &options : nullptr, nullptr, &broker));
     return broker;
 }
 
@@ -211,7 +212,7 @@ json create_with(Broker &broker, const json &call, Span &span) {
             add_text(groups, group);
         }
     }
-    const std::int64_t count = zero_if_omitted(given, "partition_count");
+    const std::int64_t count = given.value("partition_count", std::int64_t{0});
     return 1 == check(span.measure([&] {
                return eb_event_create_with(broker.handle, topic.data(), topic.size(), count, groups.data(),
                                            static_cast<std::int64_t>(groups.size()), Logged().entry());

@@ -66,16 +66,13 @@ struct PubSubTarget : Running {
         options.size = sizeof options;
         options.dispatcher = choose(given.value("dispatcher", "synchronous"), {"synchronous", "lanes", "pool"});
         options.workers = given.value("workers", std::int64_t{0});
-        options.max_attempts = given.value("max_attempts", std::int64_t{3});
-        if (options.max_attempts == 0) {
-            options.max_attempts = EB_PUBSUB_NO_LIMIT;
-        }
+        options.max_attempts = max_attempts(given, EB_PUBSUB_NO_LIMIT);
         options.block_timeout = given.value("block_timeout", std::int64_t{0});
         options.max_payload = given.value("max_payload", std::int64_t{0});
         options.binary = given.value("binary", false);
         options.kafka_limits = given.value("kafka_limits", false);
         patience = options.dispatcher == EB_PUBSUB_SYNCHRONOUS ? 0 : 60000;
-        check(eb_pubsub_new(&options, &handle));
+        check(eb_pubsub_new(given.empty() ? nullptr : &options, &handle));
         std::uint64_t worker = 0;
         if (const std::int64_t threads = eb_pubsub_pool(handle, &worker); threads > 0) {
             start(threads, worker);
@@ -93,7 +90,8 @@ json create_topic(PubSubTarget &broker, const json &call, Span &span) {
 
 std::int64_t publish(std::uint64_t broker, const char *topic, std::int64_t topic_len, const char *payload,
                      std::int64_t payload_len) {
-    return eb_pubsub_publish_wait(broker, topic, topic_len, payload, payload_len, -1);
+    const std::int64_t offset = eb_pubsub_publish(broker, topic, topic_len, payload, payload_len);
+    return offset != EB_TIMED_OUT ? offset : eb_pubsub_publish_wait(broker, topic, topic_len, payload, payload_len, -1);
 }
 
 json subscribe(PubSubTarget &broker, const json &call, Span &span);
@@ -218,8 +216,8 @@ json subscribe(PubSubTarget &broker, const json &call, Span &) {
                                             given.contains("filter")};
     std::uint64_t worker = 0;
     const std::uint64_t cookie = broker.add(Subscriber(broker, perform, call));
-    check(eb_pubsub_subscribe(broker.handle, topic.data(), topic.size(), name.data(), name.size(), cookie, &options,
-                              &worker));
+    check(eb_pubsub_subscribe(broker.handle, topic.data(), topic.size(), name.data(), name.size(), cookie,
+                              given.empty() ? nullptr : &options, &worker));
     if (worker != 0) { // a lane
         broker.start(1, worker);
     }

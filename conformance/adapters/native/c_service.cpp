@@ -54,23 +54,28 @@ struct Member : Owned<eb_event_service_close> {
     Member(std::uint64_t broker, const Job &job, std::int64_t flags)
         : topic_name(job.topic), workers(job.options.value("workers", std::int64_t{1})) {
         const String topic(job.topic), group(job.group), member(job.options.value("member", json()));
-        flags |= job.options.contains("max_attempts") ? 0 : EB_EVENT_DEFAULT_ATTEMPTS;
-        flags |= job.options.value("jitter", true) ? 0 : EB_EVENT_NO_JITTER;
-        const eb_event_service_options options{sizeof options,
-                                               workers,
-                                               job.options.value("max_attempts", std::int64_t{0}),
-                                               job.options.value("backoff", std::int64_t{100}),
-                                               flags | EB_EVENT_NO_DEFAULTS | EB_EVENT_SUPERVISED,
-                                               member.data(),
-                                               member.size(),
-                                               job.options.value("max_backoff", std::int64_t{0}),
-                                               job.options.value("jitter", false),
-                                               job.options.value("handler_timeout", std::int64_t{0}),
-                                               order(job.options.value("order", json(""))),
-                                               job.options.value("prefetch", std::int64_t{0}),
-                                               zero_if_omitted(job.options, "retry_for")};
+        const json &given = job.options;
+        eb_event_service_options options{};
+        options.size = sizeof options;
+        options.flags = flags | EB_EVENT_SUPERVISED; // cases read the log, and let handlers hang
+        options.flags |= given.value("jitter", true) ? 0 : EB_EVENT_NO_JITTER;
+        options.workers = given.value("workers", options.workers);
+        options.max_attempts = max_attempts(given, EB_EVENT_NO_LIMIT);
+        options.backoff_ms = given.value("backoff", options.backoff_ms);
+        options.member = member.data();
+        options.member_len = member.size();
+        options.max_backoff_ms = given.value("max_backoff", options.max_backoff_ms);
+        options.jitter = given.value("jitter", false);
+        options.handler_timeout_ms = given.value("handler_timeout", options.handler_timeout_ms);
+        options.order = given.contains("order") ? order(given["order"]) : 0;
+        options.prefetch = given.value("prefetch", options.prefetch);
+        options.retry_for_ms = given.value("retry_for", options.retry_for_ms);
         size =
             check(eb_event_service(broker, topic.data(), topic.size(), group.data(), group.size(), &options, &handle));
+        if (given.value("order", json()) == "partition") { // in the options, this order counts as omitted
+            check(eb_event_create_group(broker, topic.data(), topic.size(), group.data(), group.size(),
+                                        EB_EVENT_BY_PARTITION));
+        }
     }
 
     /// Logs the entries about slow handlers until the service has ended. Calls add_worker for each overdue handler.
@@ -165,9 +170,9 @@ class CService : public Started {
         }
     }
 
-    json stop(Limit limit) override { return use_waiter(EB_EVENT_UNTIL_STOPPED, limit); }
-    json drain(Limit limit) override { return use_waiter(EB_EVENT_UNTIL_DRAINED, limit); }
-    void wait_idle(Limit limit) override { use_waiter(EB_EVENT_UNTIL_IDLE, limit); }
+    json stop(Limit limit) override { return end(EB_EVENT_UNTIL_STOPPED, limit); }
+    json drain(Limit limit) override { return end(EB_EVENT_UNTIL_DRAINED, limit); }
+    void wait_idle(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_IDLE, limit); }
     void wait(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_ENDED, limit); }
     void close() override { wait_at_once(EB_EVENT_UNTIL_STOPPED, std::nullopt); }
     bool running() override { return check(eb_event_service_running(member_.handle)) == 1; }
@@ -177,21 +182,26 @@ class CService : public Started {
   private:
     [[nodiscard]] bool has_callbacks() const { return job_.on_assigned || job_.on_revoked; }
 
-    void wait_at_once(std::int64_t until, Limit limit) const {
-        check(
+    /// Throws the first failure of a handler if the library reports it.
+    void wait_at_once(std::int64_t until, Limit limit) {
+        const std::int64_t result = check(
             eb_event_service_wait(member_.handle, 0, until, timeout(limit), caller, caller_delivery, Logged().entry()));
-    }
-
-    /// Returns the late records, or throws the first failure.
-    json use_waiter(std::int64_t until, Limit limit) {
-        Owned<eb_event_waiter_close> waiter;
-        check(
-            eb_event_service_waiter(member_.handle, 0, until, timeout(limit), caller, caller_delivery, &waiter.handle));
-        const std::int64_t result = check(eb_event_waiter_wait(waiter.handle, -1, Logged().entry()));
         if ((result & EB_EVENT_FAILED) != 0) {
             const std::lock_guard guard(mutex_);
             throw HandlerError(failure_);
         }
+    }
+
+    /// Stops or drains, and returns the late records. Only these need the low-level waiter.
+    json end(std::int64_t until, Limit limit) {
+        if (!limit) {
+            wait_at_once(until, limit);
+            return json::array();
+        }
+        Owned<eb_event_waiter_close> waiter;
+        check(
+            eb_event_service_waiter(member_.handle, 0, until, timeout(limit), caller, caller_delivery, &waiter.handle));
+        const std::int64_t result = check(eb_event_waiter_wait(waiter.handle, -1, Logged().entry()));
         Span span(true);
         Output output;
         const std::int64_t count = (result & EB_EVENT_GAVE_UP) == 0
