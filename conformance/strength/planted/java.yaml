@@ -136,6 +136,8 @@ bindings/java/src/main/java/io/github/eventbroker/Sending.java:
   - {what: send timeout is too short, at: 'null ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send timeout is too short in a file, at: 'isConnected() ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send with timeout drops its options, at: 'c.allowFull(), topic, payload, «options»', to: new SendOptions()}
+  - {what: send with an id in a file never waits, at: 'options.record(payload), «millis»', to: 'options.hasId() ? 0L : millis', on: java-file}
+  - {what: send_many with an id in a file never waits, after: 'c.eventSenderRecords(', at: '«millis»', to: 0L, on: java-file}
   - {what: send that waits drops its options, at: 'c.eventSenderRecord(topic, «options»', to: new SendOptions()}
   - {what: send with id gives up on a late answer, at: '.hasId() || «!Call.isCluster(broker.number)»', to: 'true', test: ClusterTest#aSendWithAnIdWaitsForALateAnswer}
   - {what: topic send drops partition, after: 'c.eventTopicSendLater(', at: '«options.partition»', to: '-1', on: java-handles}

@@ -49,6 +49,9 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: publish cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
   - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
   - {what: send drops timeout, at: 'latest).send(«timeout»)', to: '0'}
+  - {what: send with an id never waits, at: 'latest).send(«timeout»)', to: 0 if id else «»}
+  - {what: async send with an id never waits, at: 'latest).asend(«timeout»)', to: 0 if id else «», on: python-async}
+  - {what: send with a key and no partition never waits, at: 'latest).send(«timeout»)', to: 0 if key and partition is None else «»}
   - {what: send ignores replace without an id, at: 'id is None and «replace is False»', to: 'True'}
   - {what: send ignores latest without an id, at: 'and «latest is False»', to: 'True', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
   - {what: async send drops id, after: 'sent := self', at: '«id», replace', to: None, on: python-async}
@@ -120,6 +123,8 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: serve drops backoff, after: 'def serve(', at: 'rules = (max_attempts, «backoff»', to: '0.1'}
   - {what: serve drops max_backoff, after: 'def serve(', at: 'backoff, «max_backoff», jitter, order)', to: '0'}
   - {what: serve drops jitter, after: 'def serve(', at: '«jitter», order)', to: 'False'}
+  - {what: serve pair of prefetch and jitter drops jitter, after: 'def serve(', at: '«jitter», order)', to: True if prefetch else «»}
+  - {what: serve takes a written max_backoff of ten seconds for none, after: 'def serve(', at: 'backoff, «max_backoff», jitter, order)', to: 0 if «» == 10 else «»}
   - {what: serve drops order, after: 'def serve(', at: 'jitter, «order»)', to: '"partition"'}
   - {what: serve drops handler_timeout, after: 'def serve(', at: 'retry_for, «handler_timeout»', to: None}
   - {what: serve drops on_assigned, after: 'return Service(', at: '«on_assigned»', to: None}
@@ -194,11 +199,18 @@ bindings/python/src/eventbroker/_calls/cancellation.py:
 bindings/python/src/eventbroker/_event/send_many.py:
   - {what: send_many gives a bare payload partition 0, at: 'return «ANY_PARTITION»,', to: '0', test: tests/test_values.py::test_bare_payloads}
   - {what: send_many that waits loses positions, at: 'stop_many, «self._positions»', to: type(«»)()}
+  - {what: send_many pair of delay and headers drops headers, at: 'binary, key, «headers», at)', to: 'None if record._options[1] else «»'}
   - {what: send_many gives each record the first id, at: 'options.get(«index»', to: '0'}
 
 bindings/python/src/eventbroker/_event/send_id.py:
   - {what: send with an id that waits loses its position, at: 'stop_receipts, «self._receipts»', to: type(«»)(),
      test: tests/test_id.py::test_sends_that_wait_get_their_receipts}
+  - {what: send with an id in a file never waits, at: 'sender_record(*self._arguments, «milliseconds»', to: '0', on: python-file}
+  - {what: send_many with an id in a file never waits, at: 'self.count, «milliseconds»', to: '0', on: python-file}
+  - {what: pair of latest and headers drops headers, at: 'binary, key, «headers», at)', to: None if latest else «»}
+  - {what: pair of latest and key drops key, at: 'binary, «key», headers', to: None if latest else «»}
+  - {what: pair of replace and partition drops partition, at: 'encode_partition(«partition»)', to: None if replace else «»}
+  - {what: written time 0 is missing beside an id, at: 'headers, «at»)', to: «» or None}
   - {what: send with an id cuts the id, at: '«encode("id", id)»', to: '«»[:8]'}
 
 bindings/python/src/eventbroker/_event/topic.py:
