@@ -69,7 +69,9 @@ var workerPaths = []struct {
 	options  object
 }{
 	{"serve", "threads", object{"workers": 2, "prefetch": 8, "handler_timeout": day, "on_error": object{"ret": true}}},
-	{"serve", "callbacks", object{"member": "m", "on_assigned": object{"ret": true}, "on_revoked": object{"ret": true}}},
+	{"serve", "callbacks", object{
+		"member": "m", "on_assigned": object{"ret": true}, "on_revoked": object{"ret": true},
+	}},
 	{"consume", "batches", object{"member": "m", "batches": list{2, 0}, "handler_timeout": day, "timeout": day}},
 }
 
