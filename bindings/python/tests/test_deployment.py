@@ -20,7 +20,7 @@ import eventbroker
 from eventbroker import EventBroker
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Iterator
 
 pytestmark = needs_unix("SIGTERM")
 
@@ -149,34 +149,3 @@ def test_the_logs_name_a_record_that_kills(home: str, tmp_path: Path) -> None:
         with started(address, tmp_path) as worker:
             worker.await_lines(f"new dead letter: {record} attempt=3 ")
         assert worker.count('key=ann id=j-1 reason="the process was lost"\n') == 1
-
-
-def test_an_async_handlers_stop_excuses_only_another_service(
-    run_python: Callable[..., subprocess.CompletedProcess[str]], tmp_path: Path
-) -> None:
-    path = str(tmp_path / "jobs.db")
-    done = run_python(f"""
-import logging, os, threading
-from eventbroker import EventBroker, run
-class Killer(logging.Handler):
-    def emit(self, entry):
-        if "run waits for a handler" in entry.getMessage(): os.kill(os.getpid(), 9)
-logging.basicConfig(handlers=[Killer()], level="INFO")
-began = threading.Event()
-def hang(job): began.set(); threading.Event().wait()
-async def stop(job):
-    began.wait()
-    own.stop()
-    other.stop()
-    hang(job)
-b = EventBroker.at({path!r})
-b.create("jobs", groups=["other", "own"])
-other = b.serve("jobs", "other", hang)
-own = b.serve("jobs", "own", stop)
-b.send("jobs", "long")
-run(other)
-""")
-    assert done.returncode == -signal.SIGKILL
-    with EventBroker.at(path) as broker:
-        eventually(lambda: not any(group.members for group in broker.describe("jobs").groups))
-        assert [group.failed for group in broker.inspect("jobs").groups] == [0, 1]

@@ -9,6 +9,7 @@ from concurrent.futures import Future
 from contextvars import ContextVar, copy_context
 from functools import wraps
 from typing import TYPE_CHECKING, Any
+from unittest.mock import AsyncMock
 
 import pytest
 from handlers import HANG, place
@@ -212,6 +213,7 @@ def name_results(caught: list[warnings.WarningMessage]) -> list[str]:
     [
         (lambda _: False, ["False"], 0),
         (refuse, ["False"], 0),
+        (AsyncMock(return_value=False), ["False"], 0),
         (refuse_the_second, ["False"], 0),
         (lambda _: asyncio.sleep(0, result=False), ["False"], 0),
         (lambda _: Refusal(), ["False"], 0),

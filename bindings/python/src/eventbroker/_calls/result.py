@@ -93,7 +93,7 @@ def finish_in_thread(
 def warn_of_failure(handler: object, result: object, record: object) -> None:
     """Warn if the result means a failure, although the record will be acknowledged (SV-34)."""
     if (failure := _name_failure(result)) and not hasattr(record, "_is_gone"):
-        text = f"returned {failure}, but its record is acknowledged"
+        text = f"returned {failure}, which does not fail its record"
         hint = "to fail, raise an exception, or call record.retry() or record.reject()"
         _warn_without_raising(handler, f"{text}: {hint}")
 
@@ -102,7 +102,7 @@ def _name_failure(result: object) -> str:
     """Return what kind of failure the result is, or ""."""
     if result is False:
         return "False"
-    kind: Any = result if type(result) is type else type(result)
+    kind: Any = result if issubclass(type(result), type) else type(result)
     return "an exception" if issubclass(kind, BaseException) else ""
 
 
@@ -142,6 +142,8 @@ def warn_about(handler: Any, text: str) -> None:
     while isinstance(handler, partial):
         handler = handler.func
     code = getattr(handler, "__code__", None) or getattr(type(handler).__call__, "__code__", None)
+    if type(code) is not CodeType:  # a mock has any attribute
+        code = None
     name = getattr(handler, "__qualname__", type(handler).__qualname__)
     file, line = (code.co_filename, code.co_firstlineno) if code else ("eventbroker", 0)
     key = (file, code, name, text)  # functions with the same decorator differ only in their names

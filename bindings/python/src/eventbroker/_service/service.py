@@ -31,7 +31,7 @@ from eventbroker._native.constants import (
 )
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.owner import Owner
-from eventbroker._values.argument import Duration, check_timeout
+from eventbroker._values.argument import Duration  # noqa: TC001 - for typing.get_type_hints
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
@@ -209,12 +209,7 @@ class Service(BaseService[Payload], Owner):
     ) -> list[HeldRecord[Payload]]:
         """Do what eb_event_service_wait does, in slices, and return the late records."""
         late: list[HeldRecord[Payload]] = []
-        caller = find_caller(until)
-        if at_once:  # the library does not wait in the service's own callback
-            check_timeout(timeout)
-            if until <= EVENT_UNTIL_DRAINED and caller[0] != self._handle:
-                abi.event_service_stop(self._handle)  # only a stop from outside counts for CL-12
-            caller = (self._handle, 0)
+        caller = (self._handle, 0) if at_once else find_caller(until)
         with (
             suppress(*find_ignored_errors(until)),
             self._waiter(until, timeout, caller, late) as waiter,
