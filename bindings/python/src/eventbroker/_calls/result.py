@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 import warnings
 from functools import partial
-from types import AsyncGeneratorType, CoroutineType, GeneratorType, coroutine
+from types import AsyncGeneratorType, CodeType, CoroutineType, GeneratorType, coroutine
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.error import report
