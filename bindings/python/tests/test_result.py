@@ -213,7 +213,6 @@ def name_results(caught: list[warnings.WarningMessage]) -> list[str]:
     [
         (lambda _: False, ["False"], 0),
         (refuse, ["False"], 0),
-        (AsyncMock(return_value=False), ["False"], 0),
         (refuse_the_second, ["False"], 0),
         (lambda _: asyncio.sleep(0, result=False), ["False"], 0),
         (lambda _: Refusal(), ["False"], 0),
@@ -235,6 +234,11 @@ def test_a_returned_failure_is_acknowledged_with_one_warning(
         assert len(handle_all(broker, how, handler)) == dead_letters
         assert broker.inspect("t").groups[0].lag == 0
     assert name_results(caught) == results
+
+
+def test_a_mock_gets_the_warning(broker: EventBroker, caught: Any) -> None:
+    assert handle_all(broker, "serve", AsyncMock(return_value=False)) == []
+    assert ["returned False" in str(one.message) for one in caught] == [True]
 
 
 @pytest.mark.parametrize(("how", "result"), [("serve", "a future"), ("aserve", "False")])
