@@ -434,7 +434,7 @@ TEST_F(Stub, StartSendDelays) {
     EXPECT_EQ(broker.start_send("t", "x", after).stop().offset, delayed_offset);
     EXPECT_GT(system_clock::time_point(broker.details("t").next_due), before + 1h);
     SendOptions until;
-    until.not_before = system_clock::time_point(5s);
+    until.not_before = system_clock::time_point(5s - 999us);
     (void)broker.start_send("t", "x", until); // its destructor cancels nothing
     EXPECT_EQ(broker.details("t").next_due, 5s);
 }

@@ -134,7 +134,7 @@ bindings/cpp/include/eventbroker/event.hpp:
 bindings/cpp/include/eventbroker/argument.hpp:
   - {what: a timeout of stop or send_many is too short, at: '«check_time("timeout", *timeout).count()»', to: «» / 1000}
   - {what: no limit for stop or drain becomes 0, at: '.count() : «-1»', to: '0'}
-  - {what: not_before is rounded down, at: 'is_cut_ ? «1»', to: '0', test: NotBefore.IsRoundedUp}
+  - {what: not_before is rounded down, at: 'is_cut_ ? «1»', to: '0', test: Stub.StartSendDelays}
   - {what: a timeout may be negative, at: '«time < std::chrono::milliseconds(0)»', to: 'false'}
 
 bindings/cpp/include/eventbroker/batch.hpp:
