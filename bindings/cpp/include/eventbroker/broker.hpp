@@ -114,7 +114,7 @@ class Broker : public EventBroker {
 
     /// Sends a record. If the partition is full, it waits for SendOptions::timeout, and then throws full_error.
     ///
-    /// If the topic remembers the id, nothing changes, and the receipt is that of the first send, with duplicate set.
+    /// If the topic remembers the id, nothing changes, and you get the first send's receipt, with duplicate set.
     /// So with an id, you can repeat a call that has thrown.
     Receipt send(Text topic, Text payload, const SendOptions &options = {}) {
         if (options.id || options.replace || options.latest) {

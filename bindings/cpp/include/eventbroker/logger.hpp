@@ -7,13 +7,11 @@
 #include <eventbroker/error.hpp>
 #include <eventbroker/log.hpp>
 #include <eventbroker/log_queue.hpp>
-#include <eventbroker/system.hpp>
+#include <eventbroker/threads.hpp>
 
 #include <cstddef>
 #include <functional>
-#include <new>
 #include <string_view>
-#include <thread>
 #include <utility>
 
 namespace eventbroker {
@@ -29,7 +27,7 @@ namespace eventbroker {
 ///
 /// The function also runs during exit(), so it should own what it uses, for example in a std::shared_ptr.
 ///
-/// The calls of another DLL still print their entries, and so do those of a plugin if the program lacks -rdynamic.
+/// Calls from another DLL bypass the Logger. Calls from a plugin bypass it unless you link the program with -rdynamic.
 class Logger {
   public:
     enum class Level { info, warning, error };
@@ -47,8 +45,10 @@ class Logger {
         }
         try {
             detail::check(eb_next_log(EB_PROCESS_LOG, 0, detail::Log().entry())); // begins to keep the entries
-            writer_ = std::thread([this] { detail::log_queue().write_all([this](const eb_log &e) { write(e); }); });
-            reader_ = std::thread(detail::print_entries, EB_PROCESS_LOG, -1);
+            writer_.start([this](detail::Threads::Thread &) {
+                detail::log_queue().write_all([this](const eb_log &e) { write(e); });
+            });
+            reader_.start([](detail::Threads::Thread &) { detail::print_entries(EB_PROCESS_LOG, -1); });
         } catch (...) {
             end();
             throw;
@@ -80,29 +80,24 @@ class Logger {
     }
 
     void end() noexcept {
-        if (process_.is_forked()) { // the threads do not exist in this process
-            ::new (std::nothrow) std::pair(std::move(reader_), std::move(writer_));
+        if (reader_.is_forked()) {
+            reader_.forget();
+            writer_.forget();
             return;
         }
         detail::print_entries(EB_PROCESS_LOG, 0);
         eb_next_log(EB_PROCESS_LOG, 0, nullptr); // ends the reader
-        if (reader_.joinable()) {
-            reader_.join();
-        }
+        reader_.finish();
         detail::log_queue().close();
-        if (writer_.get_id() == std::this_thread::get_id()) { // the function has called exit()
-            writer_.detach();
-        } else if (writer_.joinable()) {
-            writer_.join();
-        }
+        writer_.finish();
+        writer_.abandon();                                  // its thread is left if the function has called exit()
         detail::log_queue().write_all(detail::print_entry); // entries are left only if no writer has finished
         detail::log_queue().release();
     }
 
     const std::function<void(Level, std::string_view)> function_;
-    const detail::Process process_{};
-    std::thread reader_; // adds the entries that belong to no call to the queue
-    std::thread writer_; // calls the function
+    detail::Threads reader_; // one thread, which adds the entries that belong to no call to the queue
+    detail::Threads writer_; // one thread, which calls the function
 };
 
 } // namespace eventbroker

@@ -1,4 +1,4 @@
-/// plain_options.hpp - converts the options of a Broker to those of an EventBroker, whose fields are plain values.
+/// plain_options.hpp - converts a Broker's options to an EventBroker's options, whose fields are plain values.
 #pragma once
 
 #include <eventbroker/named_options.hpp>
