@@ -9,6 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/internal/snapshot"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -26,7 +27,24 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 	if e.Level.Decode(e.Call, &c) != nil {
 		return 0
 	}
-	switch protocol.Find(c.Op, e.Level) {
+	dropped, isAddition := asAddition(&c, e.Level)
+	if !isAddition {
+		return 0
+	}
+	e.Call = e.Level.Append(nil, &c)
+	if !e.LeavesOut {
+		e.Notes = nil // they are about another state
+		var out remote.Outcome
+		if _, _ = m.applyEntry(&e, true, &out); out.Effect == remote.Added {
+			return 0
+		}
+	}
+	return dropped
+}
+
+// asAddition reports whether the call is safe after a lost call, and how many records it sends. It may change the call.
+func asAddition(c *protocol.Call, level codec.Level) (records int64, isAddition bool) {
+	switch protocol.Find(c.Op, level) {
 	case protocol.Create, protocol.CreateWith, protocol.CreateGroup, protocol.Join, protocol.JoinNew, protocol.JoinWith:
 	case protocol.Cancel, protocol.SetIDWindow: // they name no delivery
 	case protocol.CancelKeepingID, protocol.Forget, protocol.EndDelay: // likewise
@@ -36,22 +54,14 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 			c.Op = protocol.CreateGroup.Name
 		}
 		c.Offset = 0
-		e.Call = e.Level.Append(nil, &c)
 	case protocol.Publish, protocol.Send, protocol.StartSend:
-		dropped = 1
+		records = 1
 	case protocol.PublishMany, protocol.SendMany, protocol.StartSendMany:
-		dropped = int64(len(c.Messages) + len(c.Records))
+		records = int64(len(c.Messages) + len(c.Records))
 	default:
-		return 0
+		return 0, false
 	}
-	if !e.LeavesOut {
-		e.Notes = nil // they are about another state
-		var out remote.Outcome
-		if _, _ = m.applyEntry(&e, true, &out); out.Effect == remote.Added {
-			return 0
-		}
-	}
-	return dropped
+	return records, true
 }
 
 func (m *fileMachine) DropDamaged(report *remote.Damage) {

@@ -84,7 +84,11 @@ func writeLogs(
 		if logs == nil {
 			logs = make([]block.Queue, len(partitions))
 		}
-		logs[i] = extend(log, w, p.Records)
+		logs[i] = log.Extend(w, len(p.Records), func(dst []byte, k int) []byte {
+			dst = p.Records[k].AppendItem(dst)
+			p.Records[k] = stored.Record{} // otherwise a cluster's first checkpoint would hold all records twice
+			return dst
+		})
 		partitions[i] = stored.Partition{Base: logs[i].End}
 	}
 	return logs

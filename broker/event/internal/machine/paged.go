@@ -1,0 +1,71 @@
+package machine
+
+import (
+	"bytes"
+	"io"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/core"
+	"github.com/eventbroker/eventbroker/broker/event/internal/snapshot"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+var _ remote.Paged = (*stateMachine)(nil)
+
+func (m *stateMachine) WriteBlocks(level codec.Level, from remote.BlockReader, to remote.BlockWriter) []byte {
+	file := m.core.SnapshotFile()
+	block.Must(0, m.Resume(level, from, nil))
+	snapshot.WriteBlocks(file, &block.Writer{From: from, To: to}, level)
+	return encodeFile(level, file)
+}
+
+func (m *stateMachine) State(level codec.Level) []byte {
+	return encodeFile(level, m.core.SnapshotFile())
+}
+
+func encodeFile(level codec.Level, file *stored.File) []byte {
+	var state bytes.Buffer
+	block.Must(0, level.Write(&state, file))
+	return state.Bytes()
+}
+
+func (m *stateMachine) Resume(level codec.Level, from remote.BlockReader, state []byte) error {
+	m.blocks = from
+	m.redo = nil
+	return m.replaceCore(level, state)
+}
+
+func (m *stateMachine) replaceCore(level codec.Level, state []byte) error {
+	old := &m.core.Broker
+	replicated, err := core.NewPaged(old.Capacity(), broker.Options(*old.Limits()), m.blocks)
+	if err != nil {
+		return err
+	}
+	if len(state) > 0 {
+		var file stored.File
+		if err := level.Decode(state, &file); err != nil {
+			return err
+		}
+		replicated.RestoreFile(&file)
+	}
+	m.core = replicated
+	m.findExpiry()
+	return nil
+}
+
+func (*stateMachine) Stream(level codec.Level, from remote.BlockReader, state []byte, to io.Writer) error {
+	var file stored.File
+	if err := level.Decode(state, &file); err != nil {
+		return err
+	}
+	return snapshot.NewStreamed(&file, from).Encode(level, to)
+}
+
+func (m *stateMachine) Stored() int64 { return m.core.BlockBytes() }
+
+func (m *stateMachine) Unsaved() int64 { return m.core.Estimate.Unsaved }
+
+func (m *stateMachine) Readers() (places int, bytes int64) { return m.core.Readers() }

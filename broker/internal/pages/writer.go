@@ -1,0 +1,107 @@
+package pages
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"hash/crc32"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Writer is the [remote.BlockWriter] of one checkpoint. It writes only to memory, and never fails.
+type Writer struct {
+	reader    *Reader
+	blockSize int64
+	table     *Table   // until Finish, it has only the old pages that are kept
+	pages     [][]byte // the new pages, from table.End on
+	shared    int      // the index of the page that takes short blocks, or -1
+}
+
+// NewWriter begins the checkpoint that follows the reader's table.
+func NewWriter(r *Reader, blockSize int64) *Writer {
+	table := &Table{End: r.table.End}
+	for _, s := range r.table.Segments {
+		table.Segments = append(table.Segments, Segment{s.First, s.Sum, make([]byte, len(s.Live))})
+	}
+	return &Writer{reader: r, blockSize: min(max(blockSize, MinBlock), MaxBlock), table: table, shared: -1}
+}
+
+// Sizes implements [remote.BlockWriter].
+func (w *Writer) Sizes() (complete, small int64) { return w.blockSize, max(w.blockSize/16, 128) }
+
+// Put gives a long block pages of its own. Short blocks share a short page, so one of them keeps little else alive.
+func (w *Writer) Put(data []byte) (remote.Block, error) {
+	size := int64(len(data))
+	if size >= w.blockSize/8 {
+		b := remote.Block{Offset: w.offsetOf(len(w.pages)), Size: size}
+		for content := range slices.Chunk(data, maxContent) {
+			w.pages = append(w.pages, append(make([]byte, 0, len(content)+crc32.Size), content...))
+		}
+		return b, nil
+	}
+	if w.shared < 0 || int64(len(w.pages[w.shared]))+size > w.blockSize/4 {
+		w.shared = len(w.pages)
+		w.pages = append(w.pages, nil)
+	}
+	b := remote.Block{Offset: w.offsetOf(w.shared) + int64(len(w.pages[w.shared])), Size: size}
+	w.pages[w.shared] = append(w.pages[w.shared], data...)
+	return b, nil
+}
+
+func (w *Writer) offsetOf(index int) int64 { return (w.table.End + int64(index)) * maxContent }
+
+// Keep never moves a block.
+func (w *Writer) Keep(b remote.Block) (remote.Block, error) {
+	for number, last := pagesOf(b); number <= last && number < w.table.End; number++ {
+		w.table.segmentOf(number).add(number)
+	}
+	return b, nil
+}
+
+// Finish returns the new table, without its Bytes. state is what refers to the blocks. From now on, the reader reads
+// the pages of that table, and has pinned the new ones.
+func (w *Writer) Finish(position uint64, state []byte) *Table {
+	t := w.table
+	added := w.seal()
+	t.Segments = slices.DeleteFunc(append(t.Segments, added), func(s Segment) bool {
+		return len(s.Live) == 0 || slices.Max(s.Live) == 0
+	})
+	t.End += int64(len(w.pages))
+	var summary []byte
+	for _, s := range t.Segments {
+		summary = append(binary.LittleEndian.AppendUint64(summary, s.Sum), s.Live...)
+	}
+	for _, number := range w.reader.lost {
+		if t.Needs(t.ID(number)) {
+			t.Lost = append(t.Lost, number)
+			summary = binary.AppendVarint(summary, number)
+		}
+	}
+	t.Through = position
+	t.Sum = hash(binary.LittleEndian.AppendUint64(summary, hash(state))) | 1
+	for i, page := range w.pages {
+		w.reader.pinned[ID{added.First + int64(i), added.Sum}] = page
+	}
+	w.reader.SetTable(t)
+	return t
+}
+
+// seal ends each new page with its checksum, and returns their segment.
+func (w *Writer) seal() Segment {
+	s := Segment{First: w.table.End, Live: make([]byte, (len(w.pages)+7)/8)}
+	var sums []byte
+	for i, content := range w.pages {
+		number := s.First + int64(i)
+		w.pages[i] = binary.LittleEndian.AppendUint32(content, checksum(number, content))
+		sums = append(sums, w.pages[i][len(content):]...)
+		s.add(number)
+	}
+	s.Sum = hash(sums)
+	return s
+}
+
+func hash(data []byte) uint64 {
+	sum := sha256.Sum256(data)
+	return binary.LittleEndian.Uint64(sum[:])
+}
