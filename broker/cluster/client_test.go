@@ -21,27 +21,30 @@ import (
 
 // The replicas are restored from a snapshot after every call, so a snapshot must have everything.
 func TestBrokersAgreeWithTheModel(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
-		for system, connect := range map[string]any{
-			"event": func(limit int, o broker.Options) (*event.Broker, error) {
-				return Connect(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
-			},
-			"message": func(limit int, o broker.Options) (*message.Broker, error) {
-				return ConnectMessage(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
-			},
-		} {
-			fuzztest.Compare(t, system, 60, func(args []any) (fuzztest.Broker, error) {
-				require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))
-				made, err := gocall.Prepare(connect, args)()
-				if err != nil {
-					return fuzztest.Broker{}, err
-				}
-				b := made.Interface().(interface{ Close() error })
-				t.Cleanup(func() { _ = b.Close() })
-				return fuzztest.Broker{Operations: gocall.Methods(system, b), Check: w.reload, Close: b.Close}, nil
-			})
-		}
-	})
+	inPlainWorld(t, func(t *testing.T, w *world) { compareWithModel(t, w, w.reload, "event", "message") })
+}
+
+func compareWithModel(t *testing.T, w *world, afterCall func() error, systems ...string) {
+	connect := map[string]any{
+		"event": func(limit int, o broker.Options) (*event.Broker, error) {
+			return Connect(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
+		},
+		"message": func(limit int, o broker.Options) (*message.Broker, error) {
+			return ConnectMessage(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
+		},
+	}
+	for _, system := range systems {
+		fuzztest.Compare(t, system, 60, func(args []any) (fuzztest.Broker, error) {
+			require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))
+			made, err := gocall.Prepare(connect[system], args)()
+			if err != nil {
+				return fuzztest.Broker{}, err
+			}
+			b := made.Interface().(interface{ Close() error })
+			t.Cleanup(func() { _ = b.Close() })
+			return fuzztest.Broker{Operations: gocall.Methods(system, b), Check: afterCall, Close: b.Close}, nil
+		})
+	}
 }
 
 func TestEveryCallHappensOnce(t *testing.T) {

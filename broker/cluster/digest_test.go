@@ -59,7 +59,7 @@ func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
 		"other clients":   "lost its end",
 		"the first calls": "lost its end",
 	} {
-		inWorld(t, func(t *testing.T, w *world) {
+		inPlainWorld(t, func(t *testing.T, w *world) {
 			length := func() int {
 				synctest.Wait()
 				return len(w.entries)
@@ -109,7 +109,7 @@ func TestIdentity_ResultsAreLostWhileTheyAreFetched(t *testing.T) {
 }
 
 func TestIdentity_AClientOutlastsAStrayReplica(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		_, stray := w.fork(0)
 		right := w.replicas[0].Swap(stray)
@@ -125,7 +125,7 @@ func TestIdentity_AClientOutlastsAStrayReplica(t *testing.T) {
 }
 
 func TestIdentity_AReplicaRefusesTheSnapshotOfAnotherLog(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		require.NoError(t, b.Close())
 		other, _ := w.fork(0)
@@ -138,7 +138,7 @@ func TestIdentity_AReplicaRefusesTheSnapshotOfAnotherLog(t *testing.T) {
 }
 
 func TestCompare_FindsAnEarlierEntryThatDiffers(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		must(b.Publish("t", 0, "a pen"))
 		require.NoError(t, b.Close())
@@ -170,7 +170,7 @@ func TestCompare_APeerThatIsFarBehindIsNoDifference(t *testing.T) {
 
 func TestCompare_OfTwoLogsOneGoesOn(t *testing.T) {
 	for _, used := range []bool{true, false} {
-		inWorld(t, func(t *testing.T, w *world) {
+		inPlainWorld(t, func(t *testing.T, w *world) {
 			other, short := w.fork(0)
 			if used {
 				other.connect(Options{})
@@ -191,7 +191,7 @@ func TestCompare_OfTwoLogsOneGoesOn(t *testing.T) {
 
 // The replica with the shorter log stops, even if it leads and no client has a level with a digest.
 func TestCompare_FindsALostEnd(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
 		for range 10 {
 			require.NoError(t, w.Append(encode(codec.First, batch{})))
 		}
@@ -209,7 +209,7 @@ func TestCompare_FindsALostEnd(t *testing.T) {
 }
 
 func TestForeignEntries(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		opening := func(level codec.Level) []byte {
 			r := request{Kind: openRequest, Client: uint64(level), Data: level.Append(nil, hello{Lease: time.Hour})}

@@ -137,7 +137,7 @@ func written(t *testing.T, s snapshot) []byte {
 
 func stateWithoutWording(t *testing.T, s *state) []byte {
 	copied := s.snapshot()
-	for _, c := range copied.parts[0].(metadata).Sessions {
+	for _, c := range copied.meta.Sessions {
 		c.Results = resultsWithoutWording(s.level, c.Results)
 	}
 	return written(t, copied)

@@ -62,7 +62,7 @@ func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) 
 		last++
 		return last
 	}
-	inWorld(t, func(t *testing.T, w *world) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
 		for i, scene := range scenes {
 			if i > 0 {
 				require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))

@@ -28,7 +28,7 @@ func startBatch(b *event.Broker) *event.Sender {
 }
 
 func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
 		b := must(Connect(t.Context(), &fakeTransport{world: w}, 1000, Options{}))
 		defer func() { _ = b.Close() }()
 		must(b.Create("t", 8))

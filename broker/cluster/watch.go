@@ -53,7 +53,9 @@ func (r *Replica) checkWatch(w *watch) {
 		w.state = r.state
 		w.due = r.state.machines[c.System].Watch(w.level, w.condition.Data)
 	}
-	if left := w.due() - max(r.state.Time.UnixMilli(), 0); left <= 0 {
+	var due int64
+	_ = r.state.query(func() { due = w.due() }) // the client's next call finds a missing page
+	if left := due - max(r.state.Time.UnixMilli(), 0); left <= 0 {
 		r.endWatch(w, answer{})
 	} else if left < r.tickAfter.Milliseconds() {
 		r.setTick(time.Duration(left) * time.Millisecond)

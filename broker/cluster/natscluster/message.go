@@ -1,0 +1,67 @@
+package natscluster
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"slices"
+
+	"github.com/nats-io/nats.go/jetstream"
+)
+
+// A messageQuery selects a message: the last one of a subject, or its first one from a sequence number on.
+type messageQuery struct {
+	LastOf string `json:"last_by_subj,omitempty"`
+	NextOf string `json:"next_by_subj,omitempty"`
+	From   uint64 `json:"seq,omitempty"`
+}
+
+type storedMessage struct {
+	sequence uint64
+	data     []byte
+}
+
+// getMessage reads a long message from the stream of snapshots. GetMsg of nats.go would give its Base64 to package
+// json, which takes longer than all else that a replica does with it.
+func (l *streamLog) getMessage(ctx context.Context, q messageQuery) (storedMessage, error) {
+	ctx, cancel := context.WithTimeout(ctx, storeTime)
+	defer cancel()
+	request, _ := json.Marshal(q) // numbers and strings never fail
+	reply, err := l.conn.RequestWithContext(ctx, jetstream.DefaultAPIPrefix+"STREAM.MSG.GET.EBS_"+l.name, request)
+	if err != nil {
+		return storedMessage{}, err
+	}
+	m, err := parseMessage(reply.Data)
+	if err == nil {
+		l.progressed.Store(true)
+	}
+	return m, err
+}
+
+func parseMessage(reply []byte) (m storedMessage, err error) {
+	var answer struct {
+		Error   *jetstream.APIError
+		Message struct {
+			Seq  uint64
+			Data []byte
+		}
+	}
+	// If a server writes the field in another way, package json still reads it.
+	before, rest, _ := bytes.Cut(reply, []byte(`,"data":"`))
+	if encoded, after, found := bytes.Cut(rest, []byte(`"`)); found {
+		if data, err := base64.StdEncoding.AppendDecode(nil, encoded); err == nil {
+			answer.Message.Data = data
+			reply = slices.Concat(before, after)
+		}
+	}
+	switch err := json.Unmarshal(reply, &answer); {
+	case err != nil:
+		return m, err
+	case answer.Error == nil:
+		return storedMessage{answer.Message.Seq, answer.Message.Data}, nil
+	case answer.Error.ErrorCode == jetstream.JSErrCodeMessageNotFound:
+		return m, jetstream.ErrMsgNotFound
+	}
+	return m, answer.Error
+}
