@@ -39,7 +39,13 @@ func TestReleasedLayout(t *testing.T) {
 // whether it starts from nothing or from any snapshot. Only the wording of errors may change.
 func TestReleasedLog(t *testing.T) {
 	for _, path := range codectest.Samples(t, sampleName) {
-		replayFromEverySnapshot(t, readSample(t, path))
+		steps := readSample(t, path)
+		replayFromEverySnapshot(t, steps)
+		if slices.ContainsFunc(steps, func(s step) bool { return s.Paged != 0 }) {
+			for i, sum := range pagedSums(t, steps) {
+				require.Equal(t, steps[i].Paged, sum, "%s: the checkpoint after entry %d", path, i+1)
+			}
+		}
 	}
 }
 
@@ -80,6 +86,7 @@ func operationsOf(e Entry) (operations []string) {
 func replayFromEverySnapshot(t *testing.T, steps []step) {
 	wanted := make([]step, len(steps))
 	for i, recorded := range steps {
+		recorded.Paged = 0
 		wanted[i] = withoutWording(t, recorded)
 	}
 	replay(t, newState(), wanted)

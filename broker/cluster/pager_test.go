@@ -1,10 +1,20 @@
 package cluster
 
 import (
+	"errors"
+	"fmt"
 	"math/rand/v2"
+	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestPages_AgreeWithTheModel(t *testing.T) {
@@ -19,5 +29,182 @@ func TestPages_AgreeWithTheModel(t *testing.T) {
 			return w.compareReplicas()
 		}, "event")
 		assert.Positive(t, w.pages.fetched.Load())
+	})
+}
+
+// connectRoomy returns a broker with room for many records.
+func (w *world) connectRoomy() *event.Broker {
+	o := Options{Options: broker.Options{KafkaLimits: true}, Timeout: time.Minute}
+	b := must(Connect(w.t.Context(), &fakeTransport{world: w}, 1<<20, o))
+	w.t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+// restartAll leaves no page in a cache.
+func (w *world) restartAll() {
+	for i := range w.replicas {
+		w.restart(i)
+	}
+	synctest.Wait()
+}
+
+func numbered(i int) string { return fmt.Sprintf("%0100d", i) }
+
+// publishNumbered creates the topic t with one partition, and the member m of its group g.
+func publishNumbered(b *event.Broker, count int) {
+	must(b.Create("t", 1))
+	must(b.Join("t", "g", "m"))
+	for i := range count {
+		must(b.Publish("t", 0, numbered(i)))
+		synctest.Wait()
+	}
+}
+
+func drainNumbered(t *testing.T, b *event.Broker, first, end int) {
+	for i := first; i < end; i++ {
+		want := []event.Record{{Topic: "t", Offset: int64(i), Payload: numbered(i)}}
+		require.Equal(t, want, must(b.Poll("t", "g", "m", 1)))
+		require.True(t, must(b.Ack("t", "g", "m", 0, int64(i))))
+		synctest.Wait()
+	}
+}
+
+func (s *pageStore) size() (bytes int) {
+	for _, data := range s.all() {
+		bytes += len(data)
+	}
+	return bytes
+}
+
+func TestPages_LeaveTheReplicasAndThenTheStore(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.snapshotBytes = 64 << 10
+		w.restartAll()
+		b := w.connectRoomy()
+		publishNumbered(b, 3000)
+		time.Sleep(time.Second)
+		assert.Greater(t, w.pages.size(), 250_000)
+		for i := range w.replicas {
+			r := w.replicas[i].Load()
+			r.mu.Lock()
+			assert.Empty(t, r.state.reader.Pinned())
+			assert.Less(t, len(written(t, r.state.snapshot())), 50_000)
+			r.mu.Unlock()
+		}
+		must(b.DeleteTopic("t"))
+		require.NoError(t, b.Close())
+		time.Sleep(20 * time.Second)
+		assert.Empty(t, w.pages.all())
+		position := w.replicas[0].Load().position()
+		time.Sleep(time.Minute)
+		assert.Equal(t, position, w.replicas[0].Load().position(), "an idle cluster makes no checkpoints")
+	})
+}
+
+func TestPages_SurviveAKillAtEachStep(t *testing.T) {
+	for step, isReached := int64(1), true; isReached; step += 1 + step/20 {
+		inWorld(t, func(t *testing.T, w *world) {
+			var steps atomic.Int64
+			var isDead atomic.Bool
+			w.pages.before.Store(new(func(request string) error {
+				if request == "get" || request == "index" {
+					return nil
+				}
+				if steps.Add(1) == step {
+					isDead.Store(true)
+					go func() {
+						w.restart(0)
+						w.restart(int(step % 2))
+						isDead.Store(false)
+					}()
+				}
+				if isDead.Load() {
+					return errors.New("killed")
+				}
+				return nil
+			}))
+			b := w.connectRoomy()
+			publishNumbered(b, 60)
+			drainNumbered(t, b, 0, 60)
+			for range 4 {
+				time.Sleep(collectInterval)
+				must(b.Topics())
+				w.checkpoint(64)
+			}
+			assert.Empty(t, w.pages.all(), "step %d", step)
+			require.NoError(t, w.compareReplicas())
+			assert.NotContains(t, w.logged.String(), "lost a page")
+			isReached = steps.Load() > step
+		})
+	}
+}
+
+func TestPages_AReplicaThatDiffersLoadsTheStoredState(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.mustDiffer = true
+		b := w.connectRoomy()
+		publishNumbered(b, 3)
+		wrong := w.replicas[1].Load()
+		wrong.mu.Lock()
+		m := wrong.state.paged()
+		spoiled := strings.Replace(string(m.State(codec.Latest)), numbered(1), numbered(7), 1)
+		require.NoError(t, m.Resume(codec.Latest, wrong.state.reader, []byte(spoiled)))
+		wrong.mu.Unlock()
+		w.checkpoint(64)
+		time.Sleep(5 * time.Second)
+		require.NoError(t, w.compareReplicas())
+		w.replicas[0].Load().kill()
+		drainNumbered(t, b, 0, 3)
+	})
+}
+
+func TestPages_ConvertAnEarlierLevel(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		old := w.connectAt(pagesLevel-1, &fakeTransport{world: w}, 100)
+		must(old.Create("t", 1))
+		for i := range 100 {
+			must(old.Publish("t", 0, numbered(i)))
+			synctest.Wait()
+		}
+		require.Empty(t, w.pages.all(), "replicas of the earlier version may still run")
+		must(w.connectAt(pagesLevel, &fakeTransport{world: w}, 100).Join("t", "g", "m"))
+		time.Sleep(10 * time.Second)
+		assert.NotZero(t, must(w.pages.Snapshots(t.Context())).Older.Sum, "no whole snapshot is left")
+		w.restartAll()
+		drainNumbered(t, old, 0, 100)
+		assert.Greater(t, w.pages.fetched.Load(), int64(100*100))
+	})
+}
+
+func TestPages_TheCacheGrowsForManyReaders(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		const partitions, groups, apart = 8, 10, 40
+		w.snapshotBytes = 1 << 20
+		w.restartAll()
+		b := w.connectRoomy()
+		must(b.Create("t", partitions))
+		var messages []event.Message
+		for i := range partitions * apart {
+			messages = append(messages, event.Message{Partition: i % partitions, Payload: numbered(i)})
+		}
+		for g := range groups {
+			must(b.Join("t", fmt.Sprint(g), "m"))
+			must(b.PublishMany("t", messages))
+			for p := range partitions {
+				must(b.Seek("t", fmt.Sprint(g), p, int64(g*apart)))
+			}
+		}
+		w.checkpoint(2 << 10)
+		w.snapshotBytes = 16 << 10 // a fifth of what the readers need
+		w.restartAll()
+		delivered := 0
+		for turn := range groups * apart {
+			g := fmt.Sprint(turn % groups)
+			for _, r := range must(b.Poll("t", g, "m", partitions)) {
+				delivered += len(r.Payload)
+				must(b.Ack("t", g, "m", r.Partition, r.Offset))
+			}
+		}
+		assert.Less(t, int(w.pages.fetched.Load())/len(w.replicas), 2*delivered)
 	})
 }

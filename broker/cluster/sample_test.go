@@ -25,6 +25,7 @@ type step struct {
 	Entry
 	Answers  []byte
 	Snapshot []byte `json:",omitempty"` // of the state after the entry
+	Paged    uint64 `json:",omitempty"` // see pagedSums
 }
 
 // With -record, this test writes the sample of a release.
@@ -43,6 +44,9 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 		steps = append(steps, next)
 	}
 	replayFromEverySnapshot(t, steps)
+	for i, sum := range pagedSums(t, steps) {
+		steps[i].Paged = sum
+	}
 	if *codectest.Record != "" {
 		var data bytes.Buffer
 		packed := gzip.NewWriter(&data)

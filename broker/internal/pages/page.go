@@ -44,7 +44,8 @@ func (id ID) IsIntact(data []byte) bool {
 }
 
 func checksum(number int64, content []byte) uint32 {
-	return crc32.Update(^uint32(number), castagnoli, content)
+	sum := crc32.Checksum(binary.AppendVarint(nil, number), castagnoli)
+	return crc32.Update(sum, castagnoli, content)
 }
 
 // pagesOf returns the numbers of the block's first and last page.

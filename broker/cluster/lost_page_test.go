@@ -1,0 +1,246 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const salvaged = "no replica has the results"
+
+// losePage deletes or damages a page, and returns a function that brings it back.
+func (w *world) losePage(id pages.ID) (restore func()) {
+	ctx := w.t.Context()
+	data := w.pages.all()[id]
+	require.NoError(w.t, w.pages.DeletePage(ctx, id.String()))
+	if id.Number%2 == 0 {
+		require.NoError(w.t, w.pages.PutPage(ctx, id.String(), data[1:]))
+	}
+	return func() {
+		require.NoError(w.t, w.pages.PutPage(ctx, id.String(), data))
+		time.Sleep(2 * collectInterval)
+	}
+}
+
+func (w *world) losePageWith(payload string) (restore func()) {
+	for id, data := range w.pages.all() {
+		if strings.Contains(string(data), payload) {
+			return w.losePage(id)
+		}
+	}
+	panic("no page has the payload")
+}
+
+var byKey = event.Rules{Order: event.ByKey, MaxAttempts: 1}
+
+func nextOf(b *event.Broker, count int, settlements ...event.Settlement) ([]event.ConsumerRecord, error) {
+	taken, err := b.NextAt("t", "g", "m", settlements, count, time.Now())
+	return taken.Records, err
+}
+
+// fillEveryList gives the topic t a log, a window, held-back records, delayed records, a dead letter, a redelivery, and
+// ids. It returns the payloads.
+func fillEveryList(t *testing.T, b *event.Broker) (sent []string) {
+	send := func(o event.SendOptions) {
+		o.ID = fmt.Sprint(len(sent))
+		sent = append(sent, numbered(len(sent)))
+		must(b.Send(t.Context(), "t", sent[len(sent)-1], o))
+	}
+	must(b.Create("t", 2))
+	must(b.JoinWith("t", "g", "m", byKey))
+	for _, key := range []string{"a", "b", "c", "c", "c"} {
+		send(event.SendOptions{Key: key, Partition: new(0)})
+	}
+	taken := must(nextOf(b, 9))
+	must(nextOf(b, 0, taken[0].Settle(event.Reject), taken[1].Settle(event.Reject), taken[2].Settle(event.Release)))
+	must(b.Redeliver("t", "g", []int64{taken[0].Delivery}))
+	for range 3 {
+		send(event.SendOptions{})
+		send(event.SendOptions{Delay: time.Hour})
+	}
+	return sent
+}
+
+// useEveryList makes the calls that read pages, and returns the records that it has acknowledged.
+func useEveryList(t *testing.T, b *event.Broker, check func(error)) (got []string) {
+	must(b.Leave("t", "g", "m")) // a join lifts a quarantine
+	check(errorOf(b.JoinWith("t", "g", "m", byKey)))
+	check(errorOf(b.InspectAll()))
+	check(errorOf(b.Details("t")))
+	check(errorOf(b.Pending("t", "g", 9)))
+	check(errorOf(b.Peek("t", "g", 0, 0, 9)))
+	check(errorOf(b.FailuresAfter("t", "g", 0, 9)))
+	for id := range 11 {
+		check(errorOf(b.Find("t", fmt.Sprint(id))))
+		check(errorOf(b.Send(t.Context(), "t", "a duplicate", event.SendOptions{ID: fmt.Sprint(id)})))
+	}
+	letters, err := b.DeadLetters("t", "g")
+	check(err)
+	for _, letter := range letters {
+		check(errorOf(b.Redeliver("t", "g", []int64{letter.Delivery})))
+	}
+	check(errorOf(b.EndDelays("t")))
+	for range 12 {
+		records, err := nextOf(b, 1)
+		check(err)
+		for _, r := range records {
+			taken, err := b.NextAt("t", "g", "m", []event.Settlement{r.Settle(event.Ack)}, 0, time.Now())
+			check(err)
+			if err == nil && taken.Settled[0] > 0 {
+				got = append(got, r.Payload)
+			}
+		}
+	}
+	return got
+}
+
+// That all records come when the page is back shows that its loss has cost no other record.
+func TestLostPage_OfEachKind(t *testing.T) {
+	for _, authorDies := range []bool{false, true} {
+		noticed := 0
+		for i, count := 0, 1; i < count; i++ {
+			inWorld(t, func(t *testing.T, w *world) {
+				w.snapshotBytes = 1 << 20
+				w.restartAll()
+				b := w.connectRoomy()
+				sent := fillEveryList(t, b)
+				must(b.SetIDWindow("t", time.Hour))
+				w.checkpoint(64)
+				w.restartAll()
+				ids := pages.Sorted(w.pages.all())
+				count = len(ids)
+				restore := w.losePage(ids[i])
+				var once sync.Once
+				w.pages.before.Store(new(func(string) error {
+					if authorDies && !w.replicas[0].Load().Healthy() {
+						once.Do(func() { go w.restart(0) })
+					}
+					return nil
+				}))
+				got := useEveryList(t, b, func(err error) {
+					if authorDies && errors.Is(err, broker.ErrUnknownOutcome) {
+						must(b.JoinWith("t", "g", "m", byKey))
+					} else if err != nil {
+						require.ErrorIs(t, err, broker.ErrDamaged, "page %d", i)
+					}
+				})
+				if strings.Contains(w.logged.String(), "have lost a page") {
+					noticed++
+					assert.Equal(t, authorDies, strings.Contains(w.logged.String(), salvaged), "page %d", i)
+				}
+				assert.NotEmpty(t, got, "page %d: the other partition goes on", i)
+				w.checkpoint(64)
+				w.restart(1)
+				require.NoError(t, w.compareReplicas())
+
+				restore()
+				got = append(got, useEveryList(t, b, func(err error) { require.NoError(t, err, "page %d", i) })...)
+				if authorDies { // a send that may have been accepted is kept
+					got = slices.DeleteFunc(got, func(payload string) bool { return payload == "a duplicate" })
+				}
+				assert.ElementsMatch(t, sent, got, "page %d", i)
+				require.NoError(t, w.compareReplicas())
+			})
+		}
+		assert.Greater(t, noticed, 11)
+	}
+}
+
+// inPagedTopic runs a test with the records of publishNumbered, each in a page that both replicas have in their caches.
+func inPagedTopic(t *testing.T, test func(*testing.T, *world, *event.Broker)) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.snapshotBytes = 1 << 20
+		w.restartAll()
+		b := must(Connect(t.Context(), &fakeTransport{world: w}, 5, Options{}))
+		defer b.Close()
+		publishNumbered(b, 5)
+		w.checkpoint(64)
+		time.Sleep(time.Second)
+		test(t, w, b)
+		require.NoError(t, w.compareReplicas())
+	})
+}
+
+func TestLostPage_IsMendedFromACache(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		w.restart(1)
+		w.losePageWith(numbered(0))
+		must(b.Poll("t", "g", "m", 1))
+		must(b.Retry("t", "g", "m", 0, 0))
+		time.Sleep(5 * time.Second)
+		w.restartAll()
+		drainNumbered(t, b, 0, 5)
+	})
+}
+
+func TestLostPage_IsPassedByASeek(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		w.restartAll()
+		w.losePageWith(numbered(2))
+		drainNumbered(t, b, 0, 2)
+		require.ErrorIs(t, errorOf(b.Poll("t", "g", "m", 1)), broker.ErrDamaged)
+		must(b.Seek("t", "g", 0, 3))
+		drainNumbered(t, b, 3, 5)
+	})
+}
+
+// The acknowledgements have made the room for later records, and cannot be repeated without the page.
+func TestLostPage_AfterAnswersKeepsAllLaterRecords(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		waiting := must(must(b.Topic("t")).StartSend(numbered(5), event.SendOptions{}))
+		drainNumbered(t, b, 0, 2)
+		must(waiting.Stop())
+		require.Equal(t, int64(6), must(b.Publish("t", 0, numbered(6))))
+		held := must(nextOf(b, 1))[0]
+		w.losePageWith(numbered(0))
+		w.restartAll()
+		time.Sleep(2 * salvageDelay)
+		assert.Contains(t, w.logged.String(), salvaged)
+
+		must(b.Join("t", "g", "m"))
+		must(b.Seek("t", "g", 0, 1))
+		again := must(nextOf(b, 1))[0]
+		assert.Greater(t, again.Delivery, held.Delivery, "a late settlement must find no other record")
+		must(nextOf(b, 0, again.Settle(event.Release)))
+		drainNumbered(t, b, 1, 7)
+	})
+}
+
+func TestLostPage_AtTheEndOfALease(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		must(b.Leave("t", "g", "m"))
+		var restore func()
+		for crash := range 2 { // the second makes a dead letter
+			link := &fakeTransport{world: w}
+			worker := must(ConnectExisting(t.Context(), link, Options{}))
+			defer worker.Close()
+			must(worker.JoinWith("t", "g", "m", event.Rules{MaxAttempts: 1}))
+			require.Len(t, must(nextOf(worker, 1)), 1)
+			w.checkpoint(64)
+			w.restartAll()
+			if crash == 1 {
+				restore = w.losePageWith(numbered(0))
+			}
+			link.cut.Store(true)
+			time.Sleep(2 * defaultLease)
+			synctest.Wait()
+		}
+		assert.Contains(t, w.logged.String(), "have lost a page")
+		assert.NotContains(t, w.logged.String(), salvaged)
+		assert.Empty(t, group(b).Members)
+		restore()
+		must(b.Join("t", "g", "m"))
+		drainNumbered(t, b, 0, 5)
+	})
+}
