@@ -18,6 +18,7 @@ type messageQuery struct {
 }
 
 type storedMessage struct {
+	subject  string
 	sequence uint64
 	data     []byte
 }
@@ -43,8 +44,9 @@ func parseMessage(reply []byte) (m storedMessage, err error) {
 	var answer struct {
 		Error   *jetstream.APIError
 		Message struct {
-			Seq  uint64
-			Data []byte
+			Subject string
+			Seq     uint64
+			Data    []byte
 		}
 	}
 	// If a server writes the field in another way, package json still reads it.
@@ -59,7 +61,7 @@ func parseMessage(reply []byte) (m storedMessage, err error) {
 	case err != nil:
 		return m, err
 	case answer.Error == nil:
-		return storedMessage{answer.Message.Seq, answer.Message.Data}, nil
+		return storedMessage{answer.Message.Subject, answer.Message.Seq, answer.Message.Data}, nil
 	case answer.Error.ErrorCode == jetstream.JSErrCodeMessageNotFound:
 		return m, jetstream.ErrMsgNotFound
 	}

@@ -27,14 +27,14 @@ type ReplicaOptions struct {
 	// production; otherwise a wrong address or a lost disk gives a new, empty broker.
 	NoCreate bool
 	// SnapshotBytes is how much the log grows before the replica saves a snapshot; the default is 16 MiB. If the last
-	// snapshot was larger, the log grows by that size.
+	// snapshot was larger, the log grows by that size. The cache of records has twice as many bytes.
 	SnapshotBytes int
 	// Logger gets outages and snapshots. The default is [slog.Default].
 	Logger   *slog.Logger
 	Security Security
 }
 
-// A Replica holds the brokers of a cluster in memory. The oldest healthy replica answers the clients,
+// A Replica runs the brokers of a cluster. The oldest healthy replica answers the clients,
 // and the others stand by. If two answer for a while, calls still happen exactly once.
 type Replica struct {
 	id     string // sorts by age

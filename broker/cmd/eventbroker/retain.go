@@ -39,7 +39,7 @@ func (a *app) retainCommand() *cobra.Command {
 for a time, up to a size, or both. seek and create --start reach into the history.
 It never makes a partition full, because it gives way when room or disk is short.
 On a cluster it needs --max-bytes, unless the broker itself has a limit of bytes,
-because the replicas hold it in memory.
+because it could otherwise fill the servers.
 
 A limit that you do not name stays as it is, and 0 removes it. retain asks before a
 change that may drop records at once. Without flags, it shows the history.`,
@@ -152,7 +152,7 @@ func (f *retentionFlags) apply(h home, limits broker.Options, current event.Hist
 		return r, usagef("a history needs --%s or --%s above 0; to keep none, use eventbroker retain --off",
 			f.duration.Name, f.maxBytes.Name)
 	case r.MaxBytes == 0 && h.isCluster() && limits.MaxBytes == 0:
-		return r, usagef("a history on a cluster needs --%s, because the replicas hold it in memory", f.maxBytes.Name)
+		return r, usagef("a history on a cluster needs --%s, because it could fill the servers", f.maxBytes.Name)
 	}
 	return r, nil
 }

@@ -25,7 +25,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
 
-const help = `Holds the brokers of a cluster in memory, and answers their clients.
+const help = `Runs the brokers of a cluster, and answers their clients.
 
   %[1]s --name orders              run until SIGTERM or Ctrl-C
   %[1]s --name orders --status     list the replicas that run

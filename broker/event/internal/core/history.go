@@ -66,7 +66,7 @@ func (b *Broker) checkRetention(r base.Retention) error {
 	case r.MaxBytes < 0:
 		return base.Invalid("max_bytes", "%d is negative", r.MaxBytes)
 	case r.MaxBytes == 0 && r.Duration != 0 && !b.boundsHistories():
-		return base.Invalid("max_bytes", "is missing; the history is in memory unless the broker is in a file")
+		return base.Invalid("max_bytes", "is missing; outside a file, a history needs a limit of bytes")
 	}
 	return nil
 }

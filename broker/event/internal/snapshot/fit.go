@@ -57,7 +57,7 @@ func FitCluster(state *stored.State, wanted remote.Settings) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(state.Topics)) {
 		if h := state.Topics[name].History; h != nil && h.Duration != 0 && h.MaxBytes == 0 {
-			return base.Invalid("target", "is a cluster, whose replicas hold a history in memory, but the history of "+
+			return base.Invalid("target", "is a cluster, whose servers a history could fill, and the history of "+
 				"topic %q is limited only by time; give the copy max_bytes, or give the history a size with retain, "+
 				"in the source or in a file that you restore from it", name)
 		}
