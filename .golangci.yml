@@ -75,6 +75,7 @@ linters:
             - *remote
             - *base
             - *block
+            - *pqueue
             - &stored github.com/eventbroker/eventbroker/broker/event/internal/stored$
         protocol:
           files: ["**/broker/event/internal/protocol/*.go", "!$test"]

@@ -20,11 +20,11 @@ func (m *fileMachine) Export() any { return snapshot.NewStreamed(m.core.Snapshot
 
 // Import takes a [remote.Streamed], which must be the reader of the state machine's blocks. Call Fit next.
 func (m *fileMachine) Import(from any) error {
-	file := from.(*snapshot.Streamed).File
-	if err := snapshot.AdoptFile(file, m.capacity); err != nil {
+	streamed := from.(*snapshot.Streamed)
+	if err := snapshot.AdoptFile(streamed, m.capacity); err != nil {
 		return err
 	}
-	m.core.RestoreFile(file)
+	m.core.RestoreFile(streamed.File)
 	return nil
 }
 

@@ -18,6 +18,9 @@ func (q *Queue[T]) RemoveFirst() T { return heap.Pop((*elements[T])(q)).(T) }
 // Reorder restores the queue after the order of its elements has changed.
 func (q *Queue[T]) Reorder() { heap.Init((*elements[T])(q)) }
 
+// ReorderFirst is Reorder if only the first element has changed.
+func (q *Queue[T]) ReorderFirst() { heap.Fix((*elements[T])(q), 0) }
+
 // elements implements [heap.Interface].
 type elements[T Element[T]] []T
 

@@ -9,6 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // maxCount is the highest offset, number or time in a state. Sums of two stay far from an overflow.
@@ -22,14 +23,15 @@ var anyName = broker.Limits{KafkaLimits: true}
 // counts anew. It fails with [broker.ErrDamaged] if the state is malformed.
 //
 // The error does not depend on the order of maps, because replicas store it.
-func Adopt(state *stored.State) error { return damaged(adoptState(state, nil)) }
+func Adopt(state *stored.State) error { return damaged(adoptState(state, nil, nil)) }
 
-// AdoptFile is [Adopt] for the file of a [Streamed], whose broker has this capacity.
-func AdoptFile(file *stored.File, capacity int) error {
-	if err := adoptState(file.Image, file.Shelved); err != nil {
+// AdoptFile is [Adopt] for a result of [Scan], or a state without blocks, whose broker has this capacity.
+func AdoptFile(s *Streamed, capacity int) (err error) {
+	defer remote.CatchBlockError(&err)
+	if err := adoptState(s.File.Image, s.File.Shelved, s.BlockReader); err != nil {
 		return damaged(err)
 	}
-	return damaged(checkCapacity(readersOf(file, nil), capacity))
+	return damaged(checkCapacity(readersOf(s.File, nil), capacity))
 }
 
 // damaged wraps the error in [broker.ErrDamaged]. It returns nil if err is nil.
@@ -42,7 +44,7 @@ func damaged(err error) error {
 
 func malformed(part string) error { return fmt.Errorf("it has a wrong %s", part) }
 
-func adoptState(state *stored.State, blocks map[string]stored.TopicBlocks) error {
+func adoptState(state *stored.State, blocks map[string]stored.TopicBlocks, from remote.BlockReader) error {
 	state.Stamp = 0
 	state.Senders = nil
 	for _, name := range slices.Sorted(maps.Keys(state.Topics)) {
@@ -50,10 +52,11 @@ func adoptState(state *stored.State, blocks map[string]stored.TopicBlocks) error
 			return err
 		}
 		t := state.Topics[name]
-		if err := adoptTopic(&t, blocks[name], scope{name, len(t.Partitions), state.Deliveries}); err != nil {
+		a := &adopter{topicReader{name, t, blocks[name], from}, len(t.Partitions), state.Deliveries}
+		if err := a.adoptTopic(); err != nil {
 			return fmt.Errorf("topic %q: %w", name, err)
 		}
-		state.Topics[name] = t
+		state.Topics[name] = a.topic
 	}
 	if !areCounts(state.Deliveries) {
 		return malformed("number of deliveries")
@@ -61,21 +64,22 @@ func adoptState(state *stored.State, blocks map[string]stored.TopicBlocks) error
 	return nil
 }
 
-// A scope has the facts that the groups of a topic must agree with.
-type scope struct {
-	topic        string
+// An adopter adopts a topic. The topic may refer to blocks only if the adopter has a reader for them.
+type adopter struct {
+	topicReader
 	partitions   int
 	lastDelivery int64
 }
 
-func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
-	if s.partitions < 1 || s.partitions > base.MaxPartitions || t.Turn < 0 || t.Turn > s.partitions {
+func (a *adopter) adoptTopic() error {
+	t := &a.topic
+	if a.partitions < 1 || a.partitions > base.MaxPartitions || t.Turn < 0 || t.Turn > a.partitions {
 		return malformed("number of partitions")
 	}
-	if len(t.Arrivals) != 0 && len(t.Arrivals) != s.partitions {
+	if len(t.Arrivals) != 0 && len(t.Arrivals) != a.partitions {
 		return malformed("list of arrivals")
 	}
-	if t.History != nil && !validHistory(t.History, s.partitions) {
+	if t.History != nil && !validHistory(t.History, a.partitions) {
 		return malformed("history")
 	}
 	t.CrampedUntil = 0
@@ -84,18 +88,18 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 			return err
 		}
 		g := t.Groups[name]
-		if err := adoptGroup(&g, s); err != nil {
+		if err := a.adoptGroup(name, &g); err != nil {
 			return fmt.Errorf("group %q: %w", name, err)
 		}
 		t.Groups[name] = g
-		(&topicReader{topic: *t}).recountRedelivered(name)
+		a.recountRedelivered(name)
 	}
 	for i := range t.Partitions {
-		if err := checkPartition(&topicReader{topic: *t, blocks: blocks}, i); err != nil {
+		if err := checkPartition(&a.topicReader, i); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
-	if t.IDs != nil && !validIDs(t.IDs, s.partitions) {
+	if t.IDs != nil && !a.validIDs(t.IDs) {
 		return malformed("id")
 	}
 	if t.Delays == nil {
@@ -103,7 +107,7 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 	}
 	t.Delays.Quarantined = 0
 	t.Delays.Series = 0
-	if !validDelays(t.Delays, s.partitions) {
+	if !a.validDelays(t.Delays) {
 		return malformed("delayed record")
 	}
 	return nil
@@ -135,7 +139,7 @@ func checkPartition(t *topicReader, partition int) error {
 	return nil
 }
 
-func validIDs(ids *stored.IDs, partitions int) bool {
+func (a *adopter) validIDs(ids *stored.IDs) bool {
 	const maxIDs = 1 << 40 // so that their bytes cannot overflow
 	var count int64
 	for _, p := range ids.Periods {
@@ -145,61 +149,65 @@ func validIDs(ids *stored.IDs, partitions int) bool {
 		}
 	}
 	for _, id := range ids.Recent {
-		p := id.Place
-		limit := partitions
-		if p.Gone { // the topic may have had more partitions
-			limit = base.MaxPartitions
-		}
-		if p.Delayed || p.Hides || p.Partition < 0 || int(p.Partition) >= limit || !areCounts(p.Offset, p.Number) {
+		if !validID(id, a.partitions) {
 			return false
 		}
 	}
-	return len(ids.Runs) == 0 && ids.Depth == 0 && slices.IsSortedFunc(ids.Recent, stored.CompareIDs) &&
+	return (a.from != nil || !hasRuns(ids)) && slices.IsSortedFunc(ids.Recent, stored.CompareIDs) &&
 		areCounts(ids.Ended, max(ids.Moved, -ids.Moved), ids.Window) && ids.Window <= base.MaxDelay.Milliseconds()
 }
 
-func validDelays(d *stored.Delays, partitions int) bool {
+func hasRuns(ids *stored.IDs) bool { return len(ids.Runs) > 0 || ids.Depth != 0 }
+
+func validID(id stored.ID, partitions int) bool {
+	p := id.Place
+	if p.Gone { // the topic may have had more partitions
+		partitions = base.MaxPartitions
+	}
+	return !p.Delayed && !p.Hides && 0 <= p.Partition && int(p.Partition) < partitions && areCounts(p.Offset, p.Number)
+}
+
+func (a *adopter) validDelays(d *stored.Delays) bool {
 	var filled uint64
 	for i, q := range d.Partitions {
-		for _, r := range q.Records {
+		if a.from == nil && len(q.Runs) > 0 || !slices.IsSortedFunc(q.Records, stored.CompareDelayed) {
+			return false
+		}
+		for r := range a.delayed(i) {
 			filled |= base.Bit(i)
-			if !r.Record.CanBeDelayed() || !areCounts(r.Time.Due, r.Time.Number) || r.Time.Number > d.Last {
+			if !validDelayed(r) || r.Time.Number > d.Last {
 				return false
 			}
 		}
-		if len(q.Runs) > 0 || !slices.IsSortedFunc(q.Records, stored.CompareDelayed) {
-			return false
-		}
 	}
-	return len(d.Partitions) == partitions && areCounts(d.Last) && filled != 0 && d.Blocked&^filled == 0
+	return len(d.Partitions) == a.partitions && areCounts(d.Last) && filled != 0 && d.Blocked&^filled == 0
 }
 
-func adoptGroup(g *stored.Group, s scope) error {
-	if len(g.Places) != s.partitions || len(g.Windows) != 0 && len(g.Windows) != s.partitions {
+func validDelayed(d stored.Delayed) bool {
+	return d.Record.CanBeDelayed() && areCounts(d.Time.Due, d.Time.Number)
+}
+
+func (a *adopter) adoptGroup(name string, g *stored.Group) error {
+	if len(g.Places) != a.partitions || len(g.Windows) != 0 && len(g.Windows) != a.partitions {
 		return malformed("number of partitions")
 	}
 	g.Members = nil
 	g.Kept = nil
 	g.Unlogged = base.Unlogged{}
-	g.Claims = stored.NewClaims(s.partitions)
+	g.Claims = stored.NewClaims(a.partitions)
 	g.InFlight = 0
 	g.Redelivered = 0
 	g.Offered = 0
 	g.Quarantined = 0
 	for i := range g.Places {
-		if err := adoptProgress(g, i, s); err != nil {
+		if err := a.adoptProgress(name, g, i); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
-	listed := make(map[int64]bool, len(g.Dead))
-	for _, r := range g.Dead {
-		if !s.allows(r) || listed[r.Delivery] || !validCause(g.Causes[r.Delivery]) {
-			return malformed("dead letter")
-		}
-		listed[r.Delivery] = true
-		g.Places[r.Partition].Letters++
+	if err := a.adoptDeadLetters(name, g); err != nil {
+		return err
 	}
-	if sets := g.Numbered | g.Resting | g.Suspects | g.SuspectLetters; sets>>s.partitions != 0 {
+	if sets := g.Numbered | g.Resting | g.Suspects | g.SuspectLetters; sets>>a.partitions != 0 {
 		return malformed("set of partitions")
 	}
 	if c := g.Tally; c != nil && (!areCounts(c.Acknowledged, c.Failed, c.FailedAt) || !isReason(c.Reason)) {
@@ -211,22 +219,40 @@ func adoptGroup(g *stored.Group, s scope) error {
 	if !areCounts(g.PausedSince) {
 		return malformed("pause")
 	}
-	if !validDropped(g.Dropped, s.partitions) {
+	if !validDropped(g.Dropped, a.partitions) {
 		return malformed("range of dropped records")
 	}
 	return nil
 }
 
-func adoptProgress(g *stored.Group, partition int, s scope) error {
+func (a *adopter) adoptDeadLetters(name string, g *stored.Group) error {
+	deliveries := make([]int64, 0, len(g.Dead)+a.blocks.Letters[name].Len())
+	for f := range a.deadLetters(name) {
+		r := f.Record
+		if !a.allows(r) || !validCause(g.Causes[r.Delivery]) { // Scan has validated the causes in blocks
+			return malformed("dead letter")
+		}
+		deliveries = append(deliveries, r.Delivery)
+		g.Places[r.Partition].Letters++
+	}
+	slices.Sort(deliveries)
+	if len(slices.Compact(deliveries)) < len(deliveries) {
+		return malformed("dead letter")
+	}
+	return nil
+}
+
+func (a *adopter) adoptProgress(name string, g *stored.Group, partition int) error {
 	p := &g.Places[partition]
-	p.Letters = len(p.Offered)
-	for _, r := range p.Offered {
+	p.Letters = 0
+	for r := range a.redeliveries(name, partition) {
+		p.Letters++
 		g.Offered |= base.Bit(partition)
-		if !s.allows(r) || r.Partition != partition || !isFailureCount(r.Attempt) {
+		if !a.allows(r) || r.Partition != partition || !isFailureCount(r.Attempt) {
 			return malformed("dead letter")
 		}
 	}
-	inRange := areCounts(p.Committed, p.Delivery, p.Since, p.Rests) && p.Delivery <= s.lastDelivery
+	inRange := areCounts(p.Committed, p.Delivery, p.Since, p.Rests) && p.Delivery <= a.lastDelivery
 	if !inRange || !isFailureCount(p.Failures) || !validRetries(p.Retries) || !validRetries(p.LetterRetries) {
 		return malformed("delivery")
 	}
@@ -236,7 +262,7 @@ func adoptProgress(g *stored.Group, partition int, s scope) error {
 	if !g.Widened && len(g.Windows[partition].Slots) > base.MaxEntries {
 		return malformed("number of records in its window")
 	}
-	return adoptWindow(&g.Windows[partition], p)
+	return a.adoptWindow(&g.Windows[partition], p)
 }
 
 func validRetries(r stored.Retries) bool {
@@ -253,17 +279,17 @@ func validReasons(g *stored.Group) bool {
 }
 
 // allows reports whether the record can be a dead letter of the topic.
-func (s scope) allows(r base.ConsumerRecord) bool {
-	return r.Topic == s.topic &&
-		0 <= r.Partition && r.Partition < s.partitions &&
+func (a *adopter) allows(r base.ConsumerRecord) bool {
+	return r.Topic == a.name &&
+		0 <= r.Partition && r.Partition < a.partitions &&
 		areCounts(r.Offset) &&
 		base.ValidAttributes(r.Attributes) &&
 		0 <= r.Attempt && r.Attempt <= math.MaxInt32 &&
-		1 <= r.Delivery && r.Delivery <= s.lastDelivery
+		1 <= r.Delivery && r.Delivery <= a.lastDelivery
 }
 
 // adoptWindow also adds the window's redeliveries to the dead letters that p counts.
-func adoptWindow(w *stored.Window, p *stored.Progress) error {
+func (a *adopter) adoptWindow(w *stored.Window, p *stored.Progress) error {
 	w.Records = 0
 	w.Bytes = 0
 	hasHead := map[uint64]bool{}   // by the hash of a key
@@ -272,11 +298,11 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 	for i := range w.Slots {
 		e := &w.Slots[i]
 		s := &e.State
-		if !validEntry(e) || s.Number <= last {
+		if !a.validEntry(e) || s.Number <= last {
 			return malformed("record in its window")
 		}
 		last = s.Number
-		resetEntry(e)
+		resetEntry(e, a.entryRecord(e))
 		if s.Letter {
 			p.Letters++
 		} else {
@@ -284,14 +310,14 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 			w.Bytes += s.Size
 		}
 		isMisplaced := hasRecord[s.Key] || hasHead[s.Key] && s.Rests != 0 || s.Offset >= p.Committed
-		if hasHead[s.Key] && len(e.Backlog) > 0 || !s.Letter && isMisplaced {
+		if hasHead[s.Key] && (len(e.Backlog) > 0 || e.Shelved != nil) || !s.Letter && isMisplaced {
 			return malformed("order in its window")
 		}
 		hasHead[s.Key] = s.Key != 0
 		if !s.Letter {
 			hasRecord[s.Key] = s.Key != 0
 		}
-		for _, h := range e.Backlog {
+		for h := range a.heldBack(e) {
 			inRange := 0 <= h.Number && h.Number < p.Committed
 			if isMalformed(h.Record) || s.Key == 0 || h.Record.KeyHash() != s.Key || !inRange {
 				return malformed("record in its window")
@@ -306,21 +332,22 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 	return nil
 }
 
-func validEntry(e *stored.Entry) bool {
+func hasBlocks(e *stored.Entry) bool { return e.State.Stored != nil || e.Shelved != nil }
+
+func (a *adopter) validEntry(e *stored.Entry) bool {
 	s := &e.State
-	inBlocks := s.Stored != nil || e.Shelved != nil
 	inRange := areCounts(s.Offset, s.Rests) && isFailureCount(s.Failures) && validRetries(s.Retries)
-	return !isMalformed(e.Record) && !inBlocks && inRange
+	return !isMalformed(e.Record) && (a.from != nil || !hasBlocks(e)) && inRange
 }
 
 // resetEntry ends the delivery of the entry, and derives its key and size anew.
-func resetEntry(e *stored.Entry) {
+func resetEntry(e *stored.Entry, record stored.Record) {
 	e.Holder = 0
 	e.State.Delivery = 0
 	e.State.Since = 0
 	e.State.Claim = stored.DeliveryClaim{}
-	e.State.Key = e.Record.KeyHash()
-	e.State.Size = e.Record.Size()
+	e.State.Key = record.KeyHash()
+	e.State.Size = record.Size()
 }
 
 func isMalformed(r stored.Record) bool { return !r.IsValid() }

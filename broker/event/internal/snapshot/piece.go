@@ -2,7 +2,6 @@ package snapshot
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -11,115 +10,193 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// The blocks of a scanned log are stored nowhere, but are made anew from pieces of the file. So the Offset and Size of
-// such a block are those of its piece. Its Sum has the number of its records in the upper half, and the CRC-32 of its
-// content in the lower half.
+const (
+	scannedBlockBytes = 64 << 10 // the size at which a block of a scanned state is complete
+	scannedCacheBytes = 8 * scannedBlockBytes
 
-// scanLog reads the records of a log, and returns their blocks.
-func scanLog(in remote.Input, first int64, count int) block.Queue {
-	start := in.Position()
-	describe := stored.DescribeRecords(codec.Latest)
-	w := &block.Writer{Describe: describe, To: blockSink{pieceBytes, func(content []byte) remote.Block {
-		piece := remote.Block{Offset: start, Size: in.Position() - start, Sum: uint64(crc32.ChecksumIEEE(content))}
-		start += piece.Size
-		return piece
-	}}}
-	log := makeBlocks(w, in, first, count)
-	for i := range log.Blocks {
-		log.Blocks[i].Sum |= uint64(log.Blocks[i].Count) << 32
-	}
-	return log
+	// firstSum makes the sums as long as real ones, because a new file estimates the size of its state from them.
+	firstSum = 1 << 62
+)
+
+// A piece is a range of bytes of a scanned file.
+type piece struct {
+	offset    int64
+	size, sum uint32 // sum is their CRC-32
 }
 
-// makeBlocks reads encoded records, and writes them into new blocks.
-func makeBlocks(w *block.Writer, from codec.Reader, first int64, count int) block.Queue {
-	empty := block.Queue{First: first, End: first}
-	return empty.Extend(w, count, func(dst []byte, _ int) []byte { return block.Must(appendItem(dst, from)) })
-}
-
-// appendItem validates an encoded [stored.Record], and appends it as the item of a block. Package codec would allocate
-// each text twice, which makes a restore several times slower.
-func appendItem(dst []byte, from codec.Reader) ([]byte, error) {
-	item := len(dst)
-	dst = stored.Record{}.AppendItem(dst)
-	text := len(dst)
-	length, err := binary.ReadVarint(from)
-	if err != nil {
-		return nil, err
-	}
-	if length > int64(base.MaxRecordSize(&broker.Limits{MaxPayload: broker.MaxMaxPayload}))+stored.DueBytes {
-		return nil, malformed("record")
-	}
-	dst = append(dst, make([]byte, max(length, 0))...)
-	if _, err := io.ReadFull(from, dst[text:]); err != nil {
-		return nil, err
-	}
-	size, err := binary.ReadVarint(from)
-	if err != nil {
-		return nil, err
-	}
-	stored.Record{Attributes: int32(size)}.AppendItem(dst[:item]) // overwrites only what comes before the text
-	if size != int64(int32(size)) || !stored.RecordIn(dst[item:]).IsValid() {
-		return nil, malformed("record")
-	}
-	return dst, nil
-}
-
-// A blockSink is a [remote.BlockWriter] for new blocks only.
-type blockSink struct {
-	complete int64
-	put      func(content []byte) remote.Block
-}
-
-func (s blockSink) Put(content []byte) (remote.Block, error) { return s.put(content), nil }
-
-func (blockSink) Keep(b remote.Block) (remote.Block, error) { return b, errors.ErrUnsupported }
-
-func (s blockSink) Sizes() (complete, small int64) { return s.complete, 0 }
-
-// A pieceReader is the [remote.BlockReader] of scanned logs. It keeps the last block.
+// A pieceReader is the [remote.BlockReader] of a scanned state. Its blocks are stored nowhere, but are made anew from
+// pieces of the file.
 type pieceReader struct {
-	file io.ReaderAt
+	file   io.ReaderAt
+	makers []func() string // return the content of each block, by its Sum less firstSum
+	size   int64           // of all blocks
 
-	last    remote.Block
-	content string
+	cache  map[remote.Block]string
+	cached int64 // bytes
 
-	piece  []byte       // is reused
-	writer block.Writer // is reused for its buffers
+	// These are reused for their memory.
+	loaded  []byte
+	unread  bytes.Reader // of loaded
+	decoder *decoder     // reads unread
+	writer  block.Writer
 }
 
-func (r *pieceReader) Get(b remote.Block) (string, error) {
-	if b == r.last {
-		return r.content, nil
-	}
-	r.piece = slices.Grow(r.piece[:0], int(b.Size))[:b.Size]
-	n, err := r.file.ReadAt(r.piece, b.Offset)
-	if err != nil && !errors.Is(err, io.EOF) {
-		return "", err
-	}
-	if r.decode(r.piece[:n], b) != nil || b != r.last {
-		return "", fmt.Errorf("%w: the backup has changed while it was read", broker.ErrDamaged)
-	}
-	return r.content, nil
+func newPieceReader(level codec.Level, file io.ReaderAt) *pieceReader {
+	r := &pieceReader{file: file, cache: map[remote.Block]string{}}
+	r.decoder = newDecoder(level, &r.unread)
+	return r
 }
 
-// decode makes the block the last block, unless the piece has other records than at the scan.
-func (r *pieceReader) decode(piece []byte, b remote.Block) (err error) {
+func (r *pieceReader) Get(b remote.Block) (_ string, err error) {
+	if content, found := r.cache[b]; found {
+		return content, nil
+	}
 	defer remote.CatchBlockError(&err)
-	r.writer.To = blockSink{math.MaxInt64, func(content []byte) remote.Block {
-		if crc32.ChecksumIEEE(content) == uint32(b.Sum) {
-			r.last = b
-			r.content = string(content)
+	if r.cached >= scannedCacheBytes {
+		clear(r.cache)
+		r.cached = 0
+	}
+	content := r.makers[b.Sum-firstSum]()
+	r.cache[b] = content
+	r.cached += b.Size
+	return content, nil
+}
+
+// add returns a new block of this size.
+func (r *pieceReader) add(size int, content func() string) remote.Block {
+	b := remote.Block{Offset: r.size, Size: int64(size), Sum: firstSum + uint64(len(r.makers))}
+	r.makers = append(r.makers, content)
+	r.size += b.Size
+	return b
+}
+
+// hold returns a new block whose content stays in memory.
+func (r *pieceReader) hold(content []byte) remote.Block {
+	return r.add(len(content), func() string { return string(content) })
+}
+
+// load returns a decoder for the bytes of the pieces. It is valid until the next call.
+func (r *pieceReader) load(pieces ...piece) *decoder {
+	r.loaded = r.loaded[:0]
+	for _, p := range pieces {
+		start := len(r.loaded)
+		r.loaded = slices.Grow(r.loaded, int(p.size))[:start+int(p.size)]
+		n, err := r.file.ReadAt(r.loaded[start:], p.offset)
+		if !errors.Is(err, io.EOF) {
+			block.Must(0, err)
 		}
-		return b
-	}}
-	makeBlocks(&r.writer, bytes.NewReader(piece), 0, int(b.Sum>>32))
-	return nil
+		if n < int(p.size) || crc32.ChecksumIEEE(r.loaded[start:]) != p.sum {
+			block.Must(0, fmt.Errorf("%w: the backup has changed while it was read", broker.ErrDamaged))
+		}
+	}
+	r.unread.Reset(r.loaded)
+	return r.decoder
+}
+
+// join returns the content of a block with count items.
+func (r *pieceReader) join(count int, appendItem func(dst []byte, i int) []byte) string {
+	var sink blockSink
+	w := r.writer // a failure leaves items in it
+	w.To = &sink
+	w.Write(count, appendItem, func(remote.Block, int) {})
+	r.writer = w
+	return sink.content
+}
+
+// A blockSink is a [remote.BlockWriter] for one new block of any size.
+type blockSink struct{ content string }
+
+func (s *blockSink) Put(content []byte) (remote.Block, error) {
+	s.content = string(content)
+	return remote.Block{}, nil
+}
+
+func (*blockSink) Keep(b remote.Block) (remote.Block, error) { return b, errors.ErrUnsupported }
+
+func (*blockSink) Sizes() (complete, small int64) { return math.MaxInt64, 0 }
+
+// A pieceRecorder notes the bytes that are read from a file.
+type pieceRecorder struct {
+	remote.Input
+	noted []byte // since begin
+}
+
+func (r *pieceRecorder) Read(p []byte) (int, error) {
+	n, err := r.Input.Read(p)
+	r.noted = append(r.noted, p[:n]...)
+	return n, err
+}
+
+func (r *pieceRecorder) ReadByte() (byte, error) {
+	b, err := r.Input.ReadByte()
+	r.noted = append(r.noted, b)
+	return b, err
+}
+
+func (r *pieceRecorder) begin() { r.noted = r.noted[:0] }
+
+// piece returns the bytes since begin.
+func (r *pieceRecorder) piece() piece {
+	demand(len(r.noted) <= math.MaxInt32, "record")
+	return piece{r.Position() - int64(len(r.noted)), uint32(len(r.noted)), crc32.ChecksumIEEE(r.noted)}
+}
+
+// appendPiece appends the bytes since begin to the pieces of a block. If it can, it extends the last piece.
+func (r *pieceRecorder) appendPiece(pieces []piece) []piece {
+	if len(pieces) > 0 {
+		last := &pieces[len(pieces)-1]
+		if size := int64(last.size) + int64(len(r.noted)); last.offset+size == r.Position() && size <= math.MaxInt32 {
+			last.size = uint32(size)
+			last.sum = crc32.Update(last.sum, crc32.IEEETable, r.noted)
+			return pieces
+		}
+	}
+	return append(pieces, r.piece())
+}
+
+// A pieceQueue makes a queue of the items that a scanner reads.
+type pieceQueue struct {
+	scanner *scanner
+	convert func(from *decoder, dst []byte) []byte // reads an item again, and appends it
+	queue   block.Queue                            // without the block that is being filled
+
+	// These belong to that block.
+	span   block.Span
+	pieces []piece
+}
+
+// add adds the item that the scanner has read since begin.
+func (q *pieceQueue) add(item []byte) {
+	q.pieces = q.scanner.in.appendPiece(q.pieces)
+	q.span.Count++
+	q.span.Size += int64(len(item) + block.ItemOverhead)
+	if q.span.Size >= scannedBlockBytes {
+		q.flush()
+	}
+}
+
+// flush ends the current block, and returns the queue.
+func (q *pieceQueue) flush() block.Queue {
+	count := q.span.Count
+	if count == 0 {
+		return q.queue
+	}
+	blocks := q.scanner.blocks
+	pieces := slices.Clone(q.pieces)
+	convert := q.convert
+	q.span.First = q.queue.End
+	q.span.Block = blocks.add(int(q.span.Size), func() string {
+		from := blocks.load(pieces...)
+		return blocks.join(count, func(dst []byte, _ int) []byte { return convert(from, dst) })
+	})
+	q.queue.Blocks = append(q.queue.Blocks, q.span)
+	q.queue.End = q.span.End()
+	q.span = block.Span{}
+	q.pieces = q.pieces[:0]
+	return q.queue
 }

@@ -31,17 +31,6 @@ func readersOf(file *stored.File, from remote.BlockReader) (topics []*topicReade
 
 // readAll puts all records and dead letters into the topic.
 func (r *topicReader) readAll() {
-	r.readAllButLogs()
-	for i := range r.topic.Partitions {
-		log := slices.AppendSeq(make([]stored.Record, 0, r.end(i)-r.first(i)), r.log(i))
-		r.topic.Partitions[i] = stored.Partition{Base: r.first(i), Records: log}
-	}
-	r.blocks = stored.TopicBlocks{}
-}
-
-// readAllButLogs puts the ids, the delayed records, the windows and the dead letters into the topic. After that, the
-// reader can only read the logs.
-func (r *topicReader) readAllButLogs() {
 	r.readIDs(r.firstKept(), nil)
 	if delays := r.topic.Delays; delays != nil {
 		for i := range delays.Partitions {
@@ -51,6 +40,11 @@ func (r *topicReader) readAllButLogs() {
 	for group := range r.topic.Groups {
 		r.topic.Groups[group] = r.wholeGroup(group)
 	}
+	for i := range r.topic.Partitions {
+		log := slices.AppendSeq(make([]stored.Record, 0, r.end(i)-r.first(i)), r.log(i))
+		r.topic.Partitions[i] = stored.Partition{Base: r.first(i), Records: log}
+	}
+	r.blocks = stored.TopicBlocks{}
 }
 
 // wholeGroup returns the group with all its records and dead letters.
@@ -65,15 +59,21 @@ func (r *topicReader) wholeGroup(name string) stored.Group {
 	}
 	for _, w := range g.Windows {
 		for i := range w.Slots {
-			e := &w.Slots[i]
-			e.Record = r.entryRecord(e)
-			e.Backlog = slices.Collect(r.heldBack(e))
-			e.State.Stored = nil
-			e.State.HeldFrom = 0
-			e.Shelved = nil
+			backlog := slices.Collect(r.heldBack(&w.Slots[i]))
+			w.Slots[i] = r.withRecord(w.Slots[i])
+			w.Slots[i].Backlog = backlog
 		}
 	}
 	return g
+}
+
+// withRecord returns the entry with its record, and without blocks. The caller must replace its backlog.
+func (r *topicReader) withRecord(e stored.Entry) stored.Entry {
+	e.Record = r.entryRecord(&e)
+	e.State.Stored = nil
+	e.State.HeldFrom = 0
+	e.Shelved = nil
+	return e
 }
 
 // first returns the offset at which the partition's log begins. The log has the history, and then the retained records.

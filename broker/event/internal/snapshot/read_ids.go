@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"iter"
 	"maps"
 	"slices"
 
@@ -54,25 +55,48 @@ func (r *topicReader) readIDs(firstKept []int64, skips func(stored.IDBlock) bool
 	if ids == nil {
 		return
 	}
-	all := ids.Recent
-	for _, node := range slices.Sorted(maps.Keys(ids.Runs)) { // so the newest place of an id comes first
-		for _, run := range slices.Backward(ids.Runs[node]) {
-			for b := range run.AllBlocks {
-				if skips == nil || !skips(b) {
-					all = b.AppendIDs(all, r.from)
-				}
+	ids.Recent = slices.Collect(r.publishedIDs(r.mayBeRemembered(firstKept), skips))
+	ids.Runs = nil
+	ids.Depth = 0
+}
+
+// publishedIDs yields the newest place of each published record's id, sorted. skips is as for readIDs, or nil. Only the
+// runs on one path of the tree overlap, so it holds few blocks.
+func (r *topicReader) publishedIDs(
+	mayBeRemembered func(stored.IDPlace) bool, skips func(stored.IDBlock) bool,
+) iter.Seq[stored.ID] {
+	return func(yield func(stored.ID) bool) {
+		var last stored.IDHash
+		hasLast := false
+		for id := range r.mergeIDs(skips).all {
+			isWanted := !id.Place.Delayed && mayBeRemembered(id.Place)
+			if hasLast && id.Hash == last || !isWanted && !id.Place.Hides {
+				continue
+			}
+			last = id.Hash
+			hasLast = true
+			id.Place.Hides = false
+			if isWanted && !yield(id) {
+				return
 			}
 		}
 	}
-	mayBeRemembered := r.mayBeRemembered(firstKept)
-	isLeftOut := func(id stored.ID) bool { return id.Place.Delayed || !mayBeRemembered(id.Place) }
-	all = slices.DeleteFunc(all, func(id stored.ID) bool { return !id.Place.Hides && isLeftOut(id) }) // less to sort
-	ids.Recent = slices.DeleteFunc(newestIDs(all), isLeftOut)
-	for i := range ids.Recent {
-		ids.Recent[i].Place.Hides = false
+}
+
+// mergeIDs returns a merger of all stored ids, in which the newest place of an id comes first.
+func (r *topicReader) mergeIDs(skips func(stored.IDBlock) bool) *merger[stored.ID] {
+	ids := r.topic.IDs
+	m := newMerger(ids.Recent, stored.CompareIDs)
+	for _, node := range slices.Sorted(maps.Keys(ids.Runs)) {
+		for _, run := range slices.Backward(ids.Runs[node]) {
+			blocks := slices.Collect(run.AllBlocks)
+			if skips != nil {
+				blocks = slices.DeleteFunc(blocks, skips)
+			}
+			m.add(idsIn(blocks, r.from))
+		}
 	}
-	ids.Runs = nil
-	ids.Depth = 0
+	return m
 }
 
 // newestIDs sorts the list, and keeps of each id the place that came first.

@@ -39,14 +39,14 @@ func (r *Repartitioning) Apply(file *stored.File, from remote.BlockReader) error
 		if err != nil {
 			return err
 		}
-		s := scope{name, wanted[name], file.Image.Deliveries}
-		if err := adoptTopic(&t, stored.TopicBlocks{}, s); err != nil { // derives the counts
+		adopted := &adopter{topicReader{name: name, topic: t}, wanted[name], file.Image.Deliveries}
+		if err := adopted.adoptTopic(); err != nil { // derives the counts
 			return damaged(fmt.Errorf("topic %q: %w", name, err))
 		}
-		if err := checkCapacity([]*topicReader{{name: name, topic: t}}, r.Capacity); err != nil {
+		if err := checkCapacity([]*topicReader{&adopted.topicReader}, r.Capacity); err != nil {
 			return fmt.Errorf("with the new number of partitions: %w", err)
 		}
-		file.Image.Topics[name] = t
+		file.Image.Topics[name] = adopted.topic
 		delete(file.Shelved, name)
 		r.Report.Topics++
 	}

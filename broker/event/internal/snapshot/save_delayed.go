@@ -52,9 +52,8 @@ func newRun(records []stored.Delayed, w *block.Writer, level codec.Level) stored
 	slices.SortFunc(records, stored.CompareDelayed)
 	run := stored.Run{Next: records[0].Time, Records: extend(&block.Queue{}, w, records), Relative: records[0].Relative}
 	for i := range records {
-		if number := records[i].Time.Number; records[i].Record.Frame().ID() != "" {
-			run.Low = min(cmp.Or(run.Low, number), number)
-			run.High = max(run.High, number)
+		if records[i].Record.Frame().ID() != "" {
+			run.AddID(records[i].Time)
 		}
 	}
 	for i := 0; level >= stored.FirstsLevel && i < len(run.Records.Blocks); i++ {

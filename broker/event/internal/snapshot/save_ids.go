@@ -173,15 +173,21 @@ func (t *idTree) rewrite(node int64) (read int) {
 	}
 	delete(t.unsaved, node)
 	for len(ids) > 0 {
-		child := ids[0].Hash.Node(depth + 1)
-		n := 1
-		for n < len(ids) && ids[n].Hash.Node(depth+1) == child {
-			n++
-		}
-		t.unsaved[child] = t.merge(ids[:n:n], t.unsaved[child])
-		ids = ids[n:]
+		child, part := firstNode(ids, depth+1)
+		t.unsaved[child] = t.merge(part, t.unsaved[child])
+		ids = ids[len(part):]
 	}
 	return read
+}
+
+// firstNode returns the node of the first of the sorted ids at this depth, and all ids of that node.
+func firstNode(ids []stored.ID, depth int) (int64, []stored.ID) {
+	node := ids[0].Hash.Node(depth)
+	n := 1
+	for n < len(ids) && ids[n].Hash.Node(depth) == node {
+		n++
+	}
+	return node, ids[:n:n]
 }
 
 // dropNeedlessHiders removes the forgotten ids from the new runs if they have nothing left to hide.

@@ -2,7 +2,10 @@ package snapshot
 
 import (
 	"bytes"
+	"cmp"
 	"io"
+	"iter"
+	"maps"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
@@ -11,142 +14,169 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// pieceBytes is the size of the pieces in which a log is written or read.
-const pieceBytes = 64 << 10
-
-// A Streamed is a [remote.Streamed]: a state whose logs are in blocks, and all else in memory.
-//
-// Its bytes are those of a [stored.State]. To keep the logs out of memory, Encode and Scan spell out the fields up
-// to the records of a partition, and leave the later fields of a topic and of the state to package codec.
+// A Streamed is a [remote.Streamed]: a state whose records, dead letters and ids may be in blocks. Its bytes are those
+// of a [stored.State] that has them all in memory.
 type Streamed struct {
 	File *stored.File
 	remote.BlockReader
+
+	hasForgottenIDs bool // Encode must leave them out
 }
 
-// NewStreamed reads all but the logs into memory. It changes file, but not the queues and lists of blocks that file
-// shares with a running broker.
+// NewStreamed takes over the file, and reads no block. It copies what a running broker would change in the file, so
+// that broker may get further calls, as long as the blocks stay readable.
 func NewStreamed(file *stored.File, from remote.BlockReader) *Streamed {
 	for _, r := range readersOf(file, from) {
-		r.readAllButLogs()
-		file.Shelved[r.name] = stored.TopicBlocks{Records: r.blocks.Records}
-	}
-	return &Streamed{file, from}
-}
-
-// The bytes of the fields that are spelled out, if they are all zero.
-const (
-	zeroStateFields = "\x00\x00\x00" // Stamp, Deliveries and Topics
-	zeroTopicFields = "\x00"         // Partitions
-)
-
-// Encode implements [remote.Streamed].
-func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
-	defer remote.CatchBlockError(&err)
-	var piece []byte
-	flush := func() {
-		block.Must(w.Write(piece))
-		piece = piece[:0]
-	}
-	write := func(values ...any) {
-		for _, value := range values {
-			piece = level.Append(piece, value)
+		for group, letters := range r.blocks.Letters {
+			r.blocks.Letters[group] = letters.Clone()
 		}
-		if len(piece) >= pieceBytes {
-			flush()
+		if ids := r.topic.IDs; ids != nil {
+			ids.Runs = maps.Clone(ids.Runs)
 		}
-	}
-	writeRest := func(zeroFields string, value any) {
-		flush()
-		block.Must(0, level.Write(&skippingWriter{w, len(zeroFields)}, value))
-	}
-	state := s.File.Image
-	write(state.Stamp, state.Deliveries, len(state.Topics))
-	topics := readersOf(s.File, s.BlockReader)
-	slices.SortFunc(topics, func(a, b *topicReader) int { // like the keys of a map
-		return bytes.Compare(level.Append(nil, a.name), level.Append(nil, b.name))
-	})
-	for _, r := range topics {
-		write(r.name, len(r.topic.Partitions))
-		for i := range r.topic.Partitions {
-			write(r.first(i), r.end(i)-r.first(i))
-			for record := range r.log(i) {
-				write(&record)
+		for _, q := range cmp.Or(r.topic.Delays, &stored.Delays{}).Partitions {
+			for i := range q.Runs {
+				q.Runs[i].Cancelled = slices.Clone(q.Runs[i].Cancelled)
+				q.Runs[i].Firsts = slices.Clone(q.Runs[i].Firsts)
 			}
 		}
-		r.topic.Partitions = nil
-		writeRest(zeroTopicFields, &r.topic)
 	}
-	rest := *state
-	rest.Stamp = 0
-	rest.Deliveries = 0
-	rest.Topics = nil
-	writeRest(zeroStateFields, &rest)
-	return nil
+	return &Streamed{File: file, BlockReader: from, hasForgottenIDs: true}
 }
 
-// A skippingWriter drops the first bytes.
-type skippingWriter struct {
-	to   io.Writer
-	skip int
-}
-
-func (w *skippingWriter) Write(p []byte) (int, error) {
-	skipped := min(w.skip, len(p))
-	w.skip -= skipped
-	n, err := w.to.Write(p[skipped:])
-	return skipped + n, err
-}
-
-// Scan implements [remote.Scanner]. It validates only the records of the logs, and leaves the rest to [AdoptFile].
-func Scan(level codec.Level, in remote.Input) (_ *Streamed, err error) {
+// Encode implements [remote.Streamed]. It does not change the state.
+func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
 	defer remote.CatchBlockError(&err)
-	read := func(from codec.Reader, pointers ...any) {
-		for _, pointer := range pointers {
-			block.Must(0, level.Read(from, pointer))
-		}
-	}
-	var stamp, deliveries int64
-	var count int
-	read(in, &stamp, &deliveries, &count)
-	topics := map[string]stored.Topic{}
-	file := &stored.File{Image: &stored.State{}, Shelved: map[string]stored.TopicBlocks{}}
-	for range count {
-		var name string
-		var partitions int
-		read(in, &name, &partitions)
-		var logs []block.Queue
-		for range partitions {
-			var first int64
-			var records int
-			read(in, &first, &records)
-			logs = append(logs, scanLog(in, first, max(records, 0)))
-		}
-		var t stored.Topic
-		read(&prefixedReader{zeroTopicFields, in}, &t)
-		for _, log := range logs {
-			t.Partitions = append(t.Partitions, stored.Partition{Base: log.End})
-		}
-		topics[name] = t
-		file.Shelved[name] = stored.TopicBlocks{Records: logs}
-	}
-	read(&prefixedReader{zeroStateFields, in}, file.Image)
-	file.Image.Stamp = stamp
-	file.Image.Deliveries = deliveries
-	file.Image.Topics = topics
-	return &Streamed{file, &pieceReader{file: in}}, nil
+	e := &encoder{out: level.NewEncoder(w), hasForgottenIDs: s.hasForgottenIDs}
+	state := s.File.Image
+	e.write(state, codec.Fields{&state.Topics: func() {
+		e.writeMap(maps.Keys(state.Topics), func(name string) {
+			e.topicReader = topicReader{name, state.Topics[name], s.File.Shelved[name], s.BlockReader}
+			e.writeTopic()
+		})
+	}})
+	return e.out.Flush()
 }
 
-// A prefixedReader yields numbers, and then the bytes of a reader. Package codec reads numbers with ReadByte.
-type prefixedReader struct {
-	numbers string
-	codec.Reader
+// An encoder writes the lists that may be in blocks item by item, and leaves all other fields to package codec.
+type encoder struct {
+	topicReader     // of the current topic
+	out             *codec.Encoder
+	hasForgottenIDs bool
 }
 
-func (r *prefixedReader) ReadByte() (byte, error) {
-	if r.numbers == "" {
-		return r.Reader.ReadByte()
+func (e *encoder) write(pointer any, fields codec.Fields) {
+	block.Must(0, e.out.Write(pointer, fields))
+}
+
+// writeEach writes a list, whose elements the function writes.
+func (e *encoder) writeEach(count int, write func(i int)) {
+	e.write(&count, nil)
+	for i := range count {
+		write(i)
 	}
-	first := r.numbers[0]
-	r.numbers = r.numbers[1:]
-	return first, nil
+}
+
+// writeMap writes a map, whose values the function writes.
+func (e *encoder) writeMap(keys iter.Seq[string], write func(key string)) {
+	sorted := slices.SortedFunc(keys, func(a, b string) int {
+		return bytes.Compare(codec.First.Append(nil, a), codec.First.Append(nil, b))
+	})
+	e.writeEach(len(sorted), func(i int) {
+		e.write(&sorted[i], nil)
+		write(sorted[i])
+	})
+}
+
+// writePointer writes a pointer, whose value the function writes.
+func (e *encoder) writePointer(isSet bool, write func()) {
+	e.write(&isSet, nil)
+	if isSet {
+		write()
+	}
+}
+
+// writeItems writes a list of count items.
+func writeItems[T any](e *encoder, count int, items iter.Seq[T]) {
+	e.write(&count, nil)
+	var item T // is allocated once
+	for item = range items {
+		e.write(&item, nil)
+	}
+}
+
+func (e *encoder) writeTopic() {
+	t := &e.topic
+	e.write(t, codec.Fields{
+		&t.Partitions: func() { e.writeEach(len(t.Partitions), e.writeLog) },
+		&t.Groups:     func() { e.writeMap(maps.Keys(t.Groups), e.writeGroup) },
+		&t.Delays:     func() { e.writePointer(t.Delays != nil, e.writeDelays) },
+		&t.IDs:        func() { e.writePointer(t.IDs != nil, e.writeIDs) },
+	})
+}
+
+func (e *encoder) writeLog(partition int) {
+	p := stored.Partition{Base: e.first(partition)}
+	e.write(&p, codec.Fields{&p.Records: func() { writeItems(e, int(e.end(partition)-p.Base), e.log(partition)) }})
+}
+
+func (e *encoder) writeGroup(name string) {
+	g := e.topic.Groups[name]
+	count := len(g.Dead) + e.blocks.Letters[name].Len()
+	causes := newCauseList(count, bufferBytes)
+	e.write(&g, codec.Fields{
+		&g.Places: func() { e.writeEach(len(g.Places), func(i int) { e.writeProgress(name, i) }) },
+		&g.Dead: func() {
+			e.write(&count, nil)
+			for f := range e.deadLetters(name) {
+				e.write(&f.Record, nil)
+				causes.add(&f)
+			}
+		},
+		&g.Causes:  func() { writeItems(e, len(causes.all), causes.sorted(e.deadLetters(name))) },
+		&g.Windows: func() { e.writeEach(len(g.Windows), func(i int) { e.writeWindow(&g.Windows[i]) }) },
+	})
+}
+
+func (e *encoder) writeProgress(group string, partition int) {
+	p := &e.topic.Groups[group].Places[partition]
+	count := len(p.Offered) + max(e.blocks.Letters[group].Redeliveries(partition)-1, 0) // the first has a placeholder
+	e.write(p, codec.Fields{&p.Offered: func() { writeItems(e, count, e.redeliveries(group, partition)) }})
+}
+
+func (e *encoder) writeWindow(w *stored.Window) {
+	e.write(w, codec.Fields{&w.Slots: func() { e.writeEach(len(w.Slots), func(i int) { e.writeEntry(&w.Slots[i]) }) }})
+}
+
+func (e *encoder) writeEntry(entry *stored.Entry) {
+	whole := e.withRecord(*entry)
+	count := len(entry.Backlog) + cmp.Or(entry.Shelved, &block.Queue{}).Len()
+	e.write(&whole, codec.Fields{&whole.Backlog: func() { writeItems(e, count, e.heldBack(entry)) }})
+}
+
+func (e *encoder) writeDelays() {
+	d := e.topic.Delays
+	e.write(d, codec.Fields{&d.Partitions: func() { e.writeEach(len(d.Partitions), e.writeDelayQueue) }})
+}
+
+func (e *encoder) writeDelayQueue(partition int) {
+	var q stored.DelayQueue
+	records := e.sortedDelayed(partition, bufferBytes)
+	e.write(&q, codec.Fields{&q.Records: func() { writeItems(e, e.delayedCount(partition), records) }})
+}
+
+// writeIDs reads the ids twice, because their number comes first.
+func (e *encoder) writeIDs() {
+	mayBeRemembered := func(stored.IDPlace) bool { return true }
+	if e.hasForgottenIDs {
+		mayBeRemembered = e.mayBeRemembered(e.firstKept())
+	}
+	all := e.publishedIDs(mayBeRemembered, nil)
+	count := 0
+	for range all {
+		count++
+	}
+	ids := *e.topic.IDs
+	ids.Runs = nil
+	ids.Depth = 0
+	e.write(&ids, codec.Fields{&ids.Recent: func() { writeItems(e, count, all) }})
 }

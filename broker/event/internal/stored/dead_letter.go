@@ -158,6 +158,32 @@ func (b *DeadLetterBlock) remove(i int) {
 	b.Left--
 }
 
+// Clone returns a copy that later calls do not change.
+func (d *DeadLetterBlocks) Clone() *DeadLetterBlocks {
+	if d == nil {
+		return nil
+	}
+	copied := &DeadLetterBlocks{slices.Clone(d.Dead), map[int]*block.Queue{}, d.Bytes}
+	for i := range d.Dead {
+		copied.Dead[i].Removed = slices.Clone(d.Dead[i].Removed)
+	}
+	for partition, q := range d.Offered {
+		copied.Offered[partition] = new(*q)
+	}
+	return copied
+}
+
+// Len returns the number of dead letters, without the redeliveries.
+func (d *DeadLetterBlocks) Len() (count int) {
+	if d == nil {
+		return 0
+	}
+	for i := range d.Dead {
+		count += d.Dead[i].Left
+	}
+	return count
+}
+
 // All yields the dead letters in the order in which they were added.
 func (d *DeadLetterBlocks) All(from remote.BlockReader) iter.Seq[base.Failure] {
 	return func(yield func(base.Failure) bool) {

@@ -1,6 +1,7 @@
 package stored
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"math"
@@ -39,6 +40,12 @@ const (
 
 // AddFirst appends the time of the next block to the Firsts of a new run.
 func (r *Run) AddFirst(t DueTime) { r.Firsts = appendNumber(appendNumber(r.Firsts, t.Due), t.Number) }
+
+// AddID notes in a new run that its record with this time has an id.
+func (r *Run) AddID(t DueTime) {
+	r.Low = min(cmp.Or(r.Low, t.Number), t.Number)
+	r.High = max(r.High, t.Number)
+}
 
 // decodeTime takes an element of Firsts, or an item.
 func (r *Run) decodeTime(text string) DueTime {

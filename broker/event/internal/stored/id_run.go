@@ -30,6 +30,14 @@ func NodeDepth(node int64) (depth int) {
 	return depth
 }
 
+// DepthFor returns the first depth whose nodes would have at most perNode of these ids on average.
+func DepthFor(ids, perNode int) (depth int) {
+	for ; ids > perNode; ids >>= nodeBits {
+		depth++
+	}
+	return depth
+}
+
 // An IDRun has ids in blocks, sorted.
 type IDRun struct {
 	Len    int          // number of ids
