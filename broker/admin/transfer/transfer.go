@@ -9,7 +9,7 @@
 // The target gets everything or nothing. A broker that has topics is never overwritten.
 //
 // The memory of a copy does not grow with the records, except for topics that get other partitions. With a cluster or
-// its backup, a copy does hold the delayed records, windows, dead letters, ids and the message broker in memory.
+// its backup, a copy holds the message broker in memory, and an index of the dead letters and the delayed records.
 package transfer
 
 import (
@@ -134,8 +134,8 @@ func Backup(ctx context.Context, from Home, path string, o Options) (Summary, er
 // Copy gives the target the state of the source. To restore a backup, pass its path as the source; Copy does not change
 // it.
 //
-// Copy holds only a few blocks of the logs in memory, except for topics that get other partitions. With a cluster or
-// its backup, it also holds the delayed records, windows, dead letters and messages. It downloads a cluster into a
+// Copy holds only a few blocks of records in memory, except for topics that get other partitions. With a cluster or
+// its backup, it also holds the messages, and an index of dead letters and delays. It downloads a cluster into a
 // temporary file beside the target, or for another cluster in [os.TempDir].
 //
 // Beside the errors of the connections and of ctx, it fails with

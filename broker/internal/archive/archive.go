@@ -120,7 +120,7 @@ func (h *Head) WriteAround(w io.Writer, level codec.Level, writeSnapshots func(i
 // [broker.ErrInvalidArgument] if the level is above latest. It does not validate the snapshots; see [Archive.Check].
 func Read(from io.Reader, latest codec.Level) (*Archive, error) { return read(from, nil, latest) }
 
-// Open is [Read], but the snapshot of the event broker is a [remote.Streamed], whose logs stay in the file. It reads
+// Open is [Read], but the snapshot of the event broker is a [remote.Streamed], whose records stay in the file. It reads
 // the file twice: the checksum comes first, because a damaged length would pull the rest of the file into memory.
 func Open(file io.ReaderAt, latest codec.Level) (*Archive, error) {
 	sum := crc32.NewIEEE()

@@ -42,9 +42,9 @@ type Copyable interface {
 	Fit(Settings) (Counts, error)
 }
 
-// A Streamed is a snapshot of an event broker whose logs stay in a file. It is valid while that file is open.
+// A Streamed is a snapshot of an event broker whose records stay in a file. It is valid while that file is open.
 type Streamed interface {
-	// BlockReader reads the blocks of the logs.
+	// BlockReader reads the blocks of the records, dead letters and ids.
 	BlockReader
 	// Encode writes what [codec.Level.Write] would write for the result of [Machine.Snapshot].
 	Encode(level codec.Level, w io.Writer) error
@@ -52,7 +52,7 @@ type Streamed interface {
 
 // A Scanner is the [Machine] of an event broker.
 type Scanner interface {
-	// Scan is [codec.Level.Read] for a snapshot, but it leaves the logs in the file.
+	// Scan is [codec.Level.Read] for a snapshot, but it leaves the records, dead letters and ids in the file.
 	Scan(level codec.Level, in Input) (Streamed, error)
 }
 

@@ -18,7 +18,8 @@ func (*stateMachine) Scan(level codec.Level, in remote.Input) (remote.Streamed, 
 // Export returns a [remote.Streamed].
 func (m *fileMachine) Export() any { return snapshot.NewStreamed(m.core.SnapshotFile(), m.blocks) }
 
-// Import takes a [remote.Streamed], which must be the reader of the state machine's blocks. Call Fit next.
+// Import takes a result of Scan or of the function [Export], which must be the reader of the state machine's blocks.
+// Call Fit next.
 func (m *fileMachine) Import(from any) error {
 	streamed := from.(*snapshot.Streamed)
 	if err := snapshot.AdoptFile(streamed, m.capacity); err != nil {

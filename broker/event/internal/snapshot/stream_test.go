@@ -129,6 +129,31 @@ func TestStreamed_KeepsEachListOutOfMemory(t *testing.T) {
 	}
 }
 
+func scanTopic(topic stored.Topic) (*Streamed, error) {
+	data := codec.Latest.Append(nil, stored.State{Topics: map[string]stored.Topic{"t": topic}})
+	return Scan(codec.Latest, bytesInput{bytes.NewReader(data)})
+}
+
+func TestScan_NotesWhatTheCoreMustKnowWithoutABlock(t *testing.T) {
+	redelivery := stored.Entry{State: stored.EntryState{Letter: true}, Backlog: []stored.Numbered{{Number: 7}}}
+	topic := topicWith(stored.Group{Windows: []stored.Window{{Slots: []stored.Entry{redelivery}}}})
+	topic.IDs = &stored.IDs{Ended: 2, Recent: []stored.ID{{Place: stored.IDPlace{Number: 3, Gone: true}}}}
+	got := block.Must(scanTopic(topic)).File.Image.Topics["t"]
+	assert.EqualValues(t, 7, got.Groups["g"].Windows[0].Slots[0].State.HeldFrom)
+	assert.EqualValues(t, 3, got.IDs.Runs[stored.RootNode][0].Newest)
+}
+
+// MV-04
+func TestScan_RefusesUnsortedDelayedRecords(t *testing.T) {
+	record := stored.Record{Text: strings.Repeat("\x00", 24), Attributes: 24}
+	records := []stored.Delayed{{Record: record}, {Time: stored.DueTime{Due: 5}, Record: record}}
+	topic := stored.Topic{Delays: &stored.Delays{Partitions: []stored.DelayQueue{{Records: records}}}}
+	block.Must(scanTopic(topic))
+	slices.Reverse(records)
+	_, err := scanTopic(topic)
+	require.ErrorContains(t, err, "delayed record")
+}
+
 func TestSortedDelayed_ReadsTheBlocksOfManyRunsFewTimes(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	d := &slowDisk{}
