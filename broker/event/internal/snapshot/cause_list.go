@@ -47,7 +47,8 @@ func (l *causeList) add(f *base.Failure) {
 	if text == (causeText{}) {
 		return
 	}
-	c := listedCause{f.Record.Delivery, f.Time.UnixMilli(), l.texts[text], causeTextBytes + len(f.Reason) + len(f.Member)}
+	size := causeTextBytes + len(f.Reason) + len(f.Member)
+	c := listedCause{f.Record.Delivery, f.Time.UnixMilli(), l.texts[text], size}
 	if c.text == nil && l.bytes < l.limit/2 { // the map needs memory, too
 		c.text = new(text)
 		l.texts[text] = c.text
@@ -66,7 +67,8 @@ func (l *causeList) sorted(letters iter.Seq[base.Failure]) iter.Seq[keyedCause] 
 			if c.text == nil {
 				l.readTexts(l.all[i:], letters)
 			}
-			if !yield(keyedCause{c.delivery, stored.Cause{Reason: c.text.reason, Member: c.text.member, Time: c.time}}) {
+			cause := stored.Cause{Reason: c.text.reason, Member: c.text.member, Time: c.time}
+			if !yield(keyedCause{c.delivery, cause}) {
 				return
 			}
 			c.text = nil

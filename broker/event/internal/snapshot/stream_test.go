@@ -169,7 +169,8 @@ func TestSortedDelayed_ReadsTheBlocksOfManyRunsFewTimes(t *testing.T) {
 		}
 	}
 	runs[0].Moved = -1e5 // before 1970
-	r := &topicReader{topic: stored.Topic{Delays: &stored.Delays{Partitions: []stored.DelayQueue{{Runs: runs}}}}, from: d}
+	delays := &stored.Delays{Partitions: []stored.DelayQueue{{Runs: runs}}}
+	r := &topicReader{topic: stored.Topic{Delays: delays}, from: d}
 	want := slices.SortedFunc(r.delayed(0), stored.CompareDelayed)
 	for buffer, reads := range map[int]int{bufferBytes: 2, 1: 5} {
 		d.misses = 0
