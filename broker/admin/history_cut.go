@@ -13,16 +13,23 @@ type Cut struct {
 
 // newCut describes the cut of a history. The broker does not store the cause, but only one that has max_bytes can have
 // reached it.
-func newCut(at time.Time, hasMaxBytes, inMemory bool) *Cut {
+func newCut(at time.Time, hasMaxBytes bool, home string) *Cut {
 	const (
 		result = ", so the history has dropped its oldest records early. A replay does not get them."
 		orLess = ", or let the history keep less with the command retain."
 	)
-	if inMemory {
+	if home == "memory" {
 		return &Cut{
 			Time:   at.UTC(),
 			Text:   "The broker had reached max_bytes" + result,
 			Advice: "Create the broker with a higher max_bytes, or let the history keep less with retain.",
+		}
+	}
+	if hasMaxBytes && home == "cluster" {
+		return &Cut{
+			Time:   at.UTC(),
+			Text:   "The broker had reached max_bytes" + result,
+			Advice: "Raise the limit with `eventbroker replica --max-bytes`" + orLess,
 		}
 	}
 	if hasMaxBytes {

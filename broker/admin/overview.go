@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -17,6 +18,9 @@ type Overview struct {
 	Time     time.Time `json:"time"`     // when the broker was queried
 	Problems []Problem `json:"problems"` // the worst first
 	Topics   []Topic   `json:"topics"`   // sorted by name
+	// UsedBytes is what all topics count for the limit MaxBytes. Both are 0 if the broker has no such limit.
+	UsedBytes int64 `json:"used_bytes"`
+	MaxBytes  int64 `json:"max_bytes"`
 }
 
 // A Topic is an [event.TopicStatus] with its name.
@@ -111,13 +115,10 @@ func Look(b *event.Broker) (Overview, error) {
 // LookAt is [Look] for only these topics, which the caller has just inspected. The keys are their names.
 func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, error) {
 	all := topics
-	for _, t := range topics {
-		if t.Blocked.ByBytes > 0 { // other topics may be the cause
-			var err error
-			if all, err = b.InspectAll(); err != nil {
-				return Overview{}, err
-			}
-			break
+	if b.Options().MaxBytes > 0 { // the other topics count, too
+		var err error
+		if all, err = b.InspectAll(); err != nil {
+			return Overview{}, err
 		}
 	}
 	return look(b, topics, all)
@@ -126,10 +127,12 @@ func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, err
 // look returns the overview of the topics. all is as for [problem.Find].
 func look(b *event.Broker, topics, all map[string]event.TopicStatus) (Overview, error) {
 	o := Overview{Problems: []Problem{}, Topics: []Topic{}}
+	o.UsedBytes, o.MaxBytes = problem.Bytes(all)
+	o.MaxBytes = cmp.Or(o.MaxBytes, b.Options().MaxBytes)
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
 		t := NewTopic(name, topics[name])
 		if at := topics[name].HistoryCutAt; !at.IsZero() {
-			t.HistoryCut = newCut(at, b.Options().MaxBytes > 0, b.Home() == "memory")
+			t.HistoryCut = newCut(at, o.MaxBytes > 0, b.Home())
 		}
 		o.Topics = append(o.Topics, t)
 	}

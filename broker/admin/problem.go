@@ -11,7 +11,7 @@ import (
 // A Problem is an [event.Problem] for JSON.
 type Problem struct {
 	Kind  Kind   `json:"kind"`
-	Topic string `json:"topic"` // empty if the problem belongs to the disk
+	Topic string `json:"topic"` // empty if the problem belongs to the whole broker
 	Group string `json:"group"` // empty unless the problem belongs to a group
 
 	// Text and Advice are sentences. They contain names, but no other text from users.
@@ -37,6 +37,7 @@ const (
 	NoMembers      Kind = "no_members"       // records wait or are overdue, and the group has no members
 	Full           Kind = "full"             // a partition refuses records
 	DiskNearlyFull Kind = "disk_nearly_full" // a file can grow only a little
+	NearlyFull     Kind = "nearly_full"      // the broker has used 80% of max_bytes
 	DeadLetters    Kind = "dead_letters"     // a group has dead letters
 	Behind         Kind = "behind"           // a record has waited for 5 minutes, for none of the causes above
 	NoGroups       Kind = "no_groups"        // a topic has records but no group

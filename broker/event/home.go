@@ -73,6 +73,9 @@ func init() {
 	remote.SuspectsOf = func(b any) ([]remote.Suspects, error) { return b.(*Broker).remote.Suspects() }
 	remote.QueuedOf = queuedOf
 	remote.HoldsUp = holdsUp
+	remote.SetMaxBytes = func(b any, limit int64) (remote.LimitChange, error) {
+		return b.(*Broker).remote.SetMaxBytes(limit)
+	}
 	remote.Advise = func(b any, backups remote.BackupWriter) {
 		b.(*Broker).advised = true
 		b.(*Broker).backups = backups

@@ -10,7 +10,7 @@ import (
 
 // Problems returns what an operator should look at, the worst first: the list of the command status. It is empty if all
 // is well, so it suits a health check. The kinds are damaged, disk_full, suspects, stuck, window_full, failing,
-// no_members, full, disk_nearly_full, dead_letters, behind and no_groups.
+// no_members, full, disk_nearly_full, nearly_full, dead_letters, behind and no_groups.
 //
 // Problems changes nothing, and reads no backlog. It fails like [Broker.Topics].
 func (b *Broker) Problems() ([]Problem, error) {

@@ -78,6 +78,9 @@ type Blocked = base.Blocked
 //   - History History: the limits and the size of the history.
 //   - HistoryCutAt time.Time: when a full disk or a full broker has last made the history drop records early. It is
 //     zero if the history has all the records that its limits allow.
+//   - UsedBytes int64: what the topic counts for the broker's limit of bytes, without the history. It is 0 if the
+//     broker has no such limit.
+//   - BrokerMaxBytes int64: the current limit of bytes for all topics together, or 0.
 type TopicStatus = base.TopicStatus
 
 // A GroupRecordStatus says what has become of a record in one group. A later version may add to its fields:
@@ -131,7 +134,7 @@ type RecordStatus = base.RecordStatus
 // and neither is the wait that it causes. A later version may add to its fields:
 //
 //   - Kind ProblemKind: the kind of the problem.
-//   - Topic string: the topic; empty if the problem belongs to the disk.
+//   - Topic string: the topic; empty if the problem belongs to the whole broker.
 //   - Group string: the group; empty unless the problem belongs to a group.
 //   - Text string: what is wrong, in sentences for people. They contain names, but no other text from users.
 //   - Advice string: what to do, in sentences for people.
@@ -163,6 +166,8 @@ const (
 	ProblemFull ProblemKind = base.ProblemFull
 	// ProblemDiskNearlyFull is "disk_nearly_full": a file can grow only a little.
 	ProblemDiskNearlyFull ProblemKind = base.ProblemDiskNearlyFull
+	// ProblemNearlyFull is "nearly_full": the broker has used 80% of its limit of bytes.
+	ProblemNearlyFull ProblemKind = base.ProblemNearlyFull
 	// ProblemDeadLetters is "dead_letters": a group has dead letters.
 	ProblemDeadLetters ProblemKind = base.ProblemDeadLetters
 	// ProblemBehind is "behind": a record has waited for 5 minutes, for another cause.

@@ -48,7 +48,7 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 		return nil, err
 	}
 	if err := o.check(); err != nil {
-		return nil, explain(err)
+		return nil, explain(err, false)
 	}
 	var b *event.Broker
 	switch {
@@ -60,14 +60,14 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 		b, err = event.New(o.newSettings())
 	}
 	if err != nil {
-		return nil, explain(err)
+		return nil, explain(err, a.Servers != "")
 	}
 	remote.Advise(b, &backupWriter{})
 	return b, nil
 }
 
 // explain gives an invalid argument the name that it has for At, and adds the cure if it differs from a stored option.
-func explain(err error) error {
+func explain(err error, isCluster bool) error {
 	invalid, isInvalid := errors.AsType[*broker.ArgumentError](err)
 	if !isInvalid {
 		return err
@@ -80,7 +80,12 @@ func explain(err error) error {
 		explained.Argument = "capacity"
 	}
 	if strings.Contains(invalid.Reason, " was created with ") { // a replica of any version may have written it
-		explained.Reason += "; leave the option out, or move to a new broker with `eventbroker copy`"
+		cure := "move to a new broker with `eventbroker copy`"
+		hasLimit := !strings.HasSuffix(invalid.Reason, " with 0")
+		if isCluster && invalid.Argument == "max_bytes" && hasLimit {
+			cure = "change the limit with `eventbroker replica --max-bytes`"
+		}
+		explained.Reason += "; leave the option out, or " + cure
 	}
 	return &explained
 }

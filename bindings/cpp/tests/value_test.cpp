@@ -157,7 +157,7 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
               "TopicStatus(partitions=1, capacity=2, full=3, retained=4, sent=5, delayed=6, next_due=7, groups=[" +
                   printed(g) +
                   "], blocked=Blocked(by_bytes=0, by_batch=8, for_delays=0), ids=0, id_window=9, history=" +
-                  printed(t.history) + ", history_cut_at=null)");
+                  printed(t.history) + ", history_cut_at=null, used_bytes=0, broker_max_bytes=0)");
 
     using P = PendingRecord;
     P p;

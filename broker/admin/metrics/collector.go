@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/problem"
 )
 
 // NewCollector returns a collector that calls inspect for each scrape. Pass [event.Broker.InspectAll].
@@ -22,7 +23,13 @@ type collector struct {
 	inspect func() (map[string]event.TopicStatus, error)
 }
 
-var up = prometheus.NewDesc("eventbroker_up", "1 if the broker could be read, otherwise 0.", nil, nil)
+var (
+	up        = prometheus.NewDesc("eventbroker_up", "1 if the broker could be read, otherwise 0.", nil, nil)
+	usedBytes = prometheus.NewDesc("eventbroker_used_bytes",
+		"What all topics count for max_bytes, without their histories.", nil, nil)
+	maxBytes = prometheus.NewDesc("eventbroker_max_bytes",
+		"The limit at which senders wait or fail; missing without that limit, and without topics.", nil, nil)
+)
 
 // A metric has one value for each topic or for each group. A negative value is unknown, and is left out.
 type metric[Status any] struct {
@@ -136,6 +143,8 @@ func age[Count int | int64](oldest *time.Time, records Count) float64 {
 
 func (collector) Describe(to chan<- *prometheus.Desc) {
 	to <- up
+	to <- usedBytes
+	to <- maxBytes
 	for _, m := range topicMetrics {
 		to <- m.desc
 	}
@@ -151,6 +160,10 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 		return
 	}
 	to <- prometheus.MustNewConstMetric(up, gauge, 1)
+	if used, limit := problem.Bytes(topics); limit > 0 {
+		to <- prometheus.MustNewConstMetric(usedBytes, gauge, float64(used))
+		to <- prometheus.MustNewConstMetric(maxBytes, gauge, float64(limit))
+	}
 	for name, status := range topics {
 		t := admin.NewTopic(name, status)
 		collect(to, topicMetrics, t, name)

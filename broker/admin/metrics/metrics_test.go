@@ -227,3 +227,14 @@ func TestHandler_LimitsTheTimeOfASlowReader(t *testing.T) {
 		assert.Equal(t, 10*time.Second, time.Until(w.deadline))
 	})
 }
+
+func TestMetrics_SumUpTheBytesOfAllTopics(t *testing.T) {
+	text := get(Handler(func() (map[string]event.TopicStatus, error) {
+		return map[string]event.TopicStatus{
+			"a": {UsedBytes: 300, BrokerMaxBytes: 1000},
+			"b": {UsedBytes: 40, BrokerMaxBytes: 1000},
+		}, nil
+	}, nil), "/metrics").Body.String()
+	assert.Contains(t, text, "\neventbroker_used_bytes 340\n")
+	assert.Contains(t, text, "\neventbroker_max_bytes 1000\n")
+}

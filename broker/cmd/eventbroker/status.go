@@ -64,7 +64,8 @@ These are not problems, so they do not make --check fail:
   - the age of a record from publish or a delivery from poll, which is unknown
   - a history that a full disk or max_bytes has cut short (in JSON: history_cut)
 
-A full or nearly full disk is a problem of every topic.`,
+A full or nearly full disk is a problem of every topic. So is a broker that has used
+80% of its max_bytes.`,
 		Example: `  eventbroker status orders.db
   eventbroker status nats://127.0.0.1:4222/shop orders billing
   eventbroker status orders.db --check --json   for a script`,
@@ -116,10 +117,12 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	}
 	if a.json {
 		status := map[string]any{"broker": t.home.absolute(), "time": o.Time, "problems": problems, "topics": o.Topics}
+		status["used_bytes"] = o.UsedBytes
+		status["max_bytes"] = o.MaxBytes
 		_ = a.printJSON(status) // execute reports it
 		return
 	}
-	defer fmt.Fprintf(a.out, "\nBroker: %s\n", printableLines(t.home.absolute()))
+	defer a.printBroker(t.home, o)
 	switch {
 	case len(o.Topics) == 0 && len(problems) == 0:
 		fmt.Fprintln(a.out, "The broker has no topics.")
@@ -157,6 +160,15 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	if t.topic != "" {
 		a.printMembers(o.Topics[0])
 	}
+}
+
+// printBroker prints the last lines of the status.
+func (a *app) printBroker(h home, o admin.Overview) {
+	fmt.Fprintln(a.out)
+	if o.MaxBytes > 0 {
+		fmt.Fprintf(a.out, "Used: %s of %s (max_bytes)\n", figure.Size(o.UsedBytes), figure.Size(o.MaxBytes))
+	}
+	fmt.Fprintf(a.out, "Broker: %s\n", printableLines(h.absolute()))
 }
 
 // printPaused prints the paused groups, each with the command that resumes it.
@@ -243,7 +255,7 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 			commands = append(commands, suggestion{"resume", resume})
 		}
 		return commands
-	case admin.DiskFull, admin.DiskNearlyFull: // the tables of status show what takes the room
+	case admin.DiskFull, admin.DiskNearlyFull, admin.NearlyFull: // the tables of status show what takes the room
 		return []suggestion{}
 	case admin.Damaged:
 		return []suggestion{{"see more", a.commandLine("check", t.home, nil)}}

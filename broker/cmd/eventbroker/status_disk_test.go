@@ -108,3 +108,14 @@ HISTORY CUT SHORT: topic orders
   Raise max_bytes with the command copy`, ok(t, "status", path, "--check"))
 	assert.Contains(t, ok(t, "status", path, "--json"), `"history_cut":{"time":"20`)
 }
+
+// EX-58
+func TestStatus_WarnsBeforeMaxBytes(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "orders.db")
+	ok(t, "create", path, "orders", "--like-at", "--max-bytes", "1000")
+	ok(t, "create", path, "empty", "--like-at")
+	ok(t, "send", path, "orders", strings.Repeat("x", 800))
+	assert.Regexp(t, `(?s)NEARLY FULL\n.*topic orders.*copy\s+--max-bytes.*Used: 856 bytes of 1.0 kB`,
+		ok(t, "status", path, "empty"))
+	assert.Regexp(t, `(?s)"max_bytes": ?1000.*"nearly_full".*"used_bytes": ?856`, ok(t, "status", path, "--json"))
+}

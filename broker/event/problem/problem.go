@@ -31,8 +31,8 @@ type Found struct {
 // kinds has the worst kind first.
 var kinds = []base.ProblemKind{
 	base.ProblemDamaged, base.ProblemDiskFull, base.ProblemSuspects, base.ProblemStuck, base.ProblemWindowFull,
-	base.ProblemFailing, base.ProblemNoMembers, base.ProblemFull, base.ProblemDiskNearlyFull, base.ProblemDeadLetters,
-	base.ProblemBehind, base.ProblemNoGroups,
+	base.ProblemFailing, base.ProblemNoMembers, base.ProblemFull, base.ProblemDiskNearlyFull, base.ProblemNearlyFull,
+	base.ProblemDeadLetters, base.ProblemBehind, base.ProblemNoGroups,
 }
 
 // maxReads limits the calls that one search makes for the records of its problems.
@@ -55,14 +55,18 @@ type finder struct {
 	reads  int
 	err    error
 
+	usedBytes, maxBytes int64 // of the whole broker
+
 	bytesAdvice func() string            // the same for all topics
 	suspects    func() []remote.Suspects // likewise
 }
 
-// Find returns the problems of the disk and of the chosen topics, the worst first. all has every topic if max_bytes
-// blocks a chosen topic, because the others may be the cause.
+// Find returns the problems of the whole broker and of the chosen topics, the worst first. all has every topic if the
+// broker has max_bytes, because all topics count for it.
 func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]Found, error) {
 	f := &finder{broker: b, now: now}
+	f.usedBytes, f.maxBytes = Bytes(all)
+	f.maxBytes = cmp.Or(f.maxBytes, b.Options().MaxBytes)
 	for _, t := range all {
 		f.ids += t.IDs
 	}
@@ -77,6 +81,7 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 		return found
 	})
 	f.checkDisk(topics, chosen)
+	f.checkBytes(topics)
 	for i := range topics {
 		f.checkTopic(&topics[i])
 		for k := range topics[i].Groups {
@@ -96,11 +101,16 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 
 func (f *finder) add(p base.Problem) { f.found = append(f.found, Found{Problem: p}) }
 
-// inMemory reports whether the command cannot reach the broker, and a restart would lose its records.
-func (f *finder) inMemory() bool {
-	b, knows := f.broker.(interface{ Home() string }) // a released interface cannot get a method
-	return knows && b.Home() == "memory"
+// home returns "memory", "file", "cluster", or "" if the broker does not tell.
+func (f *finder) home() string {
+	if b, knows := f.broker.(interface{ Home() string }); knows { // a released interface cannot get a method
+		return b.Home()
+	}
+	return ""
 }
+
+// inMemory reports whether the command cannot reach the broker, and a restart would lose its records.
+func (f *finder) inMemory() bool { return f.home() == "memory" }
 
 // callOrCommand names a call for advice, and also its command if the broker's home has one.
 func (f *finder) callOrCommand(call, command string) string {

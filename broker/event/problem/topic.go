@@ -24,8 +24,7 @@ func (f *finder) checkTopic(t *topic) {
 	}
 	if cause := f.describeIDs(t); cause != "" {
 		causes = append(causes, cause)
-		advice = append(advice, "An id makes room when the id window is over. Shorten that time with "+
-			f.callOrCommand("set_id_window", "create --id-window")+".")
+		advice = append(advice, f.adviseOnIDs())
 	}
 	_, isOverdue := Overdue(t.NextDue, f.now)
 	switch {
@@ -115,15 +114,15 @@ func (f *finder) describeFull(t *topic) (causes, advice []string) {
 		figure.Count(t.Capacity, "delayed record"))
 	if t.Blocked.ForDelays > 0 {
 		advice = append(advice, "A delayed record makes room when it is due and a worker runs. "+
-			"Cancel some, or "+base.HowToRaise("capacity", f.inMemory())+".")
+			"Cancel some, or "+base.HowToRaise("capacity", f.home())+".")
 	}
 	return causes, advice
 }
 
-// adviseOnBytes returns the advice for a broker that has reached max_bytes.
+// adviseOnBytes returns the advice for a broker that has reached max_bytes, or nearly.
 func (f *finder) adviseOnBytes(all map[string]base.TopicStatus) string {
 	return "The unsettled records, delayed records and dead letters of all topics count for max_bytes." +
-		describeLargest(all) + " Work them off, or " + base.HowToRaise("max_bytes", f.inMemory()) + "."
+		describeLargest(all) + " Work them off, or " + base.HowToRaise("max_bytes", f.home()) + "."
 }
 
 // describeLargest returns a space and a sentence that names what keeps the most records, if there are any. It compares
@@ -157,11 +156,16 @@ func describeLargest(topics map[string]base.TopicStatus) (sentence string) {
 // describeIDs returns a sentence if max_bytes blocks the topic, and ids are the main cause.
 func (f *finder) describeIDs(t *topic) string {
 	used := f.ids * idBytes
-	if t.Blocked.ByBytes == 0 || used*2 < f.broker.Options().MaxBytes {
+	if t.Blocked.ByBytes == 0 || used*2 < f.maxBytes {
 		return ""
 	}
 	return fmt.Sprintf("The broker remembers %s, %s of them for this topic, in %s. That is at least half of max_bytes.",
 		figure.Count(f.ids, "id"), figure.Number(t.IDs), figure.Count(used, "byte"))
+}
+
+func (f *finder) adviseOnIDs() string {
+	return "An id makes room when the id window is over. Shorten that time with " +
+		f.callOrCommand("set_id_window", "create --id-window") + "."
 }
 
 // overdueSentence returns a space and a sentence if a delayed record of the topic is overdue.

@@ -63,7 +63,9 @@ func TestProblems_FindsATopicThatMaxBytesBlocks(t *testing.T) {
 	must(s.Create("t", 2))
 	must(s.JoinWith("t", "g", "m", event.Rules{}))
 	must(s.Publish("t", 0, strings.Repeat("x", 900)))
-	assert.Empty(t, s.problems())
+	assert.Equal(t, []string{
+		"nearly_full : The broker stores 932 bytes, and its max_bytes is 1.0 kB. At that limit, senders wait or fail.",
+	}, s.problems())
 	must(s.Publish("t", 0, strings.Repeat("x", 900)))
 	assert.Equal(t, []string{
 		"full : The broker has reached max_bytes, so senders to 1 partition of 2 wait or fail.",
@@ -87,7 +89,9 @@ func TestProblems_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
 	for id := range 15 {
 		require.NoError(t, send("other", id))
 	}
-	assert.Empty(t, s.problems())
+	require.Len(t, s.problems(), 1)
+	assert.Regexp(t, "^nearly_full .* Remembered ids take 960 bytes", s.problems()[0])
+	assert.Contains(t, must(s.Problems())[0].Advice, "set_id_window")
 	must(s.Publish("t", 0, strings.Repeat("x", 100)))
 	assert.Equal(t, []string{"full : The broker has reached max_bytes, so senders to 1 partition of 1 wait or fail. " +
 		"The broker remembers 15 ids, 0 of them for this topic, in 960 bytes. That is at least half of max_bytes.",

@@ -35,6 +35,11 @@ In production, create the log once, so that a lost log is never replaced:
   %[1]s --name orders --create
   %[1]s --name orders --no-create
 
+To change max_bytes of the event broker, run this once, beside the running replicas.
+The log keeps the limit. A lower limit must be above what the broker stores.
+
+  %[1]s --name orders --max-bytes 20GB
+
 Run two or three with the same name: one answers, and the others stand by. All
 data is in NATS JetStream, so you may kill a replica at any time. A replica waits
 for servers that are starting or down. To keep a password out of the list of
@@ -44,9 +49,9 @@ Options:
 %[2]s
 Exit status:
   0  stopped by a signal; with --status, a replica is healthy; with --create,
-     the log exists
+     the log exists; with --max-bytes, the broker has that limit
   1  the servers refuse the replica, or it cannot listen; with --status, no
-     replica is healthy
+     replica is healthy; with --max-bytes, the change is refused or unconfirmed
   2  wrong arguments
   3  restarting does not help: a server or stream is unsuitable, or the log is
      missing, damaged, of a newer format, or differs from another replica's
@@ -95,6 +100,7 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 	status := flags.Bool("status", false, "list the replicas and exit")
 	create := flags.Bool("create", false, "create the log if it is missing, and exit")
 	flags.BoolVar(&o.NoCreate, "no-create", false, "fail if the log is missing, instead of creating an empty one")
+	maxBytes := flags.Int64("max-bytes", 0, "let the running cluster's event broker store this many `BYTES`, and exit")
 	listen := flags.String("listen", "", "serve /metrics and /healthz on `HOST:PORT`, without authentication")
 	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
 	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0,
@@ -124,6 +130,10 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 		return usagef("--create excludes --no-create and --status")
 	case *listen != "" && (*create || *status):
 		return usagef("--listen excludes --create and --status")
+	case flags.Changed("max-bytes"):
+		if err = checkMaxBytes(flags, *maxBytes); err == nil {
+			err = setMaxBytes(ctx, url, *name, o.Security, *maxBytes, out)
+		}
 	case *create:
 		err = natscluster.Create(ctx, url, *name, o)
 		if err != nil && ctx.Err() != nil {

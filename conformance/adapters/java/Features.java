@@ -24,6 +24,7 @@ final class Features {
             "details",
             "inspect",
             "inspect_more",
+            "used_bytes",
             "pending",
             "pending_reason",
             "peek",

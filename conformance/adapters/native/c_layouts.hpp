@@ -66,6 +66,8 @@ inline const ordered_json topic_status = {
     {"id_window", "number"},
     {"history", frame_of(history)},
     {"history_cut_at", "number"},
+    {"used_bytes", "number"},
+    {"broker_max_bytes", "number"},
 };
 
 inline const ordered_json group_record_status = {

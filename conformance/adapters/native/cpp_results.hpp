@@ -66,6 +66,8 @@ inline void to_json(adapter::json &json, const TopicStatus &value) {
     json["id_window"] = field_of(value.id_window);
     json["history"] = field_of(value.history);
     json["history_cut_at"] = field_of(value.history_cut_at);
+    json["used_bytes"] = field_of(value.used_bytes);
+    json["broker_max_bytes"] = field_of(value.broker_max_bytes);
 }
 
 inline void to_json(adapter::json &json, const GroupRecordStatus &value) {

@@ -25,6 +25,7 @@ inline const char *const features[] = {
     "details",
     "inspect",
     "inspect_more",
+    "used_bytes",
     "pending",
     "pending_reason",
     "peek",

@@ -21,6 +21,7 @@ FEATURES = (
     "details",
     "inspect",
     "inspect_more",
+    "used_bytes",
     "pending",
     "pending_reason",
     "peek",

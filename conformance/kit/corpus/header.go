@@ -74,6 +74,7 @@ var affectedBy = map[string][]string{
 	surface.RedeliveredIDs: {surface.ID},
 	surface.SteadyFind:     {surface.FindRecord},
 	surface.LongRepairs:    {surface.Next},
+	surface.UsedBytes:      {surface.Problems, surface.Inspect},
 }
 
 // deriveNeeds adds the features that the case uses. The file need not name them, so it stays

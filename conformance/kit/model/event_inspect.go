@@ -47,6 +47,7 @@ func (e *Event) inspect(c eventCall) any {
 		"delayed": details["delayed"], "next_due": details["next_due"], "groups": groups,
 		"blocked": e.blocked(topic), "ids": int64(len(topic.RecentIDs)), "id_window": topic.IDWindow,
 		"history": e.history(c), "history_cut_at": nowIf(topic.IsCut),
+		"used_bytes": e.usedBytes(topic), "broker_max_bytes": e.MaxBytes,
 	}
 }
 

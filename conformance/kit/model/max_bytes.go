@@ -71,6 +71,14 @@ func storedBytes(e *Event) int64 {
 	return stored
 }
 
+// usedBytes returns what one topic counts for max_bytes (EX-58).
+func (e *Event) usedBytes(topic *EventTopic) int64 {
+	if e.MaxBytes == 0 {
+		return 0
+	}
+	return storedBytes(&Event{Topics: map[string]*EventTopic{"": topic}})
+}
+
 func letters(e *Event) (stored int64) {
 	for _, topic := range e.Topics {
 		for _, group := range topic.Groups {

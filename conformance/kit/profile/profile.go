@@ -50,7 +50,7 @@ var table = [...]struct {
 		surface.Pause, surface.Resume, surface.IsPaused, surface.RetryNow, surface.RetryRecordNow, surface.Reject,
 		surface.Retain, surface.RetainByTime, surface.History, surface.CreateGroupAt, surface.SeekTo, surface.SafeReplay,
 		surface.Inspect, surface.InspectMore, surface.Pending, surface.PendingReason, surface.Peek, surface.FailuresAfter,
-		surface.FindRecord, surface.SteadyFind, surface.Problems,
+		surface.FindRecord, surface.SteadyFind, surface.Problems, surface.UsedBytes,
 	}},
 	Services: {"services", "event: serve, consume, run, at", []string{
 		surface.Services, surface.CloseWarning, surface.Cancellation, surface.Batches, surface.WholeRecords,

@@ -4,6 +4,7 @@ package surface
 const (
 	InspectMore   = "inspect_more"
 	PendingReason = "pending_reason"
+	UsedBytes     = "used_bytes" // also the problem nearly_full
 )
 
 // Structs and tuples, with their fields in the order that cases use.
@@ -84,6 +85,8 @@ var (
 		{"id_window", Later{Time, InspectMore, "For how many milliseconds the topic remembers an id."}},
 		{"history", Later{TopicHistory, InspectMore, "The result of history."}},
 		{"history_cut_at", Later{Time, InspectMore, "When the history has last dropped records early, or 0."}},
+		{"used_bytes", Later{Int64, UsedBytes, "What the topic counts for max_bytes, or 0 without that option."}},
+		{"broker_max_bytes", Later{Int64, UsedBytes, "The broker's max_bytes, or 0."}},
 	}}
 	Blocked     = &Struct{"blocked", []Param{{"by_bytes", Int32}, {"by_batch", Int32}, {"for_delays", Int32}}}
 	GroupStatus = &Struct{"group status", []Param{

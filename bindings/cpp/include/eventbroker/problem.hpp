@@ -28,12 +28,13 @@ struct Problem : private detail::Extensible {
     /// - "no_members": records wait or are overdue, and the group has no members
     /// - "full": a partition refuses records
     /// - "disk_nearly_full": a file can grow only a little
+    /// - "nearly_full": the broker has used 80% of its limit of bytes
     /// - "dead_letters": a group has dead letters
     /// - "behind": a record has waited for 5 minutes, for another cause
     /// - "no_groups": a topic has records but no group
     std::string kind{};
 
-    /// The topic; empty if the problem belongs to the disk.
+    /// The topic; empty if the problem belongs to the whole broker.
     std::string topic{};
 
     /// The group; empty unless the problem belongs to a group.

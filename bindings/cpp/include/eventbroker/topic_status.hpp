@@ -234,6 +234,13 @@ struct TopicStatus : private detail::Extensible {
     /// When a full disk or a full broker has last made the history drop records early. It is empty if the history has
     /// all the records that its limits allow.
     detail::OptionalTime history_cut_at{};
+
+    /// What the topic counts for the broker's limit of bytes, without the history. It is 0 if the broker has no such
+    /// limit.
+    std::int64_t used_bytes = 0;
+
+    /// The current limit of bytes for all topics together, or 0.
+    std::int64_t broker_max_bytes = 0;
 };
 
 [[nodiscard]] inline bool operator==(const TopicStatus &a, const TopicStatus &b) {
@@ -265,6 +272,8 @@ inline std::ostream &operator<<(std::ostream &out, const TopicStatus &value) {
     out << ", id_window=" << detail::Printed{value.id_window};
     out << ", history=" << detail::Printed{value.history};
     out << ", history_cut_at=" << detail::Printed{value.history_cut_at};
+    out << ", used_bytes=" << detail::Printed{value.used_bytes};
+    out << ", broker_max_bytes=" << detail::Printed{value.broker_max_bytes};
     return out << ")";
 }
 
@@ -285,6 +294,8 @@ inline TopicStatus read_topic_status(ResultReader frame) {
     value.id_window = std::chrono::milliseconds(frame.number());
     value.history = read_history(frame.frame());
     value.history_cut_at = optional_time(frame.number());
+    value.used_bytes = frame.number();
+    value.broker_max_bytes = frame.number();
     return value;
 }
 

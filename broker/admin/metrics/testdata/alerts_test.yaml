@@ -94,6 +94,19 @@ tests:
           - { exp_labels: { job: eventbroker, topic: a }, exp_annotations: { summary: Senders to a wait or fail } }
           - { exp_labels: { job: eventbroker, topic: b }, exp_annotations: { summary: Senders to b wait or fail } }
 
+  - name: a broker nears max_bytes
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_used_bytes{job="eventbroker",instance="a"}', values: 790x4 850x5 }
+      - { series: 'eventbroker_max_bytes{job="eventbroker",instance="a"}', values: 1000x10 }
+    alert_rule_test:
+      - { alertname: EventBrokerIsNearlyFull, eval_time: 6m }
+      - alertname: EventBrokerIsNearlyFull
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { job: eventbroker }
+            exp_annotations: { summary: eventbroker has used 85% of max_bytes }
+
   - name: a disk fills up
     interval: 1m
     input_series:

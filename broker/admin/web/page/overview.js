@@ -14,6 +14,7 @@ const KINDS = {
   no_members: { word: "No members", tone: "bad", tab: "waiting" },
   full: { word: "Full", tone: "bad", tab: "waiting" },
   disk_nearly_full: { word: "Disk nearly full", tone: "warning" },
+  nearly_full: { word: "Nearly full", tone: "warning" },
   dead_letters: { word: "Dead letters", tone: "warning", tab: "letters" },
   no_groups: { word: "No groups", tone: "warning" },
   behind: { word: "Behind", tone: "warning", tab: "waiting" },

@@ -23,11 +23,13 @@ func InvalidItem(err error, argument, item string, index int) error {
 	return Invalid(argument, "%s of %s %d: %s", invalid.Argument, item, index, invalid.Reason)
 }
 
-// HowToRaise returns the advice for a higher "capacity" or "max_bytes". A file or cluster refuses another value than
-// it was created with, and the command cannot reach a broker in memory.
-func HowToRaise(option string, inMemory bool) string {
-	if inMemory {
+// HowToRaise returns the advice for a higher "capacity" or "max_bytes". home is "memory", "file" or "cluster".
+func HowToRaise(option, home string) string {
+	switch {
+	case home == "memory":
 		return "create the broker with a higher " + option
+	case home == "cluster" && option == "max_bytes":
+		return "raise the limit with `eventbroker replica --max-bytes`"
 	}
 	return "move to a larger broker with `eventbroker copy --" + strings.ReplaceAll(option, "_", "-") + "`"
 }

@@ -4,7 +4,7 @@ package base
 // neither is the wait that it causes.
 type Problem struct {
 	Kind  ProblemKind // the kind of the problem
-	Topic string      // the topic; empty if the problem belongs to the disk
+	Topic string      // the topic; empty if the problem belongs to the whole broker
 	Group string      // the group; empty unless the problem belongs to a group
 
 	Text   string // what is wrong, in sentences for people. They contain names, but no other text from users
@@ -29,6 +29,7 @@ const (
 	ProblemNoMembers      ProblemKind = "no_members"       // records wait or are overdue, and the group has no members
 	ProblemFull           ProblemKind = "full"             // a partition refuses records
 	ProblemDiskNearlyFull ProblemKind = "disk_nearly_full" // a file can grow only a little
+	ProblemNearlyFull     ProblemKind = "nearly_full"      // the broker has used 80% of its limit of bytes
 	ProblemDeadLetters    ProblemKind = "dead_letters"     // a group has dead letters
 	ProblemBehind         ProblemKind = "behind"           // a record has waited for 5 minutes, for another cause
 	ProblemNoGroups       ProblemKind = "no_groups"        // a topic has records but no group

@@ -24,7 +24,7 @@ func (t *topicState) budgetError() error {
 	}
 	return fmt.Errorf("%w: the broker stores %d bytes, %d of them in dead letters%s, and the option max_bytes is %d: "+
 		"topic %q takes the most, and %s, or %s", broker.ErrFull, b.usage.all, b.usage.deadLetters, ids, b.max,
-		largest.name, largest.explainUsage(), base.HowToRaise("max_bytes", t.replicated == nil))
+		largest.name, largest.explainUsage(), base.HowToRaise("max_bytes", t.replicated.home()))
 }
 
 // explainUsage returns the main cause of the topic's bytes, and its cure.
@@ -65,4 +65,15 @@ func (g *group) deadLettersIn(partition int) int {
 		return 0
 	}
 	return g.deliveries.progress[partition].deadLetters
+}
+
+// home is for [base.HowToRaise]. r is nil in memory.
+func (r *Replicated) home() string {
+	switch {
+	case r == nil:
+		return "memory"
+	case r.isFile():
+		return "file"
+	}
+	return "cluster"
 }

@@ -139,7 +139,7 @@ func (t *topicState) delaysFullError(partition int) error {
 }
 
 func (t *topicState) adviseOnDelays() string {
-	return "let a worker take those that are due, cancel some, or " + base.HowToRaise("capacity", t.replicated == nil)
+	return "let a worker take those that are due, cancel some, or " + base.HowToRaise("capacity", t.replicated.home())
 }
 
 func (t *topicState) delayedBatchError(r *room, d *need) error {

@@ -63,6 +63,7 @@ func topicStatus(v core.View) base.TopicStatus {
 	}
 	s.HistoryCutAt = v.HistoryCutAt()
 	s.IDs, s.IDWindow = v.IDs()
+	s.UsedBytes, s.BrokerMaxBytes = v.Bytes()
 	for _, p := range description.Partitions {
 		s.Retained += p.Retained
 		s.Sent += p.Next

@@ -127,6 +127,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return r.PlanDelete(c.Topic, c.Group)
 	case protocol.RepairDelete:
 		return r.RepairDelete(c.Topic, c.Group, c.Loss)
+	case protocol.SetMaxBytes:
+		return r.SetMaxBytes(c.Offset)
 
 	case protocol.Topic:
 		_, err := b.Topic(c.Topic)

@@ -50,8 +50,9 @@ func TestReleasedLayout(t *testing.T) {
 		"history":     base.History{},
 		"plan_delete": remote.Deletion{},
 
-		"create_group": base.AddedGroup{},
-		"join_new":     protocol.JoinedNew{},
+		"create_group":  base.AddedGroup{},
+		"set_max_bytes": remote.LimitChange{},
+		"join_new":      protocol.JoinedNew{},
 	})
 }
 

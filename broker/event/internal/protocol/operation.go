@@ -74,6 +74,9 @@ var (
 	PlanDelete   = define(5, "plan_delete", Queries, nil)
 	RepairDelete = define(5, "repair_delete", Changes, repairDeleteEffect)
 
+	// Only a cluster accepts this call. Offset has the limit.
+	SetMaxBytes = define(7, "set_max_bytes", Changes, always(remote.Nothing))
+
 	Topic       = define(1, "topic", Reads, nil)
 	Topics      = define(1, "topics", Reads, nil)
 	Groups      = define(1, "groups", Reads, nil)

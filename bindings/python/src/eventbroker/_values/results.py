@@ -332,6 +332,8 @@ class TopicStatus(GrowingTuple, _TopicStatus):
         id_window: float = 0.0,
         history: TopicHistory = read_history(ResultReader(b"")),
         history_cut_at: float | None = None,
+        used_bytes: int = 0,
+        broker_max_bytes: int = 0,
     ) -> "TopicStatus":
         """Make a result, for example for a test."""
         items = (
@@ -351,6 +353,8 @@ class TopicStatus(GrowingTuple, _TopicStatus):
             id_window=id_window,
             history=history,
             history_cut_at=history_cut_at,
+            used_bytes=used_bytes,
+            broker_max_bytes=broker_max_bytes,
         )
         return self
 
@@ -381,6 +385,18 @@ class TopicStatus(GrowingTuple, _TopicStatus):
         """
         return None
 
+    @cached_property
+    def used_bytes(self) -> int:
+        """What the topic counts for the broker's limit of bytes, without the history. It is 0 if
+        the broker has no such limit.
+        """
+        return 0
+
+    @cached_property
+    def broker_max_bytes(self) -> int:
+        """The current limit of bytes for all topics together, or 0."""
+        return 0
+
 
 def read_topic_status(frame: ResultReader) -> TopicStatus:
     """Return the result in the frame."""
@@ -398,6 +414,8 @@ def read_topic_status(frame: ResultReader) -> TopicStatus:
         id_window=frame.number() / 1000,
         history=read_history(frame.frame()),
         history_cut_at=frame.number() / 1000 or None,
+        used_bytes=frame.number(),
+        broker_max_bytes=frame.number(),
     )
 
 
@@ -505,12 +523,13 @@ class Problem(Result, Generic[Payload]):
     - "no_members": records wait or are overdue, and the group has no members
     - "full": a partition refuses records
     - "disk_nearly_full": a file can grow only a little
+    - "nearly_full": the broker has used 80% of its limit of bytes
     - "dead_letters": a group has dead letters
     - "behind": a record has waited for 5 minutes, for another cause
     - "no_groups": a topic has records but no group
     """
     topic: str
-    """The topic; empty if the problem belongs to the disk."""
+    """The topic; empty if the problem belongs to the whole broker."""
     group: str
     """The group; empty unless the problem belongs to a group."""
     text: str

@@ -20,6 +20,7 @@ public sealed interface Problem permits Results.Problem {
      * <li>{@code "no_members"}: records wait or are overdue, and the group has no members
      * <li>{@code "full"}: a partition refuses records
      * <li>{@code "disk_nearly_full"}: a file can grow only a little
+     * <li>{@code "nearly_full"}: the broker has used 80% of its limit of bytes
      * <li>{@code "dead_letters"}: a group has dead letters
      * <li>{@code "behind"}: a record has waited for 5 minutes, for another cause
      * <li>{@code "no_groups"}: a topic has records but no group
@@ -27,7 +28,7 @@ public sealed interface Problem permits Results.Problem {
      */
     String kind();
 
-    /** Returns the topic; empty if the problem belongs to the disk. */
+    /** Returns the topic; empty if the problem belongs to the whole broker. */
     String topic();
 
     /** Returns the group; empty unless the problem belongs to a group. */

@@ -110,7 +110,9 @@ final class Results {
             long ids,
             Duration idWindow,
             io.github.eventbroker.TopicHistory history,
-            Instant historyCutAt)
+            Instant historyCutAt,
+            long usedBytes,
+            long brokerMaxBytes)
             implements io.github.eventbroker.TopicStatus {}
 
     static TopicStatus readTopicStatus(ResultReader frame) {
@@ -127,7 +129,9 @@ final class Results {
                 frame.number(),
                 Duration.ofMillis(frame.number()),
                 readHistory(frame.frame()),
-                frame.timeOrNull());
+                frame.timeOrNull(),
+                frame.number(),
+                frame.number());
     }
 
     record GroupRecordStatus(

@@ -51,4 +51,13 @@ public sealed interface TopicStatus permits Results.TopicStatus {
      * has all the records that its limits allow.
      */
     Instant historyCutAt();
+
+    /**
+     * Returns what the topic counts for the broker's limit of bytes, without the history. It is 0 if the broker has no
+     * such limit.
+     */
+    long usedBytes();
+
+    /** Returns the current limit of bytes for all topics together, or 0. */
+    long brokerMaxBytes();
 }

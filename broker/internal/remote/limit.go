@@ -1,0 +1,17 @@
+package remote
+
+// A LimitChange is the result of [SetMaxBytes].
+type LimitChange struct {
+	Before   int64 // the limit before the call
+	Used     int64 // the bytes that count for the limit
+	Capacity int   // of a partition
+}
+
+// SetMaxBytes changes the limit of an *event.Broker on a cluster. Package event sets it, like [DiskOf].
+var SetMaxBytes func(eventBroker any, limit int64) (LimitChange, error)
+
+// A Resizable is a [Machine] in which a call can change the option MaxBytes.
+type Resizable interface {
+	// MaxBytes returns the current limit, which is not a part of [Machine.Snapshot].
+	MaxBytes() int64
+}
