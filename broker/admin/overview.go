@@ -19,8 +19,8 @@ type Overview struct {
 	Problems []Problem `json:"problems"` // the worst first
 	Topics   []Topic   `json:"topics"`   // sorted by name
 	// UsedBytes is what all topics count for the limit MaxBytes. Both are 0 if the broker has no such limit.
-	UsedBytes int64 `json:"used_bytes"`
-	MaxBytes  int64 `json:"max_bytes"`
+	UsedBytes int64 `json:"used_bytes,omitempty"`
+	MaxBytes  int64 `json:"max_bytes,omitempty"`
 }
 
 // A Topic is an [event.TopicStatus] with its name.
@@ -115,7 +115,8 @@ func Look(b *event.Broker) (Overview, error) {
 // LookAt is [Look] for only these topics, which the caller has just inspected. The keys are their names.
 func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, error) {
 	all := topics
-	if b.Options().MaxBytes > 0 { // the other topics count, too
+	hasLimit := func(t event.TopicStatus) bool { return t.BrokerMaxBytes > 0 || t.Blocked.ByBytes > 0 }
+	if slices.ContainsFunc(slices.Collect(maps.Values(topics)), hasLimit) { // the other topics count, too
 		var err error
 		if all, err = b.InspectAll(); err != nil {
 			return Overview{}, err

@@ -170,3 +170,6 @@ func (v *viewer) Close(ctx context.Context) {
 		c.Close(ctx)
 	}
 }
+
+// ViewsFile tells package event that the home is a file.
+func (*viewer) ViewsFile() {}

@@ -4,13 +4,14 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // Home returns "file" or "cluster".
 func (n *Connection) Home() string {
-	if n.file != nil {
+	if _, onlyReads := n.client.(interface{ ViewsFile() }); n.file != nil || onlyReads {
 		return "file"
 	}
 	return "cluster"
@@ -33,7 +34,12 @@ func (n *Connection) LogCreation() {
 }
 
 // Backup writes a backup of the broker. Its home must be a file.
-func (n *Connection) Backup(path string) error { return n.file.Backup(path) }
+func (n *Connection) Backup(path string) error {
+	if n.file == nil {
+		return base.Invalid("broker", "only reads its file, so it has no backup")
+	}
+	return n.file.Backup(path)
+}
 
 // Downloader returns the client. Its home must be a cluster.
 func (n *Connection) Downloader() remote.Downloader { return n.client.(remote.Downloader) }
