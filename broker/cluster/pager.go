@@ -116,6 +116,7 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 		s.checkpoint(b.BlockSize)
 	}
 	if s.Pages != before {
+		r.noteSnapshot(r.snapshotSize+r.unsaved, s.records()) // its true size is known only when it is stored
 		r.afterCheckpoint(b.Replica == r.id)
 	} else if s.reader.Fetched-r.sizedAt > r.leastCache()/4 {
 		r.sizeCache()

@@ -114,6 +114,13 @@ type cursorSnapshot struct {
 	DeadLetters []int64 // offsets
 }
 
+func (m stateMachine) Records() (n int) {
+	for _, t := range m.broker.topics {
+		n += t.log.Len()
+	}
+	return n
+}
+
 func (m stateMachine) Snapshot() any {
 	topics := snapshot{}
 	for name, t := range m.broker.topics {

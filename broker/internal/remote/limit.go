@@ -15,3 +15,9 @@ type Resizable interface {
 	// MaxBytes returns the current limit, which is not a part of [Machine.Snapshot].
 	MaxBytes() int64
 }
+
+// A Counter is a [Machine] that tells how its snapshot grows and shrinks.
+type Counter interface {
+	// Records returns about how many records [Machine.Snapshot] would copy. It reads none.
+	Records() int
+}
