@@ -31,6 +31,8 @@ func TestView_FollowsTheFileAndLeavesNothingBehind(t *testing.T) {
 	publish(false)
 	view := must(View(path, Options{}))
 	defer view.Close() //nolint:errcheck // always nil
+	assert.Equal(t, "file", view.Home())
+	require.ErrorContains(t, view.Backup(path+".backup"), "has no backup")
 	for i, isKilled := range []bool{true, true, false} {
 		publish(isKilled)
 		before := snapshot(filepath.Dir(path))

@@ -35,12 +35,11 @@ func encodeFile(level codec.Level, file *stored.File) []byte {
 func (m *stateMachine) Resume(level codec.Level, from remote.BlockReader, state []byte) error {
 	m.blocks = from
 	m.redo = nil
-	return m.replaceCore(level, state)
+	return m.replaceCore(level, state, *m.core.Broker.Limits())
 }
 
-func (m *stateMachine) replaceCore(level codec.Level, state []byte) error {
-	old := &m.core.Broker
-	replicated, err := core.NewPaged(old.Capacity(), broker.Options(*old.Limits()), m.blocks)
+func (m *stateMachine) replaceCore(level codec.Level, state []byte, limits broker.Limits) error {
+	replicated, err := core.NewPaged(m.core.Broker.Capacity(), broker.Options(limits), m.blocks)
 	if err != nil {
 		return err
 	}

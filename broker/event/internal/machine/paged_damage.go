@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
@@ -14,11 +15,15 @@ import (
 // A redoLog can rebuild the state after the last complete change.
 type redoLog struct {
 	state    []byte
-	changes  []func() // since that state
-	onlyAdds bool     // see [remote.Paged.OnlyAdd]
+	limits   broker.Limits // of that state
+	changes  []func()      // since that state
+	onlyAdds bool          // see [remote.Paged.OnlyAdd]
 }
 
-func (m *stateMachine) ExpectDamage() { m.redo = &redoLog{state: m.State(codec.Latest)} }
+func (m *stateMachine) ExpectDamage() {
+	m.redo = &redoLog{}
+	m.restartRedo()
+}
 
 func (m *stateMachine) OnlyAdd() {
 	m.redo.onlyAdds = true
@@ -30,6 +35,7 @@ func (m *stateMachine) OnlyAdd() {
 func (m *stateMachine) restartRedo() {
 	if m.redo != nil {
 		m.redo.state = m.State(codec.Latest)
+		m.redo.limits = *m.core.Broker.Limits()
 		m.redo.changes = nil
 	}
 }
@@ -48,7 +54,7 @@ func (m *stateMachine) change(call core.Call, apply func()) error {
 			return nil
 		}
 		use := m.core.LastBlockUse()
-		block.Must(0, m.replaceCore(codec.Latest, m.redo.state))
+		block.Must(0, m.replaceCore(codec.Latest, m.redo.state, m.redo.limits))
 		for _, earlier := range m.redo.changes {
 			earlier()
 		}
@@ -96,6 +102,10 @@ func (m *stateMachine) applyAddition(call core.Call, data []byte) {
 		return
 	}
 	op := protocol.Find(c.Op, call.Level)
+	if op == protocol.SetMaxBytes { // it must see the true limit
+		m.insist(call, func(call core.Call) { m.applyCall(call, data) })
+		return
+	}
 	// A deletion names what it removes, and later sends may need the topic that replaces the deleted one.
 	isDeletion := op == protocol.DeleteTopic || op == protocol.DeleteGroup || op == protocol.RepairDelete
 	if _, isAddition := asAddition(&c, call.Level); !isAddition && !isDeletion {
