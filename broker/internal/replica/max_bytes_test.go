@@ -19,7 +19,7 @@ func TestMaxBytes_ChangesARunningCluster(t *testing.T) {
 	url := natstest.New(t, 1, natstest.Options{}).URL()
 	replica, err := natscluster.StartReplica(t.Context(), url, "orders", natscluster.ReplicaOptions{})
 	require.NoError(t, err)
-	defer replica.Close()
+	defer func() { assert.NoError(t, replica.Close()) }()
 	var out strings.Builder
 	set := func(size string) error {
 		return Run(t.Context(), program, []string{"--server", url, "--name=orders", "--max-bytes", size}, &out)
@@ -32,7 +32,7 @@ func TestMaxBytes_ChangesARunningCluster(t *testing.T) {
 	require.ErrorContains(t, set("20GB"), "no event broker yet")
 
 	b := at(url + "/orders")
-	defer b.Close()
+	defer b.Close() //nolint:errcheck // always nil
 	_, err = b.Create("t", 1)
 	require.NoError(t, err)
 	_, err = b.Publish("t", 0, "a")
