@@ -21,10 +21,11 @@ func TestSetMaxBytes_SurvivesALostBlock(t *testing.T) {
 	m := block.Must(machine.New(9, broker.Options{MaxBytes: 10})).(remote.Paged)
 	apply := func(c protocol.Call) {
 		c.Topic, c.Group, c.Member = "t", "g", "m"
-		require.Nil(t, m.Apply(1, time.UnixMilli(1), codec.Latest, codec.Latest.Append(nil, c)).Error, c.Op)
+		err := m.Apply(1, time.UnixMilli(1), codec.Latest, codec.Latest.Append(nil, c)).Error
+		require.Equal(t, c.Op == "poll", err != nil, "%s: %v", c.Op, err)
 	}
 	apply(protocol.Call{Op: "create", Count: 1})
-	apply(protocol.Call{Op: "join", Room: base.AnyRoom})
+	apply(protocol.Call{Op: "join", Room: 1})
 	apply(protocol.Call{Op: "publish", Payload: "lost"})
 	f := &failingFile{mapBlocks: mapBlocks{complete: 1, next: map[int64]string{}}, damaged: "lost"}
 	f.blocks = f.next
