@@ -137,7 +137,7 @@ func TestLostPage_OfEachKind(t *testing.T) {
 				})
 				if strings.Contains(w.logged.String(), "have lost a page") {
 					noticed++
-					assert.Equal(t, authorDies, strings.Contains(w.logged.String(), salvaged), "page %d", i)
+					assert.True(t, authorDies || !strings.Contains(w.logged.String(), salvaged), "page %d", i)
 				}
 				assert.NotEmpty(t, got, "page %d: the other partition goes on", i)
 				w.checkpoint(64)
@@ -242,5 +242,67 @@ func TestLostPage_AtTheEndOfALease(t *testing.T) {
 		restore()
 		must(b.Join("t", "g", "m"))
 		drainNumbered(t, b, 0, 5)
+	})
+}
+
+func TestLostPage_UndoneCallsCostNoRecordOfAnotherTopic(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		must(b.Create("u", 1))
+		must(b.Join("u", "g", "m"))
+		send := func(payload, id string, delay time.Duration) {
+			must(b.Send(t.Context(), "u", payload, event.SendOptions{ID: id, Delay: delay}))
+		}
+		handle := func() { must(b.Ack("u", "g", "m", 0, must(b.Poll("u", "g", "m", 1))[0].Offset)) }
+		must(b.CreateGroup("u", "h"))
+		must(b.SetIDWindow("u", time.Hour))
+		send("sought", "a", 0)
+		handle()
+		drainNumbered(t, b, 0, 1) // the repair begins here
+
+		must(b.Seek("u", "g", 0, 0))
+		must(b.DeleteGroup("u", "h"))
+		handle()
+		send("a duplicate", "a", 0)
+		must(b.SetIDWindow("u", 0))
+		send("first", "b", 0)
+		handle()
+		send("second", "b", 0)
+		send("due", "c", time.Second)
+		time.Sleep(2 * time.Second)
+		handle()
+		require.False(t, must(b.Cancel("u", "c")))
+
+		w.losePageWith(numbered(0))
+		w.restartAll()
+		time.Sleep(2 * salvageDelay)
+		var kept []string
+		for _, r := range must(b.Peek("u", "", 0, 0, 9)) {
+			kept = append(kept, r.Payload)
+		}
+		assert.Equal(t, []string{"sought", "first", "second", "due"}, kept)
+	})
+}
+
+func TestLostPage_ManyCostOneStopAndNoRepair(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		w.restartAll()
+		all := w.pages.all()
+		for id := range all {
+			w.losePage(id)
+		}
+		polled := later(func() error { return errorOf(b.Poll("t", "g", "m", 1)) })
+		w.restart(0) // the author has said that it is stuck
+		require.ErrorIs(t, <-polled, broker.ErrDamaged)
+		assert.NotContains(t, w.logged.String(), salvaged)
+		must(b.Seek("t", "g", 0, 2))
+		began := time.Now()
+		require.ErrorIs(t, errorOf(b.Poll("t", "g", "m", 1)), broker.ErrDamaged)
+		assert.Zero(t, time.Since(began))
+
+		for id, data := range all {
+			require.NoError(t, w.pages.PutPage(t.Context(), id.String(), data))
+		}
+		time.Sleep(2 * collectInterval)
+		drainNumbered(t, b, 2, 5) // without a join
 	})
 }

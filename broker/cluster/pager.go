@@ -62,13 +62,16 @@ func (r *Replica) startPager(ctx context.Context) {
 // fetch waits while the servers do not answer, because a call in the log must have one result. It calls failed after
 // each such attempt.
 func (r *Replica) fetch(ctx context.Context, name string, failed func()) ([]byte, error) {
-	for ; ctx.Err() == nil; sleep(ctx, retryPause) {
-		data, err := r.store.GetPage(ctx, name)
+	for limit := attemptTime; ctx.Err() == nil; limit = min(2*limit, longestAttempt) {
+		attempt, cancel := context.WithTimeout(ctx, limit)
+		data, err := r.store.GetPage(attempt, name)
+		cancel()
 		if err == nil || errors.Is(err, pages.ErrMissing) || ctx.Err() != nil {
 			return data, err
 		}
 		r.faults.outage("cannot read a page; trying again", err)
 		failed()
+		sleep(ctx, retryPause)
 	}
 	return nil, ctx.Err()
 }
@@ -117,6 +120,10 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 	}
 	if s.Pages != before {
 		r.noteSnapshot(r.snapshotSize+r.unsaved, s.records()) // its true size is known only when it is stored
+		if before == nil {                                    // the size of the whole snapshot would delay the next checkpoint
+			r.snapshotSize = 0
+		}
+		r.snapshotSize = max(r.snapshotSize, s.pagedSize)
 		r.afterCheckpoint(b.Replica == r.id)
 	} else if s.reader.Fetched-r.sizedAt > r.leastCache()/4 {
 		r.sizeCache()
@@ -172,8 +179,8 @@ func (r *Replica) isCheckpointDue() bool {
 	return max(size, s.reader.Fetched) >= int64(max(r.options.SnapshotBytes, r.snapshotSize+3*s.pagedSize))
 }
 
-// hasGarbage reports whether further checkpoints would free much room on the servers, or would replace a snapshot that
-// is no use as a second copy. The size of the log does not tell, because a short entry can delete a topic.
+// hasGarbage reports whether further checkpoints may free much room on the servers. The size of the log does not
+// tell, because a short entry can delete a topic.
 func (r *Replica) hasGarbage() bool {
 	s := r.state
 	if s.Pages == nil {
@@ -181,7 +188,8 @@ func (r *Replica) hasGarbage() bool {
 	}
 	kept := s.Pages.Bytes
 	if s.unstored == nil { // otherwise only a smaller checkpoint helps, because it may fit a full server
-		if older := r.index.Older; older.Through != 0 && (older.Sum == 0 || older.Through < s.Recovered) {
+		// An unknown snapshot may be whole, or may precede a report. And only a known one shows which pages are left over.
+		if older := r.index.Older; older.Through != 0 && s.tableOf(older) < 0 {
 			return true
 		}
 		kept = max(kept, r.index.Older.Bytes)

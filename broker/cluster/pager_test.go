@@ -91,8 +91,18 @@ func TestPages_LeaveTheReplicasAndThenTheStore(t *testing.T) {
 			assert.Less(t, len(written(t, r.state.snapshot())), 50_000)
 			r.mu.Unlock()
 		}
+		w.pages.before.Store(new(func(request string) error {
+			if request == "delete" {
+				return errors.New("refused")
+			}
+			return nil
+		}))
 		must(b.DeleteTopic("t"))
 		require.NoError(t, b.Close())
+		time.Sleep(20 * time.Second)
+		assert.Zero(t, must(w.pages.Snapshots(t.Context())).Older.Bytes)
+		w.restartAll() // so the new replicas must find what is left
+		w.pages.before.Store(nil)
 		time.Sleep(20 * time.Second)
 		assert.Empty(t, w.pages.all())
 		position := w.replicas[0].Load().position()

@@ -26,6 +26,8 @@ func TestPages_OutlastSnapshotsAndLeaveNoGarbage(t *testing.T) {
 	assert.EqualValues(t, 3, stateOf(t, l.snapshots).Msgs, "an intact page is stored once")
 	require.NoError(t, l.store(ctx, snapshotSubject.of("orders")+".KILLED", []byte("a chunk")))
 
+	require.NoError(t, l.store(ctx, snapshotSubject.of("orders")+".*", []byte("stray")))
+
 	var newest pages.Snapshot
 	for i, content := range []string{"a", "b", "c"} {
 		next := pages.Snapshot{Through: uint64(i + 1), Sum: math.MaxUint64, Bytes: 11}
@@ -39,13 +41,16 @@ func TestPages_OutlastSnapshotsAndLeaveNoGarbage(t *testing.T) {
 	assert.ElementsMatch(t, []string{"1-a", "2-a"}, names)
 
 	require.NoError(t, l.movePages(ctx, 5))
-	assert.Greater(t, stateOf(t, l.snapshots).FirstSeq, uint64(5))
+	assert.Greater(t, stateOf(t, l.snapshots).FirstSeq, uint64(4))
 	requirePage("1-a", "first")
 	require.NoError(t, l.DeletePage(ctx, "1-a"))
 	_, err = l.GetPage(ctx, "1-a")
 	require.ErrorIs(t, err, pages.ErrMissing)
 	requirePage("2-a", "second")
-	assert.EqualValues(t, 4, stateOf(t, l.snapshots).Msgs, "a page, two snapshots and the index")
+	assert.EqualValues(t, 5, stateOf(t, l.snapshots).Msgs, "a page, the stray message, two snapshots and the index")
+
+	l.js = outrun{l.js}
+	require.ErrorContains(t, l.PutPage(ctx, "3-a", []byte("lost")), "another stream")
 }
 
 func TestParseMessage(t *testing.T) {

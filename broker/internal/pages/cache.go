@@ -33,8 +33,8 @@ func (c *Cache) SetLimit(limit int64) {
 	c.shrink()
 }
 
-// find returns nil if the cache lacks the page.
-func (c *Cache) find(id ID) []byte {
+// Find returns nil if the cache lacks the page.
+func (c *Cache) Find(id ID) []byte {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	e := c.byID[id]

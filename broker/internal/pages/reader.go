@@ -56,7 +56,7 @@ type Reader struct {
 	Fetched int64 // the bytes that it has fetched since the last checkpoint
 
 	table  *Table
-	lost   []int64       // sorted; never changed in place
+	lost   []int64       // sorted
 	pinned map[ID][]byte // the pages that may not be stored yet
 	held   map[remote.Block]string
 
@@ -82,7 +82,7 @@ func (r *Reader) Clone(cache *Cache) *Reader {
 // SetTable makes the reader read the pages of the next checkpoint.
 func (r *Reader) SetTable(t *Table) {
 	r.table = t
-	r.lost = t.Lost
+	r.lost = slices.Clone(t.Lost)
 	r.Fetched = 0
 	maps.DeleteFunc(r.pinned, func(id ID, _ []byte) bool { return !t.Needs(id) })
 	maps.DeleteFunc(r.held, func(b remote.Block, _ string) bool { return !t.Needs(t.ID(b.Offset / maxContent)) })
@@ -104,21 +104,6 @@ func (r *Reader) Unpin(stored *Table) {
 		if id.Number < stored.End {
 			r.Cache.offer(id, r.pinned[id])
 			delete(r.pinned, id)
-		}
-	}
-}
-
-// Recheck switches to [Marking], and decides anew whether these pages and the lost pages are lost. It pins those that
-// it can read, so that a copy from the cache gets stored again.
-func (r *Reader) Recheck(suspects ...int64) {
-	r.Mode = Marking
-	suspects = slices.Concat(suspects, r.lost)
-	r.lost = nil
-	for _, number := range suspects {
-		if id := r.table.ID(number); r.table.Needs(id) {
-			if data, err := r.page(number); err == nil {
-				r.pinned[id] = data
-			}
 		}
 	}
 }
@@ -163,7 +148,7 @@ func (r *Reader) page(number int64) ([]byte, error) {
 	if data := r.pinned[id]; data != nil {
 		return data, nil
 	}
-	if data := r.Cache.find(id); data != nil {
+	if data := r.Cache.Find(id); data != nil {
 		return data, nil
 	}
 	data, err := r.Cache.load(id)
@@ -174,7 +159,7 @@ func (r *Reader) page(number int64) ([]byte, error) {
 	case r.Mode == Strict || !errors.Is(err, ErrMissing):
 		panic(&ReadError{id, err})
 	case r.Mode == Marking:
-		r.lost = slices.Insert(slices.Clip(r.lost), place, number)
+		r.lost = slices.Insert(r.lost, place, number)
 	}
 	return nil, lossOf(id)
 }

@@ -23,6 +23,8 @@ type Paged interface {
 	// ExpectDamage says that blocks may be damaged, until the next Resume. A change that needs such a block then causes
 	// a quarantine or fails, as in a file. Without it, the change panics with a [BlockError], like any query.
 	ExpectDamage()
+	// LiftQuarantines says that damaged blocks may be readable again.
+	LiftQuarantines()
 	// OnlyAdd is for calls whose first results cannot be repeated. Until the next Resume, the state machine accepts all
 	// records, and skips the calls that might now remove the wrong record. It must follow ExpectDamage.
 	OnlyAdd()

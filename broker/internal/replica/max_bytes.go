@@ -37,7 +37,7 @@ func setMaxBytes(ctx context.Context, url, name string, s natscluster.Security, 
 	if err != nil {
 		return fmt.Errorf("--max-bytes starts no replica, and needs a running cluster: %w", err)
 	}
-	defer b.Close() //nolint:errcheck // always nil
+	defer b.Close()                                          //nolint:errcheck // always nil
 	defer context.AfterFunc(ctx, func() { _ = b.Close() })() // always nil
 	change, err := remote.SetMaxBytes(b, limit)
 	if refused, ok := errors.AsType[*broker.ArgumentError](err); ok {

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -61,8 +62,8 @@ func (s blockSet) addWindow(w *window) {
 	}
 }
 
-// WithoutLimits publishes the records of all waiting senders, and then makes a change that finds room for any number
-// of records. Afterwards, partitions may exceed their capacity, as after a replay.
+// WithoutLimits publishes the records that are due or wait for room, and then makes a change that finds room for any
+// number of records. Afterwards, partitions may exceed their capacity, as after a replay.
 func (r *Replicated) WithoutLimits(c Call, change func()) {
 	b := &r.Broker
 	if b.budget != nil {
@@ -76,6 +77,10 @@ func (r *Replicated) WithoutLimits(c Call, change func()) {
 	r.Begin(c)
 	for _, t := range topics {
 		t.sendWaiting()
+		for before := -1; before != t.progressCount; { // otherwise a cancel could remove what it had not found
+			before = t.progressCount
+			t.publishDue(r.now)
+		}
 	}
 	r.End()
 	change()
@@ -88,3 +93,24 @@ func (r *Replicated) WithoutLimits(c Call, change func()) {
 // SkipDeliveries passes over all numbers that the deliveries of undone calls may have had. Otherwise a late settlement
 // of such a delivery could settle another record.
 func (r *Replicated) SkipDeliveries() { r.Broker.lastDelivery.Add(math.MaxUint32) }
+
+// LiftQuarantines lets all groups try their blocks again.
+func (r *Replicated) LiftQuarantines() {
+	for _, t := range r.Broker.topics.all() {
+		for _, g := range t.groups {
+			t.liftQuarantine(g)
+		}
+	}
+}
+
+// maxListedBytes is the most bytes of dead letters that one call reads from pages. Such a call is in the log, so it
+// could otherwise exhaust the memory of every replica that ever starts.
+const maxListedBytes = 1 << 30
+
+// checkListable fails if the group has too many dead letters for one result. r and g may be nil.
+func (r *Replicated) checkListable(g *group) error {
+	if r == nil || !r.isPaged || g == nil || g.deliveries.deadOnDisk.BudgetSize() <= maxListedBytes {
+		return nil
+	}
+	return base.Invalid("group", "has more than 1 GiB of dead letters; read them in parts, with failures_after")
+}

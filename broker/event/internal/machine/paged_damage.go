@@ -25,6 +25,11 @@ func (m *stateMachine) ExpectDamage() {
 	m.restartRedo()
 }
 
+func (m *stateMachine) LiftQuarantines() {
+	m.core.LiftQuarantines()
+	m.restartRedo()
+}
+
 func (m *stateMachine) OnlyAdd() {
 	m.redo.onlyAdds = true
 	m.core.SkipDeliveries()
@@ -106,11 +111,13 @@ func (m *stateMachine) applyAddition(call core.Call, data []byte) {
 		m.insist(call, func(call core.Call) { m.applyCall(call, data) })
 		return
 	}
-	// A deletion names what it removes, and later sends may need the topic that replaces the deleted one.
-	isDeletion := op == protocol.DeleteTopic || op == protocol.DeleteGroup || op == protocol.RepairDelete
+	// Later sends may need the topic that replaces a deleted one. A group stays, because
+	// a skipped seek may need its records.
+	isDeletion := op == protocol.DeleteTopic || op == protocol.RepairDelete && c.Group == ""
 	if _, isAddition := asAddition(&c, call.Level); !isAddition && !isDeletion {
 		c = protocol.Call{Op: protocol.Topics.Name} // the skipped call may have made room for waiting senders
 	}
+	call.LacksSettlements = true
 	data = call.Level.Append(nil, &c)
 	m.insist(call, func(call core.Call) {
 		m.core.WithoutLimits(call, func() { m.applyCall(call, data) })
