@@ -306,3 +306,32 @@ func TestLostPage_ManyCostOneStopAndNoRepair(t *testing.T) {
 		drainNumbered(t, b, 2, 5) // without a join
 	})
 }
+
+func TestLostSnapshots_CostOnlyThePagesOutsideTheCache(t *testing.T) {
+	for _, isCached := range []bool{true, false} {
+		inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+			w.checkpoint(64)
+			w.checkpoint(64) // cuts the log
+			if !isCached {
+				w.restartAll()
+			}
+			require.NoError(t, w.pages.request(t.Context(), "lose all", func() error {
+				w.mu.Lock()
+				defer w.mu.Unlock()
+				clear(w.snapshots)
+				clear(w.pages.byName)
+				w.pages.index = pages.Index{}
+				return nil
+			}))
+			if !isCached {
+				require.ErrorIs(t, errorOf(b.Poll("t", "g", "m", 1)), broker.ErrDamaged)
+			}
+			time.Sleep(3 * time.Second)
+			w.restartAll()
+			assert.Len(t, group(b).Members, 1)
+			if isCached {
+				drainNumbered(t, b, 0, 5)
+			}
+		})
+	}
+}

@@ -27,6 +27,7 @@ type pager struct {
 	collectable     signal
 
 	index           pages.Index // as it was last read; zero after the state was replaced
+	lastStored      *snapshot   // the last checkpoint that is known to be stored, or nil
 	wantsCheckpoint bool
 	hasOrdered      bool      // this replica has ordered the last checkpoint
 	checkpointAt    time.Time // when that was made or loaded
@@ -94,6 +95,9 @@ func (r *Replica) usesPages() bool { return r.store != nil && r.state.level >= p
 func (r *Replica) setState(s *state) {
 	s.reader.Cache = r.cache
 	r.state = s
+	if s.Pages != nil {
+		r.lastStored = new(s.snapshot())
+	}
 	r.index = pages.Index{}
 	r.sweptAt = time.Time{}
 	r.afterCheckpoint(false)

@@ -27,18 +27,17 @@ func (r *Replica) storeCheckpoints(ctx context.Context) {
 			r.wantsCheckpoint = true
 			r.queued.raise()
 		}
-		needsIndex := s.Pages != nil && r.index.Newest != s.Pages.Snapshot
-		pause = time.Second
-		if s.unstored != nil {
-			pause = retryPause
-		}
+		hasPages := s.Pages != nil
+		isUnstored := s.unstored != nil
 		r.mu.Unlock()
-		if !needsIndex {
+		pause = time.Second
+		if !hasPages {
 			continue
 		}
-		if err := r.storeCheckpoint(ctx, s); err != nil && ctx.Err() == nil {
+		if err := r.storeCheckpoint(ctx, s); isUnstored && err == nil {
+			pause = retryPause
+		} else if isUnstored && ctx.Err() == nil {
 			r.faults.warn("cannot save a snapshot", "error", err)
-			pause = time.Second
 		}
 	}
 }
@@ -49,7 +48,7 @@ func (r *Replica) storeCheckpoint(ctx context.Context, s *state) error {
 		return err
 	}
 	r.mu.Lock()
-	if r.state != s || !r.compareIndex(index) || s.unstored == nil || !r.hasWaited(0) {
+	if r.state != s || r.reportLostSnapshots(index) || !r.compareIndex(index) || s.unstored == nil || !r.hasWaited(0) {
 		r.mu.Unlock()
 		return nil
 	}
@@ -101,7 +100,8 @@ func (r *Replica) compareIndex(index pages.Index) bool {
 	r.index = index
 	if i := max(s.tableOf(index.Newest), s.tableOf(index.Older)); i >= 0 {
 		s.reader.Unpin(s.tables[i])
-		if s.tables[i] == s.Pages {
+		if s.tables[i] == s.Pages && s.unstored != nil {
+			r.lastStored = s.unstored
 			s.unstored = nil
 			r.stored.raise()
 		}
