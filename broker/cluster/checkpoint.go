@@ -28,13 +28,14 @@ func (s *state) checkpoint(blockSize int64) {
 	if m != nil {
 		rest = m.WriteBlocks(s.level, s.reader, w)
 	}
+	s.writeUploads(w)
 	s.Pages = w.Finish(s.Position, rest)
 	if m != nil {
 		if err := s.resume(m, rest); err != nil {
 			panic(err) // it has just written that state
 		}
-		s.Pages.Bytes = m.Stored()
 	}
+	s.Pages.Bytes = s.storedBytes()
 	s.tables = append(s.tables, s.Pages)
 	s.unstored = new(s.snapshotWith(func(remote.Paged) any { return rest }))
 }

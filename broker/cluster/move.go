@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -70,24 +71,17 @@ func (s *state) existingBrokers() map[string]*remote.ExistingBroker {
 
 // A roomChecker is a [Transport] that can ask whether the log has room for an import.
 type roomChecker interface {
-	CheckRoom(ctx context.Context, size int64) error
+	// CheckRoom takes the bytes of the import, and the most that it may take together with the log and the snapshots.
+	CheckRoom(ctx context.Context, size, peak int64) error
 }
 
 // Import sends an archive through the log. The cluster gets all its brokers with the last part, or none if
 // [remote.ExistingBroker.CheckReplace] refuses one. Only after [broker.ErrUnknownOutcome] may a failed import have
 // happened.
 func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Meter) error {
-	if t, ok := m.sender.transport.(roomChecker); ok {
-		if err := t.CheckRoom(ctx, a.Size); err != nil {
-			return err
-		}
-	}
 	to := &partSender{Move: m, ctx: ctx}
-	parts := bufio.NewWriterSize(written.Writer(to), maxPart)
-	if err := a.Write(parts, m.sender.level); err != nil {
-		return err
-	}
-	if err := parts.Flush(); err != nil {
+	last, err := to.sendImport(a, written)
+	if err != nil {
 		return err
 	}
 	if err := ctx.Err(); err != nil {
@@ -97,7 +91,7 @@ func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Me
 	limit := m.timeout + time.Duration(to.sent/importRate)*time.Second
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
-	answered, err := m.sender.repeat(ctx, m.sender.next(importRequest, nil), false)
+	answered, err := m.sender.repeat(ctx, m.sender.next(last, nil), false)
 	var result remote.Result
 	if err == nil {
 		m.sender.countAnswer()
@@ -120,10 +114,46 @@ type partSender struct {
 	sent int64
 }
 
+// sendImport sends all but the last request, and returns the kind of that request.
+func (p *partSender) sendImport(a *archive.Archive, written remote.Meter) (last kind, err error) {
+	u, err := newUploadSender(p, a)
+	if err != nil {
+		return 0, err
+	}
+	if t, ok := p.sender.transport.(roomChecker); ok {
+		if err := t.CheckRoom(p.ctx, a.Size, peakOf(a, u != nil)); err != nil {
+			return 0, err
+		}
+	}
+	if u != nil {
+		return commitRequest, u.sendAll(a, written)
+	}
+	return importRequest, p.sendArchive(a, written)
+}
+
+// peakOf estimates the most bytes that an import takes on a server, if the replicas have the default options.
+func peakOf(a *archive.Archive, isUpload bool) int64 {
+	const copies = 3 // of what is not in pages: it is in the log, and in the snapshots that are saved meanwhile
+	if !isUpload {
+		return copies * a.Size
+	}
+	paged := a.Size - a.MessageSize
+	log := min(paged, 4*defaultSnapshotBytes)
+	return paged + paged/8 + log + copies*a.MessageSize
+}
+
+func (p *partSender) sendArchive(a *archive.Archive, written remote.Meter) error {
+	parts := bufio.NewWriterSize(written.Writer(p), maxPart)
+	if err := a.Write(parts, p.sender.level); err != nil {
+		return err
+	}
+	return parts.Flush()
+}
+
 func (p *partSender) Write(data []byte) (n int, err error) {
 	for n < len(data) {
 		part := data[n:min(n+maxPart, len(data))]
-		if err := p.send(part); err != nil {
+		if err := p.send(partRequest, part); err != nil {
 			return n, err
 		}
 		n += len(part)
@@ -132,13 +162,17 @@ func (p *partSender) Write(data []byte) (n int, err error) {
 	return n, nil
 }
 
-func (p *partSender) send(part []byte) error {
+func (p *partSender) send(k kind, part []byte) error {
 	ctx, cancel := context.WithTimeout(p.ctx, p.timeout)
 	defer cancel()
 	sender := p.sender
-	switch _, err := sender.repeat(ctx, sender.next(partRequest, part), false); {
+	switch a, err := sender.repeat(ctx, sender.next(k, part), false); {
 	case err == nil:
 		sender.countAnswer()
+		var result remote.Result
+		if sender.level.Decode(a.Data, &result) == nil && result.Error != nil { // a plain part has no result
+			return result.Error
+		}
 		return nil
 	case ctx.Err() != nil:
 		return ctxerr.Add(p.ctx, withCancel(ctx, sender.timeoutError()))
@@ -149,24 +183,37 @@ func (p *partSender) send(part []byte) error {
 
 // importArchive gives the state all brokers of an archive, or none. The data may be malformed.
 func (s *state) importArchive(level codec.Level, data []byte) error {
-	a, err := archive.Read(bytes.NewReader(data), level)
+	a, err := s.checkArchive(level, bytes.NewReader(data))
+	if err == nil {
+		s.addBrokers(a)
+	}
+	return err
+}
+
+// checkArchive reads an archive, and fails unless the state can take all its brokers.
+func (s *state) checkArchive(level codec.Level, from io.Reader) (*archive.Archive, error) {
+	a, err := archive.Read(from, level)
 	if err != nil {
-		return refusal(err)
+		return nil, refusal(err)
 	}
 	found := s.existingBrokers()
 	for _, name := range a.Names() {
 		if err := found[name].CheckReplace(name, a.Settings[name]); err != nil {
-			return err
+			return nil, err
 		}
 		if _, err := a.Check(name); err != nil {
-			return refusal(err)
+			return nil, refusal(err)
 		}
 	}
+	return a, nil
+}
+
+// addBrokers takes a result of checkArchive.
+func (s *state) addBrokers(a *archive.Archive) {
 	for _, name := range a.Names() { // Check has done the same with state machines of its own
 		_ = s.ensureMachine(name, settings(a.Settings[name]))
 		_ = s.machines[name].Import(a.Snapshots[name])
 	}
-	return nil
 }
 
 // refusal returns an error that tells the client that nothing has happened.

@@ -154,17 +154,23 @@ func (r *Replica) sizeCache() {
 	}
 }
 
-// blockSize returns the size of the next blocks. Short blocks keep the cache small if there are many readers, and long
-// blocks keep the snapshots small if there are many records.
+// blockSize returns the size of the next blocks.
 func (r *Replica) blockSize() int64 {
+	var e extent
+	if m := r.state.paged(); m != nil {
+		e.Places, _ = m.Readers()
+		e.Bytes = m.Stored() + int64(r.snapshotSize)
+	}
+	return r.blockSizeFor(e)
+}
+
+// blockSizeFor weighs two costs. Short blocks keep the cache small if there are many readers, and long blocks keep the
+// snapshots small if there are many records.
+func (r *Replica) blockSizeFor(e extent) int64 {
 	const short = pages.MaxBlock / 8
 	size := int64(r.options.SnapshotBytes) * pages.MaxBlock / defaultSnapshotBytes
-	if m := r.state.paged(); m != nil {
-		places, _ := m.Readers()
-		bytes := m.Stored() + int64(r.snapshotSize)
-		size = min(size, max(r.leastCache()/int64(places+1), short))
-		size = max(size, min(bytes/1024, short), bytes/maxBlocks)
-	}
+	size = min(size, max(r.leastCache()/max(int64(e.Places)+1, 1), short))
+	size = max(size, min(e.Bytes/1024, short), e.Bytes/maxBlocks)
 	return min(max(size, pages.MinBlock), pages.MaxBlock)
 }
 
@@ -198,10 +204,7 @@ func (r *Replica) hasGarbage() bool {
 		}
 		kept = max(kept, r.index.Older.Bytes)
 	}
-	var needed int64
-	if m := s.paged(); m != nil {
-		needed = m.Stored()
-	}
+	needed := s.storedBytes()
 	return kept-needed > max(int64(r.options.SnapshotBytes), needed/16)
 }
 

@@ -32,6 +32,8 @@ type query struct {
 
 	Source uint64 // identifies a long answer; copied from its first part
 	Skip   int64  // bytes of the answer that the client already has
+
+	Upload *extent `level:"7"` // asks only for the size of its blocks, or 0 for no upload
 }
 
 // Query implements [remote.Querier]. It starts again if the replica is lost between two parts of its answer.

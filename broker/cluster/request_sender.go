@@ -23,8 +23,9 @@ const (
 )
 
 var (
-	errNotSent   = errors.New("no replica got the request")
-	errForgotten = fmt.Errorf("%w: the cluster has forgotten this connection, "+
+	errNotSent     = errors.New("no replica got the request")
+	errStoreBehind = errors.New("the replica cannot store its pages in time; its log may say why")
+	errForgotten   = fmt.Errorf("%w: the cluster has forgotten this connection, "+
 		"because it was reset or did not hear from it for an hour", broker.ErrUnknownOutcome)
 )
 
@@ -165,6 +166,9 @@ func (s *requestSender) repeat(ctx context.Context, r request, mayWithdraw bool)
 	data := encode(s.level, r)
 	for ctx.Err() == nil {
 		a, err := s.attempt(ctx, data, limit)
+		if a.Busy {
+			err = errStoreBehind
+		}
 		s.recordAttempt(ctx, a, err)
 		switch {
 		case mayWithdraw && errors.Is(err, broker.ErrUnreachable):

@@ -231,7 +231,8 @@ func (j *job) writeArchive(s *source, head archive.Head) error {
 	if streamed, found := a.Snapshots[archive.Event].(remote.Streamed); found {
 		a.Snapshots[archive.Event] = checkedStream{streamed, s.event}
 	}
-	a.Size = j.summary.Event.size() + j.summary.Message.size()
+	a.MessageSize = j.summary.Message.size()
+	a.Size = j.summary.Event.size() + a.MessageSize
 	if j.isBackup {
 		return writeArchiveFile(j.to.Path, a, j.begin(Writing, a.Size))
 	}
@@ -251,6 +252,14 @@ func (s checkedStream) Encode(level codec.Level, w io.Writer) error {
 		return err
 	}
 	return s.source.CheckSource()
+}
+
+func (s checkedStream) Upload(level codec.Level, blockSize int64, put func([]byte) error) ([]byte, error) {
+	state, err := s.Streamed.Upload(level, blockSize, put)
+	if err != nil {
+		return nil, err
+	}
+	return state, s.source.CheckSource()
 }
 
 // size estimates the bytes that the broker takes when it is stored. c may be nil.

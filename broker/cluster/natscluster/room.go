@@ -14,10 +14,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
-// peakFactor is how many times its size an import may take on a server: it is in the log, and in the snapshots that the
-// replicas save meanwhile. Whether they save any depends on their options, so only the log is certain.
-const peakFactor = 3
-
 // errCodeNoStorage is JetStream's error for a stream whose max_bytes a server cannot provide.
 const errCodeNoStorage jetstream.ErrorCode = 10047
 
@@ -32,10 +28,10 @@ func (q quota) free() int64 { return max(q.limit-q.used, 0) }
 
 // CheckRoom fails with [broker.ErrDiskFull] if an import of this size exceeds the quota of the account, or the
 // max_file_store of a server that runs alone. Servers in a cluster tell that limit only to their system account.
-// CheckRoom only logs a warning if the snapshots might not fit, or if the servers do not answer.
-func (t *transport) CheckRoom(ctx context.Context, size int64) error {
+// CheckRoom only logs a warning if the peak might not fit, or if the servers do not answer.
+func (t *transport) CheckRoom(ctx context.Context, size, peak int64) error {
 	logger := t.dialer.logger
-	q, copies, err := t.askForQuota(ctx, peakFactor*size)
+	q, copies, err := t.askForQuota(ctx, peak)
 	switch needed := size * copies; {
 	case ctx.Err() != nil:
 		return ctx.Err()
@@ -43,13 +39,13 @@ func (t *transport) CheckRoom(ctx context.Context, size int64) error {
 		logger.Warn("cannot ask the servers for their room, so the copy goes on unchecked", "error", err)
 	case needed > q.free():
 		return fmt.Errorf("%w: the copy needs about %s bytes on %s, but %s has at most %s of %s free; "+
-			"raise its %s by at least %s, to have room for snapshots, too",
+			"raise its %s by at least %s, to have room for the log and the snapshots, too",
 			broker.ErrDiskFull, figure.Number(needed), figure.Count(copies, "server"), q.owner,
-			figure.Number(q.free()), figure.Number(q.limit), q.setting, figure.Number(peakFactor*needed-q.free()))
-	case peakFactor*needed > q.free():
+			figure.Number(q.free()), figure.Number(q.limit), q.setting, figure.Number(peak*copies-q.free()))
+	case peak*copies > q.free():
 		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all brokers there; "+
 			"less is free if other accounts store data on the same servers",
-			"free_at_most", q.free(), "needed", peakFactor*needed, "raise", q.setting)
+			"free_at_most", q.free(), "needed", peak*copies, "raise", q.setting)
 	}
 	return nil
 }

@@ -48,6 +48,8 @@ type Archive struct {
 	Head
 	Snapshots map[string]any // by name
 	Size      int64          // about the bytes that Write writes, or 0 if that is unknown
+
+	MessageSize int64 // the part of Size that is for the message broker
 }
 
 // A Head is an archive without the snapshots.

@@ -126,6 +126,13 @@ func (r *Reader) Get(b remote.Block) (string, error) {
 	return r.lastContent, nil
 }
 
+// HasLost reports whether a page of the block counts as lost.
+func (r *Reader) HasLost(b remote.Block) bool {
+	first, last := pagesOf(b)
+	i, _ := slices.BinarySearch(r.lost, first)
+	return i < len(r.lost) && r.lost[i] <= last
+}
+
 // Hold keeps a block as long as its page is needed. Otherwise each send with an id could wait for a filter.
 func (r *Reader) Hold(b remote.Block) (string, error) {
 	if content, found := r.held[b]; found {

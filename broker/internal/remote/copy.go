@@ -46,6 +46,7 @@ type Copyable interface {
 type Streamed interface {
 	// BlockReader reads the blocks of the records, dead letters and ids.
 	BlockReader
+	Uploadable
 	// Encode writes what [codec.Level.Write] would write for the result of [Machine.Snapshot].
 	Encode(level codec.Level, w io.Writer) error
 }

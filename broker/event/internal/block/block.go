@@ -34,3 +34,22 @@ func Must[T any](value T, err error) T {
 	}
 	return value
 }
+
+// Count returns the number of items of a block that comes from outside, or 0 if it is malformed.
+func Count(content string) int {
+	if len(content) < ItemOverhead {
+		return 0
+	}
+	size := readEnd(content[len(content)-ItemOverhead:], 0)
+	if size < 0 || size > len(content) || (len(content)-size)%ItemOverhead != 0 {
+		return 0
+	}
+	ends := content[size:]
+	count := len(ends) / ItemOverhead
+	for i := 1; i < count; i++ {
+		if readEnd(ends, i) < readEnd(ends, i-1) {
+			return 0
+		}
+	}
+	return count
+}

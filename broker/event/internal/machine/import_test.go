@@ -68,6 +68,8 @@ func eachFault(v reflect.Value, path string, try func(path string)) {
 		set(-1, 0, v.Int()-1, v.Int()+1, 64, math.MaxInt32, int64(math.MaxInt64))
 	case reflect.Uint64:
 		set(0, 3, uint64(math.MaxUint64))
+	case reflect.Uint8:
+		set(v.Uint()^1, v.Uint()^0x82)
 	case reflect.Bool:
 		set(!v.Bool())
 	case reflect.String:

@@ -92,7 +92,9 @@ func (a *adopter) adoptTopic() error {
 			return fmt.Errorf("group %q: %w", name, err)
 		}
 		t.Groups[name] = g
-		a.recountRedelivered(name)
+		if !a.isLinked() {
+			a.recountRedelivered(name)
+		}
 	}
 	for i := range t.Partitions {
 		if err := checkPartition(&a.topicReader, i); err != nil {
@@ -173,6 +175,10 @@ func (a *adopter) validDelays(d *stored.Delays) bool {
 		if a.from == nil && len(q.Runs) > 0 || !slices.IsSortedFunc(q.Records, stored.CompareDelayed) {
 			return false
 		}
+		if a.isLinked() && len(q.Runs) > 0 {
+			filled |= base.Bit(i)
+			continue
+		}
 		for r := range a.delayed(i) {
 			filled |= base.Bit(i)
 			if !validDelayed(r) || r.Time.Number > d.Last {
@@ -226,6 +232,9 @@ func (a *adopter) adoptGroup(name string, g *stored.Group) error {
 }
 
 func (a *adopter) adoptDeadLetters(name string, g *stored.Group) error {
+	if a.isLinked() {
+		return nil
+	}
 	deliveries := make([]int64, 0, len(g.Dead)+a.blocks.Letters[name].Len())
 	for f := range a.deadLetters(name) {
 		r := f.Record
@@ -242,15 +251,27 @@ func (a *adopter) adoptDeadLetters(name string, g *stored.Group) error {
 	return nil
 }
 
-func (a *adopter) adoptProgress(name string, g *stored.Group, partition int) error {
-	p := &g.Places[partition]
+func (a *adopter) adoptRedeliveries(name string, p *stored.Progress, partition int) error {
+	if a.isLinked() {
+		return nil
+	}
 	p.Letters = 0
 	for r := range a.redeliveries(name, partition) {
 		p.Letters++
-		g.Offered |= base.Bit(partition)
 		if !a.allows(r) || r.Partition != partition || !isFailureCount(r.Attempt) {
 			return malformed("dead letter")
 		}
+	}
+	return nil
+}
+
+func (a *adopter) adoptProgress(name string, g *stored.Group, partition int) error {
+	p := &g.Places[partition]
+	if len(p.Offered) > 0 {
+		g.Offered |= base.Bit(partition)
+	}
+	if err := a.adoptRedeliveries(name, p, partition); err != nil {
+		return err
 	}
 	inRange := areCounts(p.Committed, p.Delivery, p.Since, p.Rests) && p.Delivery <= a.lastDelivery
 	if !inRange || !isFailureCount(p.Failures) || !validRetries(p.Retries) || !validRetries(p.LetterRetries) {
@@ -290,8 +311,10 @@ func (a *adopter) allows(r base.ConsumerRecord) bool {
 
 // adoptWindow also adds the window's redeliveries to the dead letters that p counts.
 func (a *adopter) adoptWindow(w *stored.Window, p *stored.Progress) error {
-	w.Records = 0
-	w.Bytes = 0
+	if !a.isLinked() {
+		w.Records = 0
+		w.Bytes = 0
+	}
 	hasHead := map[uint64]bool{}   // by the hash of a key
 	hasRecord := map[uint64]bool{} // likewise: an entry that is no redelivery
 	var last int64                 // number of the last entry
@@ -302,13 +325,7 @@ func (a *adopter) adoptWindow(w *stored.Window, p *stored.Progress) error {
 			return malformed("record in its window")
 		}
 		last = s.Number
-		resetEntry(e, a.entryRecord(e))
-		if s.Letter {
-			p.Letters++
-		} else {
-			w.Records++
-			w.Bytes += s.Size
-		}
+		a.resetEntry(e)
 		isMisplaced := hasRecord[s.Key] || hasHead[s.Key] && s.Rests != 0 || s.Offset >= p.Committed
 		if hasHead[s.Key] && (len(e.Backlog) > 0 || e.Shelved != nil) || !s.Letter && isMisplaced {
 			return malformed("order in its window")
@@ -317,19 +334,34 @@ func (a *adopter) adoptWindow(w *stored.Window, p *stored.Progress) error {
 		if !s.Letter {
 			hasRecord[s.Key] = s.Key != 0
 		}
-		for h := range a.heldBack(e) {
-			inRange := 0 <= h.Number && h.Number < p.Committed
-			if isMalformed(h.Record) || s.Key == 0 || h.Record.KeyHash() != s.Key || !inRange {
-				return malformed("record in its window")
-			}
-			w.Records++
-			w.Bytes += h.Record.Size()
+		if !a.isLinked() && !a.countEntry(e, w, p) {
+			return malformed("record in its window")
 		}
 	}
 	if last > w.Last || !areCounts(w.Last, w.Replays) {
 		return malformed("number of records in its window")
 	}
 	return nil
+}
+
+// countEntry counts an entry and its held-back records, and reports whether these are valid.
+func (a *adopter) countEntry(e *stored.Entry, w *stored.Window, p *stored.Progress) bool {
+	s := &e.State
+	if s.Letter {
+		p.Letters++
+	} else {
+		w.Records++
+		w.Bytes += s.Size
+	}
+	for h := range a.heldBack(e) {
+		inRange := 0 <= h.Number && h.Number < p.Committed
+		if isMalformed(h.Record) || s.Key == 0 || h.Record.KeyHash() != s.Key || !inRange {
+			return false
+		}
+		w.Records++
+		w.Bytes += h.Record.Size()
+	}
+	return true
 }
 
 func hasBlocks(e *stored.Entry) bool { return e.State.Stored != nil || e.Shelved != nil }
@@ -341,13 +373,16 @@ func (a *adopter) validEntry(e *stored.Entry) bool {
 }
 
 // resetEntry ends the delivery of the entry, and derives its key and size anew.
-func resetEntry(e *stored.Entry, record stored.Record) {
+func (a *adopter) resetEntry(e *stored.Entry) {
 	e.Holder = 0
 	e.State.Delivery = 0
 	e.State.Since = 0
 	e.State.Claim = stored.DeliveryClaim{}
-	e.State.Key = record.KeyHash()
-	e.State.Size = record.Size()
+	if !a.isLinked() {
+		record := a.entryRecord(e)
+		e.State.Key = record.KeyHash()
+		e.State.Size = record.Size()
+	}
 }
 
 func isMalformed(r stored.Record) bool { return !r.IsValid() }

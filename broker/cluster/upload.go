@@ -1,0 +1,163 @@
+package cluster
+
+// A client may only make requests, so an import into pages goes through the log, too. The client sends the blocks of the
+// event broker. Its session holds them until the next checkpoint puts them into pages, and keeps these pages alive. The
+// last request has the state that refers to them. If the session ends before that, the pages become garbage.
+
+import (
+	"bytes"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// An upload has the blocks that a session has sent, in their order. The lists are only appended to, or replaced.
+type upload struct {
+	Paged   []remote.UploadedBlock
+	Unpaged [][]byte // those since the last checkpoint
+}
+
+// An uploadedBroker is the event broker of an upload.
+type uploadedBroker struct {
+	Settings remote.Settings
+	State    []byte // the result of [remote.Uploadable.Upload]
+}
+
+// An extent has the facts about a broker from which the size of its blocks follows.
+type extent struct {
+	Places int // see [remote.Paged.Readers]
+	Bytes  int64
+}
+
+var errUploadLost = errors.New("the servers have lost a page of the copy; check them, and copy again")
+
+func (u *upload) isEmpty() bool { return len(u.Paged) == 0 && len(u.Unpaged) == 0 }
+
+// applyUpload applies a request of an upload. The data may be malformed.
+func (s *state) applyUpload(c *session, level codec.Level, k kind, data []byte) error {
+	if k == commitRequest {
+		defer func() { c.Upload = upload{} }()
+		return s.commitUpload(&c.Upload, level, data)
+	}
+	var blocks [][]byte
+	if c.System != "" || level.Decode(data, &blocks) != nil {
+		return refusal(remote.ErrMalformed)
+	}
+	c.Upload.Unpaged = append(c.Upload.Unpaged, blocks...)
+	return nil
+}
+
+// commitUpload is importArchive for an upload. It reads no page.
+func (s *state) commitUpload(u *upload, level codec.Level, data []byte) error {
+	var b uploadedBroker
+	rest := bytes.NewReader(data)
+	if level.Read(rest, &b) != nil || b.Settings.Limits.MaxPayload == 0 || s.Pages == nil || len(u.Unpaged) > 0 {
+		return refusal(remote.ErrMalformed)
+	}
+	if err := s.existingBrokers()[archive.Event].CheckReplace(archive.Event, b.Settings); err != nil {
+		return err
+	}
+	others, err := s.checkArchive(level, rest)
+	switch {
+	case err != nil:
+		return err
+	case others.Snapshots[archive.Event] != nil:
+		return refusal(remote.ErrMalformed)
+	case slices.ContainsFunc(u.Paged, func(b remote.UploadedBlock) bool { return s.reader.HasLost(b.Block) }):
+		return refusal(errUploadLost)
+	}
+	if err := s.importBlocks(level, b, u.Paged); err != nil {
+		return refusal(err)
+	}
+	s.addBrokers(others)
+	return nil
+}
+
+// importBlocks changes nothing if it fails.
+func (s *state) importBlocks(level codec.Level, b uploadedBroker, blocks []remote.UploadedBlock) error {
+	isNew := s.paged() == nil
+	err := s.ensureMachine(archive.Event, settings(b.Settings))
+	if err == nil {
+		err = s.paged().(remote.BlockImporter).ImportBlocks(level, b.State, blocks)
+	}
+	if err != nil && isNew {
+		delete(s.machines, archive.Event)
+		delete(s.Settings, archive.Event)
+	}
+	return err
+}
+
+// writeUploads is the part of a checkpoint that keeps the blocks of the sessions. The writer never fails.
+func (s *state) writeUploads(w *pages.Writer) {
+	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
+		u := &s.Sessions[client].Upload
+		if u.isEmpty() {
+			continue
+		}
+		for _, b := range u.Paged {
+			_, _ = w.Keep(b.Block)
+		}
+		m, _ := event.NewMachine(1, broker.Options{}) // the cluster may have no event broker yet
+		for _, content := range u.Unpaged {
+			b, _ := w.Put(content)
+			form := m.(remote.BlockImporter).FormOf(s.level, content)
+			u.Paged = append(u.Paged, remote.UploadedBlock{Block: b, Form: form})
+		}
+		u.Unpaged = nil
+	}
+}
+
+// storedBytes returns the size of the blocks that the event broker and the sessions need.
+func (s *state) storedBytes() (size int64) {
+	if m := s.paged(); m != nil {
+		size = m.Stored()
+	}
+	for _, c := range s.Sessions {
+		for i := range c.Upload.Paged {
+			size += c.Upload.Paged[i].Block.Size
+		}
+	}
+	return size
+}
+
+// The caller of these methods holds r.mu.
+
+// uploadBlockSize returns 0 if the broker should come as an archive. A small one then takes room only in the log.
+func (r *Replica) uploadBlockSize(e extent) int64 {
+	if !r.usesPages() || e.Bytes < int64(r.options.SnapshotBytes)/4 {
+		return 0
+	}
+	return r.blockSizeFor(e)
+}
+
+// delaysUpload reports whether the request has blocks that must wait until the last checkpoint is stored. Otherwise the
+// memory would grow as long as the log is faster than the pages.
+func (r *Replica) delaysUpload(q *request) bool {
+	return q.Kind == blocksRequest && r.Healthy() && r.state.unstored != nil &&
+		r.unsaved >= max(r.options.SnapshotBytes, 2*uploadBatch)
+}
+
+// checkpointImports orders a checkpoint for the last blocks of an upload, and after a large import of either form.
+func (r *Replica) checkpointImports(b *batch, level codec.Level) {
+	needsOne := slices.ContainsFunc(b.Requests, func(q request) bool {
+		if q.Kind == importRequest {
+			c := r.state.find(&q)
+			return c != nil && len(c.Parts) >= r.options.SnapshotBytes
+		}
+		return q.Kind == lastBlocksRequest || q.Kind == commitRequest
+	})
+	switch {
+	case !needsOne || r.store == nil:
+	case level >= pagesLevel: // in the same entry, because the commit relies on it
+		b.BlockSize = r.blockSize()
+	case r.usesPages():
+		r.wantsCheckpoint = true
+	}
+}
