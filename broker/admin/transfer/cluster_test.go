@@ -113,6 +113,30 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 	}
 }
 
+// The replica's option makes even these small brokers arrive as blocks (MV-01).
+func TestCluster_TakesARandomStateIntoPages(t *testing.T) {
+	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
+	c := natstest.New(t, 1, natstest.Options{})
+	o := natscluster.ReplicaOptions{Copies: 1, SnapshotBytes: 1024, Logger: slog.New(slog.DiscardHandler)}
+	for seed := firstSeed; seed < firstSeed+1+20*rounds; seed++ {
+		source, b := create(t, file.Options{Capacity: capacity, MaxBytes: int64(seed % 2 * 12_000)})
+		work(b, seed, 0)
+		require.NoError(t, b.Close())
+		changes := Changes{MaxBytes: new(int64(1e6))}
+		direct := copyTo(t, source, newFile(t), changes)
+		used := must(Check(t.Context(), direct.Path, Options{})).Event
+		wanted := nextPhase(t, direct, seed)
+		for i, from := range []Home{source, asArchive(t, source)} {
+			target := Home{URL: c.URL(), Name: fmt.Sprint("orders", seed, "-", i)}
+			replica := must(natscluster.StartReplica(t.Context(), target.URL, target.Name, o))
+			back := copyTo(t, copyTo(t, from, target, changes), newFile(t), Changes{})
+			require.NoError(t, replica.Close())
+			require.Equal(t, used, must(Check(t.Context(), back.Path, Options{})).Event)
+			requireSame(t, wanted, nextPhase(t, back, seed), "the last file")
+		}
+	}
+}
+
 // The sender also publishes a message between its two records, so both brokers must be of the same instant (MV-01).
 func TestCluster_ABackupUnderLoadHasOneInstant(t *testing.T) {
 	t.Parallel()
