@@ -32,6 +32,7 @@ func TestReleasedLayout(t *testing.T) {
 		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention,
 		"longResults": longResults, "maxPart": maxPart,
 		"look": query{}, "kinds of level 4": fmt.Sprint(queryRequest, importRequest),
+		"upload": uploadedBroker{}, "kinds of an upload": fmt.Sprint(blocksRequest, lastBlocksRequest, commitRequest),
 	})
 }
 

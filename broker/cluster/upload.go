@@ -1,8 +1,8 @@
 package cluster
 
-// A client may only make requests, so an import into pages goes through the log, too. The client sends the blocks of the
-// event broker. Its session holds them until the next checkpoint puts them into pages, and keeps these pages alive. The
-// last request has the state that refers to them. If the session ends before that, the pages become garbage.
+// A client may only make requests, so an import into pages goes through the log, too. The client sends the event
+// broker's blocks. Its session holds them until the next checkpoint puts them into pages, and keeps these pages alive.
+// The last request has the state that refers to them. If the session ends before that, the pages become garbage.
 
 import (
 	"bytes"

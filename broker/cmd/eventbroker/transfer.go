@@ -93,7 +93,7 @@ If FILE is -, the backup comes from standard input, through a temporary file in 
 
 ` + targetHelp,
 		Example: `  eventbroker restore /backups/orders.backup orders.db
-  eventbroker restore /backups/orders.backup nats://127.0.0.1:4222/orders --max-bytes 256MiB
+  eventbroker restore /backups/orders.backup nats://127.0.0.1:4222/orders --max-bytes 10GB
   gzip -dc orders.backup.gz | eventbroker restore - orders.db`,
 		GroupID: groupMove,
 		Args:    arguments,
@@ -133,7 +133,7 @@ Otherwise records that are sent after that instant stay behind, and records that
 are handled after it are handled again.
 
 ` + targetHelp,
-		Example: `  eventbroker copy orders.db nats://127.0.0.1:4222/orders --max-bytes 256MiB
+		Example: `  eventbroker copy orders.db nats://127.0.0.1:4222/orders --max-bytes 10GB
   eventbroker copy nats://old:4222/orders nats://a:4222,b:4222,c:4222/orders
   eventbroker copy orders.db larger.db --capacity 5000000
   eventbroker copy orders.db wider.db --partitions orders=12`,
