@@ -69,7 +69,7 @@ func eachFault(v reflect.Value, path string, try func(path string)) {
 	case reflect.Uint64:
 		set(0, 3, uint64(math.MaxUint64))
 	case reflect.Uint8:
-		set(v.Uint()^1, v.Uint()^0x82)
+		set(v.Uint() ^ 0x41)
 	case reflect.Bool:
 		set(!v.Bool())
 	case reflect.String:

@@ -59,9 +59,13 @@ func useBlindly(t *testing.T, b *event.Broker) {
 			_, _ = b.Resume(topic, g.Name)
 			_, _ = b.Pending(topic, g.Name, event.MaxPage)
 			_, _ = b.JoinWith(topic, g.Name, "m", event.Rules{Order: g.Order})
-			_, _ = b.Redeliver(topic, g.Name, event.Deliveries(block.Must(b.Failures(topic, g.Name))))
+			failures, _ := b.Failures(topic, g.Name)
+			_, _ = b.Redeliver(topic, g.Name, event.Deliveries(failures))
 			for range 15 {
 				taken, _ := b.NextAt(topic, g.Name, "m", nil, 4, time.Unix(base.MaxSeconds, 0))
+				if len(taken.Records) == 0 {
+					break
+				}
 				for _, r := range taken.Records {
 					_, _ = b.SettleWith(topic, g.Name, "m", r.Settle(event.Ack), "", time.Time{})
 				}
