@@ -28,7 +28,7 @@ type Kind string
 
 // The kinds, the worst first.
 const (
-	Damaged        Kind = "damaged"          // a damaged block of a file holds up a group
+	Damaged        Kind = "damaged"          // a damaged block holds up a group
 	DiskFull       Kind = "disk_full"        // the disk of a file may refuse a record
 	Suspects       Kind = "suspects"         // records wait because some may have crashed a process
 	Stuck          Kind = "stuck"            // a record has been in flight for 10 seconds

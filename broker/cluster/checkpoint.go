@@ -60,16 +60,20 @@ func (s *state) query(read func()) (err error) {
 }
 
 // export returns a snapshot with all records. It reads the pages while it is written, through a cache of its own.
-func (s *state) export(cache *pages.Cache) snapshot {
+func (s *state) export(client codec.Level, cache *pages.Cache) snapshot {
+	level := min(s.level, client)
 	copied := s.snapshotWith(func(m remote.Paged) any {
-		level := s.level
 		reader := s.reader.Clone(cache)
-		saved := m.State(level)
+		saved := m.State(codec.Latest)
 		return streamedPart(func(w io.Writer) (err error) {
 			defer pages.Catch(&err)
 			return m.Stream(level, reader, saved, w)
 		})
 	})
 	copied.meta.Pages = nil
+	if level < s.level { // a backup needs no other metadata
+		copied.level = level
+		copied.meta = metadata{Time: s.Time, Settings: copied.meta.Settings, Sessions: copied.meta.Sessions}
+	}
 	return copied
 }

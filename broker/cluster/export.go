@@ -16,26 +16,35 @@ import (
 )
 
 // Download writes an archive with the brokers at one instant, and returns the number of clients that they had. It holds
-// no records in memory. It calls begin for an empty destination, and again if the replica is lost.
+// no records in memory. It calls begin for an empty destination, and again after a take-over.
 func (m *Move) Download(ctx context.Context, begin func() (io.Writer, error)) (clients int, err error) {
 	for {
 		destination, err := begin()
 		if err != nil {
 			return 0, err
 		}
-		from, to := io.Pipe()
-		ended := make(chan struct{})
-		go func() {
-			defer close(ended)
-			to.CloseWithError(m.sender.query(ctx, query{}, m.timeout, to))
-		}()
-		clients, err = snapshotToArchive(from, destination)
-		_ = from.Close()
-		<-ended
+		err = m.readAnswer(ctx, query{}, func(from io.Reader) (err error) {
+			clients, err = snapshotToArchive(from, destination)
+			return err
+		})
 		if !errors.Is(err, errAnswerLost) {
 			return clients, ctxerr.Add(ctx, err)
 		}
 	}
+}
+
+// readAnswer calls read with the answer to a query while it arrives. The reader fails with the query's error.
+func (m *Move) readAnswer(ctx context.Context, q query, read func(io.Reader) error) error {
+	from, to := io.Pipe()
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		to.CloseWithError(m.sender.query(ctx, q, m.timeout, to))
+	}()
+	err := read(from)
+	_ = from.Close()
+	<-ended
+	return err
 }
 
 // Download implements [remote.Downloader].
@@ -66,16 +75,8 @@ func snapshotToArchive(from io.Reader, to io.Writer) (clients int, err error) {
 	if level.Read(r, &meta) != nil {
 		return 0, damaged()
 	}
-	for _, c := range meta.Sessions {
-		if c != nil && c.System != "" && !c.Absent && c.Lease != expiryLease {
-			clients++
-		}
-	}
-	head := archive.Head{Time: meta.Time, Settings: map[string]remote.Settings{}}
-	for name, s := range meta.Settings {
-		head.Settings[name] = remote.Settings(s)
-	}
-	return clients, head.WriteAround(to, level, func(w io.Writer) error {
+	head := meta.head()
+	return meta.users(), head.WriteAround(to, level, func(w io.Writer) error {
 		for isLast := false; !isLast; {
 			data, _ := r.Peek(r.Size()) // watched keeps the error
 			isLast = len(data) < r.Size()
@@ -90,4 +91,22 @@ func snapshotToArchive(from io.Reader, to io.Writer) (clients int, err error) {
 		}
 		return nil
 	})
+}
+
+// users returns the number of connections that use a broker.
+func (m *metadata) users() (n int) {
+	for _, c := range m.Sessions {
+		if c != nil && c.System != "" && !c.Absent && c.Lease != expiryLease {
+			n++
+		}
+	}
+	return n
+}
+
+func (m *metadata) head() archive.Head {
+	head := archive.Head{Time: m.Time, Settings: map[string]remote.Settings{}}
+	for name, s := range m.Settings {
+		head.Settings[name] = remote.Settings(s)
+	}
+	return head
 }

@@ -4,7 +4,6 @@ package cluster
 
 import (
 	"context"
-	"io"
 	"slices"
 	"time"
 
@@ -15,7 +14,6 @@ const (
 	collectInterval = 5 * time.Second
 	// sweepInterval is how long a page may stay that a slow replica has stored after its deletion.
 	sweepInterval = time.Hour
-	exportCache   = 16 << 20
 )
 
 // collect deletes pages, and looks for lost pages that have come back, until ctx ends.
@@ -123,16 +121,4 @@ func (r *Replica) keepPages(ctx context.Context) {
 			delete(r.exports, table)
 		}
 	})
-}
-
-// export returns a function that writes the current state with all its records.
-func (r *Replica) export(ctx context.Context) func(io.Writer) error {
-	ctx, end := context.WithCancel(ctx)
-	r.keepPages(ctx)
-	fetch := func(name string) ([]byte, error) { return r.fetch(ctx, name, func() {}) }
-	copied := r.state.export(pages.NewCache(exportCache, fetch))
-	return func(w io.Writer) error {
-		defer end()
-		return copied.write(w)
-	}
 }

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +35,9 @@ type query struct {
 	Skip   int64  // bytes of the answer that the client already has
 
 	Upload *extent `level:"7"` // asks only for the size of its blocks, or 0 for no upload
+
+	Paged bool   `level:"7"` // asks for a snapshot that refers to pages
+	Page  string `level:"7"` // asks for the page with this name; ID is that of the query with Paged
 }
 
 // Query implements [remote.Querier]. It starts again if the replica is lost between two parts of its answer.
@@ -57,7 +61,7 @@ func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 // query writes the answer, which may have any length. The timeout applies to each part. After
 // errAnswerLost, the caller may discard what was written and call query again.
 func (s *requestSender) query(ctx context.Context, q query, timeout time.Duration, to io.Writer) error {
-	for q.ID = random.System.Uint64(); ; {
+	for q.ID = cmp.Or(q.ID, random.System.Uint64()); ; {
 		a, err := s.fetch(ctx, q, timeout)
 		if err == nil {
 			_, err = to.Write(a.Data)
@@ -77,7 +81,7 @@ func (s *requestSender) fetch(ctx context.Context, q query, timeout time.Duratio
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	limit := attemptTime
-	if q.Skip > 0 {
+	if q.Skip > 0 || q.Page != "" {
 		limit = longestAttempt
 	}
 	var lastError error

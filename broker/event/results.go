@@ -43,7 +43,7 @@ type PendingRecord = base.PendingRecord
 //   - Failed int64: the number of attempts that have ever failed.
 //   - Reason string: the reason of the last failed attempt that had one; empty if none had.
 //   - FailedAt time.Time: when the last attempt with a reason has failed; zero if none had a reason.
-//   - Damaged int: the number of partitions in which a damaged block of a file holds up the group.
+//   - Damaged int: the number of partitions in which a damaged block holds up the group.
 //   - Redeliveries int: the number of dead letters that are delivered again. The lag includes them.
 //   - WaitingSince time.Time: the earliest time of the records at the committed offsets, where a record that was
 //     delayed counts from when it was due. It is zero if none has a time.
@@ -148,7 +148,7 @@ type ProblemKind = base.ProblemKind
 
 // The values of a [ProblemKind]. A later version may add some.
 const (
-	// ProblemDamaged is "damaged": a damaged block of a file holds up a group.
+	// ProblemDamaged is "damaged": a damaged block holds up a group.
 	ProblemDamaged ProblemKind = base.ProblemDamaged
 	// ProblemDiskFull is "disk_full": the disk of a file may refuse a record.
 	ProblemDiskFull ProblemKind = base.ProblemDiskFull

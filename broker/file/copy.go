@@ -95,8 +95,13 @@ func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
 	if err != nil {
 		return nil, err
 	}
+	return InstantOf(s, m, blocks, size), m.Import(snapshot)
+}
+
+// InstantOf is for package transfer. It is [NewInstant] for a state machine without members that reads these blocks.
+func InstantOf(s remote.Settings, m remote.FileMachine, blocks remote.BlockReader, size int64) *Instant {
 	local := &localState{newJournal(&store{}, segment{Start: 1}), checkpoint{}, codec.Latest, foreignMachine{m, blocks}}
-	return &Instant{Machine: m, Settings: s, Size: size, local: local}, m.Import(snapshot)
+	return &Instant{Machine: m, Settings: s, Size: size, local: local}
 }
 
 // A foreignMachine is a state machine whose blocks are not in the file of a broker.

@@ -83,7 +83,7 @@ func serveUntilStranded(t *testing.T, b *event.Broker, order event.Order) (handl
 	defer cancel()
 	err := b.WaitIdle(ctx, "t", "g")
 	require.ErrorIs(t, err, broker.ErrDamaged)
-	assert.ErrorContains(t, err, `holds up the partitions [0] of topic "t" for group "g"; `+remote.DamageAdvice)
+	assert.ErrorContains(t, err, `holds up the partitions [0] of topic "t" for group "g"; `+remote.DamageAdvice(false))
 	eventually(t, "the service logs the damage", func() bool { return log.count("eventbroker salvage") > 0 })
 	assert.True(t, s.Running())
 	s.Stop(ctx)
@@ -113,7 +113,7 @@ func TestQuarantine_OtherPartitionsGoOn(t *testing.T) {
 		assert.Equal(t, must(b.Describe("t")), must(other.Describe("t")))
 
 		_, err := b.Peek("t", "g", 0, 0, 100)
-		assert.ErrorContains(t, err, `of partition 0 of topic "t"; `+remote.DamageAdvice)
+		assert.ErrorContains(t, err, `of partition 0 of topic "t"; `+remote.DamageAdvice(false))
 		require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrDamaged)
 		assert.NoFileExists(t, path+".backup")
 		again := slices.Concat(handled[0], serveUntilStranded(t, b, order)[0]) // a new member tries the block again

@@ -257,7 +257,7 @@ func TestSalvage_TakesAnUnreadablePageForDamage(t *testing.T) {
 		require.Len(t, d.Losses, 1)
 		assert.Equal(t, []remote.Range{{}}, d.Losses[0].Offsets)
 		_, err := f.store.read(make([]byte, 1), page)
-		assert.ErrorContains(t, err, remote.DamageAdvice)
+		assert.ErrorContains(t, err, remote.DamageAdvice(false))
 	}
 }
 

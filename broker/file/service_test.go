@@ -38,7 +38,7 @@ func TestDrain_FailsIfOnlyDamageIsLeft(t *testing.T) {
 	s, _ := serveLogged(t, b, succeed)
 	_, err := s.DrainOrFail(t.Context())
 	require.ErrorIs(t, err, broker.ErrDamaged)
-	assert.ErrorContains(t, err, remote.DamageAdvice)
+	assert.ErrorContains(t, err, remote.DamageAdvice(false))
 	assert.Equal(t, err, s.Wait(t.Context()))
 	assert.Zero(t, must(b.Describe("t")).Groups[0].Partitions[1].Lag, "the sound partition is drained")
 }

@@ -50,7 +50,7 @@ func (s *store) read(buffer []byte, offset int64) ([]byte, error) {
 		err = nil
 	}
 	if osfile.Unreadable(err) {
-		return buffer[:n], fmt.Errorf("%w; %s", systemError(s.path, err), remote.DamageAdvice)
+		return buffer[:n], fmt.Errorf("%w; %s", systemError(s.path, err), remote.DamageAdvice(false))
 	}
 	return buffer[:n], systemError(s.path, err)
 }

@@ -107,7 +107,7 @@ var groupMetrics = []metric[admin.Group]{
 		func(g admin.Group) float64 { return float64(g.Retrying) }},
 	{ofGroup("dead_letters", "Dead letters of the group."), gauge,
 		func(g admin.Group) float64 { return float64(g.DeadLetters) }},
-	{ofGroup("damaged_partitions", "Partitions in which a damaged block of a file holds up the group."), gauge,
+	{ofGroup("damaged_partitions", "Partitions in which a damaged block holds up the group."), gauge,
 		func(g admin.Group) float64 { return float64(g.Damaged) }},
 	{ofGroup("members", "Members of the group."), gauge,
 		func(g admin.Group) float64 { return float64(len(g.Members)) }},

@@ -1,6 +1,7 @@
 package transfer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +16,7 @@ import (
 )
 
 type (
-	// Damage says what is wrong with a file, and what a salvage cannot keep. It has no Faults if the file is sound.
+	// Damage says what is wrong with a broker, and what a salvage cannot keep. It has no Faults if all is sound.
 	Damage = remote.Damage
 	// A Loss is a number of records of one partition. A record that several groups lose is in a Loss of each.
 	Loss = remote.Loss
@@ -45,22 +46,28 @@ type Report struct {
 	// Event and Message count the intact contents. Both are nil if nothing can be salvaged.
 	Event   *Contents `json:"event"`
 	Message *Contents `json:"message"`
+	// Clients is the number of connections that were using the cluster of a salvage. The target lacks their later calls.
+	Clients int `json:"clients,omitempty"`
 }
 
 // Check reads the whole file of a broker, or a backup, and changes nothing. The file may be in use; otherwise Check
 // needs no right to write. Damage is no error, but is in the report. So is a file of another program, because a
 // wholly overwritten file looks the same.
+//
+// The path may also be the address of a running cluster, as in nats://HOST/NAME. Check then reads all its pages through
+// a replica, which stores a lost page again if its cache has a copy.
 func Check(ctx context.Context, path string, o Options) (Report, error) {
-	j := &job{ctx: ctx, options: o, from: Home{Path: path}}
-	isArchive, err := isArchive(path)
-	var damage Damage
+	j := &job{ctx: ctx, options: o, from: homeAt(path), damage: &Damage{}}
+	isArchive, err := isArchive(j.from.Path)
 	switch {
+	case j.from.URL != "":
+		err = j.readIntact(j.checkAll)
 	case err != nil:
 	case isArchive:
 		err = j.readArchiveFile(j.checkAll)
 	default:
 		j.begin(Reading, sizeOf(path))
-		damage, err = file.Check(path, o.forFile(), j.meterReads, func(source *file.Instant) error {
+		*j.damage, err = file.Check(path, o.forFile(), j.meterReads, func(source *file.Instant) error {
 			j.begin(Checking, source.Size)
 			return j.countAll(archive.Event, source.Machine, source.Settings)
 		})
@@ -73,7 +80,7 @@ func Check(ctx context.Context, path string, o Options) (Report, error) {
 	case err != nil:
 		return Report{}, err
 	}
-	return Report{damage, j.summary.Event, j.summary.Message}, nil
+	return Report{Damage: *j.damage, Event: j.summary.Event, Message: j.summary.Message}, nil
 }
 
 func (j *job) checkAll(s *source) error {
@@ -90,24 +97,24 @@ func (j *job) checkAll(s *source) error {
 func (j *job) countAll(name string, m remote.Copyable, s remote.Settings) error {
 	counts, err := m.Fit(s)
 	if err != nil {
-		return fmt.Errorf("%w: %q: %s", broker.ErrDamaged, j.from.Path, err.Error())
+		return fmt.Errorf("%w: %q: %s", broker.ErrDamaged, cmp.Or(j.from.Path, j.from.Name), err.Error())
 	}
 	return j.count(name, counts, s, s)
 }
 
 // Salvage is [Copy] for a file that may be damaged. The target gets all that can be trusted, and the report says what
 // is lost. If it is unsure whether a group has settled a record, the group gets the record again, in its order. Salvage
-// only reads the file.
+// only reads the file. As for [Check], the path may be the address of a cluster.
 //
 // It fails like Copy, but with [broker.ErrInUse] if a process has the file open, and with [broker.ErrDamaged] only if
 // nothing can be salvaged. The report has the source's partitions and offsets, also with [Changes.Partitions].
 func Salvage(ctx context.Context, path string, to Home, changes Changes, o Options) (Report, error) {
-	j := &job{ctx: ctx, options: o, from: Home{Path: path}, to: to, changes: changes, damage: &Damage{}}
+	j := &job{ctx: ctx, options: o, from: homeAt(path), to: to, changes: changes, damage: &Damage{}}
 	s, err := j.run()
 	if err != nil {
 		return Report{}, err
 	}
-	return Report{Damage: *j.damage, Event: s.Event}, nil
+	return Report{Damage: *j.damage, Event: s.Event, Message: s.Message, Clients: s.Clients}, nil
 }
 
 // sizeOf returns the size of a file, or 0 if that is unknown.

@@ -26,7 +26,7 @@ type job struct {
 	from, to Home
 	changes  Changes
 	isBackup bool
-	damage   *Damage // nil unless the job is a salvage
+	damage   *Damage // nil unless the job is a check or a salvage
 
 	isArchive bool     // the source is a cluster or its backup
 	progress  Progress // the progress of the current step
@@ -55,8 +55,10 @@ func (j *job) run() (Summary, error) {
 	switch {
 	case !j.isArchive:
 		err = j.readFile(j.copy)
+	case j.damage != nil && j.from.URL != "":
+		err = j.readIntact(j.copy)
 	case j.damage != nil:
-		err = &broker.ArgumentError{Argument: "source", Reason: "is a cluster's backup; only a file can be salvaged"}
+		err = &broker.ArgumentError{Argument: "source", Reason: "is a cluster's backup, which cannot be salvaged"}
 	case j.from.URL == "":
 		err = j.readArchiveFile(j.copy)
 	default:
@@ -126,6 +128,11 @@ func (j *job) plan(source map[string]*remote.ExistingBroker) (map[string]remote.
 	case found == nil || j.changes.WithoutMessages:
 	case j.isBackup || j.to.URL != "":
 		wanted[archive.Message] = found.Settings
+	case found.HasTopics && j.damage != nil:
+		return nil, ofTarget(&broker.ArgumentError{
+			Argument: "target",
+			Reason:   "is a file, which cannot hold the message broker of the source; salvage to a cluster",
+		})
 	case found.HasTopics:
 		return nil, ofTarget(&broker.ArgumentError{
 			Argument: "target",

@@ -106,10 +106,7 @@ func (j *job) readCluster(use func(*source) error) error {
 	var d *download
 	defer func() { d.discard() }()
 	err := j.withCluster(j.from, func(ctx context.Context, m *cluster.Move) error {
-		brokers, err := m.Occupants(ctx)
-		if err == nil {
-			_, err = j.plan(brokers)
-		}
+		err := j.planFor(ctx, m)
 		if err == nil {
 			d, err = newDownload(j.to, j.isBackup)
 		}

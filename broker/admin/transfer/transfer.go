@@ -1,5 +1,5 @@
 // Package transfer backs up, restores and copies brokers between files and clusters, while they are in use. It also
-// checks and salvages damaged files.
+// checks and salvages damaged files and clusters.
 //
 // A copy has the state of one instant: the records with their offsets, delayed records, histories, the progress,
 // attempts, pauses and counters of the groups, and their dead letters. It has no members and no deliveries in flight,

@@ -1,35 +1,41 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 func (a *app) checkCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "check FILE",
-		Short: "read a whole file or backup, and list what is damaged",
+		Use:   "check BROKER",
+		Short: "read a whole broker or backup, and list what is damaged",
 		Long: `check reads the file of a broker, or any backup, and changes nothing. It lists
 the damaged parts, and the records that salvage could not keep. The file may be
 in use; then it grows meanwhile, as during a backup.
 
-It exits with 0 if the file is sound, and with 3 if it is damaged. Pages that the disk
+For a cluster, check reads all pages through a replica, while the clients go on. The
+replica stores a lost page again if its cache has a copy.
+
+It exits with 0 if the broker is sound, and with 3 if it is damaged. Pages that the disk
 cannot read count as damaged. --json has the field damaged, and the complete lists.`,
 		Example: `  eventbroker check orders.db
+  eventbroker check nats://127.0.0.1:4222/orders
   eventbroker check /backups/orders.backup --json`,
 		GroupID: groupInspect,
 		Args:    arguments,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			h, err := parseFile(args[0])
+			h, err := parseDamaged(args[0])
 			if err != nil {
 				return err
 			}
 			r, err := runTransfer(a, h, home{}, func(o transfer.Options) (transfer.Report, error) {
-				return transfer.Check(cmd.Context(), h.path, o)
+				return transfer.Check(cmd.Context(), cmp.Or(h.path, args[0]), o)
 			})
 			if err != nil {
 				return err
@@ -43,11 +49,10 @@ cannot read count as damaged. --json has the field damaged, and the complete lis
 	}
 }
 
-func parseFile(argument string) (home, error) {
+// parseDamaged reads the source of check or salvage.
+func parseDamaged(argument string) (home, error) {
 	h, err := parseHome(argument)
-	if err == nil && h.isCluster() {
-		err = usagef("FILE is an address; give the path of a file or a backup")
-	} else if err == nil {
+	if err == nil && !h.isCluster() {
 		err = refuseCompressed(h.path, "> NEW")
 	}
 	return h, err
@@ -58,30 +63,39 @@ func (a *app) describeCheck(h home, r transfer.Report) string {
 	switch {
 	case len(r.Faults) == 0:
 		return fmt.Sprintf("%s is sound.%s", h, contents)
+	case r.Event == nil && h.isCluster():
+		return r.Faults[0] + "\nNothing can be salvaged. Restore a backup that is sound."
 	case r.Event == nil:
 		return r.Faults[0] + "\nNothing can be salvaged. If the path is right, restore a backup that is sound."
 	}
-	return describeDamage(h, r.Damage) + "\nA salvage keeps:" + contents +
-		"\n\nTo make a sound file, stop all programs that use this one, and run:\n  " +
+	text := describeDamage(h, r.Damage) + "\nA salvage keeps:" + contents
+	if h.isCluster() {
+		return fmt.Sprintf("%s\n\nAnother server may still have the pages. To try one, run this, and check again after "+
+			"ten seconds:\n  nats stream cluster step-down EBS_%s\n"+
+			"Otherwise stop the senders and workers, start replicas with --name %[2]s-new, and run:\n  %s",
+			text, h.name, a.commandLine("salvage", h, []string{h.String() + "-new"}))
+	}
+	return text + "\n\nTo make a sound file, stop all programs that use this one, and run:\n  " +
 		a.commandLine("salvage", h, []string{freePath(h.path + ".new")})
 }
 
 func (a *app) salvageCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "salvage FILE NEW",
-		Short: "make a new broker from all that a damaged file still has",
+		Use:   "salvage BROKER NEW",
+		Short: "make a new broker from all that a damaged one still has",
 		Long: `salvage writes all that can be trusted to a new broker, and lists what is lost.
-It only reads FILE. Stop the senders and workers first. If it is unsure whether a
+It only reads BROKER. Stop the senders and workers first. If it is unsure whether a
 group has handled a record, the group gets the record again, in its order.
 
-NEW is a path, or a cluster whose replicas run, as for copy. salvage exits with 0
-if it has written NEW, also if records are lost. It cannot read the backup of a cluster.
+BROKER and NEW are paths, or clusters whose replicas run, as for copy. salvage exits
+with 0 if it has written NEW, also if records are lost. It cannot read the backup of a
+cluster.
 
 If a partition loses a record from its middle or its end, all its records get new
 offsets, and count as sent again. The history is a part of its partition. If a group
 loses dead letters, find says "unknown" for all records that the group has settled.
 
-After a gap in the journal:
+After a gap in the journal of a file:
   - Later settlements, seeks and deletions are undone.
   - Later records are saved, even beyond the capacity, but may get other offsets.
   - Later records are only counted if they had to wait for room, or came in a batch
@@ -92,12 +106,13 @@ After a gap in the journal:
 The checkpoint may lack its copy on a full disk, or in a file of an earlier release.
 Then salvage corrects one flipped bit, or searches for an older checkpoint, and may
 find none.`,
-		Example: `  eventbroker salvage orders.db orders.db.new`,
+		Example: `  eventbroker salvage orders.db orders.db.new
+  eventbroker salvage nats:///orders nats:///orders-new`,
 		GroupID: groupRepair,
 		Args:    arguments,
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		from, err := parseFile(args[0])
+		from, err := parseDamaged(args[0])
 		if err != nil {
 			return err
 		}
@@ -106,10 +121,14 @@ find none.`,
 			return err
 		}
 		r, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Report, error) {
-			return transfer.Salvage(cmd.Context(), from.path, to.forTransfer(), transfer.Changes{}, o)
+			return transfer.Salvage(cmd.Context(), cmp.Or(from.path, args[0]), to.forTransfer(), transfer.Changes{}, o)
 		})
 		if err == nil {
 			a.report(newDamageReport(r), "%s", describeSalvage(from, to, r))
+		}
+		if r.Clients > 0 {
+			a.warn("the source was in use by %s, and the new broker lacks the later calls. Stop the senders and "+
+				"workers, and salvage again to a new target.", figure.Count(r.Clients, "connection"))
 		}
 		return err
 	}
@@ -117,11 +136,14 @@ find none.`,
 }
 
 func describeSalvage(from, to home, r transfer.Report) string {
-	saved := fmt.Sprintf("Saved to %s:%s", to, listContents(transfer.Summary{Event: r.Event}))
+	saved := fmt.Sprintf("Saved to %s:%s", to, listContents(transfer.Summary{Event: r.Event, Message: r.Message}))
 	if len(r.Faults) == 0 {
 		return fmt.Sprintf("%s is sound.\n%s", from, saved)
 	}
 	text := describeDamage(from, r.Damage) + "\n" + saved
+	if from.isCluster() {
+		return text + "\n\nStart your programs with the new broker."
+	}
 	if to.isCluster() {
 		return text
 	}

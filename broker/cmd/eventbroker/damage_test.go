@@ -85,7 +85,7 @@ func TestCheck_OfOtherFiles(t *testing.T) {
 	backup, err := os.ReadFile(sample)
 	require.NoError(t, err)
 	path := filepath.Join(t.TempDir(), "file")
-	assert.Contains(t, run(t, "salvage", sample, path).err, "only a file can be salvaged")
+	assert.Contains(t, run(t, "salvage", sample, path).err, "cannot be salvaged")
 	assert.Equal(t, exitUsage, run(t, "check", path).code)
 	for content, says := range map[string]string{
 		string(backup[:len(backup)/2]): "the backup",

@@ -28,11 +28,12 @@ const (
 func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 	var found []base.Problem
 	if g.Damaged > 0 {
+		what, advice := f.describeDamage()
 		found = append(found, base.Problem{
 			Kind:    base.ProblemDamaged,
 			Records: g.Lag,
-			Text:    fmt.Sprintf("The file is damaged, and that holds up %s.", figure.Count(g.Damaged, "partition")),
-			Advice:  damageAdvice,
+			Text:    fmt.Sprintf("The %s is damaged, and that holds up %s.", what, figure.Count(g.Damaged, "partition")),
+			Advice:  advice,
 		})
 	}
 	if g.PausedSince.IsZero() { // the records of a paused group wait on purpose

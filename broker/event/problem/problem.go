@@ -38,8 +38,6 @@ var kinds = []base.ProblemKind{
 // maxReads limits the calls that one search makes for the records of its problems.
 const maxReads = 100
 
-const damageAdvice = "The command check lists what is lost, and salvage saves the rest in a new file."
-
 type topic struct {
 	base.TopicStatus
 	name    string
@@ -109,6 +107,15 @@ func (f *finder) home() string {
 	return ""
 }
 
+// describeDamage returns the noun for what is damaged, and the advice.
+func (f *finder) describeDamage() (what, advice string) {
+	if f.home() == "cluster" {
+		return "cluster's storage", "The command check lists what is lost, and salvage saves the rest in a new " +
+			"broker. If check finds nothing, the pages are back: restart a worker."
+	}
+	return "file", "The command check lists what is lost, and salvage saves the rest in a new file."
+}
+
 // inMemory reports whether the command cannot reach the broker, and a restart would lose its records.
 func (f *finder) inMemory() bool { return f.home() == "memory" }
 
@@ -124,8 +131,9 @@ func (f *finder) addDeadLetter(p *Found) {
 	first := read(f, func() ([]base.Failure, error) {
 		letters, err := f.broker.FailuresAfter(p.Topic, p.Group, 0, 1)
 		if errors.Is(err, broker.ErrDamaged) {
-			p.Text += " Some are in a damaged part of the file."
-			p.Advice = damageAdvice
+			what, advice := f.describeDamage()
+			p.Text += " Some are in a damaged part of the " + what + "."
+			p.Advice = advice
 		}
 		return letters, err
 	})

@@ -145,7 +145,7 @@ func (e *encoder) appendMap(b []byte, s *step, v reflect.Value) []byte {
 // checkLeftOut makes Write fail if a field of a higher level is set.
 func (e *encoder) checkLeftOut(s *step, at unsafe.Pointer) {
 	if e.w != nil && e.err == nil && !isEmpty(reflect.NewAt(s.typ, at).Elem()) {
-		e.err = fmt.Errorf("level %d lacks the field %s, which is set", e.level, s.field)
+		e.err = fmt.Errorf("level %d %w %s, which is set", e.level, ErrLevel, s.field)
 	}
 }
 

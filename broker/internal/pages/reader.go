@@ -172,5 +172,5 @@ func (r *Reader) page(number int64) ([]byte, error) {
 }
 
 func lossOf(id ID) error {
-	return &remote.DamageError{Cause: "the servers have lost page " + id.String()}
+	return &remote.DamageError{Cause: "the servers have lost page " + id.String(), InCluster: true}
 }

@@ -9,15 +9,23 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// A DamageError is a [broker.ErrDamaged] of the file of an event broker.
+// A DamageError is a [broker.ErrDamaged] of the file or the pages of an event broker.
 type DamageError struct {
 	Path    string // empty if a state machine reports the damage
 	Cause   string
 	Content string // what the damaged part has, in the user's terms; may be empty
+
+	InCluster bool
 }
 
-// DamageAdvice is the end of every message about a damaged file.
-const DamageAdvice = "`eventbroker check FILE` lists what is lost, and `eventbroker salvage FILE NEW` saves the rest"
+// DamageAdvice returns the end of every message about a damaged file or a lost page.
+func DamageAdvice(inCluster bool) string {
+	const format = "`eventbroker check %s` lists what is lost, and `eventbroker salvage %[1]s NEW` saves the rest"
+	if inCluster {
+		return fmt.Sprintf(format, "ADDRESS")
+	}
+	return fmt.Sprintf(format, "FILE")
+}
 
 func (e *DamageError) Error() string {
 	text := e.Cause
@@ -27,7 +35,7 @@ func (e *DamageError) Error() string {
 	if e.Content != "" {
 		text += ", which has " + e.Content
 	}
-	return fmt.Sprintf("%s: %s; %s", broker.ErrDamaged, text, DamageAdvice)
+	return fmt.Sprintf("%s: %s; %s", broker.ErrDamaged, text, DamageAdvice(e.InCluster))
 }
 
 // Unwrap returns [broker.ErrDamaged].
@@ -41,7 +49,7 @@ func (e *Error) InFile(path string) error {
 // WithContent sets the Content of a [DamageError]. It returns other errors unchanged.
 func WithContent(err error, format string, arguments ...any) error {
 	if e, ok := errors.AsType[*DamageError](err); ok {
-		return &DamageError{e.Path, e.Cause, fmt.Sprintf(format, arguments...)}
+		return &DamageError{e.Path, e.Cause, fmt.Sprintf(format, arguments...), e.InCluster}
 	}
 	return err
 }
@@ -53,9 +61,9 @@ func (q Quarantine) Error() string {
 	return fmt.Sprint("a damaged block holds up the partitions ", []int(q))
 }
 
-// Damage says what is wrong with a file, and what a salvage cannot keep. It is empty for a sound file.
+// Damage says what is wrong with a file or a cluster, and what a salvage cannot keep. It is empty if all is sound.
 type Damage struct {
-	// Faults describes the damaged parts of the file. A fault need not cost a record.
+	// Faults describes the damaged parts. A fault need not cost a record.
 	Faults []string `json:"faults"`
 	// Losses lists the records and dead letters in the damaged parts.
 	Losses []Loss `json:"losses"`

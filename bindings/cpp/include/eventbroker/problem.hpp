@@ -19,7 +19,7 @@ namespace eventbroker {
 /// problem, and neither is the wait that it causes. A later version may add fields.
 struct Problem : private detail::Extensible {
     /// The kind of the problem. A later version may add to these values:
-    /// - "damaged": a damaged block of a file holds up a group
+    /// - "damaged": a damaged block holds up a group
     /// - "disk_full": the disk of a file may refuse a record
     /// - "suspects": records wait because some may have crashed a process
     /// - "stuck": a record has been in flight for 10 seconds

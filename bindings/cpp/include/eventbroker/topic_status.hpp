@@ -58,7 +58,7 @@ struct GroupStatus : private detail::Extensible {
     /// When the last attempt with a reason has failed; empty if none had a reason.
     detail::OptionalTime failed_at{};
 
-    /// The number of partitions in which a damaged block of a file holds up the group.
+    /// The number of partitions in which a damaged block holds up the group.
     std::int64_t damaged = 0;
 
     /// The number of dead letters that are delivered again. The lag includes them.

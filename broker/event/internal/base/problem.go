@@ -20,7 +20,7 @@ type ProblemKind string
 
 // The kinds of problems, the worst first.
 const (
-	ProblemDamaged        ProblemKind = "damaged"          // a damaged block of a file holds up a group
+	ProblemDamaged        ProblemKind = "damaged"          // a damaged block holds up a group
 	ProblemDiskFull       ProblemKind = "disk_full"        // the disk of a file may refuse a record
 	ProblemSuspects       ProblemKind = "suspects"         // records wait because some may have crashed a process
 	ProblemStuck          ProblemKind = "stuck"            // a record has been in flight for 10 seconds

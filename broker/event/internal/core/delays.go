@@ -20,7 +20,7 @@ type delays struct {
 	last        int64  // number of the last record
 	series      int64  // see [stored.Delays]
 	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
-	quarantined uint64 // set of the partitions whose first record is in a damaged block of a file
+	quarantined uint64 // set of the partitions whose first record is in a damaged block
 
 	byID   delayIndex   // the records in memory that have an id
 	ending *endingQueue // between two steps of EndDelays, or nil

@@ -21,7 +21,7 @@ type group struct {
 	watched   uint64  // partitions whose owner waits for a record; deliveries is then not nil
 
 	replaying   uint64 // partitions in which it has not reached the end since it went into the past (EX-50)
-	quarantined uint64 // partitions in which the group needs a damaged block of a file
+	quarantined uint64 // partitions in which the group needs a damaged block
 	pausedSince int64  // 0 unless the group is paused
 
 	deliveries *deliveryState // nil until a call needs it; a replicated group always has it

@@ -57,7 +57,7 @@ func (m *stateMachine) replaceCore(level codec.Level, state []byte, limits broke
 
 func (*stateMachine) Stream(level codec.Level, from remote.BlockReader, state []byte, to io.Writer) error {
 	var file stored.File
-	if err := level.Decode(state, &file); err != nil {
+	if err := codec.Latest.Decode(state, &file); err != nil {
 		return err
 	}
 	return snapshot.NewStreamed(&file, from).Encode(level, to)

@@ -21,7 +21,7 @@ func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Dama
 	isIntact := map[remote.Block]bool{}
 	for _, name := range slices.Sorted(maps.Keys(file.Image.Topics)) {
 		reader := topicReader{name, file.Image.Topics[name], file.Shelved[name], from}
-		s := salvager{topicReader: reader, isIntact: isIntact, report: report}
+		s := salvager{topicReader: reader, isIntact: isIntact, faults: map[string]bool{}, report: report}
 		s.blocks.Records = slices.Clone(s.blocks.Records)
 		s.blocks.Letters = maps.Clone(s.blocks.Letters)
 		groups := slices.Sorted(maps.Keys(s.topic.Groups))
@@ -45,6 +45,7 @@ func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Dama
 type salvager struct {
 	topicReader
 	isIntact map[remote.Block]bool // the blocks that were read
+	faults   map[string]bool       // that are in the report
 	report   *remote.Damage
 
 	lostLetters lostLetters
@@ -56,13 +57,25 @@ func (s *salvager) isDamaged(b remote.Block) bool {
 		_, err := s.from.Get(b)
 		s.isIntact[b] = err == nil
 		if errors.Is(err, broker.ErrDamaged) {
-			const format = "the %d bytes from byte %d on, a block of topic %q, are damaged or missing"
-			s.report.Faults = append(s.report.Faults, fmt.Sprintf(format, b.Size, b.Offset, s.name))
+			s.addFault(b, err)
 		} else {
 			block.Must(b, err)
 		}
 	}
 	return !s.isIntact[b]
+}
+
+// addFault reports a damaged block. It names a page only once for a topic, although blocks may share it.
+func (s *salvager) addFault(b remote.Block, err error) {
+	const format = "the %d bytes from byte %d on, a block of topic %q, are damaged or missing"
+	fault := fmt.Sprintf(format, b.Size, b.Offset, s.name)
+	if e, ok := errors.AsType[*remote.DamageError](err); ok && e.InCluster {
+		fault = fmt.Sprintf("%s, with data of topic %q", e.Cause, s.name)
+	}
+	if !s.faults[fault] {
+		s.faults[fault] = true
+		s.report.Faults = append(s.report.Faults, fault)
+	}
 }
 
 // lose reports a loss, unless its count is 0.

@@ -203,7 +203,7 @@ class GroupStatus(GrowingTuple, _GroupStatus):
 
     @cached_property
     def damaged(self) -> int:
-        """The number of partitions in which a damaged block of a file holds up the group."""
+        """The number of partitions in which a damaged block holds up the group."""
         return 0
 
     @cached_property
@@ -514,7 +514,7 @@ class Problem(Result, Generic[Payload]):
 
     kind: str
     """The kind of the problem. A later version may add to these values:
-    - "damaged": a damaged block of a file holds up a group
+    - "damaged": a damaged block holds up a group
     - "disk_full": the disk of a file may refuse a record
     - "suspects": records wait because some may have crashed a process
     - "stuck": a record has been in flight for 10 seconds

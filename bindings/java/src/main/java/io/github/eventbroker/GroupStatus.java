@@ -54,7 +54,7 @@ public sealed interface GroupStatus permits Results.GroupStatus {
     /** Returns when the last attempt with a reason has failed; null if none had a reason. */
     Instant failedAt();
 
-    /** Returns the number of partitions in which a damaged block of a file holds up the group. */
+    /** Returns the number of partitions in which a damaged block holds up the group. */
     long damaged();
 
     /** Returns the number of dead letters that are delivered again. The lag includes them. */

@@ -11,7 +11,7 @@ public sealed interface Problem permits Results.Problem {
      * Returns the kind of the problem. A later version may add to these values:
      *
      * <ul>
-     * <li>{@code "damaged"}: a damaged block of a file holds up a group
+     * <li>{@code "damaged"}: a damaged block holds up a group
      * <li>{@code "disk_full"}: the disk of a file may refuse a record
      * <li>{@code "suspects"}: records wait because some may have crashed a process
      * <li>{@code "stuck"}: a record has been in flight for 10 seconds

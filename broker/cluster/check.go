@@ -1,0 +1,117 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"io"
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Intact is for package transfer. It has the brokers of one instant, without members and without what lost pages had.
+type Intact struct {
+	archive.Head
+	Clients int
+	Damage  remote.Damage
+
+	Event   remote.FileMachine // nil if there is no event broker; its methods fetch pages
+	Blocks  remote.BlockReader // of Event
+	Message remote.Machine     // nil if there is no message broker
+}
+
+// Check reads all pages through a replica, holds only a few of them in memory, and calls use with the intact state. If
+// a page is deleted or lost meanwhile, use fails or ends there, and Check starts again. begin returns the meter for
+// the reads of an attempt, and gets their size.
+func (m *Move) Check(ctx context.Context, begin func(size int64) remote.Meter, use func(*Intact) error) error {
+	for {
+		c := check{Move: m, id: random.System.Uint64()}
+		if err := c.run(ctx, begin, use); err == nil || !c.isOutdated && !errors.Is(err, errAnswerLost) {
+			return ctxerr.Add(ctx, err)
+		}
+	}
+}
+
+// A check is one attempt of [Move.Check].
+type check struct {
+	*Move
+	id         uint64 // of its queries
+	read       remote.Meter
+	hasListed  bool // the list of the damage is complete
+	isOutdated bool // a page has gone since then
+}
+
+func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use func(*Intact) error) (err error) {
+	defer pages.Catch(&err)
+	s, err := c.readState(ctx)
+	if err != nil {
+		return err
+	}
+	s.reader.Mode = pages.Marking
+	s.reader.Cache = pages.NewCache(exportCache, func(name string) ([]byte, error) { return c.getPage(ctx, name) })
+	intact := &Intact{Head: s.head(), Clients: s.users(), Blocks: checkReader{s.reader}}
+	if m := s.paged(); m != nil {
+		c.read = begin(m.Stored())
+		if s.Pages != nil {
+			m.ExpectDamage()
+		}
+	}
+	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
+		s.setPresence(client, remote.Gone)
+	}
+	intact.Message = s.machines[archive.Message]
+	if m := s.paged(); m != nil {
+		has := s.Settings[archive.Event]
+		options := broker.Options(has.Limits)
+		intact.Event, err = event.NewFileMachine(has.Limit, options, intact.Blocks, codec.Latest, m.State(codec.Latest))
+		if err != nil {
+			return err
+		}
+		intact.Event.DropDamaged(&intact.Damage)
+	}
+	c.hasListed = true
+	return use(intact)
+}
+
+func (c *check) readState(ctx context.Context) (s *state, err error) {
+	err = c.readAnswer(ctx, query{ID: c.id, Paged: true}, func(from io.Reader) (err error) {
+		s, err = readState(codec.Latest, from)
+		return err
+	})
+	return s, err
+}
+
+func (c *check) getPage(ctx context.Context, name string) ([]byte, error) {
+	a, err := c.sender.fetch(ctx, query{ID: c.id, Page: name}, c.timeout)
+	if err != nil {
+		return nil, err
+	}
+	if len(a.Data) == 0 {
+		c.isOutdated = c.hasListed
+		return nil, pages.ErrMissing
+	}
+	return a.Data, c.read(int64(len(a.Data)))
+}
+
+// A checkReader panics like a state machine if it cannot tell whether a page is lost, so that the writer of a copy
+// can clean up. It returns only damage, because the broker goes on after some errors.
+type checkReader struct{ pages *pages.Reader }
+
+func (r checkReader) Get(b remote.Block) (string, error) {
+	var failure error
+	defer func() {
+		if failure != nil {
+			panic(remote.BlockError{Err: errors.Unwrap(failure)})
+		}
+	}()
+	defer pages.Catch(&failure)
+	return r.pages.Get(b)
+}
