@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -30,7 +31,8 @@ type pager struct {
 	lastStored      *snapshot   // the last checkpoint that is known to be stored, or nil
 	wantsCheckpoint bool
 	hasOrdered      bool      // this replica has ordered the last checkpoint
-	checkpointAt    time.Time // when that was made or loaded
+	hasClients      bool      // it has appended the last request of a client
+	checkpointAt    time.Time // when the last checkpoint was made or loaded
 	sizedAt         int64     // the reader's Fetched when the cache last got its size
 
 	garbage map[pages.ID]bool    // the pages that this replica will delete
@@ -116,6 +118,9 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 	s := r.state
 	before := s.Pages
 	answers = s.apply(e, b.Requests)
+	if slices.ContainsFunc(b.Requests, s.isOfClient) {
+		r.hasClients = b.Replica == r.id
+	}
 	if b.BlockSize != 0 {
 		if before == nil && r.snapshotSize > defaultSnapshotBytes {
 			runtime.GC() // the pages of a whole broker then fit into the memory of the garbage

@@ -83,8 +83,26 @@ func (r *Replica) deleteGarbage(ctx context.Context) error {
 // The caller of these methods holds r.mu.
 
 // collects reports whether deleting is this replica's job. A replica that stands by does not know which pages the
-// backups of the other one need.
-func (r *Replica) collects() bool { return r.isServing || r.hasOrdered }
+// backups of the other one need, although it may append entries and order checkpoints.
+func (r *Replica) collects() bool {
+	return r.hasClients || (r.isServing || r.hasOrdered) && !r.state.mayBeExported()
+}
+
+// mayBeExported reports whether a client may be making a backup. A [Move] does not renew its lease meanwhile.
+func (s *state) mayBeExported() bool {
+	for _, c := range s.Sessions {
+		if c.System == "" {
+			return true
+		}
+	}
+	return s.users() > 0
+}
+
+// isOfClient reports whether the request has an open session that is not a replica's own.
+func (s *state) isOfClient(r request) bool {
+	c := s.Sessions[r.Client]
+	return c != nil && c.Lease != expiryLease
+}
 
 func (r *Replica) addGarbage(ids []pages.ID) {
 	for _, id := range ids {

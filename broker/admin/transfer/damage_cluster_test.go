@@ -63,14 +63,15 @@ func TestSalvage_OfAClusterWithLostPages(t *testing.T) {
 		report := must(Salvage(t.Context(), address, saved, Changes{}, o))
 		require.NotEmpty(t, report.Losses)
 		require.Equal(t, Report{Event: report.Event}, must(Check(t.Context(), saved.Path, o)))
+		nextPhase(t, saved, seed)
 
 		fillMessages(t, connectMessages(t, source))
 		_, err := Salvage(t.Context(), address, newFile(t), Changes{}, o)
 		require.ErrorContains(t, err, "salvage to a cluster")
 		target, _ := startReplica(t, c, fmt.Sprint("new", seed))
-		require.Equal(t, report.Event, must(Salvage(t.Context(), address, target, Changes{}, o)).Event)
+		report = must(Salvage(t.Context(), address, target, Changes{}, o))
+		require.Equal(t, Report{Event: report.Event, Message: report.Message},
+			must(Check(t.Context(), target.URL+"/"+target.Name, o)))
 		requireMessages(t, connectMessages(t, target))
-		back := copyTo(t, target, newFile(t), Changes{WithoutMessages: true})
-		requireSame(t, nextPhase(t, saved, seed), nextPhase(t, back, seed), "the new cluster")
 	}
 }
