@@ -110,7 +110,8 @@ func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) 
 		l.snapshots, err = o.openStream(ctx, l.js, "EBS_"+o.name, snapshotSubject.of(o.name)+".*", copies, &created)
 		if created && l.entries.CachedInfo().State.FirstSeq > 1 {
 			o.logger.Warn("the snapshots are missing, and the log lacks its beginning; "+
-				"only a replica that still runs has all records", "stream", "EBS_"+o.name)
+				"keep the running replicas alive, and save what they have with `eventbroker salvage`",
+				"stream", "EBS_"+o.name)
 		}
 	}
 	if !errors.Is(err, jetstream.ErrStreamNotFound) {
