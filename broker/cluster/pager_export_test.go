@@ -156,3 +156,24 @@ func TestExport_ForAnOlderClientLosesNothingOrNamesTheClient(t *testing.T) {
 		assert.ErrorContains(t, err, "upgrade this command or library")
 	})
 }
+
+func TestCheck_ListsAPageThatIsLostMeanwhile(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.fillForExport()
+		name := pages.Sorted(w.pages.all())[exportedRecords/2].String()
+		must(b.Create("u", 1))
+		for range exportCache>>20 + 1 { // pushes that page out of the check's cache
+			must(b.Publish("u", 0, strings.Repeat(".", 1<<20)))
+		}
+		w.checkpoint(smallPart)
+		var losses []int
+		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
+			return m.Check(t.Context(), func(int64) remote.Meter { return unmetered }, func(i *Intact) error {
+				losses = append(losses, len(i.Damage.Losses))
+				require.NoError(t, w.pages.DeletePage(t.Context(), name))
+				return errorOf(i.Event.Fit(i.Settings[archive.Event]))
+			})
+		}))
+		assert.Equal(t, []int{0, 1}, losses)
+	})
+}
