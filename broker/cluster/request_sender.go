@@ -26,7 +26,7 @@ var (
 	errNotSent     = errors.New("no replica got the request")
 	errStoreBehind = errors.New("the replica cannot store its pages in time; its log may say why")
 	errForgotten   = fmt.Errorf("%w: the cluster has forgotten this connection, "+
-		"because it was reset or did not hear from it for an hour", broker.ErrUnknownOutcome)
+		"because it was reset, has lost a page, or did not hear from it for an hour", broker.ErrUnknownOutcome)
 )
 
 // A tooLongError is the error of a transport that cannot carry a request.

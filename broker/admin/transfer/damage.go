@@ -46,7 +46,7 @@ type Report struct {
 	// Event and Message count the intact contents. Both are nil if nothing can be salvaged.
 	Event   *Contents `json:"event"`
 	Message *Contents `json:"message"`
-	// Clients is the number of connections that were using the cluster of a salvage. The target lacks their later calls.
+	// Clients counts the connections that were using the cluster of a salvage. The target lacks their later calls.
 	Clients int `json:"clients,omitempty"`
 }
 

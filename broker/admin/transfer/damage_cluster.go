@@ -18,7 +18,7 @@ func homeAt(path string) Home {
 	return Home{Path: path}
 }
 
-// readIntact sets j.damage, and calls use with the intact part of the cluster. It may do that again after use has failed.
+// readIntact sets j.damage, and calls use with the intact part of the cluster. It may repeat that if use fails.
 func (j *job) readIntact(use func(*source) error) error {
 	begin := func(size int64) remote.Meter {
 		j.begin(Reading, size)

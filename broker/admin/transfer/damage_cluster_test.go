@@ -25,6 +25,8 @@ func usedCluster(t *testing.T, c *natstest.Cluster, seed, snapshotBytes int) (Ho
 	b := must(natscluster.Connect(t.Context(), h.URL, h.Name, capacity, longTimeouts))
 	t.Cleanup(func() { _ = b.Close() })
 	work(b, seed, 0)
+	require.NoError(t, r.Close())
+	startReplica(t, c, h.Name) // it makes no more checkpoints, which could meet a lost page and so change the state
 	return h, h.URL + "/" + h.Name
 }
 
@@ -38,7 +40,8 @@ func TestSalvage_OfASoundClusterIsACopy(t *testing.T) {
 			wanted := must(Copy(t.Context(), source, copied, Changes{}, o)).Event
 			require.Equal(t, Report{Event: wanted}, must(Check(t.Context(), address, o)))
 			saved := newFile(t)
-			require.Equal(t, Report{Event: wanted, Clients: 1}, must(Salvage(t.Context(), address, saved, Changes{}, o)))
+			report := must(Salvage(t.Context(), address, saved, Changes{}, o))
+			require.Equal(t, Report{Event: wanted, Clients: 1}, report)
 			requireSame(t, nextPhase(t, copied, seed), nextPhase(t, saved, seed), "the salvage")
 		}
 	}
@@ -63,15 +66,14 @@ func TestSalvage_OfAClusterWithLostPages(t *testing.T) {
 		report := must(Salvage(t.Context(), address, saved, Changes{}, o))
 		require.NotEmpty(t, report.Losses)
 		require.Equal(t, Report{Event: report.Event}, must(Check(t.Context(), saved.Path, o)))
-		nextPhase(t, saved, seed)
 
 		fillMessages(t, connectMessages(t, source))
 		_, err := Salvage(t.Context(), address, newFile(t), Changes{}, o)
 		require.ErrorContains(t, err, "salvage to a cluster")
 		target, _ := startReplica(t, c, fmt.Sprint("new", seed))
-		report = must(Salvage(t.Context(), address, target, Changes{}, o))
-		require.Equal(t, Report{Event: report.Event, Message: report.Message},
-			must(Check(t.Context(), target.URL+"/"+target.Name, o)))
+		require.Equal(t, report.Event, must(Salvage(t.Context(), address, target, Changes{}, o)).Event)
 		requireMessages(t, connectMessages(t, target))
+		back := copyTo(t, target, newFile(t), Changes{WithoutMessages: true})
+		requireSame(t, nextPhase(t, saved, seed), nextPhase(t, back, seed), "the new cluster")
 	}
 }

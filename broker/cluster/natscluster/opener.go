@@ -110,7 +110,7 @@ func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) 
 		l.snapshots, err = o.openStream(ctx, l.js, "EBS_"+o.name, snapshotSubject.of(o.name)+".*", copies, &created)
 		if created && l.entries.CachedInfo().State.FirstSeq > 1 {
 			o.logger.Warn("the snapshots are missing, and the log lacks its beginning; "+
-				"keep the running replicas alive, and save what they have with `eventbroker salvage`",
+				"keep the running replicas alive, and see with `eventbroker check` what they have saved",
 				"stream", "EBS_"+o.name)
 		}
 	}

@@ -29,10 +29,11 @@ func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 	var found []base.Problem
 	if g.Damaged > 0 {
 		what, advice := f.describeDamage()
+		partitions := figure.Count(g.Damaged, "partition")
 		found = append(found, base.Problem{
 			Kind:    base.ProblemDamaged,
 			Records: g.Lag,
-			Text:    fmt.Sprintf("The %s is damaged, and that holds up %s.", what, figure.Count(g.Damaged, "partition")),
+			Text:    fmt.Sprintf("The %s is damaged, and that holds up %s.", what, partitions),
 			Advice:  advice,
 		})
 	}

@@ -110,8 +110,7 @@ func (f *finder) home() string {
 // describeDamage returns the noun for what is damaged, and the advice.
 func (f *finder) describeDamage() (what, advice string) {
 	if f.home() == "cluster" {
-		return "cluster's storage", "The command check lists what is lost, and salvage saves the rest in a new " +
-			"broker. If check finds nothing, the pages are back: restart a worker."
+		return "cluster's storage", "The command check lists what is lost, and salvage saves the rest in a new broker."
 	}
 	return "file", "The command check lists what is lost, and salvage saves the rest in a new file."
 }
