@@ -29,7 +29,7 @@ type Kind string
 // The kinds, the worst first.
 const (
 	Damaged        Kind = "damaged"          // a damaged block holds up a group
-	DiskFull       Kind = "disk_full"        // the disk of a file may refuse a record
+	DiskFull       Kind = "disk_full"        // the disk of a file or cluster may refuse a record
 	Suspects       Kind = "suspects"         // records wait because some may have crashed a process
 	Stuck          Kind = "stuck"            // a record has been in flight for 10 seconds
 	WindowFull     Kind = "window_full"      // failing or stuck records hold up the records of other keys

@@ -31,7 +31,8 @@ func TestReleasedLayout(t *testing.T) {
 		"kinds":   fmt.Sprint(openRequest, partRequest, callsRequest, closeRequest, resetRequest, watchRequest),
 		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention,
 		"longResults": longResults, "maxPart": maxPart,
-		"look": query{}, "kinds of level 4": fmt.Sprint(queryRequest, importRequest),
+		"kinds of full servers": fmt.Sprint(cutPartRequest, cutCallsRequest),
+		"look":                  query{}, "kinds of level 4": fmt.Sprint(queryRequest, importRequest),
 		"upload": uploadedBroker{}, "kinds of an upload": fmt.Sprint(blocksRequest, lastBlocksRequest, commitRequest),
 	})
 }

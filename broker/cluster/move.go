@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -138,7 +139,7 @@ func peakOf(a *archive.Archive, isUpload bool) int64 {
 		return copies * a.Size
 	}
 	paged := a.Size - a.MessageSize
-	log := min(paged, 4*defaultSnapshotBytes)
+	log := min(3*paged, 4*defaultSnapshotBytes) // with the reserve
 	return paged + paged/8 + log + copies*a.MessageSize
 }
 
@@ -174,6 +175,8 @@ func (p *partSender) send(k kind, part []byte) error {
 			return result.Error
 		}
 		return nil
+	case errors.Is(err, broker.ErrDiskFull):
+		return err
 	case ctx.Err() != nil:
 		return ctxerr.Add(p.ctx, withCancel(ctx, sender.timeoutError()))
 	default: // only the text, because without the last part the outcome is known

@@ -101,6 +101,8 @@ func (r *Replica) setState(s *state) {
 		r.lastStored = new(s.snapshot())
 	}
 	r.index = pages.Index{}
+	r.nextChange = nil
+	r.mustList = true
 	r.sweptAt = time.Time{}
 	r.afterCheckpoint(false)
 }
@@ -121,6 +123,7 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 	if slices.ContainsFunc(b.Requests, s.isOfClient) {
 		r.hasClients = b.Replica == r.id
 	}
+	r.applyRoom(e, b)
 	if b.BlockSize != 0 {
 		if before == nil && r.snapshotSize > defaultSnapshotBytes {
 			runtime.GC() // the pages of a whole broker then fit into the memory of the garbage
@@ -142,6 +145,7 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 
 func (r *Replica) afterCheckpoint(hasOrdered bool) {
 	r.unsaved = 0
+	r.added = 0
 	r.wantsCheckpoint = false
 	r.hasOrdered = hasOrdered
 	r.checkpointAt = time.Now()

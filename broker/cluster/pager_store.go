@@ -21,6 +21,9 @@ func (r *Replica) storeCheckpoints(ctx context.Context) {
 		case <-time.After(pause):
 		case <-ctx.Done():
 		}
+		if err := r.keepReserve(ctx); err != nil && ctx.Err() == nil {
+			r.faults.warn("cannot keep a reserve of room; trying again", "error", err)
+		}
 		r.mu.Lock()
 		s := r.state
 		if r.Healthy() && r.hasWaited(garbageDelay) && r.hasGarbage() {
@@ -55,7 +58,11 @@ func (r *Replica) storeCheckpoint(ctx context.Context, s *state) error {
 	copied := s.unstored
 	pinned := s.reader.Pinned()
 	r.mu.Unlock()
+	if fits, err := r.makeRoomFor(ctx, copied, pinned); !fits {
+		return err
+	}
 	if err := r.upload(ctx, index.Newest, copied, pinned); err != nil {
+		r.noteRefusal(err)
 		return err
 	}
 	r.changed.raise()
@@ -103,6 +110,7 @@ func (r *Replica) compareIndex(index pages.Index) bool {
 		if s.tables[i] == s.Pages && s.unstored != nil {
 			r.lastStored = s.unstored
 			s.unstored = nil
+			r.isTooLarge = false
 			r.stored.raise()
 		}
 	}

@@ -38,6 +38,7 @@ type query struct {
 
 	Paged bool   `level:"7"` // asks for a snapshot that refers to pages
 	Page  string `level:"7"` // asks for the page with this name; ID is that of the query with Paged
+	Disk  bool   `level:"7"` // asks only for a [remote.Disk]
 }
 
 // Query implements [remote.Querier]. It starts again if the replica is lost between two parts of its answer.

@@ -150,7 +150,7 @@ type ProblemKind = base.ProblemKind
 const (
 	// ProblemDamaged is "damaged": a damaged block holds up a group.
 	ProblemDamaged ProblemKind = base.ProblemDamaged
-	// ProblemDiskFull is "disk_full": the disk of a file may refuse a record.
+	// ProblemDiskFull is "disk_full": the disk of a file or cluster may refuse a record.
 	ProblemDiskFull ProblemKind = base.ProblemDiskFull
 	// ProblemSuspects is "suspects": records wait because some may have crashed a process.
 	ProblemSuspects ProblemKind = base.ProblemSuspects

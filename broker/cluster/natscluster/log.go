@@ -39,6 +39,7 @@ type streamLog struct {
 	entries, snapshots jetstream.Stream
 	missing            int // answers in a row that a stream does not exist
 
+	full       chan struct{}                      // see Refusals
 	receipts   atomic.Value                       // subject for the receipts of appends
 	refusal    atomic.Pointer[jetstream.APIError] // why an append was refused, until the next append returns it
 	appended   atomic.Bool                        // an append has happened since the last entry came
@@ -65,6 +66,9 @@ func (l *streamLog) Append(data []byte) error {
 	}
 	return nil // Tail reports an outage
 }
+
+// Refusals signals that the servers have refused an entry because they are full.
+func (l *streamLog) Refusals() <-chan struct{} { return l.full }
 
 // Tail creates a consumer for each call, which the server deletes when its subscription has ended.
 // It avoids the ordered consumer of nats.go, which can stall for minutes after a server is killed.
@@ -161,6 +165,12 @@ func (t *tail) noteReceipt(m *nats.Msg) {
 	if receipt.Error != nil {
 		t.log.refusal.Store(receipt.Error)
 		tellClients(t.log.conn, t.log.name, receipt.Error)
+	}
+	if receipt.Error != nil && isFull(receipt.Error) {
+		select {
+		case t.log.full <- struct{}{}:
+		default:
+		}
 	}
 }
 

@@ -96,7 +96,7 @@ func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) 
 	} else if !clustered && copies > 1 {
 		return nil, unsuitable("server: it runs alone, so it cannot keep %d copies", copies)
 	}
-	l := &streamLog{conn: conn, dialer: o.dialer}
+	l := &streamLog{full: make(chan struct{}, 1), conn: conn, dialer: o.dialer}
 	if l.js, err = jetstream.New(conn); err == nil {
 		l.entries, err = o.openStream(ctx, l.js, "EB_"+o.name, logSubject.of(o.name), copies, &o.creating)
 	}

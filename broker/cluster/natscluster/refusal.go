@@ -65,6 +65,14 @@ func isDenial(err error) bool {
 // temporaryCodes are the errors of JetStream for servers that start or elect a leader.
 var temporaryCodes = []jetstream.ErrorCode{10005, 10008, 10009, 10118, jetstream.JSErrCodeStreamNotFound}
 
+// fullCodes are the errors of JetStream for a message beyond an account's max_file, and a server's max_file_store.
+var fullCodes = []jetstream.ErrorCode{10002, 10023}
+
+func isFull(err error) bool {
+	refusal, ok := errors.AsType[*jetstream.APIError](err)
+	return ok && slices.Contains(fullCodes, refusal.ErrorCode)
+}
+
 // tellClients publishes the reason if JetStream has refused a request of a replica. An answer to
 // their calls would not do, because a replica that cannot write to the log takes no calls.
 func tellClients(conn *nats.Conn, name string, err error) {

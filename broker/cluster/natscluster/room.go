@@ -43,7 +43,7 @@ func (t *transport) CheckRoom(ctx context.Context, size, peak int64) error {
 			broker.ErrDiskFull, figure.Number(needed), figure.Count(copies, "server"), q.owner,
 			figure.Number(q.free()), figure.Number(q.limit), q.setting, figure.Number(peak*copies-q.free()))
 	case peak*copies > q.free():
-		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all brokers there; "+
+		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all senders there; "+
 			"less is free if other accounts store data on the same servers",
 			"free_at_most", q.free(), "needed", peak*copies, "raise", q.setting)
 	}

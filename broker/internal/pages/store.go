@@ -18,7 +18,8 @@ import (
 // ErrMissing means that the store has answered, and lacks the page.
 var ErrMissing = errors.New("the page is missing or damaged")
 
-// A Store is a log of a cluster that can also keep pages. Its methods are called concurrently.
+// A Store is a log of a cluster that can also keep pages. Its methods are called concurrently. If the servers are full,
+// PutPage and SaveAfter fail with broker.ErrDiskFull.
 type Store interface {
 	// PutPage stores a page. It may be repeated, and then replaces a damaged copy.
 	PutPage(ctx context.Context, name string, data []byte) error

@@ -2,6 +2,7 @@ package remote
 
 import (
 	"io"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
@@ -28,6 +29,13 @@ type Paged interface {
 	// OnlyAdd is for calls whose first results cannot be repeated. Until the next Resume, the state machine accepts all
 	// records, and skips the calls that might now remove the wrong record. It must follow ExpectDamage.
 	OnlyAdd()
+
+	// HoldMoves lets few records move between lists for a second, like a full disk of a file.
+	HoldMoves(now time.Time)
+	// HasHistory reports whether a history has records.
+	HasHistory() bool
+	// Shed lets the histories drop at least this many bytes if they can, at the log's time and level.
+	Shed(bytes int64, now time.Time, level codec.Level)
 
 	// Stored returns the size of the blocks in use.
 	Stored() int64

@@ -25,35 +25,33 @@ func TestMistake_Quota(t *testing.T) {
 	})
 }
 
-// exceedQuota lets a patient client publish to partition 0 until the quota is used up. While that
-// client waits, an impatient client publishes to partition 1.
-// One server goes on storing small entries; three servers refuse those, too.
+// exceedQuota lowers the quota so far that the reserve does not help. An impatient client publishes to partition 1, and
+// a patient client waits.
 func exceedQuota(t *testing.T, servers int) {
-	const reason, records = "resource limits exceeded", 20
-	quota := fmt.Sprint("max_file: ", servers*largeRecord*21/2)
-	s := newSite(t, servers, account("jetstream: {"+quota+"}"))
+	const reason, records, quota = "resource limits exceeded", 20, "max_file: 1KB"
+	s := newSite(t, servers, account("jetstream: {max_file: 100MB}"))
 	replica, patient, impatient := s.replica(), s.client(), s.impatientClient()
-	published := make(chan error, 1)
+	s.publish(patient, 0, records)
+	s.reconfigure("max_file: 100MB", quota)
+	unsure := s.awaitFailure(impatient, largeRecord, reason, broker.NoStorage)
+	created := make(chan error, 1)
 	go func() {
-		var err error
-		for n := 0; n < records && err == nil; n++ {
-			_, err = patient.Publish("t", 0, fmt.Sprintf("%-*d", largeRecord, n))
-		}
-		published <- err
+		_, err := patient.Create("other", 1)
+		created <- err
 	}()
 	s.awaitOutput(replica, reason)
 
 	var refusals atomic.Int64
 	_, err := s.operator().Conn().Subscribe("eventbroker.orders.answer.all.refusal", func(*nats.Msg) { refusals.Add(1) })
 	require.NoError(t, err)
-	unsure := s.awaitFailure(impatient, largeRecord, reason, broker.NoStorage)
 	s.await(func() error { return expect(refusals.Load() >= 3, "the replica does not try again") })
 	_, sinceRefusal, _ := strings.Cut(replica.WholeOutput(), reason)
 	require.NotContains(t, sinceRefusal, "works again")
 
 	s.reconfigure(quota, "max_file: 100MB")
-	require.NoError(t, <-published)
+	require.NoError(t, <-created)
 	s.awaitOutput(replica, "works again")
+	s.awaitOutput(replica, "sends work again")
 	require.Equal(t, numbers(records), s.requireRecovery(impatient, unsure))
 }
 

@@ -21,7 +21,7 @@ type ProblemKind string
 // The kinds of problems, the worst first.
 const (
 	ProblemDamaged        ProblemKind = "damaged"          // a damaged block holds up a group
-	ProblemDiskFull       ProblemKind = "disk_full"        // the disk of a file may refuse a record
+	ProblemDiskFull       ProblemKind = "disk_full"        // the disk of a file or cluster may refuse a record
 	ProblemSuspects       ProblemKind = "suspects"         // records wait because some may have crashed a process
 	ProblemStuck          ProblemKind = "stuck"            // a record has been in flight for 10 seconds
 	ProblemWindowFull     ProblemKind = "window_full"      // failing or stuck records hold up other keys

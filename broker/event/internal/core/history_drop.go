@@ -198,12 +198,24 @@ const (
 
 // ShedHistory drops a part of the histories, because the disk is full (FI-12). It reports whether it could.
 func (r *Replicated) ShedHistory() bool {
-	topics := slices.DeleteFunc(r.Broker.topics.all(), func(t *topicState) bool { return t.history == nil })
-	var all, shed int64
-	for _, t := range topics {
-		all += t.history.bytes
+	return r.ShedBytes(max(r.HistoryBytes()/shedPart, minShedBytes))
+}
+
+// HistoryBytes returns the size of all histories.
+func (r *Replicated) HistoryBytes() (all int64) {
+	for _, t := range r.Broker.topics.all() {
+		if t.history != nil {
+			all += t.history.bytes
+		}
 	}
-	for shed < max(all/shedPart, minShedBytes) {
+	return all
+}
+
+// ShedBytes is ShedHistory for a part of at least this size.
+func (r *Replicated) ShedBytes(wanted int64) bool {
+	topics := slices.DeleteFunc(r.Broker.topics.all(), func(t *topicState) bool { return t.history == nil })
+	var shed int64
+	for shed < wanted {
 		bytes := dropFromLargest(slices.Values(topics))
 		if bytes == 0 {
 			break

@@ -515,7 +515,7 @@ class Problem(Result, Generic[Payload]):
     kind: str
     """The kind of the problem. A later version may add to these values:
     - "damaged": a damaged block holds up a group
-    - "disk_full": the disk of a file may refuse a record
+    - "disk_full": the disk of a file or cluster may refuse a record
     - "suspects": records wait because some may have crashed a process
     - "stuck": a record has been in flight for 10 seconds
     - "window_full": failing or stuck records hold up other keys

@@ -12,7 +12,7 @@ public sealed interface Problem permits Results.Problem {
      *
      * <ul>
      * <li>{@code "damaged"}: a damaged block holds up a group
-     * <li>{@code "disk_full"}: the disk of a file may refuse a record
+     * <li>{@code "disk_full"}: the disk of a file or cluster may refuse a record
      * <li>{@code "suspects"}: records wait because some may have crashed a process
      * <li>{@code "stuck"}: a record has been in flight for 10 seconds
      * <li>{@code "window_full"}: failing or stuck records hold up other keys

@@ -1,0 +1,127 @@
+package cluster
+
+// While the servers are full, a replica replaces each send by a short mark before it appends the request, so payloads
+// take no room. The state fails every mark, and accepts every send that has reached the log. If the log gets a request
+// in both forms, only the first counts, as for any repeated request.
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"errors"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// refusedCall is the mark. No client makes this call, because its operation is empty.
+const refusedCall = "\x00full"
+
+// A roomChange says whether the servers are full.
+type roomChange struct {
+	After  uint64 // FullAt in the author's state; so a late copy of the entry does not count
+	IsFull bool
+	Shed   int64 // the bytes that the histories drop
+}
+
+// changeRoom reports whether the change counts.
+func (s *state) changeRoom(c *roomChange) bool {
+	if c == nil || c.After != s.FullAt {
+		return false
+	}
+	s.FullAt = 0
+	if c.IsFull {
+		s.FullAt = s.Position
+	}
+	if m := s.paged(); m != nil && c.Shed > 0 {
+		m.Shed(c.Shed, s.Time, s.level)
+	}
+	return true
+}
+
+// diskFull returns the error of a refused call. Clients of earlier levels get it as [broker.ErrFull].
+func diskFull(level codec.Level) *remote.Error {
+	return &remote.Error{
+		Text: broker.ErrDiskFull.Error() + ": the cluster's servers have no room for more records; " +
+			"work off the backlog, or raise their max_file or max_file_store",
+		Full:     level < pagesLevel,
+		DiskFull: level >= pagesLevel,
+	}
+}
+
+// isImportPart reports whether the request has data of an import. It can fail without an entry, because only the last
+// request of an import has an effect, and that has no data.
+func (s *state) isImportPart(r *request) bool {
+	c := s.find(r)
+	return c != nil && c.System == "" && r.Kind != openRequest && len(r.Data) > 0
+}
+
+// withoutSends returns the form that a request has in the log of full servers.
+func (s *state) withoutSends(level codec.Level, r request) request {
+	c := s.find(&r)
+	if c == nil || r.Number > c.Number+1 || r.Kind != partRequest && r.Kind != callsRequest {
+		return r
+	}
+	if r.Number <= c.Number || c.IsCut { // the state ignores the data
+		r.Data = nil
+		return r
+	}
+	head := r.Data
+	if len(c.Parts) > 0 {
+		head = c.Parts[:min(len(c.Parts), maxPart)]
+	}
+	if calls := markSends(s.machines[c.System], head); len(calls) > 0 {
+		r.Data = level.Append(nil, calls)
+		if r.Kind == partRequest {
+			r.Kind = cutPartRequest
+		} else {
+			r.Kind = cutCallsRequest
+		}
+	}
+	return r
+}
+
+// markSends takes the beginning of an encoded list of calls. It returns the first calls, with a mark for each send.
+// The client repeats the others, because they get no result. m may be nil.
+func markSends(m remote.Machine, list []byte) (calls [][]byte) {
+	finder, ok := m.(remote.SendFinder)
+	count, width := binary.Varint(list)
+	if !ok || width <= 0 {
+		return nil
+	}
+	for list = list[width:]; count > 0; count-- {
+		call, rest, isWhole := cutString(list)
+		if op, _, hasOp := cutString(call); hasOp && finder.IsSend(string(op)) {
+			call = []byte(refusedCall)
+		} else if !isWhole {
+			break
+		}
+		calls = append(calls, call)
+		list = rest
+	}
+	return calls
+}
+
+// cutString returns as much of the first encoded string as the data has.
+func cutString(data []byte) (first, rest []byte, isWhole bool) {
+	length, width := binary.Varint(data)
+	if width <= 0 || length < 0 {
+		return nil, nil, false
+	}
+	data = data[width:]
+	if length > int64(len(data)) {
+		return data, nil, false
+	}
+	return data[:length], data[length:], true
+}
+
+// Disk implements [remote.DiskUser].
+func (c *client) Disk() (disk remote.Disk, err error) {
+	var data bytes.Buffer
+	err = c.sender.query(c.open, query{Disk: true}, c.timeout, &data)
+	if errors.Is(err, context.Canceled) {
+		err = broker.ErrClosed
+	}
+	return remote.Decode[remote.Disk](data.Bytes(), err)
+}

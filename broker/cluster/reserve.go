@@ -1,0 +1,87 @@
+package cluster
+
+import (
+	"context"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
+)
+
+// reservePrefix begins the name of a page of the reserve. A [pages.ID] follows, with the page's size as its Number and
+// a random Sum. So replicas with different options can take over each other's reserve.
+const reservePrefix = "reserve-"
+
+// A reserve holds room on the servers with pages of zeros. Letting it grow also shows how much is free, which a
+// replica may not ask. Only one goroutine may use it.
+type reserve struct {
+	store    pages.Store
+	ids      map[pages.ID]bool
+	size     int64
+	listedAt time.Time // zero if the store may have other pages than ids
+}
+
+// list finds the reserve, and returns the names of all pages.
+func (v *reserve) list(ctx context.Context) ([]string, error) {
+	v.listedAt = time.Time{}
+	names, err := v.store.ListPages(ctx)
+	if err != nil {
+		return nil, err
+	}
+	*v = reserve{store: v.store, ids: map[pages.ID]bool{}, listedAt: time.Now()}
+	for _, name := range names {
+		if rest, found := strings.CutPrefix(name, reservePrefix); found {
+			if id, ok := pages.ParseName(rest); ok {
+				v.ids[id] = true
+				v.size += id.Number
+			}
+		}
+	}
+	return names, nil
+}
+
+// grow adds pages until the reserve has at least this size.
+func (v *reserve) grow(ctx context.Context, size int64) error {
+	if v.size >= size {
+		return nil
+	}
+	zeros := make([]byte, min(size/8+1, pages.MaxBlock))
+	var added []pages.ID
+	for n := v.size; n < size; n += int64(len(zeros)) {
+		added = append(added, pages.ID{Number: int64(len(zeros)), Sum: random.System.Uint64()})
+	}
+	return v.change(added, func(name string) error { return v.store.PutPage(ctx, name, zeros) })
+}
+
+// shrink deletes pages until the reserve has at most this size.
+func (v *reserve) shrink(ctx context.Context, size int64) error {
+	ids := pages.Sorted(v.ids)
+	count := 0
+	for n := v.size; n > size && count < len(ids); count++ {
+		n -= ids[count].Number
+	}
+	return v.change(ids[:count], func(name string) error { return v.store.DeletePage(ctx, name) })
+}
+
+// change makes a request that adds each new page, or deletes each known page.
+func (v *reserve) change(ids []pages.ID, request func(name string) error) error {
+	var mu sync.Mutex
+	return pages.Each(ids, func(id pages.ID) error {
+		err := request(reservePrefix + id.String())
+		mu.Lock()
+		defer mu.Unlock()
+		switch {
+		case err != nil:
+			v.listedAt = time.Time{}
+		case v.ids[id]:
+			delete(v.ids, id)
+			v.size -= id.Number
+		default:
+			v.ids[id] = true
+			v.size += id.Number
+		}
+		return err
+	})
+}

@@ -1,0 +1,469 @@
+package cluster
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// A quota limits the bytes of a world's entries, snapshots and pages.
+type quota struct {
+	*world
+	limit   atomic.Int64
+	writing sync.Mutex
+	before  func(*quotaLog) // runs before each write or deletion, under writing; may be nil
+	refused atomic.Int64
+}
+
+// A quotaLog is the log of one replica.
+type quotaLog struct {
+	*pageStore
+	quota    *quota
+	refusals signal
+	isDead   bool
+}
+
+func inQuota(t *testing.T, limit int64, test func(*testing.T, *quota)) {
+	inWorld(t, func(t *testing.T, w *world) {
+		q := &quota{world: w}
+		q.limit.Store(limit)
+		w.wrapLog = func() Log { return &quotaLog{pageStore: w.pages, quota: q, refusals: newSignal()} }
+		w.snapshotBytes = 64 << 10
+		w.restartAll()
+		test(t, q)
+		require.NoError(t, w.compareReplicas())
+	})
+}
+
+func (q *quota) onStep(before func(*quotaLog)) {
+	q.writing.Lock()
+	defer q.writing.Unlock()
+	q.before = before
+}
+
+func (q *quota) pageBytes(prefix string) (size int64) {
+	q.pages.lock.Lock()
+	defer q.pages.lock.Unlock()
+	for name, data := range q.pages.byName {
+		if strings.HasPrefix(name, prefix) {
+			size += int64(len(data))
+		}
+	}
+	return size
+}
+
+func (q *quota) used() int64 {
+	size := q.pageBytes("")
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, e := range q.entries[q.dropped:] {
+		size += int64(overhead + len(e.Data))
+	}
+	for _, data := range q.snapshots {
+		size += int64(len(data))
+	}
+	return size
+}
+
+func (l *quotaLog) add(size int, write func() error) error {
+	q := l.quota
+	q.writing.Lock()
+	defer q.writing.Unlock()
+	if q.before != nil {
+		q.before(l)
+	}
+	switch {
+	case l.isDead:
+		return context.Canceled
+	case size > 0 && q.used()+int64(size) > q.limit.Load():
+		q.refused.Add(1)
+		return broker.ErrDiskFull
+	}
+	return write()
+}
+
+func (l *quotaLog) Refusals() <-chan struct{} { return l.refusals }
+
+func (l *quotaLog) Append(data []byte) error {
+	if errors.Is(l.add(overhead+len(data), func() error { return l.pageStore.Append(data) }), broker.ErrDiskFull) {
+		l.refusals.raise()
+	}
+	return nil
+}
+
+func (l *quotaLog) PutPage(ctx context.Context, name string, data []byte) error {
+	old, _ := l.GetPage(ctx, name)
+	return l.add(len(data)-len(old), func() error { return l.pageStore.PutPage(ctx, name, data) })
+}
+
+func (l *quotaLog) DeletePage(ctx context.Context, name string) error {
+	return l.add(0, func() error { return l.pageStore.DeletePage(ctx, name) })
+}
+
+func (l *quotaLog) SaveAfter(ctx context.Context, newest, next pages.Snapshot, write func(io.Writer) error) error {
+	var data bytes.Buffer
+	if err := write(&data); err != nil {
+		return err
+	}
+	return l.add(data.Len(), func() error {
+		return l.pageStore.SaveAfter(ctx, newest, next, func(w io.Writer) error { return errorOf(data.WriteTo(w)) })
+	})
+}
+
+// A workload counts the records of the topic t.
+type workload struct {
+	*event.Broker
+	t           *testing.T
+	size        int
+	sent, acked int64
+}
+
+func (q *quota) newWorkload() *workload {
+	o := largePayloads
+	o.Lease = 10 * time.Minute
+	o.Timeout = 5 * time.Minute
+	o.KafkaLimits = true
+	b := must(Connect(q.t.Context(), &fakeTransport{world: q.world}, 1<<20, o))
+	q.t.Cleanup(func() { _ = b.Close() })
+	publishNumbered(b, 0)
+	return &workload{Broker: b, t: q.t, size: 4000}
+}
+
+func (b *workload) payload(offset int64) string { return fmt.Sprintf("%-*d", b.size, offset) }
+
+// send returns false if the servers are full.
+func (b *workload) send() bool {
+	defer synctest.Wait()
+	offset, err := b.Publish("t", 0, b.payload(b.sent))
+	if errors.Is(err, broker.ErrDiskFull) {
+		return false
+	}
+	require.NoError(b.t, err)
+	require.Equal(b.t, b.sent, offset)
+	b.sent++
+	return true
+}
+
+// fill sends until a pause brings no more room.
+func (b *workload) fill() {
+	for ; b.send(); time.Sleep(3 * roomPause) {
+		for b.send() {
+			require.Less(b.t, b.sent, int64(5000))
+		}
+	}
+}
+
+func (b *workload) drain() {
+	for ; b.acked < b.sent; b.acked++ {
+		want := []event.Record{{Topic: "t", Offset: b.acked, Payload: b.payload(b.acked)}}
+		require.Equal(b.t, want, must(b.Poll("t", "g", "m", 1)))
+		require.True(b.t, must(b.Ack("t", "g", "m", 0, b.acked)))
+		synctest.Wait()
+	}
+	require.Empty(b.t, must(b.Poll("t", "g", "m", 1)))
+}
+
+func (b *workload) awaitRoom() {
+	for began := time.Now(); !b.send(); time.Sleep(time.Second) {
+		require.Less(b.t, time.Since(began), 30*time.Second, "sends do not work again")
+	}
+}
+
+func (b *workload) cycle() {
+	b.fill()
+	b.drain()
+	b.awaitRoom()
+}
+
+func (b *workload) hasProblem() bool {
+	isFull := func(p event.Problem) bool { return p.Kind == event.ProblemDiskFull }
+	return slices.ContainsFunc(must(b.Problems()), isFull)
+}
+
+func TestRoom_ABrokerDrainsItself(t *testing.T) {
+	for limit := int64(100_000); limit < 800_000; limit += limit / 5 {
+		inQuota(t, limit, func(t *testing.T, q *quota) {
+			b := q.newWorkload()
+			b.fill()
+			assert.True(t, b.hasProblem())
+			assert.Greater(t, b.sent*4000, limit-300_000)
+			b.cycle()
+			assert.False(t, b.hasProblem())
+			b.cycle()
+			assert.NotContains(t, q.logged.String(), "does not store entries")
+		})
+	}
+}
+
+// Another program takes the last byte.
+func TestRoom_EndsAtEachStep(t *testing.T) {
+	for step := range 40 {
+		inQuota(t, 1<<30, func(_ *testing.T, q *quota) {
+			b := q.newWorkload()
+			for range 30 {
+				b.send()
+			}
+			q.onStep(func(*quotaLog) {
+				if step--; step == -1 {
+					q.limit.Store(q.used())
+				}
+			})
+			b.cycle()
+		})
+	}
+}
+
+func TestRoom_SurvivesAKillAtEachStep(t *testing.T) {
+	for step, isReached := 1, true; isReached; step += 1 + step/5 {
+		inQuota(t, 400_000, func(_ *testing.T, q *quota) {
+			b := q.newWorkload()
+			steps := 0
+			q.onStep(func(l *quotaLog) {
+				steps += int(min(q.refused.Load(), 1))
+				if steps == step {
+					l.isDead = true
+					go q.restart(0)
+					go q.restart(1)
+				}
+			})
+			b.cycle()
+			q.onStep(nil)
+			isReached = steps >= step
+		})
+	}
+}
+
+func TestRoom_AReplicaStartsOnFullServers(t *testing.T) {
+	inQuota(t, 1<<30, func(_ *testing.T, q *quota) {
+		b := q.newWorkload()
+		for range 100 {
+			b.send()
+		}
+		q.limit.Store(q.used())
+		q.restartAll()
+		b.cycle()
+	})
+}
+
+func TestRoom_StaysFullUntilTheQuotaIsRaised(t *testing.T) {
+	inQuota(t, 500_000, func(t *testing.T, q *quota) {
+		b := q.newWorkload()
+		b.fill()
+		for range 3000 { // even their marks exceed the free room
+			require.False(t, b.send())
+		}
+		time.Sleep(30 * time.Minute) // likewise the ticks
+		require.False(t, b.send())
+		q.limit.Store(1 << 20)
+		b.awaitRoom()
+		b.drain()
+	})
+}
+
+func TestRoom_RefusesEachKindOfSend(t *testing.T) {
+	inQuota(t, 500_000, func(t *testing.T, q *quota) {
+		messages := must(ConnectMessage(t.Context(), &fakeTransport{world: q.world}, 3, largePayloads))
+		defer func() { _ = messages.Close() }()
+		must(messages.CreateTopic("m"))
+		b := q.newWorkload()
+		b.fill()
+		for _, size := range []int{1, 3 * maxPart} {
+			payload := strings.Repeat("x", size)
+			records := []event.ProducerRecord{{Payload: payload}}
+			var calls sync.WaitGroup // they share requests
+			for _, send := range []func() error{
+				func() error { return errorOf(messages.Publish("m", payload)) },
+				func() error { return errorOf(b.PublishMany("t", []event.Message{{Payload: payload}})) },
+				func() error { return errorOf(b.Send(t.Context(), "t", payload, event.SendOptions{Delay: time.Hour})) },
+				func() error { return errorOf(b.SendMany(t.Context(), "t", records, event.SendManyOptions{})) },
+			} {
+				calls.Go(func() { assert.ErrorIs(t, send(), broker.ErrDiskFull) })
+				calls.Go(func() { assert.NoError(t, errorOf(b.Topics())) })
+			}
+			calls.Wait()
+		}
+		require.ErrorIs(t, q.importArchive(q.export(), unmetered), broker.ErrDiskFull)
+		b.drain()
+	})
+}
+
+// A cuttingTransport imitates a second replica that refuses sends, and that appends some requests first.
+type cuttingTransport struct {
+	fakeTransport
+	chosenRequests atomic.Int64 // a bit for each of the next requests
+}
+
+func (c *cuttingTransport) Request(ctx context.Context, data []byte) ([]byte, error) {
+	if c.chosenRequests.Swap(c.chosenRequests.Load()/2)%2 == 1 {
+		var q request
+		level := must(decode(clientLevel, data, &q))
+		r := c.replicas[0].Load()
+		r.mu.Lock()
+		q = r.state.withoutSends(level, q)
+		r.mu.Unlock()
+		assert.Less(c.t, len(q.Data), 10)
+		c.store(Entry{Data: encode(level, batch{Requests: []request{q}})})
+	}
+	return c.fakeTransport.Request(ctx, data)
+}
+
+func TestRoom_TheRefusalBeginsAndEndsBetweenParts(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		link := &cuttingTransport{fakeTransport: fakeTransport{world: w}}
+		b := &workload{Broker: must(Connect(t.Context(), link, 9, largePayloads)), t: t, size: 2*maxPart + 1000}
+		defer func() { _ = b.Close() }()
+		publishNumbered(b.Broker, 0)
+		for parts := int64(7); parts >= 0; parts-- {
+			link.chosenRequests.Store(parts)
+			require.Equal(t, parts == 0, b.send())
+		}
+		b.drain()
+	})
+}
+
+func TestRoom_AnImportThatDoesNotFit(t *testing.T) {
+	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
+		q.snapshotBytes = 1 << 20
+		q.restartAll()
+		b := q.newWorkload()
+		b.size = 100_000
+		for range 100 {
+			b.send()
+		}
+		a := q.export()
+		must(b.DeleteTopic("t"))
+		time.Sleep(time.Minute)
+		q.limit.Store(8 << 20)
+		require.ErrorIs(t, q.importArchive(a, unmetered), broker.ErrDiskFull)
+		assert.Empty(t, must(b.Topics()))
+		q.newWorkload().awaitRoom()
+	})
+}
+
+func TestRoom_WithALossyLog(t *testing.T) {
+	inQuota(t, 500_000, func(_ *testing.T, q *quota) {
+		b := q.newWorkload()
+		q.lossy.Store(true)
+		b.fill()
+		b.drain()
+		q.lossy.Store(false)
+		time.Sleep(time.Minute)
+		b.awaitRoom()
+	})
+}
+
+// A record that moves to another list is stored anew before its old page is deleted.
+func TestRoom_WorkersMoveRecords(t *testing.T) {
+	for name, c := range map[string]struct {
+		options event.SendOptions
+		outcome event.Outcome
+	}{
+		"due":          {event.SendOptions{Delay: time.Minute}, event.Ack},
+		"held back":    {event.SendOptions{Key: "k"}, event.Ack},
+		"dead letters": {event.SendOptions{}, event.Reject},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inQuota(t, 2_000_000, func(t *testing.T, q *quota) {
+				b := q.newWorkload()
+				must(b.DeleteTopic("t"))
+				must(b.Create("t", 1))
+				must(b.JoinWith("t", "g", "m", byKey))
+				sent := 0
+				for ; errorOf(b.Send(t.Context(), "t", strings.Repeat("x", 1000), c.options)) == nil; sent++ {
+					synctest.Wait()
+				}
+				time.Sleep(2 * time.Minute)
+				for sent > 0 {
+					records, err := nextOf(b.Broker, 8)
+					require.NoError(t, err, "%d are left", sent)
+					for _, r := range records {
+						require.NoError(t, errorOf(nextOf(b.Broker, 0, r.Settle(c.outcome))), "%d are left", sent)
+						sent--
+					}
+					time.Sleep(time.Millisecond)
+				}
+			})
+		})
+	}
+}
+
+func TestRoom_TheMessageBrokerGoesOn(t *testing.T) {
+	for limit := int64(300_000); limit < 2_000_000; limit += limit / 3 {
+		inQuota(t, limit, func(t *testing.T, q *quota) {
+			b := must(ConnectMessage(t.Context(), &fakeTransport{world: q.world}, 3, largePayloads))
+			defer func() { _ = b.Close() }()
+			must(b.CreateTopic("m"))
+			for errorOf(b.Publish("m", strings.Repeat("x", 4000))) == nil {
+				synctest.Wait()
+			}
+			time.Sleep(time.Minute)
+			assert.NotContains(t, q.logged.String(), "no room for a snapshot", limit)
+			_, _, err := b.Poll("m", "g")
+			require.NoError(t, err, limit)
+		})
+	}
+}
+
+func TestRoom_HistoriesGiveWay(t *testing.T) {
+	inQuota(t, 800_000, func(t *testing.T, q *quota) {
+		b := q.newWorkload()
+		must(b.Retain("t", event.Retention{MaxBytes: 1 << 30}))
+		for range 400 {
+			b.awaitRoom()
+			b.drain()
+		}
+		assert.Greater(t, must(b.Inspect("t")).History.Records, int64(100))
+	})
+}
+
+func TestRoom_AConversionThatDoesNotFit(t *testing.T) {
+	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
+		old := q.connectAt(pagesLevel-1, &fakeTransport{world: q.world}, 1000)
+		must(old.Create("t", 1))
+		b := &workload{Broker: old, t: t, size: 1000}
+		for range 600 {
+			b.send()
+		}
+		q.limit.Store(q.used() + 300_000)
+		b.Broker = must(ConnectExisting(t.Context(), &fakeTransport{world: q.world}, Options{}))
+		defer func() { _ = b.Close() }()
+		must(b.Join("t", "g", "m"))
+		time.Sleep(time.Minute)
+		require.ErrorIs(t, errorOf(old.Publish("t", 0, "x")), broker.ErrFull)
+		assert.Empty(t, q.pages.all())
+		assert.Contains(t, q.logged.String(), "no room for a snapshot")
+		b.cycle()
+	})
+}
+
+func TestRoom_TheReserveFollowsTheUse(t *testing.T) {
+	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
+		b := q.newWorkload()
+		time.Sleep(5 * time.Minute)
+		assert.Less(t, q.pageBytes(reservePrefix), int64(20_000))
+		for range 200 {
+			b.send()
+		}
+		q.restartAll()
+		b.send()
+		assert.InDelta(t, 130_000, q.pageBytes(reservePrefix), 20_000)
+		b.drain()
+		time.Sleep(time.Minute)
+		assert.Less(t, q.pageBytes(reservePrefix), int64(40_000))
+	})
+}
