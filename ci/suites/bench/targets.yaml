@@ -345,7 +345,7 @@ tables:
     group: files
     rounds: 1
     rows:
-      - {what: memory to open a million records, ours: backlog 1000000 -> reader-peak, peer: replica 1000000 -> peak, against: a replica of a cluster, unit: MB, at_most: 0.1}
+      - {what: memory to open a million records, ours: backlog 1000000 -> reader-peak, unit: MB, at_most: 26}
       - {what: "ten million: extra memory of the publisher", ours: backlog 10000000 -> publisher-more, unit: MB, at_most: 40}
       - {what: "ten million: extra memory of the worker", ours: backlog 10000000 -> worker-more, unit: MB, at_most: 40}
       - {what: "ten million: size of the file", ours: backlog 10000000 -> publisher-file, unit: MB}
@@ -466,19 +466,6 @@ tables:
       - {what: "**Go, synced**", ours: synced/ours}
       - {what: "Go: JetStream, synced", ours: synced/jetstream}
 
-  - name: replica
-    page: broker/docs/performance.md
-    group: servers
-    rounds: 1
-    columns:
-      - {title: peak of the replica, side: "replica {} -> filled", unit: MB}
-      - {title: longest call, side: "replica {} -> longest"}
-      - {title: log and snapshots, side: "replica {} -> stored", unit: MB}
-      - {title: start of a new replica, side: "replica {} -> start"}
-      - {title: its peak, side: "replica {} -> peak", unit: MB}
-    rows:
-      - {what: a million records, ours: "1000000"}
-
   - name: names
     page: broker/docs/performance.md
     group: servers
@@ -491,3 +478,95 @@ tables:
       - {what: 1 broker, ours: "1"}
       - {what: 2 brokers, ours: "2"}
       - {what: 4 brokers, ours: "4"}
+
+  # The group size runs only if --only names it or one of its tables, because it needs 12 GB of disk. It has one server,
+  # and records of 1 kB in 64 partitions; see experiment/replica.go.
+  - name: large
+    group: size
+    rounds: 1
+    rows:
+      - {what: "5 GB: peak of the replica, sending", ours: replica today 5000000 -> send-peak, unit: MB, at_most: 250}
+      - {what: "5 GB: peak of the replica, draining", ours: replica today 5000000 -> drain-peak, unit: MB, at_most: 250}
+      - {what: "5 GB: CPU of a new replica", ours: replica today 5000000 -> start-cpu, peer: replica d0a62878 1000000 -> start-cpu, against: d0a62878 with 1 GB, at_most: 0.05}
+      - {what: "5 GB moved: peak of the replica, copy", ours: moved today 5000000 -> copy-peak, unit: MB, at_most: 250}
+      - {what: "5 GB moved: peak of the replica, backup", ours: moved today 5000000 -> backup-peak, unit: MB, at_most: 250}
+      - {what: "20 groups: bytes fetched for a byte delivered", ours: lagging today 500000 -> fetched, unit: count, at_most: 3}
+      - {what: "20 groups: peak of the replica", ours: lagging today 500000 -> lag-peak, unit: MB}
+      - {what: "20 groups: rate", ours: lagging today 500000 -> lag-time, unit: /s}
+      - {what: "conversion of 256 MiB: peak of the replica", ours: converted d0a62878 252000 -> probe-peak, peer: converted d0a62878 252000 -> send-peak, against: d0a62878, unit: MB}
+      - {what: "conversion of 256 MiB: longest call", ours: converted d0a62878 252000 -> probe-longest}
+
+  # Single calls pass two checkpoints, and batches pass six.
+  - name: cached
+    group: size
+    rounds: 3
+    rows:
+      - {what: "single: rate", ours: single today 18000 -> single-time, peer: single d0a62878 18000 -> single-time, against: d0a62878, unit: /s, at_least: 0.95}
+      - {what: "single: longest call", ours: single today 18000 -> single-longest, peer: single d0a62878 18000 -> single-longest, against: d0a62878, at_most: 2}
+      - {what: "batches: rate", ours: batches today 100000 -> batches-time, peer: batches d0a62878 100000 -> batches-time, against: d0a62878, unit: /s, at_least: 0.95}
+      - {what: "batches: longest call", ours: batches today 100000 -> batches-longest, peer: batches d0a62878 100000 -> batches-longest, against: d0a62878, at_most: 2}
+
+  - name: stored
+    page: broker/docs/performance.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: rate of sending, side: "replica {} -> send-time", unit: /s}
+      - {title: longest call, side: "replica {} -> send-longest"}
+      - {title: peak of the server, side: "replica {} -> send-server", unit: MB}
+      - {title: size of the streams, side: "replica {} -> stored", unit: MB}
+    rows:
+      - {what: "**5 GB**", ours: today 5000000}
+      - {what: "version 0.3.0, 1 GB", ours: d0a62878 1000000}
+      - {what: "JetStream, 1 GB", ours: jetstream 1000000}
+
+  - name: replica
+    page: broker/docs/performance.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: peak of the first replica, side: "replica {} -> send-peak", unit: MB}
+      - {title: start of a new replica, side: "replica {} -> start-time"}
+      - {title: its CPU, side: "replica {} -> start-cpu"}
+      - {title: its peak, side: "replica {} -> start-peak", unit: MB}
+    rows:
+      - {what: "**5 GB**", ours: today 5000000}
+      - {what: "version 0.3.0, 1 GB", ours: d0a62878 1000000}
+
+  - name: reading
+    page: broker/docs/performance.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: rate, side: "{}-time", unit: /s}
+      - {title: longest call, side: "{}-longest"}
+      - {title: peak of the replica, side: "{}-peak", unit: MB}
+    rows:
+      - {what: "**1 group, 5 GB**", ours: replica today 5000000 -> drain}
+      - {what: "**20 groups, 500 MB**", ours: lagging today 500000 -> lag}
+
+  - name: moved
+    page: broker/docs/performance.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: time for 5 GB, side: "moved today 5000000 -> {}-time"}
+      - {title: peak of the replica, side: "moved today 5000000 -> {}-peak", unit: MB}
+      - {title: peak of the command, side: "moved today 5000000 -> {}-command", unit: MB}
+    rows:
+      - {what: "**`copy` from a file**", ours: copy}
+      - {what: "**`backup`**", ours: backup}
+
+  - name: small
+    page: broker/docs/performance.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: "rate, single", side: "single {} 18000 -> single-time", unit: /s}
+      - {title: longest call, side: "single {} 18000 -> single-longest"}
+      - {title: "rate, batches", side: "batches {} 100000 -> batches-time", unit: /s}
+      - {title: longest call, side: "batches {} 100000 -> batches-longest"}
+    rows:
+      - {what: "**14 MB**", ours: today}
+      - {what: version 0.3.0, ours: d0a62878}
+      - {what: JetStream, ours: jetstream}

@@ -25,6 +25,10 @@ const (
 // allPages is the value of --only that chooses the tables that have a page.
 const allPages = "pages"
 
+// sizeGroup has the tables that a whole run leaves out, because they need much disk. They have a line of their own
+// about the run.
+const sizeGroup = "size"
+
 // options has the flags, which ci/bench --help explains.
 type options struct {
 	rounds                    int
@@ -53,14 +57,15 @@ func main() {
 }
 
 func (o options) check() error {
+	hasWholePages := o.only == "" || o.only == allPages || o.only == sizeGroup
 	switch {
 	case flag.NArg() > 0:
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
-	case o.write && (o.only != "" && o.only != allPages || o.match != "" || o.against != "" || o.smoke):
-		return errors.New("--write: the pages need a whole run or --only pages, without --match, --against and --smoke")
-	case o.write && o.noJava:
+	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
+		return errors.New("--write: needs a whole run, --only pages or --only size, without --match, --against and --smoke")
+	case o.write && o.noJava && o.only != sizeGroup:
 		return errors.New("--write: the rows of Java need JDK 22 or later")
 	}
 	return nil

@@ -53,9 +53,24 @@ func TestPagesHaveAPlaceForTheirTables(t *testing.T) {
 	assert.Contains(t, string(page), "| Go: JetStream | 810,000/s | 810,000/s | 810,000/s |\n")
 }
 
+func TestSizeIsWrittenAlone(t *testing.T) {
+	for _, only := range []string{"", allPages, sizeGroup} {
+		t.Run(only, func(t *testing.T) {
+			copyPages(t, 1)
+			require.NoError(t, options{rounds: 1, saved: true, write: true, only: only}.run())
+			page, err := os.ReadFile(figuresFile)
+			require.NoError(t, err)
+			const run = "Measured with `ci/bench --made-up`"
+			assert.Equal(t, only != sizeGroup, strings.Contains(string(page), marker("run")+run))
+			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), marker("run of size")+run))
+			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), "| **5 GB** | 810,000/s |"))
+		})
+	}
+}
+
 // Otherwise a table would keep its old figures below the date of a new run.
 func TestEveryMarkerHasATable(t *testing.T) {
-	written := map[string][]string{figuresFile: {marker("run")}} // page => markers
+	written := map[string][]string{figuresFile: {marker("run"), marker("run of size")}} // page => markers
 	for _, table := range copyPages(t, 1).Tables {
 		written[table.Page] = append(written[table.Page], marker(table.Name))
 	}

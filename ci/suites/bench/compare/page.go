@@ -15,7 +15,11 @@ func marker(name string) string { return "<!-- ci/bench: " + name + " -->\n" }
 
 // writePages replaces the tables that have a page, and the line about the run.
 func (r results) writePages(tables []table) error {
-	err := writeBetween(figuresFile, marker("run"), r.about()+"\n")
+	run := "run"
+	if tables[0].Group == sizeGroup {
+		run = "run of size"
+	}
+	err := writeBetween(figuresFile, marker(run), r.about()+"\n")
 	for _, t := range tables {
 		if t.Page != "" {
 			err = errors.Join(err, writeBetween(t.Page, marker(t.Name), r.markdown(t)))

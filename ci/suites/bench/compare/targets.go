@@ -50,7 +50,7 @@ func (r row) isAgainstEarlier() bool { return strings.Contains(string(r.Peer), "
 
 // names returns the values of --only that choose the table.
 func (t table) names() []string {
-	if t.Page != "" {
+	if t.Page != "" && t.Group != sizeGroup {
 		return []string{t.Group, t.Name, allPages}
 	}
 	return []string{t.Group, t.Name}
@@ -125,6 +125,9 @@ func (t targets) selected(o options) (targets, error) {
 	for _, table := range t.Tables {
 		names = append(names, table.names()...)
 		if o.only != "" && !slices.Contains(table.names(), o.only) {
+			continue
+		}
+		if o.only == "" && table.Group == sizeGroup && !o.smoke {
 			continue
 		}
 		var rows []row

@@ -15,6 +15,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
+const replicaProgram = "build/bin/eventbroker-replica"
+
 // A cluster is some servers and their replicas.
 type cluster struct {
 	*natstest.Cluster
@@ -27,15 +29,15 @@ func startServers(count int) (*cluster, error) {
 	return &cluster{Cluster: s}, err
 }
 
-// startCluster returns when a replica serves a broker with the capacity.
-func startCluster(servers, capacity int) (*cluster, error) {
+// startCluster returns when a replica serves a broker.
+func startCluster(servers int) (*cluster, error) {
 	c, err := startServers(servers)
 	if err != nil {
 		return nil, err
 	}
 	var b *event.Broker
 	if err = c.addReplica(topic); err == nil {
-		b, err = c.connect(capacity)
+		b, err = c.connect()
 	}
 	if err == nil {
 		err = b.Close()
@@ -48,8 +50,10 @@ func startCluster(servers, capacity int) (*cluster, error) {
 }
 
 // addReplica starts a replica for the name, and waits until it is ready.
-func (c *cluster) addReplica(name string) error {
-	cmd := exec.Command("build/bin/eventbroker-replica", "--server", c.URL(), "--name", name)
+func (c *cluster) addReplica(name string) error { return c.startReplica(replicaProgram, name) }
+
+func (c *cluster) startReplica(program, name string) error {
+	cmd := exec.Command(program, "--server", c.URL(), "--name", name)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	log, err := cmd.StderrPipe()
 	if err == nil {
@@ -78,9 +82,9 @@ func (c *cluster) replicaIDs() (pids []int) {
 	return pids
 }
 
-func (c *cluster) connect(capacity int) (*event.Broker, error) {
-	return natscluster.Connect(context.Background(), c.URL(), topic, capacity,
-		natscluster.Options{KafkaLimits: capacity > event.MaxCapacity, Timeout: patience})
+func (c *cluster) connect() (*event.Broker, error) {
+	return natscluster.Connect(context.Background(), c.URL(), topic, event.MaxCapacity,
+		natscluster.Options{Timeout: patience})
 }
 
 func (c *cluster) killReplicas() {

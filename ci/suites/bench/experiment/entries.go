@@ -19,7 +19,7 @@ import (
 //	backlog   while the service works on a backlog
 //	idle      from a send to an idle service, until the service waits again
 func entries(workers int) (_ figures, err error) {
-	c, err := startCluster(1, event.MaxCapacity)
+	c, err := startCluster(1)
 	if err != nil {
 		return nil, err
 	}
@@ -42,12 +42,12 @@ func entries(workers int) (_ figures, err error) {
 		}
 		return float64(stream.CachedInfo().State.LastSeq)
 	}
-	sender, err := c.connect(event.MaxCapacity)
+	sender, err := c.connect()
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, sender.Close()) }()
-	worker, err := c.connect(event.MaxCapacity)
+	worker, err := c.connect()
 	if err != nil {
 		return nil, err
 	}

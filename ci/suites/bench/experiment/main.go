@@ -15,7 +15,12 @@
 //	history RECORDS                what a history of so many records costs in a file; see history.go
 //	search PARTITIONS RECORDS      CPU for a seek by time in such a history
 //	trimmed RECORDS                the size of a file whose history is limited to so many records
-//	replica RECORDS                the cost of RECORDS records in a cluster; see replica.go
+//	replica VERSION RECORDS        the cost of so many records of 1 kB in a cluster; see replica.go, also for the next
+//	moved today RECORDS            memory and time of copy from a file, and of backup
+//	single VERSION RECORDS         time and the longest call, while the backlog fits the cache
+//	batches VERSION RECORDS        the same with batches
+//	lagging VERSION RECORDS        the bytes that a replica fetches for 20 groups
+//	converted COMMIT RECORDS       memory and the longest call, while the records of a release move into pages
 //	names COUNT                    time and CPU for a record, with COUNT names on three servers; see names.go
 //	slow HOME                      time and ideal for a record; see keys.go
 //	failing N CAPACITY             time for a record if N of 1,000 records fail
@@ -23,6 +28,7 @@
 //	delayed HOME RECORDS           the same
 //
 // A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
+// A VERSION is today, jetstream for a plain stream, or a commit that ci/bench has built.
 package main
 
 import (
@@ -112,8 +118,8 @@ func experiment(path string, args []string) (figures, error) {
 			return search(path, count, scaled(n))
 		case len(args) == 2 && args[0] == "trimmed":
 			return trimmed(path, scaled(n))
-		case len(args) == 2 && args[0] == "replica":
-			return replica(scaled(n))
+		case len(args) == 3 && siteExperiments[args[0]] != nil:
+			return onSite(path, args[0], args[1], scaled(n))
 		case len(args) == 2 && args[0] == "names":
 			return names(n)
 		case len(args) == 3 && (args[0] == "hot" || args[0] == "delayed"):

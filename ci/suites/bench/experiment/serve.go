@@ -146,7 +146,7 @@ func startPlace(path, home string, durable bool) (place string, stop func(), _ e
 		}
 		return c.URL(), c.stop, nil
 	case "cluster":
-		c, err := startCluster(3, 1000)
+		c, err := startCluster(3)
 		if err != nil {
 			return "", nil, err
 		}
