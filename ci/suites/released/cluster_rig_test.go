@@ -4,15 +4,20 @@ package released_test
 
 import (
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/nats-io/nats.go"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
+
+// healedFault matches the log lines of faults that a replica survives, so that clients may not notice them.
+var healedFault = regexp.MustCompile("(another replica has stored another state|the servers have lost a page).*")
 
 // A clusterRig has the processes of one test.
 type clusterRig struct {
@@ -26,7 +31,9 @@ func (r *clusterRig) start(args ...string) *natstest.Process {
 	p := &natstest.Process{Args: args, Log: filepath.Join(r.t.TempDir(), "log")}
 	require.NoError(r.t, p.Start())
 	r.t.Cleanup(func() {
-		if p.Kill(); r.t.Failed() {
+		p.Kill()
+		assert.Empty(r.t, healedFault.FindString(p.WholeOutput()))
+		if r.t.Failed() {
 			r.t.Logf("%s\n%s", p.Args, p.Output())
 		}
 	})

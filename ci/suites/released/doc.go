@@ -12,6 +12,7 @@
 //   - Its case files, Go adapter and JSON report work with today's conform.
 //   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.
 //   - Its replica and clients hand over under load to this version, and with ci/released --all to a made-up next level.
+//     A backlog of d0a62878 moves into pages meanwhile, and a new replica delivers all of it.
 //   - The samples in testdata equal their first committed version. TestFileLevels lets this version and a made-up next
 //     level share a file, and with ci/released --all the next level opens the samples. An idle worker of the last release
 //     goes on beside this version, until that raises the file's level; then the worker ends with a clear error.

@@ -3,6 +3,8 @@
 //	client URL fill        makes records, groups and dead letters in both brokers
 //	client URL dump        prints the state that fill has made
 //	client URL load TOPIC  sends and handles numbered records until SIGTERM; fails if one is lost or repeated
+//	client URL stock       sends a backlog
+//	client URL drain       takes that backlog; fails unless each record comes once, intact and in order
 package main
 
 import (
@@ -12,6 +14,7 @@ import (
 	"os"
 	"os/signal"
 	"strconv"
+	"strings"
 	"syscall"
 	"time"
 
@@ -34,6 +37,10 @@ func main() {
 		dump(b, m)
 	case "load":
 		load(b, os.Args[3])
+	case "stock":
+		stock(b)
+	case "drain":
+		drain(b)
 	}
 	_, _ = b.Close(), m.Close()
 }
@@ -109,6 +116,44 @@ func load(b *event.Broker, topic string) {
 	}
 	if service.Drain(ctx); handled != sent {
 		log.Fatalf("%d records were sent, but %d handled", sent, handled)
+	}
+}
+
+const stockPartitions, stockOffsets = 8, 100
+
+func stockPayload(partition int, offset int64) string {
+	return strings.Repeat(fmt.Sprintf("stock%d-%02d ", partition, offset), 50)
+}
+
+func stock(b *event.Broker) {
+	must(b.Create("stock", stockPartitions))
+	must(b.Join("stock", "g", "m"))
+	for offset := range int64(stockOffsets) {
+		var messages []event.Message
+		for p := range stockPartitions {
+			messages = append(messages, event.Message{Partition: p, Payload: stockPayload(p, offset)})
+		}
+		must(b.PublishMany("stock", messages))
+	}
+}
+
+func drain(b *event.Broker) {
+	c := must(must(b.Topic("stock")).Join("g", "m"))
+	for offset := range int64(stockOffsets) {
+		var taken []event.Position
+		for _, r := range must(c.Poll(stockPartitions)) {
+			if r.Offset != offset || r.Payload != stockPayload(r.Partition, offset) {
+				log.Fatalf("offset %d was delivered as %+v", offset, r)
+			}
+			taken = append(taken, event.Position{Partition: r.Partition, Offset: offset})
+		}
+		if len(taken) != stockPartitions {
+			log.Fatalf("offset %d is in only %d partitions", offset, len(taken))
+		}
+		must(c.AckMany(taken))
+	}
+	if extra := must(c.Poll(1)); len(extra) > 0 {
+		log.Fatalf("a record was repeated: %+v", extra)
 	}
 }
 
