@@ -12,8 +12,9 @@ source "$root/ci/lib/windows.sh"
 # All other chance is new in each run.
 chance_steps() {
     local mode
-    "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster only_tables with_rounds 1 -skip '^TestWorkers' ./ci/suites/outage
+    "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster only_tables with_rounds 1 -skip '^Test(Workers|Backlog)' ./ci/suites/outage
     "$1" 5 cluster "kit cluster" "Cluster: 80 replacements, and a killer" with_cluster with_rounds 1 -run '^TestWorkers' ./ci/suites/outage
+    "$1" 1 cluster "kit cluster" "Cluster: a backlog in pages, 200 kills" figures 4 with_cluster with_rounds 2 -run '^TestBacklog' ./ci/suites/outage
     "$1" 10 cluster "kit cluster" "Cluster: ids, 100 kills" with_cluster crashes 1 -run Pipeline_OnACluster
     "$1" 10 cluster "kit cluster" "Cluster: history, 100 kills" with_cluster crashes 1 -run History_OnACluster
     "$1" 3 cluster "kit cluster" "Cluster: backups and copies" with_cluster with_rounds 1 ./broker/admin/transfer
@@ -93,7 +94,7 @@ histories() { seeded check --save "$build/failed-histories" --histories "$@"; } 
 # These run a command with the event broker's file in another configuration.
 on_disk() { TMPDIR=$build "$@"; }
 with_portable_locks() { EVENTBROKER_TEST_FILE=portable "$@"; }
-with_small_blocks() { EVENTBROKER_TEST_FILE=small "$@"; }
+with_small_blocks() { EVENTBROKER_TEST_FILE=small CONFORM_SMALL_BLOCKS=1 "$@"; }
 with_sync_sends() { CONFORM_SYNC_SENDS=1 "$@"; }
 
 # No case asks for more than 200 rounds, so a release runs these 20 times.

@@ -6,6 +6,11 @@
 // linearizable. Meanwhile a ledger checks that numbered records reach waiting consumers and a
 // service with prefetch exactly once. At the end the replicas must have the same state.
 //
+// The replicas have tiny blocks. A test fails if a replica logs that it differs from another or misses a page.
+//
+// TestBacklog_SurvivesKills keeps a backlog in pages, and kills replicas and servers at each step of storing, fetching
+// and deleting them, and during backups. It checks each record of two groups, and of each restored backup.
+//
 // The tests named TestWorkers replace worker processes under load, and let a record kill or stop them,
 // also while they have records ahead.
 //

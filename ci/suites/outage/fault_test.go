@@ -97,15 +97,15 @@ func cutConnections(r *rig, _ victim) func() {
 	return nil
 }
 
-// stream returns the number of the server that leads a log, and the position of the earliest entry.
+// stream returns the number of the server that leads a stream, and the position of the earliest entry.
 func (r *rig) stream(name string) (leader, earliest int) {
 	var info jetstream.StreamInfo
 	r.await(func() error {
-		if err := r.request("$JS.API.STREAM.INFO.EB_"+name, &info); err != nil {
+		if err := r.request("$JS.API.STREAM.INFO."+name, &info); err != nil {
 			return err
 		}
 		if leader = slices.IndexFunc(r.Servers, func(s *natstest.Server) bool { return info.Cluster != nil && s.Name == info.Cluster.Leader }); leader < 0 {
-			return errors.New("the log has no leader")
+			return errors.New("the stream has no leader")
 		}
 		return nil
 	})

@@ -45,7 +45,7 @@ func (r *rig) endure(faults []fault) {
 		hits, first := 0, r.seed
 		for hits < cmp.Or(rounds(r.t)*f.long, f.short) {
 			require.Less(r.t, len(waits), 50*(hits+1), "%s hits no calls", f.name)
-			leader, _ := r.stream(historyLog)
+			leader, _ := r.stream("EB_" + historyLog)
 			wait, hit := r.survive(f, victim{(leader + hits) % servers, hits % replicas, hits % processes}, l)
 			waits = append(waits, wait)
 			if hit {
@@ -59,7 +59,7 @@ func (r *rig) endure(faults []fault) {
 	}
 	l.finish()
 	r.await(func() error {
-		_, earliest := r.stream(historyLog)
+		_, earliest := r.stream("EB_" + historyLog)
 		return expect(earliest > 1, "no snapshot has shortened the log")
 	})
 	r.awaitReplicas(func(a, b natscluster.ReplicaStatus) bool { return a.Status == b.Status })

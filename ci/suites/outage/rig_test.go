@@ -8,6 +8,7 @@ import (
 	"net/rpc"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -33,6 +34,12 @@ const historyLog, ledgerLog = "histories", "ledger"
 
 var logs = []string{historyLog, ledgerLog}
 
+// tinyBlocks is a value of --snapshot-bytes with which even a few records are in pages.
+const tinyBlocks = "2048"
+
+// healedFault matches the log lines of faults that a replica survives, so that clients may not notice them.
+var healedFault = regexp.MustCompile("(another replica has stored another state|the servers have lost a page).*")
+
 // A rig has all processes of a test.
 type rig struct {
 	*natstest.Cluster
@@ -42,6 +49,8 @@ type rig struct {
 	remotes  [processes]*rpc.Client
 	seed     uint64 // of the last history
 	unknown  uint64 // histories that the judge could not decide in time
+
+	losesPages bool // the test causes a healedFault
 }
 
 func newRig(t *testing.T, o natstest.Options) *rig {
@@ -52,7 +61,7 @@ func newRig(t *testing.T, o natstest.Options) *rig {
 	}
 	for i := range r.replicas {
 		for _, name := range logs {
-			r.replicas[i] = append(r.replicas[i], r.start(replicaProgram(t), "--server", r.URL(), "--name", name, "--snapshot-bytes", "16384"))
+			r.replicas[i] = append(r.replicas[i], r.start(replicaProgram(t), "--server", r.URL(), "--name", name, "--snapshot-bytes", tinyBlocks))
 		}
 	}
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{}) // the kernel chooses a name
@@ -82,11 +91,14 @@ func (r *rig) start(args ...string) *natstest.Process {
 	return p
 }
 
-// cleanUp kills the process at the end of the test, and shows its output after a failure.
+// cleanUp kills the process at the end of the test, checks its output, and shows it after a failure.
 func (r *rig) cleanUp(p *natstest.Process) {
 	r.t.Cleanup(func() {
 		wasRunning := p.Running()
 		p.Kill()
+		if !r.losesPages {
+			assert.Empty(r.t, healedFault.FindString(p.WholeOutput()))
+		}
 		if r.t.Failed() {
 			r.t.Logf("%s\nwas running: %t; exit code %d\n%s", p.Args, wasRunning, p.ExitCode(), p.Output())
 		}

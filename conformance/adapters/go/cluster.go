@@ -18,8 +18,8 @@ import (
 
 const clusterName = "corpus"
 
-// run starts the servers and a replica, which all cases share.
-func run() error {
+// run starts the servers and replicas, which all cases share.
+func run() (err error) {
 	count := flag.Int("servers", 1, "number of NATS servers; each has a copy of the log")
 	flag.Parse()
 	servers, err := natstest.Start(*count, natstest.Options{})
@@ -27,18 +27,23 @@ func run() error {
 		return err
 	}
 	defer servers.Stop()
-	replica, err := natscluster.StartReplica(context.Background(), servers.URL(), clusterName, natscluster.ReplicaOptions{Copies: *count})
+	replicas, err := startReplicas(servers.URL(), *count)
 	if err != nil {
 		return err
 	}
+	defer func() {
+		for _, replica := range replicas {
+			err = errors.Join(err, replica.Close())
+		}
+	}()
 	if flag.NArg() > 0 {
-		return errors.Join(proxy(servers.URL(), flag.Args()), replica.Close())
+		return proxy(servers.URL(), flag.Args())
 	}
 	offered := offer{fmt.Sprint("cluster-r", *count), unmodelled(), map[string]any{
 		"event":   connector(servers.URL(), natscluster.Connect, eventSystem),
 		"message": connector(servers.URL(), natscluster.ConnectMessage, func(b *message.Broker) system { return system{operations: messageOperations(b)} }),
 	}, fromAt(eventSystem)}
-	return errors.Join(serve(os.Stdin, os.Stdout, inCluster(servers.URL(), offered.answer)), replica.Close())
+	return serve(os.Stdin, os.Stdout, inCluster(servers.URL(), offered.answer))
 }
 
 // proxy runs the adapter of another language, which connects to the url, and passes requests and answers on.
@@ -66,7 +71,11 @@ func inCluster(url string, answer func(request object) (object, error)) func(obj
 			}
 			setHome(arguments, url+"/"+clusterName)
 		}
-		return answer(request)
+		response, err := answer(request)
+		if err == nil && smallBlocks {
+			err = compareReplicas(url)
+		}
+		return response, err
 	}
 }
 

@@ -7,7 +7,8 @@
 // to them; if a command follows its flags, that adapter connects instead. The tag keeps NATS out of adapter-go.
 //
 // With CONFORM_PREFETCH=1, each service has prefetch, unless its case sets that option. With CONFORM_SYNC_SENDS=1, each
-// connection to a file has sync for sends. Both also apply to the adapter that follows.
+// connection to a file has sync for sends. Both also apply to the adapter that follows. With CONFORM_SMALL_BLOCKS=1, a
+// cluster has tiny blocks and two replicas, which must agree at each stored checkpoint and after each case.
 package main
 
 import (
