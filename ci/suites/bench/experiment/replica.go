@@ -64,6 +64,7 @@ func lagging(s *site, records int) {
 // converted fills a release, and upgrades the replica. Today's command then raises the level, while the release's
 // client measures its calls until all records are in pages.
 func converted(s *site, records int) {
+	records = max(records, 20_000) // a smaller broker needs no checkpoint yet
 	release := s.version
 	s.load("send", records)
 	s.version = today
