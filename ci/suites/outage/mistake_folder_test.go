@@ -6,12 +6,13 @@ import (
 	"context"
 	"errors"
 	"os"
+	"strconv"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
-	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/require"
 )
 
@@ -133,27 +134,69 @@ func (s site) idleService() *event.Service {
 
 func TestMistake_DeletedSnapshots(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, 1, natstest.Options{})
-	first := s.replica("--snapshot-bytes", "1")
-	b, js, published := s.client(), s.operator(), 0
-	state := func() jetstream.StreamState {
-		stream, err := js.Stream(t.Context(), "EB_orders")
-		require.NoError(t, err)
-		return stream.CachedInfo().State
-	}
-	publishUntilDropped := func(position uint64) {
-		s.await(func() error {
-			s.publish(b, published, published+1)
-			published++
-			return expect(state().FirstSeq > position, "no snapshot replaces the log's beginning")
-		})
-	}
-	publishUntilDropped(1)
-	require.NoError(t, js.DeleteStream(t.Context(), "EBS_orders"))
-	s.requireExit(s.launch("--create"), 0, "the snapshots are missing")
+	together(t, map[string]func(*testing.T){
+		"a running replica has all messages": func(t *testing.T) {
+			s := newSite(t, 1, natstest.Options{})
+			first := s.replica("--snapshot-bytes", "1")
+			b, err := natscluster.ConnectMessage(t.Context(), s.URL(), "orders", 1, natscluster.Options{Timeout: patience})
+			require.NoError(t, err)
+			defer func() { _ = b.Close() }()
+			_, err = b.CreateTopic("t")
+			require.NoError(t, err)
+			published := 0
+			publish := func() {
+				_, err := b.Publish("t", strconv.Itoa(published))
+				require.NoError(t, err)
+				published++
+			}
+			s.repeatUntilLogIsCut(publish)
+			s.deleteSnapshots()
 
-	publishUntilDropped(state().LastSeq) // the running replica fills the new stream
-	first.Kill()
-	s.replica("--no-create")
-	s.requireNumbers(published)
+			s.repeatUntilLogIsCut(publish) // the running replica fills the new stream
+			first.Kill()
+			s.replica("--no-create")
+			for _, want := range append(numbers(published), "") {
+				d, _, err := b.Poll("t", "g")
+				require.NoError(t, err)
+				require.Equal(t, want, d.Payload)
+				if want != "" {
+					_, err = b.Ack("t", "g", d.Offset, d.Attempt)
+					require.NoError(t, err)
+				}
+			}
+		},
+		"a new replica does not start without the pages": func(t *testing.T) {
+			skipInShortForm(t) // it first waits half a minute for a snapshot
+			s := newSite(t, 1, natstest.Options{})
+			first := s.replica("--snapshot-bytes", "1")
+			b := s.client()
+			published := 0
+			s.repeatUntilLogIsCut(func() {
+				s.publish(b, published, published+1)
+				published++
+			})
+			require.NoError(t, b.Close())
+			first.Kill()
+			s.deleteSnapshots()
+			s.requireRefusal("entries are missing", "--no-create")
+		},
+	})
+}
+
+// repeatUntilLogIsCut repeats a call until snapshots have replaced all entries so far.
+func (s site) repeatUntilLogIsCut(call func()) {
+	log, err := s.operator().Stream(s.t.Context(), "EB_orders")
+	require.NoError(s.t, err)
+	last := log.CachedInfo().State.LastSeq
+	s.await(func() error {
+		call()
+		info, err := log.Info(s.t.Context())
+		require.NoError(s.t, err)
+		return expect(info.State.FirstSeq > last, "no snapshot replaces the log's beginning")
+	})
+}
+
+func (s site) deleteSnapshots() {
+	require.NoError(s.t, s.operator().DeleteStream(s.t.Context(), "EBS_orders"))
+	s.requireExit(s.launch("--create"), 0, "the snapshots are missing")
 }

@@ -49,8 +49,6 @@ type rig struct {
 	remotes  [processes]*rpc.Client
 	seed     uint64 // of the last history
 	unknown  uint64 // histories that the judge could not decide in time
-
-	losesPages bool // the test causes a healedFault
 }
 
 func newRig(t *testing.T, o natstest.Options) *rig {
@@ -96,9 +94,7 @@ func (r *rig) cleanUp(p *natstest.Process) {
 	r.t.Cleanup(func() {
 		wasRunning := p.Running()
 		p.Kill()
-		if !r.losesPages {
-			assert.Empty(r.t, healedFault.FindString(p.WholeOutput()))
-		}
+		assert.Empty(r.t, healedFault.FindString(p.WholeOutput()))
 		if r.t.Failed() {
 			r.t.Logf("%s\nwas running: %t; exit code %d\n%s", p.Args, wasRunning, p.ExitCode(), p.Output())
 		}

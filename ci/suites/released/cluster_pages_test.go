@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/stretchr/testify/require"
@@ -20,12 +19,35 @@ const (
 	stockRecords     = 800 // of testdata/client
 )
 
-func TestCluster_BacklogMovesIntoPages(t *testing.T) {
+func TestCluster_Pages(t *testing.T) {
 	t.Parallel()
 	releases := releaseTrees(t)
 	old := buildCluster(t, releases[slices.Index(releaseNames(t), lastWithoutPages)])
 	today := buildCluster(t, todaysTree(t))
-	r := newClusterRig(t)
+	t.Run("conversion", func(t *testing.T) { newClusterRig(t).convert(old, today) })
+	t.Run("deleted snapshots", func(t *testing.T) { newClusterRig(t).replaceSnapshots(old, today) })
+}
+
+// replaceSnapshots requires that a running replica has all records as long as only old clients have connected.
+func (r *clusterRig) replaceSnapshots(old, today clusterPrograms) {
+	first := r.replica(today)
+	r.output(old, "fill")
+	want := r.output(old, "dump")
+	r.load(old, "a")
+	r.awaitSnapshots()
+	js, disconnect := r.operator()
+	defer disconnect()
+	require.NoError(r.t, js.DeleteStream("EBS_shop"))
+	require.Zero(r.t, r.exitCode(r.start(today.replica, "--server", r.servers.URL(), "--name", "shop", "--create")))
+	r.awaitSnapshots()
+	first.Kill()
+	r.replica(today)
+	require.Equal(r.t, want, r.output(old, "dump"))
+	r.stop(r.clients[0])
+}
+
+// convert upgrades the replicas of a backlog, which then moves into pages while an old client goes on.
+func (r *clusterRig) convert(old, today clusterPrograms) {
 	replicas := []*natstest.Process{r.replica(old), r.replica(old)}
 	r.output(old, "fill")
 	r.output(old, "stock")
@@ -36,29 +58,26 @@ func TestCluster_BacklogMovesIntoPages(t *testing.T) {
 		r.stop(replaced)
 		r.awaitProgress()
 	}
-	require.Zero(t, r.stockInPages(), "the way back must stay open until a new client connects")
+	require.Zero(r.t, r.stockInPages(), "the way back must stay open until a new client connects")
 
-	require.Equal(t, want, r.output(today, "dump"))
+	require.Equal(r.t, want, r.output(today, "dump"))
 	r.await("the backlog in pages", func() bool { return r.stockInPages() == stockRecords })
 	r.awaitSnapshots()
 	for _, replica := range replicas {
-		require.True(t, replica.Running())
+		require.True(r.t, replica.Running())
 		replica.Kill()
 	}
 	r.replica(today)
 	r.awaitProgress()
-	require.Equal(t, want, r.output(old, "dump"))
+	require.Equal(r.t, want, r.output(old, "dump"))
 	r.output(old, "drain")
 	r.stop(r.clients[0])
 }
 
 // stockInPages returns how many records of the client's command stock are in pages.
 func (r *clusterRig) stockInPages() int {
-	conn, err := nats.Connect(r.servers.URL(), nats.Timeout(time.Minute))
-	require.NoError(r.t, err)
-	defer conn.Close()
-	js, err := conn.JetStream(nats.MaxWait(time.Minute))
-	require.NoError(r.t, err)
+	js, disconnect := r.operator()
+	defer disconnect()
 	info, err := js.StreamInfo("EBS_shop", &nats.StreamInfoRequest{SubjectsFilter: ">"})
 	require.NoError(r.t, err)
 	record := regexp.MustCompile(`stock\d-\d\d`)

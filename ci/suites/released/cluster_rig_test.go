@@ -100,12 +100,17 @@ func (r *clusterRig) awaitSnapshots() {
 
 func (r *clusterRig) firstEntry() uint64 { return r.logState().FirstSeq }
 
-func (r *clusterRig) logState() nats.StreamState {
+func (r *clusterRig) operator() (_ nats.JetStreamContext, disconnect func()) {
 	conn, err := nats.Connect(r.servers.URL(), nats.Timeout(time.Minute))
 	require.NoError(r.t, err)
-	defer conn.Close()
 	js, err := conn.JetStream(nats.MaxWait(time.Minute))
 	require.NoError(r.t, err)
+	return js, conn.Close
+}
+
+func (r *clusterRig) logState() nats.StreamState {
+	js, disconnect := r.operator()
+	defer disconnect()
 	info, err := js.StreamInfo("EB_shop")
 	require.NoError(r.t, err)
 	return info.State
