@@ -4,12 +4,16 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"log/slog"
 	"os"
 	"regexp"
 	"time"
 
+	"github.com/nats-io/nats.go"
+
+	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 )
 
@@ -50,18 +54,36 @@ func startReplicas(url string, copies int) (replicas []*natscluster.Replica, _ e
 
 // compareReplicas waits until both replicas are at the same position, and fails unless their states are equal there.
 func compareReplicas(url string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	for {
-		all, err := natscluster.Status(ctx, url, clusterName, natscluster.Security{})
-		switch {
-		case err != nil:
-			return fmt.Errorf("compare the replicas: %w", err)
-		case len(all) != 2 || all[0].Position != all[1].Position:
-		case all[0].Status != all[1].Status:
-			return fmt.Errorf("the replicas differ: %+v", all)
-		default:
-			return nil
+	inbox := nats.CustomInboxPrefix("eventbroker."+clusterName+".answer")
+	conn, err := nats.Connect(url, nats.Timeout(time.Minute), inbox)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	for { // the kit limits the time of a case
+		both, err := askReplicas(conn)
+		if err != nil || both[0] == both[1] {
+			return err
+		}
+		if both[0].Position == both[1].Position {
+			return fmt.Errorf("the replicas differ: %+v", both)
 		}
 	}
+}
+
+// askReplicas is faster than [natscluster.Status], which waits a quarter of a second for further replicas.
+func askReplicas(conn *nats.Conn) (both [2]cluster.Status, _ error) {
+	answers, err := conn.SubscribeSync(conn.NewInbox())
+	if err == nil {
+		err = conn.PublishRequest("eventbroker."+clusterName+".status", answers.Subject, nil)
+	}
+	for i := 0; i < len(both) && err == nil; {
+		var m *nats.Msg
+		m, err = answers.NextMsg(time.Minute)
+		if err == nil && len(m.Data) > 0 { // an empty message only promises the answer
+			err = json.Unmarshal(m.Data, &both[i])
+			i++
+		}
+	}
+	return both, err
 }
