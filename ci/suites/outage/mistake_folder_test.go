@@ -135,6 +135,24 @@ func (s site) idleService() *event.Service {
 func TestMistake_DeletedSnapshots(t *testing.T) {
 	t.Parallel()
 	together(t, map[string]func(*testing.T){
+		"a running replica has the records in its cache": func(t *testing.T) {
+			s := newSite(t, 1, natstest.Options{})
+			first := s.replica("--snapshot-bytes", "4096")
+			b := s.client()
+			call := func() {
+				_, err := b.Create("t", 2)
+				require.NoError(t, err)
+			}
+			s.publish(b, 0, 50)
+			s.repeatUntilLogIsCut(call)
+			s.deleteSnapshots()
+
+			s.publish(b, 50, 100)
+			s.repeatUntilLogIsCut(call) // the running replica fills the new stream
+			first.Kill()
+			s.replica("--no-create")
+			s.requireNumbers(100)
+		},
 		"a running replica has all messages": func(t *testing.T) {
 			s := newSite(t, 1, natstest.Options{})
 			first := s.replica("--snapshot-bytes", "1")
