@@ -54,7 +54,7 @@ func startReplicas(url string, copies int) (replicas []*natscluster.Replica, _ e
 
 // compareReplicas waits until both replicas are at the same position, and fails unless their states are equal there.
 func compareReplicas(url string) error {
-	inbox := nats.CustomInboxPrefix("eventbroker."+clusterName+".answer")
+	inbox := nats.CustomInboxPrefix("eventbroker." + clusterName + ".answer")
 	conn, err := nats.Connect(url, nats.Timeout(time.Minute), inbox)
 	if err != nil {
 		return err

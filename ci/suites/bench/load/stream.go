@@ -1,7 +1,7 @@
 package main
 
 import (
-	"log"
+	"errors"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -54,7 +54,7 @@ func (s *stream) take(count int) (payloads []string) {
 	}
 	check(batch.Error())
 	if len(payloads) == 0 {
-		log.Fatal("records are missing")
+		check(errors.New("records are missing"))
 	}
 	return payloads
 }
