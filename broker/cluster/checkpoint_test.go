@@ -27,7 +27,8 @@ func pagedSums(t *testing.T, steps []step) []uint64 {
 		requests := must(decodeBatch(codec.Latest, next.Data)).Requests
 		require.Equal(t, running.apply(next.Entry, requests), started.apply(next.Entry, requests), "entry %d", i+1)
 		if m := started.paged(); m != nil {
-			must(event.NewRemote(machineQuerier{machine: m, now: next.Time}, started.Settings["event"].Limits).InspectAll())
+			limits := started.Settings["event"].Limits
+			must(event.NewRemote(machineQuerier{machine: m, now: next.Time}, limits).InspectAll())
 		}
 		isDue := i%17 == 0 && running.level >= pagesLevel
 		if isDue {

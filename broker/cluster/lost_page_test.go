@@ -122,7 +122,7 @@ func TestLostPage_OfEachKind(t *testing.T) {
 				count = len(ids)
 				restore := w.losePage(ids[i])
 				var once sync.Once
-				w.pages.before.Store(new(func(string) error {
+				w.pages.before.Store(new(func(string) error { //nolint:unparam // other tests refuse requests
 					if authorDies && !w.replicas[0].Load().Healthy() {
 						once.Do(func() { go w.restart(0) })
 					}
@@ -163,7 +163,7 @@ func inPagedTopic(t *testing.T, test func(*testing.T, *world, *event.Broker)) {
 		w.snapshotBytes = 1 << 20
 		w.restartAll()
 		b := must(Connect(t.Context(), &fakeTransport{world: w}, 5, Options{}))
-		defer b.Close()
+		t.Cleanup(func() { _ = b.Close() })
 		publishNumbered(b, 5)
 		w.checkpoint(64)
 		time.Sleep(time.Second)
@@ -224,7 +224,7 @@ func TestLostPage_AtTheEndOfALease(t *testing.T) {
 		for crash := range 2 { // the second makes a dead letter
 			link := &fakeTransport{world: w}
 			worker := must(ConnectExisting(t.Context(), link, Options{}))
-			defer worker.Close()
+			t.Cleanup(func() { _ = worker.Close() })
 			must(worker.JoinWith("t", "g", "m", event.Rules{MaxAttempts: 1}))
 			require.Len(t, must(nextOf(worker, 1)), 1)
 			w.checkpoint(64)

@@ -131,8 +131,9 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 		s.checkpoint(b.BlockSize)
 	}
 	if s.Pages != before {
-		r.noteSnapshot(r.snapshotSize+r.unsaved, s.records()) // its true size is known only when it is stored
-		if before == nil {                                    // the size of the whole snapshot would delay the next checkpoint
+		// Its true size is known only when it is stored.
+		r.noteSnapshot(r.snapshotSize+r.unsaved, s.records())
+		if before == nil { // the size of the whole snapshot would delay the next checkpoint
 			r.snapshotSize = 0
 		}
 		r.snapshotSize = max(r.snapshotSize, s.pagedSize)
@@ -207,7 +208,7 @@ func (r *Replica) hasGarbage() bool {
 	}
 	kept := s.Pages.Bytes
 	if s.unstored == nil { // otherwise only a smaller checkpoint helps, because it may fit a full server
-		// An unknown snapshot may be whole, or may precede a report. And only a known one shows which pages are left over.
+		// An unknown snapshot may be whole, or may precede a report. And a sweep needs a known one.
 		if older := r.index.Older; older.Through != 0 && s.tableOf(older) < 0 {
 			return true
 		}
