@@ -16,6 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
+	"github.com/nats-io/nats.go"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -33,7 +34,7 @@ var backlogGroups = map[string]event.Order{"partition": event.ByPartition, "key"
 // delivery comes from a page. All connections last through all faults.
 type backlog struct {
 	site
-	sent            atomic.Int64
+	sent, listed    atomic.Int64             // listed is the value of sent at the last snapshot
 	taken           map[string]*atomic.Int64 // by group; all but the records of the last call are acknowledged
 	sender, workers sync.WaitGroup
 	stopping, ended atomic.Bool // the sender is told to stop; it has stopped
@@ -69,6 +70,11 @@ func startBacklog(s site) *backlog {
 		c := l.join(l.open(s.as("client")+"/orders"), group)
 		l.workers.Go(func() { assert.NoError(s.t, l.work(c, taken), "group %s", group) })
 	}
+	conn, err := nats.Connect(s.URL(), nats.Timeout(patience), nats.MaxReconnects(-1))
+	require.NoError(s.t, err)
+	s.t.Cleanup(conn.Close)
+	_, err = conn.Subscribe("eventbroker.orders.snapshot.index", func(*nats.Msg) { l.listed.Store(l.sent.Load()) })
+	require.NoError(s.t, err)
 	l.sender.Go(func() { assert.NoError(s.t, l.send(b)) })
 	l.awaitProgress()
 	return l
@@ -114,6 +120,9 @@ func (l *backlog) send(b *event.Broker) error {
 		if now.sent-now.slowest > leastBacklog+8*backlogKeys {
 			time.Sleep(time.Millisecond)
 			continue
+		}
+		if now.sent-l.listed.Load() > 16*backlogKeys {
+			time.Sleep(200 * time.Millisecond) // otherwise tiny pages pile up in the replicas, and are never fetched
 		}
 		var records []event.ProducerRecord
 		for n := range int64(backlogKeys) {
