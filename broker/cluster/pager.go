@@ -171,7 +171,8 @@ func (r *Replica) blockSize() int64 {
 		e.Places, _ = m.Readers()
 		e.Bytes = m.Stored() + int64(r.snapshotSize)
 	}
-	return r.blockSizeFor(e)
+	// With a small SnapshotBytes, the pages of each checkpoint would otherwise take longer to store than the last ones.
+	return max(r.blockSizeFor(e), min(int64(r.unsaved)/64, pages.MaxBlock/8))
 }
 
 // blockSizeFor weighs two costs. Short blocks keep the cache small if there are many readers, and long blocks keep the
