@@ -26,14 +26,11 @@ type storedMessage struct {
 // getMessage reads a long message from the stream of snapshots. GetMsg of nats.go would give its Base64 to package
 // json, which takes longer than all else that a replica does with it.
 func (l *streamLog) getMessage(ctx context.Context, q messageQuery) (storedMessage, error) {
-	ctx, cancel := context.WithTimeout(ctx, storeTime)
-	defer cancel()
-	request, _ := json.Marshal(q) // numbers and strings never fail
-	reply, err := l.conn.RequestWithContext(ctx, jetstream.DefaultAPIPrefix+"STREAM.MSG.GET.EBS_"+l.name, request)
+	reply, err := l.ask(ctx, "MSG.GET", q)
 	if err != nil {
 		return storedMessage{}, err
 	}
-	m, err := parseMessage(reply.Data)
+	m, err := parseMessage(reply)
 	if err == nil {
 		l.progressed.Store(true)
 	}
@@ -66,4 +63,36 @@ func parseMessage(reply []byte) (m storedMessage, err error) {
 		return m, jetstream.ErrMsgNotFound
 	}
 	return m, answer.Error
+}
+
+// isListed reports whether the stream of snapshots has a message on the subject. It takes a fraction of the time of
+// countMessages, which makes two requests, and decodes the stream's configuration in each.
+func (l *streamLog) isListed(ctx context.Context, subject string) (bool, error) {
+	reply, err := l.ask(ctx, "INFO", map[string]string{"subjects_filter": subject})
+	if err != nil {
+		return false, err
+	}
+	var answer struct {
+		Error *jetstream.APIError
+		State struct{ Subjects map[string]uint64 }
+	}
+	if err := json.Unmarshal(reply, &answer); err != nil {
+		return false, err
+	}
+	if answer.Error != nil {
+		return false, answer.Error
+	}
+	return answer.State.Subjects[subject] > 0, nil
+}
+
+// ask makes a request of JetStream's API about the stream of snapshots.
+func (l *streamLog) ask(ctx context.Context, operation string, request any) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, storeTime)
+	defer cancel()
+	data, _ := json.Marshal(request) // numbers and strings never fail
+	reply, err := l.conn.RequestWithContext(ctx, jetstream.DefaultAPIPrefix+"STREAM."+operation+".EBS_"+l.name, data)
+	if err != nil {
+		return nil, err
+	}
+	return reply.Data, nil
 }

@@ -20,6 +20,12 @@ import (
 // block is the number of bytes that are written or allocated at once.
 const block = 64 << 10
 
+// The first sampleSize elements of a list show how many bytes to allocate for it, up to maxExpected.
+const (
+	sampleSize  = 8
+	maxExpected = 1 << 20
+)
+
 // Append appends the value, or the value that it points to. It leaves out fields of higher levels.
 func (l Level) Append(dst []byte, value any) []byte {
 	e := encoder{level: l}
@@ -113,7 +119,12 @@ func (e *encoder) append(b []byte, p *plan, value unsafe.Pointer) []byte {
 		case sliceKind:
 			slice := *(*[]byte)(at) // has the same address and length
 			b = appendNumber(b, int64(len(slice)))
+			start := len(b)
 			for i := range uintptr(len(slice)) {
+				if i == sampleSize && e.w == nil { // the small steps of append would copy a batch five times
+					expected := int64(len(b)-start) / sampleSize * int64(len(slice))
+					b = slices.Grow(b, int(min(expected, maxExpected)))
+				}
 				b = e.append(b, s.element, unsafe.Add(unsafe.Pointer(unsafe.SliceData(slice)), i*s.element.size))
 			}
 		case mapKind:
