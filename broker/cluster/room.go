@@ -315,8 +315,8 @@ func (r *Replica) moved() int64 {
 
 // mustHoldMoves reports whether workers move records faster than checkpoints free their old pages.
 func (r *Replica) mustHoldMoves() bool {
-	return r.state.FullAt != 0 && r.index.Newest.Sum != 0 && time.Since(r.heldAt) >= holdInterval &&
-		(r.isTooLarge || r.moved() >= r.wantedReserve()/4)
+	return r.state.FullAt != 0 && r.state.paged() != nil && r.index.Newest.Sum != 0 &&
+		time.Since(r.heldAt) >= holdInterval && (r.isTooLarge || r.moved() >= r.wantedReserve()/4)
 }
 
 func (r *Replica) orderRoomCheckpoint() {

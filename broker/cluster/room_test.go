@@ -467,3 +467,17 @@ func TestRoom_TheReserveFollowsTheUse(t *testing.T) {
 		assert.Less(t, q.pageBytes(reservePrefix), int64(40_000))
 	})
 }
+
+// The cluster has no event broker yet, and the first checkpoints fit.
+func TestRoom_AnUploadThatDoesNotFit(t *testing.T) {
+	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
+		a := uploadOf(q.longArchive())
+		q.limit.Store(3 << 20)
+		require.ErrorIs(t, q.importArchive(a, func(int64) error {
+			time.Sleep(time.Second)
+			return nil
+		}), broker.ErrDiskFull)
+		q.requireEmpty()
+		q.newWorkload().awaitRoom()
+	})
+}
