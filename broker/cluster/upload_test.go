@@ -248,3 +248,32 @@ func TestUpload_ReplicasRefuseMalformedData(t *testing.T) {
 		assert.Empty(t, w.export().Names())
 	})
 }
+
+// The repair must repeat the checkpoint on which the commit relies.
+func TestUpload_OutlastsTheRepairOfAnEarlierLoss(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b := w.connectRoomy()
+		publishNumbered(b, 20)
+		a := uploadOf(w.export())
+		w.checkpoint(64)
+		time.Sleep(time.Second)
+		w.losePageWith(numbered(0))
+		w.pages.before.Store(new(func(request string) error {
+			if request == "get" {
+				return nil
+			}
+			return errors.New("no answer")
+		}))
+		drainNumbered(t, b, 0, 1)
+		must(b.DeleteTopic("t"))
+		require.NoError(t, w.importArchive(a, unmetered))
+		must(b.Publish("t", 0, numbered(20)))
+		w.restartAll()
+		w.pages.before.Store(nil)
+		time.Sleep(3 * salvageDelay)
+		require.Contains(t, w.logged.String(), salvaged)
+		require.NoError(t, errorOf(b.Join("t", "g", "m")))
+		drainNumbered(t, b, 0, 21)
+		require.NoError(t, w.compareReplicas())
+	})
+}
