@@ -109,3 +109,35 @@ func TestMaxBytes_CannotBeAdded(t *testing.T) {
 		require.ErrorContains(t, errorOf(remote.SetMaxBytes(b, 1000)), "created without this limit")
 	})
 }
+
+// The repair undoes the acknowledgements, and so cannot tell which of the lower limits was accepted.
+func TestMaxBytes_ARepairKeepsTheClientsOfALowerLimit(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.snapshotBytes = 1 << 20
+		w.restartAll()
+		connect := func(limit int64) (*event.Broker, error) {
+			return Connect(t.Context(), &fakeTransport{world: w}, 9, withMaxBytes(limit))
+		}
+		first := must(connect(9000))
+		publishNumbered(first, 5)
+		w.checkpoint(64)
+		time.Sleep(time.Second)
+		require.Error(t, errorOf(connect(400)))
+		drainNumbered(t, first, 0, 4)
+		require.Error(t, errorOf(remote.SetMaxBytes(first, 10)))
+		require.Error(t, errorOf(connect(10)))
+		must(remote.SetMaxBytes(first, 400))
+		require.NoError(t, first.Close())
+		b := must(connect(400))
+		defer func() { _ = b.Close() }()
+		require.EqualValues(t, 5, must(b.Publish("t", 0, numbered(5))))
+
+		w.losePageWith(numbered(0))
+		w.restartAll()
+		time.Sleep(2 * salvageDelay)
+		require.Contains(t, w.logged.String(), salvaged)
+		require.Len(t, must(b.Peek("t", "", 0, 5, 1)), 1)
+		require.NoError(t, errorOf(b.Join("t", "g", "m")))
+		require.NoError(t, w.compareReplicas())
+	})
+}

@@ -14,6 +14,9 @@ var SetMaxBytes func(eventBroker any, limit int64) (LimitChange, error)
 type Resizable interface {
 	// MaxBytes returns the current limit, which is not a part of [Machine.Snapshot].
 	MaxBytes() int64
+	// PossibleMaxBytes returns the limits that it has refused since [Paged.OnlyAdd]. With the undone settlements, it
+	// may have accepted them, so clients may know them.
+	PossibleMaxBytes() []int64
 }
 
 // A Counter is a [Machine] that tells how its snapshot grows and shrinks.

@@ -18,6 +18,7 @@ type redoLog struct {
 	limits   broker.Limits // of that state
 	changes  []func()      // since that state
 	onlyAdds bool          // see [remote.Paged.OnlyAdd]
+	possible []int64       // see [remote.Resizable.PossibleMaxBytes]
 }
 
 func (m *stateMachine) ExpectDamage() {
@@ -34,6 +35,13 @@ func (m *stateMachine) OnlyAdd() {
 	m.redo.onlyAdds = true
 	m.core.SkipDeliveries()
 	m.restartRedo()
+}
+
+func (m *stateMachine) PossibleMaxBytes() []int64 {
+	if m.redo == nil {
+		return nil
+	}
+	return m.redo.possible
 }
 
 // restartRedo lets the redo log begin with the current state.
@@ -109,6 +117,9 @@ func (m *stateMachine) applyAddition(call core.Call, data []byte) {
 	op := protocol.Find(c.Op, call.Level)
 	if op == protocol.SetMaxBytes { // it must see the true limit
 		m.insist(call, func(call core.Call) { m.applyCall(call, data) })
+		if 0 < c.Offset && c.Offset < m.MaxBytes() {
+			m.redo.possible = append(m.redo.possible, c.Offset)
+		}
 		return
 	}
 	// Later sends may need the topic that replaces a deleted one. A group stays, because
