@@ -74,6 +74,9 @@ func (s *state) export(client codec.Level, cache *pages.Cache) snapshot {
 	if level < s.level { // a backup needs no other metadata
 		copied.level = level
 		copied.meta = metadata{Time: s.Time, Settings: copied.meta.Settings, Sessions: copied.meta.Sessions}
+		for _, c := range copied.meta.Sessions {
+			*c = session{ID: c.ID, System: c.System, Lease: c.Lease, Absent: c.Absent}
+		}
 	}
 	return copied
 }

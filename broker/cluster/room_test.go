@@ -16,6 +16,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -479,5 +480,20 @@ func TestRoom_AnUploadThatDoesNotFit(t *testing.T) {
 		}), broker.ErrDiskFull)
 		q.requireEmpty()
 		q.newWorkload().awaitRoom()
+	})
+}
+
+func TestRoom_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
+	inQuota(t, 500_000, func(t *testing.T, q *quota) {
+		b := &workload{Broker: q.connectRoomy(), t: t, size: 1000} // a member would need the latest level
+		must(b.Create("t", 1))
+		b.fill()
+		h := hello{System: "event", Lease: defaultLease, Existing: true}
+		sender := &requestSender{transport: &fakeTransport{world: q.world}, level: codec.Latest, hello: h}
+		require.NoError(t, sender.open(t.Context()))
+		calls := codec.Latest.Append(nil, [][]byte{codec.Latest.Append(nil, "publish")})
+		must(sender.repeat(t.Context(), sender.next(partRequest, calls), false))
+		old := &requestSender{transport: sender.transport, level: pagesLevel - 1}
+		require.NoError(t, old.query(t.Context(), query{}, time.Minute, io.Discard))
 	})
 }
