@@ -63,7 +63,10 @@ func (s *state) withoutSends(level codec.Level, r request) request {
 	if c == nil || r.Number > c.Number+1 || r.Kind != partRequest && r.Kind != callsRequest {
 		return r
 	}
-	if r.Number <= c.Number || c.IsCut { // the state ignores the data
+	if r.Number <= c.Number { // it counts if a recovery drops its first entry; the client then repeats the calls
+		return cutRequest(level, r, nil)
+	}
+	if c.IsCut { // the state ignores the data
 		r.Data = nil
 		return r
 	}
@@ -72,12 +75,18 @@ func (s *state) withoutSends(level codec.Level, r request) request {
 		head = c.Parts[:min(len(c.Parts), maxPart)]
 	}
 	if calls := markSends(s.machines[c.System], head); len(calls) > 0 {
-		r.Data = level.Append(nil, calls)
-		if r.Kind == partRequest {
-			r.Kind = cutPartRequest
-		} else {
-			r.Kind = cutCallsRequest
-		}
+		return cutRequest(level, r, calls)
+	}
+	return r
+}
+
+// cutRequest returns a request that replaces the whole list of calls.
+func cutRequest(level codec.Level, r request, calls [][]byte) request {
+	r.Data = level.Append(nil, calls)
+	if r.Kind == partRequest {
+		r.Kind = cutPartRequest
+	} else {
+		r.Kind = cutCallsRequest
 	}
 	return r
 }

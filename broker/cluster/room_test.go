@@ -497,3 +497,20 @@ func TestRoom_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
 		require.NoError(t, old.query(t.Context(), query{}, time.Minute, io.Discard))
 	})
 }
+
+// A replica that has applied a request logs its repetition, but a recovery treats the first entry as lost.
+func TestRoom_ARepetitionMayCountAsTheFirstRequest(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.connectRoomy()
+		h := hello{System: "event", Lease: defaultLease, Existing: true}
+		sender := &requestSender{transport: &fakeTransport{world: w}, level: codec.Latest, hello: h}
+		require.NoError(t, sender.open(t.Context()))
+		q := sender.next(callsRequest, nil)
+		ahead := newState()
+		ahead.Sessions[q.Client] = &session{ID: q.Session, Number: q.Number}
+		w.store(Entry{Data: encode(codec.Latest, batch{Requests: []request{ahead.withoutSends(codec.Latest, q)}})})
+		results, err := sender.send(t.Context(), [][]byte{{1}})
+		require.NoError(t, err)
+		assert.Empty(t, results, "so the client makes its calls again")
+	})
+}
