@@ -122,7 +122,7 @@ func TestLostPage_OfEachKind(t *testing.T) {
 				count = len(ids)
 				restore := w.losePage(ids[i])
 				var once sync.Once
-				defer once.Do(func() {}) // the end of the test also makes the replica unhealthy
+				defer once.Do(func() {})                      // the end of the test also makes the replica unhealthy
 				w.pages.before.Store(new(func(string) error { //nolint:unparam // other tests refuse requests
 					if authorDies && !w.replicas[0].Load().Healthy() {
 						once.Do(func() { go w.restart(0) })

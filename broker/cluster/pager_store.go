@@ -128,16 +128,16 @@ func (r *Replica) compareIndex(index pages.Index) bool {
 	return false
 }
 
-// waitForStore slows senders down while the pages are stored more slowly than the log grows. last is the size of the
-// entry before; the short entries of workers cause almost no wait.
+// waitForStore slows senders down while the pages are stored more slowly than the log grows. Otherwise the next
+// checkpoint would outgrow the reserve. last is the size of the entry before; short entries of workers cause no wait.
 func (r *Replica) waitForStore(ctx context.Context, last int) {
 	r.mu.Lock()
-	isBehind := r.state.unstored != nil && r.unsaved >= max(r.options.SnapshotBytes, defaultSnapshotBytes)
+	isBehind := r.state.unstored != nil && r.unsaved >= max(r.options.SnapshotBytes, 4*r.state.pagedSize, maxPart)
 	r.mu.Unlock()
 	if isBehind && last >= smallPart/16 {
 		select {
 		case <-r.stored:
-		case <-time.After(retryPause * time.Duration(last) / maxPart):
+		case <-time.After(attemptTime / 2 * time.Duration(min(last, maxPart)) / maxPart):
 		case <-ctx.Done():
 		}
 	}

@@ -11,6 +11,7 @@ package cluster
 //     no room for workers, and must not be deleted, because another replica may be completing it.
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -24,6 +25,9 @@ import (
 const (
 	// roomPause is the least time between two attempts to find room on full servers.
 	roomPause = 5 * time.Second
+	// longestRoomPause is the time between two such attempts while nothing is freed. A server reclaims the disk of each
+	// attempt only after minutes.
+	longestRoomPause = time.Minute
 	// shrinkDelay is how long a reserve stays too large, so that it is not written anew after each checkpoint.
 	shrinkDelay = 10 * time.Second
 	// holdInterval is half the time for which an entry holds the moves.
@@ -45,6 +49,7 @@ type room struct {
 	reserve  reserve
 	neededAt time.Time // when at least half of the reserve was last needed
 	retryAt  time.Time // of the next attempt to find room
+	shortage shortage  // zero unless the last attempt to resume has failed
 
 	// The replica's mu guards the rest.
 	isKeeper   bool        // of the reserve, because it has appended the last probe or entry with requests
@@ -54,6 +59,12 @@ type room struct {
 	added      int64       // the bytes of calls since the last checkpoint
 	heldAt     time.Time   // when an entry last held the moves
 	nextChange *roomChange // that it appends until a change counts, or nil
+}
+
+// A shortage says when another attempt to resume is worth its writes.
+type shortage struct {
+	since, until time.Time // of the first failed attempt, and of the next one
+	fitting      int64     // the bytes of blocks at which it may succeed earlier
 }
 
 func newRoom(log Log) (m room) {
@@ -125,7 +136,11 @@ func (r *Replica) keepReserve(ctx context.Context) error {
 	keeps := r.isKeeper && r.usesPages() && r.Healthy() && r.nextChange == nil
 	r.orderRoomCheckpoint()
 	fullAt := r.state.FullAt
-	isDue := keeps && (fullAt == 0 || r.hasFreedRoom() && !time.Now().Before(r.retryAt))
+	if fullAt == 0 {
+		r.shortage = shortage{}
+	}
+	mayFit := r.index.Older.Bytes < r.shortage.fitting || !time.Now().Before(r.shortage.until)
+	isDue := keeps && (fullAt == 0 || mayFit && r.hasFreedRoom() && !time.Now().Before(r.retryAt))
 	wanted := r.wantedReserve()
 	r.mu.Unlock()
 	if !wasRefused && !isDue {
@@ -176,6 +191,11 @@ func (r *Replica) tryToResume(ctx context.Context, fullAt uint64, wanted int64) 
 	m := r.state.paged()
 	deletes := r.collects() && !r.sweptAt.IsZero() && len(r.exports) == 0 // otherwise dropping would free nothing
 	mayShed := deletes && m != nil && m.HasHistory()
+	if lacking > 0 && !mayShed {
+		since := cmp.Or(r.shortage.since, time.Now())
+		until := time.Now().Add(min(time.Since(since), longestRoomPause))
+		r.shortage = shortage{since, until, r.index.Older.Bytes - min(lacking, r.index.Older.Bytes/2)}
+	}
 	if err == nil && r.state.FullAt == fullAt && (lacking == 0 || mayShed) {
 		r.nextChange = &roomChange{After: fullAt, IsFull: lacking > 0, Shed: lacking}
 		r.queued.raise()

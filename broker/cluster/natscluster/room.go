@@ -36,7 +36,8 @@ func (t *transport) CheckRoom(ctx context.Context, size, peak int64) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case err != nil:
-		logger.Warn("cannot ask the servers for their room, so the copy goes on unchecked", "error", err)
+		logger.Warn("cannot ask the servers for their room, so the copy goes on unchecked",
+			"advice", "the check needs a user who may use JetStream, such as admin", "error", err)
 	case needed > q.free():
 		return fmt.Errorf("%w: the copy needs about %s bytes on %s, but %s has at most %s of %s free; "+
 			"raise its %s by at least %s, to have room for the log and the snapshots, too",

@@ -70,8 +70,8 @@ func (a *app) describeCheck(h home, r transfer.Report) string {
 	}
 	text := describeDamage(h, r.Damage) + "\nA salvage keeps:" + contents
 	if h.isCluster() {
-		return fmt.Sprintf("%s\n\nAnother server may still have the pages. To try one, run this, and check again "+
-			"after ten seconds:\n  nats stream cluster step-down EBS_%s\n"+
+		return fmt.Sprintf("%s\n\nIf you have several servers, another may still have the pages. To try one, run "+
+			"this, and check again after ten seconds:\n  nats stream cluster step-down EBS_%s\n"+
 			"Otherwise stop the senders and workers, start replicas with --name %[2]s-new, and run:\n  %s",
 			text, h.name, a.commandLine("salvage", h, []string{h.String() + "-new"}))
 	}

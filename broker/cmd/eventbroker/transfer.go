@@ -27,7 +27,7 @@ is refused, the error says which group must catch up, or which --capacity is nee
 With a cluster:
   - A cluster as the source is downloaded first, into the folder of TARGET. If TARGET
     is a cluster, too, the download goes to $TMPDIR, or to memory if that fails.
-  - A cluster as TARGET needs up to three times the size of the data on each server.
+  - A cluster as TARGET needs about 1.2 times the data plus 100 MB on each server.
     The command warns if less is free, and fails if the data itself does not fit.
   - The flags for credentials and TLS apply to both the source and TARGET. If they
     need different credentials, use backup and then restore.
