@@ -36,7 +36,7 @@ func TestMaxBytes_AHigherLimitWakesSendersAndLasts(t *testing.T) {
 		change := must(remote.SetMaxBytes(operator, 1200))
 		assert.Equal(t, remote.LimitChange{Before: 1000, Used: 1057, Capacity: 2}, change)
 		require.NoError(t, <-sent)
-		assert.Regexp(t, "capacity of a partition is 2.*copy --capacity", send(0))
+		assert.Regexp(t, "capacity is 2.*copy --capacity", send(0))
 		warning := must(b.Problems())[1]
 		assert.Regexp(t, "max_bytes is 1.2 kB.*replica --max-bytes", warning.Text+warning.Advice)
 

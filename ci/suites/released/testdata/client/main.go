@@ -150,7 +150,7 @@ func drain(b *event.Broker) {
 		if len(taken) != stockPartitions {
 			log.Fatalf("offset %d is in only %d partitions", offset, len(taken))
 		}
-		must(c.AckMany(taken))
+		must(b.AckMany("stock", "g", "m", taken))
 	}
 	if extra := must(c.Poll(1)); len(extra) > 0 {
 		log.Fatalf("a record was repeated: %+v", extra)
