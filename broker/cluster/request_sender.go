@@ -112,7 +112,7 @@ func (s *requestSender) end(ctx context.Context, k kind) error {
 // a tooLongError, it is as if send had not been called. After any other error, the session is over.
 func (s *requestSender) send(ctx context.Context, calls [][]byte) (results []remote.Result, err error) {
 	data, err := s.exchange(ctx, s.level.Append(nil, calls))
-	if err == nil && (s.level.Decode(data, &results) != nil || len(results) > len(calls)) {
+	if err == nil && (s.level.DecodeShared(data, &results) != nil || len(results) > len(calls)) {
 		err = fmt.Errorf("%w: the answer is malformed", broker.ErrUnknownOutcome)
 	}
 	if err != nil && !errors.Is(err, errNotSent) && !errors.As(err, new(tooLongError)) {

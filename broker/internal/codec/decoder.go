@@ -23,6 +23,13 @@ func (l Level) Decode(data []byte, pointer any) error {
 	return d.finish()
 }
 
+// DecodeShared is Decode, but the value's slices of bytes are parts of the data. So neither may change.
+func (l Level) DecodeShared(data []byte, pointer any) error {
+	d := decoder{level: l, data: data, sharesBytes: true}
+	d.value(pointer)
+	return d.finish()
+}
+
 // Read sets the value that the pointer points to. Empty slices become nil, and fields of higher
 // levels zero. Read does not trust lengths: the memory that it takes grows only with the bytes that
 // it has read.
@@ -44,7 +51,8 @@ type decoder struct {
 	r      Reader
 	buffer []byte // for the texts of r
 
-	borrower *Borrower // nil if the value gets its own memory
+	borrower    *Borrower // nil if the value gets its own memory
+	sharesBytes bool      // see [Level.DecodeShared]
 }
 
 func (d *decoder) value(pointer any) {
@@ -108,6 +116,13 @@ func (d *decoder) text(length int64) (text []byte) {
 	return text
 }
 
+func (d *decoder) bytes(length int64) []byte {
+	if d.sharesBytes {
+		return slices.Clip(d.text(length))
+	}
+	return append([]byte(nil), d.text(length)...)
+}
+
 // decode sets the zero value at this address, which has the plan's type.
 func (d *decoder) decode(p *plan, value unsafe.Pointer) {
 	hasShortcuts := len(d.data) >= 8 && d.level >= p.level
@@ -138,7 +153,7 @@ func (d *decoder) decode(p *plan, value unsafe.Pointer) {
 		case stringKind:
 			*(*string)(at) = string(d.text(n))
 		case bytesKind:
-			*(*[]byte)(at) = append([]byte(nil), d.text(n)...)
+			*(*[]byte)(at) = d.bytes(n)
 		case pointerKind:
 			if n != 0 {
 				d.decodePointer(s, (*unsafe.Pointer)(at))

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"hash/crc32"
@@ -36,7 +37,8 @@ func (w *Writer) Put(data []byte) (remote.Block, error) {
 	if size >= w.blockSize/8 {
 		b := remote.Block{Offset: w.offsetOf(len(w.pages)), Size: size}
 		for content := range slices.Chunk(data, maxContent) {
-			w.pages = append(w.pages, append(make([]byte, 0, len(content)+crc32.Size), content...))
+			page := bytes.Join([][]byte{content, make([]byte, crc32.Size)}, nil) // unlike make, it clears nothing first
+			w.pages = append(w.pages, page[:len(content)])
 		}
 		return b, nil
 	}

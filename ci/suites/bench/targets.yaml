@@ -499,7 +499,7 @@ tables:
   # Single calls pass two checkpoints, and batches pass six.
   - name: cached
     group: size
-    rounds: 3
+    rounds: 5
     rows:
       - {what: "single: rate", ours: single today 18000 -> single-time, peer: single d0a62878 18000 -> single-time, against: d0a62878, unit: /s, at_least: 0.95}
       - {what: "single: longest call", ours: single today 18000 -> single-longest, peer: single d0a62878 18000 -> single-longest, against: d0a62878, at_most: 2}
