@@ -3,7 +3,6 @@
 package outage
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -55,12 +54,13 @@ func (s site) kills(replicas []*natstest.Process) []kill {
 
 // A round has 100 kills.
 func TestBacklog_SurvivesKills(t *testing.T) {
+	skipInShortForm(t)
 	t.Parallel()
 	s := newSite(t, servers, plainAccount)
 	flags := []string{"--snapshot-bytes", "65536"}
 	replicas := []*natstest.Process{s.replica(flags...), s.replica(flags...)}
 	l := startBacklog(s)
-	count := cmp.Or(100*rounds(t), 3)
+	count := 100 * rounds(t)
 	backups := 0
 	for i := range count {
 		kills := s.kills(replicas)
