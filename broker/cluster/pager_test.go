@@ -218,3 +218,10 @@ func TestPages_TheCacheGrowsForManyReaders(t *testing.T) {
 		assert.Less(t, int(w.pages.fetched.Load())/len(w.replicas), 2*delivered)
 	})
 }
+
+func TestPages_AreShorterForManyReadersUnlessTheyAreMany(t *testing.T) {
+	r := NewReplica(nil, ReplicaOptions{})
+	assert.EqualValues(t, 256<<10, r.blockSizeFor(extent{Places: 64, Bytes: 1e9}))
+	assert.EqualValues(t, 32<<10, r.blockSizeFor(extent{Places: 20 * 64, Bytes: 1e9}))
+	assert.EqualValues(t, 256<<10, r.blockSizeFor(extent{Places: 20 * 64, Bytes: 1e11}))
+}
