@@ -7,7 +7,7 @@ import (
 const (
 	// intactRun is the number of intact pages in a row that ends the search around a lost one.
 	intactRun = 8
-	// maxReturns is the number of lost pages that must be back before the others count as back, too, if they are listed.
+	// maxReturns is the number of lost pages that must be back before all listed ones count as back.
 	maxReturns = 256
 )
 
