@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"maps"
-	"slices"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -64,9 +62,7 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 			m.ExpectDamage()
 		}
 	}
-	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
-		s.setPresence(client, remote.Gone)
-	}
+	s.endSessions()
 	intact.Message = s.machines[archive.Message]
 	if m := s.paged(); m != nil {
 		has := s.Settings[archive.Event]

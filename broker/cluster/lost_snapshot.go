@@ -48,5 +48,5 @@ func (r *Replica) restoreSnapshot(ctx context.Context) error {
 	if !errors.Is(err, errSameLog) {
 		return nil // following the log shows what is wrong with it
 	}
-	return r.upload(ctx, index.Newest, last, nil)
+	return r.storeSnapshot(ctx, index.Newest, last, nil)
 }

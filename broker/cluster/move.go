@@ -134,7 +134,7 @@ func (p *partSender) sendImport(a *archive.Archive, written remote.Meter) (last 
 
 // peakOf estimates the most bytes that an import takes on a server, if the replicas have the default options.
 func peakOf(a *archive.Archive, isUpload bool) int64 {
-	const copies = 3 // of what is not in pages: it is in the log, and in the snapshots that are saved meanwhile
+	const copies = 3 // data outside pages is in the log, and in the snapshots that are saved meanwhile
 	if !isUpload {
 		return copies * a.Size
 	}

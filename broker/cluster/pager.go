@@ -118,30 +118,34 @@ func (r *Replica) dropState() {
 func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 	defer pages.Catch(&err)
 	s := r.state
-	before := s.Pages
 	answers = s.apply(e, b.Requests)
 	if slices.ContainsFunc(b.Requests, s.isOfClient) {
 		r.hasClients = b.Replica == r.id
 	}
 	r.applyRoom(e, b)
 	if b.BlockSize != 0 {
-		if before == nil && r.snapshotSize > defaultSnapshotBytes {
-			runtime.GC() // the pages of a whole broker then fit into the memory of the garbage
-		}
-		s.checkpoint(b.BlockSize)
-	}
-	if s.Pages != before {
-		// Its true size is known only when it is stored.
-		r.noteSnapshot(r.snapshotSize+r.unsaved, s.records())
-		if before == nil { // the size of the whole snapshot would delay the next checkpoint
-			r.snapshotSize = 0
-		}
-		r.snapshotSize = max(r.snapshotSize, s.pagedSize)
-		r.afterCheckpoint(b.Replica == r.id)
+		r.makeCheckpoint(b)
 	} else if s.reader.Fetched-r.sizedAt > r.leastCache()/4 {
 		r.sizeCache()
 	}
 	return answers, nil
+}
+
+// makeCheckpoint makes the checkpoint that the batch orders.
+func (r *Replica) makeCheckpoint(b batch) {
+	s := r.state
+	isFirst := s.Pages == nil
+	if isFirst && r.snapshotSize > defaultSnapshotBytes {
+		runtime.GC() // the pages of a whole broker then fit into the memory of the garbage
+	}
+	s.checkpoint(b.BlockSize)
+	// The snapshot's true size is known only when it is stored.
+	r.noteSnapshot(r.snapshotSize+r.unsaved, s.records())
+	if isFirst { // the size of the whole snapshot would delay the next checkpoint
+		r.snapshotSize = 0
+	}
+	r.snapshotSize = max(r.snapshotSize, s.pagedSize)
+	r.afterCheckpoint(b.Replica == r.id)
 }
 
 func (r *Replica) afterCheckpoint(hasOrdered bool) {
@@ -189,10 +193,7 @@ func (r *Replica) blockSizeFor(e extent) int64 {
 // long to repeat.
 func (r *Replica) isCheckpointDue() bool {
 	s := r.state
-	size := int64(r.unsaved)
-	if m := s.paged(); m != nil {
-		size += m.Unsaved()
-	}
+	size := int64(r.unsaved) + r.moved()
 	if s.Pages == nil {
 		return size+int64(r.snapshotSize) >= int64(r.options.SnapshotBytes)
 	}

@@ -61,7 +61,7 @@ func (r *Replica) storeCheckpoint(ctx context.Context, s *state) error {
 	if fits, err := r.makeRoomFor(ctx, copied, pinned); !fits {
 		return err
 	}
-	if err := r.upload(ctx, index.Newest, copied, pinned); err != nil {
+	if err := r.storeSnapshot(ctx, index.Newest, copied, pinned); err != nil {
 		r.noteRefusal(err)
 		return err
 	}
@@ -69,8 +69,10 @@ func (r *Replica) storeCheckpoint(ctx context.Context, s *state) error {
 	return nil
 }
 
-// upload stores the pinned pages, and then the snapshot. All other pages must belong to the newest stored snapshot.
-func (r *Replica) upload(ctx context.Context, newest pages.Snapshot, s *snapshot, pinned map[pages.ID][]byte) error {
+// storeSnapshot stores the pinned pages, and then the snapshot. All other pages must belong to the newest snapshot.
+func (r *Replica) storeSnapshot(
+	ctx context.Context, newest pages.Snapshot, s *snapshot, pinned map[pages.ID][]byte,
+) error {
 	err := pages.Each(pages.Sorted(pinned), func(id pages.ID) error {
 		return r.store.PutPage(ctx, id.String(), pinned[id])
 	})
@@ -131,10 +133,13 @@ func (r *Replica) compareIndex(index pages.Index) bool {
 // waitForStore slows senders down while the pages are stored more slowly than the log grows. Otherwise the next
 // checkpoint would outgrow the reserve. last is the size of the entry before; short entries of workers cause no wait.
 func (r *Replica) waitForStore(ctx context.Context, last int) {
+	if last < smallPart/16 {
+		return
+	}
 	r.mu.Lock()
 	isBehind := r.state.unstored != nil && r.unsaved >= max(r.options.SnapshotBytes, 4*r.state.pagedSize, maxPart)
 	r.mu.Unlock()
-	if isBehind && last >= smallPart/16 {
+	if isBehind {
 		select {
 		case <-r.stored:
 		case <-time.After(attemptTime / 2 * time.Duration(min(last, maxPart)) / maxPart):

@@ -37,7 +37,7 @@ type query struct {
 	Upload *extent `level:"7"` // asks only for the size of its blocks, or 0 for no upload
 
 	Paged bool   `level:"7"` // asks for a snapshot that refers to pages
-	Page  string `level:"7"` // asks for the page with this name; ID is that of the query with Paged
+	Page  string `level:"7"` // asks for the page with this name; it has the same ID as the Paged query
 	Disk  bool   `level:"7"` // asks only for a [remote.Disk]
 }
 

@@ -43,12 +43,8 @@ func (m *stateMachine) replaceCore(level codec.Level, state []byte, limits broke
 	if err != nil {
 		return err
 	}
-	if len(state) > 0 {
-		var file stored.File
-		if err := level.Decode(state, &file); err != nil {
-			return err
-		}
-		replicated.RestoreFile(&file)
+	if err := restoreEncoded(replicated, level, state); err != nil {
+		return err
 	}
 	m.core = replicated
 	m.findExpiry()

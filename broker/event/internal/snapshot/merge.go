@@ -10,7 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// bufferBytes is about the memory for items that are needed in another order than that of their blocks.
+// bufferBytes is the approximate memory for reordering the items of blocks.
 const bufferBytes = 16 << 20
 
 // A merger merges sorted lists. It holds the next items of each list itself, because with many lists a cache would

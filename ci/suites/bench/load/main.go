@@ -34,7 +34,7 @@ const (
 	takeBatch    = 64
 	// standing is the backlog of single and batches. It fits a replica's cache, and nearly causes a checkpoint.
 	standing = 14_000
-	patience = 2 * time.Minute
+	timeout  = 2 * time.Minute
 )
 
 var (

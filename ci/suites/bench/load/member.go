@@ -18,7 +18,7 @@ import (
 const lagTime = time.Minute
 
 func openBroker(address string) *event.Broker {
-	b := must(eventbroker.At(ctx, address, eventbroker.Options{MaxBytes: 1 << 40, Timeout: patience, Lease: time.Hour}))
+	b := must(eventbroker.At(ctx, address, eventbroker.Options{MaxBytes: 1 << 40, Timeout: timeout, Lease: time.Hour}))
 	must(b.CreateWith(topic, event.CreateOptions{Partitions: partitions, Groups: []string{group}}))
 	return b
 }
@@ -52,7 +52,7 @@ func (m *member) take(count int) (payloads []string) {
 		must(m.broker.JoinWith(topic, m.group, "m1", event.Rules{Order: m.order}))
 		m.consumer = must(must(m.broker.Topic(topic)).Consumer(m.group, "m1"))
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	defer noteCall(time.Now())
 	taken := must(m.consumer.Next(ctx, m.acks, count))

@@ -16,8 +16,8 @@ type stream struct {
 }
 
 func openStream(url string) *stream {
-	js := must(jetstream.New(must(nats.Connect(url)), jetstream.WithDefaultTimeout(patience),
-		jetstream.WithPublishAsyncTimeout(patience)))
+	js := must(jetstream.New(must(nats.Connect(url)), jetstream.WithDefaultTimeout(timeout),
+		jetstream.WithPublishAsyncTimeout(timeout)))
 	s := must(js.CreateStream(ctx, jetstream.StreamConfig{Name: topic}))
 	config := jetstream.ConsumerConfig{Durable: group, AckWait: time.Hour}
 	return &stream{js: js, consumer: must(s.CreateConsumer(ctx, config))}
@@ -47,7 +47,7 @@ func (s *stream) take(count int) (payloads []string) {
 	if count == 0 {
 		return nil
 	}
-	batch := must(s.consumer.Fetch(count, jetstream.FetchMaxWait(patience)))
+	batch := must(s.consumer.Fetch(count, jetstream.FetchMaxWait(timeout)))
 	for m := range batch.Messages() {
 		s.taken = append(s.taken, m)
 		payloads = append(payloads, string(m.Data()))
