@@ -7,7 +7,12 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
+
+// lowestHolderLevel is the level from which a waiting duplicate gets the lowest position of the redeliveries with its
+// id. At earlier levels, it gets the position of the oldest dead letter.
+const lowestHolderLevel codec.Level = 7
 
 // redeliveredIDs has the ids of a group's redeliveries, from Redeliver until they are settled (EX-36). It is apart from
 // the topic's table, because an id may belong to a newer record there. The zero value is empty.
@@ -74,7 +79,7 @@ func (r *redeliveredIDs) snapshot() (ids []stored.RedeliveredID) {
 }
 
 // holdID makes the topic remember the id of a new redelivery, if it has one. A call of an earlier level only notes
-// the position, so that the record does not look settled. The caller must call finish.
+// the position, so that the record does not look settled.
 func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 	hash := stored.HashID(record.ID())
 	holds := t.replicated.hasLevel(stored.FindLevel)
@@ -95,8 +100,24 @@ func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 	if t.replicated != nil {
 		t.replicated.Estimate.AddRedeliveredID()
 	}
-	if holds { // a sender waits only with an id that the topic does not remember, so no other record has it
-		t.endWaitsFor(hash, base.Receipt{Partition: record.Partition, Offset: record.Offset})
+}
+
+// endWaitsForHeld makes the waiting records duplicates of the new redeliveries with their ids. A sender waits only with
+// an id that the topic does not remember, so no other record has it. The caller must call finish.
+func (t *topicState) endWaitsForHeld(g *group, records []base.ConsumerRecord) {
+	if !t.replicated.hasLevel(stored.FindLevel) || t.ids == nil || len(t.ids.awaited) == 0 {
+		return
+	}
+	for i := range records {
+		hash := stored.HashID(records[i].ID())
+		if hash.IsZero() {
+			continue
+		}
+		at := base.Position{Partition: records[i].Partition, Offset: records[i].Offset}
+		if t.replicated.hasLevel(lowestHolderLevel) {
+			at = g.deliveries.redeliveredIDs.held[hash][0]
+		}
+		t.endWaitsFor(hash, base.Receipt{Partition: at.Partition, Offset: at.Offset})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // sendAndReject makes a dead letter with the id "a", and returns a function that redelivers it.
@@ -31,6 +32,25 @@ func TestRedelivery_EndsTheWaitOfItsDuplicate(t *testing.T) {
 	require.Equal(t, never, r.SenderDue(sender))
 	redeliver()
 	assert.Zero(t, r.SenderDue(sender))
+}
+
+// EX-36
+func TestRedelivery_OfSeveralGivesAWaitingDuplicateTheLowestPosition(t *testing.T) {
+	for level, partition := range map[codec.Level]int{lowestHolderLevel - 1: 2, lowestHolderLevel: 1} {
+		r := newReplica(t, 1, 3)
+		r.setIDWindow(0)
+		m := r.join(1, "g", "m", base.Rules{})
+		for _, i := range []int{2, 1} {
+			r.sendWith(base.SendOptions{ID: "a", Partition: &i})
+			r.settle(m, r.take(m, 1)[0], base.Reject)
+		}
+		r.send(0, "fills the partition")
+		sender := r.senders[r.sendWith(base.SendOptions{ID: "a", Partition: new(0)}).Waiting]
+		r.atLevel(level, func() {
+			r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{1, 2})) })
+		})
+		assert.Equal(t, base.Receipt{Partition: partition, Duplicate: true}, sender.receipt[0], "level %d", level)
+	}
 }
 
 // EX-36
