@@ -113,3 +113,25 @@ cases:
       - [[redeliver, t, g, [1]]]
     rounds: 30
     check: linearizable
+
+  - id: concurrent-redeliver-gives-a-waiting-duplicate-the-lowest-position
+    spec: [EB-15, EX-35, EX-36]
+    why: the older dead letter has the higher position; the short wait lets the other thread begin its own
+    needs: [redelivered_ids, long_repairs]
+    new: [1]
+    before:
+      - {call: [create, t, 3], returns: true}
+      - {call: [set_id_window, t, 0], returns: 3600000}
+      - {call: [join_with, t, g, m, {order: partition}], returns: [0, 1, 2]}
+      - {call: [send, t, v, {time: 5, key: k, id: a, partition: 2}], returns: {partition: 2, offset: 0}}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 2, offset: 0, payload: v, attempt: 1, delivery: 1, attributes: {time: 5, key: k, headers: [], id: a}}]}}
+      - {call: [settle_with, t, g, m, [2, 1, reject, 0], "", 10], returns: 1}
+      - {call: [send, t, v, {time: 5, key: k, id: a, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: v, attempt: 1, delivery: 2, attributes: {time: 5, key: k, headers: [], id: a}}]}}
+      - {call: [settle_with, t, g, m, [1, 2, reject, 0], "", 10], returns: 1}
+      - {call: [publish, t, 0, v], returns: 0}
+    threads:
+      - [[send, t, v, {time: 5, id: a, partition: 0, timeout: 60000}]]
+      - [[send, t, v, {time: 5, partition: 0, timeout: 2}], [redeliver, t, g, [1, 2]]]
+    rounds: 30
+    check: linearizable

@@ -26,8 +26,9 @@
 // # Results of d0a62878 that were corrected
 //
 // In that release, a late group or an outdated dead letter decided the state of find (EX-55), and redeliver and discard
-// refused more than 65,536 numbers (EX-08). Failing records held up other keys (EX-23, EX-24, SV-27 through SV-29). Add
-// steady_find, long_repairs and key_progress to an adapter's hello when its broker follows these clauses.
+// refused more than 65,536 numbers (EX-08). Failing records held up other keys (EX-23, EX-24, SV-27 through SV-29).
+// A waiting duplicate got the position of the oldest redelivery, not the lowest (EX-36).
+// Add steady_find, long_repairs and key_progress to an adapter's hello when its broker follows these clauses.
 // Replace a copy of that release's cases; kitReleases lists those that demand wrong results.
 //
 // The reason for an exception lacked its cause and its place (SV-02). A program that compares such a reason must

@@ -185,7 +185,8 @@ const (
 	RedeliveredIDs = "redelivered_ids"
 	// SteadyFind says that neither a late group nor an outdated dead letter decides the state of find (EX-55).
 	SteadyFind = "steady_find"
-	// LongRepairs says that redeliver and discard take more than 65,536 numbers (EX-08).
+	// LongRepairs says that redeliver and discard take more than 65,536 numbers (EX-08), and that a waiting duplicate
+	// gets the lowest position of all that one redeliver brings back (EX-36).
 	LongRepairs = "long_repairs"
 )
 
