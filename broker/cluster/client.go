@@ -89,7 +89,7 @@ func startClient(opened *requestSender, timeout time.Duration, logger *slog.Logg
 // Logger is for the warnings of package event.
 func (c *client) Logger() *slog.Logger { return c.logger }
 
-// Timeout implements [remote.Patient].
+// Timeout implements [remote.DeadlineClient].
 func (c *client) Timeout() time.Duration { return c.timeout }
 
 func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte, error) {
@@ -108,7 +108,7 @@ func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte
 	c.queued.raise()
 
 	c.await(ctx, made, grace)
-	if until, patient := remote.Patience(ctx); patient && c.markOverdue(made) {
+	if until, ok := remote.AnswerDeadline(ctx); ok && c.markOverdue(made) {
 		awaitLate(ctx, made, until)
 	}
 	return c.conclude(made)

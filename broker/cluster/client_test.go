@@ -50,12 +50,12 @@ func compareWithModel(t *testing.T, w *world, afterCall func() error, systems ..
 func TestEveryCallHappensOnce(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		const clients, each = 4, 150
-		patient := Options{Timeout: time.Hour, Lease: time.Hour}
+		longTimeouts := Options{Timeout: time.Hour, Lease: time.Hour}
 		var sent, got sync.Map // position => payload
 		var threads sync.WaitGroup
 		w.lossy.Store(true)
 		for i := range clients {
-			b, _ := w.connect(patient)
+			b, _ := w.connect(longTimeouts)
 			c := join(b, "m")
 			threads.Go(func() {
 				for k := range each {
@@ -91,7 +91,7 @@ func TestEveryCallHappensOnce(t *testing.T) {
 		for position, payload := range sent.Range {
 			assert.True(t, got.CompareAndDelete(position, payload), position)
 		}
-		b, _ := w.connect(patient)
+		b, _ := w.connect(longTimeouts)
 		logs := must(b.Describe("t")).Partitions
 		assert.EqualValues(t, clients*each, logs[0].Next+logs[1].Next)
 		w.restart(0)

@@ -281,11 +281,11 @@ func TestLevels_ClientsOfTwoLevelsShareABroker(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.upgrade(0)
 		w.upgrade(1)
-		patient := Options{Timeout: time.Hour, Lease: time.Hour}
+		longTimeouts := Options{Timeout: time.Hour, Lease: time.Hour}
 		var brokers []*event.Broker
 		for range 3 {
-			b, _ := w.connect(patient)
-			brokers = append(brokers, b, must(w.connectAhead(patient)))
+			b, _ := w.connect(longTimeouts)
+			brokers = append(brokers, b, must(w.connectAhead(longTimeouts)))
 		}
 		w.lossy.Store(true)
 		var threads sync.WaitGroup

@@ -14,26 +14,26 @@ import (
 // suit production. The other constructors keep their released defaults.
 
 const (
-	advisedRetryFor   = time.Hour
-	advisedMaxBackoff = time.Minute
+	productionRetryFor   = time.Hour
+	productionMaxBackoff = time.Minute
 )
 
 // fillRetries sets the options about retries that the caller has omitted.
 func (b *Broker) fillRetries(o *service.Options) {
-	if o.OmitsMaxAttempts && b.advised {
-		o.RetryFor = cmp.Or(o.RetryFor, advisedRetryFor)
+	if o.OmitsMaxAttempts && b.hasProductionDefaults {
+		o.RetryFor = cmp.Or(o.RetryFor, productionRetryFor)
 	}
 	if o.OmitsMaxAttempts && o.RetryFor != 0 {
 		o.MaxAttempts = 0
 	}
-	if b.advised {
-		o.MaxBackoff = cmp.Or(o.MaxBackoff, max(advisedMaxBackoff, o.Backoff))
+	if b.hasProductionDefaults {
+		o.MaxBackoff = cmp.Or(o.MaxBackoff, max(productionMaxBackoff, o.Backoff))
 		o.Jitter = o.Jitter || !o.NoJitter
 	}
 }
 
 // takesOrderOfGroup reports whether a call with this order accepts a group of either order.
-func (b *Broker) takesOrderOfGroup(given Order) bool { return b.advised && given == "" }
+func (b *Broker) takesOrderOfGroup(given Order) bool { return b.hasProductionDefaults && given == "" }
 
 // orderOfNewGroup returns the order with which a call creates a group. The empty order means [ByPartition].
 func (b *Broker) orderOfNewGroup(given Order) Order {
@@ -49,7 +49,7 @@ func hasOtherOrder(err error) bool {
 	return isWrong && wrong.Argument == "order"
 }
 
-// explainOrder adds the cure to the error of a call whose omitted order has meant [ByPartition].
+// explainOrder adds a hint to the error of a call whose omitted order has meant [ByPartition].
 func explainOrder(given Order, err error) error {
 	if given == "" && hasOtherOrder(err) {
 		return fmt.Errorf("%w; pass that order, or open the broker with at", err)

@@ -44,7 +44,7 @@ func (s shop) kept() int {
 // EX-46
 func TestHistory_KeepsRecordsForItsDuration(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		const steps = 20_000 // so many that the time ends a piece, and not the size
+		const steps = 20_000 // so many that the time ends a segment, and not the size
 		s := newShop(t, Retention{Duration: steps * time.Second, MaxBytes: 1 << 30})
 		for i := range 2 * steps {
 			s.handle(SendOptions{})
@@ -114,7 +114,7 @@ func TestHistory_WaitsForARecordInABackOff(t *testing.T) {
 		s := shop{newBroker(t, 200), t}
 		must(s.Create("t", 1))
 		must(s.Retain("t", Retention{Duration: time.Minute, MaxBytes: 1 << 20}))
-		for range 100 { // so large that the history has pieces of several records
+		for range 100 { // so large that the history has segments of several records
 			must(s.Publish("t", 0, strings.Repeat("x", 1000)))
 		}
 		service := must(s.Serve("t", "g", func(_ context.Context, r *HeldRecord) error {
@@ -158,7 +158,7 @@ func TestSeekTo_GivesAllThatHasArrivedSince(t *testing.T) {
 }
 
 // EX-46, EX-47
-func TestHistory_InPieces(t *testing.T) {
+func TestHistory_InSegments(t *testing.T) {
 	const limit, records = 1 << 20, 20_000
 	s := newShop(t, Retention{MaxBytes: limit})
 	timeOf := func(i int) time.Time { return time.UnixMilli(int64(1000 + i - i%7*20)) } // out of order
@@ -184,13 +184,13 @@ func TestHistory_InPieces(t *testing.T) {
 }
 
 // EX-45, EX-46, EX-48
-func TestHistory_KeepsAPartlySettledPiece(t *testing.T) {
+func TestHistory_KeepsAPartlySettledSegment(t *testing.T) {
 	const size, records, limit = 256, 8, 3 * 256
 	b := must(New(10, Options{MaxPayload: 1 << 16}))
 	must(b.Create("t", 1))
 	must(b.Retain("t", Retention{MaxBytes: limit}))
 	must(b.JoinWith("t", "g", "m", Rules{Order: ByKey}))
-	must(b.Publish("t", 0, strings.Repeat("x", 1<<16))) // so large that the other records enter as one piece
+	must(b.Publish("t", 0, strings.Repeat("x", 1<<16))) // so large that the other records enter as one segment
 	for range records {
 		must(b.Publish("t", 0, strings.Repeat("x", size-32)))
 	}
@@ -204,14 +204,14 @@ func TestHistory_KeepsAPartlySettledPiece(t *testing.T) {
 		} else if settled > 0 {
 			want.Records, want.Bytes = int64(settled), records*size
 		}
-		assert.Equal(t, want, must(b.History("t")), "%d records of the piece are settled", settled)
+		assert.Equal(t, want, must(b.History("t")), "%d records of the segment are settled", settled)
 	}
 }
 
 // EX-46
-func TestHistory_KeepsItsPiecesShort(t *testing.T) {
+func TestHistory_KeepsItsSegmentsShort(t *testing.T) {
 	payload := strings.Repeat("x", 32<<10-32)
-	for _, c := range []struct{ limit, size, piece int }{{1000, 100, 100}, {30 << 20, 32 << 10, 30 << 20 / 16}} {
+	for _, c := range []struct{ limit, size, segment int }{{1000, 100, 100}, {30 << 20, 32 << 10, 30 << 20 / 16}} {
 		b := must(New(1000, Options{MaxPayload: len(payload)}))
 		must(b.Create("t", 1))
 		must(b.Retain("t", Retention{MaxBytes: int64(c.limit)}))
@@ -221,7 +221,7 @@ func TestHistory_KeepsItsPiecesShort(t *testing.T) {
 				must(b.Publish("t", 0, payload[:c.size-32]))
 			}
 			must(b.SeekTo("t", "g", End))
-			require.Greater(t, must(b.History("t")).Bytes, int64(c.limit-c.piece))
+			require.Greater(t, must(b.History("t")).Bytes, int64(c.limit-c.segment))
 		}
 	}
 }

@@ -76,8 +76,8 @@ func init() {
 	remote.SetMaxBytes = func(b any, limit int64) (remote.LimitChange, error) {
 		return b.(*Broker).remote.SetMaxBytes(limit)
 	}
-	remote.Advise = func(b any, backups remote.BackupWriter) {
-		b.(*Broker).advised = true
+	remote.UseProductionDefaults = func(b any, backups remote.BackupWriter) {
+		b.(*Broker).hasProductionDefaults = true
 		b.(*Broker).backups = backups
 		if n := b.(*Broker).remote; n != nil {
 			n.LogCreation()

@@ -14,7 +14,7 @@ const (
 	MaxReason      = base.MaxReason      // 512: bytes that a dead letter keeps of its reason
 	MaxID          = base.MaxID          // 256: bytes of an ID
 
-	MaxWait  = base.MaxWait  // 24 hours: the longest timeout of a call, or rest of a partition
+	MaxWait  = base.MaxWait  // 24 hours: the longest timeout of a call, or back-off
 	MaxDelay = base.MaxDelay // 3,650 days: the longest SendOptions.Delay, or window of IDs
 )
 

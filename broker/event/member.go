@@ -73,8 +73,8 @@ type Rules struct {
 	// MaxAttempts is how often a record may fail before it becomes a dead letter, at most
 	// 2,147,483,647. 0 means no limit.
 	MaxAttempts int
-	// Backoff is how long the partition rests after the first failed attempt. The rest doubles with
-	// each further attempt. 0 means no rest.
+	// Backoff is how long the partition waits after the first failed attempt. The back-off doubles with
+	// each further attempt. 0 means no back-off.
 	Backoff time.Duration
 	// MaxBackoff is where the doubling ends, at least Backoff. 0 means ten seconds or Backoff,
 	// whichever is longer.

@@ -15,10 +15,10 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-// advisedWith returns a broker with the defaults of At, whose group g has a record for each of this many keys.
-func advisedWith(t *testing.T, keys int, order Order) *Broker {
+// productionBrokerWith returns a broker with the defaults of At, whose group g has a record for each of this many keys.
+func productionBrokerWith(t *testing.T, keys int, order Order) *Broker {
 	b := must(New(1_000_000, Options{KafkaLimits: true}))
-	b.advised = true
+	b.hasProductionDefaults = true
 	must(b.CreateWith("t", CreateOptions{}))
 	must(b.CreateGroup("t", "g", order))
 	for i := range keys {
@@ -38,7 +38,7 @@ func ignoreError(*HeldRecord, error) {}
 func TestRetryFor_AnOutageOfTenMinutesMakesNoDeadLetter(t *testing.T) {
 	logged(t)
 	inEachOrder(t, func(t *testing.T, order Order) {
-		b := advisedWith(t, 100, order)
+		b := productionBrokerWith(t, 100, order)
 		end := time.Now().Add(10 * time.Minute)
 		s := serve(t, b, func(context.Context, *HeldRecord) error {
 			if time.Now().Before(end) {
@@ -55,7 +55,7 @@ func TestRetryFor_AnOutageOfTenMinutesMakesNoDeadLetter(t *testing.T) {
 
 func TestRetryFor_IsAnHourWithBackoffsOfUpToAMinute(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order Order) {
-		b := advisedWith(t, 1, order)
+		b := productionBrokerWith(t, 1, order)
 		began := time.Now()
 		var attempts []time.Time
 		s := serve(t, b, func(context.Context, *HeldRecord) error {
@@ -79,7 +79,7 @@ func TestRetryFor_IsAnHourWithBackoffsOfUpToAMinute(t *testing.T) {
 // Attempts of 10 s and back-offs of 5 s reach 30 s at the end of the third attempt, because the first does not count.
 func TestRetryFor_CountsLaterAttemptsButNoPause(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order Order) {
-		b := advisedWith(t, 2, order)
+		b := productionBrokerWith(t, 2, order)
 		s := serve(t, b, func(context.Context, *HeldRecord) error {
 			time.Sleep(10 * time.Second)
 			return errNo
@@ -105,7 +105,7 @@ func TestRetryFor_CountsLaterAttemptsButNoPause(t *testing.T) {
 // With a history, each settlement asks for the lowest offset of the window.
 func TestRetryFor_FailingKeysDoNotStarveHealthyKeys(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		b := advisedWith(t, 100_000, ByKey)
+		b := productionBrokerWith(t, 100_000, ByKey)
 		must(b.Retain("t", Retention{MaxBytes: 1 << 20}))
 		var isOver atomic.Bool
 		s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
@@ -128,7 +128,7 @@ func TestRetryFor_FailingKeysDoNotStarveHealthyKeys(t *testing.T) {
 // Each failure takes longer than the longest back-off, so a retry is always due.
 func TestRetryFor_SlowRetriesDoNotStarveNewRecords(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		b := advisedWith(t, 6, ByKey)
+		b := productionBrokerWith(t, 6, ByKey)
 		var offsets []int64
 		s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
 			offsets = append(offsets, r.Offset)
@@ -147,7 +147,7 @@ func TestRetryFor_SlowRetriesDoNotStarveNewRecords(t *testing.T) {
 func TestDrain_LogsOnceThatItWaitsForRetries(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order Order) {
 		text := logged(t)
-		b := advisedWith(t, 1, order)
+		b := productionBrokerWith(t, 1, order)
 		s := serve(t, b, func(context.Context, *HeldRecord) error {
 			time.Sleep(time.Second) // so the drain waits before the first failure
 			return errNo

@@ -114,7 +114,7 @@ const (
 	Keep    Outcome = base.Keep    // nothing changes: the result says whether the delivery is still in flight
 
 	// Fail is for members with [Rules]: the attempt failed. It acts as Reject in the last attempt,
-	// and before that as Retry with the back-off. For these members, Retry is Fail with a rest of
+	// and before that as Retry with the back-off. For these members, Retry is Fail with a back-off of
 	// your choice.
 	Fail Outcome = base.Fail
 )
@@ -127,8 +127,8 @@ const (
 //	Rest      time.Duration
 //
 // Rest is how long [Consumer.Next] then takes nothing from the partition for this group, for example before the
-// next attempt. With [ByKey], only the record rests. It is at most [MaxWait], rounded up to milliseconds. With
-// [Keep] and [Fail] it must be 0.
+// next attempt. With [ByKey], only the record is in a back-off. It is at most [MaxWait], rounded up to milliseconds.
+// With [Keep] and [Fail] it must be 0.
 type Settlement = base.Settlement
 
 // Results of settlements.

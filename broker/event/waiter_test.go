@@ -139,7 +139,7 @@ func newScene(t *testing.T) *scene {
 
 // A worker waits until the back-off before the next attempt is over, also if another worker of
 // the member began the back-off while it waited.
-func TestNext_WaitsForTheEndOfARest(t *testing.T) {
+func TestNext_WaitsForTheEndOfABackoff(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newScene(t)
 		topic, _ := s.Topic("t")

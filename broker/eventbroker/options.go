@@ -65,7 +65,7 @@ func (o *Options) newSettings() (capacity int, limits broker.Options) {
 		MaxPayload:  cmp.Or(o.MaxPayload, broker.MaxMaxPayload),
 		Binary:      o.Binary != nil && *o.Binary,
 		KafkaLimits: true,
-		MaxBytes:    cmp.Or(o.MaxBytes, remote.AdvisedMaxBytes),
+		MaxBytes:    cmp.Or(o.MaxBytes, remote.ProductionMaxBytes),
 	}
 }
 

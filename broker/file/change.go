@@ -105,7 +105,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	}
 	machine := c.local.machine
 	err = c.recovering(func() error {
-		e.Notes = nil // those of an earlier try may be about other blocks
+		e.ReadCache = nil // those of an earlier try may be about other blocks
 		out := c.local.apply(e)
 		result = out.Result
 		effect = out.Effect
@@ -114,17 +114,17 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 			if c.syncsChange(e.IsWork) && out.FoundDuplicates {
 				c.shared.syncWanted.Store(c.shared.end.Load())
 			}
-			c.addAlarms(out.Alarms, e.Time)
+			c.addAlarms(out.WakeUpTimes, e.Time)
 			return nil
 		}
 		if out.Interrupts { // before the commit, because the process may die
 			c.shared.interruptions.Add(1)
 		}
-		e.Notes = out.Notes
+		e.ReadCache = out.ReadCache
 		if err := c.commit(e, &out); err != nil {
 			return err
 		}
-		c.addAlarms(out.Alarms, e.Time)
+		c.addAlarms(out.WakeUpTimes, e.Time)
 		return nil
 	})
 	if err == nil {
@@ -140,7 +140,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 }
 
 // addAlarms follows the commit. The wake-ups come after the unlock, because a woken process needs the lock.
-func (c *client) addAlarms(alarms []remote.Alarm, now time.Time) {
+func (c *client) addAlarms(alarms []remote.WakeUpTime, now time.Time) {
 	c.shared.noteAlarms(alarms, now.UnixMilli())
 	c.alarms = append(c.alarms, alarms...)
 }

@@ -65,7 +65,7 @@ type client struct {
 	noWait   bool     // the current call must not wait
 	pending  [][]byte // calls that come before all others, although their callers are gone
 	watchers watchers
-	alarms   []remote.Alarm // of the calls since the write lock was taken
+	alarms   []remote.WakeUpTime // of the calls since the write lock was taken
 
 	warnedOfCut time.Time // when shedHistory has last logged
 }

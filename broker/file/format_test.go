@@ -36,7 +36,7 @@ func TestFileFormat_Layout(t *testing.T) {
 		return fmt.Sprintf("%x", j.buffer)
 	}
 	leavesOut := remote.Entry{Time: time.UnixMilli(0x7172737475), Level: 5, LeavesOut: true, Call: []byte("call")}
-	withNotes := remote.Entry{Time: leavesOut.Time, Level: 6, Call: []byte("call"), Notes: []byte("notes")}
+	withNotes := remote.Entry{Time: leavesOut.Time, Level: 6, Call: []byte("call"), ReadCache: []byte("notes")}
 	frame := func(k kind, noRoom bool, call string) string {
 		return written(
 			j.append(&entry{k, remote.Entry{Session: 0x61626364, Time: time.UnixMilli(0x7172737475), Level: firstLevel,

@@ -36,7 +36,7 @@ const (
 
 	noRoomBit    = 0x80 // set in the byte of the kind if the entry has NoRoom
 	leavesOutBit = 0x40 // likewise for LeavesOut, from level 5 on
-	notesBit     = 0x20 // likewise for Notes, from level 6 on
+	notesBit     = 0x20 // likewise for ReadCache, from level 6 on
 )
 
 // An entry is a frame that changes the state machine.
@@ -47,8 +47,8 @@ type entry struct {
 
 func (e *entry) frameSize() int64 {
 	size := frameHead + entryHead + len(e.Call)
-	if len(e.Notes) > 0 {
-		size += notesHead + len(e.Notes)
+	if len(e.ReadCache) > 0 {
+		size += notesHead + len(e.ReadCache)
 	}
 	return int64(size)
 }
@@ -61,13 +61,13 @@ func (e *entry) appendBody(dst []byte) []byte {
 	if e.LeavesOut {
 		first |= leavesOutBit
 	}
-	if len(e.Notes) > 0 {
+	if len(e.ReadCache) > 0 {
 		first |= notesBit
 	}
 	dst = le.AppendUint32(append(dst, first, byte(e.Level)), uint32(e.Session))
 	dst = le.AppendUint64(dst, uint64(e.Time.UnixMilli()))
-	if len(e.Notes) > 0 {
-		dst = append(le.AppendUint32(dst, uint32(len(e.Notes))), e.Notes...)
+	if len(e.ReadCache) > 0 {
+		dst = append(le.AppendUint32(dst, uint32(len(e.ReadCache))), e.ReadCache...)
 	}
 	return append(dst, e.Call...)
 }
@@ -97,7 +97,7 @@ func readEntry(body []byte) entry {
 		Session:   remote.Session(le.Uint32(body[2:])),
 		Time:      time.UnixMilli(int64(le.Uint64(body[6:]))),
 		Call:      call,
-		Notes:     notes,
+		ReadCache: notes,
 	}}
 }
 

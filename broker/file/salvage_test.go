@@ -305,7 +305,7 @@ type withoutNotes struct{ remote.FileMachine }
 
 func (m withoutNotes) Try(e remote.Entry) remote.Outcome {
 	out := m.FileMachine.Try(e)
-	out.Notes = nil
+	out.ReadCache = nil
 	return out
 }
 

@@ -102,7 +102,7 @@ func (s *seat) wake(system system, now int64) bool {
 
 // noteAlarms writes the alarms into the shared page, where a connection finds them even if its wake-up gets lost. It
 // needs the write lock, so the latest alarm is written last.
-func (p *sharedPage) noteAlarms(alarms []remote.Alarm, now int64) {
+func (p *sharedPage) noteAlarms(alarms []remote.WakeUpTime, now int64) {
 	for _, a := range alarms {
 		if a.WakeUp == remote.RareChange {
 			p.rareChange.Store(p.end.Load())
@@ -118,7 +118,7 @@ func (p *sharedPage) noteAlarms(alarms []remote.Alarm, now int64) {
 }
 
 // hasSeatInTime reports whether a seat will find the record of the alarm without a further wake-up.
-func (p *sharedPage) hasSeatInTime(a remote.Alarm, now int64) bool {
+func (p *sharedPage) hasSeatInTime(a remote.WakeUpTime, now int64) bool {
 	for s := range p.seatsFor(a.WakeUp) {
 		if looks := s.looks.Load(); now-wakeUpTime.Milliseconds() < looks && looks <= max(a.Due, now) {
 			return true

@@ -50,7 +50,7 @@ func (c *client) updateSeat(l *listener) {
 	// One timer is enough for a back-off or a delay. The seat gives its own up first, so that two seats cannot rely on
 	// each other.
 	s.looks.Store(remote.Never)
-	alarm := remote.Alarm{WakeUp: l.wakeUp, Due: l.when}
+	alarm := remote.WakeUpTime{WakeUp: l.wakeUp, Due: l.when}
 	l.relies = l.when != remote.Never && c.shared.hasSeatInTime(alarm, time.Now().UnixMilli())
 	if l.relies {
 		s.due.CompareAndSwap(remote.Never, l.when)

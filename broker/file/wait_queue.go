@@ -78,7 +78,7 @@ func (p *sharedPage) wakeRareAndGroups(s system) {
 }
 
 // wake wakes the connections that an alarm needs.
-func (p *sharedPage) wake(a remote.Alarm, s system) {
+func (p *sharedPage) wake(a remote.WakeUpTime, s system) {
 	if a.Due == remote.Never {
 		return
 	}

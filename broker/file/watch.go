@@ -144,7 +144,7 @@ func (c *client) endWatch(w *watch, isAbandoned bool) {
 	}
 	catchFault(func() {
 		c.updateListeners()
-		alarm := remote.Alarm{WakeUp: l.wakeUp, Due: w.when}
+		alarm := remote.WakeUpTime{WakeUp: l.wakeUp, Due: w.when}
 		if l.seat != nil { // after updateListeners, because from then on no other connection counts on the seat
 			alarm.Due = min(alarm.Due, l.seat.due.Load())
 		}

@@ -102,7 +102,7 @@ func TestAddress_WarnsOnceOfOtherIgnoredParts(t *testing.T) {
 
 func TestAddress_NeverConnectsWithoutTheTLSThatItAsksFor(t *testing.T) {
 	c := servers(t, 1, "")
-	_, client := Connect(patient(t), c.URL()+"?tls=true", "orders", 1, Options{})
+	_, client := Connect(testContext(t), c.URL()+"?tls=true", "orders", 1, Options{})
 	_, replica := tryReplica(t, c.URL()+"?tls=true", ReplicaOptions{})
 	for _, err := range []error{client, replica} {
 		require.ErrorIs(t, err, broker.ErrInvalidArgument)

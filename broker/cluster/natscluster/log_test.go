@@ -32,7 +32,7 @@ func testLog(t *testing.T, url string) (l *streamLog) {
 
 func fill(t *testing.T, l *streamLog, entries, size int) {
 	for range entries {
-		_, err := l.js.Publish(patient(t), logSubject.of("orders"), make([]byte, size))
+		_, err := l.js.Publish(testContext(t), logSubject.of("orders"), make([]byte, size))
 		require.NoError(t, err)
 	}
 }
@@ -122,7 +122,7 @@ func TestTail_EndsIfEntriesAreMissing(t *testing.T) {
 func TestSave_KeepsTwoGenerations(t *testing.T) {
 	l := testLog(t, servers(t, 1, "").URL())
 	foreign := func(data string) {
-		require.NoError(t, l.store(patient(t), l.indexSubject(), []byte(data)))
+		require.NoError(t, l.store(testContext(t), l.indexSubject(), []byte(data)))
 	}
 	require.NoError(t, l.Load(t.Context(), nil))
 	foreign("hello")
@@ -216,7 +216,7 @@ func TestLoad_TellsDroppedChunksFromLostOnes(t *testing.T) {
 func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {
 	c := servers(t, 1, "")
 	l := testLog(t, c.URL())
-	ctx := patient(t)
+	ctx := testContext(t)
 	loaded := make(chan error)
 	save(t, l, 1, "a")
 	save(t, l, 2, "b")

@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	patience = 2 * time.Minute
-	nowhere  = "nats://user:secret@127.0.0.1:1"
+	testTimeout = 2 * time.Minute
+	nowhere     = "nats://user:secret@127.0.0.1:1"
 )
 
 // servers also makes the test parallel, because most of its time is waiting.
@@ -28,20 +28,20 @@ func servers(t *testing.T, n int, config string) *natstest.Cluster {
 	return natstest.New(t, n, natstest.Options{Config: config})
 }
 
-func patient(t *testing.T) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+func testContext(t *testing.T) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }
 
 func eventually(t *testing.T, condition func() bool) {
 	t.Helper()
-	require.Eventually(t, condition, patience, 10*time.Millisecond)
+	require.Eventually(t, condition, testTimeout, 10*time.Millisecond)
 }
 
 func tryReplica(t *testing.T, url string, o ReplicaOptions) (*Replica, error) {
 	o.Logger = slog.New(slog.NewTextHandler(t.Output(), nil))
-	r, err := StartReplica(patient(t), url, "orders", o)
+	r, err := StartReplica(testContext(t), url, "orders", o)
 	if err == nil {
 		t.Cleanup(func() { _ = r.Close() })
 	}
@@ -56,7 +56,7 @@ func startReplica(t *testing.T, url string, o ReplicaOptions) *Replica {
 
 // connect returns a broker that has the topic "t".
 func connect(t *testing.T, url string, s Security) *event.Broker {
-	b, err := Connect(t.Context(), url, "orders", 1000, Options{MaxPayload: 1 << 20, Timeout: patience, Security: s})
+	b, err := Connect(t.Context(), url, "orders", 1000, Options{MaxPayload: 1 << 20, Timeout: testTimeout, Security: s})
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = b.Close() })
 	_, err = b.Create("t", 1)
@@ -71,7 +71,7 @@ func publish(t *testing.T, b *event.Broker, payload string) int {
 }
 
 func plainConnection(t *testing.T, url string) *nats.Conn {
-	conn, err := nats.Connect(url, nats.Timeout(patience))
+	conn, err := nats.Connect(url, nats.Timeout(testTimeout))
 	require.NoError(t, err)
 	t.Cleanup(conn.Close)
 	return conn
@@ -101,7 +101,7 @@ func TestConnect_NamesTheWrongArgument(t *testing.T) {
 }
 
 func TestConnect_WithoutServer(t *testing.T) {
-	ctx := patient(t)
+	ctx := testContext(t)
 	_, err := Connect(ctx, nowhere, "orders", 1, Options{Timeout: time.Hour})
 	assert.NoError(t, ctx.Err(), "it does not wait")
 	assert.ErrorIs(t, err, broker.ErrUnreachable)

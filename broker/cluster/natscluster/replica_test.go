@@ -40,7 +40,7 @@ func TestReplica_WaitsForItsServer(t *testing.T) {
 	server := servers(t, 1, "").Servers[0]
 	server.Kill()
 	start := onWrite(sync.OnceFunc(func() { _ = server.Start() }))
-	r, err := StartReplica(patient(t), server.URL, "orders",
+	r, err := StartReplica(testContext(t), server.URL, "orders",
 		ReplicaOptions{Logger: slog.New(slog.NewTextHandler(start, nil))})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, r.Close()) }()
@@ -91,20 +91,20 @@ func TestReplica_RefusesUnreadableSnapshots(t *testing.T) {
 func TestReplica_RefusesANewLogWithOldSnapshots(t *testing.T) {
 	url := servers(t, 1, "").URL()
 	l, _ := truncatedLog(t, url)
-	require.NoError(t, l.js.DeleteStream(patient(t), "EB_orders"))
+	require.NoError(t, l.js.DeleteStream(testContext(t), "EB_orders"))
 	_, err := tryReplica(t, url, ReplicaOptions{})
 	require.ErrorIs(t, err, broker.ErrDamaged)
 }
 
 func TestReplica_StopsIfItsStreamIsDeleted(t *testing.T) {
 	r := startReplica(t, servers(t, 1, "").URL(), ReplicaOptions{})
-	defer time.AfterFunc(patience, func() { _ = r.Close() }).Stop()
-	require.NoError(t, r.log.js.DeleteStream(patient(t), "EB_orders"))
+	defer time.AfterFunc(testTimeout, func() { _ = r.Close() }).Stop()
+	require.NoError(t, r.log.js.DeleteStream(testContext(t), "EB_orders"))
 	require.EqualError(t, r.Wait(), "damaged: stream EB_orders was deleted")
 }
 
 func stateOf(t *testing.T, s jetstream.Stream) jetstream.StreamState {
-	info, err := s.Info(patient(t))
+	info, err := s.Info(testContext(t))
 	require.NoError(t, err)
 	return info.State
 }

@@ -31,7 +31,7 @@ func writeFile(t *testing.T, data []byte) string {
 
 // assertRefused checks that a client and a replica give up, and say why.
 func assertRefused(t *testing.T, url string, s Security, reason string) {
-	_, client := Connect(patient(t), url, "orders", 1, Options{Timeout: time.Hour, Security: s})
+	_, client := Connect(testContext(t), url, "orders", 1, Options{Timeout: time.Hour, Security: s})
 	_, replica := tryReplica(t, url, ReplicaOptions{Security: s})
 	for _, err := range []error{client, replica} {
 		require.ErrorIs(t, err, broker.ErrUnreachable)
@@ -144,7 +144,7 @@ func TestSecurity_PermissionsOfTheGuide(t *testing.T) {
 		require.NoError(t, errors.Join(attacker.PublishRequest(callSubject.of("orders"), reply, nil), attacker.Flush()))
 	}
 	b := connect(t, as("client:secret"), Security{})
-	entries, err := r.log.js.Stream(patient(t), "EB_orders")
+	entries, err := r.log.js.Stream(testContext(t), "EB_orders")
 	require.NoError(t, err)
 	for n := 0; n < 4 || stateOf(t, entries).FirstSeq < 2; n++ { // needs flow control, snapshots and purging
 		publish(t, b, strings.Repeat("x", 1<<20))
@@ -156,7 +156,7 @@ func TestSecurity_PermissionsOfTheGuide(t *testing.T) {
 	_, err = Status(t.Context(), as("replica:secret"), "orders", Security{})
 	assert.NoError(t, err)
 
-	_, err = Connect(patient(t), as("client:secret"), "other", 1, Options{Timeout: time.Hour})
+	_, err = Connect(testContext(t), as("client:secret"), "other", 1, Options{Timeout: time.Hour})
 	assert.ErrorContains(t, err, "Permissions Violation")
 	_, err = tryReplica(t, as("client:secret"), ReplicaOptions{})
 	assert.ErrorContains(t, err, "Permissions Violation")

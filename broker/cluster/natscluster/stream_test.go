@@ -55,8 +55,8 @@ func TestCheck_Stream(t *testing.T) {
 	} {
 		bad := good
 		spoil(&bad)
-		require.NoError(t, l.js.DeleteStream(patient(t), bad.Name))
-		_, err := l.js.CreateStream(patient(t), bad)
+		require.NoError(t, l.js.DeleteStream(testContext(t), bad.Name))
+		_, err := l.js.CreateStream(testContext(t), bad)
 		require.NoError(t, err)
 		_, err = tryReplica(t, url, ReplicaOptions{})
 		assert.ErrorIs(t, err, ErrUnsuitable, reason)

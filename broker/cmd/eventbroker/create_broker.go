@@ -38,7 +38,7 @@ func (a *app) openForCreate(
 	limits := f.limits
 	limits.KafkaLimits = limits.KafkaLimits || f.likeAt || !h.isCluster() && !f.given("kafka-limits")
 	if f.likeAt {
-		limits.MaxBytes = cmp.Or(limits.MaxBytes, remote.AdvisedMaxBytes)
+		limits.MaxBytes = cmp.Or(limits.MaxBytes, remote.ProductionMaxBytes)
 	}
 	if f.retention.isGiven() {
 		if _, err := f.retention.apply(h, limits, event.History{}); err != nil {

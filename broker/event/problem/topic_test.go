@@ -138,7 +138,7 @@ func TestProblems_FindsTooManyDelayedRecords(t *testing.T) {
 // EX-50
 func TestProblems_BlamesAReplayOnlyIfItHasUsedUpTheHistory(t *testing.T) {
 	s := newShop(t, 10)
-	look := func(full, liveLag int, history event.History, pausedSince time.Time) []problem.Found {
+	check := func(full, liveLag int, history event.History, pausedSince time.Time) []problem.Found {
 		return must(problem.Find(s.Broker, map[string]event.TopicStatus{"t": {
 			Partitions: 1, Capacity: 10, Full: full, Retained: 500, History: history,
 			Groups: []event.GroupStatus{
@@ -149,10 +149,10 @@ func TestProblems_BlamesAReplayOnlyIfItHasUsedUpTheHistory(t *testing.T) {
 	}
 	bySize := event.History{MaxBytes: 1000}
 	for _, paused := range []time.Time{{}, time.Now()} {
-		assert.Empty(t, look(0, 1, bySize, paused), "more records than the capacity are no problem")
-		assert.Contains(t, look(1, 1, bySize, paused)[0].Advice, "the replay of report have used up the max_bytes")
+		assert.Empty(t, check(0, 1, bySize, paused), "more records than the capacity are no problem")
+		assert.Contains(t, check(1, 1, bySize, paused)[0].Advice, "the replay of report have used up the max_bytes")
 		for _, history := range []event.History{bySize, {Duration: time.Hour}} {
-			p := look(1, 10, history, paused)[0]
+			p := check(1, 10, history, paused)[0]
 			assert.Contains(t, p.Advice, "live has the highest lag of the groups that do not replay.")
 			assert.NotContains(t, p.Text+p.Advice, "report")
 		}

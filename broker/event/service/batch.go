@@ -24,8 +24,8 @@ type batches struct {
 	held    map[int64][]*Delivery // the batches that workers hold, by number
 	partial []*partialBatch       // incomplete batches that no call has; the earliest deadline is first
 
-	complete     context.Context // ends at the deadline of an incomplete batch that no call has; may be nil
-	noteComplete context.CancelFunc
+	complete       context.Context // ends at the deadline of an incomplete batch that no call has; may be nil
+	signalComplete context.CancelFunc
 }
 
 // A partialBatch is a batch that waits for more records. They are in flight, but no worker holds them yet.
@@ -150,7 +150,7 @@ func (s *Service) keepPartial(p *partialBatch) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if b.complete != nil {
-			b.noteComplete()
+			b.signalComplete()
 			b.complete = nil
 		}
 	})
@@ -165,7 +165,7 @@ func (s *Service) whenComplete() context.Context {
 		return expired()
 	}
 	if b.complete == nil {
-		b.complete, b.noteComplete = context.WithCancel(context.Background())
+		b.complete, b.signalComplete = context.WithCancel(context.Background())
 	}
 	return b.complete
 }
@@ -280,7 +280,7 @@ func (s *Service) sendSettlements(ctx context.Context, list []Settlement) ([]Res
 	}
 	results, _, err := s.member.NextBatch(ctx, list, 0, false, 0)
 	if errors.Is(err, broker.ErrDamaged) { // the member may remain, and then its records would stay in flight
-		s.noteGone(err)
+		s.stopAsGone(err)
 	}
 	return results, err
 }

@@ -38,7 +38,7 @@ func (c *callbacks) add(revoked, assigned []int) {
 	c.owned = slices.Sorted(slices.Values(append(kept, assigned...)))
 }
 
-// NextCallback notes that the last callback has finished, and waits at most for the slice until the
+// NextCallback records that the last callback has finished, and waits at most for the slice until the
 // service gets or loses partitions.
 func (s *Service) NextCallback(slice time.Duration) (Callback, error) {
 	if !s.options.Callbacks {
@@ -74,7 +74,7 @@ func (s *Service) awaitRebalance(ctx context.Context) {
 	gone := err != nil &&
 		(s.hasLeft() || !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, context.Canceled))
 	if gone {
-		s.noteGone(err)
+		s.stopAsGone(err)
 	}
 	s.locked(func() {
 		s.callback.gone = s.callback.gone || gone
@@ -106,7 +106,7 @@ func (s *Service) takeCallback() (next Callback, err error) {
 	return next, err
 }
 
-// endCallback notes that no callback is running. The caller holds the lock.
+// endCallback records that no callback is running. The caller holds the lock.
 func (s *Service) endCallback() {
 	c := &s.callback
 	if c.failure != nil {

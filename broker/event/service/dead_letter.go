@@ -56,7 +56,7 @@ const deadLettersAreFull = "dead letters are full"
 // group.
 func (s *Service) checkNoRoom(d *Delivery, result Result) bool {
 	if result == noRoom {
-		waits.noteNoRoom(s.group, d.Partition, d.Offset)
+		waits.reportNoRoom(s.group, d.Partition, d.Offset)
 	}
 	return result == noRoom
 }

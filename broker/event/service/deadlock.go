@@ -105,8 +105,8 @@ func (set *waitSet) end(w *wait) {
 	delete(set.all, w)
 }
 
-// noteNoRoom tells the drains of the group that a record has found no room among the dead letters.
-func (set *waitSet) noteNoRoom(group Group, partition int, offset int64) {
+// reportNoRoom tells the drains of the group that a record has found no room among the dead letters.
+func (set *waitSet) reportNoRoom(group Group, partition int, offset int64) {
 	set.mu.Lock()
 	defer set.mu.Unlock()
 	for w := range set.all {

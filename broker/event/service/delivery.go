@@ -158,7 +158,7 @@ func (s *Service) sendSettlement(ctx context.Context, settlement Settlement) Res
 	case remote.IsOutage(err):
 		return unanswered
 	case errors.Is(err, broker.ErrDamaged): // the member may remain, and then its record would stay in flight
-		s.noteGone(err)
+		s.stopAsGone(err)
 	}
 	return late // the member has left, or the broker is closed
 }

@@ -55,7 +55,7 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) error {
 	go s.cancelIfBlocked(ctx, cancel, w)
 	backlog, err := s.member.Backlog(ctx)
 	if errors.Is(err, broker.ErrInvalidArgument) {
-		s.noteGone(err)
+		s.stopAsGone(err)
 		return errDeletedBefore
 	}
 	if err == nil || ctx.Err() == nil {
@@ -64,7 +64,7 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) error {
 	if err == nil {
 		s.checkMember(ctx)
 	} else if ctx.Err() == nil && !remote.IsOutage(err) {
-		s.noteGone(err)
+		s.stopAsGone(err)
 	}
 	return err
 }
@@ -83,9 +83,9 @@ func (s *Service) cancelIfBlocked(ctx context.Context, cancel context.CancelFunc
 	}
 }
 
-// awaitIdle waits until the group is idle. It logs each kind of holdup once.
+// awaitIdle waits until the group is idle. It logs each kind of blocker once.
 func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
-	unlogged := Holdups{Delayed: true, Paused: true, Backoff: s.options.RetryFor != 0}
+	unlogged := Blockers{Delayed: true, Paused: true, Backoff: s.options.RetryFor != 0}
 	for ctx.Err() == nil {
 		unsettled := backlog.count(Partition.unsettled)
 		if unlogged.Delayed && backlog.Delayed > 0 {
@@ -102,15 +102,15 @@ func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
 			s.notify(s.warning("drain waits for retries", slog.Int("records", unsettled),
 				slog.Duration("retry_for", s.options.RetryFor)))
 		}
-		if isHeldUp, err := s.waitIdleUnless(ctx, unlogged); !isHeldUp {
+		if hasBlocker, err := s.waitIdleUnless(ctx, unlogged); !hasBlocker {
 			return err
 		}
-		backlog, _ = s.member.Backlog(ctx) // the holdup may be over by now
+		backlog, _ = s.member.Backlog(ctx) // the blocker may be over by now
 	}
 	return s.member.WaitIdle(ctx)
 }
 
-func (s *Service) waitIdleUnless(ctx context.Context, unless Holdups) (isHeldUp bool, err error) {
+func (s *Service) waitIdleUnless(ctx context.Context, unless Blockers) (hasBlocker bool, err error) {
 	if m, isPausable := s.member.(PausableMember); isPausable {
 		return m.WaitIdleUnless(ctx, unless)
 	}

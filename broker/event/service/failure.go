@@ -193,7 +193,7 @@ func (s *Service) count(f *Failure) Verdict {
 	return CountedFirst
 }
 
-// finishFailure notes that the thread has reported its failure. The caller holds the lock.
+// finishFailure records that the thread has reported its failure. The caller holds the lock.
 func (s *Service) finishFailure(f *Failure) {
 	s.failing--
 	f.reported = true

@@ -51,8 +51,8 @@ type Member interface {
 // A PausableMember is a [Member] whose group can be paused.
 type PausableMember interface {
 	Member
-	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these holdups.
-	WaitIdleUnless(ctx context.Context, unless Holdups) (isHeldUp bool, err error)
+	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these blockers.
+	WaitIdleUnless(ctx context.Context, unless Blockers) (hasBlocker bool, err error)
 }
 
 // A PrefetchingMember is a [Member] of a file or a cluster, whose service may take records ahead.
@@ -127,8 +127,8 @@ type Backlog struct {
 	BacksOff   bool // a record is in a back-off
 }
 
-// Holdups are the causes for which a wait for an idle group can be long, although its workers are well.
-type Holdups struct {
+// Blockers are the conditions that can keep a group from becoming idle for a long time, even with healthy workers.
+type Blockers struct {
 	Delayed bool // the topic has a delayed record
 	Paused  bool // the group is paused
 	Backoff bool // a record is in a back-off

@@ -112,7 +112,7 @@ func TestPrefetch_LosesNoGatheredAcknowledgement(t *testing.T) {
 			s.TryNext(1, 0, Forever)
 			got := m.takeSettled()
 			assert.Len(t, got, maxSettlements-1, "the call leaves room for the acknowledgement of its caller")
-			time.Sleep(maxPatience)
+			time.Sleep(maxFlushTimeout)
 			assert.ElementsMatch(t, want, append(got, m.takeSettled()...))
 		})
 	}

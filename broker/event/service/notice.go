@@ -19,7 +19,7 @@ type Notice struct {
 	isReached *bool
 }
 
-// Supervise notes that the last notice is dealt with, and waits at most for the slice until a handler
+// Supervise records that the last notice is dealt with, and waits at most for the slice until a handler
 // has run for too long, or there is an entry to log. One thread repeats it for each service and loop.
 func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	ctx, cancel := within(context.Background(), slice)

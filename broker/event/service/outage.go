@@ -13,7 +13,7 @@ const (
 	quietOutage = 5 * time.Second
 	// outageReminder is the shortest time between two entries about the same outage.
 	outageReminder = time.Minute
-	// contactInterval is how often a service looks at the state of its connection.
+	// contactInterval is how often a service checks the state of its connection.
 	contactInterval = time.Second
 )
 

@@ -13,8 +13,8 @@ import (
 // A handler is overdue if it runs on after its time limit, or after an operator has rejected its record.
 
 const (
-	// spareOverdue is how many more overdue handlers than workers end a service (SV-16).
-	spareOverdue = 64
+	// extraOverdue is how many more overdue handlers than workers end a service (SV-16).
+	extraOverdue = 64
 	// maxOverdueOfRecord is how many overdue handlers a record may have in a service that retries by time (SV-29).
 	maxOverdueOfRecord = 3
 )
@@ -39,7 +39,7 @@ func (s *Service) addOverdue(d *Delivery) {
 	if d.failure != nil { // on_error has not returned
 		s.finishFailure(d.failure)
 	}
-	s.noteOverdueChange()
+	s.announceOverdueChange()
 }
 
 // findOverdue returns the index of a delivery in overdue, or -1.
@@ -52,14 +52,14 @@ func (s *Service) removeOverdue(number int64) bool {
 	i := s.limits.findOverdue(number)
 	if i >= 0 {
 		s.limits.overdue = slices.Delete(s.limits.overdue, i, i+1)
-		s.noteOverdueChange()
+		s.announceOverdueChange()
 	}
 	return i >= 0
 }
 
-// noteOverdueChange lets the group know, because an overdue handler may still crash the process (CL-11). A goroutine
-// makes the calls, so that they keep their order, and no worker waits. The caller holds the lock.
-func (s *Service) noteOverdueChange() {
+// announceOverdueChange lets the group know, because an overdue handler may still crash the process (CL-11). A
+// goroutine makes the calls, so that they keep their order, and no worker waits. The caller holds the lock.
+func (s *Service) announceOverdueChange() {
 	member, ok := s.member.(OverdueMember)
 	if !ok || s.group.Home == "" || s.options.RetryFor == 0 {
 		return
@@ -75,7 +75,7 @@ func (s *Service) repeatOverdue() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.limits.overdue) > 0 {
-		s.noteOverdueChange()
+		s.announceOverdueChange()
 	}
 }
 
@@ -104,19 +104,19 @@ func (s *Service) reportOverdue(member OverdueMember) {
 func (s *Service) hasBackPressure() bool {
 	member, ok := s.member.(OverdueMember)
 	s.mu.Lock()
-	isNearLimit := len(s.limits.overdue) >= spareOverdue // all workers may time out at once
+	isNearLimit := len(s.limits.overdue) >= extraOverdue // all workers may time out at once
 	s.mu.Unlock()
 	if !ok || !isNearLimit || s.options.Loop || s.isStopping() {
 		return false
 	}
 	sends, err := member.WaitingSends(s.membership)
-	return err == nil && sends >= spareOverdue/2
+	return err == nil && sends >= extraOverdue/2
 }
 
 // checkOverdue ends the service if too many of its threads hang. The caller holds the lock.
 func (s *Service) checkOverdue() {
 	l := &s.limits
-	if s.options.Loop || len(l.overdue) < s.options.Workers+spareOverdue || s.isStopping() {
+	if s.options.Loop || len(l.overdue) < s.options.Workers+extraOverdue || s.isStopping() {
 		return
 	}
 	cause := "had their records rejected"

@@ -17,8 +17,8 @@ const (
 	maxAheadBytes  = 1 << 20 // of the payloads that are taken ahead, judged by the last record
 
 	// A record or an acknowledgement waits for four round trips, within these limits. The timer may double that.
-	minPatience = 20 * time.Millisecond
-	maxPatience = 500 * time.Millisecond
+	minFlushTimeout = 20 * time.Millisecond
+	maxFlushTimeout = 500 * time.Millisecond
 )
 
 // A prefetcher takes records ahead, and gathers acknowledgements (SV-23, SV-24). It has no thread. A worker that finds
@@ -42,10 +42,10 @@ type prefetcher struct {
 
 	roundTrip time.Duration // of the last call that took records
 
-	arrival     context.Context // ends with wakeWaiters, or when the service stops; may be nil
-	noteArrival context.CancelFunc
-	timer       *time.Timer // runs flush
-	isTimerSet  bool
+	arrival       context.Context // ends with wakeWaiters, or when the service stops; may be nil
+	signalArrival context.CancelFunc
+	timer         *time.Timer // runs flush
+	isTimerSet    bool
 }
 
 // An aheadRecord is a record in flight whose handler has not begun.
@@ -75,9 +75,9 @@ func (p *prefetcher) interrupt() {
 	}
 }
 
-// patience needs mu.
-func (p *prefetcher) patience() time.Duration {
-	return min(max(4*p.roundTrip, minPatience), maxPatience)
+// flushTimeout needs mu.
+func (p *prefetcher) flushTimeout() time.Duration {
+	return min(max(4*p.roundTrip, minFlushTimeout), maxFlushTimeout)
 }
 
 // errAgain says that a call has ended early, because a record or a settlement waits.
@@ -192,7 +192,7 @@ func (p *prefetcher) fetch(ctx context.Context, done *Delivery, taken *Record, t
 		*taken = records[0]
 		p.roundTrip = time.Since(began)
 		// The wait counts from the call, because the answer may have lain in a socket while the process was stopped.
-		p.addAhead(records[1:], interruptions, began.Sub(p.service.limits.began)+p.patience())
+		p.addAhead(records[1:], interruptions, began.Sub(p.service.limits.began)+p.flushTimeout())
 	} else if err == nil && ctx.Err() != nil {
 		err = errAgain
 	}
@@ -214,7 +214,7 @@ func (p *prefetcher) addAhead(records []Record, interruptions uint64, until time
 // wakeWaiters makes the free workers call next again. The caller holds mu.
 func (p *prefetcher) wakeWaiters() {
 	if p.waiters > 0 && p.arrival != nil {
-		p.noteArrival()
+		p.signalArrival()
 		p.arrival = nil
 	}
 }
@@ -223,7 +223,7 @@ func (p *prefetcher) wakeWaiters() {
 func (p *prefetcher) beginWait() context.Context {
 	p.waiters++
 	if p.arrival == nil {
-		p.arrival, p.noteArrival = context.WithCancel(p.service.taking)
+		p.arrival, p.signalArrival = context.WithCancel(p.service.taking)
 	}
 	return p.arrival
 }
@@ -263,9 +263,9 @@ func (p *prefetcher) setTimer() {
 	}
 	p.isTimerSet = true
 	if p.timer == nil {
-		p.timer = time.AfterFunc(p.patience(), p.flush)
+		p.timer = time.AfterFunc(p.flushTimeout(), p.flush)
 	} else {
-		p.timer.Reset(p.patience())
+		p.timer.Reset(p.flushTimeout())
 	}
 }
 

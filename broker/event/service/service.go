@@ -51,7 +51,7 @@ type Service struct {
 	stopTaking context.CancelFunc
 	notWaiting context.Context // taking, for calls that must not wait
 	membership context.Context // ends when the member has left; canceled under mu
-	noteLeft   context.CancelFunc
+	signalLeft context.CancelFunc
 	mayLeave   chan struct{} // closed when the service has stopped, and no worker needs the member
 
 	prefetcher *prefetcher // nil if the service takes no records ahead
@@ -106,7 +106,7 @@ func New(member Member, group Group, options Options) *Service {
 		limits:   newLimits(&options),
 	}
 	s.taking, s.stopTaking = context.WithCancel(context.Background())
-	s.membership, s.noteLeft = context.WithCancel(context.Background())
+	s.membership, s.signalLeft = context.WithCancel(context.Background())
 	s.notWaiting = remote.WithoutWaiting(s.taking)
 	s.prefetcher = newPrefetcher(s)
 	s.callback.done = !options.Callbacks
@@ -260,13 +260,13 @@ func (s *Service) checkMember(ctx context.Context) {
 		return
 	}
 	if _, err := s.member.Settle(ctx, Settlement{}); err != nil && !remote.IsOutage(err) {
-		s.noteGone(err)
+		s.stopAsGone(err)
 	}
 }
 
-// noteGone stops the service because its member is gone. That is a failure, unless the service has
+// stopAsGone stops the service because its member is gone. That is a failure, unless the service has
 // stopped or the broker is closed.
-func (s *Service) noteGone(err error) {
+func (s *Service) stopAsGone(err error) {
 	s.locked(func() {
 		if !s.isStopping() && !errors.Is(err, broker.ErrClosed) {
 			s.endEntry = s.setReason(err)

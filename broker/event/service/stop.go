@@ -83,12 +83,12 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 	if isAbandoned(ctx) {
 		return Stopped{}
 	}
-	defer s.noteGaveUp()
+	defer s.markGaveUp()
 	return s.giveUp()
 }
 
-// noteGaveUp lets [Service.WaitEnd] return although handlers or callbacks still run.
-func (s *Service) noteGaveUp() { s.locked(func() { s.gaveUp = true }) }
+// markGaveUp lets [Service.WaitEnd] return although handlers or callbacks still run.
+func (s *Service) markGaveUp() { s.locked(func() { s.gaveUp = true }) }
 
 func (s *Service) newStop(caller Caller) *wait {
 	return &wait{caller: caller, target: s, forEnd: true, skipsCallback: caller.is(s, CallbackThread)}
@@ -168,7 +168,7 @@ func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 	if done || isAbandoned(ctx) {
 		return Stopped{}
 	}
-	defer s.noteGaveUp()
+	defer s.markGaveUp()
 	result := s.markLate(true)
 	for _, d := range result.Late {
 		s.sendSettlement(ctx, d.settlement(Release))
@@ -192,7 +192,7 @@ func (s *Service) leave() {
 			if remote.IsOutage(err) {
 				s.leaveError = err
 			}
-			s.noteLeft()
+			s.signalLeft()
 		})
 	}
 	<-s.membership.Done()

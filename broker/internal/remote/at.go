@@ -2,13 +2,13 @@ package remote
 
 import "io"
 
-// AdvisedMaxBytes is the option MaxBytes of a broker that At creates in memory or on a cluster. It makes the broker
+// ProductionMaxBytes is the option MaxBytes of a broker that At creates in memory or on a cluster. It makes the broker
 // full before its process runs out of memory.
-const AdvisedMaxBytes = 256 << 20
+const ProductionMaxBytes = 256 << 20
 
-// Advise makes a new *event.Broker a broker from At: it gets the production defaults, and a backup in every home. It
-// logs a file that was just created. Package event sets it, because a function there would be public.
-var Advise func(eventBroker any, backups BackupWriter)
+// UseProductionDefaults makes a new *event.Broker a broker from At: it gets the production defaults, and a backup in
+// every home. It logs a file that was just created. Package event sets it, because a function there would be public.
+var UseProductionDefaults func(eventBroker any, backups BackupWriter)
 
 // A BackupWriter writes the backups of a broker from At that is not in a file. Package event cannot, because package
 // file imports it.

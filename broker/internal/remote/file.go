@@ -55,8 +55,8 @@ type FileMachine interface {
 	ShedHistory() []byte
 	// PassedBlocks yields the blocks that are in use, but are not worth a place in a cache.
 	PassedBlocks(yield func(Block) bool)
-	// Watch is [Machine.Watch]. It also returns the wake-up whose [Alarm] says that the time has changed. That wake-up
-	// is valid until the next [RareChange].
+	// Watch is [Machine.Watch]. It also returns the wake-up whose [WakeUpTime] says that the time has changed. That
+	// wake-up is valid until the next [RareChange].
 	Watch(condition []byte) (due func() int64, which WakeUp)
 	// Load returns a function that counts the records which the members of the session hold. It is valid until the next
 	// [RareChange].
@@ -98,9 +98,9 @@ const (
 // IsForRecords reports whether the wake-up stands for records.
 func (w WakeUp) IsForRecords() bool { return w > RareChange }
 
-// An Alarm says from when the calls that wait for a wake-up can take a record. It needs to wake only one process,
-// because the call of that process has the next alarm.
-type Alarm struct {
+// A WakeUpTime says from when the calls that wait for a wake-up can take a record. It needs to wake only one process,
+// because the call of that process has the next wake-up time.
+type WakeUpTime struct {
 	WakeUp WakeUp
 	Due    int64 // like the result of [Machine.Watch]
 }
@@ -115,7 +115,7 @@ type Entry struct {
 
 	// These come from the [Outcome] of the entry, and are for its replay.
 	LeavesOut bool
-	Notes     []byte
+	ReadCache []byte
 
 	// The rest is not stored.
 	Undoable bool // the result needs its Undo
@@ -128,8 +128,8 @@ type Outcome struct {
 	Result Result
 	Effect Effect
 
-	// Alarms follow the call, in addition to [AnyChange]. The next call reuses the slice.
-	Alarms []Alarm
+	// WakeUpTimes follow the call, in addition to [AnyChange]. The next call reuses the slice.
+	WakeUpTimes []WakeUpTime
 	// Interrupts says that the change may have revoked a delivery, changed the members of a group, or paused it.
 	Interrupts bool
 	// FoundDuplicates says that the result names a record that an earlier call has stored.
@@ -138,8 +138,9 @@ type Outcome struct {
 	// only side effects.
 	LeavesOut bool
 
-	// Notes has what the change has read from blocks, so that a replay needs no block. The next call reuses the slice.
-	Notes []byte
+	// ReadCache has what the change has read from blocks, so that a replay needs no block. The next call reuses the
+	// slice.
+	ReadCache []byte
 	// NeedsCheckpoint says that the change must not get into the journal, because replays would be too slow, or would
 	// need blocks.
 	NeedsCheckpoint bool

@@ -118,15 +118,15 @@ broker/event/internal/core:
     idState.stopTimer: {survivors: 1, why: a second timer changes nothing}
     topicState.isKept: {survivors: 3, why: "an entry at the offset is found before; gap: the order in which a file reads the backlogs of several groups"}
     topicState.newIDFilter: {survivors: 1, why: only saves time}
-    topicState.isHeldUp: {survivors: 1, why: "gap: a paused group that has never had a delivery"}
-    topicState.watchIdle: {survivors: 1, why: isHeldUp has done the same before}
+    topicState.hasBlocker: {survivors: 1, why: "gap: a paused group that has never had a delivery"}
+    topicState.watchIdle: {survivors: 1, why: hasBlocker has done the same before}
     topicState.wakeGroups: {survivors: 1, why: only a needless wake-up}
     topicState.publishDue: {survivors: 1, why: any change of the count will do}
     topicState.publishBlocked: {survivors: 1, why: "gap: the wake-up for the next delayed record"}
     topicState.publishFirst: {survivors: 1, why: any change of the count will do}
     failAttempt: {survivors: 2, why: "a case would need 2,147,483,646 attempts"}
     group.leaveByKey: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
-    spares.Pop: {survivors: 1, why: only frees memory}
+    standbys.Pop: {survivors: 1, why: only frees memory}
     GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
     keyCursor.Before: {survivors: 1, why: no two records have the same offset}
     GroupView.pendingByKey: {survivors: 2, why: "no caller stops early; gap: a pending entry after an entry that is not pending"}
@@ -137,7 +137,7 @@ broker/event/internal/core:
     topicState.takeByKey: {survivors: 14, why: "only capacity and time; no record fits after one that does not; gap: the turn after a call with at most one record, and the exact deadline of a suspect"}
     topicState.nextQueue: {survivors: 1, why: every record has more than one byte}
     topicState.settleByKey: {survivors: 2, why: only needless wake-ups}
-    turns.note: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
+    turns.track: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
     turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
     Replicated.setPresenceIn: {survivors: 1, why: "gap: a record that the session has taken for a member of another session"}
     topicState.failLost: {survivors: 1, why: setPresenceIn ends the same deliveries}
@@ -174,7 +174,7 @@ broker/event/internal/core:
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
     topicState.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
-    topicState.restore: {survivors: 8, why: "a new broker begins with that time; no open record needs closing; gap: a state whose mark Overfull differs from its records in memory"}
+    topicState.restore: {survivors: 8, why: "a new broker begins with that time; no unsettled record needs closing; gap: a state whose mark Overfull differs from its records in memory"}
     topicState.restoreIDs: {survivors: 1, why: only frees memory}
     topicState.restoreDelays: {survivors: 2, why: "gap: a state with delayed ids, but without other data of ids"}
     restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}
@@ -224,19 +224,19 @@ broker/event/internal/core:
     topicState.popBacklog: {survivors: 2, why: only frees memory}
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
     topicState.openHistory: {survivors: 1, why: only the keys of the map count}
-    topicState.closeHistoryIfUnused: {survivors: 2, why: no piece has 1 byte; a late timer finds no history}
-    partition.nextPiece: {survivors: 7, why: "gap: exactly which blocks a seek passes without reading them, and which delivery a damaged block ends"}
+    topicState.closeHistoryIfUnused: {survivors: 2, why: no segment has 1 byte; a late timer finds no history}
+    partition.nextSegment: {survivors: 7, why: "gap: exactly which blocks a seek passes without reading them, and which delivery a damaged block ends"}
     partition.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
     topicState.enterHistory: {survivors: 2, why: any higher number and any early time will do}
-    topicState.dropOldPieces: {survivors: 1, why: only saves time}
-    topicState.nextToDrop: {survivors: 1, why: either of two pieces of one period will do}
-    partition.dropPiece: {survivors: 1, why: only frees memory}
+    topicState.dropOldSegments: {survivors: 1, why: only saves time}
+    topicState.nextToDrop: {survivors: 1, why: either of two segments of one period will do}
+    partition.dropSegment: {survivors: 1, why: only frees memory}
     topicState.scheduleHistoryEnd: {survivors: 3, why: one more timer finds nothing to drop}
     history.stopTimer: {survivors: 1, why: one more timer finds nothing to drop}
     Replicated.expireHistories: {survivors: 1, why: only saves time}
-    budget.giveWay: {survivors: 2, why: only saves time; no piece has 1 byte}
+    budget.giveWay: {survivors: 2, why: only saves time; no segment has 1 byte}
     topicState.hasLargerHistory: {survivors: 1, why: no two topics have the same name}
-    Replicated.ShedHistory: {survivors: 1, why: no piece has 1 byte}
+    Replicated.ShedHistory: {survivors: 1, why: no segment has 1 byte}
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
     Broker.RetryNow: {survivors: 2, why: only needless wake-ups}
     partition.offsetAt: {survivors: 2, why: "only saves time; gap: the entry that is blamed for a damaged block"}
@@ -251,10 +251,10 @@ broker/event/internal/core:
     topicState.delayedFrom: {survivors: 4, why: "its callers stop at the same limit; gap: a damaged block directly behind a page"}
     topicState.addDelayed: {survivors: 1, why: only a needless wake-up}
     topicState.moveFromRun: {survivors: 2, why: only frees memory; a larger estimate is safe}
-    topicState.noteDropped: {survivors: 4, why: "a larger estimate is safe; gap: that old ranges also go between the ends of periods"}
+    topicState.trackDropped: {survivors: 4, why: "a larger estimate is safe; gap: that old ranges also go between the ends of periods"}
     topicState.pruneDropped: {survivors: 5, why: "only frees memory; gap: a range exactly at the limit"}
-    topicState.noteSeek: {survivors: 2, why: "a backlog from the target on has nothing to skip; gap: exactly which records are in doubt after a damaged block"}
-    topicState.noteDiscards: {survivors: 1, why: only the keys of the map count}
+    topicState.trackSeek: {survivors: 2, why: "a backlog from the target on has nothing to skip; gap: exactly which records are in doubt after a damaged block"}
+    topicState.trackDiscards: {survivors: 1, why: only the keys of the map count}
     cloneDropped: {survivors: 1, why: "gap: ranges that change while their snapshot is written"}
     entryHeap.fix: {survivors: 1, why: only saves time}
     entryHeap.remove: {survivors: 1, why: only saves time}
@@ -265,7 +265,7 @@ broker/event/internal/core:
     Pending.ComparePosition: {survivors: 2, why: only the sign of the result counts}
     topicState.isHistoryTooLarge: {survivors: 1, why: the first test only saves time}
     dropFromLargest: {survivors: 1, why: any time above 0 will do}
-    partition.closeSettled: {survivors: 5, why: "only saves time; no piece begins after the last; gap: the stored time of a piece that is still open"}
+    partition.closeSettled: {survivors: 5, why: "only saves time; no segment begins after the last; gap: the stored time of a segment that is still unsettled"}
     topicState.closeAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
     topicState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
     topicState.findInDelayRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}

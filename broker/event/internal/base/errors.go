@@ -34,15 +34,15 @@ func HowToRaise(option, home string) string {
 	return "move to a larger broker with `eventbroker copy --" + strings.ReplaceAll(option, "_", "-") + "`"
 }
 
-// Holdups are the causes for which a wait for an idle group can be long, although its workers are well.
-type Holdups struct {
+// Blockers are the conditions that can keep a group from becoming idle for a long time, even with healthy workers.
+type Blockers struct {
 	Delayed bool // the topic has a delayed record
 	Paused  bool // the group is paused
 	Backoff bool // a record is in a back-off
 }
 
-// ErrHeldUp ends a wait for an idle group that must end at a holdup. Clients of a release compare its text.
-var ErrHeldUp = errors.New("the topic has delayed records")
+// ErrBlocker ends a wait for an idle group that must end at a blocker. Clients of a release compare its text.
+var ErrBlocker = errors.New("the topic has delayed records")
 
 // NotIdle returns the error of a wait for an idle group. cause is the error of its context, and backlog
 // describes the records that are left.

@@ -35,8 +35,8 @@ type Settlement struct {
 	Delivery  int64 // from [ConsumerRecord]
 	Outcome   Outcome
 	// Rest is how long Next then takes nothing from the partition for this group, for example before the
-	// next attempt. With [ByKey], only the record rests. It is at most [MaxWait], rounded up to milliseconds.
-	// With [Keep] and [Fail] it must be 0.
+	// next attempt. With [ByKey], only the record is in a back-off. It is at most [MaxWait], rounded up to
+	// milliseconds. With [Keep] and [Fail] it must be 0.
 	Rest time.Duration
 }
 

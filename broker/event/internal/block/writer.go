@@ -12,7 +12,7 @@ type Writer struct {
 	From remote.BlockReader // reads the blocks of the old state
 	To   remote.BlockWriter
 
-	// Describe notes facts about a new item in the span of its block, so that calls can pass the block without reading
+	// Describe stores facts about a new item in the span of its block, so that calls can pass the block without reading
 	// it. It may be nil.
 	Describe func(s *Span, item []byte)
 

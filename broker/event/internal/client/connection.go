@@ -92,9 +92,9 @@ func (n *Connection) PublishMany(dst []int64, topic string, messages []base.Mess
 	return append(dst, offsets...), err
 }
 
-// WaitIdle waits until the group has settled every record. It returns [base.ErrHeldUp] as soon as the
-// group has one of these holdups.
-func (n *Connection) WaitIdle(ctx context.Context, topic, group string, unless base.Holdups) error {
+// WaitIdle waits until the group has settled every record. It returns [base.ErrBlocker] as soon as the
+// group has one of these blockers.
+func (n *Connection) WaitIdle(ctx context.Context, topic, group string, unless base.Blockers) error {
 	c := protocol.Call{Topic: topic, Group: group, UntilDelayed: unless.Delayed, UntilPaused: unless.Paused}
 	c.UntilBackoff = unless.Backoff
 	for {
@@ -106,8 +106,8 @@ func (n *Connection) WaitIdle(ctx context.Context, topic, group string, unless b
 			ended = ctx.Err()
 		case backlog == "":
 			return err
-		case backlog == base.ErrHeldUp.Error():
-			return base.ErrHeldUp
+		case backlog == base.ErrBlocker.Error():
+			return base.ErrBlocker
 		}
 		if ended != nil {
 			return base.NotIdle(ended, backlog)

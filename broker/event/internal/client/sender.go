@@ -48,7 +48,7 @@ func (n *Connection) StartSend(
 	r.options = o
 	r.Send = &r.options
 	if o.ID != "" && n.outlastsConnection(timeout) {
-		s, err := n.startPatiently(ctx, op, &r.Call)
+		s, err := n.startWithDeadline(ctx, op, &r.Call)
 		return base.Receipt{}, s, err
 	}
 	if err := askDirectly(ctx, n, op, r, &r.Sent); err != nil || r.Sent.Waiting == 0 {
@@ -78,7 +78,7 @@ func (n *Connection) StartSendMany(
 	r.Records = r.records
 	lacksID := func(r base.ProducerRecord) bool { return r.ID == "" }
 	if n.outlastsConnection(timeout) && !slices.ContainsFunc(records, lacksID) {
-		return n.startPatiently(ctx, op, &r.Call)
+		return n.startWithDeadline(ctx, op, &r.Call)
 	}
 	if err := askDirectly(ctx, n, op, r, &r.Sent); err != nil {
 		return nil, err
@@ -103,7 +103,7 @@ func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool
 	}
 	s := &Sender{done: make(chan struct{})}
 	stop := protocol.Call{Op: protocol.StopSend.Name, Stamp: sent.Waiting}
-	until, isPatient := remote.Patience(ctx)
+	until, hasDeadline := remote.AnswerDeadline(ctx)
 	watching, cancel := context.WithCancel(context.Background())
 	if !until.IsZero() { // a late answer has used up a part of the timeout
 		watching, cancel = context.WithDeadline(context.Background(), until)
@@ -115,7 +115,7 @@ func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool
 		defer n.senders.Delete(s)
 		cancel()
 		if <-s.done; !isStopped {
-			receipts, err = n.stopSend(remote.WithPatience(ctx, time.Now()), &stop, isBatch)
+			receipts, err = n.stopSend(remote.WithAnswerDeadline(ctx, time.Now()), &stop, isBatch)
 		}
 		return receipts, n.explainStop(err)
 	})
@@ -124,8 +124,8 @@ func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool
 		defer close(s.done)
 		defer cancel()
 		// The wait for a late result is part of the wait, so that the caller can give it up.
-		if isStopped = n.watch(watching, protocol.StopSend, stop) == nil && isPatient; isStopped {
-			receipts, err = n.stopSend(remote.WithPatience(watching, until), &stop, isBatch)
+		if isStopped = n.watch(watching, protocol.StopSend, stop) == nil && hasDeadline; isStopped {
+			receipts, err = n.stopSend(remote.WithAnswerDeadline(watching, until), &stop, isBatch)
 		}
 	}()
 	if sent.NeedsExpiry {

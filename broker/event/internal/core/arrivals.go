@@ -17,8 +17,8 @@ const (
 	arrivalGap  = 1000 // the least milliseconds between two arrivals
 )
 
-// noteArrival remembers when the next record of the partition was due. A full disk has no room for that.
-func (t *topicState) noteArrival(partition int, due int64) {
+// trackArrival remembers when the next record of the partition was due. A full disk has no room for that.
+func (t *topicState) trackArrival(partition int, due int64) {
 	if !t.replicated.hasLevel(arrivalsLevel) || t.diskFullUntil > t.replicated.time() {
 		return
 	}

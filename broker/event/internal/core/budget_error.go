@@ -27,7 +27,7 @@ func (t *topicState) budgetError() error {
 		largest.name, largest.explainUsage(), base.HowToRaise("max_bytes", t.replicated.home()))
 }
 
-// explainUsage returns the main cause of the topic's bytes, and its cure.
+// explainUsage returns the main cause of the topic's bytes, and a hint.
 func (t *topicState) explainUsage() string {
 	idBytes := t.ids.count() * stored.IDBudget
 	recordBytes := t.usage.all - t.usage.deadLetters - idBytes

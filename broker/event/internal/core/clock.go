@@ -116,8 +116,8 @@ func (t *topicState) moveHistory(step int64) {
 	moveTime(&h.Period.Began, step)
 	moveTime(&h.CutAt, step)
 	for _, p := range t.partitions {
-		for i := range p.pieces {
-			moveTime(&p.pieces[i].Entered, step)
+		for i := range p.segments {
+			moveTime(&p.segments[i].Entered, step)
 		}
 	}
 }

@@ -41,7 +41,7 @@ func TestMoveWaits_OfAHistory(t *testing.T) {
 	r.setClockBack()
 	r.now += 101
 	r.pass("t", 1, kib)
-	assert.Equal(t, []int64{1, 2, 3, 4}, r.pieceEnds())
+	assert.Equal(t, []int64{1, 2, 3, 4}, r.segmentEnds())
 
 	r.setClockBack()
 	r.now += 1500

@@ -174,7 +174,7 @@ func (t *topicState) publishFirst(partition int) int {
 	}
 	t.progressCount++
 	t.removeDelayed(first)
-	t.noteArrival(partition, first.Time.Due)
+	t.trackArrival(partition, first.Time.Due)
 	record := first.Record
 	if t.replicated.hasLevel(replayLevel) {
 		due := first.Time.Due

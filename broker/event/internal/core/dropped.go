@@ -7,17 +7,17 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A group notes which records it drops, and not which it handles, because an acknowledgement must stay cheap. So a
+// A group tracks which records it drops, and not which it handles, because an acknowledgement must stay cheap. So a
 // settled record counts as handled unless [stored.Dropped] says otherwise (EX-55).
 
 // keptRanges is the number of a partition's last ranges that a group keeps however old they are. A redelivery makes
 // the topic remember an old id again, and the other groups can then still tell what they have done with its record.
 const keptRanges = 64
 
-// beginNotes makes the group note what it drops, if a call of [stored.FindLevel] adds or joins it. Earlier releases
-// have noted nothing, so the records that it has read until then are in doubt. The calls of their clients are noted
-// from now on, too.
-func (t *topicState) beginNotes(g *group) {
+// beginTrackingDrops makes the group track what it drops, if a call of [stored.FindLevel] adds or joins it. Earlier
+// releases have tracked nothing, so the records that it has read until then are in doubt. The calls of their clients
+// are tracked from now on, too.
+func (t *topicState) beginTrackingDrops(g *group) {
 	if g.dropped != nil || !t.replicated.hasLevel(stored.FindLevel) {
 		return
 	}
@@ -27,11 +27,11 @@ func (t *topicState) beginNotes(g *group) {
 	}
 }
 
-// notesDrops is false for a topic without ids, because only an id finds a record.
-func (t *topicState) notesDrops(g *group) bool { return t.ids != nil && g.dropped != nil }
+// tracksDrops is false for a topic without ids, because only an id finds a record.
+func (t *topicState) tracksDrops(g *group) bool { return t.ids != nil && g.dropped != nil }
 
-// noteDropped adds ranges of settled records. notesDrops must be true.
-func (t *topicState) noteDropped(g *group, partition int, ranges []stored.DroppedRange) {
+// trackDropped adds ranges of settled records. tracksDrops must be true.
+func (t *topicState) trackDropped(g *group, partition int, ranges []stored.DroppedRange) {
 	if len(ranges) == 0 {
 		return
 	}
@@ -75,17 +75,17 @@ func (t *topicState) pruneAllDropped() {
 	}
 }
 
-// noteStart notes that a new group begins behind the records before its committed offset.
-func (t *topicState) noteStart(g *group, partition int) {
-	if start := g.committed[partition]; start > 0 && t.notesDrops(g) {
-		t.noteDropped(g, partition, []stored.DroppedRange{{End: start}})
-		t.noteLateness(g, partition)
+// trackStart marks the records before the committed offset of a new group as dropped, because the group skips them.
+func (t *topicState) trackStart(g *group, partition int) {
+	if start := g.committed[partition]; start > 0 && t.tracksDrops(g) {
+		t.trackDropped(g, partition, []stored.DroppedRange{{End: start}})
+		t.trackLateness(g, partition)
 	}
 }
 
-// noteLateness notes that the records before the committed offset of a new group were only for earlier groups.
-func (t *topicState) noteLateness(g *group, partition int) {
-	if t.notesDrops(g) && t.replicated.hasLevel(stored.SteadyFindLevel) {
+// trackLateness marks the records before the committed offset of a new group as meant only for earlier groups.
+func (t *topicState) trackLateness(g *group, partition int) {
+	if t.tracksDrops(g) && t.replicated.hasLevel(stored.SteadyFindLevel) {
 		g.dropped[partition].Start = g.committed[partition]
 	}
 }
@@ -95,13 +95,13 @@ func (v GroupView) IsLate(at base.Position) bool {
 	return v.group.dropped != nil && at.Offset < v.group.dropped[at.Partition].Start
 }
 
-// noteSeek precedes a move of the group to this offset. The records from there on will end anew, and the unsettled
+// trackSeek precedes a move of the group to this offset. The records from there on will end anew, and the unsettled
 // records before it are dropped.
-func (t *topicState) noteSeek(g *group, partition int, to int64) {
+func (t *topicState) trackSeek(g *group, partition int, to int64) {
 	if g.dropped != nil {
 		g.dropped[partition].RemoveFrom(to)
 	}
-	if !t.notesDrops(g) {
+	if !t.tracksDrops(g) {
 		return
 	}
 	var skipped []stored.DroppedRange
@@ -130,13 +130,13 @@ func (t *topicState) noteSeek(g *group, partition int, to int64) {
 			skip(offset, offset+1)
 		}
 	}
-	t.noteDropped(g, partition, skipped)
+	t.trackDropped(g, partition, skipped)
 }
 
-// noteDiscards notes the discarded dead letters that have ids. It leaves out a record that a seek has given to the
-// group again, because the end of that copy will count.
-func (t *topicState) noteDiscards(g *group, discarded []base.ConsumerRecord) {
-	if !t.notesDrops(g) {
+// trackDiscards marks the discarded dead letters that have ids as dropped. It leaves out a record that a seek has given
+// to the group again, because the end of that copy will count.
+func (t *topicState) trackDiscards(g *group, discarded []base.ConsumerRecord) {
+	if !t.tracksDrops(g) {
 		return
 	}
 	offsets := make([]map[int64]bool, len(t.partitions))
@@ -160,7 +160,7 @@ func (t *topicState) noteDiscards(g *group, discarded []base.ConsumerRecord) {
 				ranges = append(ranges, stored.DroppedRange{First: offset, End: offset + 1})
 			}
 		}
-		t.noteDropped(g, partition, ranges)
+		t.trackDropped(g, partition, ranges)
 	}
 }
 

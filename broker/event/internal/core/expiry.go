@@ -28,7 +28,7 @@ func (r *Replicated) LimitWait(timeout time.Duration) {
 	r.firstDeadline = min(r.firstDeadline, s.deadline)
 }
 
-// Expire ends the waits of senders, the windows of ids and the pieces of histories whose time is over, and reports
+// Expire ends the waits of senders, the windows of ids and the segments of histories whose time is over, and reports
 // whether there were any. Call it directly after [Replicated.Begin], unless the call must leave no trace.
 func (r *Replicated) Expire() bool {
 	hasExpired := r.expireHistories()

@@ -11,9 +11,9 @@ import (
 type group struct {
 	name string
 
-	owners []*member // the first members by name, at most one for each partition
-	spares spares    // the other members
-	byName map[string]*member
+	owners   []*member // the first members by name, at most one for each partition
+	standbys standbys  // the other members
+	byName   map[string]*member
 
 	committed []int64 // by partition: the offset of the first record not acknowledged
 	ready     uint64  // partitions with a record at the committed offset
@@ -34,7 +34,7 @@ type group struct {
 	counters    stored.Counters
 	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
 
-	dropped []stored.Dropped // by partition; nil until beginNotes
+	dropped []stored.Dropped // by partition; nil until beginTrackingDrops
 }
 
 // revoke ends every delivery of the partitions in the set ended. moved is the set of partitions

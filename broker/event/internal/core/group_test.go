@@ -9,8 +9,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 )
 
-// The heap of the spares moves its members when they join in this order.
-func TestGroup_ThePartitionGoesToTheFirstSpareThatIsLeft(t *testing.T) {
+// The heap of the standbys moves its members when they join in this order.
+func TestGroup_ThePartitionGoesToTheFirstStandbyThatIsLeft(t *testing.T) {
 	for leaves, heir := range map[string]string{"b": "c", "c": "b", "d": "b", "e": "b"} {
 		r := newReplica(t, 4, 1)
 		members := map[string]base.Member{}

@@ -10,7 +10,7 @@ import (
 
 // A delivery is in hand-over while its partition has another owner than the member that took it (EX-20). Then
 // this member is its partitionProgress.holder, and the partition is in deliveryState.inHandOver and in
-// member.handingOver. Otherwise the owner holds the delivery, so taking a record notes no holder.
+// member.handingOver. Otherwise the owner holds the delivery, so taking a record stores no holder.
 
 // handOverLevel is the level from which members with rules hand over, and dead letters have causes.
 const handOverLevel codec.Level = 3

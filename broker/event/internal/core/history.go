@@ -14,10 +14,10 @@ const replayLevel = stored.ReplayLevel
 // A history is the state of [stored.History]. This file lets records enter it, and history_drop.go drops them.
 type history struct {
 	stored.History       // without its lists, which the partitions have
-	bytes          int64 // of all pieces
+	bytes          int64 // of all segments
 
-	firstEnd int64       // the time of no piece is over earlier; it may differ between copies
-	timer    *time.Timer // in memory: drops the pieces whose time is over; may be nil
+	firstEnd int64       // the time of no segment is over earlier; it may differ between copies
+	timer    *time.Timer // in memory: drops the segments whose time is over; may be nil
 	timerAt  int64       // when the timer fires, or base.Never
 }
 
@@ -42,7 +42,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 			t.partitions[i].resetFreed()
 		}
 		t.openHistory(stored.History{})
-		t.replicated.estimatePieces(len(t.partitions) + 1)
+		t.replicated.estimateSegments(len(t.partitions) + 1)
 		for i := range t.partitions {
 			t.partitions[i].countRetained()
 		}
@@ -88,11 +88,11 @@ func (t *topicState) openHistory(saved stored.History) {
 	t.history = &history{History: saved, timerAt: base.Never}
 	t.history.Partitions = nil
 	t.history.Open = nil
-	for i, pieces := range saved.Partitions {
-		t.partitions[i].pieces = pieces
+	for i, segments := range saved.Partitions {
+		t.partitions[i].segments = segments
 	}
-	for i, open := range saved.Open {
-		t.partitions[i].open = open
+	for i, unsettled := range saved.Open {
+		t.partitions[i].unsettled = unsettled
 	}
 	if t.budget != nil {
 		t.budget.histories[t] = true
@@ -124,41 +124,41 @@ func (t *topicState) trimToHistory(p *partition) {
 	passed := p.firstCommitted()
 	p.closeSettled(now)
 	for len(t.groups) > 0 && p.earliest() < passed {
-		t.enterHistory(p, p.nextPiece(passed), now)
+		t.enterHistory(p, p.nextSegment(passed), now)
 		p.closeSettled(now)
-		t.trimHistory(now) // at once, so that a small history never has long pieces
+		t.trimHistory(now) // at once, so that a small history never has long segments
 	}
 	t.trimHistory(now)
 	t.closeHistoryIfUnused()
 }
 
-// enterHistory moves the earliest retained records into the history, as a new piece or as a part of the last piece.
-func (t *topicState) enterHistory(p *partition, piece stored.Piece, now int64) {
+// enterHistory moves the earliest retained records into the history, as a new segment or as a part of the last segment.
+func (t *topicState) enterHistory(p *partition, segment stored.Segment, now int64) {
 	h := t.history
-	if h.isPeriodOver(piece.Bytes, now) {
+	if h.isPeriodOver(segment.Bytes, now) {
 		h.Period = stored.HistoryPeriod{Number: h.Period.Number + 1, Began: now}
 	}
-	h.Period.Bytes += piece.Bytes
-	t.countHistory(piece.Bytes)
-	t.count(-int(piece.Bytes))
-	p.retainedBytes -= piece.Bytes
-	if p.open > 0 || t.replicated.hasLevel(replayLevel) {
-		p.open += piece.End - p.earliest()
+	h.Period.Bytes += segment.Bytes
+	t.countHistory(segment.Bytes)
+	t.count(-int(segment.Bytes))
+	p.retainedBytes -= segment.Bytes
+	if p.unsettled > 0 || t.replicated.hasLevel(replayLevel) {
+		p.unsettled += segment.End - p.earliest()
 	}
-	piece.Entered = now
-	piece.Period = h.Period.Number
-	if n := len(p.pieces); n > 0 && (p.pieces[n-1].Period == piece.Period || t.replicated.isDiskFull()) {
-		last := &p.pieces[n-1]
-		piece.Bytes += last.Bytes
-		piece.Latest = max(piece.Latest, last.Latest)
-		*last = piece
+	segment.Entered = now
+	segment.Period = h.Period.Number
+	if n := len(p.segments); n > 0 && (p.segments[n-1].Period == segment.Period || t.replicated.isDiskFull()) {
+		last := &p.segments[n-1]
+		segment.Bytes += last.Bytes
+		segment.Latest = max(segment.Latest, last.Latest)
+		*last = segment
 		return
 	}
-	if len(p.pieces) == 0 {
+	if len(p.segments) == 0 {
 		h.firstEnd = 0
 	}
-	p.pieces = append(p.pieces, piece)
-	t.replicated.estimatePieces(1)
+	p.segments = append(p.segments, segment)
+	t.replicated.estimateSegments(1)
 }
 
 // isPeriodOver reports whether records with this many bytes begin a new period.

@@ -10,12 +10,12 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// trimHistory drops the pieces that exceed a limit and that no group needs (EX-45, EX-46).
+// trimHistory drops the segments that exceed a limit and that no group needs (EX-45, EX-46).
 func (t *topicState) trimHistory(now int64) {
 	h := t.history
 	if now >= h.firstEnd {
-		t.dropOldPieces(now)
-	} else { // only this copy may have seen a later time, and found that a group needed the piece
+		t.dropOldSegments(now)
+	} else { // only this copy may have seen a later time, and found that a group needed the segment
 		t.scheduleHistoryEnd(h.firstEnd)
 	}
 	for t.isHistoryTooLarge() {
@@ -23,7 +23,7 @@ func (t *topicState) trimHistory(now int64) {
 		if p == nil {
 			return
 		}
-		p.dropPiece()
+		p.dropSegment()
 		h.CutAt = 0
 	}
 }
@@ -36,9 +36,9 @@ func (t *topicState) isHistoryTooLarge() bool {
 	return h.bytes > h.MaxBytes && h.bytes-t.unsettledBytes() > h.MaxBytes // the first test only saves time
 }
 
-// dropOldPieces drops the pieces whose time is over, and makes sure that it is called again in time. If a group needs
-// such a piece, firstEnd stays in the past, so the call that moves the group comes here again.
-func (t *topicState) dropOldPieces(now int64) {
+// dropOldSegments drops the segments whose time is over, and makes sure that it is called again in time. If a group
+// needs such a segment, firstEnd stays in the past, so the call that moves the group comes here again.
+func (t *topicState) dropOldSegments(now int64) {
 	h := t.history
 	h.firstEnd = base.Never
 	if h.Duration == 0 {
@@ -47,14 +47,14 @@ func (t *topicState) dropOldPieces(now int64) {
 	next := int64(base.Never)
 	for i := range t.partitions {
 		p := &t.partitions[i]
-		for range p.expiredPieces(now) {
-			p.dropPiece()
+		for range p.expiredSegments(now) {
+			p.dropSegment()
 			h.CutAt = 0
 		}
-		if len(p.pieces) == 0 {
+		if len(p.segments) == 0 {
 			continue
 		}
-		end := h.endOf(&p.pieces[0])
+		end := h.endOf(&p.segments[0])
 		h.firstEnd = min(h.firstEnd, end)
 		if end > now {
 			next = min(next, end)
@@ -63,50 +63,50 @@ func (t *topicState) dropOldPieces(now int64) {
 	t.scheduleHistoryEnd(next)
 }
 
-// endOf returns when the time of the piece is over. The history must have a Duration.
-func (h *history) endOf(piece *stored.Piece) int64 {
-	return piece.Entered + 1 + h.Duration // the time is rounded down
+// endOf returns when the time of the segment is over. The history must have a Duration.
+func (h *history) endOf(segment *stored.Segment) int64 {
+	return segment.Entered + 1 + h.Duration // the time is rounded down
 }
 
-// expiredPieces returns the number of the first pieces whose time is over, and that no group needs.
-func (p *partition) expiredPieces(now int64) (n int) {
-	for ; n < len(p.pieces); n++ {
-		piece := &p.pieces[n]
-		if p.topic.history.endOf(piece) > now || !p.isSettled(piece) {
+// expiredSegments returns the number of the first segments whose time is over, and that no group needs.
+func (p *partition) expiredSegments(now int64) (n int) {
+	for ; n < len(p.segments); n++ {
+		segment := &p.segments[n]
+		if p.topic.history.endOf(segment) > now || !p.isSettled(segment) {
 			break
 		}
 	}
 	return n
 }
 
-// isSettled reports whether every group has settled the piece's records, also a group that replays them.
-func (p *partition) isSettled(piece *stored.Piece) bool {
+// isSettled reports whether every group has settled the segment's records, also a group that replays them.
+func (p *partition) isSettled(segment *stored.Segment) bool {
 	for _, g := range p.topic.groupList {
 		w := g.window(p.index)
-		if g.committed[p.index] < piece.End || w.holdsHistory && w.firstOffset() < piece.End {
+		if g.committed[p.index] < segment.End || w.holdsHistory && w.firstOffset() < segment.End {
 			return false
 		}
 	}
-	return piece.End <= p.firstOpen()
+	return segment.End <= p.unsettledStart()
 }
 
 // dropExpired precedes a call that may keep records of the history. In memory, the timer may be late; a replicated
 // broker has called Expire.
 func (t *topicState) dropExpired() {
 	if t.history != nil && t.replicated == nil {
-		t.dropOldPieces(t.broker.now())
+		t.dropOldSegments(t.broker.now())
 	}
 }
 
-// nextToDrop returns the partition whose first piece has entered first, of the pieces that no group needs, or nil.
-// With onlySettled, it also spares the pieces that have unsettled records.
+// nextToDrop returns the partition whose first segment has entered first, of the segments that no group needs, or nil.
+// With onlySettled, it also keeps the segments that have unsettled records.
 func (t *topicState) nextToDrop(onlySettled bool) (first *partition) {
 	for i := range t.partitions {
 		p := &t.partitions[i]
-		if len(p.pieces) == 0 || first != nil && first.pieces[0].Period <= p.pieces[0].Period {
+		if len(p.segments) == 0 || first != nil && first.segments[0].Period <= p.segments[0].Period {
 			continue
 		}
-		if end := p.pieces[0].End; end <= p.firstCommitted() && (!onlySettled || end <= p.settledEnd()) {
+		if end := p.segments[0].End; end <= p.firstCommitted() && (!onlySettled || end <= p.settledEnd()) {
 			first = p
 		}
 	}
@@ -124,7 +124,7 @@ func (t *topicState) scheduleHistoryEnd(at int64) {
 		h.timer = t.startTimer(at, func(t *topicState) {
 			if t.history != nil {
 				t.history.timerAt = base.Never
-				t.dropOldPieces(t.broker.now())
+				t.dropOldSegments(t.broker.now())
 			}
 		})
 	}
@@ -137,7 +137,7 @@ func (h *history) stopTimer() {
 	}
 }
 
-// expireHistories does for a replicated broker what the timers do in memory, and reports whether a piece is gone.
+// expireHistories does for a replicated broker what the timers do in memory, and reports whether a segment is gone.
 func (r *Replicated) expireHistories() (hasDropped bool) {
 	if r.time() < r.firstHistoryEnd {
 		return false
@@ -146,7 +146,7 @@ func (r *Replicated) expireHistories() (hasDropped bool) {
 	for _, t := range r.Broker.topics.all() {
 		if h := t.history; h != nil {
 			before := h.bytes
-			t.dropOldPieces(r.time())
+			t.dropOldSegments(r.time())
 			hasDropped = hasDropped || h.bytes < before
 		}
 	}
@@ -168,7 +168,7 @@ func (b *budget) dropHistories() {
 	}
 }
 
-// dropFromLargest drops a piece of the largest history that can drop one, and returns its bytes, or 0. All topics
+// dropFromLargest drops a segment of the largest history that can drop one, and returns its bytes, or 0. All topics
 // must have a history.
 func dropFromLargest(topics iter.Seq[*topicState]) int64 {
 	var chosen *partition
@@ -183,7 +183,7 @@ func dropFromLargest(topics iter.Seq[*topicState]) int64 {
 	if t := chosen.topic; t.replicated.hasLevel(replayLevel) {
 		t.history.CutAt = max(t.broker.callTime(), 1)
 	}
-	return chosen.dropPiece()
+	return chosen.dropSegment()
 }
 
 func (t *topicState) hasLargerHistory(other *topicState) bool {

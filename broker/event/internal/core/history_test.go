@@ -52,35 +52,35 @@ func (r *replica) kept(topics ...string) (records []int64) {
 	return records
 }
 
-// pieceEnds returns the ends of the pieces of the topic t.
-func (r *replica) pieceEnds() (ends []int64) {
-	for _, p := range block.Must(r.Broker.topics.find("t")).partitions[1].pieces {
+// segmentEnds returns the ends of the segments of the topic t.
+func (r *replica) segmentEnds() (ends []int64) {
+	for _, p := range block.Must(r.Broker.topics.find("t")).partitions[1].segments {
 		ends = append(ends, p.End)
 	}
 	return ends
 }
 
 // EX-46
-func TestHistory_APieceSpansASixteenthOfTheDuration(t *testing.T) {
+func TestHistory_ASegmentSpansASixteenthOfTheDuration(t *testing.T) {
 	r := newHistoryReplica(t, 0)
 	r.retain("t", base.Retention{Duration: 1600 * time.Millisecond, MaxBytes: 1 << 30})
 	r.pass("t", 2, 64*kib)
 	for _, r.now = range []int64{1200, 1300, 1301} {
 		r.pass("t", 1, kib)
 	}
-	assert.Equal(t, []int64{1, 2, 4, 5}, r.pieceEnds())
+	assert.Equal(t, []int64{1, 2, 4, 5}, r.segmentEnds())
 }
 
 // EX-46
-func TestHistory_APieceCountsASixteenthOfTheBytes(t *testing.T) {
+func TestHistory_ASegmentCountsASixteenthOfTheBytes(t *testing.T) {
 	r := newHistoryReplica(t, 0)
 	r.retain("t", base.Retention{MaxBytes: 1 << 30})
 	r.pass("t", 1, 31*kib)
 	for range 3 {
-		r.now += 1000 // without a duration, the time ends no piece
+		r.now += 1000 // without a duration, the time ends no segment
 		r.pass("t", 1, kib)
 	}
-	assert.Equal(t, []int64{1, 3, 4}, r.pieceEnds())
+	assert.Equal(t, []int64{1, 3, 4}, r.segmentEnds())
 }
 
 // EX-45
@@ -121,24 +121,24 @@ func TestShedHistory_SaysWhenNothingIsLeft(t *testing.T) {
 	r.call(1, func() { assert.False(t, r.ShedHistory()) })
 }
 
-func TestDropPiece_CountsTheFreedBytesOfTheFirstBlock(t *testing.T) {
+func TestDropSegment_CountsTheFreedBytesOfTheFirstBlock(t *testing.T) {
 	spans := []block.Span{
 		{Block: remote.Block{Size: 1000}, First: 0, Count: 10},
 		{Block: remote.Block{Size: 2000}, First: 10, Count: 10},
 	}
 	first, second := int64(stored.BytesOf(&spans[0])), int64(stored.BytesOf(&spans[1]))
-	for piece, want := range map[stored.Piece]block.Queue{
+	for segment, want := range map[stored.Segment]block.Queue{
 		{End: 5, Bytes: 300}:                    {First: 5, End: 20, Blocks: spans, Freed: 400},
 		{End: 10, Bytes: first - 100}:           {First: 10, End: 20, Blocks: spans[1:]},
 		{End: 12, Bytes: first + 200}:           {First: 12, End: 20, Blocks: spans[1:], Freed: 300},
 		{End: 21, Bytes: first + second + 1000}: {First: 20, End: 20, Blocks: spans[2:]}, // ends in memory
 	} {
 		q := block.Queue{First: 1, End: 20, Blocks: spans, Freed: 100}
-		p := partition{onDisk: &q, pieces: []stored.Piece{piece}, topic: &topicState{history: &history{}}}
+		p := partition{onDisk: &q, segments: []stored.Segment{segment}, topic: &topicState{history: &history{}}}
 		p.log.StartAt(q.End)
 		p.log.Append(logRecord{})
-		p.dropPiece()
-		assert.Equal(t, want, q, "%+v", piece)
+		p.dropSegment()
+		assert.Equal(t, want, q, "%+v", segment)
 	}
 }
 
@@ -193,7 +193,7 @@ func TestFullError_SaysWhyTheFirstGroupIsBehind(t *testing.T) {
 var forASecond = base.Retention{Duration: time.Second, MaxBytes: 1 << 30}
 
 // EX-46
-func TestHistory_APieceExpiresAfterTheDuration(t *testing.T) {
+func TestHistory_ASegmentExpiresAfterTheDuration(t *testing.T) {
 	for _, level := range []codec.Level{beforeReplays, replayLevel} {
 		r := newHistoryReplica(t, 0)
 		r.level = level
@@ -206,7 +206,7 @@ func TestHistory_APieceExpiresAfterTheDuration(t *testing.T) {
 }
 
 // EX-46. The next call may have an earlier time than a call that has left no trace.
-func TestHistory_AnExpiredPieceGoesWhenTheGroupHasPassedIt(t *testing.T) {
+func TestHistory_AnExpiredSegmentGoesWhenTheGroupHasPassedIt(t *testing.T) {
 	for _, passedAt := range []int64{2000, 2001} {
 		r := newHistoryReplica(t, 0)
 		r.retain("t", forASecond)
@@ -218,7 +218,7 @@ func TestHistory_AnExpiredPieceGoesWhenTheGroupHasPassedIt(t *testing.T) {
 		if passedAt < 2001 {
 			assert.True(t, r.expireAt(2001))
 		}
-		assert.Empty(t, r.pieceEnds())
+		assert.Empty(t, r.segmentEnds())
 	}
 }
 
@@ -235,19 +235,19 @@ func TestRetain_BringsBackNoRecordIfTheTimerIsLate(t *testing.T) {
 }
 
 // EX-47. The records are older than the history, so the invariants also check that Retain counts them.
-func TestHistory_AStartFindsTheLatestRecordOfAPiece(t *testing.T) {
+func TestHistory_AStartFindsTheLatestRecordOfASegment(t *testing.T) {
 	r := newReplica(t, 2, 1)
 	r.join(1, "g", "m", base.Rules{})
 	r.sendWith(base.SendOptions{Time: time.UnixMilli(900)})
 	r.sendWith(base.SendOptions{Time: time.UnixMilli(100)})
 	r.retainBytes(kib)
-	r.diskFull = true // so the records share a piece
+	r.diskFull = true // so the records share a segment
 	r.rewind(base.End)
 	assert.EqualValues(t, 2, r.rewind(500))
 }
 
 // EX-49
-func TestHistory_AnOldClientLeavesARecordOpen(t *testing.T) {
+func TestHistory_AnOldClientLeavesARecordUnsettled(t *testing.T) {
 	r := newReplica(t, 2, 1)
 	r.retainBytes(kib)
 	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
@@ -285,7 +285,7 @@ func TestHistory_ShowsACutWhileRecordsAreMissing(t *testing.T) {
 	assert.Equal(t, time.UnixMilli(3002), cutAt(9000))
 }
 
-// EX-49. Two windows have the second record, so the first counts as unsettled for as long as it is open.
+// EX-49. Two windows have the second record, so the size leaves out the first for as long as it is unsettled.
 func TestHistory_DropsTheOldestRecordThatASeekSettles(t *testing.T) {
 	r := newReplica(t, 2, 2)
 	r.retainBytes(200)

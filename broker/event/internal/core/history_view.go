@@ -7,16 +7,16 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A view changes nothing, and a file or a cluster drops an expired piece only a moment later. So views skip the pieces
-// that the next change would drop (EX-46).
+// A view changes nothing, and a file or a cluster drops an expired segment only a moment later. So views skip the
+// segments that the next change would drop (EX-46).
 
-// firstShown returns the index of the partition's first piece that has not expired.
+// firstShown returns the index of the partition's first segment that has not expired.
 func (v View) firstShown(p *partition) (first int) {
 	h := v.topic.history
-	if len(p.pieces) == 0 || h.Duration == 0 {
+	if len(p.segments) == 0 || h.Duration == 0 {
 		return 0
 	}
-	return p.expiredPieces(v.topic.broker.callTime())
+	return p.expiredSegments(v.topic.broker.callTime())
 }
 
 // History sums up the topic's history (EX-48). It leaves Since to [View.FirstArrival].
@@ -29,7 +29,7 @@ func (v View) History() base.History {
 		first := v.firstShown(p)
 		sum.Oldest = append(sum.Oldest, p.startOf(first))
 		sum.Records += p.settledEnd() - p.startOf(first)
-		sum.Bytes += stored.PieceBytes(p.pieces[first:])
+		sum.Bytes += stored.SegmentBytes(p.segments[first:])
 	}
 	return sum
 }

@@ -11,9 +11,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 )
 
-// WaitIdle waits until the group has settled every record. It returns [base.ErrHeldUp] as soon as the
-// group has one of these holdups.
-func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.Holdups) error {
+// WaitIdle waits until the group has settled every record. It returns [base.ErrBlocker] as soon as the
+// group has one of these blockers.
+func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.Blockers) error {
 	for {
 		t, g, err := b.lockGroup(topic, group)
 		if err != nil {
@@ -28,9 +28,9 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.
 			t.mu.Unlock()
 			return err
 		}
-		if t.isHeldUp(g, unless) {
+		if t.hasBlocker(g, unless) {
 			t.mu.Unlock()
-			return base.ErrHeldUp
+			return base.ErrBlocker
 		}
 		wait := t.watchIdle(g)
 		wait.untilBackoff = wait.untilBackoff || unless.Backoff
@@ -66,8 +66,8 @@ func (t *topicState) isIdle(g *group) bool {
 	return g.ready|g.deliveries.toRedeliver == 0 && t.delays == nil && !g.keys.hasRecords()
 }
 
-// isHeldUp reports whether the group is not idle, and has one of these holdups.
-func (t *topicState) isHeldUp(g *group, by base.Holdups) bool {
+// hasBlocker reports whether the group is not idle, and has one of these blockers.
+func (t *topicState) hasBlocker(g *group, by base.Blockers) bool {
 	g.ensureDeliveries()
 	return by.Delayed && t.delays != nil || by.Paused && g.isPaused() && !t.isIdle(g) || by.Backoff && g.backsOff()
 }
@@ -82,8 +82,8 @@ func (g *group) backsOff() bool {
 		slices.ContainsFunc(g.keys.suspects, hasBackoff) || slices.ContainsFunc(g.keys.primes, hasBackoff)
 }
 
-// noteBackoff follows the beginning of a back-off.
-func (g *group) noteBackoff() {
+// announceBackoff follows the beginning of a back-off.
+func (g *group) announceBackoff() {
 	if g.idle != nil && g.idle.untilBackoff {
 		g.endIdleWait(true)
 	}

@@ -33,8 +33,10 @@ import (
 //  11. A delivery in hand-over began with next. Exactly one member holds it; this member has rules, and does not own
 //     the partition (EX-20).
 //  12. The stored bytes of the budget are the sum over all records, dead letters and ids (OP-03, EX-38).
-//  13. Each piece of a history has the bytes of its records, and none of them has a later arrival than it says (EX-46).
-//  14. If a history has open records, some group has yet to settle the first of them, or an earlier record (EX-49).
+//  13. Each segment of a history has the bytes of its records, and none of them has a later arrival than it says
+//     (EX-46).
+//  14. If a history has unsettled records, some group has yet to settle the first of them, or an earlier record
+//     (EX-49).
 //
 // 2, 3, 8 and 11 are about groups ordered by partition. In a group ordered by key, the committed offset is the offset
 // of the record that enters the window next. In a file, 5 holds only for the records that are not in blocks yet.
@@ -71,7 +73,7 @@ func (b *Broker) verifyBudget() error {
 	var ids, histories int64
 	for _, t := range b.topics.all() {
 		for _, p := range t.partitions {
-			histories += stored.PieceBytes(p.pieces)
+			histories += stored.SegmentBytes(p.segments)
 		}
 		ids += t.ids.count()
 		for i := range t.partitions {
@@ -134,7 +136,7 @@ func (t *topicState) verify() error {
 	return t.verifyHistory()
 }
 
-// verifyHistory compares the pieces with their records.
+// verifyHistory compares the segments with their records.
 func (t *topicState) verifyHistory() error {
 	if t.history == nil {
 		return nil
@@ -142,14 +144,14 @@ func (t *topicState) verifyHistory() error {
 	var all int64
 	for i := range t.partitions {
 		offset := t.partitions[i].oldest()
-		for _, p := range t.partitions[i].pieces {
+		for _, p := range t.partitions[i].segments {
 			var bytes, latest int64
 			for ; offset < p.End; offset++ {
 				bytes += int64(t.partitions[i].record(offset).Size())
 				latest = max(latest, t.partitions[i].record(offset).Arrival())
 			}
 			if bytes == 0 || bytes != p.Bytes || latest > p.Latest || p.Period > t.history.Period.Number {
-				return fmt.Errorf("partition %d: piece %+v has %d bytes, and the latest time %d", i, p, bytes, latest)
+				return fmt.Errorf("partition %d: segment %+v has %d bytes, and the latest time %d", i, p, bytes, latest)
 			}
 			all += bytes
 		}
@@ -172,12 +174,14 @@ func (p *partition) verifyCounts() error {
 	if bytes != p.retainedBytes {
 		return fmt.Errorf("it retains %d bytes, but %d are counted", bytes, p.retainedBytes)
 	}
-	if p.open < 0 || p.firstOpen() < p.oldest() {
-		return fmt.Errorf("%d of %d records of its history are open", p.open, p.earliest()-p.oldest())
+	if p.unsettled < 0 || p.unsettledStart() < p.oldest() {
+		return fmt.Errorf("%d of %d records of its history are unsettled", p.unsettled, p.earliest()-p.oldest())
 	}
-	isNeeded := func(g *group) bool { return p.topic.describeGroup(g).Partitions[p.index].Committed <= p.firstOpen() }
-	if p.open > 0 && !slices.ContainsFunc(p.topic.sortedGroups(), isNeeded) {
-		return fmt.Errorf("offset %d is open, but all groups have settled it", p.firstOpen())
+	isNeeded := func(g *group) bool {
+		return p.topic.describeGroup(g).Partitions[p.index].Committed <= p.unsettledStart()
+	}
+	if p.unsettled > 0 && !slices.ContainsFunc(p.topic.sortedGroups(), isNeeded) {
+		return fmt.Errorf("offset %d counts as unsettled, but all groups have settled it", p.unsettledStart())
 	}
 	return nil
 }
@@ -204,13 +208,13 @@ func (t *topicState) verifyGroup(g *group) error {
 
 // verifyMembers checks the order of the members, and that each partition has the right owner.
 func (g *group) verifyMembers() error {
-	for i, m := range g.spares {
-		if int(m.spareIndex) != i || g.spares.Less(i, max(i-1, 0)/2) {
-			return fmt.Errorf("spare %s is out of place", m.name)
+	for i, m := range g.standbys {
+		if int(m.standbyIndex) != i || g.standbys.Less(i, max(i-1, 0)/2) {
+			return fmt.Errorf("standby %s is out of place", m.name)
 		}
 	}
 	byName := func(a, b *member) int { return compareName(a, b.name) }
-	members := slices.Concat(g.owners, slices.SortedFunc(slices.Values(g.spares), byName))
+	members := slices.Concat(g.owners, slices.SortedFunc(slices.Values(g.standbys), byName))
 	if !slices.IsSortedFunc(members, byName) || len(members) != len(g.byName) {
 		return fmt.Errorf("members are not a sorted set: %d in order, %d by name", len(members), len(g.byName))
 	}

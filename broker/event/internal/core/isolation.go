@@ -212,8 +212,8 @@ func (t *topicState) book(m *member, now int64) {
 	}
 }
 
-// noteTaken follows a take. If the member has taken a prime suspect, the next one needs a new booking.
-func (r *Replicated) noteTaken(m *member, first *base.ConsumerRecord) {
+// trackTaken follows a take. If the member has taken a prime suspect, the next one needs a new booking.
+func (r *Replicated) trackTaken(m *member, first *base.ConsumerRecord) {
 	taken := m.group.suspicion(first.Partition)
 	if k := m.group.keys; k != nil {
 		taken = k.inFlight[first.Delivery].suspicion()

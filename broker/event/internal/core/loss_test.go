@@ -315,14 +315,14 @@ func TestLoss_ASuspectHoldsUpADrainOnlyInABackoff(t *testing.T) {
 		r.send(0, "a")
 		r.take(m, 1)
 		r.lose()
-		isHeldUp := func() bool {
+		hasBlocker := func() bool {
 			topic, g := r.findGroup("t", "g")
-			return topic.isHeldUp(g, base.Holdups{Backoff: true})
+			return topic.hasBlocker(g, base.Blockers{Backoff: true})
 		}
-		assert.False(t, isHeldUp())
+		assert.False(t, hasBlocker())
 		release := []base.Settlement{r.take(m, 1)[0].Settle(base.Release)}
 		release[0].Rest = time.Hour
 		r.call(1, func() { block.Must(r.Next(base.Taken{}, m, release, 0, base.NextOptions{}, base.Batch{})) })
-		assert.True(t, isHeldUp())
+		assert.True(t, hasBlocker())
 	}
 }

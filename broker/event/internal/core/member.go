@@ -16,7 +16,7 @@ type member struct {
 	owned uint64 // set of its partitions
 	next  int    // partition with which Next begins
 
-	spareIndex int32 // its index in group.spares, if it owns no partition
+	standbyIndex int32 // its index in group.standbys, if it owns no partition
 
 	watches  bool              // a call has begun to sleep since the member was last woken
 	sleepers sleep.Queue       // the calls that wait for its records

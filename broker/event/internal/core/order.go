@@ -105,7 +105,7 @@ func (t *topicState) move(g *group, p *partition, offset int64) {
 	p.removeGroup(g, g.committed[p.index])
 	g.committed[p.index] = offset
 	p.addGroup(g)
-	t.noteReplay(g, p)
+	t.trackReplay(g, p)
 }
 
 // endBackoffs ends the back-off of the record at this position, or for nil all back-offs. It returns their number.

@@ -8,10 +8,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A dead letter is outdated if a later record has taken its id (EX-55). The group must note that when it happens,
+// A dead letter is outdated if a later record has taken its id (EX-55). The group must record that when it happens,
 // because the dead letter outlives all that the topic knows about the later record.
 
-// How many of a group's last dead letters in blocks a new record is compared with. Each block costs a look into its
+// How many of a group's last dead letters in blocks a new record is compared with. Each block costs a search of its
 // filter, so without a limit an outage would slow down every send with an id.
 const (
 	searchRecent = 1024
@@ -22,7 +22,7 @@ const (
 func (t *topicState) outdateDeadLetters(record stored.Record, depth int) {
 	for _, g := range t.groupList {
 		d := g.deliveries
-		if d == nil || d.dead.byID == nil && d.deadOnDisk == nil || !t.notesOutdated() {
+		if d == nil || d.dead.byID == nil && d.deadOnDisk == nil || !t.tracksOutdated() {
 			continue
 		}
 		id := record.Frame().ID()
@@ -31,8 +31,8 @@ func (t *topicState) outdateDeadLetters(record stored.Record, depth int) {
 	}
 }
 
-// notesOutdated is false on a full disk, where a call that needs more disk would fail.
-func (t *topicState) notesOutdated() bool {
+// tracksOutdated is false on a full disk, where a call that needs more disk would fail.
+func (t *topicState) tracksOutdated() bool {
 	return t.ids != nil && t.replicated.hasLevel(stored.SteadyFindLevel) && !t.replicated.isDiskFull()
 }
 
@@ -57,7 +57,7 @@ func (t *topicState) hasSuccessor(g *group, r *base.ConsumerRecord) bool {
 	var damage error
 	defer func() {
 		if damage != nil { // another process may have that block in its cache
-			stored.NoteGap(t.replicated.blockReader())
+			stored.MarkUncached(t.replicated.blockReader())
 		}
 	}()
 	defer remote.CatchBlockError(&damage)

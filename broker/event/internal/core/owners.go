@@ -16,7 +16,7 @@ func (g *group) addOwner(m *member) {
 	i, _ := slices.BinarySearchFunc(g.owners, m.name, compareName)
 	g.owners = slices.Insert(g.owners, i, m)
 	if partitions := len(g.committed); len(g.owners) > partitions {
-		heap.Push(&g.spares, g.owners[partitions])
+		heap.Push(&g.standbys, g.owners[partitions])
 		g.owners = slices.Delete(g.owners, partitions, len(g.owners))
 	}
 	g.rebalance(before, 0)
@@ -27,11 +27,11 @@ func (g *group) removeOwner(m *member) {
 	before := slices.Clone(g.owners)
 	if i, owns := slices.BinarySearchFunc(g.owners, m.name, compareName); owns {
 		g.owners = slices.Delete(g.owners, i, i+1)
-		if len(g.spares) > 0 {
-			g.owners = append(g.owners, heap.Pop(&g.spares).(*member))
+		if len(g.standbys) > 0 {
+			g.owners = append(g.owners, heap.Pop(&g.standbys).(*member))
 		}
 	} else {
-		heap.Remove(&g.spares, int(m.spareIndex))
+		heap.Remove(&g.standbys, int(m.standbyIndex))
 	}
 	m.remove()
 	g.rebalance(before, m.handingOver)
@@ -75,26 +75,26 @@ func ownerAmong(owners []*member, partition int) *member {
 	return owners[partition%len(owners)]
 }
 
-// spares are the members of a group that own no partition, because the group has more members than
+// standbys are the members of a group that own no partition, because the group has more members than
 // partitions. They are a [container/heap.Interface] with the first name on top.
-type spares []*member
+type standbys []*member
 
-func (s spares) Len() int { return len(s) }
+func (s standbys) Len() int { return len(s) }
 
-func (s spares) Less(i, j int) bool { return s[i].name < s[j].name }
+func (s standbys) Less(i, j int) bool { return s[i].name < s[j].name }
 
-func (s spares) Swap(i, j int) {
+func (s standbys) Swap(i, j int) {
 	s[i], s[j] = s[j], s[i]
-	s[i].spareIndex = int32(i)
-	s[j].spareIndex = int32(j)
+	s[i].standbyIndex = int32(i)
+	s[j].standbyIndex = int32(j)
 }
 
-func (s *spares) Push(m any) {
-	m.(*member).spareIndex = int32(len(*s))
+func (s *standbys) Push(m any) {
+	m.(*member).standbyIndex = int32(len(*s))
 	*s = append(*s, m.(*member))
 }
 
-func (s *spares) Pop() any {
+func (s *standbys) Pop() any {
 	last := len(*s) - 1
 	m := (*s)[last]
 	(*s)[last] = nil

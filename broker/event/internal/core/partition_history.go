@@ -10,9 +10,9 @@ import (
 
 // This file has the methods of partition that only a history needs.
 
-// nextPiece describes the earliest retained record. If a seek has passed its block, it may describe the rest of that
+// nextSegment describes the earliest retained record. If a seek has passed its block, it may describe the rest of that
 // block without reading it, so that the seek is fast, and can pass damage.
-func (p *partition) nextPiece(passed int64) stored.Piece {
+func (p *partition) nextSegment(passed int64) stored.Segment {
 	t := p.topic
 	offset := p.earliest()
 	if !p.log.Has(offset) {
@@ -24,11 +24,11 @@ func (p *partition) nextPiece(passed int64) stored.Piece {
 		span := q.SpanOf(offset)
 		isWorthSkipping := span.First == offset && span.Count > 1 && stored.MaxPeriodBytes(t.history.bytes) > 0
 		if span.End() <= passed && (isWorthSkipping || t.isAnyQuarantined(p.index)) {
-			return stored.Piece{End: span.End(), Bytes: p.retainedBytesOf(span), Latest: base.Never}
+			return stored.Segment{End: span.End(), Bytes: p.retainedBytesOf(span), Latest: base.Never}
 		}
 	}
 	record := p.read(offset)
-	return stored.Piece{End: offset + 1, Bytes: int64(record.Size()), Latest: record.Arrival()}
+	return stored.Segment{End: offset + 1, Bytes: int64(record.Size()), Latest: record.Arrival()}
 }
 
 // retainedBytesOf counts the retained records in the block of the earliest one, without reading it.
@@ -41,10 +41,10 @@ func (p *partition) retainedBytesOf(span *block.Span) int64 {
 	for i := 0; i < len(q.Blocks) && q.Blocks[i].First <= span.First; i++ {
 		bytes += int64(stored.BytesOf(&q.Blocks[i]))
 	}
-	return bytes - stored.PieceBytes(p.pieces)
+	return bytes - stored.SegmentBytes(p.segments)
 }
 
-// resetFreed precedes a new history. Without a budget, [block.Queue.Freed] is out of date. nextPiece counts it anew,
+// resetFreed precedes a new history. Without a budget, [block.Queue.Freed] is out of date. nextSegment counts it anew,
 // which is too late only if the partition can be replayed before a record enters the history (EX-50).
 func (p *partition) resetFreed() {
 	t := p.topic
@@ -73,42 +73,42 @@ func (p *partition) countRetained() {
 		}
 		bytes -= q.Freed
 	}
-	p.retainedBytes = int64(bytes) - stored.PieceBytes(p.pieces)
+	p.retainedBytes = int64(bytes) - stored.SegmentBytes(p.segments)
 }
 
-// pieceAt returns the index of the piece that has the offset. It returns the number of pieces for a later offset.
-func (p *partition) pieceAt(offset int64) int {
-	return sort.Search(len(p.pieces), func(i int) bool { return p.pieces[i].End > offset })
+// segmentAt returns the index of the segment that has the offset. It returns the number of segments for a later offset.
+func (p *partition) segmentAt(offset int64) int {
+	return sort.Search(len(p.segments), func(i int) bool { return p.segments[i].End > offset })
 }
 
-// startOf returns the offset at which the piece with this index begins, or at which the next piece would.
-func (p *partition) startOf(piece int) int64 {
-	if piece == 0 {
+// startOf returns the offset at which the segment with this index begins, or at which the next segment would.
+func (p *partition) startOf(segment int) int64 {
+	if segment == 0 {
 		return p.oldest()
 	}
-	return p.pieces[piece-1].End
+	return p.segments[segment-1].End
 }
 
-// dropPiece removes the first piece and its records, without reading them. It returns their bytes.
-func (p *partition) dropPiece() int64 {
-	piece := p.pieces[0]
-	p.pieces = p.pieces[1:]
+// dropSegment removes the first segment and its records, without reading them. It returns their bytes.
+func (p *partition) dropSegment() int64 {
+	segment := p.segments[0]
+	p.segments = p.segments[1:]
 	if q := p.onDisk; q != nil {
-		freed := q.Freed + int(piece.Bytes)
-		for len(q.Blocks) > 0 && q.Blocks[0].End() <= piece.End {
+		freed := q.Freed + int(segment.Bytes)
+		for len(q.Blocks) > 0 && q.Blocks[0].End() <= segment.End {
 			freed -= stored.BytesOf(&q.Blocks[0])
 			q.DropBefore(q.Blocks[0].End())
 		}
 		if len(q.Blocks) > 0 {
-			q.First = piece.End
+			q.First = segment.End
 			q.Freed = freed
 		}
 	}
-	for p.log.Base() < piece.End {
+	for p.log.Base() < segment.End {
 		p.log.TrimFront()
 		p.log.Shrink()
 	}
-	p.open = min(p.open, p.earliest()-p.oldest())
-	p.topic.countHistory(-piece.Bytes)
-	return piece.Bytes
+	p.unsettled = min(p.unsettled, p.earliest()-p.oldest())
+	p.topic.countHistory(-segment.Bytes)
+	return segment.Bytes
 }

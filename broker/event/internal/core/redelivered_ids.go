@@ -78,7 +78,7 @@ func (r *redeliveredIDs) snapshot() (ids []stored.RedeliveredID) {
 	return ids
 }
 
-// holdID makes the topic remember the id of a new redelivery, if it has one. A call of an earlier level only notes
+// holdID makes the topic remember the id of a new redelivery, if it has one. A call of an earlier level only stores
 // the position, so that the record does not look settled.
 func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 	hash := stored.HashID(record.ID())

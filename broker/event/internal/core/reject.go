@@ -106,18 +106,18 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 		record.Attempt = p.Failures
 	} else {
 		g.counters.Failed++
-		t.noteRejected(g.byName[p.Member], p.Delivery)
+		t.markRejected(g.byName[p.Member], p.Delivery)
 	}
 	t.addDeadLetter(g, "", record, cmp.Or(p.Reason, reasonRejected), t.broker.callTime())
 	t.removePending(g, p)
-	t.noteUnlogged(g, record.Delivery)
+	t.addUnlogged(g, record.Delivery)
 	t.finish(g)
 	return true, nil
 }
 
-// noteRejected lets the holder's service find the worker that it must replace (SV-28). The service only reads the
+// markRejected lets the holder's service find the worker that it must replace (SV-28). The service only reads the
 // list, so old numbers leave it only when it is full.
-func (t *topicState) noteRejected(holder *member, delivery int64) {
+func (t *topicState) markRejected(holder *member, delivery int64) {
 	if holder.rules == nil || !t.replicated.hasProgressRules() {
 		return
 	}

@@ -11,8 +11,8 @@ import (
 // the history, and not for the capacity (EX-50). They stay retained, because they are not settled: they keep their
 // ids, their time has not begun, and they count for the budget.
 
-// noteReplay follows each step that places a group in the partition.
-func (t *topicState) noteReplay(g *group, p *partition) {
+// trackReplay follows each step that places a group in the partition.
+func (t *topicState) trackReplay(g *group, p *partition) {
 	offset := g.committed[p.index]
 	isInPast := offset < p.earliest() || p.end()-offset > int64(t.capacity)
 	if isInPast && t.history != nil && t.history.HasLimit() && t.replicated.hasLevel(replayLevel) {
@@ -60,11 +60,11 @@ func (t *topicState) relieved() uint64 {
 		return replayed
 	}
 	excess := h.bytes + bytes - h.MaxBytes
-	for i := 0; excess >= 0 && i < len(t.partitions); i++ { // the history would drop these pieces for a new record
+	for i := 0; excess >= 0 && i < len(t.partitions); i++ { // the history would drop these segments for a new record
 		p := &t.partitions[i]
 		needed := p.firstCommitted()
-		for k := 0; excess >= 0 && k < len(p.pieces) && p.pieces[k].End <= needed; k++ {
-			excess -= p.pieces[k].Bytes
+		for k := 0; excess >= 0 && k < len(p.segments) && p.segments[k].End <= needed; k++ {
+			excess -= p.segments[k].Bytes
 		}
 	}
 	if excess >= 0 {
@@ -112,6 +112,6 @@ func (t *topicState) giveWayToReplay(to *partition) {
 		if p == nil {
 			return
 		}
-		p.dropPiece()
+		p.dropSegment()
 	}
 }

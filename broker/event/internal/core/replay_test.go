@@ -70,7 +70,7 @@ func TestReplay_AnyClientMakesRoomWithRetain(t *testing.T) {
 }
 
 // EX-49
-func TestOpen_OnlyForANewClient(t *testing.T) {
+func TestUnsettled_OnlyForANewClient(t *testing.T) {
 	for level, settled := range map[codec.Level]int64{beforeReplays: 1, replayLevel: 0} {
 		r := newReplica(t, 1, 1)
 		r.retainBytes(kib)
@@ -81,8 +81,9 @@ func TestOpen_OnlyForANewClient(t *testing.T) {
 	}
 }
 
-// EX-49. A salvage may remove the last unsettled record. No later call would then begin the time of the open records.
-func TestOpen_EndsIfARestoredGroupHasNothingLeft(t *testing.T) {
+// EX-49. A salvage may remove the last unsettled record. No later call would then begin the time of the unsettled
+// records.
+func TestUnsettled_EndsIfARestoredGroupHasNothingLeft(t *testing.T) {
 	r := newReplica(t, 1, 1)
 	r.retainBytes(kib)
 	r.send(0, "a")

@@ -179,10 +179,10 @@ func (r *Replicated) Next(
 		result.Losses[i] = last
 	}
 	if r.mayHaveSuspects() && len(taken.Records) > 0 {
-		r.noteTaken(taker, &taken.Records[0])
+		r.trackTaken(taker, &taken.Records[0])
 	}
 	if k := taker.group.keys; k != nil && !r.isFile() {
-		k.turns.note(taker, len(taken.Records) > 0, r.time())
+		k.turns.track(taker, len(taken.Records) > 0, r.time())
 	}
 	if now := o.Now.UnixMilli(); len(taken.Records) == 0 && !r.call.IsReplay && t.readyAt(taker, now) <= now {
 		hasSmallBuffer := o.Room != 0 && o.Room < c.MaxRecord()
@@ -252,8 +252,8 @@ func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, erro
 }
 
 // Backlog describes the records that the group has not settled, or returns "" if it is idle. It returns the
-// text of [base.ErrHeldUp] if the group has one of these holdups.
-func (r *Replicated) Backlog(topic, group string, unless base.Holdups) (string, error) {
+// text of [base.ErrBlocker] if the group has one of these blockers.
+func (r *Replicated) Backlog(topic, group string, unless base.Blockers) (string, error) {
 	t, g, err := r.Broker.lockKnownGroup(topic, group)
 	if err != nil {
 		return "", err
@@ -264,8 +264,8 @@ func (r *Replicated) Backlog(topic, group string, unless base.Holdups) (string, 
 		return "", nil
 	case t.hasOnlyQuarantined(g):
 		return "", t.quarantineError(g)
-	case t.isHeldUp(g, unless):
-		return base.ErrHeldUp.Error(), nil
+	case t.hasBlocker(g, unless):
+		return base.ErrBlocker.Error(), nil
 	}
 	return t.describeBacklog(g), nil
 }

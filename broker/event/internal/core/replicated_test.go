@@ -192,20 +192,20 @@ func TestReplicated_TellsWhichPartitionsHaveMoved(t *testing.T) {
 func TestReplicated_TellsWhenAGroupIsIdle(t *testing.T) {
 	r := newReplica(t, 4, 1)
 	m := r.join(1, "g", "m", base.Rules{})
-	assert.Zero(t, r.BacklogDue(m, base.Holdups{}))
-	assert.Empty(t, block.Must(r.Backlog("t", "g", base.Holdups{Delayed: true})))
-	assert.Zero(t, r.BacklogDue(base.Member{Topic: "t", Group: "unknown"}, base.Holdups{}))
+	assert.Zero(t, r.BacklogDue(m, base.Blockers{}))
+	assert.Empty(t, block.Must(r.Backlog("t", "g", base.Blockers{Delayed: true})))
+	assert.Zero(t, r.BacklogDue(base.Member{Topic: "t", Group: "unknown"}, base.Blockers{}))
 
 	r.send(0, "a")
-	for _, unless := range []base.Holdups{{}, {Delayed: true, Paused: true}} {
+	for _, unless := range []base.Blockers{{}, {Delayed: true, Paused: true}} {
 		assert.Equal(t, never, r.BacklogDue(m, unless))
 		assert.Contains(t, block.Must(r.Backlog("t", "g", unless)), "1 left")
 	}
 	r.sendLater(5000)
-	assert.Equal(t, never, r.BacklogDue(m, base.Holdups{}))
-	assert.Contains(t, block.Must(r.Backlog("t", "g", base.Holdups{})), "2 left, 1 of them delayed")
-	assert.Zero(t, r.BacklogDue(m, base.Holdups{Delayed: true}))
-	assert.Equal(t, base.ErrHeldUp.Error(), block.Must(r.Backlog("t", "g", base.Holdups{Delayed: true})))
+	assert.Equal(t, never, r.BacklogDue(m, base.Blockers{}))
+	assert.Contains(t, block.Must(r.Backlog("t", "g", base.Blockers{})), "2 left, 1 of them delayed")
+	assert.Zero(t, r.BacklogDue(m, base.Blockers{Delayed: true}))
+	assert.Equal(t, base.ErrBlocker.Error(), block.Must(r.Backlog("t", "g", base.Blockers{Delayed: true})))
 }
 
 func TestReplicated_TellsWhenARecordIsAvailable(t *testing.T) {

@@ -12,9 +12,9 @@ func (r *Replicated) SenderDue(number int64) int64 {
 }
 
 // BacklogDue is for a client that waits for an idle group.
-func (r *Replicated) BacklogDue(m base.Member, unless base.Holdups) int64 {
+func (r *Replicated) BacklogDue(m base.Member, unless base.Blockers) int64 {
 	t, g := r.findCurrent(m)
-	return neverIf(g != nil && !t.isIdle(g) && !t.hasOnlyQuarantined(g) && !t.isHeldUp(g, unless))
+	return neverIf(g != nil && !t.isIdle(g) && !t.hasOnlyQuarantined(g) && !t.hasBlocker(g, unless))
 }
 
 // OwnershipDue is for a client that waits for a change of the group after the call with this number.

@@ -30,7 +30,7 @@ func TestSeek_FindsNoExpiredRecordIfTheTimerIsLate(t *testing.T) {
 }
 
 // EX-49. The record that is too large for the history must push out the older record of the other partition.
-func TestOpen_EndsInAllPartitionsBeforeRecordsEnterTheHistory(t *testing.T) {
+func TestUnsettled_EndsInAllPartitionsBeforeRecordsEnterTheHistory(t *testing.T) {
 	for name, pass := range map[string]func(*Broker){
 		"seek":     func(b *Broker) { block.Must(b.SeekTo("t", "g", base.End)) },
 		"deletion": func(b *Broker) { block.Must(b.DeleteGroup("t", "g")) },

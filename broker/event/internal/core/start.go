@@ -20,7 +20,7 @@ func (t *topicState) findStart(start int64) []base.Position {
 }
 
 // offsetAt returns the offset that the start stands for. For a time, it ignores the records before the offset from. It
-// reads only the blocks and the pieces that may have the record.
+// reads only the blocks and the segments that may have the record.
 func (p *partition) offsetAt(at, from int64) int64 {
 	switch at {
 	case 0:
@@ -41,11 +41,11 @@ func (p *partition) offsetAt(at, from int64) int64 {
 		}
 		return offset < limit
 	}
-	for i := range p.pieces {
-		if start.MaySelect(&p.pieces[i]) && isFoundBefore(p.pieces[i].End) {
+	for i := range p.segments {
+		if start.MaySelect(&p.segments[i]) && isFoundBefore(p.segments[i].End) {
 			return offset
 		}
-		offset = max(offset, p.pieces[i].End)
+		offset = max(offset, p.segments[i].End)
 	}
 	isFoundBefore(p.end())
 	return offset
@@ -60,11 +60,11 @@ func (p *partition) untimedFrom(at int64) int64 {
 		return p.end()
 	}
 	at = p.topic.broker.onOwnClock(at)
-	later := slices.IndexFunc(p.pieces, func(piece stored.Piece) bool { return piece.Entered >= at })
+	later := slices.IndexFunc(p.segments, func(segment stored.Segment) bool { return segment.Entered >= at })
 	if later < 0 {
-		return p.firstOpen()
+		return p.unsettledStart()
 	}
-	return min(p.startOf(later), p.firstOpen())
+	return min(p.startOf(later), p.unsettledStart())
 }
 
 // selectsUntimed reports whether the start selects a record that has no time, and that is not settled.

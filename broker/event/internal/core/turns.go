@@ -16,8 +16,8 @@ type turns struct {
 	since int64     // from when the group has had a record that no member has taken, or 0
 }
 
-// note follows a call of Next that has asked for records.
-func (u *turns) note(m *member, took bool, now int64) {
+// track follows a call of Next that has asked for records.
+func (u *turns) track(m *member, took bool, now int64) {
 	if took && u.since != 0 && now >= u.since+turnTimeout { // the member with the turn may have stopped waiting
 		u.idle = nil
 	}

@@ -16,8 +16,8 @@ const (
 	unloggedChunk = 16   // how many a member takes at once
 )
 
-// noteUnlogged lists a new dead letter, and wakes the group's services.
-func (t *topicState) noteUnlogged(g *group, delivery int64) {
+// addUnlogged lists a new dead letter, and wakes the group's services.
+func (t *topicState) addUnlogged(g *group, delivery int64) {
 	if !t.replicated.hasProgressRules() {
 		return
 	}

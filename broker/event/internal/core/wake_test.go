@@ -61,12 +61,12 @@ func TestWaitIdle_LearnsOfADelayedRecord(t *testing.T) {
 		block.Must(b.CreateGroup("t", "g", base.ByPartition))
 		block.Must(topic.Publish(0, "x"))
 		var ended error
-		go func() { ended = b.WaitIdle(t.Context(), "t", "g", base.Holdups{Delayed: true}) }()
+		go func() { ended = b.WaitIdle(t.Context(), "t", "g", base.Blockers{Delayed: true}) }()
 		synctest.Wait()
 		_, _, err := topic.StartSend("later", &base.SendOptions{Delay: time.Hour})
 		require.NoError(t, err)
 		synctest.Wait()
-		assert.ErrorIs(t, ended, base.ErrHeldUp)
+		assert.ErrorIs(t, ended, base.ErrBlocker)
 	})
 }
 
@@ -121,7 +121,7 @@ func TestSetPaused_EndsAWaitThatAsksForIt(t *testing.T) {
 		time.AfterFunc(time.Second, func() { block.Must(b.SetPaused("t", "g", true)) })
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		assert.ErrorIs(t, b.WaitIdle(ctx, "t", "g", base.Holdups{Paused: true}), base.ErrHeldUp)
+		assert.ErrorIs(t, b.WaitIdle(ctx, "t", "g", base.Blockers{Paused: true}), base.ErrBlocker)
 	})
 }
 

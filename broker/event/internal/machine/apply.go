@@ -146,7 +146,7 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.Failures:
 		return b.Failures(c.Topic, c.Group)
 	case protocol.Backlog:
-		return r.Backlog(c.Topic, c.Group, c.Holdups())
+		return r.Backlog(c.Topic, c.Group, c.Blockers())
 	case protocol.Ownership:
 		return r.Ownership(c.NamedMember(), c.Stamp)
 	case protocol.Paused:

@@ -28,8 +28,8 @@ type savedFile struct {
 	state        []byte // of the last checkpoint
 	now          int64
 	diskFull     bool
-	effect       remote.Effect  // of the last call
-	alarms       []remote.Alarm // likewise
+	effect       remote.Effect       // of the last call
+	wakeUpTimes  []remote.WakeUpTime // likewise
 }
 
 func newSavedFile(t *testing.T, partitions int, order base.Order) *savedFile {
@@ -62,7 +62,7 @@ func (f *savedFile) call(c protocol.Call, value any) {
 	require.Equal(f.t, want, got, c.Op)
 	require.Equal(f.t, usageOf(f.whole), usageOf(f.saved), c.Op)
 	f.effect = out.Effect
-	f.alarms = out.Alarms
+	f.wakeUpTimes = out.WakeUpTimes
 	if value != nil {
 		require.NoError(f.t, f.level.Decode(got.Value, value))
 	}

@@ -210,7 +210,7 @@ func TestEndDelays_EstimatesTheBitsOfARun(t *testing.T) {
 	assert.LessOrEqual(t, int64(len(f.state)-before), growth)
 }
 
-// EX-53. The workers of other processes sleep until an alarm.
+// EX-53. The workers of other processes sleep until a wake-up time.
 func TestEndDelays_WakesTheWorkers(t *testing.T) {
 	for _, op := range []string{"end_delay", "end_delays"} {
 		for _, order := range []base.Order{base.ByPartition, base.ByKey} {
@@ -218,8 +218,8 @@ func TestEndDelays_WakesTheWorkers(t *testing.T) {
 			f.send(2, withIDs("", time.Hour))
 			f.reload()
 			f.call(protocol.Call{Op: op, ID: "1"}, nil)
-			require.Len(t, f.alarms, 1)
-			assert.LessOrEqual(t, f.alarms[0].Due, f.now)
+			require.Len(t, f.wakeUpTimes, 1)
+			assert.LessOrEqual(t, f.wakeUpTimes[0].Due, f.now)
 		}
 	}
 }

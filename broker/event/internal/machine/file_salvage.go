@@ -33,7 +33,7 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 	}
 	e.Call = e.Level.Append(nil, &c)
 	if !e.LeavesOut {
-		e.Notes = nil // they are about another state
+		e.ReadCache = nil // it is about another state
 		var out remote.Outcome
 		if _, _ = m.applyEntry(&e, true, &out); out.Effect == remote.Added {
 			return 0

@@ -89,7 +89,7 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 		c.Op = oneOf(r, "pause", "resume", "resume", "resume", "retry_now", "retry_record_now", "history", "peek")
 		c.Count = 100
 		c.Offset = g.Places[c.Partition].Committed
-	case n == 94 && step%4 == 0: // a larger history would have other pieces if it is in blocks
+	case n == 94 && step%4 == 0: // a larger history would have other segments if it is in blocks
 		c = protocol.Call{Op: "retain", Topic: "t", Retention: &base.Retention{}}
 		if r.IntN(3) > 0 {
 			c.Retention.Duration = oneOf(r, 0, 9*time.Second, time.Hour)
@@ -153,7 +153,7 @@ func drawSettlements(r *rand.Rand, g *stored.Group) []base.Settlement {
 func oneOf[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
 
 // These may need a checkpoint: a poll whose buffer is too small, and the seeks that ask whether a block is damaged.
-var mayLackNotes = []string{"poll", "seek_to", "repair_seek"}
+var mayLackReadCache = []string{"poll", "seek_to", "repair_seek"}
 
 // Three machines make the calls in turn, replay those of the others, and often begin anew from saved blocks. The
 // fourth keeps everything in memory. The kit's traces are too short for queues over many blocks. No replay
@@ -190,7 +190,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			replay := func(out remote.Outcome, do func(remote.FileMachine, remote.Entry)) {
 				frame := e
 				frame.LeavesOut = out.LeavesOut
-				frame.Notes = out.Notes
+				frame.ReadCache = out.ReadCache
 				blocks.reads = 0
 				for i := 0; i < len(others) && out.Effect != remote.Nothing; i++ {
 					do(others[i], frame)
@@ -203,7 +203,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 				replay(machines[caller].End(e, lost), func(m remote.FileMachine, e remote.Entry) { m.End(e, lost) })
 			}
 			if got.NeedsCheckpoint && got.Effect != remote.Nothing {
-				require.Contains(t, mayLackNotes, c.Op, "seed %d, step %d", seed, step)
+				require.Contains(t, mayLackReadCache, c.Op, "seed %d, step %d", seed, step)
 			}
 			requireSameFinds(t, whole, others[0], e, &c, step)
 			require.NoError(t, machine.CheckInvariants(whole), "seed %d, step %d: %+v", seed, step, c)

@@ -20,16 +20,16 @@ func (m *fileMachine) Watch(condition []byte) (due func() int64, which remote.Wa
 
 func (m *fileMachine) Load(session remote.Session) func() int { return m.core.Load(session) }
 
-var rareChange = []remote.Alarm{{WakeUp: remote.RareChange}}
+var rareChange = []remote.WakeUpTime{{WakeUp: remote.RareChange}}
 
-// alarmsOf follows a call. hadSenders says whether records waited for room before the call. With a budget, or if
+// wakeUpTimesOf follows a call. hadSenders says whether records waited for room before the call. With a budget, or if
 // something has expired, the call may have published those records, also in other topics.
-func (m *fileMachine) alarmsOf(op *protocol.Operation, hadSenders, hasExpired bool) []remote.Alarm {
+func (m *fileMachine) wakeUpTimesOf(op *protocol.Operation, hadSenders, hasExpired bool) []remote.WakeUpTime {
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
 	mayHavePublished := hadSenders && (hasBudget || hasExpired)
 	if op.Kind != protocol.Flows || m.core.HasRevoked() || mayHavePublished || m.core.ConcernsAllMembers() {
 		return rareChange
 	}
-	m.alarms = m.core.AppendAlarms(m.alarms[:0])
-	return m.alarms
+	m.wakeUpTimes = m.core.AppendWakeUpTimes(m.wakeUpTimes[:0])
+	return m.wakeUpTimes
 }

@@ -16,24 +16,24 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// alarmsAt makes a call that must change the file, and returns its alarms.
-func alarmsAt(t *testing.T, m remote.FileMachine, second int64, call []byte) []remote.Alarm {
+// wakeUpTimesAt makes a call that must change the file, and returns its wake-up times.
+func wakeUpTimesAt(t *testing.T, m remote.FileMachine, second int64, call []byte) []remote.WakeUpTime {
 	t.Helper()
 	out := m.Try(remote.Entry{Session: 1, Time: time.Unix(second, 0), Level: codec.Latest, Call: call})
 	require.NotEqual(t, remote.Nothing, out.Effect)
-	return out.Alarms
+	return out.WakeUpTimes
 }
 
 // The batch expires in a call for another topic, and the record behind the batch gets its room.
 func TestFileMachine_TheExpiryOfASenderIsARareChange(t *testing.T) {
 	m := block.Must(machine.NewFile(2, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
 	for _, c := range append(withRoomForOne[:2:2], pairWithin(time.Second), singleWithin(base.Forever)) {
-		alarmsAt(t, m, 0, encodeFor(c))
+		wakeUpTimesAt(t, m, 0, encodeFor(c))
 	}
-	alarmsAt(t, m, 0, codec.Latest.Append(nil, protocol.Call{Op: "create", Topic: "u", Count: 1}))
+	wakeUpTimesAt(t, m, 0, codec.Latest.Append(nil, protocol.Call{Op: "create", Topic: "u", Count: 1}))
 	publish := codec.Latest.Append(nil, protocol.Call{Op: "publish", Topic: "u"})
-	assert.Empty(t, alarmsAt(t, m, 1, publish))
-	assert.Equal(t, []remote.Alarm{{WakeUp: remote.RareChange}}, alarmsAt(t, m, 2, publish))
+	assert.Empty(t, wakeUpTimesAt(t, m, 1, publish))
+	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.RareChange}}, wakeUpTimesAt(t, m, 2, publish))
 }
 
 // EX-20. The former holder must learn that it has lost its delivery.
@@ -47,8 +47,8 @@ func TestFileMachine_TheDeadlineOfAHandOverIsARareChange(t *testing.T) {
 		{Op: "next", Group: "g", Member: "b", Count: 1},
 		{Op: "join_with", Group: "g", Member: "a", Rules: rules},
 	} {
-		alarmsAt(t, m, 1, encodeFor(c))
+		wakeUpTimesAt(t, m, 1, encodeFor(c))
 	}
 	next := encodeFor(protocol.Call{Op: "next", Group: "g", Member: "a", Count: 1})
-	assert.Equal(t, []remote.Alarm{{WakeUp: remote.RareChange}}, alarmsAt(t, m, 2, next))
+	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.RareChange}}, wakeUpTimesAt(t, m, 2, next))
 }

@@ -423,7 +423,7 @@ func TestFind_ReadsOnlyTheBacklogOfItsKey(t *testing.T) {
 	assert.Equal(t, 1, backlogsRead("waiting", 3*keys-1))
 }
 
-// EX-55. The calls of earlier releases note nothing until a client of this level has joined the group.
+// EX-55. The calls of earlier releases track nothing until a client of this level has joined the group.
 func TestFind_DoesNotGuessAboutTheCallsOfAnEarlierLevel(t *testing.T) {
 	for _, order := range []base.Order{base.ByPartition, base.ByKey} {
 		f := newSavedFileAt(t, stored.FindLevel-1, 1, order)

@@ -72,7 +72,7 @@ func TestFileMachine_EstimatesTheHistory(t *testing.T) {
 		f.settle(f.take(), base.Ack)
 	}
 	assert.EqualValues(t, 20, f.history().Records)
-	assert.Less(t, f.saved.Growth()-growth, int64(100), "a full disk has room for only one piece")
+	assert.Less(t, f.saved.Growth()-growth, int64(100), "a full disk has room for only one segment")
 	f.checkpoint()
 }
 
@@ -223,6 +223,6 @@ func TestPause_ARecordWakesNoProcess(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByKey)
 	f.call(protocol.Call{Op: "pause", Group: "g"}, nil)
 	f.send(1, withKeys(1))
-	require.Len(t, f.alarms, 1)
-	assert.EqualValues(t, remote.Never, f.alarms[0].Due)
+	require.Len(t, f.wakeUpTimes, 1)
+	assert.EqualValues(t, remote.Never, f.wakeUpTimes[0].Due)
 }

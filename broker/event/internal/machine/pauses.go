@@ -17,8 +17,8 @@ type pauses map[groupName]int64
 
 type groupName struct{ topic, group string }
 
-// notePause follows a call that has paused a group. It also forgets the groups that were resumed or deleted.
-func (m *stateMachine) notePause(c *protocol.Call) {
+// trackPause follows a call that has paused a group. It also forgets the groups that were resumed or deleted.
+func (m *stateMachine) trackPause(c *protocol.Call) {
 	maps.DeleteFunc(m.pauses, func(g groupName, _ int64) bool {
 		isPaused, _ := m.core.Broker.IsPaused(g.topic, g.group)
 		return !isPaused

@@ -91,8 +91,8 @@ func TestFileMachine_AFullDiskKeepsNoNewReason(t *testing.T) {
 	}
 }
 
-// The notes of all pending records would need a checkpoint, and each other process would repeat the search.
-func TestRejectID_NotesOnlyItsRecord(t *testing.T) {
+// A read cache with all pending records would need a checkpoint, and each other process would repeat the search.
+func TestRejectID_CachesOnlyItsRecord(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByKey)
 	f.sendIDs(0, 40, ownKey)
 	f.failEach(f.take(), func(int) string { return "why" })
@@ -102,11 +102,11 @@ func TestRejectID_NotesOnlyItsRecord(t *testing.T) {
 	out := f.saved.Try(e)
 	require.Equal(t, remote.DeadLettered, out.Effect)
 	assert.False(t, out.NeedsCheckpoint)
-	assert.Less(t, len(out.Notes), 1000, "a record has 500 bytes")
+	assert.Less(t, len(out.ReadCache), 1000, "a record has 500 bytes")
 
 	unreadable := readerFunc(func(remote.Block) (string, error) { return "", &remote.DamageError{} })
 	other := block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, unreadable, f.level, f.state))
-	e.Notes = out.Notes
+	e.ReadCache = out.ReadCache
 	other.Replay(e)
 	assert.Equal(t, machine.CoreOf(f.saved).SnapshotFile(), machine.CoreOf(other).SnapshotFile())
 }

@@ -122,7 +122,7 @@ func checkPartition(t *topicReader, partition int) error {
 		return malformed("record")
 	case !areCounts(first):
 		return malformed("offset")
-	case !t.validPieces(partition):
+	case !t.validSegments(partition):
 		return malformed("history")
 	}
 	earliest := t.earliest(partition)

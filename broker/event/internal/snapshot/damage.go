@@ -182,7 +182,7 @@ func (s *salvager) salvageLog(partition int, groups []string) offsetMove {
 		p.Base += move.shift
 	}
 	s.blocks.Records[partition] = log
-	s.movePieces(partition, old.First, move)
+	s.moveSegments(partition, old.First, move)
 	for _, name := range groups {
 		loss.Group = name
 		s.loseRecords(loss, s.moveGroup(name, partition, move))
@@ -209,17 +209,17 @@ func (m offsetMove) newOffset(old int64) int64 {
 	return offset
 }
 
-// movePieces fits the history to the partition's new log. first is the offset at which the old log began.
-func (s *salvager) movePieces(partition int, first int64, move offsetMove) {
+// moveSegments fits the history to the partition's new log. first is the offset at which the old log began.
+func (s *salvager) moveSegments(partition int, first int64, move offsetMove) {
 	if s.topic.History == nil {
 		return
 	}
-	if open := s.open(partition); open > 0 {
+	if unsettled := s.unsettled(partition); unsettled > 0 {
 		end := s.earliest(partition)
-		s.topic.History.Open[partition] = move.newOffset(end) - move.newOffset(end-open)
+		s.topic.History.Open[partition] = move.newOffset(end) - move.newOffset(end-unsettled)
 	}
-	var left []stored.Piece
-	for _, p := range s.pieces(partition) {
+	var left []stored.Segment
+	for _, p := range s.segments(partition) {
 		oldCount := p.End - first
 		begin := move.newOffset(first)
 		first = p.End

@@ -141,14 +141,14 @@ func (c *counter) addTopic(t *topicReader) {
 	c.counts.Bytes += c.bytes
 }
 
-// addHistory fails if a piece contradicts its records, or if a record does not fit.
+// addHistory fails if a segment contradicts its records, or if a record does not fit.
 func (c *counter) addHistory(t *topicReader) error {
 	for i := range t.topic.Partitions {
 		first := t.first(i)
-		for _, p := range t.pieces(i) {
-			var found stored.Piece
+		for _, p := range t.segments(i) {
+			var found stored.Segment
 			for record := range t.records(i, first, p.End) {
-				addToPiece(&found, record)
+				addToSegment(&found, record)
 				c.check(record)
 			}
 			if found.Bytes != p.Bytes || found.Latest > p.Latest {

@@ -7,7 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// validHistory validates all but the pieces.
+// validHistory validates all but the segments.
 func validHistory(h *stored.History, partitions int) bool {
 	return len(h.Partitions) == partitions &&
 		(len(h.Open) == 0 || len(h.Open) == partitions) &&
@@ -17,12 +17,12 @@ func validHistory(h *stored.History, partitions int) bool {
 		h.MaxBytes >= 0
 }
 
-// validPieces reports whether the pieces divide a first part of the partition's log. [Fit] compares them with their
+// validSegments reports whether the segments divide a first part of the partition's log. [Fit] compares them with their
 // records, because a file has those in blocks.
-func (r *topicReader) validPieces(partition int) bool {
+func (r *topicReader) validSegments(partition int) bool {
 	first := r.first(partition)
 	var period int64
-	for _, p := range r.pieces(partition) {
+	for _, p := range r.segments(partition) {
 		isInOrder := first < p.End && period <= p.Period && p.Period <= r.topic.History.Period.Number
 		if !isInOrder || !areCounts(p.Bytes, p.Entered) {
 			return false
@@ -30,18 +30,18 @@ func (r *topicReader) validPieces(partition int) bool {
 		first = p.End
 		period = p.Period
 	}
-	return first <= r.end(partition) && r.open(partition) <= first-r.first(partition)
+	return first <= r.end(partition) && r.unsettled(partition) <= first-r.first(partition)
 }
 
-// addToPiece counts the size and the time of a record.
-func addToPiece(p *stored.Piece, record stored.Record) {
+// addToSegment counts the size and the time of a record.
+func addToSegment(p *stored.Segment, record stored.Record) {
 	p.Bytes += int64(record.Size())
 	p.Latest = max(p.Latest, record.Arrival())
 }
 
 // unlessUnused returns nil for a history without limits and records.
 func unlessUnused(h *stored.History) *stored.History {
-	if h.HasLimit() || slices.ContainsFunc(h.Partitions, func(pieces []stored.Piece) bool { return len(pieces) > 0 }) {
+	if h.HasLimit() || slices.ContainsFunc(h.Partitions, func(s []stored.Segment) bool { return len(s) > 0 }) {
 		return h
 	}
 	return nil

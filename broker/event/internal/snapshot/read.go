@@ -83,8 +83,8 @@ func (r *topicReader) first(partition int) int64 {
 
 // earliest returns the offset of the partition's earliest retained record, or its end if it retains none.
 func (r *topicReader) earliest(partition int) int64 {
-	if pieces := r.pieces(partition); len(pieces) > 0 {
-		return pieces[len(pieces)-1].End
+	if segments := r.segments(partition); len(segments) > 0 {
+		return segments[len(segments)-1].End
 	}
 	return r.first(partition)
 }
@@ -95,16 +95,16 @@ func (r *topicReader) end(partition int) int64 {
 	return p.Base + int64(len(p.Records))
 }
 
-// pieces returns the history of the partition.
-func (r *topicReader) pieces(partition int) []stored.Piece {
+// segments returns the history of the partition.
+func (r *topicReader) segments(partition int) []stored.Segment {
 	if r.topic.History == nil {
 		return nil
 	}
 	return r.topic.History.Partitions[partition]
 }
 
-// open returns the number of the partition's open records (EX-49).
-func (r *topicReader) open(partition int) int64 {
+// unsettled returns the number of the partition's unsettled records (EX-49).
+func (r *topicReader) unsettled(partition int) int64 {
 	if h := r.topic.History; h != nil && len(h.Open) > 0 {
 		return h.Open[partition]
 	}

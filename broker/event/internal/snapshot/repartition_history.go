@@ -27,13 +27,13 @@ func (m *topicMove) stageOf(at position) stage {
 	return inHistory
 }
 
-// pieceOf returns the piece of a record of the old log. A retained record enters the history now.
-func (m *topicMove) pieceOf(at position) stored.Piece {
-	pieces := m.source.pieces(at.partition)
-	if i := sort.Search(len(pieces), func(i int) bool { return pieces[i].End > at.offset }); i < len(pieces) {
-		return pieces[i]
+// segmentOf returns the segment of a record of the old log. A retained record enters the history now.
+func (m *topicMove) segmentOf(at position) stored.Segment {
+	segments := m.source.segments(at.partition)
+	if i := sort.Search(len(segments), func(i int) bool { return segments[i].End > at.offset }); i < len(segments) {
+		return segments[i]
 	}
-	return stored.Piece{Entered: m.Now, Period: m.source.topic.History.Period.Number}
+	return stored.Segment{Entered: m.Now, Period: m.source.topic.History.Period.Number}
 }
 
 // historyBounds returns the indexes in a new partition's list at which its history begins and ends. The first passed
@@ -63,11 +63,11 @@ func (m *topicMove) newHistory(t *stored.Topic, earliest []int64) *stored.Histor
 	}
 	h := *m.source.topic.History
 	maxBytes := stored.MaxPeriodBytes(h.Size())
-	h.Partitions = make([][]stored.Piece, len(t.Partitions))
+	h.Partitions = make([][]stored.Segment, len(t.Partitions))
 	h.Open = make([]int64, len(t.Partitions))
 	unsettled := firstUnsettled(t)
 	for i, log := range t.Partitions {
-		h.Partitions[i] = m.newPieces(i, log.Base, earliest[i], maxBytes)
+		h.Partitions[i] = m.newSegments(i, log.Base, earliest[i], maxBytes)
 		first := max(unsettled[i], log.Base)
 		for first < earliest[i] && m.wasSettled(m.lists[i][first-m.starts[i]].from) { // a replay opens no record
 			first++
@@ -77,9 +77,9 @@ func (m *topicMove) newHistory(t *stored.Topic, earliest []int64) *stored.Histor
 	return unlessUnused(&h)
 }
 
-// wasSettled reports whether a record is before the open and the retained records of its old partition (EX-49).
+// wasSettled reports whether a record is before the unsettled and the retained records of its old partition (EX-49).
 func (m *topicMove) wasSettled(at position) bool {
-	return at.offset < m.source.earliest(at.partition)-m.source.open(at.partition)
+	return at.offset < m.source.earliest(at.partition)-m.source.unsettled(at.partition)
 }
 
 // firstUnsettled returns for each partition the lowest offset that a group has yet to settle, or [base.Never].
@@ -98,21 +98,21 @@ func firstUnsettled(t *stored.Topic) []int64 {
 	return first
 }
 
-// newPieces returns the pieces for these offsets of a new partition. No record gets older than it was.
-func (m *topicMove) newPieces(partition int, first, end, maxBytes int64) (pieces []stored.Piece) {
-	var p stored.Piece
+// newSegments returns the segments for these offsets of a new partition. No record gets older than it was.
+func (m *topicMove) newSegments(partition int, first, end, maxBytes int64) (segments []stored.Segment) {
+	var p stored.Segment
 	for offset := first; offset < end; offset++ {
 		from := m.lists[partition][offset-m.starts[partition]].from
-		old := m.pieceOf(from)
+		old := m.segmentOf(from)
 		record := m.record(from)
 		if offset == first || old.Period > p.Period || p.Bytes+int64(record.Size()) > maxBytes {
-			p = stored.Piece{Entered: p.Entered, Period: max(p.Period, old.Period)}
-			pieces = append(pieces, p)
+			p = stored.Segment{Entered: p.Entered, Period: max(p.Period, old.Period)}
+			segments = append(segments, p)
 		}
 		p.End = offset + 1
 		p.Entered = max(p.Entered, old.Entered)
-		addToPiece(&p, record)
-		pieces[len(pieces)-1] = p
+		addToSegment(&p, record)
+		segments[len(segments)-1] = p
 	}
-	return pieces
+	return segments
 }

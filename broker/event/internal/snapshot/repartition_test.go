@@ -12,27 +12,27 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// The old history has 4 partitions with 4 pieces each. Its records have no times, so each partition stays together.
-func TestRepartitioning_MakesPiecesOfASensibleSize(t *testing.T) {
+// The old history has 4 partitions with 4 segments each. Its records have no times, so each partition stays together.
+func TestRepartitioning_MakesSegmentsOfASensibleSize(t *testing.T) {
 	const periods, records = 4, 160
 	record := stored.Record{Text: strings.Repeat("x", 100)}
 	bytes := int64(records * record.Size())
 	topic := stored.Topic{History: &stored.History{MaxBytes: 1 << 30, Period: stored.HistoryPeriod{Number: periods}}}
 	for range 4 {
-		var pieces []stored.Piece
+		var segments []stored.Segment
 		for n := int64(1); n <= periods; n++ {
-			p := stored.Piece{End: n * records, Bytes: bytes, Latest: base.Never, Entered: n, Period: n}
-			pieces = append(pieces, p)
+			p := stored.Segment{End: n * records, Bytes: bytes, Latest: base.Never, Entered: n, Period: n}
+			segments = append(segments, p)
 		}
-		topic.History.Partitions = append(topic.History.Partitions, pieces)
+		topic.History.Partitions = append(topic.History.Partitions, segments)
 		log := stored.Partition{Records: slices.Repeat([]stored.Record{record}, periods*records)}
 		topic.Partitions = append(topic.Partitions, log)
 	}
 	file := &stored.File{Image: &stored.State{Topics: map[string]stored.Topic{"t": topic}}}
 	require.NoError(t, (&Repartitioning{Partitions: map[string]int{"t": 1}}).Apply(file, nil))
-	pieces := file.Image.Topics["t"].History.Partitions[0]
-	require.Len(t, pieces, stored.PeriodsPerHistory)
-	for i, p := range pieces {
+	segments := file.Image.Topics["t"].History.Partitions[0]
+	require.Len(t, segments, stored.PeriodsPerHistory)
+	for i, p := range segments {
 		assert.EqualValues(t, min(i+1, periods), p.Entered, "no record gets older")
 		assert.Equal(t, bytes, p.Bytes)
 		assert.Zero(t, p.Latest)

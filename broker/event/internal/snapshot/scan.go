@@ -18,9 +18,9 @@ import (
 // block. It leaves the rest to [AdoptFile].
 func Scan(level codec.Level, in remote.Input) (_ *Streamed, err error) {
 	defer remote.CatchBlockError(&err)
-	recorder := &pieceRecorder{Input: in}
+	recorder := &extentRecorder{Input: in}
 	d := newDecoder(level, recorder)
-	blocks := newPieceReader(level, in)
+	blocks := newExtentReader(level, in)
 	state := &stored.State{}
 	file := &stored.File{Image: state, Shelved: map[string]stored.TopicBlocks{}}
 	d.read(state, codec.Fields{&state.Topics: func() {
@@ -93,8 +93,8 @@ func convertRecord(from *decoder, dst []byte) []byte {
 // A scanner reads one topic. It is the counterpart of an [encoder].
 type scanner struct {
 	*decoder // reads in
-	in       *pieceRecorder
-	blocks   *pieceReader
+	in       *extentRecorder
+	blocks   *extentReader
 	item     []byte // is reused
 
 	entryRecords map[entryRecord]*stored.Location
@@ -128,7 +128,7 @@ func (s *scanner) scanTopic() (stored.Topic, stored.TopicBlocks) {
 func (s *scanner) scanQueue(
 	first int64, convert func(*decoder, []byte) []byte, describe func(*block.Span, []byte),
 ) block.Queue {
-	q := pieceQueue{scanner: s, convert: convert, queue: block.Queue{First: first, End: first}}
+	q := extentQueue{scanner: s, convert: convert, queue: block.Queue{First: first, End: first}}
 	for range decode[int](s.decoder) {
 		s.in.begin()
 		s.item = convert(s.decoder, s.item[:0])
@@ -170,7 +170,7 @@ func (s *scanner) scanDelayQueue(partition int) stored.DelayQueue {
 func (s *scanner) scanRuns(partition int) (runs []stored.Run) {
 	type openRun struct {
 		stored.Run
-		pieceQueue
+		extentQueue
 	}
 	open := map[bool]*openRun{} // by Relative
 	var last stored.DueTime
@@ -183,7 +183,7 @@ func (s *scanner) scanRuns(partition int) (runs []stored.Run) {
 		if run == nil {
 			run = &openRun{
 				stored.Run{Next: d.Time, Relative: d.Relative},
-				pieceQueue{scanner: s, convert: convertItem[stored.Delayed]},
+				extentQueue{scanner: s, convert: convertItem[stored.Delayed]},
 			}
 			open[d.Relative] = run
 		}

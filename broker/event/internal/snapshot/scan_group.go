@@ -39,7 +39,7 @@ func (s *scanner) scanGroup() (stored.Group, *stored.DeadLetterBlocks) {
 
 // scanProgress adds the redeliveries to letters.
 func (s *scanner) scanProgress(partition int, letters *stored.DeadLetterBlocks) (p stored.Progress) {
-	q := pieceQueue{scanner: s, convert: func(from *decoder, dst []byte) []byte {
+	q := extentQueue{scanner: s, convert: func(from *decoder, dst []byte) []byte {
 		return (&stored.DeadLetter{Record: decode[base.ConsumerRecord](from)}).AppendItem(dst, codec.Latest)
 	}}
 	s.read(&p, codec.Fields{&p.Offered: func() {
@@ -58,7 +58,7 @@ func (s *scanner) scanProgress(partition int, letters *stored.DeadLetterBlocks) 
 	return p
 }
 
-// readLetter begins a piece, reads a dead letter or a redelivery, and counts its bytes.
+// readLetter begins an extent, reads a dead letter or a redelivery, and counts its bytes.
 func (s *scanner) readLetter(letters *stored.DeadLetterBlocks) base.ConsumerRecord {
 	s.in.begin()
 	record := decode[base.ConsumerRecord](s.decoder)
@@ -70,10 +70,10 @@ func (s *scanner) readLetter(letters *stored.DeadLetterBlocks) base.ConsumerReco
 // A scannedLetter says where the two parts of a dead letter are. The causes follow all records, in another order.
 type scannedLetter struct {
 	delivery      int64
-	record, cause piece // cause may be empty
+	record, cause extent // cause may be empty
 }
 
-func (l *scannedLetter) read(from *pieceReader) (d stored.DeadLetter) {
+func (l *scannedLetter) read(from *extentReader) (d stored.DeadLetter) {
 	from.load(l.record).read(&d.Record, nil)
 	if l.cause.size > 0 {
 		from.load(l.cause).read(&d.Cause, nil)
@@ -82,7 +82,7 @@ func (l *scannedLetter) read(from *pieceReader) (d stored.DeadLetter) {
 }
 
 func (s *scanner) scanLetter(letters *stored.DeadLetterBlocks) scannedLetter {
-	return scannedLetter{delivery: s.readLetter(letters).Delivery, record: s.in.piece()}
+	return scannedLetter{delivery: s.readLetter(letters).Delivery, record: s.in.extent()}
 }
 
 // scanCauses gives the dead letters their causes.
@@ -94,7 +94,7 @@ func (s *scanner) scanCauses(dead []scannedLetter) {
 		s.in.begin()
 		decode[stored.Cause](s.decoder)
 		if found {
-			dead[i].cause = s.in.piece()
+			dead[i].cause = s.in.extent()
 		}
 	}
 	slices.SortFunc(dead, func(a, b scannedLetter) int { return cmp.Compare(a.record.offset, b.record.offset) })
@@ -139,7 +139,7 @@ type entryRecord struct {
 var recordSeed = maphash.MakeSeed()
 
 func (s *scanner) scanWindow(partition int) (w stored.Window) {
-	records := pieceQueue{scanner: s, convert: convertRecord}
+	records := extentQueue{scanner: s, convert: convertRecord}
 	var locations []*stored.Location // of these records; they get their blocks at the end
 	scanRecord := func(offset int64) *stored.Location {
 		s.in.begin()

@@ -32,14 +32,14 @@ func (s *scanner) scanIDs(partitions int) *stored.IDs {
 // scanIDRuns reads count ids, and returns a run for each of their nodes at this depth. ended is as in [stored.IDs].
 func (s *scanner) scanIDRuns(count, depth, partitions int, ended int64) map[int64][]stored.IDRun {
 	runs := map[int64][]stored.IDRun{}
-	var ids []stored.ID  // of the current run
-	var pieces [][]piece // of its blocks
+	var ids []stored.ID    // of the current run
+	var extents [][]extent // of its blocks
 	endRun := func() {
 		if len(ids) > 0 {
-			runs[ids[0].Hash.Node(depth)] = []stored.IDRun{s.blocks.scannedIDRun(ids, pieces, ended)}
+			runs[ids[0].Hash.Node(depth)] = []stored.IDRun{s.blocks.scannedIDRun(ids, extents, ended)}
 		}
 		ids = ids[:0]
-		pieces = nil
+		extents = nil
 	}
 	var id stored.ID
 	for i := range count {
@@ -54,19 +54,19 @@ func (s *scanner) scanIDRuns(count, depth, partitions int, ended int64) map[int6
 			endRun()
 		}
 		if len(ids)%idsPerScannedBlock == 0 {
-			pieces = append(pieces, nil)
+			extents = append(extents, nil)
 		}
-		pieces[len(pieces)-1] = s.in.appendPiece(pieces[len(pieces)-1])
+		extents[len(extents)-1] = s.in.appendExtent(extents[len(extents)-1])
 		ids = append(ids, id)
 	}
 	endRun()
 	return runs
 }
 
-// scannedIDRun returns a run of the ids, which it does not keep. pieces has their bytes, by block.
-func (r *pieceReader) scannedIDRun(ids []stored.ID, pieces [][]piece, ended int64) stored.IDRun {
+// scannedIDRun returns a run of the ids, which it does not keep. extents has their bytes, by block.
+func (r *extentReader) scannedIDRun(ids []stored.ID, extents [][]extent, ended int64) stored.IDRun {
 	run := r.newIDRun(ids, func(first, end int) []stored.ID {
-		from := r.load(pieces[first/idsPerScannedBlock]...)
+		from := r.load(extents[first/idsPerScannedBlock]...)
 		part := make([]stored.ID, end-first)
 		for i := range part {
 			from.read(&part[i], nil)
@@ -82,7 +82,7 @@ func (r *pieceReader) scannedIDRun(ids []stored.ID, pieces [][]piece, ended int6
 }
 
 // newIDRun returns a run of the ids, without Newest. read returns the ids of a block again, by their indexes.
-func (r *pieceReader) newIDRun(ids []stored.ID, read func(first, end int) []stored.ID) stored.IDRun {
+func (r *extentReader) newIDRun(ids []stored.ID, read func(first, end int) []stored.ID) stored.IDRun {
 	run := stored.IDRun{Filter: r.hold(stored.NewFilter(ids))}
 	for part := range slices.Chunk(ids, idsPerScannedBlock) {
 		first := run.Len

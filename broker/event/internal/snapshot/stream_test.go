@@ -134,7 +134,7 @@ func scanTopic(topic stored.Topic) (*Streamed, error) {
 	return Scan(codec.Latest, bytesInput{bytes.NewReader(data)})
 }
 
-func TestScan_NotesWhatTheCoreMustKnowWithoutABlock(t *testing.T) {
+func TestScan_KeepsWhatTheCoreMustKnowWithoutABlock(t *testing.T) {
 	redelivery := stored.Entry{State: stored.EntryState{Letter: true}, Backlog: []stored.Numbered{{Number: 7}}}
 	topic := topicWith(stored.Group{Windows: []stored.Window{{Slots: []stored.Entry{redelivery}}}})
 	topic.IDs = &stored.IDs{Ended: 2, Recent: []stored.ID{{Place: stored.IDPlace{Number: 3, Gone: true}}}}

@@ -115,7 +115,7 @@ func (b *DeadLetterBlock) Items(from remote.BlockReader) iter.Seq2[int, EncodedD
 
 // find returns the indexes of the dead letters with these sorted delivery numbers, with 64 bits each.
 func (b *DeadLetterBlock) find(from remote.BlockReader, deliveries []int64) string {
-	return recall(from, noteKey{kind: deadLetterNote, a: uint64(b.Offset)}, func(blocks remote.BlockReader) string {
+	return recall(from, readKey{kind: deadLetterRead, a: uint64(b.Offset)}, func(blocks remote.BlockReader) string {
 		var indexes []byte
 		for i, item := range b.Items(blocks) {
 			if _, found := slices.BinarySearch(deliveries, item.Delivery()); found {
@@ -248,7 +248,7 @@ func (d *DeadLetterBlocks) WithID(from remote.BlockReader, id string) iter.Seq[b
 }
 
 // DeliveriesWithID returns the numbers of the dead letters that have this id, in the last blocks that together have at
-// least depth dead letters. It skips damaged blocks. Most ids are new, so only a search that finds some gets a note.
+// least depth dead letters. It skips damaged blocks. Most ids are new, so only a search that finds some is cached.
 func (d *DeadLetterBlocks) DeliveriesWithID(from remote.BlockReader, id string, depth int) (deliveries []int64) {
 	if d == nil || len(d.Dead) == 0 {
 		return nil
@@ -259,10 +259,10 @@ func (d *DeadLetterBlocks) DeliveriesWithID(from remote.BlockReader, id string, 
 		depth -= d.Dead[first].Left
 	}
 	hash := HashID(id)
-	key := noteKey{outdatedNote, uint64(d.Dead[first].Offset), hash.High, hash.Low}
-	n, blocks := notebookOf(from)
-	numbers, _ := n.find(key)
-	if n == nil || n.mode != notebookRecalling {
+	key := readKey{outdatedRead, uint64(d.Dead[first].Offset), hash.High, hash.Low}
+	cache, blocks := readCacheOf(from)
+	numbers, _ := cache.find(key)
+	if cache == nil || cache.mode != cacheRecalling {
 		for i := first; i < len(d.Dead); i++ {
 			if d.Dead[i].mayHave(blocks, hash) {
 				numbers += string(d.Dead[i].deliveriesWithID(blocks, id))
@@ -270,7 +270,7 @@ func (d *DeadLetterBlocks) DeliveriesWithID(from remote.BlockReader, id string, 
 		}
 	}
 	if numbers != "" {
-		n.add(note{noteKey: key, text: numbers})
+		cache.add(cachedRead{readKey: key, text: numbers})
 	}
 	for ; numbers != ""; numbers = numbers[numberBytes:] {
 		deliveries = append(deliveries, decodeNumber(numbers))

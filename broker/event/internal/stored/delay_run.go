@@ -41,7 +41,7 @@ const (
 // AddFirst appends the time of the next block to the Firsts of a new run.
 func (r *Run) AddFirst(t DueTime) { r.Firsts = appendNumber(appendNumber(r.Firsts, t.Due), t.Number) }
 
-// AddID notes in a new run that its record with this time has an id.
+// AddID stores in a new run that its record with this time has an id.
 func (r *Run) AddID(t DueTime) {
 	r.Low = min(cmp.Or(r.Low, t.Number), t.Number)
 	r.High = max(r.High, t.Number)
@@ -134,9 +134,9 @@ func (e *Estimate) AddCancellation(r *Run, number int64) {
 // cancelledBytes returns the most bytes that Cancelled and Gaps add to a checkpoint.
 func (r *Run) cancelledBytes() int64 { return r.Records.End/8 + 2*numberBytes }
 
-// SearchOnce is [Run.Search] with a note, so that a replay does not repeat it.
+// SearchOnce is [Run.Search] through the read cache, so that a replay does not repeat it.
 func (r *Run) SearchOnce(from remote.BlockReader, at DueTime) int64 {
-	key := noteKey{dueNote, lastBlockOf(&r.Records), uint64(at.Due), uint64(at.Number)}
+	key := readKey{dueRead, lastBlockOf(&r.Records), uint64(at.Due), uint64(at.Number)}
 	return recallNumber(from, key, func(blocks remote.BlockReader) int64 { return r.Search(blocks, at) })
 }
 
@@ -180,7 +180,7 @@ func (r *Run) nextSound(from remote.BlockReader, number, end int64) (int64, DueT
 // Find returns the number of the record with this time and id, or -1. It fails if it cannot read a block that may have
 // the record. A replay then gets only the -1, because the call has gone on only if another run has the record.
 func (r *Run) Find(from remote.BlockReader, at DueTime, id IDHash) (number int64, err error) {
-	key := noteKey{delayedNote, lastBlockOf(&r.Records), id.High, id.Low}
+	key := readKey{delayedRead, lastBlockOf(&r.Records), id.High, id.Low}
 	number = recallNumber(from, key, func(blocks remote.BlockReader) (found int64) {
 		defer remote.CatchBlockError(&err)
 		found = -1

@@ -8,10 +8,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// FindLevel is the level from which a group notes what it drops, and the ids of its redeliveries and dead letters.
+// FindLevel is the level from which a group tracks what it drops, and the ids of its redeliveries and dead letters.
 const FindLevel codec.Level = 6
 
-// SteadyFindLevel is the level from which a group notes where it has begun, and which dead letters are outdated.
+// SteadyFindLevel is the level from which a group tracks where it has begun, and which dead letters are outdated.
 const SteadyFindLevel codec.Level = 7
 
 // Dropped says which settled records of a partition a group has not handled (EX-55). It never has a record that the

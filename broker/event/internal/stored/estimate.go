@@ -17,7 +17,7 @@ const (
 	partitionBytes  = 64                  // each partition of a topic or group
 	entryBytes      = 160                 // an entry of a window, its backlog, or a run of delayed records
 	arrivalBytes    = 24                  // an arrival
-	pieceBytes      = 50                  // a piece of a history, or its other numbers
+	segmentBytes    = 50                  // a segment of a history, or its other numbers
 	countersBytes   = base.MaxReason + 40 // the counters of a group, with their reason
 	deadLetterBytes = 128                 // a dead letter in a block
 	idsBytes        = 1024                // the periods of a topic's ids, and a new run of them
@@ -32,14 +32,14 @@ const (
 )
 
 // AddLoaded counts by how much a loaded state can grow without a call that needs disk: numbers and times get
-// longer, each window gets an entry and each partition a piece, groups pause, and delayed records are cancelled.
+// longer, each window gets an entry and each partition a segment, groups pause, and delayed records are cancelled.
 func (e *Estimate) AddLoaded(state *State) {
 	for _, t := range state.Topics {
 		if t.IDs != nil {
 			e.addCancellations(t.Delays)
 		}
 		if t.History != nil {
-			e.AddPieces(len(t.Partitions) + 1)
+			e.AddSegments(len(t.Partitions) + 1)
 		}
 		for _, g := range t.Groups {
 			e.Growth += int64(numberBytes + partitionBytes*len(t.Partitions))
@@ -74,8 +74,8 @@ func (e *Estimate) addCancellations(d *Delays) {
 // AddIDs counts the [IDs] of a topic.
 func (e *Estimate) AddIDs() { e.Growth += idsBytes }
 
-// AddPieces counts pieces of a history.
-func (e *Estimate) AddPieces(n int) { e.Growth += int64(pieceBytes * n) }
+// AddSegments counts segments of a history.
+func (e *Estimate) AddSegments(n int) { e.Growth += int64(segmentBytes * n) }
 
 // AddMovedID counts an id that must be written again, because its delayed record has moved to the log.
 func (e *Estimate) AddMovedID() { e.Unsaved += IDOverhead }
@@ -106,7 +106,7 @@ func (e *Estimate) AddOutdated() { e.Growth += 2 * numberBytes }
 // AddWindows counts a first entry for each window of a group.
 func (e *Estimate) AddWindows(partitions int) { e.Growth += int64(entryBytes * partitions) }
 
-// AddEntry notes a new entry of a window. It counts only if the windows have more entries than ever since the state
+// AddEntry records a new entry of a window. It counts only if the windows have more entries than ever since the state
 // was loaded.
 func (e *Estimate) AddEntry() {
 	if e.freeEntries > 0 {
@@ -116,7 +116,7 @@ func (e *Estimate) AddEntry() {
 	}
 }
 
-// FreeEntry notes that a window has lost an entry.
+// FreeEntry records that a window has lost an entry.
 func (e *Estimate) FreeEntry() { e.freeEntries++ }
 
 // AddSender counts a sender that waits with records of this many bytes.

@@ -3,59 +3,59 @@ package stored
 import "github.com/eventbroker/eventbroker/broker/internal/codec"
 
 // ReplayLevel is the level from which a history waits for the records of windows, makes room for a replay, knows when
-// delayed records were due, and notes that it was cut short.
+// delayed records were due, and remembers that it was cut short.
 const ReplayLevel codec.Level = 6
 
 // A History describes the first part of each partition's log: the records that all groups have settled (EX-44). So
 // entering the history, and replaying it, moves no record.
 type History struct {
-	Duration   int64     // in milliseconds, or 0
-	MaxBytes   int64     // or 0
-	Partitions [][]Piece // by partition, in the order of their offsets
+	Duration   int64       // in milliseconds, or 0
+	MaxBytes   int64       // or 0
+	Partitions [][]Segment // by partition, in the order of their offsets
 	Period     HistoryPeriod
 
 	// CutAt is when a full disk or broker has last dropped records, in milliseconds since 1970. It is 0 again when the
 	// history reaches one of its own limits.
 	CutAt int64 `level:"6"`
-	// Open has for each partition the number of its last records that are open (EX-49). It is empty if none is.
+	// Open has for each partition the number of its last records that are unsettled (EX-49). It is empty if none is.
 	Open []int64 `level:"6"`
 }
 
 // HasLimit reports whether the history keeps more than the records that a group needs. h may be nil.
 func (h *History) HasLimit() bool { return h != nil && (h.Duration != 0 || h.MaxBytes != 0) }
 
-// Size returns the bytes of all pieces.
+// Size returns the bytes of all segments.
 func (h *History) Size() (bytes int64) {
-	for _, pieces := range h.Partitions {
-		bytes += PieceBytes(pieces)
+	for _, segments := range h.Partitions {
+		bytes += SegmentBytes(segments)
 	}
 	return bytes
 }
 
-// PieceBytes returns the sum of the pieces' Bytes.
-func PieceBytes(pieces []Piece) (bytes int64) {
-	for i := range pieces {
-		bytes += pieces[i].Bytes
+// SegmentBytes returns the sum of the segments' Bytes.
+func SegmentBytes(segments []Segment) (bytes int64) {
+	for i := range segments {
+		bytes += segments[i].Bytes
 	}
 	return bytes
 }
 
-// A Piece is a part of a partition's history that is dropped whole. It has all that is needed to drop its records
+// A Segment is a part of a partition's history that is dropped whole. It has all that is needed to drop its records
 // without reading them, and to pass them in a search by time.
 //
-// Pieces belong to partitions, because a group that is stuck in one partition must not let the others grow. Their
+// Segments belong to partitions, because a group that is stuck in one partition must not let the others grow. Their
 // periods give them one order in the topic.
-type Piece struct {
-	End     int64 // offset after its last record; for the last piece, that is the earliest retained offset
+type Segment struct {
+	End     int64 // offset after its last record; for the last segment, that is the earliest retained offset
 	Bytes   int64 // that its records count (OP-03); they are not in [TopicBlocks.Bytes]
 	Latest  int64 // none of its records has a later arrival; the highest number if that is unknown
-	Entered int64 // when its last record entered the history or stopped being open, in milliseconds since 1970
+	Entered int64 // when its last record entered the history or was settled, in milliseconds since 1970
 	Period  int64 // the number of its period; the lowest is dropped first
 }
 
-// A HistoryPeriod is a time in which each partition gets at most one piece.
+// A HistoryPeriod is a time in which each partition gets at most one segment.
 type HistoryPeriod struct {
-	Number int64 // no piece has a higher number
+	Number int64 // no segment has a higher number
 	Began  int64 // in milliseconds since 1970
 	Bytes  int64 // of the records that have entered since then
 }

@@ -98,12 +98,12 @@ func (ids *IDs) BlockBytes() (size int64) {
 
 // FindInRuns returns the newest place of the id in the runs. It fails like [block.Must].
 func (ids *IDs) FindInRuns(from remote.BlockReader, hash IDHash) (IDPlace, bool) {
-	n, blocks := notebookOf(from)
-	key := noteKey{kind: idNote, a: hash.High, b: hash.Low}
-	place, found := n.find(key)
-	if !found && !n.hasSearched() {
+	cache, blocks := readCacheOf(from)
+	key := readKey{kind: idRead, a: hash.High, b: hash.Low}
+	place, found := cache.find(key)
+	if !found && !cache.hasSearched() {
 		place, found = ids.find(blocks, hash)
-		n.addSearch(note{noteKey: key, text: place}, found)
+		cache.addSearch(cachedRead{readKey: key, text: place}, found)
 	}
 	if !found {
 		return IDPlace{}, false

@@ -201,7 +201,7 @@ func NumbersBelow(from remote.BlockReader, q *block.Queue, limit int64) (numbers
 		return nil, true
 	}
 	const unreadable = "?" // is shorter than a number
-	key := noteKey{kind: numbersNote, a: lastBlockOf(q), b: uint64(limit)}
+	key := readKey{kind: numbersRead, a: lastBlockOf(q), b: uint64(limit)}
 	encoded := recall(from, key, func(blocks remote.BlockReader) string {
 		var found []byte
 		for i := q.First; i < q.End; i++ {

@@ -17,8 +17,8 @@ func (s Start) Selects(r Record, offset int64) bool {
 	return offset >= s.From && (r.Arrival() >= s.Time || r.Attributes == 0 && offset >= s.UntimedFrom)
 }
 
-// MaySelect reports false if the start selects no record of the piece.
-func (s Start) MaySelect(p *Piece) bool { return p.Latest >= s.Time || p.End > s.UntimedFrom }
+// MaySelect reports false if the start selects no record of the segment.
+func (s Start) MaySelect(p *Segment) bool { return p.Latest >= s.Time || p.End > s.UntimedFrom }
 
 // Find returns the offset of the log's first record that the start selects, and whether there is one. It reads only
 // the blocks that may have such a record, and fails like [ReadRecord].
@@ -26,11 +26,11 @@ func (s Start) Find(from remote.BlockReader, log *block.Queue, topic string, par
 	if log.Len() == 0 {
 		return 0, false
 	}
-	if s.From > log.First { // a note's key has no room for it, but only queries set it
+	if s.From > log.First { // a readKey has no room for it, but only queries set it
 		offset := s.search(from, log, topic, partition)
 		return offset, offset < log.End
 	}
-	key := noteKey{startNote, lastBlockOf(log), uint64(s.Time), uint64(s.UntimedFrom)}
+	key := readKey{startRead, lastBlockOf(log), uint64(s.Time), uint64(s.UntimedFrom)}
 	offset := recallNumber(from, key, func(blocks remote.BlockReader) int64 {
 		return s.search(blocks, log, topic, partition)
 	})

@@ -31,23 +31,23 @@ type sleeper struct {
 	known  int64 // the result of due before the current call
 }
 
-// An alarmedFile has a sleeper for each member, and checks the alarms of each call.
-type alarmedFile struct {
+// A watchedFile has a sleeper for each member, and checks the wake-up times of each call.
+type watchedFile struct {
 	machine  remote.FileMachine
 	state    *stored.State
 	sleepers []*sleeper
 	loads    map[remote.Session]func() int
-	seen     map[string]int // how often each kind of alarm was needed
+	seen     map[string]int // how often each kind of wake-up time was needed
 }
 
-const alarmedSessions = 3
+const watchingSessions = 3
 
 func nextOf(m base.Member) []byte {
 	return codec.Latest.Append(nil, &protocol.Call{Op: "next", Topic: m.Topic, Group: m.Group, Member: m.Name})
 }
 
 // watch begins all watches anew.
-func (f *alarmedFile) watch() {
+func (f *watchedFile) watch() {
 	f.sleepers = nil
 	for topic, t := range f.state.Topics {
 		for group, g := range t.Groups {
@@ -60,15 +60,15 @@ func (f *alarmedFile) watch() {
 		}
 	}
 	f.loads = map[remote.Session]func() int{}
-	for session := remote.Session(1); session <= alarmedSessions; session++ {
+	for session := remote.Session(1); session <= watchingSessions; session++ {
 		f.loads[session] = f.machine.Load(session)
 	}
 }
 
 // follow checks the outcome of a change of a topic.
-func (f *alarmedFile) follow(out remote.Outcome, topic string, now int64) error {
+func (f *watchedFile) follow(out remote.Outcome, topic string, now int64) error {
 	f.state = stateOf(f.machine)
-	if slices.Contains(out.Alarms, remote.Alarm{WakeUp: remote.RareChange}) {
+	if slices.Contains(out.WakeUpTimes, remote.WakeUpTime{WakeUp: remote.RareChange}) {
 		f.watch()
 		return f.checkLoads()
 	}
@@ -79,20 +79,21 @@ func (f *alarmedFile) follow(out remote.Outcome, topic string, now int64) error 
 		if _, wakeUp := f.machine.Watch(nextOf(s.Member)); wakeUp != s.wakeUp {
 			return fmt.Errorf("%v has another wake-up without a rare change", s.Member)
 		}
-		alarm := remote.Alarm{Due: remote.Never}
-		if i := slices.IndexFunc(out.Alarms, func(a remote.Alarm) bool { return a.WakeUp == s.wakeUp }); i >= 0 {
-			alarm = out.Alarms[i]
+		wakeUpTime := remote.WakeUpTime{Due: remote.Never}
+		isForSleeper := func(a remote.WakeUpTime) bool { return a.WakeUp == s.wakeUp }
+		if i := slices.IndexFunc(out.WakeUpTimes, isForSleeper); i >= 0 {
+			wakeUpTime = out.WakeUpTimes[i]
 		}
-		switch alarmed := max(alarm.Due, now); {
-		case s.Topic != topic && alarmed != remote.Never:
-			return fmt.Errorf("%v of another topic has the alarm %+v", s.Member, alarm)
+		switch woken := max(wakeUpTime.Due, now); {
+		case s.Topic != topic && woken != remote.Never:
+			return fmt.Errorf("%v of another topic has the wake-up time %+v", s.Member, wakeUpTime)
 		case s.Topic != topic || out.Effect == remote.Nothing:
 			if isEarlier {
-				return fmt.Errorf("%v is due earlier, at %d, without an alarm", s.Member, due)
+				return fmt.Errorf("%v is due earlier, at %d, without a wake-up time", s.Member, due)
 			}
-		// Each change repeats the alarms, because the call of one woken process must wake the next.
-		case alarmed != due:
-			return fmt.Errorf("%v is due at %d, but has the alarm %+v", s.Member, due, alarm)
+		// Each change repeats the wake-up times, because the call of one woken process must wake the next.
+		case woken != due:
+			return fmt.Errorf("%v is due at %d, but has the wake-up time %+v", s.Member, due, wakeUpTime)
 		case isEarlier:
 			order := orderOf(f.state.Topics[topic].Groups[s.Group])
 			f.seen[fmt.Sprintf("by %v, later %t", order, due > now)]++
@@ -109,7 +110,7 @@ func orderOf(g stored.Group) base.Order {
 }
 
 // checkLoads counts the deliveries in the stored form of the state. The session n has only members with the name mn.
-func (f *alarmedFile) checkLoads() error {
+func (f *watchedFile) checkLoads() error {
 	held := map[string]int{}
 	for _, t := range f.state.Topics {
 		for _, g := range t.Groups {
@@ -157,8 +158,9 @@ func drawCallOfTopic(r *rand.Rand, state *stored.State, topic string, session re
 	return c
 }
 
-// A process sleeps until an alarm, so a missing or late alarm delays a record. An early alarm wakes a process in vain.
-func TestFileMachine_AlarmsTellWhenMembersHaveRecords(t *testing.T) {
+// A process sleeps until a wake-up time, so a missing or late time delays a record. An early time wakes a process in
+// vain.
+func TestFileMachine_WakeUpTimesTellWhenMembersHaveRecords(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(6) {
 		r := rand.New(rand.NewPCG(seed, 1))
@@ -168,10 +170,10 @@ func TestFileMachine_AlarmsTellWhenMembersHaveRecords(t *testing.T) {
 		load := func(state []byte) remote.FileMachine {
 			return block.Must(machine.NewFile([]int{4, 30}[seed%2], options, blocks, codec.Latest, state))
 		}
-		f := &alarmedFile{machine: load(nil), state: &stored.State{}, seen: seen}
+		f := &watchedFile{machine: load(nil), state: &stored.State{}, seen: seen}
 		for step := range 1000 {
 			now = now.Add(time.Duration(r.IntN(300)) * time.Millisecond)
-			e := remote.Entry{Session: remote.Session(1 + r.IntN(alarmedSessions)), Time: now, Level: codec.Latest}
+			e := remote.Entry{Session: remote.Session(1 + r.IntN(watchingSessions)), Time: now, Level: codec.Latest}
 			e.NoRoom = r.IntN(30) == 0
 			c := drawCallOfTopic(r, f.state, oneOf(r, "t", "u"), e.Session, step)
 			e.Call = codec.Latest.Append(nil, &c)
@@ -191,13 +193,13 @@ func TestFileMachine_AlarmsTellWhenMembersHaveRecords(t *testing.T) {
 			}
 		}
 	}
-	assert.Len(t, seen, 4, "both orders need alarms for now and for later")
+	assert.Len(t, seen, 4, "both orders need wake-up times for now and for later")
 }
 
 // Random calls rarely reach a prime suspect, which makes the members of two topics wait for each other.
-func TestFileMachine_AlarmsFollowAPrimeSuspect(t *testing.T) {
+func TestFileMachine_WakeUpTimesFollowAPrimeSuspect(t *testing.T) {
 	for _, order := range []base.Order{base.ByKey, base.ByPartition} {
-		f := &alarmedFile{state: &stored.State{}, seen: map[string]int{}}
+		f := &watchedFile{state: &stored.State{}, seen: map[string]int{}}
 		f.machine = block.Must(machine.NewFile(9, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
 		e := remote.Entry{Session: 1, Time: time.UnixMilli(1000), Level: codec.Latest}
 		call := func(topic string, c protocol.Call) {
@@ -227,9 +229,9 @@ func TestFileMachine_AlarmsFollowAPrimeSuspect(t *testing.T) {
 }
 
 // Random calls rarely leave a member idle while the budget is used up.
-func TestFileMachine_AlarmsFollowRoomInAnotherTopic(t *testing.T) {
+func TestFileMachine_WakeUpTimesFollowRoomInAnotherTopic(t *testing.T) {
 	options := broker.Options{MaxPayload: 200, MaxBytes: 4000}
-	f := &alarmedFile{state: &stored.State{}, seen: map[string]int{}}
+	f := &watchedFile{state: &stored.State{}, seen: map[string]int{}}
 	f.machine = block.Must(machine.NewFile(100, options, &mapBlocks{}, codec.Latest, nil))
 	succeeds := func(c protocol.Call) bool {
 		e := remote.Entry{Session: 1, Time: time.UnixMilli(1), Level: codec.Latest, Call: codec.Latest.Append(nil, &c)}
@@ -259,7 +261,7 @@ func TestFileMachine_AlarmsFollowRoomInAnotherTopic(t *testing.T) {
 	assert.Zero(t, due())
 }
 
-// Processes of several versions share a file, and find each other's seats by these numbers.
+// Processes of several versions share a file, and find each other's wait slots by these numbers.
 func TestFileFormat_WakeUps(t *testing.T) {
 	member := base.Member{Topic: "t", Group: "g", Name: "m"}
 	for order, want := range map[base.Order]remote.WakeUp{

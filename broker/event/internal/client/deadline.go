@@ -13,13 +13,13 @@ import (
 
 // outlastsConnection reports whether a send with this timeout can wait for a late answer of a cluster (CL-02).
 func (n *Connection) outlastsConnection(timeout time.Duration) bool {
-	patient, ok := n.client.(remote.Patient)
-	return ok && (timeout == base.Forever || timeout > patient.Timeout())
+	waiter, ok := n.client.(remote.DeadlineClient)
+	return ok && (timeout == base.Forever || timeout > waiter.Timeout())
 }
 
-// startPatiently makes a call that sends, and waits for its answer until the timeout of the send is over. It returns
+// startWithDeadline makes a call that sends, and waits for its answer until the timeout of the send is over. It returns
 // by the connection's timeout like any call. After that, the sender does the waiting, so that the caller can stop it.
-func (n *Connection) startPatiently(ctx context.Context, op *protocol.Operation, c *protocol.Call) (*Sender, error) {
+func (n *Connection) startWithDeadline(ctx context.Context, op *protocol.Operation, c *protocol.Call) (*Sender, error) {
 	if err := n.prepare(op, c); err != nil {
 		return nil, err
 	}
@@ -27,7 +27,7 @@ func (n *Connection) startPatiently(ctx context.Context, op *protocol.Operation,
 	if c.Timeout != base.Forever {
 		until = time.Now().Add(c.Timeout)
 	}
-	ctx = remote.WithPatience(ctx, until)
+	ctx = remote.WithAnswerDeadline(ctx, until)
 	call := codec.Latest.Append(nil, c) // now, because the arguments are the caller's
 	isBatch := c.Send == nil
 
@@ -46,7 +46,7 @@ func (n *Connection) startPatiently(ctx context.Context, op *protocol.Operation,
 	select {
 	case <-answered:
 		return started, err
-	case <-time.After(n.client.(remote.Patient).Timeout()):
+	case <-time.After(n.client.(remote.DeadlineClient).Timeout()):
 	}
 
 	late := &Sender{done: make(chan struct{})}

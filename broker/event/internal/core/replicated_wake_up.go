@@ -33,36 +33,36 @@ func cachedWakeUp(cache *remote.WakeUp, topic, group, member string) remote.Wake
 	return *cache
 }
 
-// AppendAlarms appends an alarm for each group ordered by key, and for each other member that has a record to take,
-// now or later. They belong to the topic of [Call.Topic].
-func (r *Replicated) AppendAlarms(dst []remote.Alarm) []remote.Alarm {
+// AppendWakeUpTimes appends a wake-up time for each group ordered by key, and for each other member that has a record
+// to take, now or later. They belong to the topic of [Call.Topic].
+func (r *Replicated) AppendWakeUpTimes(dst []remote.WakeUpTime) []remote.WakeUpTime {
 	t := r.topic
 	if t == nil {
 		return dst
 	}
 	for _, g := range t.groups {
 		if g.keys != nil {
-			dst = append(dst, t.alarmByKey(g))
+			dst = append(dst, t.wakeUpTimeByKey(g))
 			continue
 		}
 		for _, m := range g.owners {
 			if due := t.recordDue(m); due != base.Never {
-				dst = append(dst, remote.Alarm{WakeUp: cachedWakeUp(&m.wakeUp, t.name, g.name, m.name), Due: due})
+				dst = append(dst, remote.WakeUpTime{WakeUp: cachedWakeUp(&m.wakeUp, t.name, g.name, m.name), Due: due})
 			}
 		}
 	}
 	return dst
 }
 
-// alarmByKey has the recordDue of all members, unless [Replicated.ConcernsAllMembers] is true.
-func (t *topicState) alarmByKey(g *group) remote.Alarm {
+// wakeUpTimeByKey has the recordDue of all members, unless [Replicated.ConcernsAllMembers] is true.
+func (t *topicState) wakeUpTimeByKey(g *group) remote.WakeUpTime {
 	k := g.keys
-	alarm := remote.Alarm{WakeUp: cachedWakeUp(&k.wakeUp, t.name, g.name, ""), Due: base.Never}
+	wakeUpTime := remote.WakeUpTime{WakeUp: cachedWakeUp(&k.wakeUp, t.name, g.name, ""), Due: base.Never}
 	if g.isPaused() {
-		return alarm
+		return wakeUpTime
 	}
-	alarm.Due = min(t.windowsReadyAt(g), t.nextDue(base.AllPartitions), k.suspects.due(), k.primes.due())
-	return alarm
+	wakeUpTime.Due = min(t.windowsReadyAt(g), t.nextDue(base.AllPartitions), k.suspects.due(), k.primes.due())
+	return wakeUpTime
 }
 
 // Load returns a function that counts the deliveries of the members that the session has now.

@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// sendPatiently sends a record with patience until the time, and returns how long that has taken.
-func sendPatiently(ctx context.Context, b *event.Broker, until time.Time) (time.Duration, error) {
+// sendWithDeadline sends a record with this deadline for the answer, and returns how long that has taken.
+func sendWithDeadline(ctx context.Context, b *event.Broker, until time.Time) (time.Duration, error) {
 	began := time.Now()
-	_, err := b.Send(remote.WithPatience(ctx, until), "t", "", event.SendOptions{})
+	_, err := b.Send(remote.WithAnswerDeadline(ctx, until), "t", "", event.SendOptions{})
 	return time.Since(began), err
 }
 
@@ -27,13 +27,13 @@ func published(b *event.Broker) (n int64) {
 	return n
 }
 
-func TestPatience_GetsALateAnswer(t *testing.T) {
+func TestAnswerDeadline_GetsALateAnswer(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{})
 		for i, until := range []time.Time{time.Now().Add(time.Hour), {}} {
 			c.dropsAnswers.Store(true)
 			time.AfterFunc(10*time.Minute, func() { c.dropsAnswers.Store(false) })
-			took, err := sendPatiently(t.Context(), b, until)
+			took, err := sendWithDeadline(t.Context(), b, until)
 			require.NoError(t, err)
 			assert.InDelta(t, 10*time.Minute, took, float64(2*attemptTime))
 			assert.EqualValues(t, i+1, published(b))
@@ -41,9 +41,9 @@ func TestPatience_GetsALateAnswer(t *testing.T) {
 	})
 }
 
-func TestPatience_Ends(t *testing.T) {
+func TestAnswerDeadline_Ends(t *testing.T) {
 	const never = 24 * time.Hour
-	for name, c := range map[string]struct{ patience, cancel, close, want time.Duration }{
+	for name, c := range map[string]struct{ timeout, cancel, close, want time.Duration }{
 		"at its time":               {time.Minute, never, never, time.Minute},
 		"not before the timeout":    {time.Second, never, never, defaultTimeout},
 		"with its context":          {time.Hour, time.Minute, never, time.Minute},
@@ -56,18 +56,18 @@ func TestPatience_Ends(t *testing.T) {
 			defer cancel()
 			defer time.AfterFunc(c.close, func() { _ = b.Close() }).Stop()
 			w.down.Store(true)
-			took, err := sendPatiently(ctx, b, time.Now().Add(c.patience))
+			took, err := sendWithDeadline(ctx, b, time.Now().Add(c.timeout))
 			assert.ErrorIs(t, err, broker.ErrUnknownOutcome, name)
 			assert.InDelta(t, c.want, took, float64(retryPause), name)
 		})
 	}
 }
 
-func TestPatience_DoesNotDelayACertainFailure(t *testing.T) {
+func TestAnswerDeadline_DoesNotDelayACertainFailure(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{})
 		c.cut.Store(true)
-		took, err := sendPatiently(t.Context(), b, time.Time{})
+		took, err := sendWithDeadline(t.Context(), b, time.Time{})
 		assert.ErrorIs(t, err, broker.ErrUnreachable)
 		assert.Equal(t, defaultTimeout, took)
 		c.cut.Store(false)
@@ -75,7 +75,7 @@ func TestPatience_DoesNotDelayACertainFailure(t *testing.T) {
 
 		w.down.Store(true)
 		later(func() error { return errorOf(b.Topics()) }) // the send stays in the queue behind this call
-		took, err = sendPatiently(t.Context(), b, time.Time{})
+		took, err = sendWithDeadline(t.Context(), b, time.Time{})
 		assert.ErrorIs(t, err, broker.ErrTimedOut)
 		assert.Equal(t, defaultTimeout, took)
 		w.down.Store(false)
@@ -84,12 +84,12 @@ func TestPatience_DoesNotDelayACertainFailure(t *testing.T) {
 }
 
 // The timeout ends during the first attempt, which then turns out to have reached no replica.
-func TestPatience_EndsWhenTheFailureBecomesCertain(t *testing.T) {
+func TestAnswerDeadline_EndsWhenTheFailureBecomesCertain(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{Timeout: attemptTime / 4})
 		c.refusalTime.Store(int64(attemptTime / 2))
 		c.cut.Store(true)
-		took, err := sendPatiently(t.Context(), b, time.Now().Add(time.Hour))
+		took, err := sendWithDeadline(t.Context(), b, time.Now().Add(time.Hour))
 		assert.ErrorIs(t, err, broker.ErrUnreachable)
 		assert.Equal(t, attemptTime/2, took)
 		c.cut.Store(false)
@@ -99,7 +99,7 @@ func TestPatience_EndsWhenTheFailureBecomesCertain(t *testing.T) {
 }
 
 // The record is published, so the outcome would be unknown although the stop reaches no replica.
-func TestPatience_HoldsForAStopThatCannotLeave(t *testing.T) {
+func TestAnswerDeadline_HoldsForAStopThatCannotLeave(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{})
 		must(b.CreateGroup("t", "g"))
@@ -116,7 +116,7 @@ func TestPatience_HoldsForAStopThatCannotLeave(t *testing.T) {
 }
 
 // A delayed record never waits for room, so its timeout is only for the answer.
-func TestPatience_HoldsForADelayedRecord(t *testing.T) {
+func TestAnswerDeadline_HoldsForADelayedRecord(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{})
 		c.dropsAnswers.Store(true)

@@ -23,15 +23,15 @@ const (
 	firstSum = 1 << 62
 )
 
-// A piece is a range of bytes of a scanned file.
-type piece struct {
+// An extent is a range of bytes of a scanned file.
+type extent struct {
 	offset    int64
 	size, sum uint32 // sum is their CRC-32
 }
 
-// A pieceReader is the [remote.BlockReader] of a scanned state. Its blocks are stored nowhere, but are made anew from
-// pieces of the file.
-type pieceReader struct {
+// An extentReader is the [remote.BlockReader] of a scanned state. Its blocks are stored nowhere, but are made anew from
+// extents of the file.
+type extentReader struct {
 	file   io.ReaderAt
 	makers []func() string // return the content of each block, by its Sum less firstSum
 	size   int64           // of all blocks
@@ -46,13 +46,13 @@ type pieceReader struct {
 	writer  block.Writer
 }
 
-func newPieceReader(level codec.Level, file io.ReaderAt) *pieceReader {
-	r := &pieceReader{file: file, cache: map[remote.Block]string{}}
+func newExtentReader(level codec.Level, file io.ReaderAt) *extentReader {
+	r := &extentReader{file: file, cache: map[remote.Block]string{}}
 	r.decoder = newDecoder(level, &r.unread)
 	return r
 }
 
-func (r *pieceReader) Get(b remote.Block) (_ string, err error) {
+func (r *extentReader) Get(b remote.Block) (_ string, err error) {
 	if content, found := r.cache[b]; found {
 		return content, nil
 	}
@@ -68,7 +68,7 @@ func (r *pieceReader) Get(b remote.Block) (_ string, err error) {
 }
 
 // add returns a new block of this size.
-func (r *pieceReader) add(size int, content func() string) remote.Block {
+func (r *extentReader) add(size int, content func() string) remote.Block {
 	b := remote.Block{Offset: r.size, Size: int64(size), Sum: firstSum + uint64(len(r.makers))}
 	r.makers = append(r.makers, content)
 	r.size += b.Size
@@ -76,14 +76,14 @@ func (r *pieceReader) add(size int, content func() string) remote.Block {
 }
 
 // hold returns a new block whose content stays in memory.
-func (r *pieceReader) hold(content []byte) remote.Block {
+func (r *extentReader) hold(content []byte) remote.Block {
 	return r.add(len(content), func() string { return string(content) })
 }
 
-// load returns a decoder for the bytes of the pieces. It is valid until the next call.
-func (r *pieceReader) load(pieces ...piece) *decoder {
+// load returns a decoder for the bytes of the extents. It is valid until the next call.
+func (r *extentReader) load(extents ...extent) *decoder {
 	r.loaded = r.loaded[:0]
-	for _, p := range pieces {
+	for _, p := range extents {
 		start := len(r.loaded)
 		r.loaded = slices.Grow(r.loaded, int(p.size))[:start+int(p.size)]
 		n, err := r.file.ReadAt(r.loaded[start:], p.offset)
@@ -99,7 +99,7 @@ func (r *pieceReader) load(pieces ...piece) *decoder {
 }
 
 // join returns the content of a block with count items.
-func (r *pieceReader) join(count int, appendItem func(dst []byte, i int) []byte) string {
+func (r *extentReader) join(count int, appendItem func(dst []byte, i int) []byte) string {
 	var sink blockSink
 	w := r.writer // a failure leaves items in it
 	w.To = &sink
@@ -120,59 +120,60 @@ func (*blockSink) Keep(b remote.Block) (remote.Block, error) { return b, errors.
 
 func (*blockSink) Sizes() (complete, small int64) { return math.MaxInt64, 0 }
 
-// A pieceRecorder notes the bytes that are read from a file.
-type pieceRecorder struct {
+// An extentRecorder keeps the bytes that are read from a file.
+type extentRecorder struct {
 	remote.Input
-	noted []byte // since begin
+	recorded []byte // since begin
 }
 
-func (r *pieceRecorder) Read(p []byte) (int, error) {
+func (r *extentRecorder) Read(p []byte) (int, error) {
 	n, err := r.Input.Read(p)
-	r.noted = append(r.noted, p[:n]...)
+	r.recorded = append(r.recorded, p[:n]...)
 	return n, err
 }
 
-func (r *pieceRecorder) ReadByte() (byte, error) {
+func (r *extentRecorder) ReadByte() (byte, error) {
 	b, err := r.Input.ReadByte()
-	r.noted = append(r.noted, b)
+	r.recorded = append(r.recorded, b)
 	return b, err
 }
 
-func (r *pieceRecorder) begin() { r.noted = r.noted[:0] }
+func (r *extentRecorder) begin() { r.recorded = r.recorded[:0] }
 
-// piece returns the bytes since begin.
-func (r *pieceRecorder) piece() piece {
-	demand(len(r.noted) <= math.MaxInt32, "record")
-	return piece{r.Position() - int64(len(r.noted)), uint32(len(r.noted)), crc32.ChecksumIEEE(r.noted)}
+// extent returns the bytes since begin.
+func (r *extentRecorder) extent() extent {
+	demand(len(r.recorded) <= math.MaxInt32, "record")
+	return extent{r.Position() - int64(len(r.recorded)), uint32(len(r.recorded)), crc32.ChecksumIEEE(r.recorded)}
 }
 
-// appendPiece appends the bytes since begin to the pieces of a block. If it can, it extends the last piece.
-func (r *pieceRecorder) appendPiece(pieces []piece) []piece {
-	if len(pieces) > 0 {
-		last := &pieces[len(pieces)-1]
-		if size := int64(last.size) + int64(len(r.noted)); last.offset+size == r.Position() && size <= math.MaxInt32 {
+// appendExtent appends the bytes since begin to the extents of a block. If it can, it extends the last extent.
+func (r *extentRecorder) appendExtent(extents []extent) []extent {
+	if len(extents) > 0 {
+		last := &extents[len(extents)-1]
+		size := int64(last.size) + int64(len(r.recorded))
+		if last.offset+size == r.Position() && size <= math.MaxInt32 {
 			last.size = uint32(size)
-			last.sum = crc32.Update(last.sum, crc32.IEEETable, r.noted)
-			return pieces
+			last.sum = crc32.Update(last.sum, crc32.IEEETable, r.recorded)
+			return extents
 		}
 	}
-	return append(pieces, r.piece())
+	return append(extents, r.extent())
 }
 
-// A pieceQueue makes a queue of the items that a scanner reads.
-type pieceQueue struct {
+// An extentQueue makes a queue of the items that a scanner reads.
+type extentQueue struct {
 	scanner *scanner
 	convert func(from *decoder, dst []byte) []byte // reads an item again, and appends it
 	queue   block.Queue                            // without the block that is being filled
 
 	// These belong to that block.
-	span   block.Span
-	pieces []piece
+	span    block.Span
+	extents []extent
 }
 
 // add adds the item that the scanner has read since begin.
-func (q *pieceQueue) add(item []byte) {
-	q.pieces = q.scanner.in.appendPiece(q.pieces)
+func (q *extentQueue) add(item []byte) {
+	q.extents = q.scanner.in.appendExtent(q.extents)
 	q.span.Count++
 	q.span.Size += int64(len(item) + block.ItemOverhead)
 	if q.span.Size >= scannedBlockBytes {
@@ -181,22 +182,22 @@ func (q *pieceQueue) add(item []byte) {
 }
 
 // flush ends the current block, and returns the queue.
-func (q *pieceQueue) flush() block.Queue {
+func (q *extentQueue) flush() block.Queue {
 	count := q.span.Count
 	if count == 0 {
 		return q.queue
 	}
 	blocks := q.scanner.blocks
-	pieces := slices.Clone(q.pieces)
+	extents := slices.Clone(q.extents)
 	convert := q.convert
 	q.span.First = q.queue.End
 	q.span.Block = blocks.add(int(q.span.Size), func() string {
-		from := blocks.load(pieces...)
+		from := blocks.load(extents...)
 		return blocks.join(count, func(dst []byte, _ int) []byte { return convert(from, dst) })
 	})
 	q.queue.Blocks = append(q.queue.Blocks, q.span)
 	q.queue.End = q.span.End()
 	q.span = block.Span{}
-	q.pieces = q.pieces[:0]
+	q.extents = q.extents[:0]
 	return q.queue
 }

@@ -12,9 +12,9 @@ import (
 )
 
 // Journals have these bytes, so they can never change.
-func TestNotebook_ReplaysAnItemWithOrWithoutItsPayload(t *testing.T) {
+func TestReadCache_ReplaysAnItemWithOrWithoutItsPayload(t *testing.T) {
 	const beginning = "\x07\x00\x00\x00\x00\x00\x00\x00" + "\x09\x00\x00\x00\x00\x00\x00\x00" + "\x08\x00\x00\x00"
-	for withPayload, want := range map[bool]struct{ notes, text string }{
+	for withPayload, want := range map[bool]struct{ reads, text string }{
 		true:  {"\x00\x00\x00\x00\x1f" + beginning + "payattrs..." + "\x00\x00", "payattrs..."},
 		false: {"\x00\x00\x00\x00\x14" + beginning + "\x03\x08attrs...", "\x00\x00\x00attrs..."},
 	} {
@@ -25,19 +25,19 @@ func TestNotebook_ReplaysAnItemWithOrWithoutItsPayload(t *testing.T) {
 		run.Records = run.Records.Extend(&block.Writer{To: disk}, 1, func(dst []byte, _ int) []byte {
 			return record.AppendItem(dst)
 		})
-		n := stored.NewNotebook(disk)
-		n.Take()
-		require.Equal(t, record, run.Read(n, 0))
-		_, isComplete := n.Encode(withPayload, len(beginning)+len("attrs..."))
+		cache := stored.NewReadCache(disk)
+		cache.Record()
+		require.Equal(t, record, run.Read(cache, 0))
+		_, isComplete := cache.Encode(withPayload, len(beginning)+len("attrs..."))
 		assert.Equal(t, !withPayload, isComplete, "a payload that is left out does not count for the limit")
-		notes, isComplete := n.Encode(withPayload, 100)
-		n.Close()
+		reads, isComplete := cache.Encode(withPayload, 100)
+		cache.Close()
 		assert.True(t, isComplete)
-		assert.Equal(t, fmt.Sprintf("%q", want.notes), fmt.Sprintf("%q", notes))
+		assert.Equal(t, fmt.Sprintf("%q", want.reads), fmt.Sprintf("%q", reads))
 
 		disk.layout = "x"
-		n.Recall(notes)
+		cache.Recall(reads)
 		record.Record.Text = want.text
-		assert.Equal(t, record, run.Read(n, 0))
+		assert.Equal(t, record, run.Read(cache, 0))
 	}
 }
