@@ -67,9 +67,7 @@ func TestSuite_Cluster(t *testing.T) { runSuites(t, startCluster(t).URL()+"/test
 
 func startCluster(t *testing.T) *natstest.Cluster {
 	cluster := natstest.New(t, 1, natstest.Options{})
-	replica := natstest.Process{Log: os.DevNull, Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", cluster.URL(), "--name", "test"}}
-	require.NoError(t, replica.Start())
-	t.Cleanup(replica.Kill)
+	natstest.StartReplica(t, cluster.URL(), "test")
 	return cluster
 }
 

@@ -77,10 +77,7 @@ func TestCluster_CopiesHoldFewRecordsInMemory(t *testing.T) {
 	c := natstest.New(t, 1, natstest.Options{})
 	first, second := Home{URL: c.URL(), Name: "first"}, Home{URL: c.URL(), Name: "second"}
 	for _, h := range []Home{first, second} {
-		replica := natstest.Process{Log: os.DevNull}
-		replica.Args = []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", h.URL, "--name", h.Name}
-		require.NoError(t, replica.Start())
-		t.Cleanup(replica.Kill)
+		natstest.StartReplica(t, h.URL, h.Name)
 	}
 	source, backup := fileOfSize(t, megabytes), newFile(t)
 	for i, run := range []func(Options) (Summary, error){

@@ -1,11 +1,8 @@
 package pages_test
 
 import (
-	"os"
 	"strings"
 	"testing"
-
-	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
@@ -22,9 +19,7 @@ func TestCluster(t *testing.T) {
 			all := findPrograms(t, language, true)
 			for i := range all {
 				url := natstest.New(t, 1, natstest.Options{}).URL()
-				replica := natstest.Process{Log: os.DevNull, Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "orders"}}
-				require.NoError(t, replica.Start())
-				t.Cleanup(replica.Kill)
+				natstest.StartReplica(t, url, "orders")
 				all[i].text = strings.ReplaceAll(all[i].text, pageURL, url)
 			}
 			check(t, all)

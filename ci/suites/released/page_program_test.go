@@ -113,9 +113,7 @@ func (p pageProgram) source(t *testing.T) string {
 	p.text = strings.ReplaceAll(p.text, "lambda *_: stop.set()", "lambda *_: threading.Thread(target=stop.set).start()")
 	if strings.Contains(p.text, pageURL) {
 		url := natstest.New(t, 1, natstest.Options{}).URL()
-		replica := natstest.Process{Log: os.DevNull, Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "orders"}}
-		require.NoError(t, replica.Start())
-		t.Cleanup(replica.Kill)
+		natstest.StartReplica(t, url, "orders")
 		p.text = strings.ReplaceAll(p.text, pageURL, url)
 	}
 	return p.text

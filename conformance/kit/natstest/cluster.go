@@ -65,6 +65,18 @@ func New(t testing.TB, n int, o Options) *Cluster {
 	return c
 }
 
+// StartReplica starts a replica with this cluster name on the servers at url, and kills it at the end of the test. It
+// does not wait until the replica is ready. The environment variable EVENTBROKER_REPLICA has the path of the program.
+func StartReplica(t testing.TB, url, name string) {
+	t.Helper()
+	program := os.Getenv("EVENTBROKER_REPLICA")
+	replica := Process{Args: []string{program, "--server", url, "--name", name}, Log: os.DevNull}
+	if err := replica.Start(); err != nil {
+		t.Fatalf("cannot start the program in EVENTBROKER_REPLICA: %v", err)
+	}
+	t.Cleanup(replica.Kill)
+}
+
 // Start starts n servers on free loopback ports, and waits until JetStream is ready. The
 // caller must call Stop.
 func Start(n int, o Options) (*Cluster, error) {
