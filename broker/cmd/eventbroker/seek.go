@@ -107,10 +107,13 @@ func isNumeric(text string) bool { return strings.Trim(text, "0123456789., ") ==
 
 // suggestTime adds advice to the refusal of an offset that could be meant as a time.
 func suggestTime(err error, to string) error {
+	isRefused := errors.As(err, new(usageError)) || errors.Is(err, broker.ErrInvalidArgument)
+	if !isRefused || !isNumeric(to) {
+		return err
+	}
 	_, notOffset := cmdline.Number(to)
 	t, notTime := cmdline.Instant(to, time.Now())
-	isRefused := errors.As(err, new(usageError)) || errors.Is(err, broker.ErrInvalidArgument)
-	if !isRefused || !isNumeric(to) || notOffset != nil || notTime != nil {
+	if notOffset != nil || notTime != nil {
 		return err
 	}
 	seconds := strconv.FormatFloat(float64(t.UnixMilli())/1e3, 'f', -1, 64)

@@ -145,10 +145,11 @@ func (in *sendInput) decode(source *bufio.Reader) (*bufio.Reader, error) {
 
 // checkPayload refuses a part of the input that would become a broken record.
 func (in *sendInput) checkPayload(payload string, isFirst bool) error {
+	if len(in.args) > 0 {
+		return nil
+	}
 	hasZeros := in.isText() && strings.Contains(payload, "\x00")
-	isUTF8 := utf8.ValidString(payload)
 	switch {
-	case len(in.args) > 0:
 	case in.hasLines() && isFirst && strings.Trim(payload, "[{ \t") == "":
 		if strings.HasPrefix(strings.TrimSpace(payload), "[") {
 			return errIndentedArray
@@ -162,9 +163,9 @@ func (in *sendInput) checkPayload(payload string, isFirst bool) error {
 		return fmt.Errorf("it %w", textfile.ErrZeroBytes)
 	case in.encoding != nil && strings.ContainsRune(payload, utf8.RuneError): // the decoder replaces invalid bytes
 		return fmt.Errorf("it is not valid in --encoding %s", in.encodingName)
-	case !isUTF8 && in.isText():
+	case in.isText() && !utf8.ValidString(payload):
 		return errors.New("it is not UTF-8; " + encodingAdvice)
-	case !isUTF8 && !in.limits.Binary:
+	case !in.isText() && !in.limits.Binary && !utf8.ValidString(payload):
 		return errors.New("it is not UTF-8, and the broker lacks the option binary; " + encodingAdvice)
 	}
 	return nil
