@@ -109,7 +109,7 @@ func Look(b *event.Broker) (Overview, error) {
 	if err != nil {
 		return Overview{}, err
 	}
-	return look(b, topics, topics)
+	return newOverview(b, topics, topics)
 }
 
 // LookAt is [Look] for only these topics, which the caller has just inspected. The keys are their names.
@@ -122,11 +122,11 @@ func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, err
 			return Overview{}, err
 		}
 	}
-	return look(b, topics, all)
+	return newOverview(b, topics, all)
 }
 
-// look returns the overview of the topics. all is as for [problem.Find].
-func look(b *event.Broker, topics, all map[string]event.TopicStatus) (Overview, error) {
+// newOverview returns the overview of the topics. all is as for [problem.Find].
+func newOverview(b *event.Broker, topics, all map[string]event.TopicStatus) (Overview, error) {
 	o := Overview{Problems: []Problem{}, Topics: []Topic{}}
 	o.UsedBytes, o.MaxBytes = problem.Bytes(all)
 	o.MaxBytes = cmp.Or(o.MaxBytes, b.Options().MaxBytes)

@@ -66,7 +66,7 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 	return b, nil
 }
 
-// explain gives an invalid argument the name that it has for At, and adds the cure if it differs from a stored option.
+// explain gives an invalid argument the name that it has for At, and adds a hint if it differs from a stored option.
 func explain(err error, isCluster bool) error {
 	invalid, isInvalid := errors.AsType[*broker.ArgumentError](err)
 	if !isInvalid {
@@ -80,12 +80,12 @@ func explain(err error, isCluster bool) error {
 		explained.Argument = "capacity"
 	}
 	if strings.Contains(invalid.Reason, " was created with ") { // a replica of any version may have written it
-		cure := "move to a new broker with `eventbroker copy`"
+		hint := "move to a new broker with `eventbroker copy`"
 		hasLimit := !strings.HasSuffix(invalid.Reason, " with 0")
 		if isCluster && invalid.Argument == "max_bytes" && hasLimit {
-			cure = "change the limit with `eventbroker replica --max-bytes`"
+			hint = "change the limit with `eventbroker replica --max-bytes`"
 		}
-		explained.Reason += "; leave the option out, or " + cure
+		explained.Reason += "; leave the option out, or " + hint
 	}
 	return &explained
 }

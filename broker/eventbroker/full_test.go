@@ -25,7 +25,7 @@ func TestMaxBytes_NamesTheCauseAndACureOfItsHome(t *testing.T) {
 			event.SendOptions{}, []event.Outcome{event.Reject}},
 		{"ids", "shorten its id window", "set_id_window", event.SendOptions{ID: "id"}, []event.Outcome{event.Ack}},
 	} {
-		for address, cure := range map[string]string{
+		for address, hint := range map[string]string{
 			"memory:":                             "create the broker with a higher max_bytes",
 			filepath.Join(t.TempDir(), "shop.db"): "`eventbroker copy --max-bytes`",
 		} {
@@ -48,12 +48,12 @@ func TestMaxBytes_NamesTheCauseAndACureOfItsHome(t *testing.T) {
 				}
 			}
 			_, err := b.Send(t.Context(), "a", "", event.SendOptions{})
-			for _, part := range []string{`topic "big" takes the most`, c.inError, cure} {
+			for _, part := range []string{`topic "big" takes the most`, c.inError, hint} {
 				assert.ErrorContains(t, err, part, c.name)
 			}
 			full := must(b.Problems())[1] // after no_members
 			assert.Contains(t, full.Advice, c.inProblem, c.name)
-			assert.Contains(t, full.Advice, cure, c.name)
+			assert.Contains(t, full.Advice, hint, c.name)
 		}
 	}
 }

@@ -49,7 +49,7 @@ type Options struct {
 
 // check validates all options, so that a test in memory finds what a cluster would refuse.
 func (o *Options) check() error {
-	_, err := event.New(o.newSettings())
+	_, err := event.New(o.newSettings()) // the constructor validates the settings; an empty broker needs no Close
 	if o.Timeout != 0 {
 		err = cmp.Or(err, remote.CheckTimeout(o.Timeout))
 	}

@@ -16,8 +16,8 @@ import (
 // maxRequests is how many requests each path serves at once.
 const maxRequests = 8
 
-// Handler serves the paths /metrics and /healthz, without authentication. The metrics are those of [NewCollector]
-// and of the other collectors; Handler panics if their names collide.
+// Handler serves the paths /metrics and /healthz, without authentication. The metrics come from [NewCollector]
+// and the other collectors; Handler panics if their names collide.
 //
 // /healthz has the status 200 if healthy returns nil within 5 seconds, and otherwise 503. If healthy
 // is nil, inspect must succeed instead. No answer contains the text of an error.

@@ -182,23 +182,23 @@ func (s *scene) finish(h Home, partitions int) outcome {
 	b := open(s.t, h)
 	defer b.Close() //nolint:errcheck // always nil
 	o := outcome{map[string][]string{}, map[string]int{}, map[string]bool{}}
-	note := func(list string, values ...any) { o.Lists[list] = append(o.Lists[list], fmt.Sprint(values...)) }
+	addTo := func(list string, values ...any) { o.Lists[list] = append(o.Lists[list], fmt.Sprint(values...)) }
 	status := must(b.Inspect("t"))
 	require.Equal(s.t, partitions, status.Partitions)
-	note("delayed", status.Delayed, status.NextDue)
+	addTo("delayed", status.Delayed, status.NextDue)
 	for _, g := range status.Groups {
-		note("counters", g.Name, g.Order, g.Lag, g.DeadLetters, g.Acknowledged, g.Failed, g.Reason, g.FailedAt)
-		note("paused", g.PausedSince)
+		addTo("counters", g.Name, g.Order, g.Lag, g.DeadLetters, g.Acknowledged, g.Failed, g.Reason, g.FailedAt)
+		addTo("paused", g.PausedSince)
 		must(b.Resume("t", g.Name))
 	}
-	note("limits", status.History.Duration, status.History.MaxBytes)
+	addTo("limits", status.History.Duration, status.History.MaxBytes)
 	for i := 0; i < partitions && status.History.MaxBytes > 0; i++ {
 		for _, r := range must(b.Peek("t", "", i, 0, event.MaxPage)) {
 			require.Equal(s.t, s.destination(r, partitions), i, r.Payload)
 			if r.Offset < must(b.Describe("t")).Partitions[i].Earliest {
 				o.history[r.Payload] = true
 			}
-			note(fmt.Sprint("log", s.sentTo[r.Payload], r.Key()), r.Payload, r.Attributes)
+			addTo(fmt.Sprint("log", s.sentTo[r.Payload], r.Key()), r.Payload, r.Attributes)
 		}
 	}
 	for _, key := range sceneKeys {
@@ -234,7 +234,7 @@ func (s *scene) finish(h Home, partitions int) outcome {
 				if key == "" && order == event.ByKey {
 					key = r.Payload // it has no order
 				}
-				note(fmt.Sprint(group, from, key, s.rejected[group+r.Payload]), r.Payload, r.Attributes)
+				addTo(fmt.Sprint(group, from, key, s.rejected[group+r.Payload]), r.Payload, r.Attributes)
 				o.attempts[group+r.Payload] = r.Attempt
 			}
 		}
@@ -242,9 +242,9 @@ func (s *scene) finish(h Home, partitions int) outcome {
 	for group := range orders {
 		for _, f := range must(b.Failures("t", group)) {
 			r := f.Record
-			note("dead "+group, r.Payload, r.Attributes, r.Attempt, r.Delivery, f.Reason, f.Member, f.Time)
+			addTo("dead "+group, r.Payload, r.Attributes, r.Attempt, r.Delivery, f.Reason, f.Member, f.Time)
 			must(b.Redeliver("t", group, []int64{r.Delivery}))
-			note("redelivered "+group, drain(group, later)[0].Payload)
+			addTo("redelivered "+group, drain(group, later)[0].Payload)
 		}
 	}
 	require.Zero(s.t, must(b.Inspect("t")).Retained)
@@ -305,10 +305,10 @@ func withTopic(t *testing.T, o file.Options, partitions int, groups map[string]e
 }
 
 // settleNext settles the next record of the group, and returns it.
-func settleNext(b *event.Broker, group string, outcome event.Outcome, rest time.Duration) event.ConsumerRecord {
+func settleNext(b *event.Broker, group string, outcome event.Outcome, backoff time.Duration) event.ConsumerRecord {
 	r := must(b.NextAt("t", group, "m", nil, 1, sceneTime)).Records[0]
 	settlement := r.Settle(outcome)
-	settlement.Rest = rest
+	settlement.Rest = backoff
 	must(b.SettleWith("t", group, "m", settlement, "", sceneTime))
 	return r
 }
@@ -535,7 +535,7 @@ func TestCopy_ToFewerPartitionsPutsTheHistoryBetweenOlderAndRetainedRecords(t *t
 	must(b.Publish("t", 2, "dead"))
 	settleNext(b, "g", event.Reject, 0)
 	must(b.Retain("t", event.Retention{MaxBytes: 1000}))
-	for partition := range 2 { // a start by time needs the order of their times, and not that of their settlements
+	for partition := range 2 { // a start by time needs them ordered by time, not by settlement
 		o := event.SendOptions{Partition: &partition, Time: time.UnixMilli(int64(9 - partition))}
 		must(b.Send(t.Context(), "t", fmt.Sprint("settled in ", partition), o))
 		settleNext(b, "g", event.Ack, 0)

@@ -188,7 +188,7 @@ func TestCheck_DoesNotFollowADamagedLength(t *testing.T) {
 	}
 }
 
-// A replica reads an archive whole, and Copy in pieces. Both must accept the same archives (MV-04).
+// A replica reads an archive whole, and Copy streams it. Both must accept the same archives (MV-04).
 func TestCopy_RefusesTheMalformedBackupsThatAReplicaRefuses(t *testing.T) {
 	from := asArchive(t, usedFile(t))
 	intact := must(os.ReadFile(from.Path))

@@ -44,7 +44,7 @@ type Options struct {
 
 func (o *Options) forFile() file.Options { return file.Options{Timeout: o.Timeout, Logger: o.Logger} }
 
-// Changes say how a copy differs from its source. The settings are those of the event broker; see [broker.Options].
+// Changes say how a copy differs from its source. The settings apply to the event broker; see [broker.Options].
 // If a setting is nil, the copy has the value of the source.
 type Changes struct {
 	Capacity, MaxPayload *int
@@ -115,7 +115,7 @@ type Contents struct {
 	Paused       int   `json:"paused"` // the number of paused groups
 }
 
-// A TargetError is an error of the target, or of its settings. All other errors are those of the source.
+// A TargetError is an error of the target, or of its settings. All other errors belong to the source.
 type TargetError struct{ Err error }
 
 func (e *TargetError) Error() string { return e.Err.Error() }

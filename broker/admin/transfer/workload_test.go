@@ -97,13 +97,13 @@ type workload struct {
 func work(b *event.Broker, seed, phase int) []string {
 	w := &workload{b, rand.New(rand.NewPCG(uint64(seed), uint64(phase))), time.UnixMilli(int64(1e6 + phase*steps*5)),
 		map[string][]event.ConsumerRecord{}, nil}
-	w.note(b.Create("t", partitions))
+	w.log(b.Create("t", partitions))
 	if phase == 0 {
-		w.note(b.Retain("t", event.Retention{MaxBytes: 2000}))
+		w.log(b.Retain("t", event.Retention{MaxBytes: 2000}))
 	}
 	for _, group := range []string{"plain", "keyed", "slow"} {
 		w.describe(group)
-		w.note(b.JoinWith("t", group, "m",
+		w.log(b.JoinWith("t", group, "m",
 			event.Rules{MaxAttempts: 3, Backoff: 200 * time.Millisecond, Order: orders[group]}))
 	}
 	for range steps {
@@ -113,21 +113,23 @@ func work(b *event.Broker, seed, phase int) []string {
 			w.operate(group)
 		}
 	}
-	w.note(b.Pause("t", "slow"))
+	w.log(b.Pause("t", "slow"))
 	return w.results
 }
 
-func (w *workload) note(results ...any) { w.results = append(w.results, fmt.Sprintf("%+v", results)) }
+func (w *workload) log(results ...any) {
+	w.results = append(w.results, fmt.Sprintf("%+v", results))
+}
 
 func (w *workload) describe(group string) {
 	status := must(w.Inspect("t"))
 	isCut := !status.HistoryCutAt.IsZero()
 	status.HistoryCutAt = time.Time{} // it comes from the real clock
-	w.note(status, isCut)
-	w.note(w.Pending("t", group, event.MaxPage))
+	w.log(status, isCut)
+	w.log(w.Pending("t", group, event.MaxPage))
 	failures, _ := w.Failures("t", group)
 	for _, f := range failures {
-		w.note(f.Record.String(), f.Record.Attributes, f.Record.Attempt, f.Record.Delivery, f.Reason, f.Member, f.Time)
+		w.log(f.Record.String(), f.Record.Attributes, f.Record.Attempt, f.Record.Delivery, f.Reason, f.Member, f.Time)
 	}
 }
 
@@ -136,7 +138,7 @@ func (w *workload) step(group string) {
 	n := w.IntN(100)
 	switch {
 	case n < 3:
-		w.note(w.Publish("t", w.IntN(partitions), payload))
+		w.log(w.Publish("t", w.IntN(partitions), payload))
 	case n < 38:
 		o := event.SendOptions{
 			Key:     []string{"", "a", "a", "b", "c"}[w.IntN(5)],
@@ -150,51 +152,51 @@ func (w *workload) step(group string) {
 			o.ID = fmt.Sprint(w.IntN(60))
 			o.Replace = n < 6
 		}
-		w.note(w.SendWithReceipt(context.Background(), "t", payload, o))
+		w.log(w.SendWithReceipt(context.Background(), "t", payload, o))
 	case n < 40:
-		w.note(w.Cancel("t", fmt.Sprint(w.IntN(60))))
-		w.note(w.SetIDWindow("t", []time.Duration{0, time.Hour, time.Hour, 2 * time.Hour}[w.IntN(4)]))
+		w.log(w.Cancel("t", fmt.Sprint(w.IntN(60))))
+		w.log(w.SetIDWindow("t", []time.Duration{0, time.Hour, time.Hour, 2 * time.Hour}[w.IntN(4)]))
 	case n < 63:
 		for _, r := range must(w.NextAt("t", group, "m", nil, 1+w.IntN(3), w.now)).Records {
 			w.held[group] = append(w.held[group], r)
-			w.note(r.Partition, r.Offset, r.Payload, r.Attributes, r.Attempt, r.Delivery)
+			w.log(r.Partition, r.Offset, r.Payload, r.Attributes, r.Attempt, r.Delivery)
 		}
 	case n < 95:
 		if held := w.held[group]; len(held) > 0 {
 			outcome := []event.Outcome{event.Ack, event.Ack, event.Fail, event.Fail, event.Reject, event.Reject,
 				event.Release}[w.IntN(7)]
-			w.note(w.SettleWith("t", group, "m", held[0].Settle(outcome), fmt.Sprint("reason ", n), w.now))
+			w.log(w.SettleWith("t", group, "m", held[0].Settle(outcome), fmt.Sprint("reason ", n), w.now))
 			w.held[group] = held[1:]
 		}
 	case n < 98:
-		w.note(w.Redeliver("t", group, event.Deliveries(must(w.DeadLetters("t", group)))))
+		w.log(w.Redeliver("t", group, event.Deliveries(must(w.DeadLetters("t", group)))))
 	case n < 99:
 		deadLetters := event.Deliveries(must(w.DeadLetters("t", group)))
-		w.note(w.Discard("t", group, deadLetters[:len(deadLetters)/2]))
+		w.log(w.Discard("t", group, deadLetters[:len(deadLetters)/2]))
 	default:
-		w.note(w.Seek("t", group, 0, must(w.Describe("t")).Partitions[0].Next))
+		w.log(w.Seek("t", group, 0, must(w.Describe("t")).Partitions[0].Next))
 	}
 }
 
-// operate keeps the history so small that its pieces do not depend on the blocks of a file (EX-46).
+// operate keeps the history so small that its segments do not depend on the blocks of a file (EX-46).
 func (w *workload) operate(group string) {
 	start := []event.Start{event.Oldest, event.End, event.StartAt(w.now.Add(-300 * time.Millisecond))}[w.IntN(3)]
 	switch n := w.IntN(20); {
 	case n < 2:
-		w.note(w.Pause("t", group))
+		w.log(w.Pause("t", group))
 	case n < 11:
-		w.note(w.Resume("t", group))
-		w.note(w.Resume("t", "slow"))
+		w.log(w.Resume("t", group))
+		w.log(w.Resume("t", "slow"))
 	case n < 13:
-		w.note(w.Retain("t", []event.Retention{{}, {MaxBytes: 1000}, {Duration: time.Hour, MaxBytes: 8000}}[w.IntN(3)]))
+		w.log(w.Retain("t", []event.Retention{{}, {MaxBytes: 1000}, {Duration: time.Hour, MaxBytes: 8000}}[w.IntN(3)]))
 	case n < 16:
-		w.note(w.SeekTo("t", group, start))
+		w.log(w.SeekTo("t", group, start))
 	case n < 17:
-		w.note(w.Seek("t", group, 1, must(w.History("t")).Oldest[1]))
+		w.log(w.Seek("t", group, 1, must(w.History("t")).Oldest[1]))
 	case n < 18:
-		w.note(w.CreateGroupAt("t", "late", start))
+		w.log(w.CreateGroupAt("t", "late", start))
 	default:
-		w.note(w.DeleteGroup("t", "late"))
+		w.log(w.DeleteGroup("t", "late"))
 	}
 }
 
@@ -204,13 +206,13 @@ func nextPhase(t *testing.T, h Home, seed int) []string {
 	defer b.Close() //nolint:errcheck // always nil
 	w := &workload{Broker: b, results: work(b, seed, 1)}
 	for _, group := range []string{"plain", "keyed", "slow"} {
-		w.note(b.Resume("t", group)) // the time of a new pause differs
+		w.log(b.Resume("t", group)) // the time of a new pause differs
 	}
 	for _, group := range []string{"plain", "keyed", "slow", ""} {
 		w.describe(group)
 		for partition := range partitions {
 			for _, r := range must(b.Peek("t", group, partition, 0, event.MaxPage)) {
-				w.note(r.Offset, r.Payload, r.Attributes)
+				w.log(r.Offset, r.Payload, r.Attributes)
 			}
 		}
 	}

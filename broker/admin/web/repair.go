@@ -123,7 +123,7 @@ func (h *Handler) resume(_ context.Context, query url.Values) (any, error) {
 	return countOne(h.broker.Resume(query.Get("topic"), query.Get("group")))
 }
 
-// retry ends and counts the back-offs of the group, or only that of the record at "partition" and "offset".
+// retry ends and counts the back-offs of the group, or only the back-off of the record at "partition" and "offset".
 func (h *Handler) retry(_ context.Context, query url.Values) (any, error) {
 	defer h.overviewCache.invalidate()
 	if !query.Has("partition") && !query.Has("offset") {

@@ -62,7 +62,7 @@ func (a *app) cancel(ctx context.Context, t *target, ids []string, keepID bool) 
 	case t.status.IDWindow == 0:
 		a.warn("the id window of %s is 0s, so it keeps no id; see create --id-window", t.topic)
 	default:
-		a.noteHowToResend(t, cancelled...)
+		a.printResendHint(t, cancelled...)
 	}
 	if len(others) > 0 {
 		err = errors.Join(err, fmt.Errorf("%s has no delayed record with %s\n%s\nTo look it up: %s", t.topic,

@@ -35,6 +35,7 @@ func (a *app) openForCreate(
 	case h.isCluster() && !f.given("capacity"):
 		return nil, usagef("--new-broker needs --capacity for a cluster: the capacity that your programs ask for")
 	}
+	// Validate with the limits that a new broker would get, so that a wrong argument leaves no empty broker behind.
 	limits := f.limits
 	limits.KafkaLimits = limits.KafkaLimits || f.likeAt || !h.isCluster() && !f.given("kafka-limits")
 	if f.likeAt {

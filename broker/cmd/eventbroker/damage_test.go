@@ -100,7 +100,7 @@ func TestCheck_OfOtherFiles(t *testing.T) {
 	}
 }
 
-func TestLooking_LeavesNothingBehind(t *testing.T) {
+func TestInspecting_LeavesNothingBehind(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.deadLetters("too heavy")
 	path := filepath.Join(t.TempDir(), "night.db")

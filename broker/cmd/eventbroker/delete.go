@@ -83,7 +83,7 @@ func (a *app) delete(ctx context.Context, t *target) error {
 	}
 	a.report(lost, "Deleted %s", lost)
 	if t.group != "" && lost.Lag+lost.DeadLetters > 0 && t.status.IDs > 0 {
-		a.noteHowToResend(t)
+		a.printResendHint(t)
 	}
 	return nil
 }

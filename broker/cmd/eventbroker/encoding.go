@@ -50,7 +50,7 @@ func findEncoding(text string) (encoding.Encoding, error) {
 }
 
 // isUnmarkedUTF8 reports whether the text is UTF-8 with more than ASCII, and without a byte order mark. Text in another
-// encoding is that by chance only if it is very short.
+// encoding passes this test by chance only if it is very short.
 func isUnmarkedUTF8(text io.Reader) bool {
 	reader := bufio.NewReader(text)
 	if head, _ := reader.Peek(len(byteOrderMark)); string(head) == byteOrderMark {

@@ -147,7 +147,7 @@ func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRec
 	}
 }
 
-// suggestForLetter returns the commands for one dead letter. The names are those of its topic and its group.
+// suggestForLetter returns the commands for one dead letter. names has its topic and its group.
 func (a *app) suggestForLetter(h home, names []string, number int64) []suggestion {
 	flags := []string{"--number", strconv.FormatInt(number, 10)}
 	return []suggestion{

@@ -96,10 +96,10 @@ func TestAnUnhandledRecordCanBeSentAgain(t *testing.T) {
 
 			ok(t, f.on("create", "billing", "--start", "end", "--yes")...)
 			f.sendJobs("a")
-			note := run(t, end(f)...).err
-			assert.Contains(t, note, "send --latest")
-			assert.Equal(t, name == "discard", strings.HasSuffix(note, " a\n"), note)
-			ok(t, append(paste(t, strings.Replace(note, " ID\n", " a\n", 1), "forget"), "--yes")...)
+			hint := run(t, end(f)...).err
+			assert.Contains(t, hint, "send --latest")
+			assert.Equal(t, name == "discard", strings.HasSuffix(hint, " a\n"), hint)
+			ok(t, append(paste(t, strings.Replace(hint, " ID\n", " a\n", 1), "forget"), "--yes")...)
 			assert.Contains(t, ok(t, f.on("send", "again", "--id", "a")...), "Sent 1 record")
 		})
 	}

@@ -64,8 +64,8 @@ func (a *app) forgetLine(t *target, ids ...string) string {
 	return a.commandLine("forget", t.home, append([]string{t.topic}, ids...))
 }
 
-// noteHowToResend tells the user how to send records again although the topic remembers their ids.
-func (a *app) noteHowToResend(t *target, ids ...string) {
+// printResendHint tells the user how to send records again although the topic remembers their ids.
+func (a *app) printResendHint(t *target, ids ...string) {
 	fmt.Fprintf(a.err, "While the topic remembers an id, a send with it is a duplicate.\n"+
 		"To send a record again, to every group, use send --latest, or first: %s\n", a.forgetLine(t, ids...))
 }

@@ -85,7 +85,7 @@ func (a *app) resume(t *target) error {
 			a.commandLine("retry", t.home, t.names()))
 	}
 	a.report(pauseResult{Changed: changed}, "%s", text)
-	a.noteNoMembers(t)
+	a.printNoMembersHint(t)
 	return nil
 }
 
@@ -98,16 +98,16 @@ func (t *target) hasBackoff() bool {
 	return slices.ContainsFunc(records, func(r event.PendingRecord) bool { return r.RestsUntil.After(time.Now()) })
 }
 
-// notePause tells the user if the group of a command is paused.
-func (a *app) notePause(t *target) {
+// printPauseHint tells the user if the group of a command is paused.
+func (a *app) printPauseHint(t *target) {
 	if since := t.groupStatus.PausedSince; !since.IsZero() {
 		fmt.Fprintf(a.err, "The group has been paused for %s, so its records wait for: %s\n",
 			admin.Age(time.Since(since)), a.commandLine("resume", t.home, t.names()))
 	}
 }
 
-// noteNoMembers tells the user if nobody runs the group of a command.
-func (a *app) noteNoMembers(t *target) {
+// printNoMembersHint tells the user if the group of a command has no members.
+func (a *app) printNoMembersHint(t *target) {
 	if len(t.groupStatus.Members) == 0 {
 		fmt.Fprintln(a.err, "The group has no members, so the records wait until you start a worker.")
 	}

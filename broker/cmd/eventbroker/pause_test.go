@@ -16,8 +16,8 @@ func (f *fixture) on(command string, args ...string) []string {
 	return append([]string{command, f.home, "orders"}, args...)
 }
 
-// rest lets the next record of billing fail, with a back-off of an hour from now.
-func (f *fixture) rest() {
+// startBackoff lets the next record of billing fail, with a back-off of an hour from now.
+func (f *fixture) startBackoff() {
 	record := f.take("billing")
 	s := record.Settle(event.Retry)
 	s.Rest = time.Hour
@@ -59,7 +59,7 @@ func TestPauseAndResume(t *testing.T) {
 func TestResume_SuggestsRetryOnlyForABackoff(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.send("", "a")
-	f.rest()
+	f.startBackoff()
 	assert.Contains(t, ok(t, f.on("resume", "billing")...), "To end the back-offs: eventbroker retry ")
 	ok(t, f.on("retry", "billing")...)
 	require.Equal(t, 1, f.group("billing").Retrying)
@@ -83,7 +83,7 @@ func TestRetry(t *testing.T) {
 		f.deadLetters("declined")
 		for partition := range 3 {
 			f.sendTo(partition)
-			f.rest()
+			f.startBackoff()
 		}
 		require.Empty(t, f.takeAll())
 

@@ -57,8 +57,8 @@ func checkSplit(payloads []string) error {
 // optionWord matches an option in the spelling of other tools.
 var optionWord = regexp.MustCompile(`^(payload|key|routing_key|header|partition|delay)=`)
 
-// warnOfDoubts names what send has done as it was told, but what often comes from a mistake.
-func (a *app) warnOfDoubts(f *sendFlags, records int) {
+// warnOfLikelyMistakes warns of uses of send that are valid, but often unintended.
+func (a *app) warnOfLikelyMistakes(f *sendFlags, records int) {
 	if records == 0 {
 		a.warn("no PAYLOAD is given, and the input has no record to send")
 		return

@@ -81,7 +81,7 @@ except for its id. Delayed records and redelivered dead letters are only counted
 				first = *partition
 				last = *partition
 			}
-			err := cmp.Or(t.checkPartition(first), period.fixEnds(t))
+			err := cmp.Or(t.checkPartition(first), period.readEndOffsets(t))
 			for p := first; p <= last && err == nil; p++ {
 				err = a.peekPartition(cmd.Context(), t, list, p, *offset, period)
 			}

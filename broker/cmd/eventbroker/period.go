@@ -38,8 +38,8 @@ func (a *app) readPeriod(flags *pflag.FlagSet) (*period, error) {
 
 func (p *period) hasEnd() bool { return !p.until.IsZero() }
 
-// fixEnds notes where the partitions end now, if the period has an end.
-func (p *period) fixEnds(t *target) error {
+// readEndOffsets stores where the partitions end now, if the period has an end.
+func (p *period) readEndOffsets(t *target) error {
 	if !p.hasEnd() {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (p *period) fixEnds(t *target) error {
 }
 
 // filter returns the records of a partition that were sent in the period. It cannot stop at the first later record,
-// because senders choose the times, and their clocks differ. So it stops at the end that fixEnds has noted.
+// because senders choose the times, and their clocks differ. So it stops at the offset from readEndOffsets.
 func (p *period) filter(records iter.Seq2[event.ConsumerRecord, error]) iter.Seq2[event.ConsumerRecord, error] {
 	return func(yield func(event.ConsumerRecord, error) bool) {
 		for r, err := range records {

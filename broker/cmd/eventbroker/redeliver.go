@@ -37,8 +37,8 @@ for the rest.
 	}, func(ctx context.Context, t *target, numbers []int64, _ string) error {
 		done, err := admin.Redeliver(ctx, t.Broker, t.topic, t.group, numbers)
 		if done > 0 {
-			defer a.noteNoMembers(t)
-			defer a.notePause(t)
+			defer a.printNoMembersHint(t)
+			defer a.printPauseHint(t)
 		}
 		return a.reportDeadLetters("redelivered", done, len(numbers), err)
 	})
@@ -66,7 +66,7 @@ arrive after the count stay. After an interruption, run it again for the rest.
 		ids, mayHaveIDs := t.idsOfLetters(numbers)
 		done, err := admin.Discard(ctx, t.Broker, t.topic, t.group, numbers)
 		if done > 0 && mayHaveIDs {
-			defer a.noteHowToResend(t, ids...)
+			defer a.printResendHint(t, ids...)
 		}
 		return a.reportDeadLetters("discarded", done, len(numbers), err)
 	})

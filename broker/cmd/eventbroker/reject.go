@@ -177,7 +177,7 @@ func (a *app) reportRejected(ctx context.Context, t *target, name recordName) {
 		text += a.letterCommands(t, letter)
 	}
 	a.report(rejectResult{1, letter}, "%s", text)
-	a.notePause(t)
+	a.printPauseHint(t)
 }
 
 // letterCommands returns the lines with the commands for a dead letter.

@@ -109,9 +109,9 @@ func TestStatus_RejectsThePoisonRecordInTwoCommands(t *testing.T) {
 func TestStatus_InAnOutageSuggestsToRetryTheGroup(t *testing.T) {
 	f := withKeyedBilling(t, 1)
 	f.sendJobs("a", "b")
-	f.rest()
+	f.startBackoff()
 	assert.NotContains(t, ok(t, "status", f.home), "try all")
-	f.rest()
+	f.startBackoff()
 	status := ok(t, "status", f.home)
 	assert.Contains(t, status, "This record may be healthy")
 	_, all, _ := strings.Cut(status, "try all:")
@@ -124,7 +124,7 @@ func TestPendingRecordsHaveTheirOwnReasons(t *testing.T) {
 	for range 2 {
 		f.settle("billing", event.Retry, "no such currency")
 	}
-	f.rest()
+	f.startBackoff()
 	f.settle("billing", event.Retry, "bank: timeout")
 
 	r := run(t, f.on("peek", "billing", "--pending")...)
@@ -139,7 +139,7 @@ func TestReject(t *testing.T) {
 	f := withKeyedBilling(t, 1)
 	f.sendJobs("old", "a", "b", "c")
 	f.settle("billing", event.Reject, "earlier")
-	f.rest()
+	f.startBackoff()
 	f.take("billing")
 	reject := func(flags ...string) []string { return f.on("reject", append([]string{"billing"}, flags...)...) }
 

@@ -30,7 +30,7 @@ func (c *connection) measureDisk() {
 	c.disk.Store(&disk)
 }
 
-// InspectAll is that call of the current broker.
+// InspectAll inspects all topics of the current broker.
 func (c *connection) InspectAll() (map[string]event.TopicStatus, error) {
 	return c.current.Load().InspectAll()
 }

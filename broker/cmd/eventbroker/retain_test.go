@@ -156,11 +156,11 @@ func TestSeek_ToATimeNamesWhatItDoesNotSkip(t *testing.T) {
 	f.deadLetters("declined")
 	ok(t, f.on("redeliver", "billing")...)
 	f.send("", "waits")
-	const note = "\nNot skipped: 1 redelivered dead letter."
-	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1h")...).err, "skip 1 record."+note)
-	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1h", "--yes")...), "skip 1 record."+note)
-	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1h")...), "already there."+note)
-	assert.NotContains(t, ok(t, f.seekArgs("billing", "--to", "1d", "--yes")...), note)
+	const hint = "\nNot skipped: 1 redelivered dead letter."
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1h")...).err, "skip 1 record."+hint)
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1h", "--yes")...), "skip 1 record."+hint)
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1h")...), "already there."+hint)
+	assert.NotContains(t, ok(t, f.seekArgs("billing", "--to", "1d", "--yes")...), hint)
 }
 
 func TestStart_SaysWhatItTakes(t *testing.T) {
@@ -180,7 +180,7 @@ func TestSeek_ToATime(t *testing.T) {
 	assert.Equal(t, []string{"3h", "1h", "new"}, f.payloads("billing"))
 
 	for _, c := range []struct {
-		to, note string
+		to, hint string
 		lag      int
 	}{
 		{"30m", "(30 min ago)", 1},
@@ -193,7 +193,7 @@ func TestSeek_ToATime(t *testing.T) {
 		r := run(t, f.seekArgs("billing", "--to", c.to, "--yes")...)
 		require.Zero(t, r.code, r.err)
 		assert.NotContains(t, r.err, "gone")
-		assert.Contains(t, r.err, c.note, c.to)
+		assert.Contains(t, r.err, c.hint, c.to)
 		assert.Equal(t, c.lag, f.group("billing").Lag, c.to)
 	}
 	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "end")...).err, "will skip 4 records.")

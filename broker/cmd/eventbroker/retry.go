@@ -71,8 +71,8 @@ func (a *app) reportRetry(t *target, ended int, whyNone string) {
 	result := map[string]int{"retried": ended}
 	if ended > 0 {
 		a.report(result, "Ended %s.", figure.Count(ended, "back-off"))
-		a.notePause(t)
-		a.noteNoMembers(t)
+		a.printPauseHint(t)
+		a.printNoMembersHint(t)
 		return
 	}
 	a.report(result, "Nothing to do: %s.", whyNone)

@@ -194,9 +194,9 @@ func (a *app) reportSeek(t *target, s remote.Seek, done remote.SeekResult) {
 	}
 	a.report(result, "%s", text+notSkipped(s, done))
 	if skipsRecords(done) && t.status.IDs > 0 {
-		a.noteHowToResend(t)
+		a.printResendHint(t)
 	}
-	a.notePause(t)
+	a.printPauseHint(t)
 }
 
 func skipsRecords(r remote.SeekResult) bool {

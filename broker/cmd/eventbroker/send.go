@@ -181,8 +181,8 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 			figure.Count(n, "line"))
 	}
 	a.report(result, "%s", result.describe(t.topic, f))
-	a.noteDuplicates(t, &result)
-	a.warnOfDoubts(f, result.accepted)
+	a.printDuplicatesHint(t, &result)
+	a.warnOfLikelyMistakes(f, result.accepted)
 	a.warnOfShape(&f.input, first)
 	return nil
 }

@@ -39,15 +39,15 @@ func (a *app) sendFile(ctx context.Context, t *target, f *sendFlags) error {
 		return usagef("%q looks like UTF-8, so leave out --encoding; nothing was sent\n"+
 			"If it really is %s, send it through standard input", path, f.input.encodingName)
 	}
-	if n, err := f.rehearse(ctx, t, content()); err != nil {
+	if n, err := f.dryRun(ctx, t, content()); err != nil {
 		return fmt.Errorf("%s: %w", path, a.sendFailed(f.newResult(), f, n, f.input.fromLine, err))
 	}
 	return a.send(ctx, t, f, content())
 }
 
-// rehearse returns the first line that the target would refuse as invalid. It asks a broker in memory with the same
+// dryRun returns the first line that the target would refuse as invalid. It asks a broker in memory with the same
 // limits, which is full after one record, but still validates the others.
-func (f *sendFlags) rehearse(ctx context.Context, t *target, source io.Reader) (line int, _ error) {
+func (f *sendFlags) dryRun(ctx context.Context, t *target, source io.Reader) (line int, _ error) {
 	b, err := event.New(1, f.input.limits)
 	if err != nil {
 		return 0, err

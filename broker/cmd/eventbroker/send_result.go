@@ -70,15 +70,15 @@ func (r *sendResult) describe(topic string, f *sendFlags) string {
 	return text + "."
 }
 
-// noteDuplicates says how to send the duplicates anyway. For a single duplicate, it also says what has become of the
-// first record.
-func (a *app) noteDuplicates(t *target, r *sendResult) {
+// printDuplicatesHint says how to send the duplicates anyway. For a single duplicate, it also says what has become of
+// the first record.
+func (a *app) printDuplicatesHint(t *target, r *sendResult) {
 	switch r.accepted - r.Sent {
 	case 0:
 		return
 	case 1:
 	default:
-		a.noteHowToResend(t)
+		a.printResendHint(t)
 		return
 	}
 	first, err := admin.Find(t.Broker, t.topic, r.duplicateID)
@@ -88,7 +88,7 @@ func (a *app) noteDuplicates(t *target, r *sendResult) {
 	if first.State == event.StateDelayed { // forget refuses its id
 		fmt.Fprintln(a.err, "To replace it, use send --latest.")
 	} else {
-		a.noteHowToResend(t, r.duplicateID)
+		a.printResendHint(t, r.duplicateID)
 	}
 }
 

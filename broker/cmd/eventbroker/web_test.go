@@ -61,7 +61,7 @@ func startServer(t *testing.T, args ...string) (printed addresses, log chanWrite
 	return printed, log
 }
 
-// webStatus returns the status of a request. An empty host is that of the address.
+// webStatus returns the status of a request. If host is empty, it uses the address's host.
 func webStatus(t *testing.T, method, address, token, host string) int {
 	request, err := http.NewRequestWithContext(t.Context(), method, address, nil)
 	require.NoError(t, err)

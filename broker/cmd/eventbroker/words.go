@@ -55,7 +55,7 @@ func (a *app) checkWords(cmd *cobra.Command, words []string) error {
 	return a.checkStrayWords(cmd, words)
 }
 
-// checkStrayWords names a word that may continue a value, although no reader can tell, as in "x --key John Smith".
+// checkStrayWords warns of a word that may be an argument or a part of a flag's value, as in "x --key John Smith".
 // Scripts for earlier versions may mean that word as an argument. So it is an error only with --like-at, which those
 // versions lack.
 func (a *app) checkStrayWords(cmd *cobra.Command, words []string) error {

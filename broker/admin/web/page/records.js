@@ -22,8 +22,8 @@ const code = (text) => text && html("code", {}, visible(text));
 const reasonOf = (text) => text && html("code", { class: "reason" }, visible(text));
 
 /**
- * failedAttempts counts them, or returns null if there is none. The attempt of a dead letter is its last one, and that of
- * a pending record has not failed.
+ * failedAttempts says how many attempts have failed, or returns null if none has. A dead letter's `attempt` is its last
+ * failed attempt; a pending record's `attempt` has not failed yet.
  * @param {RecordOutline} record
  */
 function failedAttempts({ attempt = 0, delivery, since }) {

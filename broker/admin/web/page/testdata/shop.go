@@ -128,7 +128,7 @@ func stuck() {
 	}
 }
 
-// trouble is stuck, with a group that nobody runs, and dead letters.
+// trouble is stuck, with a group without members, and dead letters.
 func trouble() {
 	stuck()
 	group("orders", "archive", 4)
