@@ -176,6 +176,9 @@ func checkJournal(t *testing.T, file []byte, level codec.Level, operations []str
 	}
 	assert.ElementsMatch(t, want, slices.Collect(maps.Keys(kinds)), "level %d", level)
 	for _, operation := range operations {
+		if operation == "set_max_bytes" { // only a cluster accepts it
+			continue
+		}
 		head := firstLevel.Append(nil, operation)
 		assert.True(t, event.IsQuery(&remote.Entry{Call: head}) || strings.Contains(calls, "\n"+string(head)),
 			"the sample of level %d lacks %s", level, operation)

@@ -70,6 +70,9 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 			r.seekByDueTime()
 			r.useUpRetries(t, c)
 		}
+		if level >= 7 {
+			r.inspectUnlogged(c)
+		}
 		r.measureBudget()
 		r.eachGroup(func(topic, group string) { r.failOnce(topic, group, began) })
 		require.NoError(t, r.Close())

@@ -90,7 +90,8 @@ func writeSample(t *testing.T, tuned tuning) *sampleWriter {
 	for _, calls := range []func(*event.Broker){
 		w.quarantine, w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.useIDs, w.pause,
 		w.repair, w.shedHistory, w.sendBatches, w.expireSend, w.waitForRoom, w.replay, w.endTickets, w.endTimers,
-		w.retryByTime, w.loseRetriers, w.replayBeyondCapacity, w.holdHistories, w.setClockBack,
+		w.retryByTime, w.loseRetriers, w.killAfterStops, w.loseOverdueHandlers, w.makePrimeSuspects,
+		w.correctRejected, w.replayBeyondCapacity, w.holdHistories, w.setClockBack,
 	} {
 		time.Sleep(time.Second)
 		calls(b)
