@@ -55,7 +55,7 @@ func TestReleasedLog(t *testing.T) {
 func TestReleasedLog_HasEveryOperation(t *testing.T) {
 	withoutEntry := []string{
 		"delayed", "failures_after", "history", "inspect", "inspect_all", "is_paused", "peek", "pending", "plan_delete",
-		"plan_seek", "find", "find_start",
+		"plan_seek", "find", "find_start", "queued", "holds_up", "suspects", "waiting_sends",
 		"quarantine", "shed_history", // only a file makes these calls
 	}
 	for _, path := range codectest.Samples(t, sampleName) {

@@ -33,6 +33,7 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 	var steps []step
 	s := newState()
 	scenes := []func(*testing.T, *world){
+		changedLimits, stubbornHandler,
 		singleRecords, retriesByTime, lostAttempts, sendsDuringAReplay, everyOperation, waitingSends, longHistory,
 		randomCalls, services, randomWork, randomOperations, randomRepairs, manyDelays, longCalls,
 	}
