@@ -59,8 +59,8 @@ func (c *client) beginBackup() error {
 // withSnapshot calls use with a separate local state, which reads from the store. That state is a snapshot of one
 // instant, without members. sessions is the number of connections that had made a change.
 func (c *client) withSnapshot(from *store, use func(local *localState, sessions int) error) error {
-	return c.whilePinned(func(seg segment, end int64) error {
-		local, err := localStateAt(from, seg, end)
+	return c.whilePinned(func(ep epoch, end int64) error {
+		local, err := localStateAt(from, ep, end)
 		if err != nil {
 			return err
 		}
@@ -72,7 +72,7 @@ func (c *client) withSnapshot(from *store, use func(local *localState, sessions 
 }
 
 // whilePinned calls use with the current position, and turns a panic into an error. The file reuses no space meanwhile.
-func (c *client) whilePinned(use func(seg segment, end int64) error) error {
+func (c *client) whilePinned(use func(ep epoch, end int64) error) error {
 	c.pinned.Store(true)
 	defer c.pinned.Store(false)
 	if err := c.takeLock(backupLock, true, "another process is looking at its locks; is it stopped?"); err != nil {
@@ -82,9 +82,9 @@ func (c *client) whilePinned(use func(seg segment, end int64) error) error {
 	return catching(c.path, func() error { return use(c.shared.position()) })
 }
 
-// localStateAt returns a new local state at a position of the segment's journal.
-func localStateAt(from *store, seg segment, end int64) (*localState, error) {
-	local, err := loadLocalState(&cache{store: from}, seg)
+// localStateAt returns a new local state at a position of the epoch's journal.
+func localStateAt(from *store, ep epoch, end int64) (*localState, error) {
+	local, err := loadLocalState(&cache{store: from}, ep)
 	if err != nil {
 		return nil, err
 	}

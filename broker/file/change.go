@@ -105,7 +105,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	}
 	machine := c.local.machine
 	err = c.recovering(func() error {
-		e.ReadCache = nil // those of an earlier try may be about other blocks
+		e.ReadCache = nil // an earlier try may have read other blocks
 		out := c.local.apply(e)
 		result = out.Result
 		effect = out.Effect
@@ -114,7 +114,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 			if c.syncsChange(e.IsWork) && out.FoundDuplicates {
 				c.shared.syncWanted.Store(c.shared.end.Load())
 			}
-			c.addAlarms(out.WakeUpTimes, e.Time)
+			c.addWakeUpTimes(out.WakeUpTimes, e.Time)
 			return nil
 		}
 		if out.Interrupts { // before the commit, because the process may die
@@ -124,7 +124,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 		if err := c.commit(e, &out); err != nil {
 			return err
 		}
-		c.addAlarms(out.WakeUpTimes, e.Time)
+		c.addWakeUpTimes(out.WakeUpTimes, e.Time)
 		return nil
 	})
 	if err == nil {
@@ -139,10 +139,10 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	return remote.Result{}, effect, quarantine, err
 }
 
-// addAlarms follows the commit. The wake-ups come after the unlock, because a woken process needs the lock.
-func (c *client) addAlarms(alarms []remote.WakeUpTime, now time.Time) {
-	c.shared.noteAlarms(alarms, now.UnixMilli())
-	c.alarms = append(c.alarms, alarms...)
+// addWakeUpTimes follows the commit. The wake-ups come after the unlock, because a woken process needs the lock.
+func (c *client) addWakeUpTimes(times []remote.WakeUpTime, now time.Time) {
+	c.shared.recordWakeUpTimes(times, now.UnixMilli())
+	c.wakeUpTimes = append(c.wakeUpTimes, times...)
 }
 
 // commit writes an entry that the local state has applied: as a frame, or as part of a checkpoint if the journal has
@@ -154,7 +154,7 @@ func (c *client) commit(e *entry, out *remote.Outcome) error {
 	}
 	defer c.written.raise() // afterwards, because a long checkpoint would otherwise miss its sync
 	needsSync := c.syncsChange(e.IsWork) && out.Effect != remote.Took && e.kind == callFrame
-	if out.NeedsCheckpoint || !local.fits(e) || local.machine.Unsaved() > 2*local.segment.Room {
+	if out.NeedsCheckpoint || !local.fits(e) || local.machine.Unsaved() > 2*local.epoch.Room {
 		if c.noWait {
 			return broker.ErrWouldWait
 		}
@@ -207,12 +207,12 @@ func (c *client) checkpoint(to *saver, needsSync bool) error {
 
 func (c *client) isPinned() bool { return c.pinned.Load() || c.system.probe(backupLock) == held }
 
-// newSaver returns a saver with the space that is free now, except for the space of the spare.
+// newSaver returns a saver with the space that is free now, except for the space of the checkpoint's second copy.
 func (c *client) newSaver() *saver {
 	s := c.newMinimalSaver()
 	s.minimal = false
-	s.spareEnd = spareEnd(c.local.segment.Checkpoint.Size)
-	s.free = s.free.without(space{{0, s.spareEnd}})
+	s.secondCopyEnd = secondCopyEnd(c.local.epoch.Checkpoint.Size)
+	s.free = s.free.without(space{{0, s.secondCopyEnd}})
 	return s
 }
 

@@ -54,8 +54,8 @@ func checkOpen(path string, o Options, read remote.Meter, use func(*Instant) err
 		if err != nil {
 			return err
 		}
-		return c.whilePinned(func(seg segment, end int64) error {
-			s.header = header{ID: c.id, Segment: seg, End: end}
+		return c.whilePinned(func(ep epoch, end int64) error {
+			s.header = header{ID: c.id, Epoch: ep, End: end}
 			s.size = c.shared.size.Load()
 			return s.runFor(use, c.info)
 		})

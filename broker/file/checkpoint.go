@@ -13,7 +13,7 @@ import (
 
 // A checkpoint is the whole state at one position. It is stored as one byte for its level, and its fields.
 type checkpoint struct {
-	Start    int64 // equals the Start of its segment
+	Start    int64 // equals the Start of its epoch
 	Settings settings
 	Sessions map[remote.Session]bool // the sessions that have made a change, and have not ended
 	Used     space                   // the space that the blocks of the state occupy
@@ -32,23 +32,23 @@ type retired struct {
 	Space space
 }
 
-func (s *store) readCheckpoint(seg segment) (saved checkpoint, level codec.Level, err error) {
-	data, err := s.readBlock(seg.Checkpoint)
+func (s *store) readCheckpoint(ep epoch) (saved checkpoint, level codec.Level, err error) {
+	data, err := s.readBlock(ep.Checkpoint)
 	if err != nil {
 		return saved, 0, remote.WithContent(err, "the checkpoint")
 	}
-	return s.decodeCheckpoint(data, seg)
+	return s.decodeCheckpoint(data, ep)
 }
 
-func (s *store) decodeCheckpoint(data []byte, seg segment) (saved checkpoint, level codec.Level, err error) {
+func (s *store) decodeCheckpoint(data []byte, ep epoch) (saved checkpoint, level codec.Level, err error) {
 	if len(data) > 0 {
 		level = codec.Level(data[0])
 	}
 	if level > codec.Latest {
 		return saved, 0, newerError(s.path, "level", int(level), int(codec.Latest))
 	}
-	if level < firstLevel || level.Decode(data[1:], &saved) != nil || saved.Start != seg.Start {
-		return saved, 0, damagedError(s.path, "the checkpoint at byte %d is malformed", seg.Checkpoint.Offset)
+	if level < firstLevel || level.Decode(data[1:], &saved) != nil || saved.Start != ep.Start {
+		return saved, 0, damagedError(s.path, "the checkpoint at byte %d is malformed", ep.Checkpoint.Offset)
 	}
 	return saved, level, nil
 }
@@ -62,11 +62,11 @@ type saver struct {
 	size   int64            // the size of the file
 	onGrow func(size int64) // gets each new size of the file; may be nil
 
-	copyFrom *store // has the old blocks if the saver writes a new file, otherwise nil
-	minimal  bool   // write nothing that can wait, because the disk is full
-	keepFree int64  // bytes that must stay free for the next checkpoint
-	spareEnd int64  // blocks before this offset should make room for the spare
-	grown    extent // unused space that evict has added to the file
+	copyFrom      *store // has the old blocks if the saver writes a new file, otherwise nil
+	minimal       bool   // write nothing that can wait, because the disk is full
+	keepFree      int64  // bytes that must stay free for the next checkpoint
+	secondCopyEnd int64  // blocks before this offset should make room for the second copy
+	grown         extent // unused space that evict has added to the file
 
 	copies map[remote.Block]int64 // an old block => the offset of its copy, which is on the disk and is not in free
 
@@ -76,9 +76,9 @@ type saver struct {
 
 // grow makes the free extent at the end of the file this large.
 func (s *saver) grow(size int64) error {
-	wanted := max(s.size, s.spareEnd) + size - s.free.tail(s.size)
+	wanted := max(s.size, s.secondCopyEnd) + size - s.free.tail(s.size)
 	end, err := s.store.fill(s.size, (wanted+s.tuning.step-1)/s.tuning.step*s.tuning.step)
-	s.free = newSpace(append(s.free, extent{s.size, end - s.size})).without(space{{0, s.spareEnd}})
+	s.free = newSpace(append(s.free, extent{s.size, end - s.size})).without(space{{0, s.secondCopyEnd}})
 	s.size = end
 	if s.onGrow != nil {
 		s.onGrow(end)
@@ -121,7 +121,7 @@ func (s *saver) Keep(b remote.Block) (remote.Block, error) {
 		return s.Put(data)
 	}
 	var err error
-	if b.Offset < s.spareEnd {
+	if b.Offset < s.secondCopyEnd {
 		b, err = s.evict(b)
 	} else if offset, isCopied := s.copies[b]; isCopied {
 		b.Offset = offset
@@ -137,10 +137,10 @@ func (s *saver) Sizes() (complete, small int64) {
 	return s.tuning.block, max(s.tuning.block/16, 128)
 }
 
-// save writes the local state, and returns the new segment. No link or header names it yet.
-func (s *saver) save(local *localState) (next segment, err error) {
+// save writes the local state, and returns the new epoch. No link or header names it yet.
+func (s *saver) save(local *localState) (next epoch, err error) {
 	saved := checkpoint{
-		Start:       local.segment.Start + local.segment.Room,
+		Start:       local.epoch.Start + local.epoch.Room,
 		Settings:    local.saved.Settings,
 		Sessions:    local.saved.Sessions,
 		Time:        local.saved.Time,
@@ -151,7 +151,7 @@ func (s *saver) save(local *localState) (next segment, err error) {
 	}
 	saved.Used = newSpace(s.used)
 	if s.copyFrom == nil {
-		dropped := newSpace(append(local.saved.Used.without(saved.Used), local.segment.extent()))
+		dropped := newSpace(append(local.saved.Used.without(saved.Used), local.epoch.extent()))
 		saved.Added = s.added
 		saved.Retired = append(slices.Clip(s.kept), retired{saved.Start, dropped})
 	}
@@ -164,9 +164,9 @@ func (s *saver) save(local *localState) (next segment, err error) {
 }
 
 // writeCheckpoint writes a checkpoint with an empty journal. On a full disk, the journal gets less room.
-func (s *saver) writeCheckpoint(data []byte, start int64) (next segment, err error) {
+func (s *saver) writeCheckpoint(data []byte, start int64) (next epoch, err error) {
 	size := int64(len(data))
-	next = segment{Start: start, Room: s.tuning.roomFor(size)}
+	next = epoch{Start: start, Room: s.tuning.roomFor(size)}
 	offset, err := s.allocate(size + next.Room + s.keepFree)
 	if left := s.free.largest() - size; errors.Is(err, broker.ErrDiskFull) && s.minimal && left >= linkSize+frameHead {
 		next.Room = min(max(left-s.keepFree, linkSize+frameHead), next.Room)

@@ -54,18 +54,18 @@ type client struct {
 
 	lastChange atomic.Int64 // position after the last change of this connection, or 0
 
-	mu       sync.Mutex
-	failure  error       // why the connection has ended, or nil
-	local    *localState // nil if it must be loaded again
-	blocks   cache
-	reserve  knownReserve
-	checked  time.Time // when the file was last found in its place
-	skew     int64     // the result of skewAt when the clock was last followed
-	stuck    stuckHolder
-	noWait   bool     // the current call must not wait
-	pending  [][]byte // calls that come before all others, although their callers are gone
-	watchers watchers
-	alarms   []remote.WakeUpTime // of the calls since the write lock was taken
+	mu          sync.Mutex
+	failure     error       // why the connection has ended, or nil
+	local       *localState // nil if it must be loaded again
+	blocks      cache
+	reserve     knownReserve
+	checked     time.Time // when the file was last found in its place
+	skew        int64     // the result of skewAt when the clock was last followed
+	stuck       stuckHolder
+	noWait      bool     // the current call must not wait
+	pending     [][]byte // calls that come before all others, although their callers are gone
+	watchers    watchers
+	wakeUpTimes []remote.WakeUpTime // collected under the write lock, for sendWakeUps
 
 	warnedOfCut time.Time // when shedHistory has last logged
 }
@@ -163,7 +163,7 @@ func (c *client) end(reason error) error {
 		c.wakeWatchers()
 		catchFault(c.alertOthers)
 		for _, l := range c.watchers.listeners {
-			l.seat = nil
+			l.slot = nil
 		}
 		c.releaseLocks()
 	}

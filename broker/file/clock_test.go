@@ -44,9 +44,9 @@ func TestClock_SetBackStretchesNoWait(t *testing.T) {
 		})
 		bubble.Test(t, func(t *testing.T) {
 			began := time.Now()
-			look := must(View(path, Options{}))
-			assert.Equal(t, began.Add(time.Minute), must(look.Pending("key", "g", 1))[0].RestsUntil)
-			require.NoError(t, look.Close())
+			view := must(View(path, Options{}))
+			assert.Equal(t, began.Add(time.Minute), must(view.Pending("key", "g", 1))[0].RestsUntil)
+			require.NoError(t, view.Close())
 
 			b := openTuned(t, path, Options{}, small(&fakeDisk{}))
 			waitFor := func(topic string, order event.Order) (string, time.Duration) {

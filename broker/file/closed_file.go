@@ -113,7 +113,7 @@ func (r *recovery) stateWithoutSessions() (*localState, error) {
 	var quarantines [][]byte
 	var damage error
 	for now := time.Now(); ; {
-		local, err := localStateAt(r.store, r.segment, r.at)
+		local, err := localStateAt(r.store, r.epoch, r.at)
 		if err != nil {
 			return nil, err
 		}

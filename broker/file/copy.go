@@ -100,7 +100,7 @@ func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
 
 // InstantOf is for package transfer. It is [NewInstant] for a state machine without members that reads these blocks.
 func InstantOf(s remote.Settings, m remote.FileMachine, blocks remote.BlockReader, size int64) *Instant {
-	local := &localState{newJournal(&store{}, segment{Start: 1}), checkpoint{}, codec.Latest, foreignMachine{m, blocks}}
+	local := &localState{newJournal(&store{}, epoch{Start: 1}), checkpoint{}, codec.Latest, foreignMachine{m, blocks}}
 	return &Instant{Machine: m, Settings: s, Size: size, local: local}
 }
 

@@ -23,12 +23,12 @@ func reminder(number int) event.ProducerRecord {
 	return event.ProducerRecord{ID: id, Payload: fmt.Sprintf("<%05d>%49s", number, ""), NotBefore: due}
 }
 
-// damageText flips a bit of each copy of the text in the file, except in the spared extent.
-func damageText(t *testing.T, path, text string, spared extent) {
+// damageText flips a bit of each copy of the text in the file, but leaves the given extent intact.
+func damageText(t *testing.T, path, text string, intact extent) {
 	t.Helper()
 	file := must(os.OpenFile(path, os.O_WRONLY, 0))
 	content := must(os.ReadFile(path))
-	clear(content[spared.Offset:spared.end()])
+	clear(content[intact.Offset:intact.end()])
 	require.Contains(t, string(content), text)
 	for at := bytes.Index(content, []byte(text)); at >= 0; at = bytes.Index(content, []byte(text)) {
 		content[at] ^= 1

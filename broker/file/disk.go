@@ -92,7 +92,7 @@ func (c *client) sync() error {
 func (c *client) advanceHeader(locked func(step func() error) error) error {
 	shared := c.shared
 	h := header{ID: c.id}
-	h.Segment, h.End = shared.position()
+	h.Epoch, h.End = shared.position()
 	if shared.headerEnd() >= h.End {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (c *client) advanceHeader(locked func(step func() error) error) error {
 				end.Store(h.End)
 			}
 			if err == nil && which == 2 {
-				err = c.updateSpare(h.Segment)
+				err = c.updateSecondCopy(h.Epoch)
 			}
 			return err
 		})

@@ -18,7 +18,7 @@ type fakeKernel struct {
 	stopped  *client   // whose threads get no wake-up, and are not counted
 
 	onProbe     func() // runs before the next probe; may be nil
-	onSeatSleep func() // runs before the next sleep in a seat; may be nil
+	onSlotSleep func() // runs before the next sleep in a slot; may be nil
 	afterWake   func() // runs before the next wake returns; may be nil
 }
 
@@ -57,8 +57,8 @@ func (s fakeSystem) probe(number int64) lockState {
 }
 
 func (s fakeSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
-	if offsetOf(word) >= unsafe.Offsetof(s.client.shared.seats) {
-		s.kernel.takeHook(&s.kernel.onSeatSleep)()
+	if offsetOf(word) >= unsafe.Offsetof(s.client.shared.slots) {
+		s.kernel.takeHook(&s.kernel.onSlotSleep)()
 	}
 	sleeper := &fakeSleeper{s.client, offsetOf(word), limit, make(chan struct{})}
 	s.kernel.locked(func() {
@@ -120,14 +120,14 @@ func (k *fakeKernel) limitsOf(c *client) (limits []time.Duration) {
 	return limits
 }
 
-// A patientSystem is a real system whose sleeps have no useful limit, so a lost wake-up shows as a hang. It keeps the
+// A noTimeoutSystem is a real system whose sleeps have no useful limit, so a lost wake-up shows as a hang. It keeps the
 // limits below shortest, because a thread also sleeps until a delayed record is due.
-type patientSystem struct {
+type noTimeoutSystem struct {
 	system
 	shortest time.Duration
 }
 
-func (s patientSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
+func (s noTimeoutSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration) {
 	if limit >= s.shortest {
 		limit = time.Hour
 	}

@@ -110,7 +110,7 @@ func TestKillDuringAWrite(t *testing.T) {
 		must(survivor.Create("t", 1))
 		must(b.Topics())
 		stop(c)
-		require.NoError(t, c.store.write([]byte("half a frame"), c.local.segment.offset(c.local.at)))
+		require.NoError(t, c.store.write([]byte("half a frame"), c.local.epoch.offset(c.local.at)))
 		c.lastChange.Store(1) // otherwise Close removes the portable lock file, which a kill leaves
 		c.mu.Unlock()
 		kill(b, c)

@@ -81,7 +81,7 @@ var (
 // and the topics stay. While it is open, the connection drops expired histories and ids, also without a call.
 //
 // It fails, and does not change what the file stores, with
-//   - [broker.ErrInvalidArgument] if an option is out of range or differs from that of the file, if no
+//   - [broker.ErrInvalidArgument] if an option is out of range or differs from the file's value, if no
 //     file can be opened at path, if the file is on a network file system, or if a newer version has written it;
 //   - [broker.ErrDamaged] if the file is damaged or belongs to another program;
 //   - [broker.ErrInUse] if another process uses the file with another lock file, or on Windows if another
@@ -92,7 +92,7 @@ func Open(path string, o Options) (*event.Broker, error) {
 		return openSimulated(path, o, simulated.FileKernel)
 	}
 	t := newTuning()
-	t.lookout = t.delay
+	t.janitorInterval = t.delay
 	c, err := open(path, o, t)
 	if err != nil {
 		return nil, err

@@ -28,15 +28,15 @@ import (
 // The list has everything that a file stores beside the calls and the saved state machine.
 func TestFileFormat_Layout(t *testing.T) {
 	s, _ := storeWith(t, nil)
-	b := segment{Checkpoint: remote.Block{Offset: 0x400, Size: 0x20, Sum: 0x1112131415161718}, Start: 0x21, Room: 0x31}
-	require.NoError(t, s.writeHeader(0, header{ID: 0x4142434445464748, Segment: b, End: 0x51, IsBackup: true}))
+	b := epoch{Checkpoint: remote.Block{Offset: 0x400, Size: 0x20, Sum: 0x1112131415161718}, Start: 0x21, Room: 0x31}
+	require.NoError(t, s.writeHeader(0, header{ID: 0x4142434445464748, Epoch: b, End: 0x51, IsBackup: true}))
 	j := newJournal(s, b)
 	written := func(err error) string {
 		require.NoError(t, err)
 		return fmt.Sprintf("%x", j.buffer)
 	}
 	leavesOut := remote.Entry{Time: time.UnixMilli(0x7172737475), Level: 5, LeavesOut: true, Call: []byte("call")}
-	withNotes := remote.Entry{Time: leavesOut.Time, Level: 6, Call: []byte("call"), ReadCache: []byte("notes")}
+	withReadCache := remote.Entry{Time: leavesOut.Time, Level: 6, Call: []byte("call"), ReadCache: []byte("notes")}
 	frame := func(k kind, noRoom bool, call string) string {
 		return written(
 			j.append(&entry{k, remote.Entry{Session: 0x61626364, Time: time.UnixMilli(0x7172737475), Level: firstLevel,
@@ -51,7 +51,7 @@ func TestFileFormat_Layout(t *testing.T) {
 			frame(callFrame, true, "call"),
 			frame(closeFrame, false, ""), frame(lossFrame, false, ""), written(j.link(b, firstLevel))}, "\n"),
 		"frames of level 5": frame(clockFrame, false, "step") + "\n" + written(j.append(&entry{callFrame, leavesOut})),
-		"frames of level 6": written(j.append(&entry{callFrame, withNotes})),
+		"frames of level 6": written(j.append(&entry{callFrame, withReadCache})),
 	})
 }
 
@@ -64,7 +64,7 @@ func TestFileFormat_SharedPage(t *testing.T) {
 		unsafe.Offsetof(b.magic), unsafe.Offsetof(b.version), unsafe.Offsetof(b.token), unsafe.Offsetof(b.id),
 		unsafe.Offsetof(b.inode),
 		unsafe.Offsetof(b.size), unsafe.Offsetof(b.end), unsafe.Offsetof(b.syncWanted), unsafe.Offsetof(b.headerEnds),
-		unsafe.Offsetof(b.segments),
+		unsafe.Offsetof(b.epochs),
 		unsafe.Offsetof(b.synced), unsafe.Offsetof(b.reaped), unsafe.Offsetof(b.writer), unsafe.Offsetof(b.syncs),
 		unsafe.Offsetof(b.failed), unsafe.Offsetof(b.anyChange),
 		unsafe.Offsetof(b.anyChange) + unsafe.Offsetof(b.anyChange.sleeper), unsafe.Offsetof(b.queues)}, rule)
@@ -73,11 +73,11 @@ func TestFileFormat_SharedPage(t *testing.T) {
 		rule)
 	assert.Equal(t, []uintptr{712, 720, 744, 752, 760, 768, 776, 784, 100}, []uintptr{
 		unsafe.Offsetof(b.interruptions), unsafe.Offsetof(b.claim), unsafe.Offsetof(b.advanced),
-		unsafe.Offsetof(b.guard), unsafe.Offsetof(b.lookout), unsafe.Offsetof(b.rareChange),
-		unsafe.Offsetof(b.seatsTaken), unsafe.Offsetof(b.seats), uintptr(len(b.seats))}, rule)
-	var s seat
+		unsafe.Offsetof(b.watchdog), unsafe.Offsetof(b.janitor), unsafe.Offsetof(b.controlChange),
+		unsafe.Offsetof(b.slotsTaken), unsafe.Offsetof(b.slots), uintptr(len(b.slots))}, rule)
+	var s waitSlot
 	assert.Equal(t, []uintptr{0, 4, 8, 16, 24, 32, 1 << 31}, []uintptr{
-		unsafe.Offsetof(s.owner), unsafe.Offsetof(s.load), unsafe.Offsetof(s.wakeUp), unsafe.Offsetof(s.looks),
+		unsafe.Offsetof(s.owner), unsafe.Offsetof(s.load), unsafe.Offsetof(s.wakeUp), unsafe.Offsetof(s.nextPoll),
 		unsafe.Offsetof(s.due), unsafe.Sizeof(s), woken}, rule)
 	queue, name := b.queueFor(0x1234567890, 0) // TestFileFormat_WakeUps of package machine pins the wake-ups
 	assert.Same(t, &b.queues[1+0x1234567890%63], queue, rule)
@@ -158,18 +158,18 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 // is no query.
 func checkJournal(t *testing.T, file []byte, level codec.Level, operations []string) {
 	s, found := storeWith(t, file)
-	j := newJournal(s, found.segment)
+	j := newJournal(s, found.epoch)
 	calls := ""
 	kinds := map[kind]bool{}
-	hasNotes := false
+	hasReadCache := false
 	for data := must(j.read(found.at)); len(data) > 0; data = j.skip(data) {
 		body, _, err := j.peek(data)
 		require.NoError(t, err)
 		calls += "\n" + string(readEntry(body).Call)
-		kinds[kind(body[0]&^notesBit)] = true
-		hasNotes = hasNotes || body[0]&notesBit != 0
+		kinds[kind(body[0]&^readCacheBit)] = true
+		hasReadCache = hasReadCache || body[0]&readCacheBit != 0
 	}
-	assert.Equal(t, level >= 6, hasNotes, "level %d", level)
+	assert.Equal(t, level >= 6, hasReadCache, "level %d", level)
 	want := []kind{callFrame, callFrame | noRoomBit, closeFrame, lossFrame}
 	if level >= 5 {
 		want = append(want, callFrame|leavesOutBit, clockFrame)

@@ -21,29 +21,29 @@ const (
 	headerAreaSize = 2 * pageSize
 )
 
-// A segment locates a checkpoint and the journal that follows it. Positions count the bytes of all journals, so they
+// An epoch locates a checkpoint and the journal that follows it. Positions count the bytes of all journals, so they
 // only rise.
-type segment struct {
+type epoch struct {
 	Checkpoint remote.Block
 	Start      int64 // position of the journal's first frame
 	Room       int64 // size of the journal
 }
 
-func (seg *segment) extent() extent {
-	return extent{seg.Checkpoint.Offset, seg.Checkpoint.Size + seg.Room}
+func (ep *epoch) extent() extent {
+	return extent{ep.Checkpoint.Offset, ep.Checkpoint.Size + ep.Room}
 }
 
 // offset returns where in the file a position of the journal is.
-func (seg *segment) offset(position int64) int64 {
-	return seg.Checkpoint.Offset + seg.Checkpoint.Size + position - seg.Start
+func (ep *epoch) offset(position int64) int64 {
+	return ep.Checkpoint.Offset + ep.Checkpoint.Size + position - ep.Start
 }
 
 // A header says how far the disk certainly has the calls. The zero value belongs to a file whose creation
 // has not ended.
 type header struct {
-	ID      uint64 // identifies the file; a backup gets a new ID
-	Segment segment
-	End     int64 // a position in the journal of Segment
+	ID    uint64 // identifies the file; a backup gets a new ID
+	Epoch epoch
+	End   int64 // a position in the journal of Epoch
 
 	IsBackup bool // the file is a backup, and nothing has changed it
 }
@@ -57,7 +57,7 @@ func (s *store) writeHeader(which int, h header) error {
 
 // endsAt reports whether the end marker is at the header's end, as in a copy of the closed file.
 func (s *store) endsAt(h header) bool {
-	length, err := s.read(make([]byte, 4), h.Segment.offset(h.End))
+	length, err := s.read(make([]byte, 4), h.Epoch.offset(h.End))
 	return err == nil && bytes.Equal(length, zeros[:4])
 }
 
@@ -95,7 +95,7 @@ func (s *store) readHeaders() (intact []header, err error) {
 		intact = append(intact, h)
 	}
 	switch {
-	case !isOurs && !s.hasSpare():
+	case !isOurs && !s.hasSecondCopy():
 		return nil, foreignError(s.path)
 	case len(intact) == 0:
 		return nil, damagedError(s.path, "its header is cut off or has a wrong checksum")

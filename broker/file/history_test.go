@@ -57,7 +57,7 @@ func TestFullDisk_TheHistoryGoesFirst(t *testing.T) {
 	require.ErrorIs(t, err, broker.ErrDiskFull)
 	oldest := must(b.History("t")).Oldest[0]
 	assert.LessOrEqual(t, oldest, needed)
-	assert.Greater(t, oldest, needed-size/1000/16, "all that no group needs is dropped, but for a piece")
+	assert.Greater(t, oldest, needed-size/1000/16, "all that no group needs is dropped, except for a segment")
 	for _, r := range must(b.Peek("t", "", 0, 0, 1000)) {
 		require.Equal(t, fmt.Sprintf("%1000d", oldest), r.Payload)
 		oldest++

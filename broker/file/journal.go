@@ -13,13 +13,13 @@ import (
 // with the CRC of the frame before, so an old frame in reused space is never valid. An empty frame, the end marker,
 // follows the last frame; the next frame overwrites it.
 //
-// A body has a kind and a level. Then a link has the next segment, and other frames have the session, the time, the
-// notes with their 32-bit length if there are some, and the call.
+// A body has a kind and a level. Then a link has the next epoch, and other frames have the session, the time, the
+// read cache with its 32-bit length if there is one, and the call.
 const (
-	frameHead = 8
-	entryHead = 1 + 1 + 4 + 8
-	notesHead = 4
-	linkSize  = frameHead + 2 + 5*8
+	frameHead     = 8
+	entryHead     = 1 + 1 + 4 + 8
+	readCacheHead = 4
+	linkSize      = frameHead + 2 + 5*8
 )
 
 // firstLevel is the lowest level that a file can have.
@@ -36,7 +36,7 @@ const (
 
 	noRoomBit    = 0x80 // set in the byte of the kind if the entry has NoRoom
 	leavesOutBit = 0x40 // likewise for LeavesOut, from level 5 on
-	notesBit     = 0x20 // likewise for ReadCache, from level 6 on
+	readCacheBit = 0x20 // likewise for ReadCache, from level 6 on
 )
 
 // An entry is a frame that changes the state machine.
@@ -48,7 +48,7 @@ type entry struct {
 func (e *entry) frameSize() int64 {
 	size := frameHead + entryHead + len(e.Call)
 	if len(e.ReadCache) > 0 {
-		size += notesHead + len(e.ReadCache)
+		size += readCacheHead + len(e.ReadCache)
 	}
 	return int64(size)
 }
@@ -62,7 +62,7 @@ func (e *entry) appendBody(dst []byte) []byte {
 		first |= leavesOutBit
 	}
 	if len(e.ReadCache) > 0 {
-		first |= notesBit
+		first |= readCacheBit
 	}
 	dst = le.AppendUint32(append(dst, first, byte(e.Level)), uint32(e.Session))
 	dst = le.AppendUint64(dst, uint64(e.Time.UnixMilli()))
@@ -72,7 +72,7 @@ func (e *entry) appendBody(dst []byte) []byte {
 	return append(dst, e.Call...)
 }
 
-func kindOf(body []byte) kind { return kind(body[0] &^ (noRoomBit | leavesOutBit | notesBit)) }
+func kindOf(body []byte) kind { return kind(body[0] &^ (noRoomBit | leavesOutBit | readCacheBit)) }
 
 // isEntry reports whether the body of a frame has the form of an entry.
 func isEntry(body []byte) bool {
@@ -84,11 +84,11 @@ func isEntry(body []byte) bool {
 }
 
 func readEntry(body []byte) entry {
-	var notes []byte
+	var readCache []byte
 	call := body[entryHead:]
-	if body[0]&notesBit != 0 {
-		end := notesHead + int(le.Uint32(call))
-		notes, call = call[notesHead:end], call[end:]
+	if body[0]&readCacheBit != 0 {
+		end := readCacheHead + int(le.Uint32(call))
+		readCache, call = call[readCacheHead:end], call[end:]
 	}
 	return entry{kindOf(body), remote.Entry{
 		NoRoom:    body[0]&noRoomBit != 0,
@@ -97,7 +97,7 @@ func readEntry(body []byte) entry {
 		Session:   remote.Session(le.Uint32(body[2:])),
 		Time:      time.UnixMilli(int64(le.Uint64(body[6:]))),
 		Call:      call,
-		ReadCache: notes,
+		ReadCache: readCache,
 	}}
 }
 
@@ -115,15 +115,15 @@ func seal(frame []byte, before uint32) uint32 {
 
 // A journal is a cursor in the frames after a checkpoint. It is not safe for concurrent use.
 type journal struct {
-	store   *store
-	segment segment
-	at      int64  // position of the next frame
-	sum     uint32 // checksum of the frame before, or of the checkpoint
-	buffer  []byte
+	store  *store
+	epoch  epoch
+	at     int64  // position of the next frame
+	sum    uint32 // checksum of the frame before, or of the checkpoint
+	buffer []byte
 }
 
-func newJournal(s *store, seg segment) journal {
-	return journal{store: s, segment: seg, at: seg.Start, sum: uint32(seg.Checkpoint.Sum)}
+func newJournal(s *store, ep epoch) journal {
+	return journal{store: s, epoch: ep, at: ep.Start, sum: uint32(ep.Checkpoint.Sum)}
 }
 
 // read returns the bytes up to a position. They are valid until the next read or write.
@@ -131,7 +131,7 @@ func (j *journal) read(end int64) ([]byte, error) {
 	if int64(cap(j.buffer)) < end-j.at {
 		j.buffer = make([]byte, end-j.at)
 	}
-	return j.store.read(j.buffer[:end-j.at], j.segment.offset(j.at))
+	return j.store.read(j.buffer[:end-j.at], j.epoch.offset(j.at))
 }
 
 // peek returns the body of the frame at the beginning of data, and whether the frame is intact.
@@ -159,28 +159,28 @@ func (j *journal) skip(data []byte) []byte {
 }
 
 func (j *journal) damagedError() error {
-	return damagedError(j.store.path, "wrong checksum of the call at byte %d", j.segment.offset(j.at))
+	return damagedError(j.store.path, "wrong checksum of the call at byte %d", j.epoch.offset(j.at))
 }
 
 // fits reports whether the frame leaves room for a link and an end marker.
 func (j *journal) fits(e *entry) bool {
-	return j.at+e.frameSize()+linkSize+frameHead <= j.segment.Start+j.segment.Room
+	return j.at+e.frameSize()+linkSize+frameHead <= j.epoch.Start+j.epoch.Room
 }
 
 func (j *journal) begin() []byte { return append(j.buffer[:0], zeros[:frameHead]...) }
 
 func (j *journal) append(e *entry) error { return j.write(e.appendBody(j.begin())) }
 
-func (j *journal) link(next segment, level codec.Level) error {
+func (j *journal) link(next epoch, level codec.Level) error {
 	return j.write(appendLink(j.begin(), next, level))
 }
 
-func appendLink(dst []byte, next segment, level codec.Level) []byte {
+func appendLink(dst []byte, next epoch, level codec.Level) []byte {
 	dst, _ = binary.Append(append(dst, byte(linkFrame), byte(level)), le, &next)
 	return dst
 }
 
-func readLink(body []byte) (next segment, err error) {
+func readLink(body []byte) (next epoch, err error) {
 	_, err = binary.Decode(body[2:], le, &next)
 	return next, err
 }
@@ -188,7 +188,7 @@ func readLink(body []byte) (next segment, err error) {
 // write completes a frame, and writes it together with the end marker.
 func (j *journal) write(frame []byte) error {
 	j.buffer = appendEndMarker(frame, seal(frame, j.sum))
-	if err := j.store.write(j.buffer, j.segment.offset(j.at)); err != nil {
+	if err := j.store.write(j.buffer, j.epoch.offset(j.at)); err != nil {
 		_ = j.writeEndMarker() // otherwise a recovery might find the frame complete
 		return err
 	}
@@ -198,7 +198,7 @@ func (j *journal) write(frame []byte) error {
 
 // writeEndMarker makes the journal end at the cursor.
 func (j *journal) writeEndMarker() error {
-	return j.store.write(appendEndMarker(nil, j.sum), j.segment.offset(j.at))
+	return j.store.write(appendEndMarker(nil, j.sum), j.epoch.offset(j.at))
 }
 
 func appendEndMarker(dst []byte, before uint32) []byte {

@@ -14,7 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A ledger makes random calls, and notes outside the broker what each group must still get. Its calls need a fake
+// A ledger makes random calls, and records outside the broker what each group must still get. Its calls need a fake
 // clock, so that each has a millisecond of its own.
 type ledger struct {
 	random  *rand.Rand

@@ -8,22 +8,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A listener is a thread that sleeps in the shared page for the watches with one wake-up. It has a [seat] if it waits
-// for records and a seat is free. Otherwise it sleeps in a [waitQueue].
+// A listener is a thread that sleeps in the shared page for the watches with one wake-up. It has a [waitSlot] if it waits
+// for records and a slot is free. Otherwise it sleeps in a [waitQueue].
 //
-// No rare change wakes a seat, and a seat does not check the file. The listener for rare changes does both for it.
+// No control change wakes a slot, and a slot does not check the file. The listener for control changes does both for it.
 type listener struct {
 	wakeUp   remote.WakeUp
 	isNeeded bool  // a watch waits
 	when     int64 // the earliest time of these watches
 	spurious int   // how often in a row it was woken at once, without a change of a watch
 
-	// The rest is only for a seat.
-	seat      *seat
-	caller    *watch    // whose own thread sleeps in the seat, or nil for a goroutine
-	armed     time.Time // when the seat was last armed
-	announced int64     // the value of when that the seat shows
-	relies    bool      // another seat looks at that time, so the watches need no timer
+	// The rest is only for a slot.
+	slot        *waitSlot
+	caller      *watch    // whose own thread sleeps in the slot, or nil for a goroutine
+	armed       time.Time // when the slot was last armed
+	announced   int64     // the value of when that the slot shows
+	sharesTimer bool      // another slot looks at that time, so the watches need no timer
 }
 
 // find returns the listener for a wake-up, or nil.
@@ -43,12 +43,12 @@ func (c *client) listenFor(w *watch, now time.Time) error {
 		w.listener = c.listenerFor(w.wakeUp, w)
 		w.listener.isNeeded = true
 	}
-	if w.listener.seat != nil {
-		c.listenerFor(remote.RareChange, nil)
+	if w.listener.slot != nil {
+		c.listenerFor(remote.ControlChange, nil)
 		if w.listener.caller != nil && !w.isListener() { // that thread may not have seen the mark woken yet
 			return nil
 		}
-		return c.armSeat(w.listener, now)
+		return c.armSlot(w.listener, now)
 	}
 	if isNew { // the listener may have skipped a change, because no watch needed it
 		return c.update()
@@ -64,18 +64,18 @@ func (c *client) listenerFor(which remote.WakeUp, w *watch) *listener {
 	queue, name := c.shared.queueFor(which, c.session) // here, because that may fault
 	l := &listener{wakeUp: which}
 	c.watchers.listeners = append(c.watchers.listeners, l)
-	// If the process dies, the others free the seats of the sessions that the file knows.
+	// If the process dies, the others free the slots of the sessions that the file knows.
 	if which.IsForRecords() && c.local != nil && c.local.saved.Sessions[remote.Session(c.session)] {
-		l.seat = c.shared.takeSeat(c.session)
+		l.slot = c.shared.takeSlot(c.session)
 	}
-	switch s := l.seat; {
+	switch s := l.slot; {
 	case s == nil:
 		c.users.Go(func() { c.listenInQueue(l, queue, name) })
 	case w.onThread:
 		l.caller = w
 		c.users.Add(1)
 	default:
-		c.users.Go(func() { c.listenInSeat(l, s) })
+		c.users.Go(func() { c.listenInSlot(l, s) })
 	}
 	return l
 }
@@ -89,13 +89,13 @@ func (c *client) removeListener(l *listener) {
 			w.changed.raise()
 		}
 	}
-	if s := l.seat; s != nil {
-		l.seat = nil
+	if s := l.slot; s != nil {
+		l.slot = nil
 		s.free()
 	}
 }
 
-// updateListeners tells the listeners and their seats what the watches wait for.
+// updateListeners tells the listeners and their slots what the watches wait for.
 func (c *client) updateListeners() {
 	all := &c.watchers
 	for _, l := range all.listeners {
@@ -109,8 +109,8 @@ func (c *client) updateListeners() {
 		}
 	}
 	for _, l := range all.listeners {
-		if l.seat != nil {
-			c.updateSeat(l)
+		if l.slot != nil {
+			c.updateSlot(l)
 		}
 	}
 }
@@ -128,8 +128,8 @@ func (c *client) wakeWatchers() {
 
 func (c *client) wakeListeners() {
 	for _, l := range c.watchers.listeners {
-		if l.seat != nil {
-			c.interruptSeat(l)
+		if l.slot != nil {
+			c.interruptSlot(l)
 		} else {
 			queue, _ := c.shared.queueFor(l.wakeUp, c.session)
 			queue.wake(c.system, math.MaxInt32)

@@ -20,25 +20,25 @@ type localState struct {
 	machine remote.FileMachine
 }
 
-func newLocalState(blocks *cache, seg segment, saved checkpoint, level codec.Level) (*localState, error) {
+func newLocalState(blocks *cache, ep epoch, saved checkpoint, level codec.Level) (*localState, error) {
 	m, err := event.NewFileMachine(saved.Settings.Capacity, broker.Options(saved.Settings.Limits),
 		blocks, level, saved.State)
 	if err != nil {
 		return nil, damagedError(blocks.store.path, "the checkpoint at byte %d is malformed: %s",
-			seg.Checkpoint.Offset, err.Error())
+			ep.Checkpoint.Offset, err.Error())
 	}
 	saved.State = nil
 	saved.Added = nil
 	blocks.keepOnly(saved.Used, m.PassedBlocks)
-	return &localState{newJournal(blocks.store, seg), saved, level, m}, nil
+	return &localState{newJournal(blocks.store, ep), saved, level, m}, nil
 }
 
-func loadLocalState(blocks *cache, seg segment) (*localState, error) {
-	saved, level, err := blocks.store.readCheckpoint(seg)
+func loadLocalState(blocks *cache, ep epoch) (*localState, error) {
+	saved, level, err := blocks.store.readCheckpoint(ep)
 	if err != nil {
 		return nil, err
 	}
-	return newLocalState(blocks, seg, saved, level)
+	return newLocalState(blocks, ep, saved, level)
 }
 
 // follow applies the frames up to a position of the local state's journal.
@@ -46,7 +46,7 @@ func (l *localState) follow(end int64) error {
 	if l.at == end {
 		return nil
 	}
-	if end < l.at || end > l.segment.Start+l.segment.Room {
+	if end < l.at || end > l.epoch.Start+l.epoch.Room {
 		return l.damagedError()
 	}
 	data, err := l.read(end)
@@ -124,7 +124,7 @@ func (l *localState) retiredAfter(headerEnd int64) []retired {
 
 // occupied returns the header, the space of the local state, and the retired spaces.
 func (l *localState) occupied(kept []retired) space {
-	extents := append(slices.Clone(l.saved.Used), extent{0, headerAreaSize}, l.segment.extent())
+	extents := append(slices.Clone(l.saved.Used), extent{0, headerAreaSize}, l.epoch.extent())
 	for _, r := range kept {
 		extents = append(extents, r.Space...)
 	}

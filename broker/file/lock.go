@@ -87,14 +87,14 @@ func (c *client) catchUpLocked() error {
 func (c *client) catchUp() error { return c.moveTo(c.shared.position()) }
 
 // moveTo brings the local state to a position. If it fails, there is no local state, unless it would have had to wait.
-func (c *client) moveTo(seg segment, end int64) (err error) {
-	if c.noWait && c.isFarFrom(seg, end) {
+func (c *client) moveTo(ep epoch, end int64) (err error) {
+	if c.noWait && c.isFarFrom(ep, end) {
 		return broker.ErrWouldWait
 	}
 	local := c.local
 	c.local = nil
-	if local == nil || local.segment != seg {
-		if local, err = loadLocalState(&c.blocks, seg); err != nil {
+	if local == nil || local.epoch != ep {
+		if local, err = loadLocalState(&c.blocks, ep); err != nil {
 			return err
 		}
 	}

@@ -120,7 +120,7 @@ func (c *client) fillSharedPage(h header, size int64) {
 	shared.token.Store(c.token)
 	shared.inode.Store(inodeOf(c.file))
 	shared.size.Store(size)
-	shared.prepare(h.Segment)
+	shared.prepare(h.Epoch)
 	shared.end.Store(h.End)
 	shared.headerEnds[0].Store(h.End)
 	shared.headerEnds[1].Store(h.End)

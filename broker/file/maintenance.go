@@ -20,15 +20,15 @@ const (
 // The methods in this file take their locks themselves.
 
 // maintain runs until the connection is closed. After changes it advances the header, and gives free space back to
-// the system. It tries again after the next change if it fails. Between changes, it is the file's [lookout].
+// the system. It tries again after the next change if it fails. Between changes, it is the file's [janitor].
 func (c *client) maintain() {
-	var l lookout
-	looks := time.NewTimer(cmp.Or(c.tuning.lookout, math.MaxInt64))
+	var l janitor
+	nextPoll := time.NewTimer(cmp.Or(c.tuning.janitorInterval, math.MaxInt64))
 	for {
 		select {
 		case <-c.written:
-		case <-looks.C:
-			c.runMaintenance(func() error { return l.lookInTurn(c, looks) })
+		case <-nextPoll.C:
+			c.runMaintenance(func() error { return l.pollWithLease(c, nextPoll) })
 			continue
 		case <-c.closing.Done():
 			return
@@ -112,14 +112,14 @@ func (c *client) finish(ctx context.Context) {
 // tidy is the maintenance of a file whose header has reached the last call.
 func (c *client) tidy(ctx context.Context) error {
 	return runSteps(
-		func() error { return c.makeRoomForSpare(c.lockedUntil(ctx)) },
+		func() error { return c.makeRoomForSecondCopy(c.lockedUntil(ctx)) },
 		func() error { return c.shrink(ctx, 0) },
 	)
 }
 
 // endJournal writes a checkpoint unless the journal is empty. It needs mu and the write lock.
 func (c *client) endJournal() error {
-	if c.local.at == c.local.segment.Start {
+	if c.local.at == c.local.epoch.Start {
 		return nil
 	}
 	return c.checkpoint(c.newSaver(), false)
@@ -127,7 +127,7 @@ func (c *client) endJournal() error {
 
 // leastSize returns the size that the file would have without free space.
 func (l *localState) leastSize() int64 {
-	return spareEnd(l.segment.Checkpoint.Size) + l.segment.extent().Size + l.machine.Stored() + l.machine.Unsaved()
+	return secondCopyEnd(l.epoch.Checkpoint.Size) + l.epoch.extent().Size + l.machine.Stored() + l.machine.Unsaved()
 }
 
 // isTooLarge reports whether more than half of the file is free, beside the reserve and the slack. It needs mu.
@@ -204,7 +204,7 @@ func (c *client) headerAdvancer(ctx context.Context) func() error {
 func (c *client) truncate() (more bool, err error) {
 	s := c.newSaver()
 	// The file keeps room for the next checkpoints.
-	room := c.local.need(&c.tuning, remote.Added).usable + 2*c.local.segment.extent().Size
+	room := c.local.need(&c.tuning, remote.Added).usable + 2*c.local.epoch.extent().Size
 	least := s.size - s.free.tail(s.size) + room
 	if least >= s.size {
 		return false, nil

@@ -72,7 +72,7 @@ func (c *client) moveBlocks(ctx context.Context, from int64) error {
 		if !c.shared.claim.release(c.session) {
 			copies = nil
 		}
-		if len(copies) == 0 && c.local.segment.Checkpoint.Offset < from {
+		if len(copies) == 0 && c.local.epoch.Checkpoint.Offset < from {
 			return nil
 		}
 		to := c.newSaver()
@@ -87,8 +87,8 @@ func (c *client) moveBlocks(ctx context.Context, from int64) error {
 func (c *client) blocksToMove(from int64) ([]remote.Block, error) {
 	list := &blockList{dryRun: dryRun{&saver{tuning: &c.tuning, minimal: true}}, from: from}
 	err := catching(c.path, func() error {
-		seg, _ := c.shared.position()
-		local, err := localStateAt(c.store, seg, seg.Start)
+		ep, _ := c.shared.position()
+		local, err := localStateAt(c.store, ep, ep.Start)
 		if err == nil && local.level >= claimLevel {
 			_, err = local.machine.Save(local.level, list)
 		}

@@ -90,8 +90,8 @@ func TestShrink_CopiesWithoutTheWriteLock(t *testing.T) {
 	var copied, copiedWithLock int
 	checkpoints := map[int64]bool{}
 	s.disk.observe = func(op diskOp) {
-		seg, _ := s.mover.shared.position()
-		checkpoints[seg.Start] = true
+		ep, _ := s.mover.shared.position()
+		checkpoints[ep.Start] = true
 		if isCopy(op) {
 			copied++
 			if s.mover.shared.writer.Load() != 0 {

@@ -55,11 +55,11 @@ func spin(try func() bool) bool {
 }
 
 // isFarFrom reports whether the local state is more than quickBytes away from a position.
-func (c *client) isFarFrom(seg segment, end int64) bool {
-	if c.local != nil && c.local.segment == seg {
+func (c *client) isFarFrom(ep epoch, end int64) bool {
+	if c.local != nil && c.local.epoch == ep {
 		return end-c.local.at > quickBytes
 	}
-	return seg.Checkpoint.Size+end-seg.Start > quickBytes
+	return ep.Checkpoint.Size+end-ep.Start > quickBytes
 }
 
 // A timedDevice knows whether its disk is slow or busy. Any number of goroutines may use it.

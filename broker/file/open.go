@@ -232,7 +232,7 @@ func (c *client) recover(created bool) error {
 	if !isEmpty {
 		// A replay may meet a damaged block, so it comes before all writes.
 		if found, err = scan(c.store, h, size); err == nil {
-			err = c.recovering(func() error { return c.moveTo(found.segment, found.at) })
+			err = c.recovering(func() error { return c.moveTo(found.epoch, found.at) })
 		}
 		if err != nil {
 			return err
@@ -284,7 +284,7 @@ func (c *client) warn(found *recovery, created bool) {
 
 func (c *client) create() (h header, size int64, err error) {
 	empty := checkpoint{Settings: c.options.newSettings()}
-	local, err := newLocalState(&c.blocks, segment{Start: 1}, empty, codec.Latest)
+	local, err := newLocalState(&c.blocks, epoch{Start: 1}, empty, codec.Latest)
 	if err != nil {
 		return h, 0, err
 	}

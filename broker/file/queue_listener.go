@@ -22,12 +22,12 @@ func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 			}
 			wakeCount = queue.register(name)
 			now := time.Now()
-			var isGuard bool
-			limit, isGuard = c.nextCheck(now)
+			var isWatchdog bool
+			limit, isWatchdog = c.nextCheck(now)
 			switch {
-			case l.wakeUp == remote.RareChange:
-				c.checkSeats(now)
-				return c.updateIfNeeded(now, isGuard, isWoken)
+			case l.wakeUp == remote.ControlChange:
+				c.checkSlots(now)
+				return c.updateIfNeeded(now, isWatchdog, isWoken)
 			case l.isNeeded:
 				return c.update()
 			}
@@ -54,8 +54,8 @@ func (c *client) keepListening(l *listener, isQuick bool) (again bool, spurious 
 	if !isQuick {
 		l.spurious = 0
 	}
-	hasSeat := func(other *listener) bool { return other.seat != nil }
-	again = l.isNeeded || l.wakeUp == remote.RareChange && slices.ContainsFunc(c.watchers.listeners, hasSeat)
+	hasSlot := func(other *listener) bool { return other.slot != nil }
+	again = l.isNeeded || l.wakeUp == remote.ControlChange && slices.ContainsFunc(c.watchers.listeners, hasSlot)
 	if again = again && c.closing.Err() == nil && c.failure == nil; !again {
 		c.removeListener(l)
 	}

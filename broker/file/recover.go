@@ -14,30 +14,30 @@ import (
 // size. Until the end, the file counts as empty.
 func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, size int64, err error) {
 	to := &saver{store: s, tuning: t, copyFrom: local.store}
-	var spareSpace space
+	var secondCopySpace space
 	err = runSteps(
 		func() error { return s.writeHeader(0, header{}) },
 		s.sync,
 		func() (err error) {
 			state, err := local.machine.Save(local.level, dryRun{to})
 			if err == nil {
-				to.size, err = s.fill(headerSize, spareEnd(int64(len(state))))
+				to.size, err = s.fill(headerSize, secondCopyEnd(int64(len(state))))
 			}
-			spareSpace = space{{headerAreaSize, to.size - headerAreaSize}}
+			secondCopySpace = space{{headerAreaSize, to.size - headerAreaSize}}
 			return err
 		},
 		func() error { return s.writeHeader(1, header{}) },
 		func() (err error) {
-			h.Segment, err = to.save(local)
+			h.Epoch, err = to.save(local)
 			return err
 		},
-		func() error { return s.writeSpare(h.Segment, spareSpace) },
+		func() error { return s.writeSecondCopy(h.Epoch, secondCopySpace) },
 	)
 	if err != nil {
 		return h, 0, err
 	}
 	h.ID = random.System.Uint64() | 1
-	h.End = h.Segment.Start
+	h.End = h.Epoch.Start
 	h.IsBackup = isBackup
 	return h, to.size, s.setHeader(h)
 }
@@ -53,14 +53,14 @@ type recovery struct {
 // scan follows the frames and links from the header on. It changes nothing. Up to the header's end, each fault
 // is damage; after that, it may come from a loss of power.
 func scan(s *store, h header, size int64) (*recovery, error) {
-	saved, _, err := s.readCheckpoint(h.Segment)
+	saved, _, err := s.readCheckpoint(h.Epoch)
 	if err != nil {
 		return nil, err
 	}
-	if cut := s.checkSize(&saved, h.Segment, size); cut != nil {
+	if cut := s.checkSize(&saved, h.Epoch, size); cut != nil {
 		return nil, cut
 	}
-	r := &recovery{journal: newJournal(s, h.Segment), header: h}
+	r := &recovery{journal: newJournal(s, h.Epoch), header: h}
 	for linked := true; linked; {
 		if linked, err = r.scanJournal(); err != nil {
 			return nil, err
@@ -73,8 +73,8 @@ func scan(s *store, h header, size int64) (*recovery, error) {
 }
 
 // checkSize returns an error if the file is too short for the checkpoint.
-func (s *store) checkSize(saved *checkpoint, seg segment, size int64) *remote.DamageError {
-	end := max(saved.Used.end(), seg.extent().end())
+func (s *store) checkSize(saved *checkpoint, ep epoch, size int64) *remote.DamageError {
+	end := max(saved.Used.end(), ep.extent().end())
 	if size >= end {
 		return nil
 	}
@@ -84,7 +84,7 @@ func (s *store) checkSize(saved *checkpoint, seg segment, size int64) *remote.Da
 
 // scanJournal reports whether it has moved on to the next journal.
 func (r *recovery) scanJournal() (linked bool, err error) {
-	data, err := r.read(r.segment.Start + r.segment.Room)
+	data, err := r.read(r.epoch.Start + r.epoch.Room)
 	for err == nil {
 		var body []byte
 		var intact bool
@@ -103,7 +103,7 @@ func (r *recovery) scanJournal() (linked bool, err error) {
 
 func (r *recovery) followLink(body []byte) (linked bool, err error) {
 	next, err := readLink(body)
-	if err != nil || next.Start != r.segment.Start+r.segment.Room {
+	if err != nil || next.Start != r.epoch.Start+r.epoch.Room {
 		return false, r.damagedError()
 	}
 	saved, _, err := r.store.readCheckpoint(next)
@@ -117,7 +117,7 @@ func (r *recovery) followLink(body []byte) (linked bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	r.written = append(r.written, extent{r.segment.offset(r.segment.Start), r.at - r.segment.Start + linkSize})
+	r.written = append(r.written, extent{r.epoch.offset(r.epoch.Start), r.at - r.epoch.Start + linkSize})
 	for _, b := range append(saved.Added, next.Checkpoint) {
 		r.written = append(r.written, extent{b.Offset, b.Size})
 	}
@@ -127,17 +127,17 @@ func (r *recovery) followLink(body []byte) (linked bool, err error) {
 
 func (r *recovery) warnOfTear(log *slog.Logger) {
 	log.Warn("the last calls before a crash are incomplete, and are undone",
-		slog.String("path", r.store.path), slog.Int64("byte", r.segment.offset(r.at)))
+		slog.String("path", r.store.path), slog.Int64("byte", r.epoch.offset(r.at)))
 }
 
 // finish makes the file end with the last call, and advances the header to it. It returns the size of the file.
 func (r *recovery) finish(size int64) (int64, error) {
-	size, err := r.store.fill(size, r.segment.extent().end()) // a loss of power may have undone its growth
+	size, err := r.store.fill(size, r.epoch.extent().end()) // a loss of power may have undone its growth
 	if err == nil {
 		err = r.writeEndMarker()
 	}
 	// After a failed sync, the system still has the bytes, but would never try to write them again.
-	for _, e := range append(r.written, extent{r.segment.offset(r.segment.Start), r.at - r.segment.Start}) {
+	for _, e := range append(r.written, extent{r.epoch.offset(r.epoch.Start), r.at - r.epoch.Start}) {
 		var data []byte
 		if err == nil {
 			data, err = r.store.read(make([]byte, e.Size), e.Offset)
@@ -149,6 +149,6 @@ func (r *recovery) finish(size int64) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	r.header = header{r.header.ID, r.segment, r.at, r.header.IsBackup && r.at == r.header.End}
+	r.header = header{r.header.ID, r.epoch, r.at, r.header.IsBackup && r.at == r.header.End}
 	return size, r.store.setHeader(r.header)
 }

@@ -50,10 +50,10 @@ func BenchmarkReplay_Poll(b *testing.B) {
 // benchmarkReplay measures what the connection's journal costs another process, which catches up after each 75 entries.
 // If that process shares its core with many others, it finds the processor's caches cold each time.
 func benchmarkReplay(b *testing.B, c *client) {
-	seg, end := c.shared.position()
+	ep, end := c.shared.position()
 	var stops []int64
 	entries := 0
-	j := newJournal(c.store, seg)
+	j := newJournal(c.store, ep)
 	for data := must(j.read(end)); len(data) > 0; {
 		data = j.skip(data)
 		if entries++; entries%75 == 0 || len(data) == 0 {
@@ -64,7 +64,7 @@ func benchmarkReplay(b *testing.B, c *client) {
 		var spent time.Duration
 		b.ReportAllocs()
 		for b.Loop() {
-			local := must(loadLocalState(&cache{store: c.store}, seg))
+			local := must(loadLocalState(&cache{store: c.store}, ep))
 			for _, stop := range stops {
 				for i := 0; i < len(otherMemory); i += 64 {
 					otherMemory[i]++

@@ -14,8 +14,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// handle acknowledges records of the group g one by one, and notes their payloads. It stops after count records, or if
-// none comes.
+// handle acknowledges records of the group g one by one, and collects their payloads. It stops after count records, or
+// if none comes.
 func handle(b *event.Broker, topic string, count int, handled *[]string) error {
 	for ; count > 0; count-- {
 		taken, err := b.NextAt(topic, "g", "m", nil, 1, time.Now())
@@ -87,8 +87,8 @@ func TestDamage_OfABlockThatTheJournalHasRead(t *testing.T) {
 			send("t", 1)
 			send("other", 0)
 			require.NoError(t, handle(worker, "other", settled, &ofOther))
-			seg, _ := c.shared.position()
-			damageText(t, path, "0/002 of t", seg.extent())
+			ep, _ := c.shared.position()
+			damageText(t, path, "0/002 of t", ep.extent())
 
 			late, lateClient := connect(t, path, test.options, longJournal())
 			for _, topic := range []string{"t", "other"} {

@@ -26,11 +26,11 @@ func checkpointNow(t *testing.T, c *client) {
 
 // replayOf returns how many calls a new connection replays, and how many blocks it reads for that.
 func replayOf(t *testing.T, c *client) (calls, blocks int) {
-	seg, end := c.shared.position()
+	ep, end := c.shared.position()
 	disk := &cache{store: c.store}
-	local := must(loadLocalState(disk, seg))
+	local := must(loadLocalState(disk, ep))
 	require.NoError(t, local.follow(end))
-	j := newJournal(c.store, seg)
+	j := newJournal(c.store, ep)
 	for data := must(j.read(end)); len(data) > 0; data = j.skip(data) {
 		calls++
 	}

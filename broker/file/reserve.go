@@ -22,13 +22,13 @@ type knownReserve struct {
 
 // leastExtent returns the size that is enough for every checkpoint with a short journal, until a change adds something.
 func (l *localState) leastExtent(t *tuning) int64 {
-	return l.segment.Checkpoint.Size + l.machine.Growth() + t.room/4
+	return l.epoch.Checkpoint.Size + l.machine.Growth() + t.room/4
 }
 
 // secondExtent returns what the checkpoint after the next one needs of the free space: nothing if it fits where the
 // current one is.
 func (l *localState) secondExtent(t *tuning) int64 {
-	if least := l.leastExtent(t); l.segment.extent().Size < least {
+	if least := l.leastExtent(t); l.epoch.extent().Size < least {
 		return least
 	}
 	return 0
@@ -40,7 +40,7 @@ func (c *client) secondExtent() int64 { return c.local.secondExtent(&c.tuning) }
 // checkpoints, and each frees the checkpoint before it, so workers never need more disk. Dead letters leave room for
 // members, records that move leave room for both, and publishers for all these.
 func (l *localState) need(t *tuning, effect remote.Effect) reserve {
-	state := l.segment.Checkpoint.Size
+	state := l.epoch.Checkpoint.Size
 	room := t.roomFor(state)
 	next := l.machine.Unsaved() + l.leastExtent(t)
 	if effect == remote.Joined {
@@ -67,7 +67,7 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 	need := c.local.need(&c.tuning, effect)
 	known := &c.reserve
 	claim := c.shared.claim.session.Load()
-	if known.covers(need) && known.start == c.local.segment.Start && known.size == c.shared.size.Load() &&
+	if known.covers(need) && known.start == c.local.epoch.Start && known.size == c.shared.size.Load() &&
 		known.claim == claim {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 		}
 		err = s.grow(need.usable)
 	}
-	c.reserve = knownReserve{reserveIn(s.free, s.tuning), c.local.segment.Start, s.size, claim}
+	c.reserve = knownReserve{reserveIn(s.free, s.tuning), c.local.epoch.Start, s.size, claim}
 	if c.reserve.covers(need) && !endsConnection(err) {
 		return nil
 	}
@@ -105,7 +105,7 @@ func (c *client) hasGarbage() bool {
 
 // splitsFreeSpace reports whether another checkpoint would be nearer to the beginning of the file than this one.
 func (c *client) splitsFreeSpace() bool {
-	at := &c.local.segment
+	at := &c.local.epoch
 	_, found := c.newSaver().free.take(at.extent().Size+at.Checkpoint.Size, at.Checkpoint.Offset)
 	return found
 }
@@ -113,7 +113,7 @@ func (c *client) splitsFreeSpace() bool {
 // reclaim frees all space that the state does not need. It syncs with the write lock, so it is only for a full disk.
 func (c *client) reclaim() error {
 	now := func(step func() error) error { return step() }
-	if err := c.advanceHeader(now); err != nil || c.local.at == c.local.segment.Start && !c.splitsFreeSpace() {
+	if err := c.advanceHeader(now); err != nil || c.local.at == c.local.epoch.Start && !c.splitsFreeSpace() {
 		return err
 	}
 	return runSteps(

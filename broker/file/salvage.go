@@ -68,7 +68,7 @@ func (s *salvage) runFor(use func(*Instant) error, info fs.FileInfo) error {
 // findBase returns the last checkpoint at which a replay can begin.
 func (s *salvage) findBase() (base *foundCheckpoint, err error) {
 	if s.header.ID != 0 {
-		base, err = s.restoreCheckpoint(s.header.Segment)
+		base, err = s.restoreCheckpoint(s.header.Epoch)
 	}
 	if base == nil && err == nil {
 		base, err = s.searchCheckpoint()
@@ -76,11 +76,11 @@ func (s *salvage) findBase() (base *foundCheckpoint, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if cut := s.store.checkSize(&base.saved, base.segment, s.size); cut != nil {
+	if cut := s.store.checkSize(&base.saved, base.epoch, s.size); cut != nil {
 		s.damage.Faults = slices.Insert(s.damage.Faults, 0, cut.Cause) // it explains the others
 	}
 	for {
-		found, err := s.readJournal(base.segment)
+		found, err := s.readJournal(base.epoch)
 		if err != nil || found.next == nil {
 			return base, err
 		}
@@ -126,13 +126,13 @@ func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 			s.lastCall = time.UnixMilli(base.saved.Time)
 		}
 		s.inGap = false
-		local, err := newLocalState(&cache{store: s.store}, base.segment, base.copySaved(), base.level)
+		local, err := newLocalState(&cache{store: s.store}, base.epoch, base.copySaved(), base.level)
 		if err != nil {
 			return nil, err
 		}
 		applied := 0
 		err = catching(s.store.path, func() error {
-			return s.eachCall(base.segment, func(e *entry) {
+			return s.eachCall(base.epoch, func(e *entry) {
 				if applied == firstUndone {
 					s.beginUndone(local)
 				}
@@ -151,10 +151,10 @@ func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 	}
 }
 
-// eachCall passes the intact calls from the segment on to apply, and notes the gaps between them.
-func (s *salvage) eachCall(seg segment, apply func(*entry)) error {
+// eachCall passes the intact calls from the epoch on to apply, and records the gaps between them.
+func (s *salvage) eachCall(ep epoch, apply func(*entry)) error {
 	for {
-		found, err := s.readJournal(seg)
+		found, err := s.readJournal(ep)
 		if err != nil {
 			return err
 		}
@@ -167,9 +167,9 @@ func (s *salvage) eachCall(seg segment, apply func(*entry)) error {
 		}
 		switch {
 		case found.next != nil:
-			seg = *found.next
-		case seg.Start < s.header.Segment.Start:
-			seg = s.header.Segment
+			ep = *found.next
+		case ep.Start < s.header.Epoch.Start:
+			ep = s.header.Epoch
 		default:
 			return nil
 		}

@@ -14,9 +14,9 @@ import (
 )
 
 type foundCheckpoint struct {
-	segment segment
-	saved   checkpoint
-	level   codec.Level
+	epoch epoch
+	saved checkpoint
+	level codec.Level
 }
 
 // copySaved returns a checkpoint that a local state may change.
@@ -26,24 +26,24 @@ func (c *foundCheckpoint) copySaved() checkpoint {
 	return saved
 }
 
-// restoreCheckpoint is tryCheckpoint for a checkpoint that must be there, and so it notes the faults.
-func (s *salvage) restoreCheckpoint(seg segment) (*foundCheckpoint, error) {
-	found, remedy, err := s.tryCheckpoint(seg)
+// restoreCheckpoint is tryCheckpoint for a checkpoint that must be there, and so it records the faults.
+func (s *salvage) restoreCheckpoint(ep epoch) (*foundCheckpoint, error) {
+	found, remedy, err := s.tryCheckpoint(ep)
 	if found == nil || remedy != "" {
-		s.fault("the checkpoint at byte %d is damaged or missing%s", seg.Checkpoint.Offset, remedy)
+		s.fault("the checkpoint at byte %d is damaged or missing%s", ep.Checkpoint.Offset, remedy)
 	}
 	return found, err
 }
 
-// tryCheckpoint reads a checkpoint or its spare, or corrects a flipped bit in it. remedy ends a sentence that says
-// which, and is empty for an intact checkpoint. The result is nil if the checkpoint is lost.
-func (s *salvage) tryCheckpoint(seg segment) (found *foundCheckpoint, remedy string, err error) {
-	b := seg.Checkpoint
+// tryCheckpoint reads a checkpoint or its second copy, or corrects a flipped bit in it. remedy ends a sentence that
+// says which, and is empty for an intact checkpoint. The result is nil if the checkpoint is lost.
+func (s *salvage) tryCheckpoint(ep epoch) (found *foundCheckpoint, remedy string, err error) {
+	b := ep.Checkpoint
 	data, err := s.readUpToEnd(b.Offset, b.Size)
 	if err == nil && !isIntact(b, data) {
-		var spare []byte
-		if spare, err = s.readUpToEnd(spareOf(seg).Offset, b.Size); isIntact(b, spare) {
-			data = spare
+		var secondCopy []byte
+		if secondCopy, err = s.readUpToEnd(secondCopyOf(ep).Offset, b.Size); isIntact(b, secondCopy) {
+			data = secondCopy
 			remedy = ", but its copy is intact"
 		} else if correctBlock(b, data) {
 			remedy = ", but only one bit has flipped"
@@ -52,11 +52,11 @@ func (s *salvage) tryCheckpoint(seg segment) (found *foundCheckpoint, remedy str
 	if err != nil || !isIntact(b, data) {
 		return nil, "", err
 	}
-	saved, level, err := s.store.decodeCheckpoint(data, seg)
+	saved, level, err := s.store.decodeCheckpoint(data, ep)
 	if errors.Is(err, broker.ErrDamaged) {
 		return nil, "", nil
 	}
-	return &foundCheckpoint{seg, saved, level}, remedy, err
+	return &foundCheckpoint{ep, saved, level}, remedy, err
 }
 
 // readUpToEnd allocates no more than the file has, because a search may find any size.
@@ -85,13 +85,13 @@ func flipBack(data []byte, difference uint32) bool {
 
 // searchCheckpoint returns the last checkpoint that any link in the file names, and that can be read.
 func (s *salvage) searchCheckpoint() (*foundCheckpoint, error) {
-	segments, err := s.searchLinks()
+	epochs, err := s.searchLinks()
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(segments, func(a, b segment) int { return cmp.Compare(b.Start, a.Start) })
-	for _, seg := range slices.Compact(segments) {
-		if found, _, err := s.tryCheckpoint(seg); found != nil || err != nil {
+	slices.SortFunc(epochs, func(a, b epoch) int { return cmp.Compare(b.Start, a.Start) })
+	for _, ep := range slices.Compact(epochs) {
+		if found, _, err := s.tryCheckpoint(ep); found != nil || err != nil {
 			return found, err
 		}
 	}
@@ -101,8 +101,8 @@ func (s *salvage) searchCheckpoint() (*foundCheckpoint, error) {
 	return nil, hopelessError(s.store.path)
 }
 
-// searchLinks reads the whole file, and returns the segments of everything that looks like a link.
-func (s *salvage) searchLinks() (segments []segment, err error) {
+// searchLinks reads the whole file, and returns the epochs of everything that looks like a link.
+func (s *salvage) searchLinks() (epochs []epoch, err error) {
 	const step = 1 << 20
 	length := le.AppendUint32(nil, linkSize-frameHead)
 	buffer := make([]byte, step+linkSize-1)
@@ -113,17 +113,17 @@ func (s *salvage) searchLinks() (segments []segment, err error) {
 		}
 		for at := bytes.Index(data, length); at >= 0 && at+linkSize <= len(data); at = bytes.Index(data, length) {
 			body := data[at+frameHead : at+linkSize]
-			if seg, err := readLink(body); err == nil && kind(body[0]) == linkFrame && seg.isPlausible() {
-				segments = append(segments, seg)
+			if ep, err := readLink(body); err == nil && kind(body[0]) == linkFrame && ep.isPlausible() {
+				epochs = append(epochs, ep)
 			}
 			data = data[at+1:]
 		}
 	}
-	return segments, nil
+	return epochs, nil
 }
 
-func (seg *segment) isPlausible() bool {
+func (ep *epoch) isPlausible() bool {
 	const most = 1 << 50
 	isInRange := func(n int64) bool { return 0 < n && n < most }
-	return isInRange(seg.Checkpoint.Offset) && isInRange(seg.Checkpoint.Size) && isInRange(seg.Room) && seg.Start > 0
+	return isInRange(ep.Checkpoint.Offset) && isInRange(ep.Checkpoint.Size) && isInRange(ep.Room) && ep.Start > 0
 }

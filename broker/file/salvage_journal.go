@@ -11,31 +11,31 @@ const maxCorrectedFrame = 4 << 10
 // A foundJournal has the intact calls of a journal, and its gaps.
 type foundJournal struct {
 	entries []*entry // nil stands for lost calls
-	next    *segment // nil unless the journal ends with a link
+	next    *epoch   // nil unless the journal ends with a link
 }
 
-// readJournal returns the intact calls after a checkpoint, and notes the faults.
-func (s *salvage) readJournal(seg segment) (found foundJournal, err error) {
-	j := newJournal(s.store, seg)
-	size := seg.Room
-	certain := seg.Start // the position up to which the journal's space has no older frames
-	if seg == s.header.Segment {
+// readJournal returns the intact calls after a checkpoint, and records the faults.
+func (s *salvage) readJournal(ep epoch) (found foundJournal, err error) {
+	j := newJournal(s.store, ep)
+	size := ep.Room
+	certain := ep.Start // the position up to which the journal's space has no older frames
+	if ep == s.header.Epoch {
 		certain = s.header.End
 	}
 	if s.isLive {
-		size = certain - seg.Start
+		size = certain - ep.Start
 	}
-	data, err := s.readUpToEnd(seg.offset(seg.Start), size)
+	data, err := s.readUpToEnd(ep.offset(ep.Start), size)
 	for err == nil && (!s.isLive || j.at < certain) {
 		var body []byte
 		var intact bool
 		body, intact, err = j.peek(data)
-		switch offset := seg.offset(j.at); {
+		switch offset := ep.offset(j.at); {
 		case err != nil:
 		case !intact && j.correct(data):
 			s.fault("the call at byte %d is damaged, but only one bit has flipped", offset)
 		case !intact || len(body) == 0 && j.at < certain:
-			if j.at >= certain && len(data) > 0 && seg.Start >= s.header.Segment.Start {
+			if j.at >= certain && len(data) > 0 && ep.Start >= s.header.Epoch.Start {
 				s.fault("the call at byte %d is incomplete%s", offset, afterPowerLoss)
 			} else {
 				s.fault("the latest calls are damaged or missing from byte %d on", offset)

@@ -88,7 +88,7 @@ func writeLedgerFile(t *testing.T, seed int) (l *ledger, content []byte) {
 func (l *ledger) spoil(t *testing.T, whole []byte) (damaged []byte, how string, at int) {
 	_, found := storeWith(t, whole)
 	part := extent{0, int64(len(whole))}
-	switch first := found.header.Segment; l.random.IntN(10) {
+	switch first := found.header.Epoch; l.random.IntN(10) {
 	case 0:
 		part = extent{int64(l.random.IntN(2)) * pageSize, 80}
 	case 1:
@@ -96,9 +96,9 @@ func (l *ledger) spoil(t *testing.T, whole []byte) (damaged []byte, how string, 
 	case 2:
 		part = extent{first.offset(first.Start), found.header.End - first.Start + frameHead}
 	case 3:
-		part = extent{found.segment.Checkpoint.Offset, found.segment.offset(found.at) - found.segment.Checkpoint.Offset}
+		part = extent{found.epoch.Checkpoint.Offset, found.epoch.offset(found.at) - found.epoch.Checkpoint.Offset}
 	case 4, 5, 6, 7:
-		used := must(found.store.checkpointAt(found.segment)).Used
+		used := must(found.store.checkpointAt(found.epoch)).Used
 		part = used[l.random.IntN(len(used))]
 	}
 	at = int(part.Offset + l.random.Int64N(part.Size))
@@ -112,14 +112,14 @@ func (l *ledger) spoil(t *testing.T, whole []byte) (damaged []byte, how string, 
 		clear(damaged[at:min(at+pageSize, len(damaged))])
 		return damaged, "page", at
 	case n < 16:
-		clear(damaged[:spareEnd(found.segment.Checkpoint.Size)])
+		clear(damaged[:secondCopyEnd(found.epoch.Checkpoint.Size)])
 		return damaged, "beginning", 0
 	}
 	return damaged[:at+1], "end", at
 }
 
-func (s *store) checkpointAt(seg segment) (checkpoint, error) {
-	saved, _, err := s.readCheckpoint(seg)
+func (s *store) checkpointAt(ep epoch) (checkpoint, error) {
+	saved, _, err := s.readCheckpoint(ep)
 	return saved, err
 }
 
@@ -206,12 +206,12 @@ func (l *ledger) salvage(t *testing.T, name string, damaged []byte, isOneBit boo
 	return "nothing lost"
 }
 
-// The files below level 5 have no spare and no labels.
+// The files below level 5 have no second copy of the checkpoint, and no labels.
 func TestSalvage_CorrectsABitInTheCheckpointOfARelease(t *testing.T) {
 	for _, sample := range codectest.FileSamples(t, "closed.db.gz") {
 		content := unpack(sample)
 		_, found := storeWith(t, content)
-		b := found.segment.Checkpoint
+		b := found.epoch.Checkpoint
 		content[b.Offset+b.Size/3] ^= 0x10
 		path := tempPath(t)
 		require.NoError(t, os.WriteFile(path, content, 0o600))
@@ -300,16 +300,16 @@ func TestSalvage_AfterAGapKeepsOnlyWhatWasAccepted(t *testing.T) {
 	assert.Equal(t, []string{"first", "second", "third"}, payloadsOf(t, path+".new"))
 }
 
-// withoutNotes writes frames as level 5 does.
-type withoutNotes struct{ remote.FileMachine }
+// withoutReadCache writes frames as level 5 does.
+type withoutReadCache struct{ remote.FileMachine }
 
-func (m withoutNotes) Try(e remote.Entry) remote.Outcome {
+func (m withoutReadCache) Try(e remote.Entry) remote.Outcome {
 	out := m.FileMachine.Try(e)
 	out.ReadCache = nil
 	return out
 }
 
-// MV-06. The search for the start needs the damaged block, so the salvage cannot repeat it without notes.
+// MV-06. The search for the start needs the damaged block, so the salvage cannot repeat it without a read cache.
 func TestSalvage_KeepsAGroupWhoseStartIsDamaged(t *testing.T) {
 	start := time.UnixMilli(1e9)
 	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
@@ -320,7 +320,7 @@ func TestSalvage_KeepsAGroupWhoseStartIsDamaged(t *testing.T) {
 		}
 		must(b.Publish("t", 0, fmt.Sprintf("%20000s", "retained")))
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
-		c.local.machine = withoutNotes{c.local.machine}
+		c.local.machine = withoutReadCache{c.local.machine}
 		must(b.CreateGroupAt("t", "report", event.StartAt(start)))
 		must(b.CreateGroupAt("t", "new", event.End))
 		must(b.Pause("t", "report"))
@@ -336,7 +336,7 @@ func TestSalvage_KeepsAGroupWhoseStartIsDamaged(t *testing.T) {
 	assert.Equal(t, time.Hour, status.History.Duration)
 }
 
-// The history is so long that its pieces have several records, and begin in the middle of blocks.
+// The history is so long that its segments have several records, and begin in the middle of blocks.
 func TestSalvage_OfAHoleInTheHistory(t *testing.T) {
 	const records = 600
 	send := func(b *event.Broker, n int) event.Receipt {
@@ -417,8 +417,8 @@ func TestSalvage_FailsIfAProcessOpensTheFileMeanwhile(t *testing.T) {
 	assert.NoFileExists(t, path+".new")
 }
 
-// The last calls make the checkpoint outgrow the space of its spare, in which many short blocks lie.
-func TestSpare_IsThereAfterClose(t *testing.T) {
+// The last calls make the checkpoint outgrow the space of its second copy, in which many short blocks lie.
+func TestSecondCopy_IsThereAfterClose(t *testing.T) {
 	path := tempPath(t)
 	var size int64
 	tuned := newTuning()
@@ -434,7 +434,7 @@ func TestSpare_IsThereAfterClose(t *testing.T) {
 		}
 		require.NoError(t, b.Close())
 		s, found := storeWith(t, must(os.ReadFile(path)))
-		_, err := s.readBlock(spareOf(found.segment))
+		_, err := s.readBlock(secondCopyOf(found.epoch))
 		require.NoError(t, err)
 	}
 	assert.Less(t, size, event.MaxPartitions*tuned.step/2, "the file does not grow by a step for each block")

@@ -84,15 +84,15 @@ func answersOfDamaged(t *testing.T, level codec.Level, file []byte) string {
 		time.Sleep(time.Minute)
 		s, _ := storeWith(t, file)
 		r.Broker = openQuietly(t, s.path)
-		r.note("damaged after open:", must(r.Inspect("scans")).Groups[0].Damaged)
+		r.print("damaged after open:", must(r.Inspect("scans")).Groups[0].Damaged)
 		must(r.Join("scans", "work", "reader"))
 		var acks []event.Settlement
 		for range 3 {
 			taken, err := r.NextAt("scans", "work", "reader", acks, event.MaxRecords, time.Now())
-			r.note("next fails:", err != nil, "as damaged:", errors.Is(err, broker.ErrDamaged))
+			r.print("next fails:", err != nil, "as damaged:", errors.Is(err, broker.ErrDamaged))
 			acks = nil
 			for _, record := range taken.Records {
-				r.noteRecord("took", record)
+				r.printRecord("took", record)
 				acks = append(acks, record.Settle(event.Ack))
 			}
 		}
@@ -101,10 +101,10 @@ func answersOfDamaged(t *testing.T, level codec.Level, file []byte) string {
 		time.Sleep(time.Until(closed))
 
 		for _, loss := range must(salvageTo(s.path, s.path+".new")).Losses {
-			r.note("lost:", loss.Kind, loss.Topic, fmt.Sprint(loss.Count))
+			r.print("lost:", loss.Kind, loss.Topic, fmt.Sprint(loss.Count))
 		}
 		r.Broker = openQuietly(t, s.path+".new")
-		r.note("damaged after the salvage:", must(r.Inspect("scans")).Groups[0].Damaged)
+		r.print("damaged after the salvage:", must(r.Inspect("scans")).Groups[0].Damaged)
 		r.drain("scans", "work", time.Now())
 	})
 	return r.answers.String()

@@ -80,13 +80,13 @@ func (w *sampleWriter) endTimers(b *event.Broker) {
 	w.take(b, "snoozes", "sleeper", 1)
 }
 
-// inspectRecords notes what level 6 has added to a status, and what has become of the records with ids.
+// inspectRecords prints what level 6 has added to a status, and what has become of the records with ids.
 func (r *sampleReader) inspectRecords(topic string) {
 	status := must(r.Inspect(topic))
-	r.note("  full", status.Full, "history cut", milliseconds(status.HistoryCutAt))
+	r.print("  full", status.Full, "history cut", milliseconds(status.HistoryCutAt))
 	for _, g := range status.Groups {
 		for _, p := range must(r.Pending(topic, g.Name, 100)) {
-			r.note("    reason", g.Name, p.Record.Partition, p.Record.Offset, fmt.Sprintf("%q", p.Reason))
+			r.print("    reason", g.Name, p.Record.Partition, p.Record.Offset, fmt.Sprintf("%q", p.Reason))
 		}
 	}
 	for n := range sampleIDs {
@@ -94,9 +94,9 @@ func (r *sampleReader) inspectRecords(topic string) {
 		if found.Partition < 0 {
 			continue
 		}
-		r.note("  id", n, found.State, found.Partition, found.Offset, "due", milliseconds(found.Due))
+		r.print("  id", n, found.State, found.Partition, found.Offset, "due", milliseconds(found.Due))
 		for _, g := range found.Groups {
-			r.note("   ", g.Name, g.State, "attempt", g.Attempt, "delivery", g.Delivery, fmt.Sprintf("%q", g.Reason))
+			r.print("   ", g.Name, g.State, "attempt", g.Attempt, "delivery", g.Delivery, fmt.Sprintf("%q", g.Reason))
 		}
 	}
 }
@@ -107,7 +107,7 @@ func (r *sampleReader) sendFirstIDsAgain() {
 		for n := range 5 {
 			o := event.SendOptions{ID: fmt.Sprint(n)}
 			receipt := must(r.SendWithReceipt(context.Background(), topic, "again", o))
-			r.note("   ", topic, n, receipt.Partition, receipt.Offset, receipt.Duplicate)
+			r.print("   ", topic, n, receipt.Partition, receipt.Offset, receipt.Duplicate)
 		}
 	}
 }
@@ -115,5 +115,5 @@ func (r *sampleReader) sendFirstIDsAgain() {
 // seekByDueTime shows that a start by time finds the snoozes, which were sent before that time but were due after it.
 func (r *sampleReader) seekByDueTime() {
 	sent := must(r.Peek("snoozes", "", 0, 0, 1))[0].Time()
-	r.note("\n# seek by due time: lag", must(r.SeekTo("snoozes", "work", event.StartAt(sent.Add(time.Second)))))
+	r.print("\n# seek by due time: lag", must(r.SeekTo("snoozes", "work", event.StartAt(sent.Add(time.Second)))))
 }

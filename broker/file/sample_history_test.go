@@ -61,7 +61,7 @@ func (w *sampleWriter) replayBeyondCapacity(b *event.Broker) {
 }
 
 // holdHistories leaves histories that outlast their duration, because a window has their first record (level 6). The
-// records of "views" are open; those of "reviews" were settled, and are replayed.
+// records of "views" are unsettled; the records of "reviews" were settled, and are replayed.
 func (w *sampleWriter) holdHistories(b *event.Broker) {
 	for _, topic := range []string{"views", "reviews"} {
 		must(b.Create(topic, 1))
@@ -105,17 +105,17 @@ func (w *sampleWriter) repair(b *event.Broker) {
 	require.True(w.t, must(repairer.Delete("drafts", "obsolete", &agreed)).Deleted)
 }
 
-// inspectHistory notes the history of a topic with its first records.
+// inspectHistory prints the history of a topic with its first records.
 func (r *sampleReader) inspectHistory(topic string) {
 	h := must(r.History(topic))
-	r.note("  history for", h.Duration, "of at most", h.MaxBytes, "has", h.Records, "records of", h.Bytes, "from",
+	r.print("  history for", h.Duration, "of at most", h.MaxBytes, "has", h.Records, "records of", h.Bytes, "from",
 		h.Oldest, milliseconds(h.Since))
 	if h.Records == 0 {
 		return
 	}
 	for partition, oldest := range h.Oldest {
 		for _, record := range must(r.Peek(topic, "", partition, oldest, 3)) {
-			r.noteRecord("kept", record)
+			r.printRecord("kept", record)
 		}
 	}
 }
@@ -124,6 +124,6 @@ func (r *sampleReader) inspectHistory(topic string) {
 func (r *sampleReader) resume(topic, group string, now time.Time) {
 	if must(r.IsPaused(topic, group)) {
 		taken := must(r.NextAt(topic, group, "reader", nil, event.MaxRecords, now))
-		r.note("    paused, and took", len(taken.Records), must(r.Resume(topic, group)))
+		r.print("    paused, and took", len(taken.Records), must(r.Resume(topic, group)))
 	}
 }

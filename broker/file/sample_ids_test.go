@@ -83,7 +83,7 @@ func (r *sampleReader) sendAgain() {
 	send := func(topic, id string) event.Receipt {
 		return must(r.SendWithReceipt(context.Background(), topic, "again", event.SendOptions{ID: id}))
 	}
-	r.note("\n# send again")
+	r.print("\n# send again")
 	duplicates := 0
 	places := crc32.NewIEEE()
 	for n := range samplePayments {
@@ -95,10 +95,10 @@ func (r *sampleReader) sendAgain() {
 			must(r.SeekTo("payments", "work", event.End))
 		}
 	}
-	r.note("   ", duplicates, "payments are duplicates; the sum of all receipts is", places.Sum32())
+	r.print("   ", duplicates, "payments are duplicates; the sum of all receipts is", places.Sum32())
 	for n := range 11 {
 		receipt := send("calls", fmt.Sprint("call ", n))
-		r.note("    call", n, receipt.Partition, receipt.Offset, receipt.Duplicate)
+		r.print("    call", n, receipt.Partition, receipt.Offset, receipt.Duplicate)
 	}
-	r.note("    cancelled", must(r.Cancel("calls", "call 7")), must(r.Cancel("calls", "call 0")))
+	r.print("    cancelled", must(r.Cancel("calls", "call 7")), must(r.Cancel("calls", "call 0")))
 }

@@ -99,7 +99,7 @@ func (w *sampleWriter) correctRejected(b *event.Broker) {
 // inspectUnlogged shows the used bytes, and the dead letters that the next service would log.
 func (r *sampleReader) inspectUnlogged(c *client) {
 	status := must(r.Inspect(orders))
-	r.note("\n# used bytes:", status.UsedBytes, "of", status.BrokerMaxBytes)
+	r.print("\n# used bytes:", status.UsedBytes, "of", status.BrokerMaxBytes)
 	for _, order := range sampleOrders {
 		for _, name := range []string{"overdue", "corrected"} {
 			topic := name + "." + string(order)
@@ -109,7 +109,7 @@ func (r *sampleReader) inspectUnlogged(c *client) {
 				LeftOut    int64
 			}
 			must(0, codec.Latest.Decode(callAsService(c, "take_unlogged", topic), &list))
-			r.note("    unlogged", topic, list.Deliveries, list.LeftOut)
+			r.print("    unlogged", topic, list.Deliveries, list.LeftOut)
 			must(r.Leave(topic, "work", "worker"))
 		}
 	}

@@ -21,7 +21,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-// A sampleReader makes calls on a sample, and notes the answers. The samples have recorded them, so its calls and
+// A sampleReader makes calls on a sample, and prints the answers. The samples have recorded them, so its calls and
 // its output must stay as they are. It names every field, so that a new field changes nothing.
 type sampleReader struct {
 	*event.Broker
@@ -47,10 +47,10 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 		began := time.Now() // the same as for the writer
 		time.Sleep(time.Minute)
 		s, found := storeWith(t, file)
-		local := must(loadLocalState(&cache{store: s}, found.segment))
+		local := must(loadLocalState(&cache{store: s}, found.epoch))
 		require.NoError(t, local.follow(found.at))
 		limits := local.saved.Settings.Limits
-		r.note("capacity", local.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary,
+		r.print("capacity", local.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary,
 			limits.KafkaLimits, limits.MaxBytes)
 		r.Broker = event.NewRemote(localClient{localState: local}, limits)
 		r.describe("as the writer has left it")
@@ -89,9 +89,9 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 	return r.answers.String()
 }
 
-func (r *sampleReader) note(words ...any) { fmt.Fprintln(&r.answers, words...) }
+func (r *sampleReader) print(words ...any) { fmt.Fprintln(&r.answers, words...) }
 
-func (r *sampleReader) noteRecord(what any, record event.ConsumerRecord) {
+func (r *sampleReader) printRecord(what any, record event.ConsumerRecord) {
 	text := fmt.Sprintf("%+.32q %08x", record.Payload, crc32.ChecksumIEEE([]byte(record.Payload)))
 	if record.Attributes != "" {
 		text += fmt.Sprintf(" key %q time %d", record.Key(), record.Time().UnixMilli())
@@ -102,7 +102,7 @@ func (r *sampleReader) noteRecord(what any, record event.ConsumerRecord) {
 	if record.ID() != "" {
 		text += fmt.Sprintf(" id %q", record.ID())
 	}
-	r.note("   ", what, record.Topic, record.Partition, record.Offset, "attempt", record.Attempt, "delivery",
+	r.print("   ", what, record.Topic, record.Partition, record.Offset, "attempt", record.Attempt, "delivery",
 		record.Delivery, text)
 }
 
@@ -115,23 +115,23 @@ func (r *sampleReader) eachGroup(do func(topic, group string)) {
 }
 
 func (r *sampleReader) describe(when string) {
-	r.note("\n#", when)
+	r.print("\n#", when)
 	for _, topic := range must(r.Topics()) {
 		d := must(r.Describe(topic))
 		ranges := ""
 		for _, p := range d.Partitions {
 			ranges += fmt.Sprintf(" %d+%d=%d", p.Earliest, p.Retained, p.Next)
 		}
-		r.note("topic", topic+ranges)
+		r.print("topic", topic+ranges)
 		for _, g := range d.Groups {
-			r.note("  group", g.Name, g.Members)
+			r.print("  group", g.Name, g.Members)
 			for i, p := range g.Partitions {
-				r.note("   ", i, *cmp.Or(p.Owner, new("-")), "committed", p.Committed, "lag", p.Lag,
+				r.print("   ", i, *cmp.Or(p.Owner, new("-")), "committed", p.Committed, "lag", p.Lag,
 					"attempts", p.Attempts,
 					"letters", p.DeadLetters, "in flight", p.InFlight, max(p.Since.UnixMilli(), 0))
 			}
 			for _, f := range must(r.Failures(topic, g.Name)) {
-				r.noteRecord(fmt.Sprintf("dead (%s, %s, %d)", f.Reason, f.Member, f.Time.UnixMilli()), f.Record)
+				r.printRecord(fmt.Sprintf("dead (%s, %s, %d)", f.Reason, f.Member, f.Time.UnixMilli()), f.Record)
 			}
 		}
 		if r.level >= 4 {
@@ -151,28 +151,28 @@ func milliseconds(t time.Time) int64 { return max(t.UnixMilli(), 0) }
 
 func (r *sampleReader) inspect(topic string) {
 	status := must(r.Inspect(topic))
-	r.note("  delayed", status.Delayed, "due", milliseconds(status.NextDue))
+	r.print("  delayed", status.Delayed, "due", milliseconds(status.NextDue))
 	for _, g := range status.Groups {
-		r.note("  group", g.Name, "by", g.Order, "acknowledged", g.Acknowledged, "failed", g.Failed,
+		r.print("  group", g.Name, "by", g.Order, "acknowledged", g.Acknowledged, "failed", g.Failed,
 			fmt.Sprintf("%q", g.Reason), milliseconds(g.FailedAt))
 		for _, p := range must(r.Pending(topic, g.Name, 100)) {
-			r.noteRecord(fmt.Sprintf("pending (%s, %d, %d)", p.Member, milliseconds(p.Since),
+			r.printRecord(fmt.Sprintf("pending (%s, %d, %d)", p.Member, milliseconds(p.Since),
 				milliseconds(p.RestsUntil)), p.Record)
 		}
 	}
 }
 
-// inspectMore notes what level 5 has added to a status, and the delayed records.
+// inspectMore prints what level 5 has added to a status, and the delayed records.
 func (r *sampleReader) inspectMore(topic string) {
 	status := must(r.Inspect(topic))
-	r.note("  ids", status.IDs, "for", status.IDWindow, "blocked", status.Blocked.ByBytes, status.Blocked.ByBatch,
+	r.print("  ids", status.IDs, "for", status.IDWindow, "blocked", status.Blocked.ByBytes, status.Blocked.ByBatch,
 		status.Blocked.ForDelays)
 	for _, g := range status.Groups {
-		r.note("  group", g.Name, "damaged", g.Damaged, "redeliveries", g.Redeliveries, "waits",
+		r.print("  group", g.Name, "damaged", g.Damaged, "redeliveries", g.Redeliveries, "waits",
 			milliseconds(g.WaitingSince), "paused", milliseconds(g.PausedSince), "replays", g.Replaying)
 	}
 	for _, d := range must(r.Delayed(topic, time.Time{}, 0, event.MaxPage)) {
-		r.noteRecord(fmt.Sprintf("delayed (%d, %d)", milliseconds(d.Due), d.Sequence), d.Record)
+		r.printRecord(fmt.Sprintf("delayed (%d, %d)", milliseconds(d.Due), d.Sequence), d.Record)
 	}
 }
 
@@ -188,29 +188,29 @@ func (r *sampleReader) measureBudget() {
 		messages[i].Partition = i % event.MaxPartitions
 	}
 	must(r.Create("budget", event.MaxPartitions))
-	r.note("room for", slices.Index(must(r.PublishMany("budget", messages)), event.Full), "empty records")
+	r.print("room for", slices.Index(must(r.PublishMany("budget", messages)), event.Full), "empty records")
 	must(r.DeleteTopic("budget"))
 }
 
 // failOnce shows when each partition has its next record, which depends on back-offs and suspects.
 func (r *sampleReader) failOnce(topic, group string, from time.Time) {
-	r.note("\n# fail once:", topic, group,
+	r.print("\n# fail once:", topic, group,
 		must(r.JoinWith(topic, group, "reader", event.Rules{MaxAttempts: 2, Order: r.order(topic, group)})))
 	r.resume(topic, group, from)
 	var failures []event.Settlement
 	for minute := range 61 {
 		for _, record := range must(r.NextAt(topic, group, "reader", nil, event.MaxRecords,
 			from.Add(time.Duration(minute)*time.Minute))).Records {
-			r.noteRecord(fmt.Sprint("minute ", minute), record)
+			r.printRecord(fmt.Sprint("minute ", minute), record)
 			failures = append(failures, record.Settle(event.Fail))
 		}
 	}
-	r.note("    settled", must(r.NextAt(topic, group, "reader", failures, 0, from.Add(time.Hour))).Settled)
+	r.print("    settled", must(r.NextAt(topic, group, "reader", failures, 0, from.Add(time.Hour))).Settled)
 }
 
 // drain takes all records and dead letters, each delayed record when it is due, and then a new record.
 func (r *sampleReader) drain(topic, group string, now time.Time) {
-	r.note("\n# drain:", topic, group,
+	r.print("\n# drain:", topic, group,
 		must(r.Redeliver(topic, group, event.Deliveries(must(r.Failures(topic, group))))))
 	if order := r.order(topic, group); order == event.ByKey {
 		must(r.JoinWith(topic, group, "reader", event.Rules{Order: order}))
@@ -222,12 +222,12 @@ func (r *sampleReader) drain(topic, group string, now time.Time) {
 		at := now
 		if details := must(r.Details(topic)); details.Delayed > 0 {
 			at = details.NextDue
-			r.note("    due", at.UnixMilli())
+			r.print("    due", at.UnixMilli())
 		}
 		taken := must(r.NextAt(topic, group, "reader", acks, event.MaxRecords, at))
 		acks = nil
 		for _, record := range taken.Records {
-			r.noteRecord("took", record)
+			r.printRecord("took", record)
 			acks = append(acks, record.Settle(event.Ack))
 		}
 		if len(acks) == 0 && sent {
@@ -243,9 +243,9 @@ func (r *sampleReader) drain(topic, group string, now time.Time) {
 func TestFileFormat_ARestoredSampleKeepsEveryField(t *testing.T) {
 	for _, path := range codectest.FileSamples(t, "closed.db.gz") {
 		s, found := storeWith(t, unpack(path))
-		saved, level, err := s.readCheckpoint(found.segment)
+		saved, level, err := s.readCheckpoint(found.epoch)
 		require.NoError(t, err)
-		local := must(newLocalState(&cache{store: s}, found.segment, saved, level))
+		local := must(newLocalState(&cache{store: s}, found.epoch, saved, level))
 		state := must(local.machine.Save(level, &saver{store: s, tuning: new(newTuning()), minimal: true}))
 		assert.True(t, bytes.Equal(saved.State, state), "the state of level %d has changed", level)
 	}

@@ -76,14 +76,14 @@ func (w *sampleWriter) loseRetriers(b *event.Broker) {
 func (r *sampleReader) useUpRetries(t *testing.T, c *client) {
 	for _, order := range sampleOrders {
 		topic := "retries." + string(order)
-		r.note("\n# use up the retries:", topic)
+		r.print("\n# use up the retries:", topic)
 		joinRetrier(t, c, topic, order)
 		at := time.Now().Add(15 * time.Minute)
 		for range 3 {
 			at = at.Add(10 * time.Minute)
 			for _, record := range must(r.NextAt(topic, "work", "retrier", nil, event.MaxRecords, at)).Records {
 				result := must(r.SettleWith(topic, "work", "retrier", record.Settle(event.Fail), "", at))
-				r.noteRecord(fmt.Sprint("settled ", result), record)
+				r.printRecord(fmt.Sprint("settled ", result), record)
 			}
 		}
 		must(r.Leave(topic, "work", "retrier"))

@@ -73,7 +73,7 @@ func newSampleWriter(t *testing.T, tuned tuning) *sampleWriter {
 	return w
 }
 
-// writeSample returns with open connections, so a copy of the file is that of killed processes.
+// writeSample returns with open connections, so a copy of the file looks as if its processes were killed.
 func writeSample(t *testing.T, tuned tuning) *sampleWriter {
 	w := newSampleWriter(t, tuned)
 	b, c := w.connect()

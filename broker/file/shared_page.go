@@ -16,7 +16,7 @@ const (
 )
 
 // A sharedPage is the page of PATH-lock that all processes map. It holds nothing durable: the first process that opens
-// the file fills it anew. Only the holder of the write lock changes the fields down to segments.
+// the file fills it anew. Only the holder of the write lock changes the fields down to epochs.
 type sharedPage struct {
 	magic, version atomic.Uint64
 	token          atomic.Int64  // names the lock that all connections with this shared page share
@@ -26,7 +26,7 @@ type sharedPage struct {
 	end        atomic.Int64    // position after the last frame; to store it commits a call
 	syncWanted atomic.Int64    // position after the last change that waits for the disk
 	headerEnds [2]atomic.Int64 // the End of each copy of the header
-	segments   [2]struct{ offset, size, sum, room, start atomic.Int64 }
+	epochs     [2]struct{ offset, size, sum, room, start atomic.Int64 }
 
 	synced atomic.Int64  // position up to which the disk has the calls
 	reaped atomic.Int64  // when a process last checked for dead processes, in nanoseconds since 1970
@@ -35,26 +35,26 @@ type sharedPage struct {
 	failed atomic.Uint32 // 1 after a failed sync
 
 	anyChange waitQueue     // the sleepers that wait for any change
-	queues    [64]waitQueue // the first is for rare changes; the others are for listeners without a seat
+	queues    [64]waitQueue // the first is for control changes; the others are for listeners without a slot
 
 	interruptions atomic.Uint64 // see [remote.FileClient]
 	claim         claim
 
-	advanced   atomic.Int64 // when a connection last began to advance the header, in nanoseconds since 1970
-	guard      duty         // checks the file for the connections that wait
-	lookout    duty         // see [lookout]
-	rareChange atomic.Int64 // position after the last [remote.RareChange]
-	seatsTaken atomic.Int64 // no later seat was ever taken
-	seats      [100]seat
+	advanced      atomic.Int64 // when a connection last began to advance the header, in nanoseconds since 1970
+	watchdog      lease        // see watchdog.go
+	janitor       lease        // see [janitor]
+	controlChange atomic.Int64 // position after the last [remote.ControlChange]
+	slotsTaken    atomic.Int64 // no later slot was ever taken
+	slots         [100]waitSlot
 }
 
 const contended = 1 << 31 // other processes may wait for the write lock
 
-// position returns the end of the calls, and the segment to which it belongs. It needs no lock.
-func (p *sharedPage) position() (found segment, end int64) {
+// position returns the end of the calls, and the epoch to which it belongs. It needs no lock.
+func (p *sharedPage) position() (found epoch, end int64) {
 	for {
 		end = p.end.Load()
-		s := &p.segments[p.segmentIndex(end)]
+		s := &p.epochs[p.epochIndex(end)]
 		found.Checkpoint.Offset = s.offset.Load()
 		found.Checkpoint.Size = s.size.Load()
 		found.Checkpoint.Sum = uint64(s.sum.Load())
@@ -69,19 +69,19 @@ func (p *sharedPage) position() (found segment, end int64) {
 // headerEnd returns the position that both copies of the header have reached.
 func (p *sharedPage) headerEnd() int64 { return p.headerEnds[1].Load() }
 
-// segmentIndex returns the index of the latest segment that begins at or before the position.
-func (p *sharedPage) segmentIndex(position int64) int {
-	first := p.segments[0].start.Load()
-	second := p.segments[1].start.Load()
+// epochIndex returns the index of the latest epoch that begins at or before the position.
+func (p *sharedPage) epochIndex(position int64) int {
+	first := p.epochs[0].start.Load()
+	second := p.epochs[1].start.Load()
 	if first > position || first < second && second <= position {
 		return 1
 	}
 	return 0
 }
 
-// prepare adds a segment, which counts as soon as the end reaches its start.
-func (p *sharedPage) prepare(next segment) {
-	s := &p.segments[1-p.segmentIndex(p.end.Load())]
+// prepare adds an epoch, which counts as soon as the end reaches its start.
+func (p *sharedPage) prepare(next epoch) {
+	s := &p.epochs[1-p.epochIndex(p.end.Load())]
 	s.start.Store(math.MaxInt64)
 	s.offset.Store(next.Checkpoint.Offset)
 	s.size.Store(next.Checkpoint.Size)

@@ -16,7 +16,7 @@ func openSimulated(path string, o Options, kernel simulated.Kernel) (*event.Brok
 	t.room = 16 << 10
 	t.block = 4 << 10
 	t.delay = time.Minute
-	t.lookout = time.Minute
+	t.janitorInterval = time.Minute
 	t.wrap = func(d device) device { return unsyncedDevice{d} }
 	t.kernel = kernel
 	c, err := open(path, o, t)

@@ -68,7 +68,7 @@ func stateAfter(got bool, err error) lockState {
 	return unknown
 }
 
-// A portableSystem has a file for each lock, and polls the words. Its locks are those of flock.
+// A portableSystem has a file for each lock, and polls the words. It locks with flock.
 type portableSystem struct {
 	folder string
 	like   fs.FileInfo // has the owner and the permissions
@@ -175,7 +175,7 @@ func (*portableSystem) sleep(word *atomic.Uint32, value uint32, limit time.Durat
 
 func (*portableSystem) wake(*atomic.Uint32, uint32, int) int { return uncounted }
 
-// poll waits for a change of the word. It looks less often the longer it waits, so that an idle process needs little.
+// poll waits for a change of the word. It checks less often the longer it waits, so that an idle process needs little.
 func poll(word *atomic.Uint32, value uint32, limit time.Duration, sleep func(time.Duration)) {
 	began := time.Now()
 	pause := pollInterval / 16

@@ -12,16 +12,16 @@ import (
 // A tuning has the sizes and times that only affect speed and space. Processes with different tunings can
 // share a file, except for portable.
 type tuning struct {
-	room, maxRoom int64         // least and most bytes for the journal after a checkpoint
-	block         int64         // size at which a block is complete
-	step          int64         // bytes by which the file grows
-	deadLetters   int64         // bytes that publishers must leave for dead letters, plus the longest record
-	retired       int64         // retired bytes above which the sync comes at once
-	slack         int64         // free bytes that a busy file keeps
-	lastMove      int64         // bytes of blocks that Close may move
-	delay         time.Duration // time from a change to its sync
-	lookout       time.Duration // time between two looks of the [lookout]; 0 for a connection that has none
-	portable      bool          // use lock files and a short poll
+	room, maxRoom   int64         // least and most bytes for the journal after a checkpoint
+	block           int64         // size at which a block is complete
+	step            int64         // bytes by which the file grows
+	deadLetters     int64         // bytes that publishers must leave for dead letters, plus the longest record
+	retired         int64         // retired bytes above which the sync comes at once
+	slack           int64         // free bytes that a busy file keeps
+	lastMove        int64         // bytes of blocks that Close may move
+	delay           time.Duration // time from a change to its sync
+	janitorInterval time.Duration // time between two polls of the [janitor]; 0 for a connection that has none
+	portable        bool          // use lock files and a short poll
 
 	wrap      func(device) device                          // nil except in tests
 	kernel    simulated.Kernel                             // nil except in tests

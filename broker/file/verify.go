@@ -93,7 +93,7 @@ func (c *client) refresh(now time.Time) error {
 	return c.catchUp()
 }
 
-// needsRepair reports whether the clock was set, or a process has died. It looks for dead processes only when that
+// needsRepair reports whether the clock was set, or a process has died. It checks for dead processes only when that
 // is due.
 func (c *client) needsRepair(now time.Time) bool {
 	if c.shared.isTimeToReap(now) {
@@ -110,7 +110,7 @@ func (c *client) isDead(session remote.Session) bool {
 	return session != remote.Session(c.session) && c.system.probe(int64(session)) == free
 }
 
-// endSessions ends the chosen sessions like the end of a lease. It needs the write lock.
+// endSessions ends the chosen sessions as lost, like the sessions of crashed processes. It needs the write lock.
 func (c *client) endSessions(chosen func(remote.Session) bool) error {
 	// Not the latest level, because a newer version that only reads must not shut out older versions.
 	level := c.local.level
@@ -124,7 +124,7 @@ func (c *client) endSessions(chosen func(remote.Session) bool) error {
 		}
 		if session != remote.Session(c.session) {
 			c.shared.claim.release(uint32(session)) // now, because a probe cannot tell without the session's lock
-			c.shared.freeSeats(uint32(session))
+			c.shared.freeSlots(uint32(session))
 			c.system.unlock(int64(session), true)
 		}
 	}

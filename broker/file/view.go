@@ -13,7 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// View is [Open] with [Options.NoCreate], for a program that mostly looks. While no process has the file open, calls
+// View is [Open] with [Options.NoCreate], for a program that mostly reads. While no process has the file open, calls
 // that only read need no right to write, change nothing, and create no lock file. The broker becomes an ordinary
 // connection with the first other call, or when it finds the file in use. That call may then fail like Open.
 func View(path string, o Options) (*event.Broker, error) {
@@ -97,7 +97,7 @@ func (v *viewer) update(f *closedFile) error {
 }
 
 func (v *viewer) readEnd() []byte {
-	end, _ := v.local.store.read(make([]byte, frameHead), v.local.segment.offset(v.local.at))
+	end, _ := v.local.store.read(make([]byte, frameHead), v.local.epoch.offset(v.local.at))
 	return end
 }
 

@@ -22,7 +22,7 @@ func (p *sharedPage) queueFor(which remote.WakeUp, session uint32) (queue *waitQ
 	switch which {
 	case remote.AnyChange:
 		return &p.anyChange, session
-	case remote.RareChange:
+	case remote.ControlChange:
 		return &p.queues[0], session
 	}
 	return &p.queues[1+uint64(which)%uint64(len(p.queues)-1)], uint32(which) | 1
@@ -51,7 +51,7 @@ func (q *waitQueue) wakeOthers(session uint32, s system) {
 	}
 }
 
-// wakeOne wakes the connection that has waited longest for a record of the group, and has no seat. If that connection
+// wakeOne wakes the connection that has waited longest for a record of the group, and has no slot. If that connection
 // is stopped, the others find the record with their next check.
 func (p *sharedPage) wakeOne(group remote.WakeUp, s system) {
 	switch queue, name := p.queueFor(group, 0); queue.sleeper.Load() {
@@ -67,26 +67,26 @@ func (p *sharedPage) wakeOne(group remote.WakeUp, s system) {
 // wakeAll wakes the sleepers of all queues.
 func (p *sharedPage) wakeAll(s system) {
 	p.anyChange.wake(s, math.MaxInt32)
-	p.wakeRareAndGroups(s)
+	p.wakeControlAndGroups(s)
 }
 
-// wakeRareAndGroups wakes the sleepers of all queues except the queue for [remote.AnyChange].
-func (p *sharedPage) wakeRareAndGroups(s system) {
+// wakeControlAndGroups wakes the sleepers of all queues except the queue for [remote.AnyChange].
+func (p *sharedPage) wakeControlAndGroups(s system) {
 	for i := range p.queues {
 		p.queues[i].wakeOthers(0, s)
 	}
 }
 
-// wake wakes the connections that an alarm needs.
-func (p *sharedPage) wake(a remote.WakeUpTime, s system) {
-	if a.Due == remote.Never {
+// wake wakes the connections that a wake-up time needs.
+func (p *sharedPage) wake(t remote.WakeUpTime, s system) {
+	if t.Due == remote.Never {
 		return
 	}
 	switch now := time.Now().UnixMilli(); {
-	case a.WakeUp == remote.RareChange:
-		p.wakeRareAndGroups(s)
-	case !p.hasSeatInTime(a, now) && !p.wakeBestSeat(a.WakeUp, s, now):
-		p.wakeOne(a.WakeUp, s)
+	case t.WakeUp == remote.ControlChange:
+		p.wakeControlAndGroups(s)
+	case !p.hasSlotInTime(t, now) && !p.wakeBestSlot(t.WakeUp, s, now):
+		p.wakeOne(t.WakeUp, s)
 	}
 }
 
@@ -95,11 +95,11 @@ func (c *client) sendWakeUps(hasWritten bool) {
 	if hasWritten {
 		c.shared.anyChange.wakeOthers(c.session, c.system)
 	}
-	for _, a := range c.alarms {
+	for _, t := range c.wakeUpTimes {
 		// A call that waits in this connection takes the record itself, and then wakes the next.
-		if l := c.watchers.find(a.WakeUp); l == nil || !l.isNeeded || a.WakeUp == remote.RareChange {
-			c.shared.wake(a, c.system)
+		if l := c.watchers.find(t.WakeUp); l == nil || !l.isNeeded || t.WakeUp == remote.ControlChange {
+			c.shared.wake(t, c.system)
 		}
 	}
-	c.alarms = c.alarms[:0]
+	c.wakeUpTimes = c.wakeUpTimes[:0]
 }

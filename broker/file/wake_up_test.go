@@ -29,7 +29,7 @@ type crowd struct {
 func TestWakeUps_NoneIsLost(t *testing.T) {
 	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
 		for _, test := range []struct {
-			freeSeats int
+			freeSlots int
 			portable  bool
 		}{{100, false}, {3, false}, {0, false}, {3, true}} {
 			t.Run(fmt.Sprintf("by %v, %+v", order, test), func(t *testing.T) {
@@ -39,24 +39,24 @@ func TestWakeUps_NoneIsLost(t *testing.T) {
 				tuned.maxRoom = 8 << 10
 				tuned.portable = tuned.portable || test.portable
 				c := &crowd{t: t, order: order, handled: make(chan struct{}, 100)}
-				c.run(tuned, test.freeSeats)
+				c.run(tuned, test.freeSlots)
 			})
 		}
 	}
 }
 
-func (c *crowd) run(tuned tuning, freeSeats int) {
+func (c *crowd) run(tuned tuning, freeSlots int) {
 	const connections, partitions = 4, 6
 	path := tempPath(c.t)
 	open := func() (*event.Broker, *client) {
 		b, client := connect(c.t, path, Options{}, tuned)
-		client.system = patientSystem{client.system, checkInterval}
+		client.system = noTimeoutSystem{client.system, checkInterval}
 		return b, client
 	}
 	sender, client := open()
 	must(sender.Create("t", partitions))
-	for range len(client.shared.seats) - freeSeats {
-		client.shared.takeSeat(client.session)
+	for range len(client.shared.slots) - freeSlots {
+		client.shared.takeSlot(client.session)
 	}
 	over, end := context.WithCancel(c.t.Context())
 	end()

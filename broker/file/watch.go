@@ -23,7 +23,7 @@ type watch struct {
 	isAwake  bool // the caller holds mu, so it needs no wake-up
 }
 
-// isListener reports whether the watch's own thread sleeps in a seat.
+// isListener reports whether the watch's own thread sleeps in a slot.
 func (w *watch) isListener() bool { return w.listener != nil && w.listener.caller == w }
 
 // watchers are the watches of a connection, and their listeners.
@@ -31,11 +31,11 @@ type watchers struct {
 	all       []*watch
 	listeners []*listener // at most one for each wake-up
 
-	local      *localState // which load and the watches read
-	rareChange int64       // they know the rare changes up to this position
-	load       func() int  // see [remote.FileMachine.Load]; nil until a seat needs it
+	local         *localState // which load and the watches read
+	controlChange int64       // they know the control changes up to this position
+	load          func() int  // see [remote.FileMachine.Load]; nil until a slot needs it
 
-	guarded int64 // when this connection was last the guard; see [duty]
+	watchdogRenewed int64 // when this connection was last the watchdog; see [lease]
 }
 
 // Watch implements [remote.Client]. It takes its locks itself.
@@ -81,9 +81,9 @@ func (c *client) watch(ctx context.Context, w *watch) (err error) {
 	}
 }
 
-// prepareSleep returns how long the watch must still wait, and the seat in which its own thread must sleep, or nil.
+// prepareSleep returns how long the watch must still wait, and the slot in which its own thread must sleep, or nil.
 // It takes mu.
-func (c *client) prepareSleep(w *watch) (left time.Duration, s *seat, err error) {
+func (c *client) prepareSleep(w *watch) (left time.Duration, s *waitSlot, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := time.Now()
@@ -99,17 +99,17 @@ func (c *client) prepareSleep(w *watch) (left time.Duration, s *seat, err error)
 		return 0, nil, c.failure
 	}
 	if w.isListener() {
-		s = w.listener.seat
+		s = w.listener.slot
 	}
 	until := w.when - now.UnixMilli()
-	if w.when == remote.Never || until > 0 && w.listener != nil && w.listener.relies {
+	if w.when == remote.Never || until > 0 && w.listener != nil && w.listener.sharesTimer {
 		return time.Hour, s, nil
 	}
 	return time.Duration(min(until, 1000)) * time.Millisecond, s, nil // the clock may be set meanwhile
 }
 
-// sleepOnThread returns when the seat is woken, ctx ends, or the limit is over.
-func (c *client) sleepOnThread(ctx context.Context, w *watch, s *seat, limit time.Duration) {
+// sleepOnThread returns when the slot is woken, ctx ends, or the limit is over.
+func (c *client) sleepOnThread(ctx context.Context, w *watch, s *waitSlot, limit time.Duration) {
 	defer context.AfterFunc(ctx, func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -123,13 +123,13 @@ func (c *client) raise(w *watch) {
 	switch {
 	case w.isAwake:
 	case w.isListener():
-		c.interruptSeat(w.listener)
+		c.interruptSlot(w.listener)
 	default:
 		w.changed.raise()
 	}
 }
 
-// endWatch removes a watch. If its caller makes no call, another connection gets its alarm. It takes mu.
+// endWatch removes a watch. If its caller makes no call, another connection gets its wake-up time. It takes mu.
 func (c *client) endWatch(w *watch, isAbandoned bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -144,15 +144,15 @@ func (c *client) endWatch(w *watch, isAbandoned bool) {
 	}
 	catchFault(func() {
 		c.updateListeners()
-		alarm := remote.WakeUpTime{WakeUp: l.wakeUp, Due: w.when}
-		if l.seat != nil { // after updateListeners, because from then on no other connection counts on the seat
-			alarm.Due = min(alarm.Due, l.seat.due.Load())
+		t := remote.WakeUpTime{WakeUp: l.wakeUp, Due: w.when}
+		if l.slot != nil { // after updateListeners, because from then on no other connection counts on the slot
+			t.Due = min(t.Due, l.slot.due.Load())
 		}
 		if l.caller == w {
 			c.removeListener(l)
 		}
 		if isAbandoned && l.wakeUp.IsForRecords() {
-			c.shared.wake(alarm, c.system)
+			c.shared.wake(t, c.system)
 		}
 	})
 }
@@ -180,15 +180,15 @@ func (c *client) checkWatches() {
 	if c.local == nil && c.recovering(c.catchUp) != nil {
 		return
 	}
-	rareChange := min(c.shared.rareChange.Load(), c.local.at)
-	isOutdated := all.local != c.local || all.rareChange < rareChange
+	controlChange := min(c.shared.controlChange.Load(), c.local.at)
+	isOutdated := all.local != c.local || all.controlChange < controlChange
 	if isOutdated {
 		all.local = c.local
-		all.rareChange = rareChange
+		all.controlChange = controlChange
 		all.load = nil
 	}
 	for _, w := range all.all {
-		if w.when == 0 || w.wakeUp == remote.RareChange && !isOutdated {
+		if w.when == 0 || w.wakeUp == remote.ControlChange && !isOutdated {
 			continue
 		}
 		if when := c.dueOf(w, isOutdated); when != w.when {
@@ -205,7 +205,7 @@ func (c *client) checkWatches() {
 func (c *client) dueOf(w *watch, isOutdated bool) int64 {
 	if w.due == nil || isOutdated {
 		w.due, w.wakeUp = c.local.machine.Watch(w.condition)
-		if c.local.level < seatLevel {
+		if c.local.level < waitSlotLevel {
 			w.wakeUp = remote.AnyChange
 		}
 		if w.listener != nil && w.listener.wakeUp != w.wakeUp {

@@ -56,10 +56,10 @@ type FileMachine interface {
 	// PassedBlocks yields the blocks that are in use, but are not worth a place in a cache.
 	PassedBlocks(yield func(Block) bool)
 	// Watch is [Machine.Watch]. It also returns the wake-up whose [WakeUpTime] says that the time has changed. That
-	// wake-up is valid until the next [RareChange].
+	// wake-up is valid until the next [ControlChange].
 	Watch(condition []byte) (due func() int64, which WakeUp)
 	// Load returns a function that counts the records which the members of the session hold. It is valid until the next
-	// [RareChange].
+	// [ControlChange].
 	Load(Session) func() int
 
 	// Stored returns the size of the blocks in use.
@@ -85,18 +85,18 @@ type FileMachine interface {
 	DropDamaged(report *Damage)
 }
 
-// A WakeUp names a kind of change for which processes wait. Each value above [RareChange] stands for the records of a
-// group ordered by key, or of a member of another group.
+// A WakeUp names a kind of change for which processes wait. Each value above [ControlChange] stands for the records of
+// a group ordered by key, or of a member of another group.
 type WakeUp uint64
 
 // The wake-ups that wake all their processes.
 const (
-	AnyChange  WakeUp = iota
-	RareChange        // any change but the publishing, taking and settling of records; it implies all other wake-ups
+	AnyChange     WakeUp = iota
+	ControlChange        // any change but the publishing, taking and settling of records; it implies all other wake-ups
 )
 
 // IsForRecords reports whether the wake-up stands for records.
-func (w WakeUp) IsForRecords() bool { return w > RareChange }
+func (w WakeUp) IsForRecords() bool { return w > ControlChange }
 
 // A WakeUpTime says from when the calls that wait for a wake-up can take a record. It needs to wake only one process,
 // because the call of that process has the next wake-up time.

@@ -28,7 +28,7 @@ func cachedWakeUp(cache *remote.WakeUp, topic, group, member string) remote.Wake
 	if *cache == 0 {
 		hash := fnv.New64a()
 		hash.Write([]byte(topic + "\x00" + group + "\x00" + member))
-		*cache = remote.WakeUp(hash.Sum64()>>1) + remote.RareChange + 1
+		*cache = remote.WakeUp(hash.Sum64()>>1) + remote.ControlChange + 1
 	}
 	return *cache
 }

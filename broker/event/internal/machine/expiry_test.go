@@ -91,7 +91,7 @@ func TestExpiry_PutsARefusedCallIntoTheJournal(t *testing.T) {
 	out := try(refused, 2)
 	assert.Equal(t, remote.Changed, out.Effect)
 	assert.True(t, out.LeavesOut)
-	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.RareChange}}, out.WakeUpTimes)
+	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.ControlChange}}, out.WakeUpTimes)
 }
 
 // Other processes replay most polls without the payloads, and these would fit any buffer.

@@ -11,7 +11,7 @@ func (m *fileMachine) Watch(condition []byte) (due func() int64, which remote.Wa
 	_ = codec.Latest.Decode(condition, c) // any condition is harmless
 	switch c.Op {
 	case protocol.Ownership.Name:
-		which = remote.RareChange
+		which = remote.ControlChange
 	case protocol.Next.Name:
 		which = m.core.WakeUpFor(c.NamedMember())
 	}
@@ -20,7 +20,7 @@ func (m *fileMachine) Watch(condition []byte) (due func() int64, which remote.Wa
 
 func (m *fileMachine) Load(session remote.Session) func() int { return m.core.Load(session) }
 
-var rareChange = []remote.WakeUpTime{{WakeUp: remote.RareChange}}
+var controlChange = []remote.WakeUpTime{{WakeUp: remote.ControlChange}}
 
 // wakeUpTimesOf follows a call. hadSenders says whether records waited for room before the call. With a budget, or if
 // something has expired, the call may have published those records, also in other topics.
@@ -28,7 +28,7 @@ func (m *fileMachine) wakeUpTimesOf(op *protocol.Operation, hadSenders, hasExpir
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
 	mayHavePublished := hadSenders && (hasBudget || hasExpired)
 	if op.Kind != protocol.Flows || m.core.HasRevoked() || mayHavePublished || m.core.ConcernsAllMembers() {
-		return rareChange
+		return controlChange
 	}
 	m.wakeUpTimes = m.core.AppendWakeUpTimes(m.wakeUpTimes[:0])
 	return m.wakeUpTimes

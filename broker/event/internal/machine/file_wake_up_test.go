@@ -25,7 +25,7 @@ func wakeUpTimesAt(t *testing.T, m remote.FileMachine, second int64, call []byte
 }
 
 // The batch expires in a call for another topic, and the record behind the batch gets its room.
-func TestFileMachine_TheExpiryOfASenderIsARareChange(t *testing.T) {
+func TestFileMachine_TheExpiryOfASenderIsAControlChange(t *testing.T) {
 	m := block.Must(machine.NewFile(2, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
 	for _, c := range append(withRoomForOne[:2:2], pairWithin(time.Second), singleWithin(base.Forever)) {
 		wakeUpTimesAt(t, m, 0, encodeFor(c))
@@ -33,11 +33,11 @@ func TestFileMachine_TheExpiryOfASenderIsARareChange(t *testing.T) {
 	wakeUpTimesAt(t, m, 0, codec.Latest.Append(nil, protocol.Call{Op: "create", Topic: "u", Count: 1}))
 	publish := codec.Latest.Append(nil, protocol.Call{Op: "publish", Topic: "u"})
 	assert.Empty(t, wakeUpTimesAt(t, m, 1, publish))
-	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.RareChange}}, wakeUpTimesAt(t, m, 2, publish))
+	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.ControlChange}}, wakeUpTimesAt(t, m, 2, publish))
 }
 
 // EX-20. The former holder must learn that it has lost its delivery.
-func TestFileMachine_TheDeadlineOfAHandOverIsARareChange(t *testing.T) {
+func TestFileMachine_TheDeadlineOfAHandOverIsAControlChange(t *testing.T) {
 	m := block.Must(machine.NewFile(2, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
 	rules := &base.Rules{HandOver: time.Second}
 	for _, c := range []protocol.Call{
@@ -50,5 +50,5 @@ func TestFileMachine_TheDeadlineOfAHandOverIsARareChange(t *testing.T) {
 		wakeUpTimesAt(t, m, 1, encodeFor(c))
 	}
 	next := encodeFor(protocol.Call{Op: "next", Group: "g", Member: "a", Count: 1})
-	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.RareChange}}, wakeUpTimesAt(t, m, 2, next))
+	assert.Equal(t, []remote.WakeUpTime{{WakeUp: remote.ControlChange}}, wakeUpTimesAt(t, m, 2, next))
 }

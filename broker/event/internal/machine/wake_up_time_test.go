@@ -23,7 +23,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A sleeper is a member that waits for a record. Like a file, it keeps its watch until the next rare change.
+// A sleeper is a member that waits for a record. Like a file, it keeps its watch until the next control change.
 type sleeper struct {
 	base.Member
 	wakeUp remote.WakeUp
@@ -68,7 +68,7 @@ func (f *watchedFile) watch() {
 // follow checks the outcome of a change of a topic.
 func (f *watchedFile) follow(out remote.Outcome, topic string, now int64) error {
 	f.state = stateOf(f.machine)
-	if slices.Contains(out.WakeUpTimes, remote.WakeUpTime{WakeUp: remote.RareChange}) {
+	if slices.Contains(out.WakeUpTimes, remote.WakeUpTime{WakeUp: remote.ControlChange}) {
 		f.watch()
 		return f.checkLoads()
 	}
@@ -77,7 +77,7 @@ func (f *watchedFile) follow(out remote.Outcome, topic string, now int64) error 
 		isEarlier := due < max(s.known, now)
 		s.known = due
 		if _, wakeUp := f.machine.Watch(nextOf(s.Member)); wakeUp != s.wakeUp {
-			return fmt.Errorf("%v has another wake-up without a rare change", s.Member)
+			return fmt.Errorf("%v has another wake-up without a control change", s.Member)
 		}
 		wakeUpTime := remote.WakeUpTime{Due: remote.Never}
 		isForSleeper := func(a remote.WakeUpTime) bool { return a.WakeUp == s.wakeUp }
@@ -272,5 +272,5 @@ func TestFileFormat_WakeUps(t *testing.T) {
 		_, wakeUp := f.saved.Watch(nextOf(member))
 		assert.Equal(t, want, wakeUp, "by %v", order)
 	}
-	assert.Equal(t, []remote.WakeUp{0, 1}, []remote.WakeUp{remote.AnyChange, remote.RareChange})
+	assert.Equal(t, []remote.WakeUp{0, 1}, []remote.WakeUp{remote.AnyChange, remote.ControlChange})
 }

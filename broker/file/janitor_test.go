@@ -48,11 +48,11 @@ func leaveHistory(t *testing.T, duration time.Duration) (path string) {
 
 func sizeOf(path string) int64 { return must(os.Stat(path)).Size() }
 
-// visit lets a new lookout look until it has seen the file unchanged.
-func visit(t *testing.T, c *client) *lookout {
-	l := &lookout{}
-	require.NoError(t, l.look(c))
-	require.NoError(t, l.look(c))
+// visit lets a new janitor poll until it has seen the file unchanged.
+func visit(t *testing.T, c *client) *janitor {
+	l := &janitor{}
+	require.NoError(t, l.poll(c))
+	require.NoError(t, l.poll(c))
 	return l
 }
 
@@ -60,7 +60,7 @@ func visit(t *testing.T, c *client) *lookout {
 const shortly = 20 * time.Millisecond
 
 // EX-46
-func TestLookout_AnOpenFileDropsItsExpiredHistory(t *testing.T) {
+func TestJanitor_AnOpenFileDropsItsExpiredHistory(t *testing.T) {
 	t.Setenv("EVENTBROKER_TEST_FILE", "small")
 	path := leaveHistory(t, shortly)
 	b := must(Open(path, Options{}))
@@ -69,7 +69,7 @@ func TestLookout_AnOpenFileDropsItsExpiredHistory(t *testing.T) {
 }
 
 // Close ends only a session that has made a change before, so a later change would leave the session in the file.
-func TestLookout_WritesNothingOnceCloseHasBegun(t *testing.T) {
+func TestJanitor_WritesNothingOnceCloseHasBegun(t *testing.T) {
 	_, c := connect(t, leaveHistory(t, shortly), Options{}, manual(&fakeDisk{}))
 	end := c.shared.end.Load()
 	c.beginClose()
@@ -77,7 +77,7 @@ func TestLookout_WritesNothingOnceCloseHasBegun(t *testing.T) {
 	assert.Equal(t, end, c.shared.end.Load())
 }
 
-func TestLookout_OnlyOneConnectionWrites(t *testing.T) {
+func TestJanitor_OnlyOneConnectionWrites(t *testing.T) {
 	path := leaveHistory(t, shortly)
 	tuned := manual(&fakeDisk{})
 	tuned.slack = 1 << 30
@@ -90,52 +90,52 @@ func TestLookout_OnlyOneConnectionWrites(t *testing.T) {
 	assert.Zero(t, second.lastChange.Load())
 }
 
-func TestLookout_AnotherConnectionTakesOverIfItIsSilent(t *testing.T) {
+func TestJanitor_AnotherConnectionTakesOverIfItIsSilent(t *testing.T) {
 	path := tempPath(t)
 	tuned := manual(&fakeDisk{})
-	tuned.lookout = time.Hour
+	tuned.janitorInterval = time.Hour
 	_, first := connect(t, path, Options{}, tuned)
 	_, second := connect(t, path, Options{}, tuned)
-	looks := func(c *client) bool {
-		var l lookout
-		require.NoError(t, l.lookInTurn(c, time.NewTimer(time.Hour)))
+	polls := func(c *client) bool {
+		var l janitor
+		require.NoError(t, l.pollWithLease(c, time.NewTimer(time.Hour)))
 		return l.end != 0
 	}
-	require.True(t, looks(first))
-	require.False(t, looks(second))
-	first.shared.lookout.last.Add(-int64(3 * tuned.lookout))
-	assert.True(t, looks(second))
+	require.True(t, polls(first))
+	require.False(t, polls(second))
+	first.shared.janitor.last.Add(-int64(3 * tuned.janitorInterval))
+	assert.True(t, polls(second))
 }
 
-func TestLookout_CostsNothingUntilSomethingIsDue(t *testing.T) {
+func TestJanitor_CostsNothingUntilSomethingIsDue(t *testing.T) {
 	path := leaveHistory(t, time.Hour)
 	_, c := connect(t, path, Options{}, manual(&fakeDisk{}))
 	l := visit(t, c)
 	assert.Zero(t, c.lastChange.Load())
 	assert.InDelta(t, time.Now().Add(time.Hour).UnixMilli(), l.due, 600_000)
 	c.local = nil
-	require.NoError(t, l.look(c))
+	require.NoError(t, l.poll(c))
 	busy := openTuned(t, path, Options{}, manual(&fakeDisk{}))
 	for range 3 {
 		must(busy.Publish("t", 0, "x"))
-		require.NoError(t, l.look(c))
+		require.NoError(t, l.poll(c))
 	}
 	assert.Nil(t, c.local, "it has read the file")
 }
 
-func TestLookout_DropsIDs(t *testing.T) {
+func TestJanitor_DropsIDs(t *testing.T) {
 	b, c := connect(t, tempPath(t), Options{}, manual(&fakeDisk{}))
 	must(b.Create("t", 1))
 	must(b.SetIDWindow("t", time.Millisecond))
 	must(b.Send(t.Context(), "t", "x", event.SendOptions{ID: "a"}))
 	sent := c.shared.end.Load()
-	l := &lookout{}
-	eventually(t, "the window ends", func() bool { return l.look(c) == nil && l.due == remote.Never })
+	l := &janitor{}
+	eventually(t, "the window ends", func() bool { return l.poll(c) == nil && l.due == remote.Never })
 	assert.Greater(t, c.shared.end.Load(), sent)
 }
 
 // FI-08
-func TestLookout_KeepsTheLevelOfTheFile(t *testing.T) {
+func TestJanitor_KeepsTheLevelOfTheFile(t *testing.T) {
 	path := leaveHistory(t, shortly)
 	tuned := manual(&fakeDisk{})
 	tuned.slack = 1 << 30
@@ -147,7 +147,7 @@ func TestLookout_KeepsTheLevelOfTheFile(t *testing.T) {
 	kill(b, c) // because the file is not really of that level
 }
 
-func TestLookout_ShrinksWhatADeadProcessHasLeft(t *testing.T) {
+func TestJanitor_ShrinksWhatADeadProcessHasLeft(t *testing.T) {
 	path := leaveHistory(t, time.Hour)
 	_, idle := connect(t, path, Options{}, manual(&fakeDisk{}))
 	b, c := connect(t, path, Options{}, manual(&fakeDisk{}))
@@ -157,11 +157,11 @@ func TestLookout_ShrinksWhatADeadProcessHasLeft(t *testing.T) {
 	l := visit(t, idle)
 	require.Greater(t, sizeOf(path), int64(historySize), "a backup reads it")
 	idle.pinned.Store(false)
-	require.NoError(t, l.look(idle))
+	require.NoError(t, l.poll(idle))
 	assert.Less(t, sizeOf(path), int64(historySize/10))
 }
 
-func TestLookout_ChangesNoBackup(t *testing.T) {
+func TestJanitor_ChangesNoBackup(t *testing.T) {
 	path := tempPath(t)
 	b := openTuned(t, path, Options{}, manual(&fakeDisk{}))
 	must(b.Create("t", 1))
@@ -174,11 +174,11 @@ func TestLookout_ChangesNoBackup(t *testing.T) {
 	assert.Zero(t, reader.lastChange.Load())
 }
 
-func TestView_HasNoLookout(t *testing.T) {
+func TestView_HasNoJanitor(t *testing.T) {
 	path := leaveHistory(t, time.Hour)
 	v := &viewer{path: path, options: (&Options{}).withDefaults()}
 	defer v.Close(t.Context())
-	assert.Zero(t, must(v.connect()).tuning.lookout)
+	assert.Zero(t, must(v.connect()).tuning.janitorInterval)
 }
 
 // FI-09

@@ -12,39 +12,39 @@ import (
 // expiryLevel is the level from which data expires.
 const expiryLevel codec.Level = 5
 
-// A lookout does what becomes due in a file that no connection changes: it drops expired histories and ids, and
+// A janitor does what becomes due in a file that no connection changes: it drops expired histories and ids, and
 // finishes the shrinking that a closed or dead connection has left. In a busy file, the changes do both.
-type lookout struct {
+type janitor struct {
 	end  int64 // of the file at the last look
 	skew int64 // the result of skewAt at that time
 	due  int64 // when the file needs a visit if its end stays, in milliseconds since 1970
 	size int64 // of the file after the last attempt to shrink it
 
-	looked int64 // when this connection last had the [duty]
+	renewed int64 // when this connection last had the [lease]
 }
 
-// standbyFactor is how much longer a connection sleeps while another connection is the lookout.
+// standbyFactor is how much longer a connection sleeps while another connection is the janitor.
 const standbyFactor = 4
 
-// lookInTurn looks unless another connection does, and sets the timer for the next time. It takes its locks itself.
-func (l *lookout) lookInTurn(c *client, next *time.Timer) error {
-	interval := c.tuning.lookout
-	if taken, _ := c.shared.lookout.take(&l.looked, time.Now(), interval); !taken {
+// pollWithLease looks unless another connection does, and sets the timer for the next time. It takes its locks itself.
+func (l *janitor) pollWithLease(c *client, next *time.Timer) error {
+	interval := c.tuning.janitorInterval
+	if taken, _ := c.shared.janitor.take(&l.renewed, time.Now(), interval); !taken {
 		next.Reset(standbyFactor * interval)
 		return nil
 	}
 	next.Reset(interval)
-	return l.look(c)
+	return l.poll(c)
 }
 
 // look mostly reads only a word of the shared page. It takes its locks itself.
-func (l *lookout) look(c *client) error {
+func (l *janitor) poll(c *client) error {
 	now := time.Now()
 	end := c.shared.end.Load()
 	skew := skewAt(now)
 	if end != l.end || max(skew-l.skew, l.skew-skew) >= minJump {
 		// Not yet, because an idle process should not replay the calls of a busy one.
-		*l = lookout{end: end, skew: skew, size: l.size, looked: l.looked}
+		*l = janitor{end: end, skew: skew, size: l.size, renewed: l.renewed}
 		return nil
 	}
 	if now.UnixMilli() < l.due {
@@ -54,7 +54,7 @@ func (l *lookout) look(c *client) error {
 	isTooLarge := false
 	err := c.attempt(func() error {
 		if c.closing.Err() != nil { // Close may have ended the session already
-			return nil //nolint:nilerr // closing is no failure of the lookout
+			return nil //nolint:nilerr // closing is no failure of the janitor
 		}
 		if c.recovering(c.catchUp) != nil || c.isUnchangedBackup() {
 			return nil //nolint:nilerr // the next call reports the fault, unless a checkpoint spares it the replay
@@ -82,7 +82,7 @@ func (l *lookout) look(c *client) error {
 }
 
 // shrink makes one attempt for each size of the file, unless that attempt must wait.
-func (l *lookout) shrink(c *client) (err error) {
+func (l *janitor) shrink(c *client) (err error) {
 	mustWait := c.mustShrinkLater()
 	if !mustWait {
 		err = c.shrink(c.closing, c.tuning.slack)

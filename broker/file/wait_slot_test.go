@@ -76,7 +76,7 @@ func (r *waitingRoom) join(topic, group, name string) *waitingWorker {
 	return w
 }
 
-// wait begins a wait of each worker, one after the other. So the first worker gets the first free seat.
+// wait begins a wait of each worker, one after the other. So the first worker gets the first free slot.
 func (r *waitingRoom) wait(workers ...*waitingWorker) {
 	for _, w := range workers {
 		r.beginWait(w)
@@ -142,16 +142,16 @@ func receive[T any](t *testing.T, from <-chan T, what string) (value T) {
 	return value
 }
 
-func sessionsInSeats(page *sharedPage) (sessions []uint32) {
-	for i := range page.seats {
-		if owner := page.seats[i].owner.Load(); owner != 0 {
+func sessionsInSlots(page *sharedPage) (sessions []uint32) {
+	for i := range page.slots {
+		if owner := page.slots[i].owner.Load(); owner != 0 {
 			sessions = append(sessions, owner&^woken)
 		}
 	}
 	return sessions
 }
 
-func TestSeat_ARecordWakesOneConnection(t *testing.T) {
+func TestWaitSlot_ARecordWakesOneConnection(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		members := []*waitingWorker{r.join("t", "g", "a"), r.join("t", "g", "b"), r.join("t", "g", "c")}
 		r.join("u", "g", "other-topic")
@@ -179,7 +179,7 @@ func TestSeat_ARecordWakesOneConnection(t *testing.T) {
 }
 
 // Otherwise a process with many threads would take all records.
-func TestSeat_TheConnectionWithTheFewestRecordsIsWoken(t *testing.T) {
+func TestWaitSlot_TheConnectionWithTheFewestRecordsIsWoken(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		a, b, c := r.join("t", "g", "a"), r.join("t", "g", "b"), r.join("t", "g", "c")
 		r.wait(a, b, c)
@@ -199,7 +199,7 @@ func TestSeat_TheConnectionWithTheFewestRecordsIsWoken(t *testing.T) {
 }
 
 // One call makes three records available, but wakes only one connection.
-func TestSeat_AWokenConnectionWakesTheNext(t *testing.T) {
+func TestWaitSlot_AWokenConnectionWakesTheNext(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		r.wait(r.join("t", "g", "a"), r.join("t", "g", "b"), r.join("t", "g", "c"), r.join("t", "g", "d"))
 		must(r.sender.PublishMany("t", make([]event.Message, 3)))
@@ -211,7 +211,7 @@ func TestSeat_AWokenConnectionWakesTheNext(t *testing.T) {
 }
 
 // Only one connection knows when the record is due.
-func TestSeat_AnAbandonedWaitPassesADelayedRecordOn(t *testing.T) {
+func TestWaitSlot_AnAbandonedWaitPassesADelayedRecordOn(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		first, second := r.join("t", "g", "first"), r.join("t", "g", "second")
 		r.wait(first, second)
@@ -224,24 +224,24 @@ func TestSeat_AnAbandonedWaitPassesADelayedRecordOn(t *testing.T) {
 	}, event.ByKey)
 }
 
-// Two members of a connection share a seat. The second begins to wait just before the thread of the first sleeps.
-func TestSeat_AnotherWaitDoesNotUndoTheEndOfAWait(t *testing.T) {
+// Two members of a connection share a slot. The second begins to wait just before the thread of the first sleeps.
+func TestWaitSlot_AnotherWaitDoesNotUndoTheEndOfAWait(t *testing.T) {
 	if !futex.Supported || newTuning().portable {
-		t.Skip("only a goroutine sleeps in a seat")
+		t.Skip("only a goroutine sleeps in a slot")
 	}
 	r := newWaitingRoom(t, event.ByKey, true)
 	w := r.join("t", "g", "first")
 	must(w.broker.JoinWith("t", "g", "second", event.Rules{Order: event.ByKey}))
 	second := must(must(w.broker.Topic("t")).Consumer("g", "second"))
 	isLate, goesOn := make(chan struct{}), make(chan struct{})
-	r.kernel.onSeatSleep = func() {
+	r.kernel.onSlotSleep = func() {
 		close(isLate)
 		<-goesOn
 	}
 	r.beginWait(w)
 	receive(t, isLate, "the thread is about to sleep")
 	w.cancel()
-	eventually(t, "its seat is woken", r.page.seats[0].isWoken)
+	eventually(t, "its slot is woken", r.page.slots[0].isWoken)
 	go func() { _, _ = second.Next(t.Context(), nil, 1) }()
 	eventually(t, "the second member waits", func() bool {
 		w.client.mu.Lock()
@@ -253,29 +253,29 @@ func TestSeat_AnotherWaitDoesNotUndoTheEndOfAWait(t *testing.T) {
 }
 
 // Only a check finds a dead process, whose partitions and records the others must take over.
-func TestGuard_IsReplacedWithinHalfASecond(t *testing.T) {
+func TestWatchdog_IsReplacedWithinHalfASecond(t *testing.T) {
 	r := newWaitingRoom(t, event.ByPartition, false)
 	w := r.join("t", "g", "m")
 	r.wait(w)
 	for _, age := range []time.Duration{0, checkInterval, 3 * checkInterval / 2, 3 * checkInterval} {
-		r.page.guard.last.Store(time.Now().Add(-age).UnixNano()) // the last check of a guard that has died
+		r.page.watchdog.last.Store(time.Now().Add(-age).UnixNano()) // the last check of a watchdog that has died
 		r.kernel.check(w.client)
 		r.awaitSleep(w)
 		assert.Less(t, age+slices.Min(r.kernel.limitsOf(w.client)), time.Second/2, "after %v", age)
 	}
 }
 
-// A seat that is woken already gets no further wake-up, so its connection must catch up after it has cleared the mark.
-func TestSeat_ARecordDuringAReplayIsNotMissed(t *testing.T) {
+// A slot that is woken already gets no further wake-up, so its connection must catch up after it has cleared the mark.
+func TestWaitSlot_ARecordDuringAReplayIsNotMissed(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		w := r.join("t", "g", "m")
 		r.wait(w)
 		r.stop(w)
 		must(r.sender.Send(t.Context(), "t", "later", event.SendOptions{Delay: time.Hour}))
-		r.page.reaped.Store(0) // so the worker looks for dead processes just after its replay
+		r.page.reaped.Store(0) // so the worker checks for dead processes just after its replay
 		r.kernel.locked(func() { r.kernel.onProbe = func() { must(r.sender.Publish("t", 0, "x")) } })
 		r.kernel.locked(func() { r.kernel.stopped = nil })
-		r.kernel.end(func(s *fakeSleeper) bool { return s.limit > time.Second }) // only the sleep in the seat
+		r.kernel.end(func(s *fakeSleeper) bool { return s.limit > time.Second }) // only the sleep in the slot
 		assert.Equal(t, "x", r.take(w).Payload)
 	}, event.ByPartition, event.ByKey)
 }
@@ -284,8 +284,8 @@ func TestSeat_ARecordDuringAReplayIsNotMissed(t *testing.T) {
 // before the sender has returned from the kernel.
 func TestWaitQueue_WakesOneConnectionThatWaits(t *testing.T) {
 	r := newWaitingRoom(t, event.ByKey, false)
-	for range r.page.seats {
-		r.page.takeSeat(firstSession)
+	for range r.page.slots {
+		r.page.takeSlot(firstSession)
 	}
 	gone, first := r.join("t", "g", "gone"), r.join("t", "g", "first")
 	r.wait(gone, first, r.join("t", "g", "second"))
@@ -306,16 +306,16 @@ func TestWaitQueue_WakesOneConnectionThatWaits(t *testing.T) {
 }
 
 // The first worker does not run after its wake-up.
-func TestSeat_AnotherConnectionTakesTheRecord(t *testing.T) {
+func TestWaitSlot_AnotherConnectionTakesTheRecord(t *testing.T) {
 	for name, rescue := range map[string]func(r *waitingRoom, first, second *waitingWorker){
 		"if the wait is abandoned": func(_ *waitingRoom, first, _ *waitingWorker) { first.cancel() },
 		"with its next check": func(r *waitingRoom, _, second *waitingWorker) {
-			time.Sleep(3 * wakeUpTime)
+			time.Sleep(3 * wakeUpLatency)
 			r.page.reaped.Store(time.Now().UnixNano()) // as in a busy file
 			r.kernel.check(second.client)
 		},
 		"with the next record": func(r *waitingRoom, _, _ *waitingWorker) {
-			time.Sleep(2 * wakeUpTime)
+			time.Sleep(2 * wakeUpLatency)
 			must(r.sender.Publish("t", 0, "y"))
 		},
 	} {
@@ -332,7 +332,7 @@ func TestSeat_AnotherConnectionTakesTheRecord(t *testing.T) {
 	}
 }
 
-func TestSeat_AStoppedConnectionIsPassedOver(t *testing.T) {
+func TestWaitSlot_AStoppedConnectionIsPassedOver(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		first, second := r.join("t", "g", "first"), r.join("t", "g", "second")
 		r.wait(first, second)
@@ -358,8 +358,8 @@ func (r *waitingRoom) stop(w *waitingWorker) (resume func()) {
 	return resume
 }
 
-// A check replays if it is time to look for dead processes. A slow round may reach that time, and is then repeated.
-func TestSeat_AnIdleWorkerDoesNotReplayOtherTopics(t *testing.T) {
+// A check replays if it is time to check for dead processes. A slow round may reach that time, and is then repeated.
+func TestWaitSlot_AnIdleWorkerDoesNotReplayOtherTopics(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		idle := r.join("u", "g", "idle")
 		r.wait(idle)
@@ -380,20 +380,20 @@ func TestSeat_AnIdleWorkerDoesNotReplayOtherTopics(t *testing.T) {
 	}, event.ByPartition, event.ByKey)
 }
 
-func TestSeat_IsFreedWhenItsConnectionEnds(t *testing.T) {
+func TestWaitSlot_IsFreedWhenItsConnectionEnds(t *testing.T) {
 	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
 		closes, fails := r.join("t", "g", "closes"), r.join("t", "g", "fails")
 		dies, stays := r.join("t", "g", "dies"), r.join("t", "g", "stays")
 		r.wait(r.workers...)
-		require.Len(t, sessionsInSeats(r.page), 4)
+		require.Len(t, sessionsInSlots(r.page), 4)
 		require.NoError(t, closes.broker.Close())
-		require.NotContains(t, sessionsInSeats(r.page), closes.client.session)
+		require.NotContains(t, sessionsInSlots(r.page), closes.client.session)
 
-		r.stop(fails) // so that neither its threads nor a search for dead processes free the seat
+		r.stop(fails) // so that neither its threads nor a search for dead processes free the slot
 		fails.client.mu.Lock()
 		_ = fails.client.end(broker.ErrStorage)
 		fails.client.mu.Unlock()
-		require.NotContains(t, sessionsInSeats(r.page), fails.client.session)
+		require.NotContains(t, sessionsInSlots(r.page), fails.client.session)
 		r.kernel.end(func(s *fakeSleeper) bool { return s.client == fails.client })
 
 		eventually(t, "the failed connection leaves", func() bool {
@@ -402,15 +402,15 @@ func TestSeat_IsFreedWhenItsConnectionEnds(t *testing.T) {
 		r.awaitSleep(dies)
 		r.stop(dies)
 		dies.client.releaseLocks()
-		eventually(t, "the seat of the dead process is free", func() bool {
+		eventually(t, "the slot of the dead process is free", func() bool {
 			must(r.sender.Topics())
-			return slices.Equal(sessionsInSeats(r.page), []uint32{stays.client.session})
+			return slices.Equal(sessionsInSlots(r.page), []uint32{stays.client.session})
 		})
 	}, event.ByKey)
 }
 
 // A wake-up needs the page that is gone. Without Close, only the check can notice that, so it keeps its limit.
-func TestSeat_AWaitEndsAfterTheLockFileWasTruncated(t *testing.T) {
+func TestWaitSlot_AWaitEndsAfterTheLockFileWasTruncated(t *testing.T) {
 	if !osfile.RenamesOpenFiles {
 		t.Skip("Windows refuses to truncate the lock file")
 	}
@@ -431,11 +431,11 @@ func TestSeat_AWaitEndsAfterTheLockFileWasTruncated(t *testing.T) {
 	}
 }
 
-// truncateDuringWaits returns a connection with a [patientSystem], and the future errors of a service and of a Next.
+// truncateDuringWaits returns a connection with a [noTimeoutSystem], and the future errors of a service and of a Next.
 func truncateDuringWaits(t *testing.T, onThread bool, shortest time.Duration) (_ *event.Broker, _, _ <-chan error) {
 	path := tempPath(t)
 	b, c := connect(t, path, Options{Logger: slog.New(slog.DiscardHandler)}, quiet(&fakeDisk{}))
-	c.system = patientSystem{c.system, shortest}
+	c.system = noTimeoutSystem{c.system, shortest}
 	must(b.Create("t", 1))
 	consumer := must(must(b.Topic("t")).Join("other", "m"))
 	s, _ := serveLogged(t, b, succeed)
@@ -447,7 +447,7 @@ func truncateDuringWaits(t *testing.T, onThread bool, shortest time.Duration) (_
 		waited <- err
 	}()
 	eventually(t, "both wait", func() bool {
-		return len(sessionsInSeats(c.shared)) == 2 && c.shared.queues[0].sleeper.Load() != 0
+		return len(sessionsInSlots(c.shared)) == 2 && c.shared.queues[0].sleeper.Load() != 0
 	})
 	require.NoError(t, os.Truncate(path+"-lock", 0))
 	return b, service, waited
