@@ -30,9 +30,9 @@ func Example() {
 		panic(err)
 	}
 
-	bill := func(_ context.Context, order *event.HeldRecord) error {
+	bill := func(_ context.Context, record *event.HeldRecord) error {
 		stop() // like Ctrl-C; Run lets the handler finish
-		fmt.Println("billed", order.Key(), order.Payload)
+		fmt.Println("billed", record.Key(), record.Payload)
 		return nil // an error is retried for an hour
 	}
 	billing, err := b.Serve("orders", "billing", bill, event.ServeOptions{Workers: 10})
@@ -58,8 +58,8 @@ func ExampleBroker_Send() {
 		Headers: []event.Header{{Name: "currency", Value: "EUR"}},
 	})
 
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		fmt.Println(order.Key(), order.ID(), order.Header("currency"), order.Payload)
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		fmt.Println(record.Key(), record.ID(), record.Header("currency"), record.Payload)
 		return nil
 	}
 	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
@@ -79,8 +79,8 @@ func ExampleBroker_Send_backPressure() {
 	_, err := b.Send(ctx, "orders", "pen", event.SendOptions{})
 	fmt.Println("full:", errors.Is(err, broker.ErrFull))
 
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		fmt.Println("billed", order.Payload)
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		fmt.Println("billed", record.Payload)
 		return nil
 	}
 	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
@@ -105,8 +105,8 @@ func ExampleBroker_Send_delay() {
 	b.Send(ctx, "orders", "pen", event.SendOptions{ID: "cart-2", Delay: time.Hour})
 	b.Cancel("orders", "cart-2")
 
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		fmt.Println("billed", order.Payload)
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		fmt.Println("billed", record.Payload)
 		return nil
 	}
 	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
@@ -159,11 +159,11 @@ func ExampleBroker_Serve() {
 
 	var hasCredit atomic.Bool
 	billed := make(chan string)
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		if order.Payload == "yacht" && !hasCredit.Load() {
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		if record.Payload == "yacht" && !hasCredit.Load() {
 			return errors.New("no credit")
 		}
-		billed <- order.Payload
+		billed <- record.Payload
 		return nil
 	}
 	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{Workers: 10, HandlerTimeout: time.Minute})
@@ -185,9 +185,9 @@ func Example_reject() {
 	b.Send(ctx, "orders", "unicorn", event.SendOptions{ID: "order-1"})
 
 	reserve := func(item string) error { return fmt.Errorf("%w: no such item: %s", event.ErrReject, item) }
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		if err := reserve(order.Payload); err != nil {
-			return fmt.Errorf("bill %s: %w", order.ID(), err)
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		if err := reserve(record.Payload); err != nil {
+			return fmt.Errorf("bill %s: %w", record.ID(), err)
 		}
 		return nil
 	}
@@ -210,15 +210,15 @@ func ExampleBroker_Consume() {
 
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	for order, err := range b.Consume(ctx, "orders", "billing", event.ConsumeOptions{}) {
+	for record, err := range b.Consume(ctx, "orders", "billing", event.ConsumeOptions{}) {
 		if err != nil {
 			panic(err)
 		}
-		if order.Attempt == 1 {
-			order.RetryBecause("the bank does not answer")
+		if record.Attempt == 1 {
+			record.RetryBecause("the bank does not answer")
 			continue
 		}
-		fmt.Println("billed", order.Payload, "in attempt", order.Attempt)
+		fmt.Println("billed", record.Payload, "in attempt", record.Attempt)
 		stop() // ends the loop after this record
 	}
 	// Output: billed book in attempt 2
@@ -255,8 +255,8 @@ func ExampleService_WaitIdle() {
 	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
 	b.Send(ctx, "orders", "book", event.SendOptions{})
 
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		if order.Attempt == 1 {
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		if record.Attempt == 1 {
 			return errors.New("the bank does not answer")
 		}
 		return nil
@@ -280,11 +280,11 @@ func ExampleBroker_Redeliver() {
 	b.Send(ctx, "orders", "yacht", event.SendOptions{})
 
 	var hasPrice atomic.Bool
-	bill := func(_ context.Context, order *event.HeldRecord) error {
+	bill := func(_ context.Context, record *event.HeldRecord) error {
 		if !hasPrice.Load() {
 			return fmt.Errorf("%w: no price", event.ErrReject)
 		}
-		fmt.Println("billed", order.Payload)
+		fmt.Println("billed", record.Payload)
 		return nil
 	}
 	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
@@ -310,8 +310,8 @@ func ExampleBroker_Pause() {
 	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
 	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		fmt.Println("billed", order.Payload)
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		fmt.Println("billed", record.Payload)
 		return nil
 	}
 	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})
@@ -337,8 +337,8 @@ func ExampleBroker_Retain() {
 	b.Retain("orders", event.Retention{Duration: 7 * 24 * time.Hour})
 	b.Send(ctx, "orders", "book", event.SendOptions{})
 
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		fmt.Println("billed", order.Payload)
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		fmt.Println("billed", record.Payload)
 		return nil
 	}
 	billing, _ := b.Serve("orders", "billing", bill, event.ServeOptions{})

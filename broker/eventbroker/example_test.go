@@ -30,8 +30,8 @@ func ExampleAt() {
 		panic(err)
 	}
 	defer worker.Close()
-	bill := func(_ context.Context, order *event.HeldRecord) error {
-		fmt.Println("billed", order.Key(), order.Payload)
+	bill := func(_ context.Context, record *event.HeldRecord) error {
+		fmt.Println("billed", record.Key(), record.Payload)
 		return nil
 	}
 	billing, _ := worker.Serve("orders", "billing", bill, event.ServeOptions{})

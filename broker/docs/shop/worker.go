@@ -28,19 +28,19 @@ func work(ctx context.Context, b *event.Broker) error {
 // bill returns the handler for orders. If the handler returns an error, the order is retried for an hour.
 func bill(b *event.Broker) event.Handler {
 	// Pass the context to real calls, because it ends at the HandlerTimeout. SIGTERM does not end it.
-	return func(_ context.Context, order *event.HeldRecord) error {
+	return func(_ context.Context, record *event.HeldRecord) error {
 		var ordered cart
-		if err := json.Unmarshal([]byte(order.Payload), &ordered); err != nil {
+		if err := json.Unmarshal([]byte(record.Payload), &ordered); err != nil {
 			return fmt.Errorf("%w: %w", event.ErrReject, err) // a dead letter at once, because no retry can help
 		}
 		price, err := priceOf(ordered.Item)
 		if err != nil {
 			return err
 		}
-		if err := charge(order.Key(), price, order.ID()); err != nil {
+		if err := charge(record.Key(), price, record.ID()); err != nil {
 			return err
 		}
-		_, err = b.CancelKeepingID("reminders", order.ID()) // a repeated checkout then sends no new reminder
+		_, err = b.CancelKeepingID("reminders", record.ID()) // a repeated checkout then sends no new reminder
 		return err
 	}
 }

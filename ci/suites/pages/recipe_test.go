@@ -98,7 +98,7 @@ func TestRecipes_PipelineSendsEachResultOnce(t *testing.T) {
 	many.run()
 	assert.Equal(t, "12", many.evaluate("pipeline.db", invoices), "each record has its own id")
 
-	withoutID := findRecipe(t, "invoices").with(", id=order.id", "")
+	withoutID := findRecipe(t, "invoices").with(", id=record.id", "")
 	withoutID.killAfter("sent =")
 	withoutID.run()
 	assert.Equal(t, "2", withoutID.evaluate("pipeline.db", invoices))
@@ -144,13 +144,13 @@ func TestRecipes_PeriodicJobOutlivesASlowClock(t *testing.T) {
 // signalledWorker returns the worker with two orders. Its handler sends SIGTERM, and then runs the code.
 func signalledWorker(t *testing.T, code string) recipe {
 	r := findRecipe(t, "handler_timeout")
-	r = r.with("lambda order: print(order.payload)", "bill")
+	r = r.with("lambda record: print(record.payload)", "bill")
 	r = r.with(`print("ready")`, `broker.send_many("orders", ["a book", "a pen"])`)
 	r.text = `import os, signal, time
-def bill(order):
+def bill(record):
     while signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:  # until run begins
         time.sleep(0.001)
-    if (order.offset, order.attempt) == (0, 1):  # a later signal would kill the process
+    if (record.offset, record.attempt) == (0, 1):  # a later signal would kill the process
         os.kill(os.getpid(), signal.SIGTERM)
     while billing.running:
         time.sleep(0.001)
@@ -160,7 +160,7 @@ def bill(order):
 
 func TestRecipes_WorkerFinishesItsRecord(t *testing.T) {
 	t.Parallel()
-	r := signalledWorker(t, "print(order.payload)")
+	r := signalledWorker(t, "print(record.payload)")
 	assert.Equal(t, "a book\n", r.run())
 	assert.Equal(t, "['a pen']", r.evaluate("orders.db", waitingOrders))
 }

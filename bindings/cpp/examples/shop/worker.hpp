@@ -34,14 +34,14 @@ inline void charge(const std::string &customer, int price, const std::string &re
 /// Returns the handler for orders. If the handler throws, the order is retried for an hour. It shares the broker,
 /// because after its handler_timeout it may outlive the service.
 inline auto bill(const std::shared_ptr<Broker> &b) {
-    return [b](const HeldRecord &order) {
-        const auto cart = nlohmann::json::parse(order.payload, nullptr, /*allow_exceptions=*/false);
+    return [b](const HeldRecord &record) {
+        const auto cart = nlohmann::json::parse(record.payload, nullptr, /*allow_exceptions=*/false);
         if (!cart.contains("item")) {
-            order.reject_because("the order has no item"); // a dead letter at once, because no retry can help
+            record.reject_because("the order has no item"); // a dead letter at once, because no retry can help
             return;
         }
-        charge(order.key(), price_of(cart["item"]), order.id());
-        b->cancel_keeping_id("reminders", order.id()); // a repeated checkout then sends no new reminder
+        charge(record.key(), price_of(cart["item"]), record.id());
+        b->cancel_keeping_id("reminders", record.id()); // a repeated checkout then sends no new reminder
     };
 }
 

@@ -19,7 +19,7 @@ bindings/java/README.md:
       stopped
   - starts: import io.github
     prints: billed a book to Ada
-  - starts: try (var orders
+  - starts: try (var records
     wrap: loop.java
     prints: |-
       3 books

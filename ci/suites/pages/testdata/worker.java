@@ -5,8 +5,8 @@ import java.util.List;
 public class Main {
     static final Thread MAIN = Thread.currentThread();
 
-    static void bill(HeldRecord order) {
-        System.out.println("billed " + order.payload());
+    static void bill(HeldRecord record) {
+        System.out.println("billed " + record.payload());
         MAIN.interrupt();
     }
 

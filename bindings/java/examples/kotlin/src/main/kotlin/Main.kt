@@ -6,7 +6,7 @@ fun main(args: Array<String>) {
         broker.create("orders", listOf("billing"))
         broker.create("invoices", listOf("printer"))
         broker.send("orders", "book")
-        val billing = broker.serve("orders", "billing") { order -> broker.send("invoices", order.payload()) }
+        val billing = broker.serve("orders", "billing") { record -> broker.send("invoices", record.payload()) }
         val printer = broker.serve("invoices", "printer") { invoice -> println("billed ${invoice.payload()}") }
         // Without this thread, the program would wait for more orders until Ctrl-C or SIGTERM.
         thread {

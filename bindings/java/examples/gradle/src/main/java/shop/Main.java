@@ -9,7 +9,7 @@ public class Main {
         try (var broker = EventBroker.at(args.length > 0 ? args[0] : "memory:")) {
             broker.create("orders", List.of("billing"));
             broker.send("orders", "book");
-            var billing = broker.serve("orders", "billing", order -> System.out.println("billed " + order.payload()));
+            var billing = broker.serve("orders", "billing", record -> System.out.println("billed " + record.payload()));
             // Without this line, the program would wait for more orders until Ctrl-C or SIGTERM.
             ForkJoinPool.commonPool().submit(() -> billing.drain());
             EventBroker.run(billing);

@@ -22,16 +22,16 @@ record Worker(EventBroker broker, Path folder) {
     }
 
     /** Bills an order. If it throws, the order is retried for an hour. */
-    void bill(HeldRecord order) throws IOException {
+    void bill(HeldRecord record) throws IOException {
         Shop.Cart cart;
         try {
-            cart = Shop.JSON.fromJson(order.payload(), Shop.Cart.class);
+            cart = Shop.JSON.fromJson(record.payload(), Shop.Cart.class);
         } catch (JsonSyntaxException e) {
-            order.rejectBecause(e.getMessage()); // a dead letter at once, because no retry can help
+            record.rejectBecause(e.getMessage()); // a dead letter at once, because no retry can help
             return;
         }
-        String id = order.attributes().id();
-        charge(order.attributes().key(), priceOf(cart.item()), id);
+        String id = record.attributes().id();
+        charge(record.attributes().key(), priceOf(cart.item()), id);
         broker.cancelKeepingId("reminders", id); // a repeated checkout then sends no new reminder
     }
 

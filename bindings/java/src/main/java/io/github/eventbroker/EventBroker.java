@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  * try (var broker = EventBroker.at("orders.db")) {
  *     broker.create("orders", List.of("billing"));
  *     broker.send("orders", "a book");
- *     EventBroker.run(broker.serve("orders", "billing", order -> bill(order.payload())));
+ *     EventBroker.run(broker.serve("orders", "billing", record -> bill(record.payload())));
  * }
  * }
  *

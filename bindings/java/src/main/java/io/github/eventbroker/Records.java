@@ -12,8 +12,8 @@ import java.util.function.Supplier;
  * The records of a topic for a new member of a group, from {@link EventBroker#consume}. You can loop over them once:
  *
  * {@snippet :
- * try (var orders = broker.consume("orders", "billing")) {
- *     orders.forEach(order -> bill(order.payload()));
+ * try (var records = broker.consume("orders", "billing")) {
+ *     records.forEach(record -> bill(record.payload()));
  * }
  * }
  *
@@ -83,8 +83,8 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
      * that can be taken at once: at most one of each partition, or of each key if that is the group's order.
      *
      * {@snippet :
-     * try (var orders = broker.consume("orders", "billing")) {
-     *     orders.batches(50).forEach(batch -> store(batch));
+     * try (var records = broker.consume("orders", "billing")) {
+     *     records.batches(50).forEach(batch -> store(batch));
      * }
      * }
      *
