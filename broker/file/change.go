@@ -139,7 +139,8 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	return remote.Result{}, effect, quarantine, err
 }
 
-// addWakeUpTimes follows the commit. The wake-ups come after the unlock, because a woken process needs the lock.
+// addWakeUpTimes records the times of a committed call in the shared page, and keeps them for sendWakeUps. The wake-ups
+// come after the unlock, because a woken process needs the lock.
 func (c *client) addWakeUpTimes(times []remote.WakeUpTime, now time.Time) {
 	c.shared.recordWakeUpTimes(times, now.UnixMilli())
 	c.wakeUpTimes = append(c.wakeUpTimes, times...)

@@ -9,24 +9,41 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
+// In a busy file, each change drops the expired histories and ids, and the writers shrink the file. A quiet file would
+// keep that space for ever. So one open connection, the janitor, holds a [lease] and does both jobs.
+//
+// For example, a topic keeps its history for an hour, and the last call comes at noon. The janitor's next poll finds a
+// new end of the journal, and only remembers it. The poll after that finds the same end, so it catches up, and learns
+// that the history expires at one o'clock. Until then, polls read only the shared page.
+//
+// Invariants:
+//   - The janitor replays only if the file has not changed between two polls, so it costs little in a busy file.
+//   - Dropping expired data never raises the level of the file, and an unchanged backup stays unchanged.
+
 // expiryLevel is the level from which data expires.
 const expiryLevel codec.Level = 5
 
-// A janitor does what becomes due in a file that no connection changes: it drops expired histories and ids, and
-// finishes the shrinking that a closed or dead connection has left. In a busy file, the changes do both.
+// A janitor holds what a connection remembers between its polls. Only the goroutine of [client.maintain] uses it.
 type janitor struct {
-	end  int64 // of the file at the last look
-	skew int64 // the result of skewAt at that time
-	due  int64 // when the file needs a visit if its end stays, in milliseconds since 1970
-	size int64 // of the file after the last attempt to shrink it
+	// end is the position after the last frame, as the last poll has seen it.
+	end int64
+	// skew is the result of skewAt when end was stored. A jump from it shows that the system's clock was set.
+	skew int64
+	// due is when the janitor must read the file if end stays the same, in milliseconds since 1970. 0 means at the next
+	// poll.
+	due int64
+	// size is the size of the file after the last attempt to shrink it.
+	size int64
 
-	renewed int64 // when this connection last had the [lease]
+	// renewed is when this connection last took or renewed the janitor's [lease].
+	renewed int64
 }
 
 // standbyFactor is how much longer a connection sleeps while another connection is the janitor.
 const standbyFactor = 4
 
-// pollWithLease looks unless another connection does, and sets the timer for the next time. It takes its locks itself.
+// pollWithLease polls unless another connection holds the lease, and sets the timer for the next round. It takes its
+// locks itself.
 func (l *janitor) pollWithLease(c *client, next *time.Timer) error {
 	interval := c.tuning.janitorInterval
 	if taken, _ := c.shared.janitor.take(&l.renewed, time.Now(), interval); !taken {
@@ -37,13 +54,14 @@ func (l *janitor) pollWithLease(c *client, next *time.Timer) error {
 	return l.poll(c)
 }
 
-// look mostly reads only a word of the shared page. It takes its locks itself.
+// poll drops expired data and shrinks the file, if the file is quiet and that work is due. It takes its locks itself.
 func (l *janitor) poll(c *client) error {
 	now := time.Now()
 	end := c.shared.end.Load()
 	skew := skewAt(now)
 	if end != l.end || max(skew-l.skew, l.skew-skew) >= minJump {
-		// Not yet, because an idle process should not replay the calls of a busy one.
+		// The file or the clock has changed, so due is unknown. Computing it needs a replay, which can wait until the
+		// file is quiet.
 		*l = janitor{end: end, skew: skew, size: l.size, renewed: l.renewed}
 		return nil
 	}
@@ -57,9 +75,10 @@ func (l *janitor) poll(c *client) error {
 			return nil //nolint:nilerr // closing is no failure of the janitor
 		}
 		if c.recovering(c.catchUp) != nil || c.isUnchangedBackup() {
-			return nil //nolint:nilerr // the next call reports the fault, unless a checkpoint spares it the replay
+			return nil //nolint:nilerr // the next call reports the fault, unless a checkpoint lets it skip the replay
 		}
-		// Otherwise the checkpoints of two connections that cannot shrink the file would keep waking each other.
+		// Each size gets one attempt. Otherwise two connections that cannot shrink the file would answer each other's
+		// checkpoints with further attempts.
 		isTooLarge = c.shared.size.Load() != l.size && c.isTooLarge(c.tuning.slack)
 		l.due = c.local.expiryDue()
 		if l.due > now.UnixMilli() && !c.isClockSet(now) {
@@ -73,6 +92,7 @@ func (l *janitor) poll(c *client) error {
 	if err == nil && isTooLarge {
 		err = l.shrink(c)
 	}
+	// Damage stays, so the janitor waits for a change of the file. After any other error, the next poll tries again.
 	if errors.Is(err, broker.ErrDamaged) {
 		l.due = remote.Never
 	} else if err != nil {
@@ -81,7 +101,8 @@ func (l *janitor) poll(c *client) error {
 	return err
 }
 
-// shrink makes one attempt for each size of the file, unless that attempt must wait.
+// shrink tries to shrink the file, and remembers the resulting size. If a backup or a move of blocks is in the way, the
+// next poll tries again.
 func (l *janitor) shrink(c *client) (err error) {
 	mustWait := c.mustShrinkLater()
 	if !mustWait {
@@ -136,7 +157,7 @@ func (l *localState) expiryEntry(now time.Time) *entry {
 	return &entry{callFrame, remote.Entry{Time: now, Level: l.level, Call: call}}
 }
 
-// dropExpired is for a local state without sessions, from which a backup or a copy is written.
+// dropExpired drops the expired data of a local state without sessions, from which a backup or a copy is written.
 func (l *localState) dropExpired() {
 	if e := l.expiryEntry(time.Now()); e != nil {
 		l.apply(e)

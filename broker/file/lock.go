@@ -9,7 +9,20 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// lockWait is how long an attempt waits for the write lock while its holder changes nothing.
+// The processes of a file must make their changes one at a time, and any of them can be killed or stopped in the middle
+// of a change. So the write lock is a word of the shared page that names its holder. The system releases a session's
+// file lock when its process dies, and that tells a dead holder from a slow one.
+//
+// For example, A is killed after it has written half a frame. B waits a few milliseconds, finds A's session lock free,
+// and takes the write lock over. A had not stored the new end in the shared page, so its call has never happened. If A
+// is only stopped, B gets a [busyError], and retries until its timeout.
+//
+// Invariants:
+//   - A live connection never loses the lock to another connection.
+//   - An unlock wakes one waiter, and only if the word has the bit contended. So a waiter sets that bit before it
+//     sleeps, and again when it takes the lock, because other waiters may still sleep.
+
+// lockWait is about how long one attempt waits for the write lock.
 const lockWait = 20 * time.Millisecond
 
 // lockRounds is how often lockNearEnd takes the lock at most.
@@ -125,6 +138,8 @@ func (c *client) lockWriter() (wasDead bool, err error) {
 	for slept := false; ; {
 		holder := shared.writer.Load()
 		now := stuckHolder{holder | contended, shared.end.Load()}
+		// A probe costs a system call, so it comes only after a long wait. If an earlier attempt has timed out on the
+		// same holder and the same end, this attempt does not wait again.
 		isLong := now == c.stuck || slept && time.Since(began) > lockWait/4
 		switch session := uint32(holder) &^ contended; {
 		case holder == 0 || session == c.session || isLong && c.system.probe(int64(session)) == free:
@@ -137,14 +152,17 @@ func (c *client) lockWriter() (wasDead bool, err error) {
 		case shared.writer.CompareAndSwap(holder, now.holder):
 			c.system.wait(shared.writerWord(), uint32(now.holder), lockWait/3)
 			slept = true
-			if c.isBehind() { // otherwise each process of a queue would replay with the lock, and the queue would grow
+			// Catching up between the sleeps keeps the replay under the lock short. Otherwise each waiter would hold
+			// the lock longer, and the queue of waiters would grow.
+			if c.isBehind() {
 				_ = c.recovering(c.catchUp)
 			}
 		}
 	}
 }
 
-// unlockWriter also wakes the calls that wait in other connections.
+// unlockWriter releases the write lock, and wakes the calls that wait in other connections. before is the end of the
+// journal when the lock was taken.
 func (c *client) unlockWriter(before int64) {
 	wrote := c.shared.end.Load() != before
 	if old := c.shared.writer.Swap(0); old&contended != 0 {

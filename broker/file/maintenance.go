@@ -63,6 +63,8 @@ func (c *client) advanceInTurn() (left time.Duration, err error) {
 	if c.shared.headerEnd() >= c.lastChange.Load() {
 		return 0, nil
 	}
+	// A lease would not do here, because its holder syncs only after its own changes. So any connection may take the
+	// next turn as soon as the delay is over.
 	last := c.shared.advanced.Load()
 	now := time.Now().UnixNano()
 	if since := time.Duration(now - last); since >= 0 && since < c.tuning.delay {

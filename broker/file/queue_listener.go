@@ -7,8 +7,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// listenInQueue follows the file while watches need it. After many spurious wake-ups it pauses, so that the traffic of
-// other connections costs this process little. It takes mu.
+// listenInQueue is the goroutine of a [listener] in a [waitQueue]. In each round it registers, catches up if necessary,
+// and sleeps until a wake-up or its next check; see watchdog.go. It takes mu.
 func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 	var wakeCount uint32
 	var limit time.Duration
@@ -16,11 +16,13 @@ func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 	for slept := false; ; slept = true {
 		_ = c.attempt(func() error {
 			isWoken := slept && queue.wakeCount.Load() != wakeCount
+			// The watches of this listener have ended, but it may have got the only wake-up for a record, so it passes
+			// that on. It registers first, because the writer may not have restored the name that wakeOne needs yet.
 			if isWoken && !l.isNeeded && l.wakeUp.IsForRecords() {
-				queue.register(name)                 // others may sleep here, although the waker has not noted that yet
-				c.shared.wakeOne(l.wakeUp, c.system) // the wake-up was meant for a connection that waits
+				queue.register(name)
+				c.shared.wakeOne(l.wakeUp, c.system)
 			}
-			wakeCount = queue.register(name)
+			wakeCount = queue.register(name) // before the update, so that no change falls between the two
 			now := time.Now()
 			var isWatchdog bool
 			limit, isWatchdog = c.nextCheck(now)
@@ -37,6 +39,7 @@ func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 		if !again {
 			return
 		}
+		// In a busy file, each change may wake this listener in vain. After a pause, one replay covers many changes.
 		if spurious > 8 {
 			time.Sleep(time.Millisecond)
 		}
@@ -46,7 +49,8 @@ func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 	}
 }
 
-// keepListening reports whether listenInQueue must go on, and counts spurious wake-ups. It takes mu.
+// keepListening reports whether listenInQueue must go on, and otherwise removes the listener. It also counts spurious
+// wake-ups; isQuick says that the last sleep has ended at once. It takes mu.
 func (c *client) keepListening(l *listener, isQuick bool) (again bool, spurious int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -54,6 +58,7 @@ func (c *client) keepListening(l *listener, isQuick bool) (again bool, spurious 
 	if !isQuick {
 		l.spurious = 0
 	}
+	// The listener for control changes also works for the wait slots, so it stays even without a watch of its own.
 	hasSlot := func(other *listener) bool { return other.slot != nil }
 	again = l.isNeeded || l.wakeUp == remote.ControlChange && slices.ContainsFunc(c.watchers.listeners, hasSlot)
 	if again = again && c.closing.Err() == nil && c.failure == nil; !again {

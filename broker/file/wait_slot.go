@@ -10,25 +10,50 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Every process that runs must replay the calls of all others. So a record wakes only one process, and always the same
-// few processes if they keep up. The others sleep, and skip the calls with the next checkpoint.
+// A process must replay the calls of all other processes before it can take a record. If each record woke all idle
+// workers, they would all replay it, although only one gets it. So each listener for records sleeps in a wait slot of
+// its own, and the writer chooses which slot to wake. While the same few processes keep up, the others sleep on, and
+// later skip to the newest checkpoint.
+//
+// For example, A and B wait for the same group, and hold no records. A sender sets due in both slots, and wakes A,
+// whose slot comes first. A second send follows before A runs. It wakes no slot, because A's nextPoll shows that A is
+// about to poll. A takes the first record, and that call wakes B for the second.
+//
+// Invariants:
+//   - Any connection may set the bit woken, but only the owner clears it: it arms the slot, and then catches up. So a
+//     slot that has the bit needs no further wake-up.
+//   - A writer records its wake-up time in all slots that wait for it, not only in the slot that it wakes. So if the
+//     woken process hangs, the others see that a record is overdue; see [client.checkSlots].
+//   - A slot decides only when its owner polls. The state machine decides who gets a record, so a stale value can cause
+//     a needless or late wake-up, but no wrong delivery.
 
-// waitSlotLevel is the level from which all connections know the slots. In an older file, each change wakes all sleepers.
+// waitSlotLevel is the level from which all connections know the wait slots. In an older file, each change wakes all
+// sleepers.
 const waitSlotLevel codec.Level = 6
 
-// wakeUpLatency is how long a process may take from its wake-up to its call. After that, the others do not count on it.
+// wakeUpLatency is how long a process may take from its wake-up to its call. After that, writers no longer count on it,
+// and wake another process.
 const wakeUpLatency = 10 * time.Millisecond
 
-// A slot is a place in the shared page at which one thread sleeps until it can take a record. Times are in milliseconds
-// since 1970, or [remote.Never].
+// A waitSlot is a place in the shared page at which one [listener] sleeps until it can take a record. Times are in
+// milliseconds since 1970, or [remote.Never]. Processes of several versions share this layout.
 type waitSlot struct {
-	owner    atomic.Uint32 // 0 if the slot is free, otherwise a session, and perhaps woken; the thread waits for a change
-	load     atomic.Uint32 // how many records the session holds
-	wakeUp   atomic.Uint64 // for which the session waits, or 0 while it does not
-	nextPoll atomic.Int64  // when the session reads the file without another wake-up
-	due      atomic.Int64  // from when there is a record, according to the wake-up times since the session last looked
+	// owner is the session that has the slot, perhaps with the bit woken, or 0 if the slot is free. The listener sleeps
+	// on this word while it equals the session, so a wake-up just before the sleep is not lost.
+	owner atomic.Uint32
+	// load is the number of records that the owner's members hold.
+	load atomic.Uint32
+	// wakeUp is the [remote.WakeUp] for which the owner waits. While it is 0, writers ignore the slot.
+	wakeUp atomic.Uint64
+	// nextPoll is when the owner will poll the file without a further wake-up. The owner stores the time of its timer
+	// here, and a writer that wakes the slot stores the current time.
+	nextPoll atomic.Int64
+	// due is from when a record is available, according to the wake-up times since the slot was armed. The owner can
+	// read it without a replay.
+	due atomic.Int64
 }
 
+// woken is the bit of a slot's owner that ends its sleep. No session has this bit.
 const woken = 1 << 31
 
 // takenSlots returns the slots that may be in use. No connection has ever taken a later slot.
@@ -48,7 +73,7 @@ func (p *sharedPage) slotsFor(which remote.WakeUp) iter.Seq[*waitSlot] {
 	}
 }
 
-// takeSlot returns the first free slot, or nil.
+// takeSlot gives the first free slot to the session. It returns nil if all slots are taken.
 func (p *sharedPage) takeSlot(session uint32) *waitSlot {
 	for i := range p.slots {
 		if s := &p.slots[i]; s.owner.Load() == 0 && s.owner.CompareAndSwap(0, session) {
@@ -71,10 +96,11 @@ func (p *sharedPage) freeSlots(session uint32) {
 
 func (s *waitSlot) free() {
 	s.wakeUp.Store(0)
-	s.owner.Store(0)
+	s.owner.Store(0) // last, because another session may take the slot at once
 }
 
-// arm makes each later wake-up time reach the slot. The owner must then catch up, because it has missed the earlier wake-up times.
+// arm resets the slot, and lets later changes wake it. The owner must then catch up, because arm erases what earlier
+// changes have left in the slot.
 func (s *waitSlot) arm(which remote.WakeUp) {
 	s.owner.And(^uint32(woken))
 	s.nextPoll.Store(remote.Never)
@@ -88,20 +114,23 @@ func (s *waitSlot) waitsFor(which remote.WakeUp) bool { return s.wakeUp.Load() =
 
 func (s *waitSlot) isWoken() bool { return s.owner.Load()&woken != 0 }
 
-// wake reports whether it has ended a sleep, as far as the system tells. Linux does not count a stopped or dead thread.
+// wake sets the bit woken, and reports whether that has ended a sleep, as far as the system tells. Linux does not count
+// a stopped or dead thread.
 func (s *waitSlot) wake(system system, now int64) bool {
-	s.nextPoll.Store(now) // first, so that the next arm undoes it
+	// This store comes before the wake-up. Afterwards the owner may have armed the slot again, and the store would
+	// promise a poll that is already over.
+	s.nextPoll.Store(now)
 	owner := s.owner.Load()
 	isMarked := owner != 0 && owner&woken == 0 && s.owner.CompareAndSwap(owner, owner|woken)
 	if isMarked && system.wake(&s.owner, owner, math.MaxInt32) != 0 {
 		return true
 	}
-	s.nextPoll.Store(remote.Never)
+	s.nextPoll.Store(remote.Never) // the owner may be stopped or dead, so writers must not count on it
 	return false
 }
 
-// recordWakeUpTimes writes the wake-up times into the shared page, where a connection finds them even if its wake-up gets lost. It
-// needs the write lock, so the latest wake-up time is written last.
+// recordWakeUpTimes writes the times into the shared page, where a connection finds them even if its wake-up gets lost.
+// It needs the write lock, because otherwise an older time could overwrite a newer one.
 func (p *sharedPage) recordWakeUpTimes(times []remote.WakeUpTime, now int64) {
 	for _, t := range times {
 		if t.WakeUp == remote.ControlChange {
@@ -117,7 +146,8 @@ func (p *sharedPage) recordWakeUpTimes(times []remote.WakeUpTime, now int64) {
 	}
 }
 
-// hasSlotInTime reports whether a slot will find the record of the wake-up time without a further wake-up.
+// hasSlotInTime reports whether the owner of a slot will poll by the wake-up time anyway, because it has a timer or has
+// just been woken. A poll that is late by wakeUpLatency no longer counts.
 func (p *sharedPage) hasSlotInTime(t remote.WakeUpTime, now int64) bool {
 	for s := range p.slotsFor(t.WakeUp) {
 		if nextPoll := s.nextPoll.Load(); now-wakeUpLatency.Milliseconds() < nextPoll && nextPoll <= max(t.Due, now) {
@@ -127,10 +157,12 @@ func (p *sharedPage) hasSlotInTime(t remote.WakeUpTime, now int64) bool {
 	return false
 }
 
-// wakeBestSlot reports whether it has woken a slot. It prefers the process that holds the fewest records, because the
-// threads of one process may share a single core, as in Python.
+// wakeBestSlot wakes one slot, and reports whether it could. It prefers the process that holds the fewest records,
+// because the threads of one process may share a single core, as in Python. Among equals it takes the first slot, so
+// that the same process is woken each time, and has little to replay.
 func (p *sharedPage) wakeBestSlot(which remote.WakeUp, system system, now int64) bool {
-	for range p.takenSlots() { // each round marks a slot as woken
+	// A slot whose thread does not wake still gets the bit woken, so the next round tries another slot.
+	for range p.takenSlots() {
 		var best *waitSlot
 		for s := range p.slotsFor(which) {
 			if !s.isWoken() && (best == nil || s.load.Load() < best.load.Load()) {
