@@ -85,7 +85,7 @@ func (s *Service) cancelIfBlocked(ctx context.Context, cancel context.CancelFunc
 
 // awaitIdle waits until the group is idle. It logs each kind of blocker once.
 func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
-	unlogged := Blockers{Delayed: true, Paused: true, Backoff: s.options.RetryFor != 0}
+	unlogged := Holdups{Delayed: true, Paused: true, Backoff: s.options.RetryFor != 0}
 	for ctx.Err() == nil {
 		unsettled := backlog.count(Partition.unsettled)
 		if unlogged.Delayed && backlog.Delayed > 0 {
@@ -110,7 +110,7 @@ func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
 	return s.member.WaitIdle(ctx)
 }
 
-func (s *Service) waitIdleUnless(ctx context.Context, unless Blockers) (hasBlocker bool, err error) {
+func (s *Service) waitIdleUnless(ctx context.Context, unless Holdups) (hasBlocker bool, err error) {
 	if m, isPausable := s.member.(PausableMember); isPausable {
 		return m.WaitIdleUnless(ctx, unless)
 	}

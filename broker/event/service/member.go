@@ -52,7 +52,7 @@ type Member interface {
 type PausableMember interface {
 	Member
 	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these blockers.
-	WaitIdleUnless(ctx context.Context, unless Blockers) (hasBlocker bool, err error)
+	WaitIdleUnless(ctx context.Context, unless Holdups) (hasBlocker bool, err error)
 }
 
 // A PrefetchingMember is a [Member] of a file or a cluster, whose service may take records ahead.
@@ -127,8 +127,8 @@ type Backlog struct {
 	BacksOff   bool // a record is in a back-off
 }
 
-// Blockers are the conditions that can keep a group from becoming idle for a long time, even with healthy workers.
-type Blockers struct {
+// Holdups is a set of blockers: conditions that can keep a group busy for a long time, even with healthy workers.
+type Holdups struct {
 	Delayed bool // the topic has a delayed record
 	Paused  bool // the group is paused
 	Backoff bool // a record is in a back-off
