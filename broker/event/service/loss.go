@@ -7,7 +7,20 @@ import (
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
-// A StoppingMember is a [Member] of a file or a cluster, which tells a stop from a crash (CL-12).
+// If a process ends while its handlers run, the group counts a failed attempt for their records, because one of them
+// may have crashed it. But a deployment also ends processes, and should not turn slow, healthy records into dead
+// letters. So a service tells its group when it is told to stop (CL-12).
+//
+// For example, a process gets SIGTERM, and SIGKILL 30 seconds later, while a handler needs a minute. The service
+// announces its stop at the first signal. After the kill, another process gets the record with the same attempt number,
+// and logs why the record comes again.
+//
+// Invariants:
+//
+//   - A service announces its stop at most once, and only in a file or on a cluster.
+//   - A service that has failed announces nothing, because the cause of its failure may yet crash the process.
+
+// A StoppingMember is a [Member] of a file or a cluster, which can distinguish a stop from a crash (CL-12).
 type StoppingMember interface {
 	Member
 	// SetStopping makes the loss of the process cost the member's records no attempt. In an outage, the connection
@@ -15,8 +28,7 @@ type StoppingMember interface {
 	SetStopping(ctx context.Context) error
 }
 
-// announceStop tells the group that a kill may follow, if handlers run. A service that has failed was not told to
-// stop, and the cause of its failure may yet crash the process. The caller holds the lock.
+// announceStop tells the group that a kill may follow, if handlers run. The caller holds the lock.
 func (s *Service) announceStop() {
 	member, ok := s.member.(StoppingMember)
 	if !ok || s.group.Home == "" || s.wasToldToStop || s.closed || s.reason != nil {
@@ -33,8 +45,8 @@ func (s *Service) announceStop() {
 	}()
 }
 
-// describeLoss returns the entry for a record whose last delivery has ended with its process, or nil. The worker logs
-// it before it calls the handler, which may crash this process, too.
+// describeLoss returns the log entry for a record whose last delivery has ended with its process, or nil. The worker
+// logs it before it calls the handler, which may crash this process, too.
 func (s *Service) describeLoss(r *Record) *notice.Entry {
 	if r.LastLoss == "" || !s.admit(lossLine) {
 		return nil

@@ -7,15 +7,30 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// This file says when a member can take a suspect, and when a suspect keeps it from other records (CL-10). suspicion.go
-// has the states.
+// A crash shows which record has caused it only if the suspects run apart (see suspicion.go). But a process that runs
+// one record at a time holds up healthy records. So the isolation has two steps (CL-10). Both apply to a connection
+// with all its groups and topics, because a crash ends all its handlers:
 //
-// A connection runs one suspect at a time, beside other records. A prime suspect runs alone. So a busy connection first
-// books it: the connection then takes no record in any group, until its handlers have finished or are taken to hang.
+//   - A connection runs one suspect at a time, beside ordinary records.
+//   - A prime suspect runs alone. A busy connection might never become idle, so a member first books the record. During
+//     a booking, the connection takes only prime suspects, and its running handlers can finish.
+//
+// For example, a connection runs the records A and B when the prime suspect P becomes due. The next member that asks
+// books P, and gets no record. When A and B are settled, it takes P. When P is settled, the connection goes on.
+//
+// Invariants:
+//
+//   - Each restriction has a deadline, because a handler may hang. A booking waits for a delivery until that has lasted
+//     for its member's HandOver. A running suspect restricts its connection for trialHandOvers times as long.
+//   - Only members that take part in hand-overs are restricted, because only their losses count.
+//   - A restriction gives way to a send that waits for room, if the two could otherwise wait for each other. See
+//     takeTimes and lendRoom.
+//   - Between calls, suspectGroups has every group with a suspect, and bookers has every member with a booking. So a
+//     broker without suspects skips all of this.
 
 const (
-	// trialHandOvers is after how many hand-overs a suspect in flight is taken to hang. With only one, a healthy job of
-	// ten minutes would be lost beside the next suspect.
+	// trialHandOvers times the rule HandOver is how long a suspect may run before it counts as hung. With a factor of
+	// 1, a healthy job of ten minutes would be lost beside the next suspect.
 	trialHandOvers = 3
 	// bookingMargin is for how many milliseconds a booking outlasts the deadlines of the deliveries that it waits for.
 	// Otherwise another member of the connection could take a record first.
@@ -26,8 +41,8 @@ const (
 type claimedDelivery struct {
 	holder    *member
 	session   remote.Session
-	taken     int64 // number of the call
-	since     int64 // without outages (CL-06)
+	taken     int64 // number of the call that took the record
+	since     int64 // when the delivery began, plus the outages since then (CL-06)
 	suspicion suspicion
 }
 
@@ -70,10 +85,11 @@ func (r *Replicated) runningSuspects(yield func(claimedDelivery) bool) {
 	}
 }
 
-// takeTimes has the times from which the suspects of a member's connection let the member take each kind of record.
+// takeTimes has the earliest times at which the isolation lets a member take each kind of record, in milliseconds since
+// 1970. They are times and not flags, so that a waiting member knows when to wake up.
 type takeTimes struct {
-	others, suspect int64
-	heldBy          *group // a group whose suspect causes others; only for operators, because ties have no order
+	others, suspect int64  // for ordinary records, and for suspects; 0 if nothing restricts them
+	heldBy          *group // a group whose suspect has set others; only for display, because a tie is random
 
 	// When the member can take, and can book, its first prime suspect; [base.Never] if no prime suspect waits.
 	prime, booking int64
@@ -82,7 +98,7 @@ type takeTimes struct {
 // mayHaveSuspects is false if no group has a suspect. r may be nil.
 func (r *Replicated) mayHaveSuspects() bool { return r != nil && len(r.suspectGroups) > 0 }
 
-// takeTimes is for a member of the topic. It changes nothing.
+// takeTimes returns when a member of the topic can take each kind of record. It changes nothing, so watches can use it.
 func (t *topicState) takeTimes(m *member) takeTimes {
 	r := t.replicated
 	at := takeTimes{prime: base.Never, booking: base.Never}
@@ -96,19 +112,20 @@ func (t *topicState) takeTimes(m *member) takeTimes {
 			at.heldBy = by
 		}
 	}
-	// A handler that waits for room in this topic may need this member. So neither a suspect of another topic nor a
-	// booking holds it up then. Beside a prime suspect, that is a risk, so lendRoom avoids most such waits.
+	// A handler may wait for room in this topic, which this member makes by settling records. To avoid a deadlock,
+	// neither a suspect of another topic nor a booking restricts the member then. Its records may thus run beside a
+	// prime suspect, which would be blamed for their crash. So lendRoom avoids most such waits.
 	var primeEnd int64 // of the prime suspect that the connection runs
 	for d := range r.runningSuspects {
 		switch g := d.holder.group; {
-		case d.session != session:
+		case d.session != session: // a suspect restricts only its own connection
 		case !r.progressRules && g == m.group:
 			holdOthers(d.deadline(1), g)
 		case !r.progressRules:
 			at.suspect = max(at.suspect, d.deadline(1))
 		case d.suspicion == primeSuspect:
 			primeEnd = max(primeEnd, d.deadline(trialHandOvers))
-			if !r.waitsForRoom(session, t, d.taken) { // an earlier send is not that of its handler
+			if !r.waitsForRoom(session, t, d.taken) { // an earlier send cannot come from its handler
 				holdOthers(d.deadline(trialHandOvers), g)
 			}
 		case r.suspectGroups[g] == t || !r.waitsForRoom(session, t, 0):
@@ -125,12 +142,14 @@ func (t *topicState) takeTimes(m *member) takeTimes {
 	}
 	for booker := range r.bookers {
 		if m.sharesRecordsWith(booker) {
+			// One booking is enough. A second would stop another connection for the same record.
 			at.booking = max(at.booking, booker.BookedUntil)
 		}
 		if booker.session() == session && !r.waitsForRoom(session, t, 0) {
 			holdOthers(booker.BookedUntil, booker.group)
 		}
 	}
+	// Even if a waiting send lets ordinary records run beside a prime suspect, no suspect may.
 	at.suspect = max(at.suspect, at.others, primeEnd)
 	return at
 }
@@ -158,11 +177,14 @@ func (m *member) primeDue() int64 {
 	return due
 }
 
+// sharesRecordsWith reports whether both members can take the same records. In a group ordered by partition, a record
+// is only for the owner of its partition.
 func (m *member) sharesRecordsWith(other *member) bool {
 	return other == m || other.group == m.group && m.group.keys != nil
 }
 
-// idleAt returns the time from which a prime suspect waits for no delivery of the session.
+// idleAt returns when the last delivery of the session has lasted for its HandOver, or 0 if the session has none. From
+// then on, the session counts as idle for a prime suspect.
 func (r *Replicated) idleAt(session remote.Session) (at int64) {
 	for g := range r.allGroups {
 		for _, i := range g.takenBy(session) {
@@ -175,7 +197,7 @@ func (r *Replicated) idleAt(session remote.Session) (at int64) {
 	return at
 }
 
-// waitsForRoom reports whether a send of the session waits in this topic, and has come after this call.
+// waitsForRoom reports whether a send of the session waits in this topic, and its call has a higher number than after.
 func (r *Replicated) waitsForRoom(session remote.Session, t *topicState, after int64) bool {
 	for _, s := range r.senders {
 		if s.session == session && s.state == t && s.call > after && s.isWaiting() {
@@ -203,7 +225,7 @@ func (r *Replicated) lendRoom(t *topicState) bool {
 
 func (b *budget) endLoan() { b.lent = 0 }
 
-// book precedes a take. It books a prime suspect that the member cannot take yet.
+// book books a prime suspect that is due, but that the member cannot take yet. Call it before the member takes records.
 func (t *topicState) book(m *member, now int64) {
 	if at := t.takeTimes(m); at.booking <= now && now < at.prime {
 		m.BookedUntil = at.prime + bookingMargin
@@ -212,7 +234,8 @@ func (t *topicState) book(m *member, now int64) {
 	}
 }
 
-// trackTaken follows a take. If the member has taken a prime suspect, the next one needs a new booking.
+// trackTaken ends the bookings for a prime suspect that the member has just taken. The next prime suspect needs a new
+// booking.
 func (r *Replicated) trackTaken(m *member, first *base.ConsumerRecord) {
 	taken := m.group.suspicion(first.Partition)
 	if k := m.group.keys; k != nil {
@@ -233,7 +256,7 @@ func (r *Replicated) endBookings(chosen func(*member) bool) {
 	}
 }
 
-// listSuspects follows each change that may make a suspect.
+// listSuspects rebuilds suspectGroups and bookers. Call it after each change that may make a suspect.
 func (r *Replicated) listSuspects() {
 	r.suspectGroups = map[*group]*topicState{}
 	r.bookers = map[*member]bool{}
@@ -250,8 +273,8 @@ func (r *Replicated) listSuspects() {
 	r.pruneSuspects()
 }
 
-// pruneSuspects follows each call. It must not run during a take, because a record is then neither in a queue nor in
-// flight.
+// pruneSuspects forgets the groups without suspects, and ends the bookings without a prime suspect. It runs after each
+// call. It must not run while a member takes a record, because that record is neither in a queue nor in flight.
 func (r *Replicated) pruneSuspects() {
 	maps.DeleteFunc(r.suspectGroups, func(g *group, t *topicState) bool {
 		return g.countSuspects() == 0 || t.stale.Load() || t.groups[g.name] != g

@@ -2,7 +2,9 @@ package core
 
 import "github.com/eventbroker/eventbroker/broker/internal/remote"
 
-// By the progress rules, a failing record holds up only its key:
+// A record that keeps failing or crashing must hold up only its own key. But it also uses what all keys share: workers,
+// places in a window, and bytes. For example, if records in a back-off could fill a window, no healthy record would
+// enter it. The progress rules prevent such waits:
 //
 //   - suspects run beside other records, and prime suspects alone (isolation.go)
 //   - slow retries let other records go first (member.yieldAfter)
@@ -10,13 +12,17 @@ import "github.com/eventbroker/eventbroker/broker/internal/remote"
 //   - a redelivery displaces the head of its key (window.displace)
 //   - records in windows leave room in a full broker (topicState.isExempt)
 //
-// They hold in the whole broker from the first join of [remote.ProgressLevel] on (CL-04). The level of each call
-// would not do, because a watch must agree with the call that follows it.
+// The rules change which record a call gets, and a journal or log of an earlier release must replay with its original
+// results. So a file or a cluster has a switch (CL-04), with these invariants:
+//
+//   - The first join of [remote.ProgressLevel] or above turns the rules on, and no call turns them off.
+//   - They then hold in the whole broker, for clients of every level. If the level of each call decided, a watch could
+//     report a record that the following call does not get.
 
 // hasProgressRules reports whether the progress rules hold. r is nil in memory, where they always do.
 func (r *Replicated) hasProgressRules() bool { return r == nil || r.progressRules }
 
-// beginProgressRules follows a join.
+// beginProgressRules turns the rules on if the current call, which is a join, has their level.
 func (r *Replicated) beginProgressRules() {
 	if r.progressRules || !r.hasLevel(remote.ProgressLevel) {
 		return
@@ -28,6 +34,6 @@ func (r *Replicated) beginProgressRules() {
 		}
 	}
 	if b := r.Broker.budget; b != nil {
-		b.sendWaiting()
+		b.sendWaiting() // the last rule may give room to waiting senders
 	}
 }

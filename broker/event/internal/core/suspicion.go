@@ -5,8 +5,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A lost process fails the attempts of all records that it has, although a single record may have killed it. So a
-// record passes these states before a loss makes it a dead letter (CL-05):
+// A record can crash the process that handles it, for example by using all its memory. Such a record must become a dead
+// letter, or it would crash workers for ever. But the broker sees only that the process is lost, with all the records
+// that it had in flight, and most of these are healthy. So it narrows the cause down in steps (CL-05):
 //
 //	        lost, with at most           last attempt lost
 //	        one attempt left             beside other records
@@ -17,21 +18,32 @@ import (
 //	   +-------------------------+---------------------------------+
 //	              an attempt ends without a crash
 //
-// loss.go follows the arrows, and isolation.go says how suspects are delivered. With the rule RetryFor, a record has
-// few attempts that may be lost, because it would otherwise kill workers for all that time. If such a record is
-// cleared between its losses, their number alone can make it a dead letter.
+// For example, MaxAttempts is 3, and record A crashes its process twice while record B runs there, too. Both become
+// suspects. A connection runs one suspect at a time, so B now runs without A, and succeeds. A crashes a third time. If
+// it ran alone, it becomes a dead letter. Otherwise it becomes a prime suspect, and gets a fourth attempt, for which
+// its connection runs nothing else.
 //
-// Without the progress rules, all records of the process become suspects together, the last loss of a suspect
-// always makes a dead letter, and no attempt clears it.
+// Invariants:
+//
+//   - A record's first loss never makes it a dead letter, even if that was its last attempt.
+//   - Only a loss raises the suspicion. A settlement that ends the delivery clears it.
+//   - Every prime suspect also has the mark of a suspect. The state guilty is never stored.
+//
+// The rule RetryFor limits time and not attempts, so a record could crash workers for all that time. Its losses
+// therefore have their own limits, maxLosses and maxClearedLosses, which can also make a cleared record a dead letter.
+//
+// loss.go follows the arrows, and isolation.go says how suspects are delivered. Without the progress rules (see
+// progress_rules.go), all records of the process become suspects together, the last loss of a suspect always makes a
+// dead letter, and no attempt clears it.
 
 // A suspicion says how likely it is that a record has crashed its process.
 type suspicion int
 
 const (
-	cleared suspicion = iota
-	suspect
-	primeSuspect
-	guilty // it becomes a dead letter
+	cleared      suspicion = iota // an ordinary record; every record begins here
+	suspect                       // its connection runs no other suspect beside it
+	primeSuspect                  // its connection runs no other record beside it
+	guilty                        // it becomes a dead letter
 )
 
 func suspicionOf(isSuspect bool, retries *stored.Retries) suspicion {
@@ -46,14 +58,18 @@ func suspicionOf(isSuspect bool, retries *stored.Retries) suspicion {
 
 func (e *entry) suspicion() suspicion { return suspicionOf(e.Suspect, &e.Retries) }
 
-// setSuspicion is for an entry that is neither in a queue nor in flight.
+// setSuspicion sets the state. The entry must be neither in a queue nor in flight, because the state decides which of
+// these lists has it.
 func (e *entry) setSuspicion(s suspicion) {
 	e.Suspect = s != cleared
 	e.Retries.Prime = s == primeSuspect
 }
 
-// The rest is for groups ordered by partition. It is about each partition's record in flight, or else its next record.
+// The functions below are for groups ordered by partition. Such a group works on one record of each partition: the
+// record in flight, or else the next record. So a bit for each partition can hold the suspicion. There are two sets of
+// bits, because a redelivered dead letter goes ahead of the log's record, which must keep its own suspicion.
 
+// atRedelivery returns the partitions whose record is a redelivered dead letter.
 func (g *group) atRedelivery() uint64 {
 	return g.deliveries.redelivering | g.deliveries.toRedeliver&^g.inFlight
 }

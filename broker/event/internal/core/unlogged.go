@@ -7,9 +7,18 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
-// No worker has settled a dead letter that a lost process or an operator has made, and the group may have no member at
-// that time. So the group lists such dead letters until a service has logged them (SV-31). One member at a time takes
-// the beginning of the list. It confirms that afterwards, because the next record may crash its process, too.
+// A service logs each dead letter that its workers make. But a crash or an operator makes a dead letter without a
+// worker, and the group may have no member at that time. So the group lists these dead letters until a service has
+// logged them (SV-31).
+//
+// For example, a record crashes the only process for the last time, and becomes a dead letter. After the restart, the
+// service gets its delivery number from TakeUnlogged(0), logs it, and confirms that with TakeUnlogged(1).
+//
+// Invariants:
+//
+//   - At most one member works on the list. It has the first member.Logging entries.
+//   - Taking an entry does not remove it, because this process may crash, too. So a dead letter may be logged twice.
+//   - The list has at most maxUnlogged entries.
 
 const (
 	maxUnlogged   = 1024 // the group only counts further dead letters
@@ -30,7 +39,7 @@ func (t *topicState) addUnlogged(g *group, delivery int64) {
 	if t.replicated != nil {
 		t.replicated.Estimate.AddPositions(2) // the second is for LeftOut
 	}
-	g.revoke(0, 0)
+	g.revoke(0, 0) // ends no delivery, and only wakes the services
 }
 
 func (g *group) hasUnlogged() bool {

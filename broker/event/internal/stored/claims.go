@@ -5,7 +5,18 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Claims say which sessions hold the members and the deliveries of a group.
+// Claims say which sessions hold the members and the deliveries of a group. A session is one connection to a file or a
+// cluster. The group itself knows its members only by name, so without claims it could not clean up after a crash.
+//
+// For example, session 7 joins as "a" in call 40, and takes a record of partition 0 in call 41. Members["a"] then has
+// Session 7 and Joined 40, and Partitions[0] has Session 7 and Taken 41. If the session is lost, the core ends that
+// delivery and removes "a". If only the caller of call 41 has given up, the core gives back just that call's records.
+//
+// Invariants:
+//
+//   - Every member has a claim. While a client is absent, its claims stay without members, so that it can come back.
+//   - A new member with an old name has a higher Joined. So a late call for the old member cannot act for the new one.
+//   - A settlement does not clear a [PartitionClaim]. Its Session and Taken matter only while a record is in flight.
 type Claims struct {
 	Members    map[string]MemberClaim // by name; includes the members of absent clients
 	Partitions []PartitionClaim
