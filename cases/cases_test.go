@@ -21,7 +21,7 @@ func TestCorpusIsSoundAndCoversTheContract(t *testing.T) {
 	require.NoError(t, err)
 	core, err := fs.ReadFile(cases.FS, corpus.ContractFile)
 	require.NoError(t, err)
-	inCore := map[string]bool{} // by clause; those of the core come first
+	inCore := map[string]bool{} // by clause; the core's clauses come first
 	for _, proof := range proofs {
 		id := proof.Clause.ID
 		inCore[id] = proof.Clause.Page == corpus.ContractFile

@@ -7,7 +7,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: # together, the lanes of ci/test have the steps of ci/test --all
+        command: # together, the jobs of ci/test have the steps of ci/test --all
           - ci/test lint
           - ci/test go
           - ci/test cluster

@@ -4,7 +4,7 @@ system: pubsub
 cases:
   - id: close-counts-the-messages-of-lanes
     spec: [SV-13]
-    why: the messages that wait are lost, but not that of the running call; the broker warns once
+    why: the messages that wait are lost, but not the message of the running call; the broker warns once
     new: [{dispatcher: lanes}]
     steps:
       - {call: [create_topic, t], returns: true}

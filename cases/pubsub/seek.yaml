@@ -339,7 +339,7 @@ cases:
 
   - id: pubsub-seek-twice-in-a-handler
     spec: [PS-09]
-    why: after two seeks in a handler, the position is that of the last one
+    why: after two seeks in a handler, the last seek decides the position
     new: []
     steps:
       - {call: [create_topic, t], returns: true}

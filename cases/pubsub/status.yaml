@@ -28,7 +28,7 @@ cases:
   - id: status-counts-failed-tries
     spec: [PS-17, PS-07]
     needs: [status]
-    why: the failed attempts are those of the next message
+    why: the failed attempts belong to the next message
     new: [{max_attempts: 3}]
     steps:
       - {call: [create_topic, t], returns: true}

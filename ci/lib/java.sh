@@ -7,7 +7,7 @@ maven_repository=-Dmaven.repo.local=$build/tools/maven
 # These JVMs end too soon to gain from the optimizing compiler.
 short_jvm=-XX:TieredStopAtLevel=1
 
-# maven waits for other lanes, because Maven does not lock its repository.
+# maven waits for other jobs, because Maven does not lock its repository.
 maven() {
     mkdir -p "$build/tools"
     MAVEN_OPTS="$short_jvm ${MAVEN_OPTS-}" flock --close "$build/tools/maven.lock" mvn --batch-mode --no-transfer-progress "$maven_repository" "$@"

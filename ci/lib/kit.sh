@@ -24,7 +24,7 @@ native_adapters() {
 }
 
 # accelerator builds it into Python's package if its sources or the built file have changed. It waits for
-# Python's tests in other lanes, because they copy and compare the files of the package.
+# Python's tests in other jobs, because they copy and compare the files of the package.
 accelerator() {
     local package=bindings/python/src/eventbroker file=_accel.abi3.so inputs
     [[ ! $exe ]] || file=_accel.pyd
@@ -82,7 +82,7 @@ with_cluster() {
 }
 
 # together FIRST SECOND: runs two commands at the same time, and fails if either fails. It is a pipe,
-# because Ctrl-C does not reach a job in the background.
+# because Ctrl-C does not reach a background process.
 together() { "$1" >&2 | "$2"; }
 
 # bindings compiles all that needs no library.

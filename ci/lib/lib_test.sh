@@ -86,7 +86,7 @@ END
 }
 
 # Each end of the pipe waits until the other is open.
-lanes_run_at_the_same_time() {
+jobs_run_at_the_same_time() {
     mkfifo "$work/pipe"
     table <<'END'
 steps() {
@@ -98,10 +98,10 @@ steps() {
     "$1" two "" second touch second
 }
 END
-    ! copied table || fail 'a run passes though a step of one lane failed'
+    ! copied table || fail 'a run passes though a step of one job failed'
     prints '5 passed, 1 failed'
     prints 'failed: failing;'
-    copied table alone || fail 'a lane does not select its steps'
+    copied table alone || fail 'a job does not select its steps'
     prints '1 passed, 0 failed'
 }
 
@@ -110,7 +110,7 @@ steps_ignore_no_more_signals_than_their_caller() {
     table <<'END'
 same_signals() { [[ $(grep SigIgn /proc/self/status) == "$ignored" ]]; }
 ignored=$(grep SigIgn /proc/self/status)
-steps() { for lane in one two three four alone; do "$1" $lane "" $lane same_signals; done; }
+steps() { for job in one two three four alone; do "$1" $job "" $job same_signals; done; }
 END
     copied table || fail 'a step ignores a signal'
 }
@@ -133,11 +133,11 @@ END
     [[ $(sort -u "$work/seeds" | wc -l) -eq 3 ]] || fail 'two rounds have the same seed'
 }
 
-the_workflow_runs_every_lane() {
-    local lane
+the_workflow_runs_every_job() {
+    local job
     copied test --list
-    while read -r lane _; do
-        grep -q -- "- ci/test $lane$" "$checkout/.github/workflows/test.yaml" || fail "the workflow lacks the lane $lane"
+    while read -r job _; do
+        grep -q -- "- ci/test $job$" "$checkout/.github/workflows/test.yaml" || fail "the workflow lacks the job $job"
     done <"$work/out"
 }
 
@@ -223,10 +223,10 @@ main() {
     a_release_refuses_an_early_go
     missing_packages_are_named_at_once
     an_old_jdk_is_passed_over
-    the_workflow_runs_every_lane
+    the_workflow_runs_every_job
     : >"$work/ci/lib/packages.txt"
     the_run_ends_with_the_slowest_steps
-    lanes_run_at_the_same_time
+    jobs_run_at_the_same_time
     steps_ignore_no_more_signals_than_their_caller
     soak_counts_rounds_and_prints_seeds
 }

@@ -3,7 +3,7 @@
 
 # sources FIND-TEST...: prints the paths of the project's files that pass the tests, one a line.
 # It leaves out the stored files of releases, because they must never change, and the
-# folders in which another lane builds or caches Python.
+# folders in which another job builds or caches Python.
 sources() {
     find . -ignore_readdir_race -type d \( -name .git -o -name build -o -name .venv -o -name venv -o -name node_modules \
         -o -name '.accel.*' -o -name __pycache__ -o -name '*pytest?cache*' \

@@ -59,7 +59,7 @@ go_tool() {
     local name=${1##*/} folder=$build/tools/${1##*/}-$2
     mkdir -p "$build/tools"
     {
-        flock 9 # another lane may be installing it
+        flock 9 # another job may be installing it
         [[ -x $folder/bin/$name ]] ||
             micromamba create --yes --quiet --no-deps --prefix "$folder" --override-channels --channel conda-forge "$name=${2#v}" ||
             GOBIN=$folder/bin go install -ldflags=-s "$1@$2" ||
@@ -72,7 +72,7 @@ go_tool() {
 # build/venv is created again.
 venv_contents() { python3 -VV && cat "$root/ci/lib/requirements.txt"; }
 
-# add_to_venv PACKAGE...: installs packages that only some steps need. It waits for other lanes that do so.
+# add_to_venv PACKAGE...: installs packages that only some steps need. It waits for other jobs that do so.
 add_to_venv() { flock "$build/venv/contents" "$build/venv/bin/pip" install --quiet --disable-pip-version-check --no-compile "$@"; }
 
 # install_zig adds a Clang to build/venv that also builds for older systems and other processors.
@@ -84,7 +84,7 @@ make_build_folder() {
     [[ ! -e $build/place || $(<"$build/place") == "$root" ]] || rm -rf "$build"
     mkdir -p "$build"
     [[ -e $build/go.mod ]] || echo 'module build' >"$build/go.mod" # otherwise ./... would match unpacked sources
-    [[ -e $build/place ]] || echo "$root" >"$build/place" # only once, because another lane may be reading it
+    [[ -e $build/place ]] || echo "$root" >"$build/place" # only once, because another job may be reading it
 }
 
 make_venv() {

@@ -2,15 +2,15 @@
 # shellcheck shell=bash disable=SC2154
 #
 # The command defines the function `steps VISIT`. It calls VISIT for each step with
-# - its lane. The steps of a lane run one after the other, so they may share a folder or a server.
-#   Several lanes run at the same time, and begin in the order of the table. The lane "alone" runs last, by itself.
+# - its job. The steps of a job run one after the other, so they may share a folder or a server.
+#   Several jobs run at the same time, and begin in the order of the table. The job "alone" runs last, by itself.
 # - its uses in packages.txt. If kit is among them, the kit is built first.
 # - its name, and its command.
 
-# The names of steps or lanes that the user has asked for.
+# The names of steps or jobs that the user has asked for.
 patterns=()
 
-# selected LANE NAME: reports whether this run includes the step.
+# selected JOB NAME: reports whether this run includes the step.
 selected() {
     local pattern
     for pattern in "${patterns[@]:-*}"; do
@@ -31,7 +31,7 @@ refuse_name() { # NAME
     die "no step is called \"$1\": ci/${0##*/} --list (ci/test, ci/prove and ci/strength have different steps)"
 }
 
-# choose_steps ARGUMENT...: takes --help, --list, and patterns for the names of steps or lanes.
+# choose_steps ARGUMENT...: takes --help, --list, and patterns for the names of steps or jobs.
 choose_steps() {
     local argument names=() list='' command=ci/${0##*/}
     helps "$@"
@@ -50,7 +50,7 @@ choose_steps() {
     [[ ! $list ]] || { steps print_name && exit; }
 }
 
-# begin_run installs what the chosen steps need, and creates the folder in which the lanes share their state.
+# begin_run installs what the chosen steps need, and creates the folder in which the jobs share their state.
 begin_run() {
     local uses
     only_on_linux
@@ -63,7 +63,7 @@ begin_run() {
     touch "$shared/results"
 }
 
-# need_kit builds the kit once in a run. Other lanes wait for the build, and end if it has failed.
+# need_kit builds the kit once in a run. Other jobs wait for the build, and end if it has failed.
 need_kit() {
     {
         flock 9
@@ -99,34 +99,34 @@ run_step() {
     cat "$shared/figures-$worker"
 }
 
-run_in_lane() { [[ $1 != "$lane" ]] || ! selected "$1" "$3" || run_step "${@:2}"; }
+run_in_job() { [[ $1 != "$job" ]] || ! selected "$1" "$3" || run_step "${@:2}"; }
 
-# run_lane runs the steps of $lane.
-run_lane() { steps run_in_lane; }
+# run_job runs the steps of $job.
+run_job() { steps run_in_job; }
 
-# take_lanes LANE...: runs each of these lanes that no other worker has taken.
-take_lanes() {
-    local lane
-    for lane in "$@"; do
-        if mkdir "$shared/taken/$lane" 2>/dev/null; then run_lane; fi
+# take_jobs JOB...: runs each of these jobs that no other worker has taken.
+take_jobs() {
+    local job
+    for job in "$@"; do
+        if mkdir "$shared/taken/$job" 2>/dev/null; then run_job; fi
     done
 }
 
-# start_workers COUNT LANE...: it is a pipe, because a job in the background would ignore Ctrl-C, and so would its tests.
+# start_workers COUNT JOB...: it is a pipe, because a background process would ignore Ctrl-C, and so would its tests.
 start_workers() {
     local worker=$(($1 - 1))
     [[ $1 -gt 0 ]] || return 0
-    take_lanes "${@:2}" >&3 3>&- | start_workers $worker "${@:2}"
+    take_jobs "${@:2}" >&3 3>&- | start_workers $worker "${@:2}"
 }
 
-# run_lanes runs the lanes with which the lines of standard input begin.
-run_lanes() {
-    local lanes workers=$(($(nproc) / 2 + 2)) # on two cores, two lanes compute while the third mostly waits
-    mapfile -t lanes < <(awk '$1 != "alone" && !seen[$1]++ { print $1 }')
+# run_jobs runs the jobs with which the lines of standard input begin.
+run_jobs() {
+    local jobs workers=$(($(nproc) / 2 + 2)) # on two cores, two jobs compute while the third mostly waits
+    mapfile -t jobs < <(awk '$1 != "alone" && !seen[$1]++ { print $1 }')
     rm -rf "$shared/taken"
     mkdir "$shared/taken"
-    ((workers <= ${#lanes[@]})) || workers=${#lanes[@]}
-    start_workers "$workers" "${lanes[@]}" 3>&1
+    ((workers <= ${#jobs[@]})) || workers=${#jobs[@]}
+    start_workers "$workers" "${jobs[@]}" 3>&1
     workers=1
     start_workers "$workers" alone 3>&1
 }
@@ -157,6 +157,6 @@ end_run() {
 # run_steps runs each chosen step once.
 run_steps() {
     begin_run
-    run_lanes < <(steps print_name)
+    run_jobs < <(steps print_name)
     end_run
 }

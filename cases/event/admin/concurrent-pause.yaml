@@ -36,7 +36,7 @@ cases:
 
   - id: concurrent-retry-now-wakes-a-waiting-next
     spec: [EB-15, EX-43]
-    why: the rests are longer than the timeouts, in both orders
+    why: the back-offs are longer than the timeouts, in both orders
     new: [9]
     before:
       - {call: [create, t, 1], returns: true}

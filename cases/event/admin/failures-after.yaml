@@ -3,7 +3,7 @@ system: event
 cases:
   - id: failures-after-returns-pages
     spec: [EX-32]
-    why: the order is that of the delivery numbers, not that of the list, and an empty page is the end
+    why: the delivery numbers give the order, not the places in the list, and an empty page is the end
     new: [9]
     steps:
       - {call: [create, t, 3], returns: true}

@@ -288,7 +288,7 @@ cases:
 
   - id: find-tells-the-keys-of-a-window-apart
     spec: [EX-55, EX-24]
-    why: a seek drops the fronts and the held-back records, but not the handled records between them
+    why: a seek drops the heads and the held-back records, but not the handled records between them
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

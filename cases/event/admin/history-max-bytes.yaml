@@ -95,7 +95,7 @@ cases:
 
   - id: history-that-is-replayed-does-not-give-way
     spec: [EX-44, EX-45]
-    why: a smaller history drops instead, and the rest still makes the broker no fuller
+    why: a smaller history drops instead, and what remains still makes the broker no fuller
     new: [9, {max_bytes: 99}]
     steps:
       - {call: [create, t, 1], returns: true}

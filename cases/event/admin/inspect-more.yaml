@@ -211,7 +211,7 @@ cases:
 
   - id: inspect-counts-full-windows
     spec: [EX-29, EX-23]
-    why: a window counts only while a record waits behind it, and no front is free for a worker
+    why: a window counts only while a record waits behind it, and no head is free for a worker
     new: [1]
     steps:
       - {call: [create, t, 3], returns: true}

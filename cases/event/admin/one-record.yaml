@@ -51,7 +51,7 @@ cases:
 
   - id: reject-of-a-redelivery-leaves-the-running-record-of-the-partition
     spec: [EX-54, EX-08]
-    why: poll has taken the record at the committed offset while the dead letter rests
+    why: poll has taken the record at the committed offset while the dead letter backs off
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

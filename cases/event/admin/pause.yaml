@@ -56,7 +56,7 @@ cases:
 
   - id: pause-lets-next-at-settle-but-not-take
     spec: [EX-42, EX-06, EX-08]
-    why: rests and dead letters come about as usual, and a dead letter that is offered again waits, too
+    why: back-offs and dead letters come about as usual, and a dead letter that is offered again waits, too
     new: [2]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -75,7 +75,7 @@ cases:
 
   - id: pause-by-key-lets-no-record-enter-the-window
     spec: [EX-42, EX-23]
-    why: the new front is not taken, and the next record stays in the log
+    why: the new head is not taken, and the next record stays in the log
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -50,7 +50,7 @@ cases:
 
   - id: pending-shows-the-highest-attempts-first
     spec: [EX-30, EX-06]
-    why: a record that is not in flight has its next attempt and the end of its rest, and ties go by partition
+    why: a record that is not in flight has its next attempt and the end of its back-off, and ties go by partition
     new: [9]
     steps:
       - {call: [create, t, 3], returns: true}
@@ -108,7 +108,7 @@ cases:
 
   - id: pending-shows-a-dead-letter-that-is-offered-again
     spec: [EX-30, EX-08]
-    why: it is pending while it is in flight or has failed again, and shares the rest of its partition
+    why: it is pending while it is in flight or has failed again, and shares the back-off of its partition
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -151,7 +151,7 @@ cases:
 
   - id: pending-shows-the-records-of-a-window
     spec: [EX-30, EX-24]
-    why: each record has its own member and rest, and a record that is held back is not pending
+    why: each record has its own member and back-off, and a record that is held back is not pending
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -171,7 +171,7 @@ cases:
 
   - id: pending-shows-a-rest-of-1-ms-in-order-of-keys
     spec: [EX-30, EX-24]
-    why: a rest of 1 ms has an end, and a rest of 0 is none
+    why: a back-off of 1 ms has an end, and a back-off of 0 is none
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

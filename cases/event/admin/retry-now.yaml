@@ -3,7 +3,7 @@ system: event
 cases:
   - id: retry-now-ends-the-rests-of-partitions
     spec: [EX-43]
-    why: the records come at once with their attempts; retry_record_now ends only the rest at its position
+    why: the records come at once with their attempts; retry_record_now ends only the back-off at its position
     new: [4]
     steps:
       - {call: [create, t, 3], returns: true}
@@ -21,7 +21,7 @@ cases:
 
   - id: retry-now-counts-rests-that-have-passed-or-have-no-record
     spec: [EX-43, EX-06]
-    why: the call reads no clock, and a rest belongs to the partition
+    why: the call reads no clock, and a back-off belongs to the partition
     new: [2]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -38,7 +38,7 @@ cases:
 
   - id: retry-now-leaves-a-partition-with-a-record-in-flight
     spec: [EX-43]
-    why: the delivery goes on, and the rest is still there when the delivery ends without a settlement
+    why: the delivery goes on, and the back-off is still there when the delivery ends without a settlement
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -73,7 +73,7 @@ cases:
 
   - id: retry-record-now-of-a-dead-letter-that-is-offered-again
     spec: [EX-43, EX-08]
-    why: the partition's rest belongs to the first dead letter and to the record at the committed offset
+    why: the partition's back-off belongs to the first dead letter and to the record at the committed offset
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -94,7 +94,7 @@ cases:
 
   - id: retry-now-by-key-ends-the-rests-of-records
     spec: [EX-43, EX-24]
-    why: each record has its own rest; without their rests, the fronts come by offset
+    why: each record has its own back-off; without their back-offs, the heads come by offset
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -112,7 +112,7 @@ cases:
 
   - id: retry-now-by-key-keeps-the-order-of-a-key
     spec: [EX-43, EX-23]
-    why: a record that is held back has no rest, and stays behind its front
+    why: a record that is held back has no back-off, and stays behind its head
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -146,7 +146,7 @@ cases:
 
   - id: retry-now-in-a-paused-group
     spec: [EX-42, EX-43]
-    why: the rest ends, and the record waits only for resume
+    why: the back-off ends, and the record waits only for resume
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}

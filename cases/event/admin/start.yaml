@@ -130,7 +130,7 @@ cases:
 
   - id: seek-to-is-a-seek-in-every-partition
     spec: [EX-47, EX-09, EX-08]
-    why: deliveries, rests and attempts end, and the lag counts a dead letter that is offered again
+    why: deliveries, back-offs and attempts end, and the lag counts a dead letter that is offered again
     new: [2]
     steps:
       - {call: [create, t, 3], returns: true}

@@ -125,7 +125,7 @@ cases:
 
   - id: find-outdates-a-record-that-fails-after-its-correction
     spec: [EX-55, EX-52]
-    why: its dead letter is the last one, but not that of the last record
+    why: its dead letter is the last one, but does not belong to the last record
     needs: [steady_find]
     new: [9]
     steps:

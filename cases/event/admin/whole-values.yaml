@@ -68,7 +68,7 @@ cases:
 
   - id: offsets-and-deliveries-are-not-cut-to-32-bits
     spec: [EB-13, EX-04, EX-08, EX-31, EX-32]
-    why: the lower 32 bits of each number are those of the record
+    why: the lower 32 bits of each number match the record
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

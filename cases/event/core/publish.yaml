@@ -133,7 +133,7 @@ cases:
 
   - id: publish-partition-is-judged-by-its-own-topic
     spec: [EB-05, EB-04]
-    why: the number of partitions is that of the named topic
+    why: the named topic decides the number of partitions
     new: [3]
     steps:
       - {call: [create, small, 1], returns: true}

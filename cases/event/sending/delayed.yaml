@@ -18,7 +18,7 @@ cases:
 
   - id: delayed-record-keeps-its-headers
     spec: [EX-27, EX-15]
-    why: its time is that of send, and not the time at which it is due
+    why: its time says when it was sent, and not when it is due
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -261,7 +261,7 @@ cases:
 
   - id: delayed-record-that-is-held-up-does-not-end-the-wait
     spec: [EX-28, EX-12]
-    why: it is published during the wait, but behind a record that rests
+    why: it is published during the wait, but behind a record that backs off
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -273,7 +273,7 @@ cases:
 
   - id: delayed-record-without-room-does-not-end-the-wait
     spec: [EX-28, EX-12]
-    why: it is due during the wait, but the record that rests fills the partition
+    why: it is due during the wait, but the record that backs off fills the partition
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}

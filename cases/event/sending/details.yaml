@@ -107,7 +107,7 @@ cases:
 
   - id: details-show-the-earliest-delayed-record
     spec: [EX-26, EX-27]
-    why: next_due is that of any partition, and details publishes nothing
+    why: next_due may come from any partition, and details publishes nothing
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}

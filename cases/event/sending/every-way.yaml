@@ -87,7 +87,7 @@ cases:
 
   - id: next-with-a-timeout-keeps-the-whole-record
     spec: [EX-12, EX-19, EX-35, OP-01]
-    why: the last call takes nothing from partition 0, which rests for less than a second
+    why: the last call takes nothing from partition 0, which backs off for less than a second
     new: [9, {binary: true}]
     steps:
       - {call: [create, t, 4], returns: true}
@@ -107,7 +107,7 @@ cases:
 
   - id: next-without-a-timeout-keeps-the-whole-record
     spec: [EX-12, EX-19, EX-35, OP-01]
-    why: the last call takes nothing from partition 0, which rests for less than a second
+    why: the last call takes nothing from partition 0, which backs off for less than a second
     new: [9, {binary: true}]
     steps:
       - {call: [create, t, 4], returns: true}

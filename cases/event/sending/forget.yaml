@@ -293,7 +293,7 @@ cases:
 
   - id: latest-without-a-delay-in-a-full-broker
     spec: [EX-52, EX-38]
-    why: it uses the bytes of the delayed record, but not those of an id
+    why: it uses the bytes of the delayed record, but not the bytes of an id
     new: [9, {max_bytes: 256}]
     steps:
       - {call: [create, t, 1], returns: true}

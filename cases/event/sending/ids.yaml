@@ -144,7 +144,7 @@ cases:
 
   - id: duplicate-takes-no-turn
     spec: [EX-35, EX-16]
-    why: the next record goes to the partition after that of the last new one
+    why: the next record goes to the partition after the last new record's partition
     new: [9]
     steps:
       - {call: [create, t, 3], returns: true}

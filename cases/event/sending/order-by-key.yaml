@@ -210,7 +210,7 @@ cases:
 
   - id: order-by-key-chooses-among-fronts
     spec: [EX-23]
-    why: first the rests that have ended, by their end and then by offset; then the lowest offset; then the log
+    why: first the back-offs that have ended, by their end and then by offset; then the lowest offset; then the log
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -325,7 +325,7 @@ cases:
 
   - id: order-by-key-wakes-next-at-the-end-of-a-rest
     spec: [EX-24, EX-12]
-    why: the first rest to end counts, in whichever partition it is
+    why: the first back-off to end counts, in whichever partition it is
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -336,7 +336,7 @@ cases:
 
   - id: order-by-key-ignores-the-rest-of-ack-and-reject
     spec: [EX-24]
-    why: the record that would rest is gone
+    why: the record that would back off is gone
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -350,7 +350,7 @@ cases:
 
   - id: order-by-key-ends-a-rest-when-the-record-is-taken
     spec: [EX-24]
-    why: after a leave, the record does not rest again for an earlier time
+    why: after a leave, the record does not back off again for an earlier time
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -368,7 +368,7 @@ cases:
 
   - id: order-by-key-keeps-a-record-without-room-for-its-dead-letter
     spec: [EX-24, EX-07]
-    why: the record rests for a second, and other keys go on
+    why: the record backs off for a second, and other keys go on
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -411,7 +411,7 @@ cases:
 
   - id: order-by-key-offers-dead-letters-before-the-log
     spec: [EX-24, EX-23]
-    why: but after the fronts that are already in the window
+    why: but after the heads that are already in the window
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -444,7 +444,7 @@ cases:
 
   - id: order-by-key-seek-empties-the-window
     spec: [EX-24, EX-09]
-    why: deliveries, attempts and rests end, but a dead letter stays in flight; the group h retains the records
+    why: deliveries, attempts and back-offs end, but a dead letter stays in flight; the group h retains the records
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -573,7 +573,7 @@ cases:
 
   - id: order-by-key-describes-its-window
     spec: [EX-25]
-    why: committed stays at the oldest open record, and since is that of the oldest delivery
+    why: committed stays at the oldest unsettled record, and since is the time of the oldest delivery
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

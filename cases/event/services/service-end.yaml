@@ -128,7 +128,7 @@ cases:
 
   - id: service-drain-ends-when-the-broker-is-closed
     spec: [SV-06, SV-10]
-    why: the record would rest for an hour
+    why: the record would back off for an hour
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -61,7 +61,7 @@ cases:
 
   - id: service-goes-on-with-other-partitions-during-a-backoff
     spec: [SV-02, SV-07]
-    why: the failed record rests, and wait_idle does not wait for its other attempts
+    why: the failed record backs off, and wait_idle does not wait for its other attempts
     new: [4]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -105,7 +105,7 @@ cases:
 
   - id: service-counts-an-attempt-for-a-retry
     spec: [SV-02, SV-07]
-    why: retry has its own rest, makes a dead letter in the last attempt, and is no failure of the handler
+    why: retry has its own back-off, makes a dead letter in the last attempt, and is no failure of the handler
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -182,7 +182,7 @@ cases:
 
   - id: service-logs-a-last-attempt-without-room
     spec: [SV-12]
-    why: the entry replaces that of the failed handler
+    why: the entry replaces the entry for the failed handler
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}

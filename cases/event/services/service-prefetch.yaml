@@ -33,7 +33,7 @@ cases:
 
   - id: service-prefetch-keeps-the-order-of-a-key
     spec: [SV-23, SV-24, EX-23]
-    why: partition 0 has one key, whose records are handled in order among those of partition 1, which have none
+    why: partition 0 has one key, whose records are handled in order among the records of partition 1, which have none
     new: [100]
     steps:
       - {call: [create, t, 2], returns: true}

@@ -172,7 +172,7 @@ cases:
 
   - id: service-record-rests-as-long-as-it-is-told
     spec: [SV-22, EX-06, EX-23]
-    why: the records come in the order in which their rests end, after 1, 6, 12, 18 and 24 hours
+    why: the records come in the order in which their back-offs end, after 1, 6, 12, 18 and 24 hours
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -187,7 +187,7 @@ cases:
 
   - id: service-record-with-a-reason-rests-as-long-as-it-is-told
     spec: [SV-22, EX-06, EX-23]
-    why: the records come in the order in which their rests end, after 1, 6, 12, 18 and 24 hours
+    why: the records come in the order in which their back-offs end, after 1, 6, 12, 18 and 24 hours
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

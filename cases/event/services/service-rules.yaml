@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../case.schema.json
 # The rules that a service or a loop gives its member. While the handler waits at a gate, the case settles as this
-# member, at times that it chooses, and reads the rests.
+# member, at times that it chooses, and reads the back-offs.
 system: event
 cases:
   - id: service-has-the-default-rules
@@ -22,7 +22,7 @@ cases:
 
   - id: service-passes-on-its-rules
     spec: [SV-01, EX-19]
-    why: jitter shortens the rests of 1,000 and 1,500 ms
+    why: jitter shortens the back-offs of 1,000 and 1,500 ms
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -39,7 +39,7 @@ cases:
 
   - id: service-has-the-default-max-backoff
     spec: [SV-01, EX-19]
-    why: the second rest is 10,000 ms, not 12,000
+    why: the second back-off is 10,000 ms, not 12,000
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -73,7 +73,7 @@ cases:
 
   - id: service-loop-passes-on-its-rules
     spec: [SV-11, EX-19]
-    why: jitter shortens the rests of 1,000 and 1,500 ms
+    why: jitter shortens the back-offs of 1,000 and 1,500 ms
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -90,7 +90,7 @@ cases:
 
   - id: service-loop-has-the-default-max-backoff
     spec: [SV-11, EX-19]
-    why: the second rest is 10,000 ms, not 12,000
+    why: the second back-off is 10,000 ms, not 12,000
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -194,7 +194,7 @@ cases:
 
   - id: service-drain-ends-when-another-thread-stops
     spec: [SV-06]
-    why: the record would rest for an hour
+    why: the record would back off for an hour
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}

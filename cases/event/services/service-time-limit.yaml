@@ -191,7 +191,7 @@ cases:
 
   - id: service-loop-logs-an-overdue-last-attempt-without-room
     spec: [SV-12, SV-15]
-    why: the entry replaces that of the time limit
+    why: the entry replaces the entry for the time limit
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -4,7 +4,7 @@ system: event
 cases:
   - id: file-keeps-the-window-of-a-group-ordered-by-key
     spec: [FI-02, EX-23, EX-24]
-    why: the log no longer has these records; the order, the attempts and the rests stay
+    why: the log no longer has these records; the order, the attempts and the back-offs stay
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -72,7 +72,7 @@ cases:
 
   - id: concurrent-hand-over-wakes-next-after-a-rest
     spec: [EX-20, EX-12]
-    why: the new owner then waits for the rest, and no longer for the deadline
+    why: the new owner then waits for the back-off, and no longer for the deadline
     new: [2]
     before:
       - {call: [create, t, 1], returns: true}

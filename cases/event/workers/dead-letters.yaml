@@ -214,7 +214,7 @@ cases:
 
   - id: discard-deletes-only-what-is-in-the-list
     spec: [EX-08]
-    why: other numbers are ignored, also those of letters that are offered again
+    why: other numbers are ignored, also the numbers of dead letters that are offered again
     needs: [next]
     new: [4]
     steps:

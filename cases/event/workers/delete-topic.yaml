@@ -62,7 +62,7 @@ cases:
 
   - id: delete-group-forgets-dead-letters-and-keeps-counting
     spec: [EB-19, EX-03, EX-07]
-    why: a new group of the same name has no dead letters, attempts or rests, and late answers miss it
+    why: a new group of the same name has no dead letters, attempts or back-offs, and late answers miss it
     needs: [delete_group, next]
     new: [2]
     steps:

@@ -29,7 +29,7 @@ cases:
 
   - id: join-with-keeps-the-unit-of-max-backoff
     spec: [EX-19]
-    why: the second rest is 2 ms, and a limit of 1 ms would be valid, too
+    why: the second back-off is 2 ms, and a limit of 1 ms would be valid, too
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

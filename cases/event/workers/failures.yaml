@@ -3,7 +3,7 @@ system: event
 cases:
   - id: failures-have-reason-member-and-time
     spec: [EX-21]
-    why: the time is that of the settlement, not that of the delivery
+    why: the time says when the record was settled, not when it was delivered
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -123,7 +123,7 @@ cases:
 
   - id: failures-without-room
     spec: [EX-21, EX-07]
-    why: the record rests, and the dead letter that fills the list keeps its cause
+    why: the record backs off, and the dead letter that fills the list keeps its cause
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -311,7 +311,7 @@ cases:
 
   - id: settle-with-at-the-current-time
     spec: [EX-21, EX-06]
-    why: without a time, the rest begins now, which is after 2020
+    why: without a time, the back-off begins now, which is after 2020
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}

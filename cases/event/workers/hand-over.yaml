@@ -179,7 +179,7 @@ cases:
 
   - id: hand-over-in-describe
     spec: [EX-20, EX-11]
-    why: the owner is the new one, and since is that of the old delivery
+    why: the owner is the new one, and since is the time of the old delivery
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -164,7 +164,7 @@ cases:
 
   - id: rules-leave-the-operation-retry-alone
     spec: [EX-19, EB-13]
-    why: retry has no time for a rest; its attempts count, so a later fail may be past the limit
+    why: the operation retry sets no back-off; its attempts count, so a later fail may be past the limit
     needs: [join_with, next]
     new: [1]
     steps:
@@ -273,7 +273,7 @@ cases:
 
   - id: rules-refuse-a-wrong-settlement
     spec: [EX-19, EB-04]
-    why: fail has no rest of its own, an unknown outcome is not fail, and a refused call settles nothing
+    why: fail has no back-off of its own, an unknown outcome is not fail, and a refused call settles nothing
     needs: [join_with, next]
     new: [1]
     steps:
@@ -341,7 +341,7 @@ cases:
 
   - id: rules-with-max-backoff-but-no-backoff
     spec: [EX-19]
-    why: twice no rest is no rest, also with jitter
+    why: a back-off of 0 stays 0 when it doubles, also with jitter
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -366,7 +366,7 @@ cases:
 
   - id: rules-shorten-the-backoff-with-jitter
     spec: [EX-19]
-    why: the rests of 1000, 2000, 3000 and 3000 ms become 691, 1764, 1718 and 2292, because jitter comes after the limit
+    why: the back-offs of 1000, 2000, 3000 and 3000 ms become 691, 1764, 1718 and 2292, because jitter comes after the limit
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -388,7 +388,7 @@ cases:
 
   - id: rules-derive-jitter-from-the-delivery
     spec: [EX-19]
-    why: records that fail together in the same attempt return at different times, and the longest rest does not overflow
+    why: records that fail together in the same attempt return at different times, and the longest back-off does not overflow
     new: [2]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -404,7 +404,7 @@ cases:
 
   - id: rules-round-jitter-down
     spec: [EX-19]
-    why: a rest of 1 ms stays, because no more than a half is taken off
+    why: a back-off of 1 ms stays, because no more than a half is taken off
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -423,7 +423,7 @@ cases:
 
   - id: rules-compute-jitter-exactly
     spec: [EX-19]
-    why: with this back-off, the multiplier 2,654,435,770 would end the rest 1 ms earlier
+    why: with this value, the multiplier 2,654,435,770 would end the back-off 1 ms earlier
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -449,7 +449,7 @@ cases:
 
   - id: rules-leave-a-chosen-rest-alone
     spec: [EX-19, EX-06]
-    why: jitter and max_backoff are only for the rest after fail
+    why: jitter and max_backoff are only for the back-off after fail
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -9,7 +9,7 @@ system: event
 cases:
   - id: next-that-waits-keeps-its-arguments
     spec: [EX-12]
-    why: the three rests end together after 90 ms, and max_records is 2
+    why: the three back-offs end together after 90 ms, and max_records is 2
     new: [4]
     steps:
       - {call: [create, t, 4], returns: true}
@@ -20,7 +20,7 @@ cases:
 
   - id: next-that-waits-without-settlements-keeps-its-arguments
     spec: [EX-12]
-    why: the three rests end together after 90 ms, and max_records is 2
+    why: the three back-offs end together after 90 ms, and max_records is 2
     new: [4]
     steps:
       - {call: [create, t, 3], returns: true}

@@ -17,7 +17,7 @@ cases:
 
   - id: next-waits-for-the-end-of-the-first-rest
     spec: [EX-12, EX-06]
-    why: a failed record comes again when its rest is over, not only after another rest or the timeout
+    why: a failed record comes again when its back-off is over, not only after another back-off or the timeout
     needs: [next]
     new: [10]
     steps:
@@ -30,7 +30,7 @@ cases:
 
   - id: next-waits-for-a-rest-of-1-ms
     spec: [EX-12, EX-06]
-    why: the shortest rest also ends the wait; it is repeated, because it may be over before the wait begins
+    why: the shortest back-off also ends the wait; it is repeated, because it may be over before the wait begins
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

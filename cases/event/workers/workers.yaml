@@ -254,7 +254,7 @@ cases:
 
   - id: rest-of-0-is-none-beside-another-rest
     spec: [EX-06]
-    why: a rest of 0 is none, even if the next call has an earlier time and another partition rests
+    why: a back-off of 0 is none, even if the next call has an earlier time and another partition backs off
     new: [2]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -345,7 +345,7 @@ cases:
 
   - id: rest-of-0-is-none
     spec: [EX-06]
-    why: if the clock goes back, a partition without a rest must not stand still
+    why: if the clock goes back, a partition without a back-off must not stand still
     needs: [next]
     new: [4]
     steps:

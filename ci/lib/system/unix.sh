@@ -18,5 +18,5 @@ write_java_starter() {
     command=$(printf '%q ' "$JAVA_HOME/bin/java" "$@" -cp "$kit/adapter-java:$GSON_JAR" adapter.Main)
     printf '#!/usr/bin/env bash\nexec %s"$@"\n' "$command" >"$starter.$$"
     chmod +x "$starter.$$"
-    mv "$starter.$$" "$starter" # at once, because another lane may be starting it
+    mv "$starter.$$" "$starter" # at once, because another job may be starting it
 }

@@ -13,8 +13,8 @@
 //
 // In mend_test.go, a task rejects records, frees ids and ends delays beside the workers of a file.
 //
-// In history_test.go, tasks send, read and replay records, while another pauses groups, ends their rests, and changes
-// the limits of the history. That also runs in a file and on a cluster.
+// In history_test.go, tasks send, read and replay records, while another pauses groups, ends their back-offs, and
+// changes the limits of the history. That also runs in a file and on a cluster.
 //
 // `go test` runs everything in Go, and `ci/test 'Event file: kills'` adds the other languages.
 // EVENTBROKER_ROUNDS=n selects the long form with n rounds of 100 kills, which also fails where the

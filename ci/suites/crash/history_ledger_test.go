@@ -14,14 +14,14 @@ import (
 // The situations that a test of the history must reach.
 const (
 	heldByPause   = "calls held by a pause"
-	endedRests    = "ended rests"
+	endedBackoffs = "ended back-offs"
 	droppedBySize = "drops by size"
 	droppedByTime = "drops by time"
 	withinLimit   = "checks of the limit"
 	replayed      = "records replayed by " // and the order
 )
 
-// A historyLedger has its own copy of the topic's log, and checks each delivery and each look against it. A task
+// A historyLedger has its own copy of the topic's log, and checks each delivery and each sample against it. A task
 // reports a change before and after its call, because a killed call may have had its effect.
 type historyLedger struct {
 	*ledger
@@ -31,14 +31,14 @@ type historyLedger struct {
 	seen   map[string]int // situation => how often
 
 	limits     []event.Retention // the possible limits
-	lastLook   look
-	sameLimits bool    // since the last look
-	noReplays  bool    // no group has been in the history since the operator began its look
+	lastSample sample
+	sameLimits bool    // since the last sample
+	noReplays  bool    // no group has been in the history since the operator began its sample
 	noSeeks    bool    // no seek has been under way since then
 	dropped    []int64 // no call may show the records below these offsets again
 
-	inFile   bool
-	maxPiece map[event.Position]int64 // record => the most bytes of a piece of several records that ends with it
+	inFile     bool
+	maxSegment map[event.Position]int64 // record => the most bytes of a segment of several records that ends with it
 }
 
 // An entry is the nth record of a key.
@@ -58,7 +58,7 @@ type groupState struct {
 	inHistory bool   // the group may be in the history
 	seeking   bool   // a call that moves or creates the group may be under way
 
-	// The rest begins anew with each replay.
+	// The other fields begin anew with each replay.
 	start   []int64
 	reached []int64                 // the ledger has checked the records below these offsets
 	handled map[event.Position]bool // the reader has begun to acknowledge them
@@ -95,8 +95,8 @@ type replayStart struct {
 	OldestAfter []int64
 }
 
-// A look has the history of one instant, and the earliest retained offsets before and after that instant.
-type look struct {
+// A sample has the history of one instant, and the earliest retained offsets before and after that instant.
+type sample struct {
 	event.History
 	Removed       int64 // records that were sent, and are not retained
 	Left          int64 // the lag of all groups; the history leaves out at most so many records as unsettled
@@ -112,11 +112,11 @@ func newHistoryLedger(base *ledger, inFile bool) *historyLedger {
 		seen:   map[string]int{},
 		limits: []event.Retention{{}},
 
-		inFile:   inFile,
-		maxPiece: map[event.Position]int64{},
+		inFile:     inFile,
+		maxSegment: map[event.Position]int64{},
 	}
 	zeros := make([]int64, partitions)
-	l.lastLook.Oldest, l.lastLook.Before, l.lastLook.After = zeros, zeros, zeros
+	l.lastSample.Oldest, l.lastSample.Before, l.lastSample.After = zeros, zeros, zeros
 	l.dropped = zeros
 	for _, group := range slices.Concat(liveGroups, replayGroups) {
 		l.groups[group] = &groupState{paused: []bool{false}}
@@ -133,10 +133,10 @@ func newHistoryLedger(base *ledger, inFile bool) *historyLedger {
 		"starts":   withJSON(l, l.started),
 		"pauses":   withJSON(l, l.pauses),
 		"paused":   withJSON(l, l.paused),
-		"retried":  withJSON(l, func(rests int) { l.seen[endedRests] += rests }),
+		"retried":  withJSON(l, func(backoffs int) { l.seen[endedBackoffs] += backoffs }),
 		"retains":  withJSON(l, func(r event.Retention) { l.limits, l.sameLimits = append(l.limits, r), false }),
 		"retained": withJSON(l, func(r event.Retention) { l.limits = []event.Retention{r} }),
-		"looks":    withJSON(l, l.looks),
+		"samples":  withJSON(l, l.samples),
 		"found":    withJSON(l, l.found),
 		"peeked":   withJSON(l, l.peeked),
 	}
@@ -216,7 +216,7 @@ func (l *historyLedger) takes(d delivery) {
 	if d.Acks {
 		g.handled[d.Position] = true
 	}
-	if g.inHistory && d.Offset < l.lastLook.After[d.Partition] {
+	if g.inHistory && d.Offset < l.lastSample.After[d.Partition] {
 		l.seen[fmt.Sprint(replayed, orderOf(d.Group))]++
 	}
 }
@@ -250,13 +250,13 @@ func (l *historyLedger) started(s replayStart) {
 	l.starts = append(l.starts, s)
 }
 
-func (l *historyLedger) looks(any) {
+func (l *historyLedger) samples(any) {
 	l.noReplays = !slices.ContainsFunc(replayGroups, func(group string) bool { return l.groups[group].inHistory })
 	l.noSeeks = !slices.ContainsFunc(replayGroups, func(group string) bool { return l.groups[group].seeking })
 }
 
 // found checks that the history has exactly the records from its oldest offsets up to the retained records.
-func (l *historyLedger) found(now look) {
+func (l *historyLedger) found(now sample) {
 	limits := event.Retention{Duration: now.Duration, MaxBytes: now.MaxBytes}
 	if !slices.Contains(l.limits, limits) {
 		l.complain("the limits are %+v, not one of %+v", limits, l.limits)
@@ -272,24 +272,24 @@ func (l *historyLedger) found(now look) {
 	if unsettled < 0 || unsettled > now.Left || now.Bytes < least || now.Bytes > most {
 		l.complain("the history has a gap, or does not count %d to %d bytes: %+v", least, most, now)
 	}
-	l.boundPieces(l.lastLook, now)
-	// Only a group that is in the history, or a partly settled piece, may keep the history above its size.
+	l.boundSegments(l.lastSample, now)
+	// Only a group that is in the history, or a partly settled segment, may keep the history above its size.
 	if l.noReplays && (now.MaxBytes > 0 || now.Duration == 0) {
 		l.seen[withinLimit]++
-		if now.Bytes > now.MaxBytes && (now.MaxBytes == 0 || !l.countsOnlyPartlySettledPieces(now, unsettled)) {
+		if now.Bytes > now.MaxBytes && (now.MaxBytes == 0 || !l.countsOnlyPartlySettledSegments(now, unsettled)) {
 			l.complain("the history is above its limit: %+v", now)
 		}
 	}
-	if anyBelow(l.lastLook.Oldest, now.Oldest) {
-		l.explainDrop(l.lastLook, now)
+	if anyBelow(l.lastSample.Oldest, now.Oldest) {
+		l.explainDrop(l.lastSample, now)
 	}
 	if anyBelow(now.Oldest, l.dropped) {
-		l.complain("records from before %v have come back: %+v after %+v", l.dropped, now, l.lastLook)
+		l.complain("records from before %v have come back: %+v after %+v", l.dropped, now, l.lastSample)
 	}
-	if l.noSeeks || now.Duration == 0 { // otherwise the seek may keep records that the look took for expired (EX-46)
+	if l.noSeeks || now.Duration == 0 { // otherwise the seek may keep records that the sample took for expired (EX-46)
 		l.dropped = now.Oldest
 	}
-	l.lastLook, l.sameLimits = now, true
+	l.lastSample, l.sameLimits = now, true
 }
 
 // anyBelow reports whether the offset of any partition is below its bound.
@@ -302,8 +302,9 @@ func anyBelow(offsets, bounds []int64) bool {
 	return false
 }
 
-// boundPieces notes how large the pieces can be in which records have entered the history between two looks (EX-46).
-func (l *historyLedger) boundPieces(last, now look) {
+// boundSegments records how large the segments can be in which records have entered the history between two samples
+// (EX-46).
+func (l *historyLedger) boundSegments(last, now sample) {
 	history := l.bytes(l.dropped, now.After) // at most
 	if history <= 16384 {
 		return
@@ -314,30 +315,30 @@ func (l *historyLedger) boundPieces(last, now look) {
 			if l.inFile {
 				block += l.log[at].size()
 			}
-			l.maxPiece[at] = max(l.maxPiece[at], history/16, block)
+			l.maxSegment[at] = max(l.maxSegment[at], history/16, block)
 		}
 	}
 }
 
-// countsOnlyPartlySettledPieces reports whether the look fits a history that can drop nothing for its size, because the
-// first piece of each partition ends with an unsettled record (EX-45, EX-46). No call shows the pieces, so it tries
-// each possible end.
-func (l *historyLedger) countsOnlyPartlySettledPieces(now look, unsettled int64) bool {
-	sums := map[int64]int64{0: 0} // the bytes of some partitions' first pieces => the most settled records in them
+// countsOnlyPartlySettledSegments reports whether the sample fits a history that can drop nothing for its size, because
+// the first segment of each partition ends with an unsettled record (EX-45, EX-46). No call shows the segments, so it
+// tries each possible end.
+func (l *historyLedger) countsOnlyPartlySettledSegments(now sample, unsettled int64) bool {
+	sums := map[int64]int64{0: 0} // the bytes of some partitions' first segments => the most settled records in them
 	var nonEmpty int64
 	for i, oldest := range now.Oldest {
 		if oldest < now.Before[i] {
 			nonEmpty++
 		}
 		earlier := maps.Clone(sums)
-		var piece int64
+		var segment int64
 		for last := (event.Position{Partition: i, Offset: oldest}); last.Offset < now.After[i]; last.Offset++ {
-			piece += l.log[last].size()
-			if last.Offset == oldest || piece > l.maxPiece[last] {
+			segment += l.log[last].size()
+			if last.Offset == oldest || segment > l.maxSegment[last] {
 				continue
 			}
 			for bytes, settled := range earlier {
-				if sum := bytes + piece; sum <= now.Bytes {
+				if sum := bytes + segment; sum <= now.Bytes {
 					sums[sum] = max(sums[sum], settled+last.Offset-oldest)
 				}
 			}
@@ -346,8 +347,8 @@ func (l *historyLedger) countsOnlyPartlySettledPieces(now look, unsettled int64)
 	return unsettled >= max(nonEmpty, 1) && 0 < now.Records && now.Records <= sums[now.Bytes]
 }
 
-// explainDrop finds the limit for which the history has dropped records between two looks.
-func (l *historyLedger) explainDrop(last, now look) {
+// explainDrop finds the limit for which the history has dropped records between two samples.
+func (l *historyLedger) explainDrop(last, now sample) {
 	switch {
 	case now.MaxBytes > 0 && l.bytes(last.Oldest, now.After) > now.MaxBytes:
 		l.seen[droppedBySize]++
@@ -360,9 +361,9 @@ func (l *historyLedger) explainDrop(last, now look) {
 	}
 }
 
-// mayHaveGivenWay reports whether a partition can have exceeded its capacity between two looks. The history then drops
-// records to make room for the replay (EX-50).
-func mayHaveGivenWay(last, now look) bool {
+// mayHaveGivenWay reports whether a partition can have exceeded its capacity between two samples. The history then
+// drops records to make room for the replay (EX-50).
+func mayHaveGivenWay(last, now sample) bool {
 	for i, earliest := range last.Before {
 		if now.Next[i]-earliest > taskCapacity {
 			return true
@@ -396,7 +397,7 @@ func (l *historyLedger) missing() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, situation := range []string{
-		heldByPause, endedRests, droppedBySize, droppedByTime, withinLimit,
+		heldByPause, endedBackoffs, droppedBySize, droppedByTime, withinLimit,
 		fmt.Sprint(replayed, event.ByPartition), fmt.Sprint(replayed, event.ByKey),
 	} {
 		if l.seen[situation] == 0 {

@@ -58,7 +58,7 @@ func (t task) join(b *event.Broker) *event.Consumer {
 	return must(must(b.Topic(topic)).Consumer(t.Key, member))
 }
 
-// take takes and settles some records, and returns their number. This percentage of them fails, and then rests for
+// take takes and settles some records, and returns their number. This percentage of them fails, and then backs off for
 // longer than the test runs.
 func (t task) take(c *event.Consumer, failing int) int {
 	t.report("asks", t.Key)
@@ -157,12 +157,12 @@ func staysAtLastCopy(b *event.Broker, group string, before []int64) bool {
 	return false
 }
 
-// operate is the only process that pauses and resumes groups, ends their rests, and changes the limits.
+// operate is the only process that pauses and resumes groups, ends their back-offs, and changes the limits.
 func (t task) operate(b *event.Broker) error {
 	for ; ; time.Sleep(rand.N(4 * time.Millisecond)) {
-		t.report("looks", nil)
+		t.report("samples", nil)
 		t.pauseOrResume(b, pick(liveGroups)) // on a cluster, the next queries then show all earlier calls
-		t.look(b)
+		t.sample(b)
 		t.retryNow(b, pick(liveGroups))
 		if chance(15) {
 			t.retain(b)
@@ -197,7 +197,7 @@ func (t task) retryNow(b *event.Broker, group string) {
 func (t task) retain(b *event.Broker) {
 	limits := pick([]event.Retention{
 		{MaxBytes: 4 << 10},
-		{MaxBytes: 20 << 10}, // above 16,384 bytes, records enter in pieces
+		{MaxBytes: 20 << 10}, // above 16,384 bytes, records enter in segments
 		{MaxBytes: 100 << 10},
 		{MaxBytes: 100 << 10, Duration: time.Second},
 		{MaxBytes: 1 << 20, Duration: 10 * time.Millisecond},
@@ -214,7 +214,7 @@ func (t task) retain(b *event.Broker) {
 	t.report("retained", limits)
 }
 
-func lookAt(b *event.Broker) look {
+func takeSample(b *event.Broker) sample {
 	before := describeOffsets(b, "")
 	status := must(b.Inspect(topic))
 	after := describeOffsets(b, "")
@@ -223,12 +223,12 @@ func lookAt(b *event.Broker) look {
 		left += int64(g.Lag)
 	}
 	removed := status.Sent - int64(status.Retained)
-	return look{status.History, removed, left, before.earliest, after.earliest, after.next}
+	return sample{status.History, removed, left, before.earliest, after.earliest, after.next}
 }
 
-// look reports the history, and the records at the beginning of a partition.
-func (t task) look(b *event.Broker) {
-	t.report("found", lookAt(b))
+// sample reports the history, and the records at the beginning of a partition.
+func (t task) sample(b *event.Broker) {
+	t.report("found", takeSample(b))
 	records := must(b.Peek(topic, "", rand.N(partitions), 0, 8))
 	for i, r := range records {
 		if r.Offset != records[0].Offset+int64(i) {

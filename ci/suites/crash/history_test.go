@@ -31,14 +31,14 @@ func TestHistory_OnACluster(t *testing.T) {
 }
 
 // The tests with kills rarely reach this state.
-func TestHistory_AboveItsSizeWithAPartlySettledPiece(t *testing.T) {
+func TestHistory_AboveItsSizeWithAPartlySettledSegment(t *testing.T) {
 	r := newTaskRig(t)
 	b, l := r.connect(), newHistoryLedger(r.ledger, true)
 	must(b.Create(topic, partitions))
 	must(b.Retain(topic, event.Retention{MaxBytes: 4 << 10}))
 	l.limits[0].MaxBytes = 4 << 10
 	c := task{Key: byKey}.join(b)
-	// The first records are so large that the others enter in long pieces.
+	// The first records are so large that the others enter in long segments.
 	numbers := slices.Concat(slices.Repeat([]int{64}, 4), slices.Repeat([]int{19}, 40))
 	for i, n := range numbers {
 		key := fmt.Sprint("key-", i)
@@ -48,9 +48,9 @@ func TestHistory_AboveItsSizeWithAPartlySettledPiece(t *testing.T) {
 	wasAbove := false
 	for _, record := range must(c.NextAt(nil, len(numbers), time.Now())).Records {
 		must(c.NextAt([]event.Settlement{record.Settle(event.Ack)}, 0, time.Now()))
-		l.looks(nil)
-		l.found(lookAt(b))
-		wasAbove = wasAbove || l.lastLook.Bytes > l.lastLook.MaxBytes
+		l.samples(nil)
+		l.found(takeSample(b))
+		wasAbove = wasAbove || l.lastSample.Bytes > l.lastSample.MaxBytes
 	}
 	require.True(t, wasAbove)
 }

@@ -62,7 +62,7 @@ func testWokenWorker(t *testing.T, l language, accidents []accident) {
 			g.b = g.open(file.Options{})
 			_, err := g.b.Create(side, 1)
 			require.NoError(t, err)
-			g.probe = g.openImpatient()
+			g.probe = g.openWithShortTimeout()
 			longest := map[accident]time.Duration{}
 			for _, a := range slices.Repeat(accidents, 1+2*rounds(t)) {
 				g.await(func() error {

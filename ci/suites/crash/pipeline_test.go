@@ -153,7 +153,7 @@ func (r *rig) drainStages(b *event.Broker) (sent []int) {
 			sent = append(sent, int(status.Sent))
 			lag += status.Groups[0].Lag
 		}
-		// Two equal answers are needed, because a record may move on between the looks at two topics.
+		// Two equal answers are needed, because a record may move on between the queries of two topics.
 		return expect(lag == 0 && slices.Equal(sent, earlier), fmt.Sprint(lag, " records are left"))
 	})
 	return sent
@@ -208,7 +208,7 @@ func (t task) records(done, count int) (records []event.ProducerRecord) {
 
 // send sends the records to the first topic.
 func (t task) send(b *event.Broker, records []event.ProducerRecord) ([]event.Receipt, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), longTimeout)
 	defer cancel()
 	if len(records) > 1 {
 		return b.SendManyWithReceipts(ctx, stageTopic(0), records, event.SendManyOptions{Timeout: event.Forever})

@@ -22,9 +22,9 @@ import (
 // side is a topic whose records the ledger does not see.
 const side = "side"
 
-// openImpatient opens a connection that expects a stopped process. On a busy machine, its calls may also time out
-// before a process is stopped.
-func (r *rig) openImpatient() (b *event.Broker) {
+// openWithShortTimeout opens a connection that expects a stopped process. On a busy machine, its calls may also time
+// out before a process is stopped.
+func (r *rig) openWithShortTimeout() (b *event.Broker) {
 	r.await(func() (err error) {
 		b, err = file.Open(r.path, file.Options{Timeout: 100 * time.Millisecond})
 		return err
@@ -77,7 +77,7 @@ func TestMembers_LeaveOnlyIfTheirProcessIsDead(t *testing.T) {
 		b := r.open(file.Options{})
 		_, err := b.Create(side, 1)
 		require.NoError(t, err)
-		probe := r.openImpatient()
+		probe := r.openWithShortTimeout()
 		stopped := r.start(program{role: "a"})
 		r.awaitRecords(stopped, 0)
 		r.stop(stopped, false, probe)
@@ -204,7 +204,8 @@ func testStoppedHolder(t *testing.T, release func(*rig, *process)) {
 	require.NoError(t, err)
 	_, err = b.Publish(side, 0, "first")
 	require.NoError(t, err)
-	publishing, settling, leaving, serving := r.openImpatient(), r.openImpatient(), r.openImpatient(), r.openImpatient()
+	publishing, settling := r.openWithShortTimeout(), r.openWithShortTimeout()
+	leaving, serving := r.openWithShortTimeout(), r.openWithShortTimeout()
 
 	var consumer *event.Consumer
 	sideTopic, err := settling.Topic(side)
@@ -246,7 +247,7 @@ func testStoppedHolder(t *testing.T, release func(*rig, *process)) {
 	r.await(func() error {
 		return expect(strings.Contains(logged(), "waiting for the file"), "the log is: "+logged())
 	})
-	// Looking needs no lock.
+	// Reading needs no lock.
 	require.Equal(t, published, r.lag(b, side, "settling"))
 	require.Equal(t, []string{"m"}, r.describe(b, side, "leaving").Members)
 	require.NoError(t, b.Backup(filepath.Join(t.TempDir(), "backup")))

@@ -62,7 +62,7 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	path, name, role := os.Args[2], os.Args[3], os.Args[4]
-	o := file.Options{Timeout: patience, Sync: os.Args[5] == syncAll, SyncSends: os.Args[5] == syncSends}
+	o := file.Options{Timeout: longTimeout, Sync: os.Args[5] == syncAll, SyncSends: os.Args[5] == syncSends}
 	b, err := file.Open(path, o)
 	if err != nil {
 		log.Fatal(name, ": ", err)

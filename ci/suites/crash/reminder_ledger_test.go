@@ -24,7 +24,7 @@ type reminder struct {
 	position string        // of that record
 }
 
-// The zero reminderState is that of an id that the topic does not remember.
+// The zero reminderState stands for an id that the topic does not remember.
 type reminderState struct {
 	payload   string
 	published bool

@@ -26,11 +26,11 @@ import (
 )
 
 const (
-	partitions = 6
-	ownKeys    = 24              // to which the test itself sends
-	patience   = 3 * time.Minute // for a busy machine
-	switches   = "EVENTBROKER_TEST_FILE"
-	flushMark  = "<flush>"
+	partitions  = 6
+	ownKeys     = 24              // to which the test itself sends
+	longTimeout = 3 * time.Minute // for a busy machine
+	switches    = "EVENTBROKER_TEST_FILE"
+	flushMark   = "<flush>"
 )
 
 // firstSeed is 0 unless ci/soak sets it, so that its short rounds begin with different mixes.
@@ -125,7 +125,7 @@ func (r *rig) readOutput(lines io.ReadCloser) {
 }
 
 func (r *rig) open(o file.Options) *event.Broker {
-	o.Timeout = patience
+	o.Timeout = longTimeout
 	b, err := file.Open(r.path, o)
 	require.NoError(r.t, err)
 	r.t.Cleanup(func() { _ = b.Close() })
@@ -232,13 +232,13 @@ func (r *rig) check() {
 // await waits until the condition returns nil.
 func (r *rig) await(condition func() error) {
 	r.t.Helper()
-	for deadline := time.Now().Add(patience); ; time.Sleep(2 * time.Millisecond) {
+	for deadline := time.Now().Add(longTimeout); ; time.Sleep(2 * time.Millisecond) {
 		r.check()
 		err := condition()
 		if err == nil {
 			return
 		}
-		require.True(r.t, time.Now().Before(deadline), "after %v: %v", patience, err)
+		require.True(r.t, time.Now().Before(deadline), "after %v: %v", longTimeout, err)
 	}
 }
 

@@ -49,7 +49,7 @@ func pipe() (lines, output *os.File, err error) {
 	return os.NewFile(uintptr(reader), "lines"), os.NewFile(uintptr(writer), "output"), nil
 }
 
-// exitKilled is the exit code after kill. That of [os.Process.Kill] is 1, like that of a program that fails.
+// exitKilled is the exit code after kill. [os.Process.Kill] gives 1, like a program that fails.
 const exitKilled = 137
 
 // kill ends a process at once.

@@ -89,12 +89,12 @@ func TestBacklog_SurvivesKills(t *testing.T) {
 }
 
 func (s site) awaitMoment(m moment) {
-	conn, err := nats.Connect(s.URL(), nats.Timeout(patience))
+	conn, err := nats.Connect(s.URL(), nats.Timeout(longTimeout))
 	require.NoError(s.t, err)
 	defer conn.Close()
 	messages, err := conn.SubscribeSync(m.subject)
 	require.NoError(s.t, err)
-	for ctx := s.patient(); ; {
+	for ctx := s.longContext(); ; {
 		seen, err := messages.NextMsgWithContext(ctx)
 		require.NoError(s.t, err, "waiting until %s", m.name)
 		if strings.Contains(seen.Subject+string(seen.Data), m.text) {

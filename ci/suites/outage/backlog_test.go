@@ -70,7 +70,7 @@ func startBacklog(s site) *backlog {
 		c := l.join(l.open(s.as("client")+"/orders"), group)
 		l.workers.Go(func() { assert.NoError(s.t, l.work(c, taken), "group %s", group) })
 	}
-	conn, err := nats.Connect(s.URL(), nats.Timeout(patience), nats.MaxReconnects(-1))
+	conn, err := nats.Connect(s.URL(), nats.Timeout(longTimeout), nats.MaxReconnects(-1))
 	require.NoError(s.t, err)
 	s.t.Cleanup(conn.Close)
 	_, err = conn.Subscribe("eventbroker.orders.snapshot.index", func(*nats.Msg) { l.listed.Store(l.sent.Load()) })
@@ -81,7 +81,7 @@ func startBacklog(s site) *backlog {
 }
 
 func (l *backlog) open(address string) *event.Broker {
-	b, err := eventbroker.At(l.t.Context(), address, eventbroker.Options{Timeout: patience, Lease: time.Hour})
+	b, err := eventbroker.At(l.t.Context(), address, eventbroker.Options{Timeout: longTimeout, Lease: time.Hour})
 	require.NoError(l.t, err)
 	l.t.Cleanup(func() { _ = b.Close() })
 	return b
@@ -131,7 +131,7 @@ func (l *backlog) send(b *event.Broker) error {
 		if now.sent >= leastBacklog {
 			records = append(records, numbered(now.sent-leastBacklog/2))
 		}
-		receipts, err := b.SendManyWithReceipts(l.t.Context(), "t", records, event.SendManyOptions{Timeout: patience})
+		receipts, err := b.SendManyWithReceipts(l.t.Context(), "t", records, event.SendManyOptions{Timeout: longTimeout})
 		if err != nil {
 			return err
 		}
@@ -211,7 +211,7 @@ func (l *backlog) killDuringBackup(k kill) {
 	path := filepath.Join(l.t.TempDir(), "backup")
 	begun, begin := context.WithCancel(l.t.Context())
 	resumed, resume := context.WithCancel(l.t.Context())
-	o := transfer.Options{Timeout: patience, Progress: func(p transfer.Progress) {
+	o := transfer.Options{Timeout: longTimeout, Progress: func(p transfer.Progress) {
 		if p.Done > 0 {
 			begin()
 			<-resumed.Done()

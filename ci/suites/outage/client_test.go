@@ -57,7 +57,7 @@ type Connection struct {
 }
 
 func (c *Clients) Connect(to Connection, _ *struct{}) error {
-	client, options := &c[to.Client], natscluster.Options{Timeout: patience, Lease: to.Lease}
+	client, options := &c[to.Client], natscluster.Options{Timeout: longTimeout, Lease: to.Lease}
 	if to.System == "event" {
 		b, err := natscluster.Connect(context.Background(), to.URL, to.Name, to.Limit, options)
 		client.broker, client.operations = b, gocall.Methods(to.System, b)

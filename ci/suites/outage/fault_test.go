@@ -84,13 +84,13 @@ func cutConnections(r *rig, _ victim) func() {
 		if err := r.Servers[i].Monitor("connz", &page); err != nil {
 			return err
 		}
-		admin, err := nats.Connect(r.Servers[i].URL, nats.UserInfo("admin", "admin"), nats.Timeout(patience))
+		admin, err := nats.Connect(r.Servers[i].URL, nats.UserInfo("admin", "admin"), nats.Timeout(longTimeout))
 		if err != nil {
 			return err
 		}
 		defer admin.Close()
 		return atOnce(len(page.Connections), func(i int) error {
-			_, err := admin.Request("$SYS.REQ.SERVER."+admin.ConnectedServerId()+".KICK", fmt.Appendf(nil, `{"cid": %d}`, page.Connections[i].CID), patience)
+			_, err := admin.Request("$SYS.REQ.SERVER."+admin.ConnectedServerId()+".KICK", fmt.Appendf(nil, `{"cid": %d}`, page.Connections[i].CID), longTimeout)
 			return err
 		})
 	}))

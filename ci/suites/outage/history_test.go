@@ -39,7 +39,7 @@ func (r *rig) checkHistory(meanwhile func()) []history.Op {
 	h := history.History{System: system, New: script.New, Ops: r.record(script, meanwhile)}
 	require.NoError(r.t, atOnce(clients, func(i int) error { return r.remote(i, "Close", i, nil) }))
 
-	judgement, err := history.Judge(h, patience)
+	judgement, err := history.Judge(h, longTimeout)
 	require.NoError(r.t, err)
 	switch judgement.Verdict {
 	case history.Illegal:
@@ -69,7 +69,7 @@ func (r *rig) record(script history.Script, meanwhile func()) []history.Op {
 				}
 				op := r.call(i, call)
 				ops[i] = append(ops[i], op)
-				if time.Duration(op.To-op.From) >= patience {
+				if time.Duration(op.To-op.From) >= longTimeout {
 					break // the call has timed out, and the next ones would take as long
 				}
 			}
@@ -77,7 +77,7 @@ func (r *rig) record(script history.Script, meanwhile func()) []history.Op {
 	}
 	select {
 	case <-busy:
-	case <-time.After(patience):
+	case <-time.After(longTimeout):
 		r.t.Fatal("the first calls of the history do not return")
 	}
 	meanwhile()

@@ -34,7 +34,7 @@ type ledger struct {
 }
 
 func (r *rig) connect() *event.Broker {
-	b, err := natscluster.Connect(r.t.Context(), r.URL(), ledgerLog, ledgerCapacity, natscluster.Options{Timeout: patience, Lease: time.Hour})
+	b, err := natscluster.Connect(r.t.Context(), r.URL(), ledgerLog, ledgerCapacity, natscluster.Options{Timeout: longTimeout, Lease: time.Hour})
 	require.NoError(r.t, err)
 	r.t.Cleanup(func() { _ = b.Close() })
 	return b
@@ -70,15 +70,15 @@ func startLedger(r *rig) *ledger {
 	return l
 }
 
-// watch requires that each look is answered, and shows the last call of its own connection.
+// watch requires that each query is answered, and shows the last call of its own connection.
 func (l *ledger) watch(b *event.Broker) {
 	for n := 0; !l.stopping.Load() && !l.t.Failed(); n++ {
 		member := strconv.Itoa(n)
 		_, joining := b.Join("watched", "g", member)
-		status, looking := b.Inspect("watched")
+		status, inspecting := b.Inspect("watched")
 		_, leaving := b.Leave("watched", "g", member)
-		if !l.t.Failed() && assert.NoError(l.t, errors.Join(joining, looking, leaving)) && assert.Len(l.t, status.Groups, 1) {
-			assert.Equal(l.t, []string{member}, status.Groups[0].Members, "a look has missed a call of its connection")
+		if !l.t.Failed() && assert.NoError(l.t, errors.Join(joining, inspecting, leaving)) && assert.Len(l.t, status.Groups, 1) {
+			assert.Equal(l.t, []string{member}, status.Groups[0].Members, "a query has missed a call of its connection")
 		}
 		time.Sleep(20 * time.Millisecond) // leaves the processors to the others
 	}
@@ -87,7 +87,7 @@ func (l *ledger) watch(b *event.Broker) {
 func (l *ledger) send(b *event.Broker, partition int) {
 	for n := int64(0); !l.stopping.Load(); n++ {
 		began := time.Now()
-		at, err := b.Send(context.Background(), "numbers", fmt.Sprint(n), event.SendOptions{Partition: &partition, Timeout: patience})
+		at, err := b.Send(context.Background(), "numbers", fmt.Sprint(n), event.SendOptions{Partition: &partition, Timeout: longTimeout})
 		if l.t.Failed() || !assert.NoError(l.t, err) || !assert.Equal(l.t, n, at.Offset, "a send was lost or repeated") {
 			return
 		}

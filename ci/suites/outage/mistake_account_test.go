@@ -25,18 +25,18 @@ func TestMistake_Quota(t *testing.T) {
 	})
 }
 
-// exceedQuota lowers the quota so far that the reserve does not help. An impatient client publishes to partition 1, and
-// a patient client waits.
+// exceedQuota lowers the quota so far that the reserve does not help. A client with a short timeout publishes to
+// partition 1, and a client with a long timeout waits.
 func exceedQuota(t *testing.T, servers int) {
 	const reason, records, quota = "resource limits exceeded", 20, "max_file: 1KB"
 	s := newSite(t, servers, account("jetstream: {max_file: 100MB}"))
-	replica, patient, impatient := s.replica(), s.client(), s.impatientClient()
-	s.publish(patient, 0, records)
+	replica, waiting, failing := s.replica(), s.client(), s.shortTimeoutClient()
+	s.publish(waiting, 0, records)
 	s.reconfigure("max_file: 100MB", quota)
-	unsure := s.awaitFailure(impatient, largeRecord, reason, broker.NoStorage)
+	unsure := s.awaitFailure(failing, largeRecord, reason, broker.NoStorage)
 	created := make(chan error, 1)
 	go func() {
-		_, err := patient.Create("other", 1)
+		_, err := waiting.Create("other", 1)
 		created <- err
 	}()
 	s.awaitOutput(replica, reason)
@@ -52,7 +52,7 @@ func exceedQuota(t *testing.T, servers int) {
 	require.NoError(t, <-created)
 	s.awaitOutput(replica, "works again")
 	s.awaitOutput(replica, "sends work again")
-	require.Equal(t, numbers(records), s.requireRecovery(impatient, unsure))
+	require.Equal(t, numbers(records), s.requireRecovery(failing, unsure))
 }
 
 // awaitFailure publishes records of a size to partition 1, until a call fails with the reason. It
@@ -94,7 +94,7 @@ func (s site) requireRecovery(b *event.Broker, unsure []string) []string {
 	return stored[0]
 }
 
-// Waiting cures none of these, so the replica must stop.
+// Waiting fixes none of these, so the replica must stop.
 func TestMistake_UnsuitableAccount(t *testing.T) {
 	t.Parallel()
 	refuses := func(settings, reason string) func(*testing.T) {
@@ -122,7 +122,7 @@ func TestMistake_AccessIsWithdrawn(t *testing.T) {
 		return func(t *testing.T) {
 			s := newSite(t, 1, plainAccount)
 			s.replica()
-			b := s.impatientClient()
+			b := s.shortTimeoutClient()
 			s.reconfigure(from, to)
 			unsure := s.awaitFailure(b, 1, reason, broker.Denied)
 			s.reconfigure(to, from)

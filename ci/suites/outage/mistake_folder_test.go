@@ -34,7 +34,7 @@ func TestMistake_EmptiedServer(t *testing.T) {
 			s.publish(s.client(), 0, 1) // a new connection accepts the new log
 
 			requireEnded(t, stayed, "another log")
-			err := service.Wait(s.patient())
+			err := service.Wait(s.longContext())
 			require.ErrorIs(t, err, broker.ErrDamaged)
 			require.ErrorContains(t, err, "another log")
 			s.requireNumbers(1)
@@ -128,7 +128,7 @@ func requireEnded(t *testing.T, b *event.Broker, reason string) {
 func (s site) idleService() *event.Service {
 	service, err := s.client().Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{})
 	require.NoError(s.t, err)
-	require.NoError(s.t, service.WaitIdle(s.patient()))
+	require.NoError(s.t, service.WaitIdle(s.longContext()))
 	return service
 }
 
@@ -156,7 +156,7 @@ func TestMistake_DeletedSnapshots(t *testing.T) {
 		"a running replica has all messages": func(t *testing.T) {
 			s := newSite(t, 1, natstest.Options{})
 			first := s.replica("--snapshot-bytes", "1")
-			b, err := natscluster.ConnectMessage(t.Context(), s.URL(), "orders", 1, natscluster.Options{Timeout: patience})
+			b, err := natscluster.ConnectMessage(t.Context(), s.URL(), "orders", 1, natscluster.Options{Timeout: longTimeout})
 			require.NoError(t, err)
 			defer func() { _ = b.Close() }()
 			_, err = b.CreateTopic("t")

@@ -108,7 +108,7 @@ func TestKilledClient_LosesItsRecordAfterTheLease(t *testing.T) {
 	r.clients[0].Kill()
 	r.kill(slices.Concat(r.replicas[:]...)...)() // the lease must survive the replicas
 
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), longTimeout)
 	defer cancel()
 	for record, err := range r.connect().Consume(ctx, "t", "g", event.ConsumeOptions{Member: "b"}) {
 		require.NoError(t, err)

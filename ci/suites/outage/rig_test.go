@@ -25,8 +25,8 @@ const (
 	processes = 4
 	clients   = 12
 
-	// patience is longer than any outage, so every call must succeed.
-	patience = 2 * time.Minute
+	// longTimeout is longer than any outage, so every call must succeed.
+	longTimeout = 2 * time.Minute
 )
 
 // The ledger has a log of its own, because each history begins with a reset.
@@ -65,7 +65,7 @@ func newRig(t *testing.T, o natstest.Options) *rig {
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{}) // the kernel chooses a name
 	require.NoError(t, err)
 	defer func() { _ = listener.Close() }()
-	require.NoError(t, listener.SetDeadline(time.Now().Add(patience)))
+	require.NoError(t, listener.SetDeadline(time.Now().Add(longTimeout)))
 	for i := range r.clients {
 		r.clients[i] = r.start(os.Args[0], "client", listener.Addr().String())
 		conn, err := listener.Accept()
@@ -104,7 +104,7 @@ func (r *rig) cleanUp(p *natstest.Process) {
 // await waits until check returns nil.
 func (r *rig) await(check func() error) {
 	r.t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(longTimeout)
 	for err := check(); err != nil; err = check() {
 		if r.t.Failed() || time.Now().After(deadline) {
 			r.t.Fatal(err)

@@ -46,7 +46,7 @@ func (s *servedTopic) sendBatches(b *event.Broker) {
 		for i := range records {
 			records[i] = event.ProducerRecord{Payload: strconv.Itoa(n), Key: strconv.Itoa(i), Partition: &i}
 		}
-		_, err := b.SendMany(context.Background(), "served", records, event.SendManyOptions{Timeout: patience})
+		_, err := b.SendMany(context.Background(), "served", records, event.SendManyOptions{Timeout: longTimeout})
 		if s.t.Failed() || !assert.NoError(s.t, err) {
 			return
 		}
@@ -74,7 +74,7 @@ func (s *servedTopic) awaitProgress() {
 
 // finish requires that the service handles exactly what was sent. The sender must have ended.
 func (s *servedTopic) finish() {
-	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(s.t.Context(), longTimeout)
 	defer cancel()
 	late, err := s.service.DrainOrFail(ctx)
 	require.NoError(s.t, err)

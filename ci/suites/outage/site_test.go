@@ -156,13 +156,13 @@ func (s site) dial(timeout time.Duration) (*event.Broker, error) {
 // client returns a connection whose calls outlast every outage.
 func (s site) client() *event.Broker {
 	s.t.Helper()
-	b, err := s.dial(patience)
+	b, err := s.dial(longTimeout)
 	require.NoError(s.t, err)
 	return b
 }
 
-// impatientClient returns a connection whose calls fail after a second, on a busy machine also without a fault.
-func (s site) impatientClient() (b *event.Broker) {
+// shortTimeoutClient returns a connection whose calls fail after a second, on a busy machine also without a fault.
+func (s site) shortTimeoutClient() (b *event.Broker) {
 	s.t.Helper()
 	s.await(func() (err error) {
 		b, err = s.dial(time.Second)
@@ -218,10 +218,10 @@ func numbers(end int) (all []string) {
 // operator returns a plain connection that may do everything.
 func (s site) operator() jetstream.JetStream {
 	s.t.Helper()
-	conn, err := nats.Connect(s.URL(), nats.Timeout(patience))
+	conn, err := nats.Connect(s.URL(), nats.Timeout(longTimeout))
 	require.NoError(s.t, err)
 	s.t.Cleanup(conn.Close)
-	js, err := jetstream.New(conn, jetstream.WithDefaultTimeout(patience))
+	js, err := jetstream.New(conn, jetstream.WithDefaultTimeout(longTimeout))
 	require.NoError(s.t, err)
 	return js
 }
@@ -261,8 +261,8 @@ func (s site) reconfigure(from, to string) {
 	}
 }
 
-func (s site) patient() context.Context {
-	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
+func (s site) longContext() context.Context {
+	ctx, cancel := context.WithTimeout(s.t.Context(), longTimeout)
 	s.t.Cleanup(cancel)
 	return ctx
 }

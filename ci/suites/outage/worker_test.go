@@ -87,7 +87,7 @@ func runWorker(text string) error {
 	}
 	terminated, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
-	b, err := natscluster.Connect(context.Background(), w.URL, ledgerLog, ledgerCapacity, natscluster.Options{Timeout: patience, Lease: w.Lease})
+	b, err := natscluster.Connect(context.Background(), w.URL, ledgerLog, ledgerCapacity, natscluster.Options{Timeout: longTimeout, Lease: w.Lease})
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ func runWorker(text string) error {
 		return err
 	}
 	<-terminated.Done()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), longTimeout)
 	defer cancel()
 	return errors.Join(expect(len(s.Stop(ctx)) == 0, "handlers are late"), b.Close())
 }

@@ -28,7 +28,7 @@ type shell struct {
 
 var (
 	exitStatus = regexp.MustCompile(`\[exit status (\d+), job (\d*)\]`)
-	onlyLooks  = regexp.MustCompile(`^eventbroker (find|status) `)
+	onlyReads  = regexp.MustCompile(`^eventbroker (find|status) `)
 )
 
 // startShell starts bash in a new folder. The end of the test kills its jobs.
@@ -59,7 +59,7 @@ func (s *shell) output() string {
 }
 
 // follow runs the commands of a terminal, and waits after each for the lines that are shown below it, where … stands
-// for any text. A job may print these lines earlier in the terminal. Commands that only look are repeated meanwhile.
+// for any text. A job may print these lines earlier in the terminal. Commands that only read are repeated meanwhile.
 func (s *shell) follow(terminal string) {
 	start := len(s.output())
 	for _, part := range strings.Split("\n"+terminal, "\n$ ")[1:] {
@@ -69,7 +69,7 @@ func (s *shell) follow(terminal string) {
 			pattern := quotedPattern(strings.TrimSpace(want))
 			for end := time.Now().Add(2 * time.Minute); !pattern.MatchString(s.output()[start:]); {
 				s.pause(end, want)
-				if onlyLooks.MatchString(line) {
+				if onlyReads.MatchString(line) {
 					s.run(line)
 				}
 			}

@@ -79,7 +79,7 @@ func useKit(t *testing.T) {
 		if err == nil && info.Name() == "__pycache__" {
 			return filepath.SkipDir
 		}
-		return nil // another lane may replace a file meanwhile
+		return nil // another job may replace a file meanwhile
 	}))
 }
 

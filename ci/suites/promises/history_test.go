@@ -30,8 +30,8 @@ func isHeld(r *record, by []*record) bool {
 	})
 }
 
-// sawTopic hears all records that the topic had during a look, which followed a call that began at callFrom.
-func (l *ledger) sawTopic(kept []*record, inHistory int64, callFrom int64, look span) {
+// sawTopic hears all records that the topic had during an observation, which followed a call that began at callFrom.
+func (l *ledger) sawTopic(kept []*record, inHistory int64, callFrom int64, observation span) {
 	owed := owedTo(l.groups...)
 	var dropped []*record
 	for _, r := range l.entered {
@@ -41,18 +41,18 @@ func (l *ledger) sawTopic(kept []*record, inHistory int64, callFrom int64, look 
 		if len(l.groups) == 0 || isHeld(r, owed) {
 			r.heldUntil = never
 		} else {
-			r.heldUntil = min(r.heldUntil, look.from+1)
+			r.heldUntil = min(r.heldUntil, observation.from+1)
 		}
 		r.isKept = slices.Contains(kept, r)
 		if r.isKept {
-			l.checkNotExpired(r, look.from)
+			l.checkNotExpired(r, observation.from)
 		} else if !r.isGone {
 			r.isGone = true
 			dropped = append(dropped, r)
 		}
 	}
-	l.checkDropped(dropped, look.to)
-	l.notePast()
+	l.checkDropped(dropped, observation.to)
+	l.markPast()
 	var settled int64
 	for _, r := range kept {
 		if r.isPast || r.settledFrom != never {
@@ -128,8 +128,8 @@ func (l *ledger) mayHaveCaughtUp(g *group, partition int) bool {
 	return len(past) == 0 || mayBeInWindow || l.retention() == noHistory
 }
 
-// notePast ends the replays that have caught up, and then marks the records that only a replay can need.
-func (l *ledger) notePast() {
+// markPast ends the replays that have caught up, and then marks the records that only a replay can need.
+func (l *ledger) markPast() {
 	var backlogs []*record
 	for partition := range maxPartitions {
 		for _, g := range l.groups {

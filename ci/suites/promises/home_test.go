@@ -23,7 +23,7 @@ import (
 
 const (
 	capacity    = 8 // small, so that partitions and windows fill
-	patience    = 10 * time.Minute
+	longTimeout = 10 * time.Minute
 	clusterName = "promises"
 )
 
@@ -90,7 +90,7 @@ func TestFile(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "broker")
 		connect := func(t *testing.T) (connections []*event.Broker) {
 			for range members {
-				b, err := file.Open(path, file.Options{Capacity: capacity, Timeout: patience, Logger: quiet})
+				b, err := file.Open(path, file.Options{Capacity: capacity, Timeout: longTimeout, Logger: quiet})
 				require.NoError(t, err)
 				connections = append(connections, b)
 			}
@@ -111,11 +111,11 @@ func startCluster(t *testing.T) string {
 	return url
 }
 
-// A round has only one connection, because a look may miss the latest calls of other connections.
+// A round has only one connection, because a query may miss the latest calls of other connections.
 func TestCluster_Calls(t *testing.T) {
 	url := startCluster(t)
 	connect := func(t *testing.T) []*event.Broker {
-		o := natscluster.Options{Timeout: patience, Lease: time.Hour, Logger: quiet}
+		o := natscluster.Options{Timeout: longTimeout, Lease: time.Hour, Logger: quiet}
 		b, err := natscluster.Connect(t.Context(), url, clusterName, capacity, o)
 		require.NoError(t, err)
 		return []*event.Broker{b}

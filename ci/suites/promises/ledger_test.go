@@ -72,7 +72,7 @@ type ledger struct {
 	places     int64 // the last place that was given out
 	groups     []*group
 
-	limits  []event.Retention // all that were in force since the last look; the last one still is
+	limits  []event.Retention // all that were in force since the last observation; the last one still is
 	longest int64             // of all times that the history has had
 }
 

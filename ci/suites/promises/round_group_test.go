@@ -29,15 +29,15 @@ func (r *round) createGroup() {
 	r.groups = append(r.groups, g)
 	if !r.oneIn(3) {
 		start := r.drawStart()
-		r.note("create %s by %s at %d", g.name, g.order, start)
+		r.logCall("create %s by %s at %d", g.name, g.order, start)
 		r.must(r.b.CreateGroupAt(r.topic, g.name, start, g.order))
 		m := r.endMove(g, start)
-		r.lookAfterMove(g)
+		r.observeAfterMove(g)
 		r.checkStart(g, m)
 	} else {
-		r.note("create %s by %s", g.name, g.order)
+		r.logCall("create %s by %s", g.name, g.order)
 		r.must(r.b.CreateGroup(r.topic, g.name, g.order))
-		r.lookAfterMove(g)
+		r.observeAfterMove(g)
 		r.checkDefaultStart(g)
 	}
 	r.join(g, members...)
@@ -50,13 +50,13 @@ func (r *round) seek(g *group) {
 	start := r.drawStart()
 	lag, err := r.b.SeekTo(r.topic, g.name, start)
 	m := r.endMove(g, start)
-	r.note("seek %s to %d: %d %v", g.name, start, lag, err)
+	r.logCall("seek %s to %d: %d %v", g.name, start, lag, err)
 	if errors.Is(err, broker.ErrInvalidArgument) {
 		r.seekRefused(g, m)
 		return
 	}
 	r.must(err)
-	r.lookAfterMove(g)
+	r.observeAfterMove(g)
 	r.checkStart(g, m)
 	for _, d := range r.deliveries {
 		if d.group == g {
@@ -69,19 +69,19 @@ func (r *round) seek(g *group) {
 	r.forgetDeliveries(g, members...)
 }
 
-func (r *round) lookAfterMove(g *group) {
-	r.lookAtDelayed()
+func (r *round) observeAfterMove(g *group) {
+	r.observeDelayed()
 	waiting := r.peek(g.name)
-	r.note("%s waits for %v", g.name, waiting)
+	r.logCall("%s waits for %v", g.name, waiting)
 	r.moved(g, waiting, r.callFrom())
-	r.look()
+	r.observe()
 }
 
 func (r *round) deleteGroup(g *group) {
 	if len(r.groups) == 1 {
 		return
 	}
-	r.note("delete %s", g.name)
+	r.logCall("delete %s", g.name)
 	r.must(r.b.DeleteGroup(r.topic, g.name))
 	r.forgetDeliveries(g, members...)
 	r.groups = slices.DeleteFunc(r.groups, func(other *group) bool { return other == g })
@@ -89,7 +89,7 @@ func (r *round) deleteGroup(g *group) {
 
 func (r *round) pauseOrResume(g *group) {
 	g.isPaused = !g.isPaused
-	r.note("pause %s: %t", g.name, g.isPaused)
+	r.logCall("pause %s: %t", g.name, g.isPaused)
 	if g.isPaused {
 		r.must(r.b.Pause(r.topic, g.name))
 	} else {
@@ -112,7 +112,7 @@ func (r *round) join(g *group, names ...string) {
 // rejoin lets the other member take records while one member is away, so that partitions are handed over.
 func (r *round) rejoin(g *group) {
 	away := r.random.IntN(2)
-	r.note("%s leaves %s for one call", members[away], g.name)
+	r.logCall("%s leaves %s for one call", members[away], g.name)
 	r.must(r.connectionOf(members[away]).Leave(r.topic, g.name, members[away]))
 	r.forgetDeliveries(g, members[away])
 	r.next(g, members[1-away], 4, r.drawOutcome)
@@ -135,7 +135,7 @@ func (r *round) redeliver(g *group) {
 	for _, letter := range letters {
 		dead := r.find(letter.Payload)
 		if !slices.Contains(g.owed, dead) && !slices.Contains(g.again, dead) {
-			r.note("redeliver %v to %s", dead, g.name)
+			r.logCall("redeliver %v to %s", dead, g.name)
 			r.must(r.b.Redeliver(r.topic, g.name, []int64{letter.Delivery}))
 			i := slices.Index(g.letters, dead) // after a replay, a record can be two dead letters
 			g.letters = slices.Delete(g.letters, i, i+1)
@@ -159,7 +159,7 @@ func (r *round) take(g *group) {
 // catchUp acknowledges all that the group can get now.
 func (r *round) catchUp(g *group) {
 	for r.next(g, members[0], 8, acknowledge)+r.next(g, members[1], 8, acknowledge) > 0 {
-		r.look() // the sooner the ledger hears of a settlement, the tighter its bounds are
+		r.observe() // the sooner the ledger hears of a settlement, the tighter its bounds are
 		r.times = append(r.times, now())
 	}
 }
@@ -186,12 +186,12 @@ func (r *round) next(g *group, member string, maxRecords int, outcome func() eve
 	r.deliveries = others
 	r.settlements += len(ending)
 	for i, d := range ending {
-		r.note("%s of %s: %s %v: %d", member, g.name, settlements[i].Outcome, r.find(d.Payload), taken.Settled[i])
+		r.logCall("%s of %s: %s %v: %d", member, g.name, settlements[i].Outcome, r.find(d.Payload), taken.Settled[i])
 		r.settled(g, r.find(d.Payload), d.Attempt, settlements[i].Outcome, taken.Settled[i])
 	}
-	r.note("%s of %s takes up to %d: %v", member, g.name, maxRecords, r.findAll(taken.Records))
+	r.logCall("%s of %s takes up to %d: %v", member, g.name, maxRecords, r.findAll(taken.Records))
 	if len(r.delayed) > 0 {
-		r.lookAtDelayed()
+		r.observeDelayed()
 	}
 	for _, c := range taken.Records {
 		r.deliveries = append(r.deliveries, delivery{c, g, member})

@@ -35,7 +35,7 @@ type round struct {
 	settlements    int             // so far
 	sight          string          // what the topic had when the round last logged it
 	names          int             // that were given to records and groups
-	times          []int64         // at which the calls began; the last is that of the current call
+	times          []int64         // at which the calls began; the current call is last
 }
 
 type delivery struct {
@@ -66,7 +66,7 @@ func (r *round) must(results ...any) {
 	}
 }
 
-func (r *round) note(format string, values ...any) {
+func (r *round) logCall(format string, values ...any) {
 	r.log("%d: %s", r.callFrom(), fmt.Sprintf(format, values...))
 }
 
@@ -109,8 +109,8 @@ func (r *round) step(call func()) {
 	r.times = append(r.times, now())
 	call()
 	r.b = pick(r.random, r.connections...)
-	r.look()
-	r.withGroup(r.lookAtGroup)()
+	r.observe()
+	r.withGroup(r.observeGroup)()
 }
 
 func (r *round) withGroup(call func(*group)) func() {
@@ -129,7 +129,7 @@ func (r *round) create() {
 
 func (r *round) wait() {
 	d := pick(r.random, time.Millisecond, r.ticks(2), r.ticks(8))
-	r.note("wait %v", d)
+	r.logCall("wait %v", d)
 	time.Sleep(d)
 }
 
@@ -137,7 +137,7 @@ func (r *round) reopen() {
 	if r.home.isInMemory {
 		return
 	}
-	r.note("close and open")
+	r.logCall("close and open")
 	for _, b := range r.connections {
 		r.must(b.Close())
 	}
@@ -156,14 +156,14 @@ func (r *round) retain() {
 	if r.oneIn(4) {
 		limits = pick(r.random, noHistory, event.Retention{MaxBytes: limits.MaxBytes})
 	}
-	r.note("retain %+v", limits)
+	r.logCall("retain %+v", limits)
 	r.must(r.b.Retain(r.topic, limits))
 	r.retained(limits)
 }
 
-// look tells the ledger all that the topic has.
-func (r *round) look() {
-	r.lookAtDelayed()
+// observe tells the ledger all that the topic has.
+func (r *round) observe() {
+	r.observeDelayed()
 	from := now()
 	kept := r.peek("")
 	history, err := r.b.History(r.topic)
@@ -175,7 +175,7 @@ func (r *round) look() {
 	r.sawTopic(kept, history.Records, r.callFrom(), span{from, now() + 1})
 }
 
-func (r *round) lookAtDelayed() {
+func (r *round) observeDelayed() {
 	page, err := r.b.Delayed(r.topic, time.Time{}, 0, event.MaxPage)
 	r.must(err)
 	var listed []*record
@@ -185,7 +185,7 @@ func (r *round) lookAtDelayed() {
 	r.sawDelayed(listed, now()+1)
 }
 
-func (r *round) lookAtGroup(g *group) {
+func (r *round) observeGroup(g *group) {
 	letters, err := r.b.DeadLetters(r.topic, g.name)
 	r.must(err)
 	r.sawGroup(g, r.peek(g.name), r.findAll(letters))
@@ -199,7 +199,7 @@ func (r *round) peek(group string) (all []*record) {
 		all = append(all, r.findAll(page)...)
 	}
 	if waiting := r.delayed; len(without(waiting, all...)) < len(waiting) {
-		r.lookAtDelayed()
+		r.observeDelayed()
 		r.check(sentOnce, len(r.delayed) < len(waiting), "one of %v is both delayed and in its partition", waiting)
 		return r.peek(group)
 	}
@@ -245,10 +245,10 @@ func (r *round) send() {
 		}
 	}
 	receipts, err := r.sendItems(items)
-	r.note("send %s: %v %v", describe(batch, items), receipts, err)
+	r.logCall("send %s: %v %v", describe(batch, items), receipts, err)
 	isFull := errors.Is(err, broker.ErrFull)
 	if isFull || items[0].Replace && err == nil && receipts[0].Duplicate {
-		r.lookAtDelayed() // a delayed record may have just entered its partition
+		r.observeDelayed() // a delayed record may have just entered its partition
 	}
 	r.sendEnded(batch, hasDelay, isFull)
 	if isFull {
@@ -284,10 +284,10 @@ func (r *round) publish() {
 	published, payload := r.newRecord()
 	partition := r.random.IntN(r.partitionCount)
 	offset, err := r.b.Publish(r.topic, partition, payload)
-	r.note("publish %v to %d: %d", published, partition, offset)
+	r.logCall("publish %v to %d: %d", published, partition, offset)
 	r.must(err)
 	if offset == event.Full {
-		r.lookAtDelayed()
+		r.observeDelayed()
 	}
 	r.sendEnded([]*record{published}, false, offset == event.Full)
 	if offset != event.Full {
@@ -300,10 +300,10 @@ func (r *round) publish() {
 func (r *round) cancel() {
 	id := r.drawID()
 	isCancelled, err := r.b.Cancel(r.topic, id)
-	r.note("cancel %s: %t", id, isCancelled)
+	r.logCall("cancel %s: %t", id, isCancelled)
 	r.must(err)
 	if !isCancelled {
-		r.lookAtDelayed()
+		r.observeDelayed()
 	}
 	r.cancelled(id, isCancelled)
 }

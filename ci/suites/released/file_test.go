@@ -42,7 +42,7 @@ func TestFileLevels(t *testing.T) {
 	today := todaysTree(t).buildAlone(t, fileClient)
 	next := todaysTree(t).buildAlone(t, fileClient, "-overlay="+nextLevel(t))
 	for name, test := range map[string]func(*fileRig){
-		"a newer version looks and waits":     (*fileRig).lookAndWait,
+		"a newer version reads and waits":     (*fileRig).readAndWait,
 		"a newer version recovers the file":   (*fileRig).recoverFile,
 		"a newer version appends a call":      func(r *fileRig) { r.upgrade(1) },
 		"a newer version writes a checkpoint": func(r *fileRig) { r.upgrade(broker.MaxMaxPayload / 2) }, // longer than a journal
@@ -139,8 +139,8 @@ func (r *fileRig) run(version string, args ...string) string {
 	return todaysTree(r.t).run(r.t, version, append([]string{r.path}, args...)...)
 }
 
-// lookAndWait has a service of today's version handle all records, while the next version follows its calls.
-func (r *fileRig) lookAndWait() {
+// readAndWait has a service of today's version handle all records, while the next version follows its calls.
+func (r *fileRig) readAndWait() {
 	const records = 3000 // their calls fill several journals
 	b := r.create(records)
 	require.Equal(r.t, "members [] committed 0 lag 3000 attempts 0 dead []\n", r.run(r.next, "look"))

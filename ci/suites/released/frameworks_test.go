@@ -66,7 +66,7 @@ func TestInterface_Watermill(t *testing.T) {
 type frameworkProgram func(path, verb string) string
 
 // exchangeMessages lets today's adapter work on the messages of each compared release that has the source, and the
-// other way round. want is the output of today's adapter, and wantOld that of a release's.
+// other way round. want is the output of today's adapter, and wantOld the output of a released adapter.
 func exchangeMessages(t *testing.T, source, want, wantOld string, build func(tree) frameworkProgram) {
 	releases := comparedReleasesWith(t, source)
 	today := build(todaysTree(t))

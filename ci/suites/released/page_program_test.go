@@ -148,7 +148,7 @@ type stoppingOutput struct {
 	command *exec.Cmd
 	stop    string
 	// repeats sends a second SIGTERM if the program goes on. Also without the library, Python's Event.wait misses a
-	// signal that comes after Python's last look at signals, and before the main thread sleeps.
+	// signal that comes after Python's last check for signals, and before the main thread sleeps.
 	repeats bool
 	// awaitsHandler is for a program that calls run. Others may use sigwait, and then never have a handler.
 	awaitsHandler bool

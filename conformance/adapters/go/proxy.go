@@ -54,7 +54,7 @@ func (c *child) ask(request object) (object, error) {
 
 func (c *child) close() error { return errors.Join(c.requests.Close(), c.cmd.Wait()) }
 
-// helloIn asks the adapter of another language for its hello, and changes it to that of the surface
+// helloIn asks the adapter of another language for its hello, and changes it to the hello of the surface
 // whose event broker is in the home "cluster" or "file".
 func (c *child) helloIn(home string, request object, moreFeatures ...any) (object, error) {
 	answer, err := c.ask(request)

@@ -36,14 +36,14 @@ func (o pubsubOptions) native() pubsub.Options {
 	return options
 }
 
-// native returns the options. Their filter first passes each message to note.
-func (o subscribeOptions) native(note func(pubsub.Message)) (with []pubsub.SubscribeOption) {
+// native returns the options. Their filter first passes each message to observe.
+func (o subscribeOptions) native(observe func(pubsub.Message)) (with []pubsub.SubscribeOption) {
 	if o.Group != nil {
 		with = append(with, pubsub.InGroup(*o.Group))
 	}
 	if o.Filter != nil {
 		with = append(with, pubsub.Where(func(m pubsub.Message) bool {
-			note(m)
+			observe(m)
 			return o.Filter.lets(m)
 		}))
 	}

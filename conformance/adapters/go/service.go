@@ -146,8 +146,8 @@ func (s *stage) serviceOperations(in scope) map[string]any {
 			}
 			return in.record.Retry(), nil
 		},
-		"settle": func(outcome event.Outcome, rest time.Duration, reason ...*string) (bool, error) {
-			return settle(in.record, outcome, rest, append(reason, nil)[0]), nil
+		"settle": func(outcome event.Outcome, backoff time.Duration, reason ...*string) (bool, error) {
+			return settle(in.record, outcome, backoff, append(reason, nil)[0]), nil
 		},
 		"batch": func() (payloads []string, _ error) {
 			for _, r := range in.batch {
@@ -171,16 +171,16 @@ func (s *stage) serviceOperations(in scope) map[string]any {
 	}
 }
 
-func settle(r *event.HeldRecord, outcome event.Outcome, rest time.Duration, reason *string) bool {
+func settle(r *event.HeldRecord, outcome event.Outcome, backoff time.Duration, reason *string) bool {
 	switch {
 	case outcome == event.Ack:
 		return r.Ack()
 	case outcome == event.Release:
-		return r.Release(rest)
+		return r.Release(backoff)
 	case outcome == event.Retry && reason == nil:
-		return r.RetryAfter(rest)
+		return r.RetryAfter(backoff)
 	case outcome == event.Retry:
-		return r.RetryAfterBecause(rest, *reason)
+		return r.RetryAfterBecause(backoff, *reason)
 	case reason == nil:
 		return r.Reject()
 	}

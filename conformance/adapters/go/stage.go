@@ -175,12 +175,12 @@ func (s *stage) causes(topic, group string) (list [][]any, _ error) {
 	return list, err
 }
 
-// patience is how long the adapter waits for something that a case expects.
-const patience = 8 * time.Second
+// waitTimeout is how long the adapter waits for something that a case expects.
+const waitTimeout = 8 * time.Second
 
 // eventually waits until the condition holds. It calls it with the lock.
 func eventually(lock sync.Locker, condition func() bool) error {
-	for began := time.Now(); time.Since(began) < patience; time.Sleep(time.Millisecond) {
+	for began := time.Now(); time.Since(began) < waitTimeout; time.Sleep(time.Millisecond) {
 		lock.Lock()
 		holds := condition()
 		lock.Unlock()

@@ -18,6 +18,6 @@ final class Log {
     }
 
     static List<String> await(int count) {
-        return Patience.forSize(ENTRIES, count);
+        return Waits.forSize(ENTRIES, count);
     }
 }

@@ -21,14 +21,14 @@ final class PubSubTarget extends Target {
     record Status(boolean subscribed, long offset, int attempts, long lost, boolean disconnected) {}
 
     private final PubSub broker;
-    private final Duration patience; // of waitIdle; 0 if no other thread delivers
+    private final Duration idleTimeout; // of waitIdle; 0 if no other thread delivers
     private final Map<List<String>, Collection<List<Object>>> calls = new ConcurrentHashMap<>(); // by topic and name
     private final Map<List<String>, Collection<List<Object>>> filterCalls = new ConcurrentHashMap<>();
 
-    private PubSubTarget(PubSub broker, Duration patience) {
+    private PubSubTarget(PubSub broker, Duration idleTimeout) {
         super(broker);
         this.broker = broker;
-        this.patience = patience;
+        this.idleTimeout = idleTimeout;
     }
 
     static PubSubTarget open(JsonObject fields) throws Exception {
@@ -63,7 +63,7 @@ final class PubSubTarget extends Target {
     }
 
     public void waitIdle() throws InterruptedException {
-        broker.waitIdle(patience);
+        broker.waitIdle(idleTimeout);
     }
 
     public List<Letter> deadLetters(String topic, String name) {

@@ -241,7 +241,7 @@ abstract class ServiceTarget extends Target {
     }
 
     public void reached(String name, int arrivals) {
-        Patience.require("the gate " + name, () -> gateOf(name).arrivals.get() >= arrivals);
+        Waits.require("the gate " + name, () -> gateOf(name).arrivals.get() >= arrivals);
     }
 
     public void open(String name) {
@@ -249,7 +249,7 @@ abstract class ServiceTarget extends Target {
     }
 
     public void until(JsonArray step, Boolean value) {
-        Patience.require(step.toString(), () -> Calls.one(this, step).equals(Collections.singletonMap("ok", value)));
+        Waits.require(step.toString(), () -> Calls.one(this, step).equals(Collections.singletonMap("ok", value)));
     }
 
     public void start(JsonArray step) {
@@ -264,20 +264,20 @@ abstract class ServiceTarget extends Target {
     }
 
     public List<List<?>> notes(String name, int count) {
-        return Patience.forSize(list(notes, name), count);
+        return Waits.forSize(list(notes, name), count);
     }
 
-    public boolean settle(String outcome, Duration rest) {
-        return settle(outcome, rest, null);
+    public boolean settle(String outcome, Duration backoff) {
+        return settle(outcome, backoff, null);
     }
 
-    public boolean settle(String outcome, Duration rest, String reason) {
+    public boolean settle(String outcome, Duration backoff, String reason) {
         HeldRecord record = SCOPE.get().record;
         return switch (outcome) {
             case "ack" -> record.ack();
             case "reject" -> reason == null ? record.reject() : record.rejectBecause(reason);
-            case "release" -> rest.isZero() ? record.release() : record.release(rest);
-            case "retry" -> reason == null ? record.retry(rest) : record.retryBecause(rest, reason);
+            case "release" -> backoff.isZero() ? record.release() : record.release(backoff);
+            case "retry" -> reason == null ? record.retry(backoff) : record.retryBecause(backoff, reason);
             default -> throw new UnsupportedOperationException("unknown outcome: " + outcome);
         };
     }
@@ -370,7 +370,7 @@ abstract class ServiceTarget extends Target {
 
     /** Waits for the name, because a handler may run before serve has returned. */
     private static <T> T find(Map<String, T> named, String name) {
-        Patience.require(name, () -> named.containsKey(name));
+        Waits.require(name, () -> named.containsKey(name));
         return named.get(name);
     }
 

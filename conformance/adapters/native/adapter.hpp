@@ -35,7 +35,7 @@ class NamedError : public std::runtime_error {
 json failure(const std::exception &error);
 
 /// How long the adapter waits for something that a case expects.
-constexpr std::chrono::seconds patience(8);
+constexpr std::chrono::seconds wait_timeout(8);
 
 /// Adds an entry of the library to the log of the current case.
 void add_to_log(std::string entry);

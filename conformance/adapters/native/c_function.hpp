@@ -88,7 +88,7 @@ class Output {
     /// Also returns to the front. A buffer that grows is filled with zeros.
     void resize(std::int64_t size) {
         if (!bytes_ || size > size_) {
-            // calloc does not touch a large buffer. That of next can have 64 MiB, which a vector fills slowly.
+            // calloc does not touch a large buffer. The buffer of next can have 64 MiB, which a vector fills slowly.
             bytes_.reset(static_cast<char *>(std::calloc(static_cast<std::size_t>(size / 8 + 1), 8)));
         }
         if (!bytes_) {

@@ -71,7 +71,7 @@ struct PubSubTarget : Running {
         options.max_payload = given.value("max_payload", std::int64_t{0});
         options.binary = given.value("binary", false);
         options.kafka_limits = given.value("kafka_limits", false);
-        patience = options.dispatcher == EB_PUBSUB_SYNCHRONOUS ? 0 : 60000;
+        idle_timeout = options.dispatcher == EB_PUBSUB_SYNCHRONOUS ? 0 : 60000;
         check(eb_pubsub_new(given.empty() ? nullptr : &options, &handle));
         std::uint64_t worker = 0;
         if (const std::int64_t threads = eb_pubsub_pool(handle, &worker); threads > 0) {
@@ -79,7 +79,7 @@ struct PubSubTarget : Running {
         }
     }
 
-    std::int64_t patience; // of wait_idle, in milliseconds; 0 if nobody else drains
+    std::int64_t idle_timeout; // of wait_idle, in milliseconds; 0 if nobody else drains
 };
 
 json create_topic(PubSubTarget &broker, const json &call, Span &span) {
@@ -175,7 +175,7 @@ json read_status(std::int64_t subscribed, Output &output, const json &) {
 }
 
 json wait_until_idle(PubSubTarget &broker, const json &, Span &) {
-    check(eb_pubsub_wait_idle(broker.handle, broker.patience));
+    check(eb_pubsub_wait_idle(broker.handle, broker.idle_timeout));
     return nullptr;
 }
 

@@ -128,17 +128,18 @@ struct Member : Owned<eb_event_service_close> {
 
     Record read_record(const eb_event_consumer_record &r, Output &output) const {
         const json fields = read_record_fields(r, output, topic_name);
-        return {r.partition,
-                r.offset,
-                String(fields.at("payload")).bytes(),
-                r.attempt,
-                [this, delivery = r.delivery](std::int64_t outcome, std::int64_t rest, const Record::Reason &reason) {
-                    return check(eb_event_service_settle(handle, delivery, outcome, rest,
-                                                         reason ? reason->data() : nullptr,
-                                                         reason ? length(*reason) : 0, Logged().entry())) == 1;
-                },
-                [fields] { return fields; },
-                [fields](const std::string &name) { return first_header(fields, name); }};
+        return {
+            r.partition,
+            r.offset,
+            String(fields.at("payload")).bytes(),
+            r.attempt,
+            [this, delivery = r.delivery](std::int64_t outcome, std::int64_t backoff, const Record::Reason &reason) {
+                return check(eb_event_service_settle(handle, delivery, outcome, backoff,
+                                                     reason ? reason->data() : nullptr, reason ? length(*reason) : 0,
+                                                     Logged().entry())) == 1;
+            },
+            [fields] { return fields; },
+            [fields](const std::string &name) { return first_header(fields, name); }};
     }
 
     const std::string topic_name;

@@ -48,9 +48,9 @@ PubSubOptions broker_options(const json &arguments) {
 struct PubSubTarget : Received, PubSub {
     explicit PubSubTarget(const json &arguments) : PubSubTarget(broker_options(arguments)) {}
     explicit PubSubTarget(const PubSubOptions &options)
-        : PubSub(options), patience(options.dispatcher == Dispatcher::synchronous ? 0 : 60000) {}
+        : PubSub(options), idle_timeout(options.dispatcher == Dispatcher::synchronous ? 0 : 60000) {}
 
-    std::chrono::milliseconds patience; // of wait_idle; 0 if nobody else drains
+    std::chrono::milliseconds idle_timeout; // of wait_idle; 0 if nobody else drains
 };
 
 json create_topic(PubSubTarget &broker, const json &call, Span &) {
@@ -70,7 +70,7 @@ json filter_calls(PubSubTarget &broker, const json &call, Span &) {
 }
 
 json wait_idle(PubSubTarget &broker, const json &, Span &) {
-    broker.wait_idle(broker.patience);
+    broker.wait_idle(broker.idle_timeout);
     return nullptr;
 }
 

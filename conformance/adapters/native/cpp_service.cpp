@@ -17,13 +17,14 @@ Record convert(const HeldRecord &held) {
             held.offset,
             held.payload,
             held.attempt,
-            [&held](std::int64_t outcome, std::int64_t rest, const Record::Reason &reason) {
+            [&held](std::int64_t outcome, std::int64_t backoff, const Record::Reason &reason) {
                 switch (outcome) {
                 case EB_EVENT_ACK: return held.ack();
                 case EB_EVENT_RETRY:
-                    return reason ? held.retry_because(milliseconds(rest), *reason) : held.retry(milliseconds(rest));
+                    return reason ? held.retry_because(milliseconds(backoff), *reason)
+                                  : held.retry(milliseconds(backoff));
                 case EB_EVENT_REJECT: return reason ? held.reject_because(*reason) : held.reject();
-                case EB_EVENT_RELEASE: return held.release(milliseconds(rest));
+                case EB_EVENT_RELEASE: return held.release(milliseconds(backoff));
                 case EB_EVENT_FAIL: return reason ? held.retry_because(*reason) : held.retry();
                 case EB_EVENT_KEEP: return !held.revoked();
                 default: throw Misuse("a record has no method for this outcome");

@@ -169,7 +169,7 @@ void add_to_log(std::string entry) {
 
 json read_log(const json &call) {
     std::unique_lock guard(log_mutex);
-    log_changed.wait_for(guard, patience, [&] { return log_entries.size() >= call.at(1).get<std::size_t>(); });
+    log_changed.wait_for(guard, wait_timeout, [&] { return log_entries.size() >= call.at(1).get<std::size_t>(); });
     return log_entries;
 }
 

@@ -95,7 +95,7 @@ class Services {
     template <typename Condition>
     std::unique_lock<std::mutex> await(const json &call, Condition condition) {
         std::unique_lock guard(mutex_);
-        changed_.wait_for(guard, patience, [&] { return ending_ || condition(); });
+        changed_.wait_for(guard, wait_timeout, [&] { return ending_ || condition(); });
         if (!condition()) {
             throw Misuse("waited in vain: " + call.dump());
         }
@@ -140,7 +140,7 @@ class Services {
         return result == "throw" ? throw HandlerError(text) : result != "break";
     }
 
-    /// Notes the call of a handler, and returns the first rule for the payload that has not been used up.
+    /// Records the call of a handler, and returns the first rule for the payload that has not been used up.
     json choose_rule(const json &name, json &rules, const Record &record) {
         const json payload = text(record.payload);
         const std::lock_guard guard(mutex_);
@@ -285,7 +285,7 @@ class Services {
     }
 
     json until(const json &call) {
-        const auto end = std::chrono::steady_clock::now() + patience;
+        const auto end = std::chrono::steady_clock::now() + wait_timeout;
         while (attempt(call.at(1)) != json{{"ok", call.at(2)}}) {
             std::unique_lock guard(mutex_);
             if (ending_ || std::chrono::steady_clock::now() > end) {
@@ -308,7 +308,7 @@ class Services {
     json notes(const json &call) {
         std::unique_lock guard(mutex_);
         const std::vector<json> &list = notes_[call.at(1)];
-        changed_.wait_for(guard, patience, [&] { return ending_ || list.size() >= call.at(2).get<std::size_t>(); });
+        changed_.wait_for(guard, wait_timeout, [&] { return ending_ || list.size() >= call.at(2).get<std::size_t>(); });
         return list;
     }
 

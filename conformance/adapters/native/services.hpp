@@ -30,7 +30,8 @@ struct Record {
     std::int64_t offset;
     std::string payload;
     std::int32_t attempt;
-    std::function<bool(std::int64_t outcome, std::int64_t rest, const Reason &)> settle; ///< takes an eb_event_outcome
+    /// Takes an eb_event_outcome.
+    std::function<bool(std::int64_t outcome, std::int64_t backoff, const Reason &)> settle;
     std::function<json()> fields;                        ///< returns the result of the step record
     std::function<json(const std::string &name)> header; ///< returns the result of the step header
 };

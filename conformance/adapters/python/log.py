@@ -16,14 +16,14 @@ from typing import Any, NoReturn
 
 from forms import sleep
 
-PATIENCE = 8  # seconds after which a wait of the adapter gives up
+WAIT_TIMEOUT = 8  # seconds after which a wait of the adapter gives up
 
 entries: list[str] = []
 
 
 async def wait_for(holds: Callable[[], object]) -> bool:
     """Wait until the condition holds. Return False if it takes too long."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + WAIT_TIMEOUT
     while not holds():
         if time.monotonic() > end:
             return False

@@ -70,7 +70,7 @@ class Steps:
     def __init__(
         self, case: Case, record: HeldRecord | None = None, given: Any = None, batch: Any = None
     ) -> None:
-        """The record, the other argument and the batch are those of the handler or callback."""
+        """The record, the other argument and the batch belong to the handler or callback."""
         self._case = case
         self._record = record
         self._given = given
@@ -186,7 +186,7 @@ class Steps:
             self._case.gates[gate].set()
 
     async def until(self, step: Step, value: Any) -> None:
-        end = time.monotonic() + log.PATIENCE
+        end = time.monotonic() + log.WAIT_TIMEOUT
         while await attempt(self, step) != {"ok": value}:
             if time.monotonic() > end:
                 raise AssertionError(IN_VAIN)
@@ -205,9 +205,9 @@ class Steps:
     async def log(self, count: int) -> list[str]:
         return await log.wait_for_items(log.entries, count)
 
-    async def settle(self, outcome: str, rest: int, reason: str | None = None) -> Any:
-        has_rest = outcome == "retry" or (outcome == "release" and rest != 0)
-        arguments = [to_seconds(rest)] if has_rest else []
+    async def settle(self, outcome: str, backoff: int, reason: str | None = None) -> Any:
+        has_backoff = outcome == "retry" or (outcome == "release" and backoff != 0)
+        arguments = [to_seconds(backoff)] if has_backoff else []
         arguments += [] if reason is None else [reason]
         return await forms.invoke(self._record, outcome, *arguments)
 

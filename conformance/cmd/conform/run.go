@@ -123,7 +123,7 @@ func runCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "run [PATTERN...]",
 		Short:   "run the cases on each surface",
-		Long:    fmt.Sprintf(runLong, runner.Patience, runner.LeastRounds),
+		Long:    fmt.Sprintf(runLong, runner.MaxTimeouts, runner.LeastRounds),
 		Example: runExample,
 		RunE:    f.run,
 	}

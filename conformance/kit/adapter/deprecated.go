@@ -39,8 +39,8 @@ func (h Hello) Implied() []string {
 	return []string{surface.BlockTimeout}
 }
 
-// noteOnForm returns a finding without a fault if the adapter has the short form.
-func (x *examination) noteOnForm(ctx context.Context) []Finding {
+// reportShortForm returns a finding without a fault if the adapter has the short form.
+func (x *examination) reportShortForm(ctx context.Context) []Finding {
 	if x.adapter == nil {
 		return nil
 	}

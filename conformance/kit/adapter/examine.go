@@ -83,7 +83,7 @@ func (x *examination) checks(ctx context.Context, hello Hello) []Finding {
 	findings = append(findings, x.check(ctx, "errors of the adapter differ from those of the broker",
 		"return the full name of the type of each error, not always the same name",
 		func() error { return x.adapter.probeErrors(ctx) }))
-	findings = append(findings, x.noteOnForm(ctx)...)
+	findings = append(findings, x.reportShortForm(ctx)...)
 	if !hello.Serial && slices.ContainsFunc(hello.Systems, func(system string) bool { return profile.OfThreads(system) <= x.profiles.Last(system) }) {
 		findings = append(findings, x.check(ctx, "threads make calls at the same time",
 			`make the calls in "before", then those of all threads at the same time, and add "at": [time of the call, time of its return] `+

@@ -16,7 +16,7 @@ type Proof struct {
 
 // Lint loads a corpus and compares it with its contract. All clauses of the cases must
 // exist, and each clause must have a case, or a test if it has a dagger. If tree is not
-// nil, the corpus is that of this checkout: tree must contain these tests, and the cases for wrong
+// nil, the corpus belongs to this checkout: tree must contain these tests, and the cases for wrong
 // arguments must call every operation. A corpus without a contract of its own is compared with
 // the parameter contract, and need not have cases for all of its clauses.
 func Lint(fsys, contract, tree fs.FS) ([]Proof, error) {

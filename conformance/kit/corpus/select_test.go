@@ -23,7 +23,7 @@ func TestSelect(t *testing.T) {
 		{"ids in every system", []string{"retry-*"}, []string{"retry-once", "retry-twice"}},
 		{"a system", []string{"event/*"}, []string{"retry-once", "ack"}},
 		{"both", []string{"message/retry-*"}, []string{"retry-twice"}},
-		{"the order is that of the cases, each once", []string{"*", "retry-twice", "ack"}, []string{"retry-once", "ack", "retry-twice"}},
+		{"the cases keep their order, and each comes once", []string{"*", "retry-twice", "ack"}, []string{"retry-once", "ack", "retry-twice"}},
 	} {
 		selected, err := corpus.Select(cases, row.patterns)
 		assert.NoError(t, err, row.why)

@@ -63,7 +63,7 @@ func (r *reader) value(n *yaml.Node, t surface.Type, side side) any {
 	panic("surface has a type that the cases cannot say: " + t.String())
 }
 
-// need notes that the current case uses a feature.
+// need records that the current case uses a feature.
 func (r *reader) need(feature string) { r.needed[feature] = true }
 
 func (r *reader) list(n *yaml.Node, of surface.Type, side side) any {

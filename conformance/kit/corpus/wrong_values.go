@@ -74,7 +74,7 @@ func withField(fields map[string]any, name string, value any) map[string]any {
 }
 
 // wrongValues returns wrong values of a type. Lists, maps and structs have one wrong
-// part each; their other parts are those of the good value.
+// part each; their other parts come from the good value.
 func wrongValues(t surface.Type, good any) (values []wrongValue) {
 	addParts := func(t surface.Type, good any, with func(any) any) {
 		for _, part := range wrongValues(t, good) {

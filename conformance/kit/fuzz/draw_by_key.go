@@ -68,11 +68,11 @@ func (d drawer) drawOrder(args arguments, e *model.Event, p place) {
 	}
 }
 
-// timesOf returns when the records in the windows of a group rest until, and when delayed records are due.
+// timesOf returns when the back-offs in the windows of a group end, and when delayed records are due.
 // It leaves out the future, after which no record would ever be delayed again.
 func timesOf(topic *model.EventTopic, group *model.EventGroup) (times []int64) {
 	for _, entry := range slices.Concat(group.Windows...) {
-		times = append(times, entry.Rest)
+		times = append(times, entry.BackoffEnd)
 	}
 	for _, partition := range topic.Partitions {
 		for _, record := range partition.Delayed {

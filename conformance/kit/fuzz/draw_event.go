@@ -43,7 +43,7 @@ func eventOp(d drawer, e *model.Event, op string) string {
 		return "create"
 	case anyGroup(e, isPaused) && d.oneIn(4):
 		return pick(d, "resume", "resume", "next_at", "poll", "is_paused")
-	case anyGroup(e, hasRests) && d.oneIn(12):
+	case anyGroup(e, hasBackoffs) && d.oneIn(12):
 		return pick(d, "retry_now", "retry_record_now", "retry_record_now")
 	case usesHistory(e) && d.oneIn(2):
 		return historyOp(d, e)
@@ -244,7 +244,7 @@ func (d drawer) eventPlace(e *model.Event, op string) place {
 	}
 	d.toWindow(&p, e, op)
 	if strings.HasPrefix(op, "retry_") && !d.oneIn(4) {
-		d.toRest(&p, e)
+		d.toBackoff(&p, e)
 	}
 	if op == "publish" {
 		d.toReplay(&p, e)

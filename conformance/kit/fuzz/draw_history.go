@@ -165,7 +165,7 @@ func retainsByTime(call corpus.Call) bool {
 	return duration > 0 && call.Args[2] == int64(0)
 }
 
-func mayHavePieces(m model.System) bool {
+func mayHaveSegments(m model.System) bool {
 	e, is := m.(*model.Event)
-	return is && e.MayHavePieces
+	return is && e.MayHaveSegments
 }

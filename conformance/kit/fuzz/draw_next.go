@@ -29,7 +29,7 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 		outcomes = []string{"fail", "fail", "retry"}
 	}
 	settle := func(partition int, delivery int64) {
-		outcome, rest := pick(d, outcomes...), pick[int64](d, 0, 0, 0, 1, 999, 86_400_000)
+		outcome, backoff := pick(d, outcomes...), pick[int64](d, 0, 0, 0, 1, 999, 86_400_000)
 		if !e.Rules.HasRoom(e, topic.Groups[p.group], partition) && d.oneIn(2) {
 			outcome = "reject"
 		}
@@ -37,9 +37,9 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 			outcome = "fail"
 		}
 		if outcome == "keep" || outcome == "fail" {
-			rest = 0
+			backoff = 0
 		}
-		list = append(list, []any{int64(partition), delivery, outcome, rest})
+		list = append(list, []any{int64(partition), delivery, outcome, backoff})
 	}
 	for i, cursor := range topic.Groups[p.group].Cursors {
 		if cursor.Delivery > 0 && (cursor.Owner == p.member || cursor.Previous == p.member) && !d.oneIn(4) {
@@ -91,9 +91,9 @@ func (d drawer) memberRules() map[string]any {
 	return rules
 }
 
-// now returns a time after all rests of the group, or sometimes an earlier one. During a hand-over,
+// now returns a time after all back-offs of the group, or sometimes an earlier one. During a hand-over,
 // it is often beside the deadline, and sometimes also without one, when the deadline must have no effect.
-// It is also often beside the time at which a record is due, or its rest in a window ends.
+// It is also often beside the time at which a record is due, or its back-off in a window ends.
 func (d drawer) now(e *model.Event, p place) int64 {
 	now := d.Int64N(3)
 	if topic := e.Topics[p.topic]; topic != nil && topic.Groups[p.group] != nil {
@@ -105,9 +105,9 @@ func (d drawer) now(e *model.Event, p place) int64 {
 				cursor.Previous = cursor.Holder()
 				return e.Rules.Deadline(topic.Groups[p.group], cursor) + pick[int64](d, -1, -1, 0, 0, 1)
 			}
-			now = max(now, cursor.Rest, cursor.Since)
-			if d.oneIn(8) || cursor.Rest > 0 && d.oneIn(4) {
-				return max(0, cursor.Rest-1)
+			now = max(now, cursor.BackoffEnd, cursor.Since)
+			if d.oneIn(8) || cursor.BackoffEnd > 0 && d.oneIn(4) {
+				return max(0, cursor.BackoffEnd-1)
 			}
 		}
 	}

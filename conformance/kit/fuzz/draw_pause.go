@@ -9,23 +9,23 @@ import (
 
 func isPaused(g *model.EventGroup) bool { return g.Paused }
 
-func hasRests(g *model.EventGroup) bool { return len(restsOf(g)) > 0 }
+func hasBackoffs(g *model.EventGroup) bool { return len(backoffsOf(g)) > 0 }
 
-// restsOf returns the partition and the offset of each record that a rest may belong to (EX-43).
-func restsOf(g *model.EventGroup) (places []place) {
+// backoffsOf returns the partition and the offset of each record that a back-off may belong to (EX-43).
+func backoffsOf(g *model.EventGroup) (places []place) {
 	for p, cursor := range g.Cursors {
-		if cursor.Rest > 0 {
+		if cursor.BackoffEnd > 0 {
 			places = append(places, place{partition: p, offset: cursor.Committed})
 		}
 	}
 	for _, letter := range g.Again {
-		if g.Cursors[letter.Partition].Rest > 0 {
+		if g.Cursors[letter.Partition].BackoffEnd > 0 {
 			places = append(places, place{partition: letter.Partition, offset: letter.Offset})
 		}
 	}
 	for p, window := range g.Windows {
 		for _, entry := range window {
-			if entry.Rest > 0 {
+			if entry.BackoffEnd > 0 {
 				places = append(places, place{partition: p, offset: entry.Offset})
 			}
 		}
@@ -33,14 +33,14 @@ func restsOf(g *model.EventGroup) (places []place) {
 	return places
 }
 
-// toRest aims a call at a record that rests, if there is one.
-func (d drawer) toRest(p *place, e *model.Event) {
+// toBackoff aims a call at a record that backs off, if there is one.
+func (d drawer) toBackoff(p *place, e *model.Event) {
 	var places []place
-	for _, topic := range topicsWith(e, hasRests) {
+	for _, topic := range topicsWith(e, hasBackoffs) {
 		groups := e.Topics[topic].Groups
 		for _, group := range slices.Sorted(maps.Keys(groups)) {
-			for _, rest := range restsOf(groups[group]) {
-				places = append(places, place{topic, group, p.member, rest.partition, rest.offset})
+			for _, at := range backoffsOf(groups[group]) {
+				places = append(places, place{topic, group, p.member, at.partition, at.offset})
 			}
 		}
 	}

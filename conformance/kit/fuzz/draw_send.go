@@ -7,7 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
-// future is a time that neither the clock of a broker nor that of the model has reached. Other times in
+// future is a time that neither a broker's clock nor the model's clock has reached. Other times in
 // traces are in the past for both. For the same reason, a trace has no valid delay but 0.
 const future int64 = 1 << 43
 

@@ -92,7 +92,7 @@ func (r recorded) Call(op string, args []any) (any, error) {
 }
 
 // The same seed gives the same traces, whatever the other surfaces are.
-func TestRun_TracesAreThoseOfTheSeed(t *testing.T) {
+func TestRun_TracesFollowFromTheSeed(t *testing.T) {
 	var alone, beside, other recorder
 	o := fuzz.Options{Seed: 7, Systems: []string{"message"}, Steps: 2000}
 	fuzz.Run(t.Context(), []runner.Surface{inProcess("a", alone.broker, surface.Features...)}, o)

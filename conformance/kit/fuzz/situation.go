@@ -24,8 +24,8 @@ const (
 	maxBytes                   = "(max_bytes)"
 	refused, refusedForLetters = "record refused", "beside dead letters"
 
-	windows                                      = "(window)"
-	heldBack, letterHeldBack, atCapacity, rested = "held back", "dead letter held back", "at capacity", "taken after a rest"
+	windows                                            = "(window)"
+	heldBack, letterHeldBack, atCapacity, afterBackoff = "held back", "dead letter held back", "at capacity", "taken after a rest"
 
 	delays                 = "(delay)"
 	published, withoutRoom = "published", "due without room"
@@ -40,7 +40,7 @@ var situations = map[string][]row{"event": {
 	{backoff, []string{atMaxBackoff, jitters}},
 	{reasons, []string{shown, cutOff, invalidUTF8}},
 	{maxBytes, []string{refused, refusedForLetters}},
-	{windows, []string{heldBack, letterHeldBack, atCapacity, rested, holderLeft, sought}},
+	{windows, []string{heldBack, letterHeldBack, atCapacity, afterBackoff, holderLeft, sought}},
 	{delays, []string{published, withoutRoom}},
 	{pauses, []string{recordWaits, settled, delayedWaits}},
 	idSituations,
@@ -147,16 +147,16 @@ func (c change) countHandOver(was, is model.EventCursor) {
 }
 
 func (c change) countWindow(was, is model.EventWindow, capacity int64) {
-	rests := func(entry model.EventEntry) bool { return entry.Rest > 0 }
+	backsOff := func(entry model.EventEntry) bool { return entry.BackoffEnd > 0 }
 	switch c.Op {
 	case "next_at":
-		fronts := is.Fronts()
+		heads := is.Heads()
 		for i, entry := range is {
-			c.count(windows, letterHeldBack, entry.Again && !slices.Contains(fronts, i))
+			c.count(windows, letterHeldBack, entry.Again && !slices.Contains(heads, i))
 		}
-		c.count(windows, heldBack, len(fronts) < len(is))
+		c.count(windows, heldBack, len(heads) < len(is))
 		c.count(windows, atCapacity, is.Count(func(entry model.EventEntry) bool { return !entry.Again }) == capacity)
-		c.count(windows, rested, is.Count(rests) < was.Count(rests))
+		c.count(windows, afterBackoff, is.Count(backsOff) < was.Count(backsOff))
 	case "leave":
 		c.count(windows, holderLeft, is.Count(model.EventEntry.InFlight) < was.Count(model.EventEntry.InFlight))
 	case "seek":
@@ -165,7 +165,7 @@ func (c change) countWindow(was, is model.EventWindow, capacity int64) {
 }
 
 func (c change) countBackoff(was, is model.EventCursor) {
-	if c.Op != "next_at" || is.Attempts <= was.Attempts || is.Rest == 0 {
+	if c.Op != "next_at" || is.Attempts <= was.Attempts || is.BackoffEnd == 0 {
 		return
 	}
 	fails := slices.ContainsFunc(c.Args[3].([]any), func(s any) bool { return s.([]any)[1] == was.Delivery && s.([]any)[2] == "fail" })

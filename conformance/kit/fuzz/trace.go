@@ -136,7 +136,7 @@ func (t *teller) admit(call corpus.Call) bool {
 // ask adds a step, and reports whether the call succeeded. It leaves out a call if the contract allows several
 // results for it or for later calls.
 func (t *teller) ask(call corpus.Call) bool {
-	if dependsOnTimeOrHome(t.model, call) || mayHavePieces(t.model) {
+	if dependsOnTimeOrHome(t.model, call) || mayHaveSegments(t.model) {
 		return false
 	}
 	if !slices.Contains(t.features, surface.RedeliveredIDs) && sendsRedeliveredID(t.model, call) {

@@ -22,7 +22,7 @@ func eachTrace(n uint64, do func(system string, number uint64, c corpus.Case)) {
 	}
 }
 
-func TestTrace_IsThatOfItsSeed(t *testing.T) {
+func TestTrace_FollowsFromItsSeed(t *testing.T) {
 	eachTrace(5, func(system string, n uint64, c corpus.Case) {
 		require.Equal(t, c, fuzz.NewTrace(1, system, n).Case(surface.Features))
 		require.NotEqual(t, c, fuzz.NewTrace(2, system, n).Case(surface.Features))

@@ -60,7 +60,7 @@ var eventMixes = [][]weight{
 		{"redeliver", 1}, {"discard", 1},
 	},
 
-	// Pauses and rests, in both orders.
+	// Pauses and back-offs, in both orders.
 	{{"publish", 4}, {"next_at", 8}, {"poll", 2}, {"pause", 2}, {"resume", 3}, {"is_paused", 1}, {"retry_now", 2}},
 	{
 		{"send", 6}, {"next_at", 12}, {"details", 1}, {"pause", 1}, {"resume", 2}, {"retry_now", 1},
@@ -175,7 +175,7 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		offset, delivery = g.behind(cursors[partition].Committed), max(1, cursors[partition].Delivery)
 	}
 	if op.Name == "retry_record_now" && cursors != nil {
-		partition, offset = restingOr(g.Topics[topic].Groups[group], partition, offset)
+		partition, offset = inBackoffOr(g.Topics[topic].Groups[group], partition, offset)
 	}
 	if cursors != nil && op.Takes("settlements") && g.chance(95) { // otherwise the call fails
 		member = cmp.Or(pick(g.drawer, cursors[partition].Owner, cursors[partition].Holder()), member)
@@ -215,11 +215,11 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 	return values
 }
 
-// restingOr returns the position of a record that rests in a window, or else the given position.
-func restingOr(group *model.EventGroup, partition, offset int64) (int64, int64) {
+// inBackoffOr returns the position of a record that backs off in a window, or else the given position.
+func inBackoffOr(group *model.EventGroup, partition, offset int64) (int64, int64) {
 	for p, window := range group.Windows {
 		for _, entry := range window {
-			if entry.Rest > 0 {
+			if entry.BackoffEnd > 0 {
 				return int64(p), entry.Offset
 			}
 		}
@@ -304,7 +304,7 @@ func (g *eventGenerator) idWindow() int64 {
 }
 
 // historyBytes returns a limit that a few records reach, or 0. With a large capacity it is always 0, because one
-// seek could make the history so large that it has pieces (EX-46). It is also 0 if the surface's history may
+// seek could make the history so large that it has segments (EX-46). It is also 0 if the surface's history may
 // follow other rules than the model's.
 func (g *eventGenerator) historyBytes() int64 {
 	if g.Capacity > 4 || !g.has(surface.SafeReplay) || g.chance(20) {
@@ -374,12 +374,12 @@ func (g *eventGenerator) settlements(partitions []int, hasRules bool) []any {
 		if len(list) > 8 {
 			break
 		}
-		outcome, rest := pick(g.drawer, "ack", "ack", "retry", "reject", "reject", "release"), pick[int64](g.drawer, 0, 0, 1)
+		outcome, backoff := pick(g.drawer, "ack", "ack", "retry", "reject", "reject", "release"), pick[int64](g.drawer, 0, 0, 1)
 		if hasRules && g.chance(60) {
-			outcome, rest = "fail", 0
+			outcome, backoff = "fail", 0
 		}
 		for _, number := range g.recent() {
-			list = append(list, []any{int64(partitions[i]), number, outcome, rest})
+			list = append(list, []any{int64(partitions[i]), number, outcome, backoff})
 		}
 	}
 	return list

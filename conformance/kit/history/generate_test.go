@@ -163,7 +163,7 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 			correct := r.Deadline
 			r.Deadline = func(g *model.EventGroup, c model.EventCursor) int64 { return correct(g, c) + 1 }
 		},
-		"jitter":    func(r *model.EventRules) { r.Jittered = func(rest, _ int64) int64 { return rest } },
+		"jitter":    func(r *model.EventRules) { r.Jittered = func(backoff, _ int64) int64 { return backoff } },
 		"max_bytes": func(r *model.EventRules) { r.Stored = func(*model.Event) int64 { return 0 } },
 		"id window": func(r *model.EventRules) { r.Remembers = (*model.EventTopic).Kept },
 		"kept id": func(r *model.EventRules) {

@@ -74,21 +74,21 @@ func text(name string, value any) (string, error) {
 type Limits struct {
 	MaxPayload  int64 // in bytes
 	Binary      bool  // payloads may have any bytes
-	KafkaLimits bool  // names may be those of Kafka's topics
+	KafkaLimits bool  // names follow Kafka's rules for topics
 	MaxBytes    int64 // stored bytes from which the broker is full; 0 is no limit, and pubsub has none
 }
 
 // DefaultMaxPayload is the limit in bytes if the option max_payload is missing or 0.
 const DefaultMaxPayload = 1024
 
-// judgeLimits validates the options of event and message, which have no others.
-func (l *Limits) judgeLimits(options map[string]any, maxPayload Range) error {
+// validateLimits checks the options of event and message, which have no others.
+func (l *Limits) validateLimits(options map[string]any, maxPayload Range) error {
 	for _, name := range slices.Sorted(maps.Keys(options)) {
 		var err error
 		if name == "max_bytes" {
 			l.MaxBytes, err = integer(name, options[name], Range{0, math.MaxInt64})
 		} else {
-			err = l.judgeLimit(name, options[name], maxPayload)
+			err = l.validateLimit(name, options[name], maxPayload)
 		}
 		if err != nil {
 			return err
@@ -98,7 +98,7 @@ func (l *Limits) judgeLimits(options map[string]any, maxPayload Range) error {
 	return nil
 }
 
-func (l *Limits) judgeLimit(name string, value any, maxPayload Range) (err error) {
+func (l *Limits) validateLimit(name string, value any, maxPayload Range) (err error) {
 	switch name {
 	case "max_payload":
 		l.MaxPayload, err = integer(name, value, maxPayload)
@@ -145,8 +145,8 @@ func (l *Limits) payload(name string, value any, is func(string, int64) bool) (s
 	return s, err
 }
 
-// judgeText validates a text that counts towards the limit of the payload.
-func (l *Limits) judgeText(name string, value any) (string, error) {
+// validateText checks a text that counts towards the limit of the payload.
+func (l *Limits) validateText(name string, value any) (string, error) {
 	s, err := text(name, value)
 	if err == nil && !l.Binary && !utf8.ValidString(s) {
 		err = &InvalidArgument{name, "is not UTF-8"}

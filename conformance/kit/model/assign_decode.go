@@ -25,7 +25,7 @@ func (a *Assign) decodeSubscription(values map[string]any) (any, error) {
 	if r.err != nil && a.Rules.Forgives(version) {
 		tail, r.err, r.at = absentTail(), nil, len(r.bytes)
 	}
-	a.judgeRemainder(r)
+	a.validateRemainder(r)
 	return map[string]any{
 		"version": version, "topics": topics, "user_data": userData,
 		"owned_partitions": tail["owned_partitions"], "generation_id": tail["generation_id"], "rack_id": tail["rack_id"],
@@ -71,13 +71,13 @@ func (a *Assign) decodeAssignment(values map[string]any) (any, error) {
 	assignment["version"] = r.number("version", 2, a.Rules.ReadVersion)
 	assignment["partitions"] = r.list("partitions", r.topicPartitions)
 	assignment["user_data"] = r.userData("user_data")
-	a.judgeRemainder(r)
+	a.validateRemainder(r)
 	return assignment, r.err
 }
 
-// judgeRemainder fails if there are additional bytes that the rules do not allow. The contract
+// validateRemainder fails if there are additional bytes that the rules do not allow. The contract
 // allows them all (RA-01).
-func (a *Assign) judgeRemainder(r *assignReader) {
+func (a *Assign) validateRemainder(r *assignReader) {
 	if left := len(r.bytes) - r.at; !a.Rules.MayRemain(left) {
 		r.fail("the end", r.at, "%d bytes are left over", left)
 	}

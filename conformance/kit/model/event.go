@@ -20,8 +20,9 @@ type Event struct {
 	Topics     map[string]*EventTopic
 	Deliveries int64 // the number of the last delivery (EX-03)
 
-	// MayHavePieces says that a history has been so large that a broker may drop other records than the model (EX-46).
-	MayHavePieces bool
+	// MayHaveSegments says that a history has been so large that a broker may drop other records than the model
+	// (EX-46).
+	MayHaveSegments bool
 }
 
 // An EventTopic has partitions by number and groups by name.
@@ -114,7 +115,7 @@ func (g *EventGroup) window(partition int) EventWindow {
 }
 
 // An EventLetter is a dead letter as next_at returned it the last time. If it is offered
-// again, Attempt is that of its next delivery, and Cause has only the reason of EX-30.
+// again, Attempt belongs to its next delivery, and Cause has only the reason of EX-30.
 type EventLetter struct {
 	Partition int
 	EventRecord
@@ -126,16 +127,16 @@ type EventLetter struct {
 
 // An EventCursor is the position of a group in one partition.
 type EventCursor struct {
-	Owner     string // the member, or "" if the group is empty
-	Committed int64  // the first offset that is not acknowledged
-	InFlight  int64  // the offset delivered to the holder, NoDelivery or LetterInFlight
-	Previous  string // during a hand-over, the member that took the record (EX-20)
-	Delivery  int64  // the number of the delivery in flight, or 0 if poll began it (EX-03)
-	Since     int64  // when next_at began it
-	Attempts  int64  // failed attempts of the record at Committed (EX-05)
-	Reason    string // of the last of them (EX-30)
-	Rest      int64  // until when next_at takes nothing (EX-06)
-	Replays   bool   // EX-50
+	Owner      string // the member, or "" if the group is empty
+	Committed  int64  // the first offset that is not acknowledged
+	InFlight   int64  // the offset delivered to the holder, NoDelivery or LetterInFlight
+	Previous   string // during a hand-over, the member that took the record (EX-20)
+	Delivery   int64  // the number of the delivery in flight, or 0 if poll began it (EX-03)
+	Since      int64  // when next_at began it
+	Attempts   int64  // failed attempts of the record at Committed (EX-05)
+	Reason     string // of the last of them (EX-30)
+	BackoffEnd int64  // until when next_at takes nothing (EX-06)
+	Replays    bool   // EX-50
 }
 
 // NewEvent returns an empty broker (EB-01).
@@ -146,7 +147,7 @@ func NewEvent(args []any, options map[string]any) (*Event, error) {
 // NewEventWith returns a broker with other rules than the contract's.
 func NewEventWith(rules EventRules, args []any, options map[string]any) (*Event, error) {
 	e := &Event{Rules: rules, Topics: map[string]*EventTopic{}}
-	if err := e.judgeNew(args, options); err != nil {
+	if err := e.validateNew(args, options); err != nil {
 		return nil, err
 	}
 	return e, nil
@@ -155,7 +156,7 @@ func NewEventWith(rules EventRules, args []any, options map[string]any) (*Event,
 // Call validates the arguments and performs the operation, which cannot fail after that
 // (EB-04).
 func (e *Event) Call(op string, args []any) (any, error) {
-	c, err := e.judge(op, args)
+	c, err := e.validate(op, args)
 	if err != nil {
 		return nil, err
 	}
@@ -391,7 +392,7 @@ func (e *Event) ack(c eventCall) any {
 		return false
 	}
 	group := topic.Groups[c.group]
-	group.noteHandled(group.inFlight(topic, c.partition))
+	group.markHandled(group.inFlight(topic, c.partition))
 	group.Counters.Acknowledged++
 	*cursor = e.Rules.Acked(*cursor)
 	e.RemoveAcknowledged(topic)
@@ -425,7 +426,7 @@ func (e *Event) seek(c eventCall) any {
 func (e *Event) move(topic *EventTopic, group *EventGroup, p int, offset int64) {
 	for _, record := range group.unsettled(topic, p) {
 		if record.Offset < offset {
-			group.noteDropped(p, record)
+			group.markDropped(p, record)
 		}
 	}
 	group.Starts[p] = min(group.Starts[p], offset)

@@ -13,26 +13,26 @@ import (
 // An eventCall has the validated arguments of one call. Those that the operation does
 // not take are zero.
 type eventCall struct {
-	op                            string
-	topic, group, member, payload string
-	wanted                        any // the partition, before the topic is known
-	partition                     int
-	partitionCount, maxRecords    int64
-	offset, after                 int64
-	batch                         []eventCall // the items of a batch
-	listed                        string      // the name of the argument with the batch
-	delivery, rest, now, timeout  int64
-	outcome, reason               string
-	deliveries                    []int64
-	key, attributes               string // of send
-	attributesSize, time, due     int64
-	rules                         MemberRules
-	order                         string
-	id                            string
-	replace, latest               bool // latest implies replace
-	hasReplaced                   bool // it has cancelled a delayed record, so it is no duplicate
-	window, afterDue, start       int64
-	retention                     EventRetention
+	op                              string
+	topic, group, member, payload   string
+	wanted                          any // the partition, before the topic is known
+	partition                       int
+	partitionCount, maxRecords      int64
+	offset, after                   int64
+	batch                           []eventCall // the items of a batch
+	listed                          string      // the name of the argument with the batch
+	delivery, backoff, now, timeout int64
+	outcome, reason                 string
+	deliveries                      []int64
+	key, attributes                 string // of send
+	attributesSize, time, due       int64
+	rules                           MemberRules
+	order                           string
+	id                              string
+	replace, latest                 bool // latest implies replace
+	hasReplaced                     bool // it has cancelled a delayed record, so it is no duplicate
+	window, afterDue, start         int64
+	retention                       EventRetention
 }
 
 // record returns the record of a publish or send, without an offset.
@@ -43,8 +43,8 @@ func (c eventCall) record() EventRecord {
 	}
 }
 
-// judgeNew validates the capacity (EB-01) and max_payload.
-func (e *Event) judgeNew(args []any, options map[string]any) error {
+// validateNew checks the capacity (EB-01) and max_payload.
+func (e *Event) validateNew(args []any, options map[string]any) error {
 	values, err := named(eventSystem.New, args)
 	if err != nil {
 		return fmt.Errorf("new: %w", err)
@@ -57,19 +57,19 @@ func (e *Event) judgeNew(args []any, options map[string]any) error {
 	if err != nil {
 		return err
 	}
-	return e.judgeLimits(options, e.Rules.MaxPayload)
+	return e.validateLimits(options, e.Rules.MaxPayload)
 }
 
-// judge validates each argument, then checks that the topic exists (EB-03), and last
-// validates the partition, whose range depends on the topic.
-func (e *Event) judge(op string, args []any) (eventCall, error) {
+// validate checks each argument, then that the topic exists (EB-03), and last
+// the partition, whose range depends on the topic.
+func (e *Event) validate(op string, args []any) (eventCall, error) {
 	c := eventCall{op: op, order: "partition"}
 	values, params, err := arguments(eventSystem, op, args)
 	if err != nil {
 		return c, err
 	}
 	for _, param := range params {
-		if err := e.judgeArgument(&c, param.Name, values[param.Name]); err != nil {
+		if err := e.validateArgument(&c, param.Name, values[param.Name]); err != nil {
 			return c, err
 		}
 	}
@@ -81,24 +81,24 @@ func (e *Event) judge(op string, args []any) (eventCall, error) {
 		return c, &InvalidArgument{"topic", strconv.Quote(c.topic) + " does not exist"}
 	}
 	if c.wanted != nil {
-		err = e.judgePartition(&c, topic)
+		err = e.validatePartition(&c, topic)
 	} else {
-		err = e.judgePartitions(c.listed, c.batch, topic)
+		err = e.validatePartitions(c.listed, c.batch, topic)
 	}
 	if err != nil {
 		return c, err
 	}
-	return c, e.judgeState(c, topic)
+	return c, e.validateState(c, topic)
 }
 
-// judgeState validates arguments whose valid values depend on the state of the topic.
-func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
+// validateState checks arguments whose valid values depend on the state of the topic.
+func (e *Event) validateState(c eventCall, topic *EventTopic) error {
 	switch c.op {
 	case "next_at", "next", "settle_with":
 		if group := topic.Groups[c.group]; group == nil || !slices.Contains(group.Members, c.member) {
 			return &InvalidArgument{"member", strconv.Quote(c.member) + " is not in the group"}
 		}
-		return judgeFail(c, topic.Groups[c.group])
+		return validateFail(c, topic.Groups[c.group])
 	case "join_with":
 		if group := topic.Groups[c.group]; group != nil && slices.Contains(group.Members, c.member) {
 			return &InvalidArgument{"member", strconv.Quote(c.member) + " is already in the group"}
@@ -111,15 +111,15 @@ func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
 	case "create_group", "create_group_at":
 		return sameOrder("order", c.order, topic.Groups[c.group])
 	case "wait_idle", "pause", "resume", "is_paused", "retry_now", "retry_record_now", "reject", "reject_id":
-		return judgeGroup(c, topic)
+		return validateGroup(c, topic)
 	case "forget":
 		if _, _, found := topic.delayedByID(c.id); found {
 			return &InvalidArgument{"id", "belongs to a delayed record; use cancel"}
 		}
 	case "seek_to":
-		return e.judgeSeekTo(c, topic)
+		return e.validateSeekTo(c, topic)
 	case "send_many":
-		return e.judgeFit(c, topic)
+		return e.validateFit(c, topic)
 	case "seek":
 		log := topic.Partitions[c.partition]
 		if _, found := log.At(c.offset); !found && c.offset != log.Next {
@@ -129,15 +129,15 @@ func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
 	return nil
 }
 
-// judgeGroup refuses a group that does not exist.
-func judgeGroup(c eventCall, topic *EventTopic) error {
+// validateGroup refuses a group that does not exist.
+func validateGroup(c eventCall, topic *EventTopic) error {
 	if topic.Groups[c.group] == nil {
 		return &InvalidArgument{"group", strconv.Quote(c.group) + " does not exist"}
 	}
 	return nil
 }
 
-func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) {
+func (e *Event) validateArgument(c *eventCall, name string, value any) (err error) {
 	switch name {
 	case "topic":
 		c.topic, err = e.identifier(name, value, e.Rules.Identifier)
@@ -158,13 +158,13 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 	case "after_due":
 		c.afterDue, err = integer(name, value, e.Rules.Now)
 	case "id":
-		c.id, err = judgeID(value, Range{1, e.Rules.MaxID})
+		c.id, err = validateID(value, Range{1, e.Rules.MaxID})
 	case "window":
 		c.window, err = integer(name, value, e.Rules.IDWindow)
 	case "duration":
 		c.retention.Duration, err = integer(name, value, e.Rules.HistoryDuration)
 	case "max_bytes":
-		c.retention.MaxBytes, err = e.judgeHistoryBytes(value, c.retention.Duration)
+		c.retention.MaxBytes, err = e.validateHistoryBytes(value, c.retention.Duration)
 	case "start":
 		c.start, err = integer(name, value, Range{0, End})
 	case "offset":
@@ -174,20 +174,20 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 		_, err = integer(name, value, anyPartition)
 	case "options":
 		if c.op == "send_many" {
-			return e.judgeSendManyOptions(value)
+			return e.validateSendManyOptions(value)
 		}
-		err = e.judgeSend(c, value)
+		err = e.validateSend(c, value)
 	case "records":
 		c.listed = name
-		c.batch, err = e.judgeRecords(value)
+		c.batch, err = e.validateRecords(value)
 	case "messages":
 		c.listed = name
-		c.batch, err = e.judgeBatch(name, value, surface.Message)
+		c.batch, err = e.validateBatch(name, value, surface.Message)
 	case "positions":
 		c.listed = name
-		c.batch, err = e.judgeBatch(name, value, surface.Position)
+		c.batch, err = e.validateBatch(name, value, surface.Position)
 	default:
-		err = e.judgeWork(c, name, value)
+		err = e.validateWork(c, name, value)
 	}
 	return err
 }
@@ -202,24 +202,24 @@ func (e *Event) maxRecordsOf(op string) Range {
 	return e.Rules.MaxPage
 }
 
-// judgeWork validates the arguments that only operations for workers have.
-func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
+// validateWork checks the arguments that only operations for workers have.
+func (e *Event) validateWork(c *eventCall, name string, value any) (err error) {
 	switch name {
 	case "settlements":
 		c.listed = name
-		c.batch, err = e.judgeBatch(name, value, surface.Settlement)
+		c.batch, err = e.validateBatch(name, value, surface.Settlement)
 	case "settlement":
 		c.listed = name
-		c.batch, err = e.judgeBatch(name, []any{value}, surface.Settlement)
+		c.batch, err = e.validateBatch(name, []any{value}, surface.Settlement)
 	case "reason":
 		c.reason, err = text(name, value)
 	case "rules":
-		c.rules, err = e.judgeMemberRules(value)
+		c.rules, err = e.validateMemberRules(value)
 		if err == nil {
-			c.order, err = judgeOrder(cmp.Or[any](value.(map[string]any)["order"], ""))
+			c.order, err = validateOrder(cmp.Or[any](value.(map[string]any)["order"], ""))
 		}
 	case "order":
-		c.order, err = judgeOrder(value)
+		c.order, err = validateOrder(value)
 	case "delivery":
 		c.delivery, err = integer(name, value, e.Rules.Delivery)
 	case "outcome":
@@ -228,11 +228,11 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 			err = &InvalidArgument{name, strconv.Quote(c.outcome) + " is unknown"}
 		}
 	case "rest":
-		limits := e.Rules.Rest
+		limits := e.Rules.SettleBackoff
 		if c.outcome == "keep" || c.outcome == "fail" {
 			limits = Range{0, 0}
 		}
-		c.rest, err = integer(name, value, limits)
+		c.backoff, err = integer(name, value, limits)
 	case "timeout":
 		c.timeout, err = integer(name, value, e.Rules.Timeout)
 	case "now":
@@ -256,8 +256,8 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 	return err
 }
 
-// judgeOrder returns "partition" for an empty order (EX-22).
-func judgeOrder(value any) (string, error) {
+// validateOrder returns "partition" for an empty order (EX-22).
+func validateOrder(value any) (string, error) {
 	order, err := text("order", value)
 	if err == nil && !slices.Contains(surface.GroupOrder.Values, any(order)) {
 		err = &InvalidArgument{"order", strconv.Quote(order) + " is unknown"}

@@ -23,8 +23,8 @@ func (e *Event) inTurn(c eventCall, perform func(eventCall) any) any {
 	return answers
 }
 
-// judgeLength returns the items of a batch, unless they are too many.
-func (e *Event) judgeLength(name string, value any) ([]any, error) {
+// validateLength returns the items of a batch, unless they are too many.
+func (e *Event) validateLength(name string, value any) ([]any, error) {
 	list, is := value.([]any)
 	if !is {
 		return nil, fmt.Errorf("%s: %T is not a list", name, value)
@@ -35,9 +35,9 @@ func (e *Event) judgeLength(name string, value any) ([]any, error) {
 	return list, nil
 }
 
-// judgeBatch validates the items of a batch like arguments of single calls.
-func (e *Event) judgeBatch(name string, value any, of *surface.Tuple) ([]eventCall, error) {
-	list, err := e.judgeLength(name, value)
+// validateBatch checks the items of a batch like arguments of single calls.
+func (e *Event) validateBatch(name string, value any, of *surface.Tuple) ([]eventCall, error) {
+	list, err := e.validateLength(name, value)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (e *Event) judgeBatch(name string, value any, of *surface.Tuple) ([]eventCa
 			return nil, fmt.Errorf("%s %d: %w", of, i, err)
 		}
 		for _, field := range of.Fields {
-			if err := e.judgeArgument(&batch[i], field.Name, values[field.Name]); err != nil {
+			if err := e.validateArgument(&batch[i], field.Name, values[field.Name]); err != nil {
 				return nil, ofElement(err, name, fmt.Sprintf("%s %d", of, i))
 			}
 		}
@@ -57,20 +57,20 @@ func (e *Event) judgeBatch(name string, value any, of *surface.Tuple) ([]eventCa
 	return batch, nil
 }
 
-// judgePartitions validates the partitions of a batch.
-func (e *Event) judgePartitions(name string, batch []eventCall, topic *EventTopic) error {
+// validatePartitions checks the partitions of a batch.
+func (e *Event) validatePartitions(name string, batch []eventCall, topic *EventTopic) error {
 	for i := range batch {
 		if batch[i].wanted == nil { // a record of send_many
 			continue
 		}
-		if err := e.judgePartition(&batch[i], topic); err != nil {
+		if err := e.validatePartition(&batch[i], topic); err != nil {
 			return ofElement(err, name, fmt.Sprint("element ", i))
 		}
 	}
 	return nil
 }
 
-func (e *Event) judgePartition(c *eventCall, topic *EventTopic) error {
+func (e *Event) validatePartition(c *eventCall, topic *EventTopic) error {
 	n, err := integer("partition", c.wanted, e.Rules.Partition(len(topic.Partitions)))
 	c.partition = int(n)
 	return err

@@ -14,8 +14,8 @@ type EventDelayed struct {
 	Sequence int64 // EX-41
 }
 
-// judgeDue returns when the record of a send is due, or 0 if it is not delayed (EX-27).
-func (e *Event) judgeDue(options map[string]any) (int64, error) {
+// validateDue returns when the record of a send is due, or 0 if it is not delayed (EX-27).
+func (e *Event) validateDue(options map[string]any) (int64, error) {
 	delay, err := integer("delay", cmp.Or[any](options["delay"], int64(0)), e.Rules.Delay)
 	if err != nil {
 		return 0, err

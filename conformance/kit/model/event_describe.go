@@ -95,7 +95,7 @@ func (g *EventGroup) details(name string) map[string]any {
 	for _, window := range g.Windows {
 		inFlight += window.Count(EventEntry.InFlight)
 		retrying += window.Count(EventEntry.hasFailed)
-		heldBack += int64(len(window) - len(window.Fronts()))
+		heldBack += int64(len(window) - len(window.Heads()))
 	}
 	return map[string]any{"name": name, "order": g.Order(), "in_flight": inFlight, "retrying": retrying, "held_back": heldBack}
 }

@@ -179,14 +179,14 @@ func (g *EventGroup) findLetter(at EventPosition) (f finding) {
 
 func (l EventLetter) position() EventPosition { return EventPosition{l.Partition, l.Offset} }
 
-// noteHandled follows an ack. A record without an id cannot be found.
-func (g *EventGroup) noteHandled(record EventLetter) {
+// markHandled follows an ack. A record without an id cannot be found.
+func (g *EventGroup) markHandled(record EventLetter) {
 	if record.ID != "" {
 		g.Handled[record.position()] = true
 	}
 }
 
-// noteDropped follows each ending of a record without an ack, except a reject, whose dead letter ends later.
-func (g *EventGroup) noteDropped(partition int, record EventRecord) {
+// markDropped follows each ending of a record without an ack, except a reject, whose dead letter ends later.
+func (g *EventGroup) markDropped(partition int, record EventRecord) {
 	delete(g.Handled, EventPosition{partition, record.Offset})
 }

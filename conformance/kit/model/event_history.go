@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// exactHistory is the size in bytes up to which a history has no pieces (EX-46).
+// exactHistory is the size in bytes up to which a history has no segments (EX-46).
 const exactHistory = 16_384
 
 // An EventRetention has the limits of a history (EX-44). No time passes in the model, so Duration drops no record.
@@ -21,8 +21,8 @@ func (r EventRetention) isExceededBy(bytes int64) bool { return r.MaxBytes > 0 &
 // isUnbounded reports whether the broker lacks the option max_bytes, to which histories give way (EX-45).
 func isUnbounded(e *Event) bool { return e.MaxBytes == 0 }
 
-// judgeHistoryBytes validates max_bytes of retain like a broker that is not in a file (EX-46).
-func (e *Event) judgeHistoryBytes(value any, duration int64) (int64, error) {
+// validateHistoryBytes checks max_bytes of retain like a broker that is not in a file (EX-46).
+func (e *Event) validateHistoryBytes(value any, duration int64) (int64, error) {
 	maxBytes, err := integer("max_bytes", value, Range{0, math.MaxInt64})
 	if err == nil && maxBytes == 0 && duration > 0 && isUnbounded(e) {
 		err = &InvalidArgument{"max_bytes", "is missing beside a duration"}
@@ -85,7 +85,7 @@ func (e *Event) enterHistory(topic *EventTopic, p int, record EventRecord) {
 func (e *Event) trim(topic *EventTopic) {
 	isOn := topic.Retention.IsOn()
 	if isOn && topic.HistoryBytes() > exactHistory {
-		e.MayHavePieces = true
+		e.MayHaveSegments = true
 	}
 	may := func(topic *EventTopic, p int) bool {
 		return topic.CanDrop(p) && (!isOn || len(e.settledHistory(topic, p)) > 0)

@@ -35,8 +35,8 @@ func (r EventRecord) receipt(partition int) EventReceipt {
 
 func delayedReceipt(partition int) EventReceipt { return EventReceipt{partition, Delayed, true} }
 
-// judgeID validates an id. It must be UTF-8 also with the option binary (EX-35).
-func judgeID(value any, length Range) (string, error) {
+// validateID checks an id. It must be UTF-8 also with the option binary (EX-35).
+func validateID(value any, length Range) (string, error) {
 	id, err := text("id", value)
 	if err == nil && (!utf8.ValidString(id) || !length.contains(int64(len(id)))) {
 		err = &InvalidArgument{"id", fmt.Sprintf("is not UTF-8 of %d through %d bytes", length.Min, length.Max)}
@@ -44,9 +44,9 @@ func judgeID(value any, length Range) (string, error) {
 	return id, err
 }
 
-// judgeIDOptions validates the options id, replace and latest, after the time at which the record is due (EX-39).
-func (e *Event) judgeIDOptions(c *eventCall, options map[string]any) (err error) {
-	c.id, err = judgeID(cmp.Or[any](options["id"], ""), Range{0, e.Rules.MaxID})
+// validateIDOptions checks the options id, replace and latest, after the time at which the record is due (EX-39).
+func (e *Event) validateIDOptions(c *eventCall, options map[string]any) (err error) {
+	c.id, err = validateID(cmp.Or[any](options["id"], ""), Range{0, e.Rules.MaxID})
 	c.latest = options["latest"] == true
 	c.replace = options["replace"] == true || c.latest
 	if err == nil && c.replace && (c.id == "" || c.due == 0 && !c.latest) {

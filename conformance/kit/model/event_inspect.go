@@ -120,11 +120,11 @@ func (e *Event) causesOfLag(topic *EventTopic, g *EventGroup) map[string]any {
 // hasFullWindow reports whether a record of the log waits only because the group's window has no room.
 func (e *Event) hasFullWindow(log *EventPartition, g *EventGroup, p int) bool {
 	w := g.window(p)
-	isFree := func(front int) bool { return !w[front].InFlight() && !w[front].Rests() }
-	if !g.ByKey() || g.Cursors[p].Committed == log.Next || slices.ContainsFunc(w.Fronts(), isFree) {
+	isFree := func(head int) bool { return !w[head].InFlight() && !w[head].HasBackoff() }
+	if !g.ByKey() || g.Cursors[p].Committed == log.Next || slices.ContainsFunc(w.Heads(), isFree) {
 		return false
 	}
-	isCrowded := e.Rules.Fronts(w) >= mostFronts && w.Count(EventEntry.Rests) > 0
+	isCrowded := e.Rules.Heads(w) >= maxHeads && w.Count(EventEntry.HasBackoff) > 0
 	return int64(len(w))-w.Count(EventEntry.isLetter) >= e.Capacity || isCrowded
 }
 

@@ -16,8 +16,8 @@ type MemberRules struct {
 	HandOver    int64 // 0 is the default
 }
 
-// judgeMemberRules validates the rules of join_with. A missing rule is 0 or false.
-func (e *Event) judgeMemberRules(value any) (r MemberRules, err error) {
+// validateMemberRules checks the rules of join_with. A missing rule is 0 or false.
+func (e *Event) validateMemberRules(value any) (r MemberRules, err error) {
 	rules, is := value.(map[string]any)
 	if !is {
 		return r, fmt.Errorf("rules: %T is not a map", value)
@@ -40,15 +40,15 @@ func (e *Event) judgeMemberRules(value any) (r MemberRules, err error) {
 	return r, err
 }
 
-// judgeFail refuses the outcome fail, unless the member has rules.
-func judgeFail(c eventCall, group *EventGroup) error {
+// validateFail refuses the outcome fail, unless the member has rules.
+func validateFail(c eventCall, group *EventGroup) error {
 	if !group.HasRules(c.member) && slices.ContainsFunc(c.batch, func(s eventCall) bool { return s.outcome == "fail" }) {
 		return &InvalidArgument{c.listed, "the outcome is fail, but " + strconv.Quote(c.member) + " has no rules"}
 	}
 	return nil
 }
 
-// HasRules reports whether the name is that of a member with rules.
+// HasRules reports whether the name belongs to a member with rules.
 func (g *EventGroup) HasRules(member string) bool {
 	_, has := g.MemberRules[member]
 	return has
@@ -65,13 +65,13 @@ func (e *Event) joinWith(c eventCall) any {
 // afterFailure returns what the settlement fail or retry of a member with rules does, and its result.
 func (e *Event) afterFailure(rules MemberRules, s eventCall, attempt int64) (eventCall, int64) {
 	if e.Rules.IsLast(rules, attempt) {
-		s.outcome, s.rest = "reject", 0
+		s.outcome, s.backoff = "reject", 0
 		return s, 2
 	}
 	if s.outcome == "fail" {
-		s.outcome, s.rest = "retry", e.Rules.BackoffAfter(rules, attempt)
+		s.outcome, s.backoff = "retry", e.Rules.BackoffAfter(rules, attempt)
 		if rules.Jitter {
-			s.rest = e.Rules.Jittered(s.rest, s.delivery)
+			s.backoff = e.Rules.Jittered(s.backoff, s.delivery)
 		}
 	}
 	return s, 1
@@ -88,8 +88,8 @@ func doubled(rules MemberRules, attempt int64) int64 {
 	return min(rules.Backoff<<min(attempt-1, 30), cmp.Or(rules.MaxBackoff, max(rules.Backoff, 10_000)))
 }
 
-// shortened takes up to a half off the rest. The number of the delivery decides how much.
-func shortened(rest, delivery int64) int64 {
+// shortened takes up to a half off the back-off. The number of the delivery decides how much.
+func shortened(backoff, delivery int64) int64 {
 	h := int64(uint32(delivery) * 2_654_435_769)
-	return rest - h*(rest/2+1)/(1<<32)
+	return backoff - h*(backoff/2+1)/(1<<32)
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
-// leastRest is the rest in milliseconds after a reject for which there is no room (EX-07).
-const leastRest = 1000
+// minRefusedBackoff is the least back-off in milliseconds after a reject for which there is no room (EX-07).
+const minRefusedBackoff = 1000
 
 // nextAt settles deliveries, and then takes the next records (EX-01).
 func (e *Event) nextAt(c eventCall) any {
@@ -65,7 +65,7 @@ func (e *Event) next(c eventCall) any {
 			if published := e.publishOverdue(e.Topics[c.topic]); unfinished || published && c.timeout > 0 {
 				continue
 			}
-			if c.now = e.waking(c); c.now <= Now+c.timeout {
+			if c.now = e.wakeUpTime(c); c.now <= Now+c.timeout {
 				continue
 			}
 		}
@@ -73,19 +73,19 @@ func (e *Event) next(c eventCall) any {
 	}
 }
 
-// waking returns the next time at which a rest or a hand-over of the group ends, or a record of
+// wakeUpTime returns the next time at which a back-off or a hand-over of the group ends, or a record of
 // the member's partitions is due.
-func (e *Event) waking(c eventCall) int64 {
+func (e *Event) wakeUpTime(c eventCall) int64 {
 	topic := e.Topics[c.topic]
 	group := topic.Groups[c.group]
 	times := []int64{math.MaxInt64}
 	for p, cursor := range group.Cursors {
-		times = append(times, cursor.Rest)
+		times = append(times, cursor.BackoffEnd)
 		if cursor.Previous != "" {
 			times = append(times, e.Rules.Deadline(group, cursor))
 		}
 		for _, entry := range group.window(p) {
-			times = append(times, entry.Rest)
+			times = append(times, entry.BackoffEnd)
 		}
 		if delayed := topic.Partitions[p].Delayed; len(delayed) > 0 && (group.ByKey() || cursor.Owner == c.member) {
 			times = append(times, delayed[0].Due)
@@ -109,7 +109,7 @@ func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int
 	}
 	again := cursor.InFlight == LetterInFlight
 	s, result := e.resolve(group, c, s, group.inFlight(topic, s.partition), again)
-	cursor.Rest = endOfRest(c.now, s.rest)
+	cursor.BackoffEnd = endOfBackoff(c.now, s.backoff)
 	switch {
 	case again:
 		group.settleAgain(s.partition, s.outcome, e.Rules.Reason(c.reason))
@@ -133,12 +133,12 @@ func (e *Event) resolve(group *EventGroup, c, s eventCall, record EventLetter, a
 		s, result = e.afterFailure(rules, s, record.Attempt)
 	}
 	if s.outcome == "reject" && !again && !e.Rules.HasRoom(e, group, s.partition) {
-		s.outcome, s.rest, result = "retry", max(s.rest, leastRest), -1
+		s.outcome, s.backoff, result = "retry", max(s.backoff, minRefusedBackoff), -1
 	}
 	group.Counters.count(s.outcome, e.Rules.Reason(c.reason), c.now)
 	switch s.outcome {
 	case "ack":
-		group.noteHandled(record)
+		group.markHandled(record)
 	case "reject":
 		record.Cause = EventCause{e.Rules.Reason(c.reason), c.member, c.now}
 		e.Topics[c.topic].addLetter(group, record)
@@ -146,12 +146,12 @@ func (e *Event) resolve(group *EventGroup, c, s eventCall, record EventLetter, a
 	return s, result
 }
 
-// endOfRest returns 0 for a rest of 0, which is none even if a later call has an earlier time (EX-06).
-func endOfRest(now, rest int64) int64 {
-	if rest == 0 {
+// endOfBackoff returns 0 for a back-off of 0, which is none even if a later call has an earlier time (EX-06).
+func endOfBackoff(now, backoff int64) int64 {
+	if backoff == 0 {
 		return 0
 	}
-	return now + rest
+	return now + backoff
 }
 
 // settleAgain settles a dead letter that was offered again. It moves no committed offset
@@ -235,7 +235,7 @@ func (e *Event) redeliver(c eventCall) any {
 func (e *Event) discard(c eventCall) any {
 	letters := e.takeOff(c)
 	for _, letter := range letters {
-		e.Topics[c.topic].Groups[c.group].noteDropped(letter.Partition, letter.EventRecord)
+		e.Topics[c.topic].Groups[c.group].markDropped(letter.Partition, letter.EventRecord)
 	}
 	return int64(len(letters))
 }

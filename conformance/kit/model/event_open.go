@@ -21,7 +21,7 @@ func isUncommitted(topic *EventTopic, p int, offset int64) bool {
 	return false
 }
 
-// firstOpen returns the offset of the first open record, or else that of the earliest retained one (EB-07).
+// firstOpen returns the offset of the first open record, or else the earliest retained offset (EB-07).
 func (p *EventPartition) firstOpen() int64 {
 	if p.Open == 0 {
 		return earliestRetained(p)

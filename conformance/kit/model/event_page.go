@@ -73,7 +73,8 @@ func (e *Event) delayed(c eventCall) any {
 	})
 }
 
-// An EventPending is a record that is not settled. In a group ordered by partition, it has the rest of its partition.
+// An EventPending is a record that is not settled. In a group ordered by partition, it has the back-off of its
+// partition.
 type EventPending struct {
 	EventEntry
 	Partition int
@@ -109,11 +110,11 @@ func (e *Event) pending(c eventCall) any {
 	second, _ := choosePending(others, c.maxRecords, EventEntry.hasFailed, mostFailed)
 	return page(slices.Concat(first, second), 2*c.maxRecords, func(r EventPending) map[string]any {
 		if r.InFlight() {
-			r.Rest = 0
+			r.BackoffEnd = 0
 		}
 		return map[string]any{
 			"record": letterValue(c.topic, r.letter(r.Partition)), "member": r.Holder, "since": r.Since,
-			"rests_until": r.Rest, "reason": r.Reason,
+			"rests_until": r.BackoffEnd, "reason": r.Reason,
 		}
 	})
 }
@@ -127,7 +128,7 @@ func byTies(a, b EventPending) int {
 	return cmp.Or(a.Partition-b.Partition, cmp.Compare(a.Offset, b.Offset), lettersFirst[a.Again]-lettersFirst[b.Again])
 }
 
-// choosePending chooses up to limit of the records for which is returns true, those of the lowest rank first.
+// choosePending chooses up to limit of the records for which is returns true, the lowest rank first.
 func choosePending(
 	records []EventPending, limit int64, is func(EventEntry) bool, rank func(EventPending) int64,
 ) (chosen, others []EventPending) {
@@ -151,7 +152,7 @@ func (g *EventGroup) begun(topic *EventTopic, p int) (entries []EventEntry) {
 	}
 	cursor := g.Cursors[p]
 	add := func(entry EventEntry, inFlight int64) {
-		entry.Rest = cursor.Rest
+		entry.BackoffEnd = cursor.BackoffEnd
 		if cursor.InFlight == inFlight {
 			entry.Holder, entry.Delivery, entry.Since = cursor.Holder(), cursor.Delivery, cursor.Since
 		}

@@ -14,21 +14,21 @@ func (e *Event) setPaused(c eventCall, paused bool) bool {
 
 func (e *Event) isPaused(c eventCall) any { return e.Topics[c.topic].Groups[c.group].Paused }
 
-// retryNow ends the rests of the group, and returns their number (EX-43).
+// retryNow ends the back-offs of the group, and returns their number (EX-43).
 func (e *Event) retryNow(c eventCall) any {
 	group := e.Topics[c.topic].Groups[c.group]
 	var ended int64
 	for p := range group.Cursors {
-		ended += group.Cursors[p].endRest()
+		ended += group.Cursors[p].endBackoff()
 		for i := range group.window(p) {
-			ended += endRest(&group.Windows[p][i].Rest)
+			ended += endBackoff(&group.Windows[p][i].BackoffEnd)
 		}
 	}
 	return ended
 }
 
-// retryRecordNow ends the rests of one record, and reports whether it had any (EX-43). By key, the record and its
-// dead letter each have a rest.
+// retryRecordNow ends the back-offs of one record, and reports whether it had any (EX-43). By key, the record and its
+// dead letter each have a back-off.
 func (e *Event) retryRecordNow(c eventCall) any {
 	topic := e.Topics[c.topic]
 	group := topic.Groups[c.group]
@@ -37,24 +37,24 @@ func (e *Event) retryRecordNow(c eventCall) any {
 		switch {
 		case entry.Offset != c.offset:
 		case group.ByKey():
-			ended += endRest(&group.Windows[c.partition][i].Rest)
+			ended += endBackoff(&group.Windows[c.partition][i].BackoffEnd)
 		default:
-			ended += group.Cursors[c.partition].endRest()
+			ended += group.Cursors[c.partition].endBackoff()
 		}
 	}
 	return ended > 0
 }
 
-// endRest leaves the rest of a partition that has a record in flight.
-func (c *EventCursor) endRest() (ended int64) {
+// endBackoff leaves the back-off of a partition that has a record in flight.
+func (c *EventCursor) endBackoff() (ended int64) {
 	if c.InFlight != NoDelivery {
 		return 0
 	}
-	return endRest(&c.Rest)
+	return endBackoff(&c.BackoffEnd)
 }
 
-// endRest returns 1 if there was a rest, even if its time has passed.
-func endRest(until *int64) (ended int64) {
+// endBackoff returns 1 if there was a back-off, even if its time has passed.
+func endBackoff(until *int64) (ended int64) {
 	if *until == 0 {
 		return 0
 	}

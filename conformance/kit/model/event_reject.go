@@ -51,7 +51,8 @@ func (e *Event) reject(c eventCall) any {
 	return true
 }
 
-// remove settles a pending record, and ends its delivery and its rest. Another record of the partition stays in flight.
+// remove settles a pending record, and ends its delivery and its back-off. Another record of the partition stays in
+// flight.
 func (g *EventGroup) remove(r EventPending) {
 	if g.ByKey() {
 		i := slices.Index(g.Windows[r.Partition], r.EventEntry)
@@ -62,7 +63,7 @@ func (g *EventGroup) remove(r EventPending) {
 	if r.InFlight() {
 		*cursor = clearDelivery(*cursor)
 	}
-	cursor.Rest = 0
+	cursor.BackoffEnd = 0
 	if r.Again {
 		g.settleAgain(r.Partition, "reject", "")
 	} else {

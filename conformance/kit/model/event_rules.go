@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// EventRules are the decisions of the contract. The rest of the model is bookkeeping. A
+// EventRules are the decisions of the contract. Everything else in the model is bookkeeping. A
 // fault replaces one of the rules.
 type EventRules struct {
 	Capacity       Range                 // EB-01
@@ -20,7 +20,7 @@ type EventRules struct {
 	Now            Range                 // EX-01
 	Timeout        Range                 // EX-12
 	Delivery       Range                 // EX-04, the number of a delivery
-	Rest           Range                 // EX-06
+	SettleBackoff  Range                 // EX-06
 	MaxAttempts    Range                 // EX-19
 	Backoff        Range                 // EX-19, also for max_backoff
 	HandOverTime   Range                 // EX-19
@@ -72,11 +72,11 @@ type EventRules struct {
 	HasRoom func(e *Event, group *EventGroup, partition int) bool
 
 	// IsLast reports whether the record becomes a dead letter if this attempt fails. Otherwise
-	// BackoffAfter returns the rest (EX-19).
+	// BackoffAfter returns the back-off (EX-19).
 	IsLast       func(rules MemberRules, attempt int64) bool
 	BackoffAfter func(rules MemberRules, attempt int64) int64
 	// Jittered returns the back-off of a member with jitter (EX-19).
-	Jittered func(rest, delivery int64) int64
+	Jittered func(backoff, delivery int64) int64
 
 	// GoesOn reports whether the rules of the members protect the delivery when they change, and
 	// the partition gets this owner. Deadline returns when the owner may end a hand-over (EX-20).
@@ -85,8 +85,8 @@ type EventRules struct {
 	// Reason returns what a dead letter keeps of a reason (EX-21).
 	Reason func(reason string) string
 
-	// Fronts returns how many records of a window count for its 1,024 fronts (EX-23).
-	Fronts func(EventWindow) int64
+	// Heads returns how many records of a window count for its 1,024 heads (EX-23).
+	Heads func(EventWindow) int64
 
 	// GivesWay reports whether a head leaves its turn to the dead letters of its key that are offered again (EX-24).
 	GivesWay func(EventEntry) bool
@@ -141,7 +141,7 @@ func CorrectEventRules() EventRules {
 		Now:            Range{0, 253_402_300_799_999},
 		Timeout:        Range{0, 86_400_000},
 		Delivery:       Range{1, math.MaxInt64},
-		Rest:           Range{0, 86_400_000},
+		SettleBackoff:  Range{0, 86_400_000},
 		Choose:         kafkaPartition,
 		Take:           nextPartitions,
 		MaySettle:      hasNumber,
@@ -160,7 +160,7 @@ func CorrectEventRules() EventRules {
 		GoesOn:         bothHaveRules,
 		Deadline:       endOfHandOver,
 		Reason:         wholeCharacters,
-		Fronts:         frontsWithoutARest,
+		Heads:          headsWithoutBackoff,
 		GivesWay:       isKeyedRecord,
 		Margin:         func(maxBytes int64) int64 { return maxBytes / 8 },
 
@@ -281,7 +281,7 @@ func acknowledgedByAll(topic *EventTopic, partition int, offset int64) bool {
 }
 
 // nextPartitions begins after the last partition from which the member took a record. A
-// partition is ready if nothing is in flight, it does not rest, and it has a dead letter
+// partition is ready if nothing is in flight, it does not back off, and it has a dead letter
 // that is offered again or a record to read (EX-02).
 func nextPartitions(topic *EventTopic, group *EventGroup, member string, limit, now int64) []int {
 	var ready []int
@@ -289,7 +289,7 @@ func nextPartitions(topic *EventTopic, group *EventGroup, member string, limit, 
 		p := (group.First[member] + i) % len(group.Cursors)
 		cursor := group.Cursors[p]
 		_, waiting := topic.Partitions[p].At(cursor.Committed)
-		free := cursor.Owner == member && cursor.InFlight == NoDelivery && now >= cursor.Rest
+		free := cursor.Owner == member && cursor.InFlight == NoDelivery && now >= cursor.BackoffEnd
 		if int64(len(ready)) < limit && free && (waiting || group.firstAgain(p) >= 0) {
 			ready = append(ready, p)
 		}
@@ -308,12 +308,12 @@ func keepsFewLetters(e *Event, group *EventGroup, partition int) bool {
 	return countLetters(group.DeadLetters, partition)+again < e.Capacity
 }
 
-// moveTo ends the delivery, unless it is of a dead letter (EX-09). It also ends the rest
+// moveTo ends the delivery, unless it is of a dead letter (EX-09). It also ends the back-off
 // and the count of attempts (EX-05, EX-06).
 func moveTo(cursor EventCursor, offset int64) EventCursor {
 	if cursor.InFlight != LetterInFlight {
 		cursor = clearDelivery(cursor)
 	}
-	cursor.Committed, cursor.Attempts, cursor.Reason, cursor.Rest = offset, 0, "", 0
+	cursor.Committed, cursor.Attempts, cursor.Reason, cursor.BackoffEnd = offset, 0, "", 0
 	return cursor
 }

@@ -14,16 +14,16 @@ import (
 // noPartition says that the caller of send has chosen no partition.
 const noPartition = -1
 
-// judgeSend validates the options of send, except for the partition, whose range depends on the
+// validateSend checks the options of send, except for the partition, whose range depends on the
 // topic. The limit max_payload also applies to the key, the headers and the id (EX-15, EX-35).
-func (e *Event) judgeSend(c *eventCall, value any) error {
+func (e *Event) validateSend(c *eventCall, value any) error {
 	options, is := value.(map[string]any)
 	if !is || options["time"] == nil {
 		return errors.New("send: the options have no time, so the result cannot be known")
 	}
 	c.partition = noPartition
 	if partition, given := options["partition"]; given {
-		if err := e.judgeArgument(c, "partition", partition); err != nil {
+		if err := e.validateArgument(c, "partition", partition); err != nil {
 			return err
 		}
 	}
@@ -34,17 +34,17 @@ func (e *Event) judgeSend(c *eventCall, value any) error {
 	if err != nil {
 		return err
 	}
-	if c.due, err = e.judgeDue(options); err != nil {
+	if c.due, err = e.validateDue(options); err != nil {
 		return err
 	}
-	if err := e.judgeIDOptions(c, options); err != nil {
+	if err := e.validateIDOptions(c, options); err != nil {
 		return err
 	}
-	if c.key, err = e.judgeText("key", cmp.Or[any](options["key"], "")); err != nil {
+	if c.key, err = e.validateText("key", cmp.Or[any](options["key"], "")); err != nil {
 		return err
 	}
 	headers, _ := options["headers"].([]any)
-	size, err := e.judgeHeaders(headers)
+	size, err := e.validateHeaders(headers)
 	if err != nil {
 		return err
 	}
@@ -61,8 +61,8 @@ func (e *Event) judgeSend(c *eventCall, value any) error {
 	return err
 }
 
-// judgeHeaders returns how many bytes the headers count.
-func (e *Event) judgeHeaders(headers []any) (size int, err error) {
+// validateHeaders returns how many bytes the headers count.
+func (e *Event) validateHeaders(headers []any) (size int, err error) {
 	for i, header := range headers {
 		pair, err := named(surface.Header.Fields, header.([]any))
 		if err != nil {
@@ -72,7 +72,7 @@ func (e *Event) judgeHeaders(headers []any) (size int, err error) {
 		if err == nil && !utf8.ValidString(name) {
 			err = &InvalidArgument{"name", "is not UTF-8"}
 		}
-		value, wrong := e.judgeText("value", pair["value"])
+		value, wrong := e.validateText("value", pair["value"])
 		if err = cmp.Or(err, wrong); err != nil {
 			return 0, ofElement(err, "headers", fmt.Sprint("header ", i))
 		}

@@ -6,18 +6,18 @@ import (
 	"slices"
 )
 
-// judgeRecords validates each record of send_many like the arguments of send (EX-33).
-func (e *Event) judgeRecords(value any) ([]eventCall, error) {
-	list, err := e.judgeLength("records", value)
+// validateRecords checks each record of send_many like the arguments of send (EX-33).
+func (e *Event) validateRecords(value any) ([]eventCall, error) {
+	list, err := e.validateLength("records", value)
 	if err != nil {
 		return nil, err
 	}
 	batch := make([]eventCall, len(list))
 	for i, element := range list {
 		record, _ := element.(map[string]any)
-		err := e.judgeArgument(&batch[i], "payload", record["payload"])
+		err := e.validateArgument(&batch[i], "payload", record["payload"])
 		if err == nil {
-			err = e.judgeSend(&batch[i], record)
+			err = e.validateSend(&batch[i], record)
 		}
 		if err == nil && batch[i].replace && repeatsID(batch, i) {
 			err = &InvalidArgument{batch[i].replaceOption(), "an earlier record has the same id"}
@@ -29,14 +29,15 @@ func (e *Event) judgeRecords(value any) ([]eventCall, error) {
 	return batch, nil
 }
 
-func (e *Event) judgeSendManyOptions(value any) error {
+func (e *Event) validateSendManyOptions(value any) error {
 	options, _ := value.(map[string]any)
 	_, err := integer("timeout", cmp.Or[any](options["timeout"], int64(0)), e.Rules.Timeout)
 	return err
 }
 
-// judgeFit chooses the partitions for the keys, and refuses a batch that can never fit. Duplicates count, too (EX-40).
-func (e *Event) judgeFit(c eventCall, topic *EventTopic) error {
+// validateFit chooses the partitions for the keys, and refuses a batch that can never fit. Duplicates count, too
+// (EX-40).
+func (e *Event) validateFit(c eventCall, topic *EventTopic) error {
 	var bytes int64
 	for i := range c.batch {
 		if e.MaxBytes > 0 && bytes >= e.MaxBytes {

@@ -31,9 +31,9 @@ func (e *Event) seekTo(c eventCall) any {
 	return lag
 }
 
-// judgeSeekTo refuses a start that would lose a last copy that it asks for, or skip last copies by accident (EX-47).
-func (e *Event) judgeSeekTo(c eventCall, topic *EventTopic) error {
-	if err := judgeGroup(c, topic); err != nil || c.start == End {
+// validateSeekTo refuses a start that would lose a last copy that it asks for, or skip last copies by accident (EX-47).
+func (e *Event) validateSeekTo(c eventCall, topic *EventTopic) error {
+	if err := validateGroup(c, topic); err != nil || c.start == End {
 		return err
 	}
 	group := topic.Groups[c.group]
@@ -64,7 +64,7 @@ func (e *Event) stays(topic *EventTopic, group *EventGroup, p int, start int64) 
 	return len(copies) > 0 && e.Rules.AsksFor(start, copies[0]) && hasPassedNothing
 }
 
-// restart ends the deliveries, attempts and rests of the window's records, except those of dead letters.
+// restart ends the deliveries, attempts and back-offs of the window's records, except for dead letters.
 func (w EventWindow) restart() {
 	for i, entry := range w {
 		if !entry.Again {

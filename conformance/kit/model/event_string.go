@@ -83,7 +83,7 @@ func (e EventEntry) String() string {
 	if e.InFlight() {
 		s += fmt.Sprintf(", in flight to %s as delivery %d", e.Holder, e.Delivery)
 	}
-	return s + unlessZero(" since %d", e.Since) + unlessZero(", failed %d times", e.Attempts) + unlessZero(", rests until %d", e.Rest) + ")"
+	return s + unlessZero(" since %d", e.Since) + unlessZero(", failed %d times", e.Attempts) + unlessZero(", rests until %d", e.BackoffEnd) + ")"
 }
 
 // letters returns what only pause, join_with, next_at and settlements change. It is "" for other groups.
@@ -132,7 +132,7 @@ func (c EventCursor) String() string {
 	}
 	return fmt.Sprintf("owned by %s, committed %d, %s", owner, c.Committed, delivery) +
 		unlessZero(" as delivery %d", c.Delivery) + unlessZero(" since %d", c.Since) +
-		unlessZero(", failed %d times", c.Attempts) + unlessZero(", rests until %d", c.Rest)
+		unlessZero(", failed %d times", c.Attempts) + unlessZero(", rests until %d", c.BackoffEnd)
 }
 
 func unlessZero(format string, n int64) string {

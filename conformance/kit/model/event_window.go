@@ -7,7 +7,7 @@ import (
 
 // Limits of a window, and of the work of one call in one partition (EX-23, EX-28).
 const (
-	mostFronts     = 1024
+	maxHeads       = 1024
 	recordsPerCall = 256
 	bytesPerCall   = 262_144
 )
@@ -19,14 +19,14 @@ type EventWindow []EventEntry
 // An EventEntry is a record in a window.
 type EventEntry struct {
 	EventRecord
-	Again    bool   // it is a dead letter that is offered again
-	Replayed bool   // it has entered from the history (EX-44)
-	Attempts int64  // failed attempts
-	Reason   string // of the last of them (EX-30)
-	Rest     int64  // until when it is not taken, or 0
-	Holder   string // the member that has it in flight, or ""
-	Delivery int64  // the number of that delivery
-	Since    int64  // when it began
+	Again      bool   // it is a dead letter that is offered again
+	Replayed   bool   // it has entered from the history (EX-44)
+	Attempts   int64  // failed attempts
+	Reason     string // of the last of them (EX-30)
+	BackoffEnd int64  // until when it is not taken, or 0
+	Holder     string // the member that has it in flight, or ""
+	Delivery   int64  // the number of that delivery
+	Since      int64  // when it began
 }
 
 // work is what one call has held back or published in one partition.
@@ -36,16 +36,16 @@ func (w *work) add(r EventRecord) { w.records, w.bytes = w.records+1, w.bytes+r.
 
 func (w *work) isEnough() bool { return w.records >= recordsPerCall || w.bytes >= bytesPerCall }
 
-// Fronts returns the indexes of the records that are not held back.
-func (w EventWindow) Fronts() (fronts []int) {
+// Heads returns the indexes of the records that are not held back.
+func (w EventWindow) Heads() (heads []int) {
 	seen := map[string]bool{}
 	for i, entry := range w {
 		if entry.Key == "" || !seen[entry.Key] {
-			fronts = append(fronts, i)
+			heads = append(heads, i)
 		}
 		seen[entry.Key] = true
 	}
-	return fronts
+	return heads
 }
 
 // Count returns the number of records for which is returns true.
@@ -61,8 +61,8 @@ func (w EventWindow) Count(is func(EventEntry) bool) (n int64) {
 // InFlight reports whether a member has the record.
 func (e EventEntry) InFlight() bool { return e.Holder != "" }
 
-// Rests reports whether the record has a rest, even if its time has passed.
-func (e EventEntry) Rests() bool { return e.Rest != 0 }
+// HasBackoff reports whether the record has a back-off, even if its time has passed.
+func (e EventEntry) HasBackoff() bool { return e.BackoffEnd != 0 }
 
 func (e EventEntry) isLetter() bool { return e.Again }
 
@@ -84,9 +84,9 @@ func (e *Event) takeByKey(topic *EventTopic, group *EventGroup, c eventCall) (ta
 	heldBack := make([]work, len(group.Windows))
 	for ; len(turns) > 0 && int64(len(taken)) < c.maxRecords; turns = turns[1:] {
 		p := turns[0]
-		i := group.Windows[p].readyFront(c.now)
+		i := group.Windows[p].readyHead(c.now)
 		if i < 0 {
-			i = e.enterFront(topic, group, p, &heldBack[p])
+			i = e.enterHead(topic, group, p, &heldBack[p])
 		} else if e.Rules.GivesWay(group.Windows[p][i]) {
 			i = e.displace(topic, group, p, group.Windows[p][i], &heldBack[p])
 		}
@@ -96,29 +96,29 @@ func (e *Event) takeByKey(topic *EventTopic, group *EventGroup, c eventCall) (ta
 		}
 		e.Deliveries++
 		entry := &group.Windows[p][i]
-		entry.Holder, entry.Delivery, entry.Since, entry.Rest = c.member, e.Deliveries, c.now, 0
+		entry.Holder, entry.Delivery, entry.Since, entry.BackoffEnd = c.member, e.Deliveries, c.now, 0
 		taken, turns = append(taken, entry.letter(p)), append(turns, p)
 		group.First[c.member] = p + 1
 	}
 	return taken, unfinished
 }
 
-// readyFront returns the index of the front that is taken next, or -1. Fronts with the same offset
+// readyHead returns the index of the head that is taken next, or -1. Heads with the same offset
 // have no key, so their indexes are in the order in which they entered.
-func (w EventWindow) readyFront(now int64) int {
-	ready := slices.DeleteFunc(w.Fronts(), func(i int) bool { return w[i].InFlight() || w[i].Rest > now })
+func (w EventWindow) readyHead(now int64) int {
+	ready := slices.DeleteFunc(w.Heads(), func(i int) bool { return w[i].InFlight() || w[i].BackoffEnd > now })
 	if len(ready) == 0 {
 		return -1
 	}
-	rested := func(i int) int64 { return cmp.Or(w[i].Rest, now+1) } // fronts without a rest come last
+	end := func(i int) int64 { return cmp.Or(w[i].BackoffEnd, now+1) } // heads without a back-off come last
 	return slices.MinFunc(ready, func(i, j int) int {
-		return cmp.Or(cmp.Compare(rested(i), rested(j)), cmp.Compare(w[i].Offset, w[j].Offset), cmp.Compare(i, j))
+		return cmp.Or(cmp.Compare(end(i), end(j)), cmp.Compare(w[i].Offset, w[j].Offset), cmp.Compare(i, j))
 	})
 }
 
-// enterFront lets records enter the window until one is a front. It returns its index, or -1.
-func (e *Event) enterFront(topic *EventTopic, group *EventGroup, p int, heldBack *work) int {
-	for !heldBack.isEnough() && e.Rules.Fronts(group.Windows[p]) < mostFronts {
+// enterHead lets records enter the window until one is a head. It returns its index, or -1.
+func (e *Event) enterHead(topic *EventTopic, group *EventGroup, p int, heldBack *work) int {
+	for !heldBack.isEnough() && e.Rules.Heads(group.Windows[p]) < maxHeads {
 		entry, found := e.nextToEnter(topic, group, p)
 		if !found {
 			break
@@ -167,16 +167,16 @@ func (e *Event) displace(topic *EventTopic, group *EventGroup, p int, head Event
 	for i := first + 1; i < len(window); i++ {
 		if window[i].Again && window[i].Key == window[at].Key {
 			window[at], window[i] = window[i], window[at]
-			window[i].Rest = 0
+			window[i].BackoffEnd = 0
 			at = i
 		}
 	}
 	return first
 }
 
-// frontsWithoutARest relies on the fact that only heads have back-offs.
-func frontsWithoutARest(w EventWindow) int64 {
-	return int64(len(w.Fronts())) - w.Count(EventEntry.Rests)
+// headsWithoutBackoff relies on the fact that only heads have back-offs.
+func headsWithoutBackoff(w EventWindow) int64 {
+	return int64(len(w.Heads())) - w.Count(EventEntry.HasBackoff)
 }
 
 // nextToEnter takes a dead letter that is offered again, or else the next record of the log if the
@@ -197,7 +197,7 @@ func (e *Event) nextToEnter(topic *EventTopic, group *EventGroup, p int) (EventE
 	return entry, true
 }
 
-// settleByKey is settle for a group ordered by key, in which attempts and rests belong to the record (EX-24).
+// settleByKey is settle for a group ordered by key, in which attempts and back-offs belong to the record (EX-24).
 func (e *Event) settleByKey(group *EventGroup, c, s eventCall) int64 {
 	window := group.Windows[s.partition]
 	i := slices.IndexFunc(window, func(entry EventEntry) bool { return entry.Holder == c.member && entry.Delivery == s.delivery })
@@ -211,7 +211,7 @@ func (e *Event) settleByKey(group *EventGroup, c, s eventCall) int64 {
 		group.Windows[s.partition] = slices.Delete(window, i, i+1)
 	case "retry", "release":
 		entry.endDelivery()
-		entry.Rest = endOfRest(c.now, s.rest)
+		entry.BackoffEnd = endOfBackoff(c.now, s.backoff)
 		if s.outcome == "retry" {
 			entry.Attempts++
 			entry.Reason = e.Rules.Reason(c.reason)

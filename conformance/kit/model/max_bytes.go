@@ -2,7 +2,7 @@ package model
 
 import "slices"
 
-// Bytes that count towards max_bytes, besides those of the caller (OP-03).
+// Bytes that count towards max_bytes, besides the caller's bytes (OP-03).
 const (
 	recordBytes     = 32
 	attributesBytes = 24

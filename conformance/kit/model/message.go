@@ -1,6 +1,6 @@
 package model
 
-// A Message is the model of the message broker. Its state is exported like that of
+// A Message is the model of the message broker. Its state is exported as in
 // [Event].
 type Message struct {
 	Limits
@@ -38,7 +38,7 @@ func NewMessage(args []any, options map[string]any) (*Message, error) {
 // NewMessageWith returns a broker with other rules than the contract's.
 func NewMessageWith(rules MessageRules, args []any, options map[string]any) (*Message, error) {
 	m := &Message{Rules: rules, Topics: map[string]*MessageTopic{}}
-	if err := m.judgeNew(args, options); err != nil {
+	if err := m.validateNew(args, options); err != nil {
 		return nil, err
 	}
 	return m, nil
@@ -47,7 +47,7 @@ func NewMessageWith(rules MessageRules, args []any, options map[string]any) (*Me
 // Call validates the arguments and performs the operation, which can then only fail
 // because the broker is full (OP-03).
 func (m *Message) Call(op string, args []any) (any, error) {
-	c, err := m.judge(op, args)
+	c, err := m.validate(op, args)
 	if err != nil {
 		return nil, err
 	}

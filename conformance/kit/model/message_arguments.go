@@ -14,8 +14,8 @@ type messageCall struct {
 	offset, attempt       int64
 }
 
-// judgeNew validates max_attempts (MB-01) and max_payload.
-func (m *Message) judgeNew(args []any, options map[string]any) error {
+// validateNew checks max_attempts (MB-01) and max_payload.
+func (m *Message) validateNew(args []any, options map[string]any) error {
 	values, err := named(messageSystem.New, args)
 	if err != nil {
 		return fmt.Errorf("new: %w", err)
@@ -24,18 +24,18 @@ func (m *Message) judgeNew(args []any, options map[string]any) error {
 	if err != nil {
 		return err
 	}
-	return m.judgeLimits(options, m.Rules.MaxPayload)
+	return m.validateLimits(options, m.Rules.MaxPayload)
 }
 
-// judge validates each argument, then checks that the topic exists (MB-02).
-func (m *Message) judge(op string, args []any) (messageCall, error) {
+// validate checks each argument, then that the topic exists (MB-02).
+func (m *Message) validate(op string, args []any) (messageCall, error) {
 	var c messageCall
 	values, params, err := arguments(messageSystem, op, args)
 	if err != nil {
 		return c, err
 	}
 	for _, param := range params {
-		if err := m.judgeArgument(&c, param.Name, values[param.Name]); err != nil {
+		if err := m.validateArgument(&c, param.Name, values[param.Name]); err != nil {
 			return c, err
 		}
 	}
@@ -45,7 +45,7 @@ func (m *Message) judge(op string, args []any) (messageCall, error) {
 	return c, nil
 }
 
-func (m *Message) judgeArgument(c *messageCall, name string, value any) (err error) {
+func (m *Message) validateArgument(c *messageCall, name string, value any) (err error) {
 	switch name {
 	case "topic":
 		c.topic, err = m.identifier(name, value, m.Rules.Identifier)

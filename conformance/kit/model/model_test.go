@@ -34,8 +34,8 @@ func call(op string, args ...any) corpus.Call {
 	return corpus.Call{Op: op, Args: args}
 }
 
-func settle(partition, delivery int64, outcome string, rest int64) []any {
-	return []any{[]any{partition, delivery, outcome, rest}}
+func settle(partition, delivery int64, outcome string, backoff int64) []any {
+	return []any{[]any{partition, delivery, outcome, backoff}}
 }
 
 // For a mistake in a case, the model does not return InvalidArgument, because the case might

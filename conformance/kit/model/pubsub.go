@@ -2,7 +2,7 @@ package model
 
 // A PubSub is the model of the pub-sub broker. With lanes and pool, it delivers all messages
 // at the end of each call. A real broker may deliver them later, so a case must first wait for
-// the deliveries that it compares. The state is exported like that of [Event].
+// the deliveries that it compares. The state is exported as in [Event].
 type PubSub struct {
 	Limits
 	Rules       PubSubRules
@@ -68,7 +68,7 @@ func NewPubSub(args []any, options map[string]any) (*PubSub, error) {
 func NewPubSubWith(rules PubSubRules, args []any, options map[string]any) (*PubSub, error) {
 	p := &PubSub{Rules: rules}
 	p.Self = p
-	if err := p.judgeNew(args, options); err != nil {
+	if err := p.validateNew(args, options); err != nil {
 		return nil, err
 	}
 	return p, nil
@@ -80,7 +80,7 @@ func (p *PubSub) CallThrough(outer System) { p.Self = outer }
 // Call validates the arguments and performs the operation, which cannot fail after
 // that.
 func (p *PubSub) Call(op string, args []any) (any, error) {
-	c, err := p.judge(op, args)
+	c, err := p.validate(op, args)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ var pubsubOperations = map[string]func(*PubSub, pubsubCall) any{
 	"unsubscribe":  (*PubSub).unsubscribe,
 	"publish":      (*PubSub).publish,
 	"drain":        (*PubSub).drain,
-	"wait_idle":    func(*PubSub, pubsubCall) any { return nil }, // judgePlace refuses it if a message is left
+	"wait_idle":    func(*PubSub, pubsubCall) any { return nil }, // validatePlace refuses it if a message is left
 	"seek":         (*PubSub).seek,
 	"offset":       (*PubSub).offset,
 	"dead_letters": (*PubSub).deadLetters,

@@ -37,14 +37,14 @@ type pubsubCall struct {
 	of *PubSubSubscription
 }
 
-// judgeNew validates the options (PS-07, PS-11, PS-16).
-func (p *PubSub) judgeNew(args []any, options map[string]any) error {
+// validateNew checks the options (PS-07, PS-11, PS-16).
+func (p *PubSub) validateNew(args []any, options map[string]any) error {
 	if _, err := named(pubsubSystem.New, args); err != nil {
 		return fmt.Errorf("new: %w", err)
 	}
 	p.Dispatcher, p.MaxAttempts = Synchronous, DefaultMaxAttempts
 	for _, name := range slices.Sorted(maps.Keys(options)) {
-		if err := p.judgeOption(name, options[name]); err != nil {
+		if err := p.validateOption(name, options[name]); err != nil {
 			return err
 		}
 	}
@@ -55,7 +55,7 @@ func (p *PubSub) judgeNew(args []any, options map[string]any) error {
 	return nil
 }
 
-func (p *PubSub) judgeOption(name string, value any) (err error) {
+func (p *PubSub) validateOption(name string, value any) (err error) {
 	switch name {
 	case "dispatcher":
 		p.Dispatcher, err = choice(name, value, Synchronous, lanes, pool)
@@ -66,46 +66,46 @@ func (p *PubSub) judgeOption(name string, value any) (err error) {
 	case "block_timeout":
 		_, err = integer(name, value, p.Rules.Timeout)
 	default:
-		err = p.judgeLimit(name, value, p.Rules.MaxPayload)
+		err = p.validateLimit(name, value, p.Rules.MaxPayload)
 	}
 	return err
 }
 
-// judge validates each argument and option, and then what they refer to (PS-16).
-func (p *PubSub) judge(op string, args []any) (pubsubCall, error) {
+// validate checks each argument and option, and then what they refer to (PS-16).
+func (p *PubSub) validate(op string, args []any) (pubsubCall, error) {
 	c := pubsubCall{policy: drop}
 	args, options := split(op, args)
-	if err := p.judgeArguments(op, &c, args); err != nil {
+	if err := p.validateArguments(op, &c, args); err != nil {
 		return c, err
 	}
-	if err := p.judgeOptions(op, &c, options); err != nil {
+	if err := p.validateOptions(op, &c, options); err != nil {
 		return c, err
 	}
 	c.at = p.Topic(c.topic)
 	c.of = c.at.Subscription(c.name)
-	return c, p.judgePlace(op, c)
+	return c, p.validatePlace(op, c)
 }
 
-func (p *PubSub) judgeArguments(op string, c *pubsubCall, args []any) error {
+func (p *PubSub) validateArguments(op string, c *pubsubCall, args []any) error {
 	values, params, err := arguments(pubsubSystem, op, args)
 	if err != nil {
 		return err
 	}
 	for _, param := range params {
-		if err := p.judgeArgument(op, c, param.Name, values[param.Name]); err != nil {
+		if err := p.validateArgument(op, c, param.Name, values[param.Name]); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (p *PubSub) judgeOptions(op string, c *pubsubCall, options map[string]any) error {
+func (p *PubSub) validateOptions(op string, c *pubsubCall, options map[string]any) error {
 	for _, name := range slices.Sorted(maps.Keys(options)) {
-		if err := p.judgeCallOption(op, c, name, options[name]); err != nil {
+		if err := p.validateCallOption(op, c, name, options[name]); err != nil {
 			return err
 		}
 	}
-	return p.judgeTogether(*c)
+	return p.validateTogether(*c)
 }
 
 // split separates the map of options from the arguments before it.
@@ -122,7 +122,7 @@ func split(op string, args []any) ([]any, map[string]any) {
 	return args[:last], options
 }
 
-func (p *PubSub) judgeArgument(op string, c *pubsubCall, name string, value any) (err error) {
+func (p *PubSub) validateArgument(op string, c *pubsubCall, name string, value any) (err error) {
 	is := p.Rules.Identifier
 	if op == "calls_of" { // which the adapter implements, not the broker
 		is = func(string) bool { return true }
@@ -142,7 +142,7 @@ func (p *PubSub) judgeArgument(op string, c *pubsubCall, name string, value any)
 	return err
 }
 
-func (p *PubSub) judgeCallOption(op string, c *pubsubCall, name string, value any) (err error) {
+func (p *PubSub) validateCallOption(op string, c *pubsubCall, name string, value any) (err error) {
 	switch op + " " + name {
 	case "create_topic retain":
 		c.retain, err = integer(name, value, p.Rules.Retain)
@@ -158,8 +158,8 @@ func (p *PubSub) judgeCallOption(op string, c *pubsubCall, name string, value an
 	return err
 }
 
-// judgeTogether refuses combinations of options (PS-13, PS-14).
-func (p *PubSub) judgeTogether(c pubsubCall) error {
+// validateTogether refuses combinations of options (PS-13, PS-14).
+func (p *PubSub) validateTogether(c pubsubCall) error {
 	if c.group != "" && c.filter != nil && !p.Rules.FilterInGroup {
 		return &InvalidArgument{"filter", "is not allowed in a group"}
 	}
@@ -169,13 +169,13 @@ func (p *PubSub) judgeTogether(c pubsubCall) error {
 	return nil
 }
 
-// judgePlace checks what depends on the state. Only subscribe refuses an unknown topic
+// validatePlace checks what depends on the state. Only subscribe refuses an unknown topic
 // (PS-02, PS-09, PS-14, PS-16). A call that must wait times out, because everything that
 // can be delivered has been (PS-13, PS-18).
-func (p *PubSub) judgePlace(op string, c pubsubCall) error {
+func (p *PubSub) validatePlace(op string, c pubsubCall) error {
 	switch {
 	case op == "subscribe":
-		return p.judgeSubscription(c)
+		return p.validateSubscription(c)
 	case op == "publish" && c.at != nil && p.Rules.HoldsUp(c.at):
 		return &TimedOut{strconv.Quote(c.topic) + " is full"}
 	case op == "wait_idle" && p.hasBacklog():
@@ -194,7 +194,7 @@ func (p *PubSub) hasBacklog() bool {
 	})
 }
 
-func (p *PubSub) judgeSubscription(c pubsubCall) error {
+func (p *PubSub) validateSubscription(c pubsubCall) error {
 	if c.at == nil {
 		return &InvalidArgument{"topic", strconv.Quote(c.topic) + " does not exist"}
 	}

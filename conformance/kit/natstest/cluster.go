@@ -174,15 +174,15 @@ func (c *Cluster) URL() string {
 	return strings.Join(urls, ",")
 }
 
-// patience is long enough for a busy machine. Servers are usually ready within seconds.
-const patience = 2 * time.Minute
+// longTimeout is long enough for a busy machine. Servers are usually ready within seconds.
+const longTimeout = 2 * time.Minute
 
 // Ready waits until all servers are healthy and have caught up with their leaders.
 func (c *Cluster) Ready() error {
 	began := time.Now()
 	for _, s := range c.Servers {
 		for err := s.check(len(c.Servers)); err != nil; err = s.check(len(c.Servers)) {
-			if !s.Running() || time.Since(began) > patience {
+			if !s.Running() || time.Since(began) > longTimeout {
 				return fmt.Errorf("%s is not ready: %w\n%s", s.Name, err, s.Output())
 			}
 			time.Sleep(10*time.Millisecond + time.Since(began)/10) // the server logs each failed check
@@ -217,7 +217,7 @@ func (s *Server) check(n int) error {
 
 // Monitor decodes a page of the server's monitoring port, for example "connz".
 func (s *Server) Monitor(page string, into any) error {
-	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
+	client := http.Client{Timeout: longTimeout, Transport: &http.Transport{DisableKeepAlives: true}}
 	response, err := client.Get("http://" + s.monitor + "/" + page)
 	if err != nil {
 		return err
@@ -252,7 +252,7 @@ func (s *Server) Reconfigure(from, to string) error {
 		if strings.Contains(news, "Reloaded server configuration") {
 			return nil
 		}
-		if strings.Contains(news, "Failed to reload") || time.Since(began) > patience {
+		if strings.Contains(news, "Failed to reload") || time.Since(began) > longTimeout {
 			return fmt.Errorf("%s has not reloaded its configuration:\n%s", s.Name, news)
 		}
 	}

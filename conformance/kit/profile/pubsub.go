@@ -14,7 +14,7 @@ const maxHandlerCalls = 10_000
 type pubsub struct {
 	*model.PubSub // nil if the constructor has failed
 	options       map[string]any
-	calls         []call  // that the model has made, without those of handlers
+	calls         []call  // that the model has made, without the handlers' calls
 	handlerCalls  int     // since the model was made
 	reached       Profile // the last profile since the model was made
 }

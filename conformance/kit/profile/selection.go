@@ -52,7 +52,7 @@ func (s Selection) Last(system string) (last Profile) {
 	return last
 }
 
-// Features returns those of a surface's features that random calls may use.
+// Features returns the features of a surface that random calls may use.
 func (s Selection) Features(system string, features []string) []string {
 	if len(s) == 0 {
 		return features

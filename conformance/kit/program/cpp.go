@@ -101,7 +101,7 @@ func cppCall(p *page, c call) string {
 	case name == "next_at":
 		return fmt.Sprintf("return broker->topic(%s).consumer(%s, %s).next_at(%s, %s, %s);", args[0], args[1], args[2], args[5], args[3], args[4])
 	case name == "wait_idle":
-		args = append(args, fmt.Sprintf("std::chrono::seconds(%d)", p.patience()))
+		args = append(args, fmt.Sprintf("std::chrono::seconds(%d)", p.idleTimeout()))
 		return fmt.Sprintf("broker->wait_idle(%s); return nullptr;", strings.Join(args, ", "))
 	case name == "range_assign":
 		return fmt.Sprintf("return eventbroker::assign::range_assign(%s);", strings.Join(args, ", "))

@@ -88,7 +88,7 @@ func goCall(p *page, c call) string {
 		return "earlier, err := b.SetIDWindow(" + strings.Join(args, ", ") + "); return earlier.Milliseconds(), err"
 	case name == "wait_idle":
 		return fmt.Sprintf("ctx, cancel := context.WithTimeout(context.Background(), %d * time.Second); defer cancel(); return nil, b.WaitIdle(%s)",
-			p.patience(), strings.Join(append([]string{"ctx"}, args...), ", "))
+			p.idleTimeout(), strings.Join(append([]string{"ctx"}, args...), ", "))
 	case name == "calls_of":
 		return fmt.Sprintf("return callsOf(%s), nil", strings.Join(args, ", "))
 	case name == "subscribe":

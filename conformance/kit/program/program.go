@@ -173,8 +173,8 @@ func (p *page) Receipts() bool {
 	})
 }
 
-// patience returns for how many seconds wait_idle waits: not at all if no other thread works.
-func (p *page) patience() int {
+// idleTimeout returns for how many seconds wait_idle waits: not at all if no other thread works.
+func (p *page) idleTimeout() int {
 	if d := p.Case.Options["dispatcher"]; d == nil || d == "synchronous" {
 		return 0
 	}

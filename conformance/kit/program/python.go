@@ -80,7 +80,7 @@ func pythonCall(p *page, c call) string {
 	case "set_id_window":
 		return fmt.Sprintf("round(broker.set_id_window(%s) * 1000)", strings.Join(args, ", "))
 	case "wait_idle":
-		args = append(args, fmt.Sprint(p.patience()))
+		args = append(args, fmt.Sprint(p.idleTimeout()))
 	case "range_assign":
 		return fmt.Sprintf("eventbroker.assign.range_assign(%s)", strings.Join(args, ", "))
 	}

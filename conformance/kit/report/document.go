@@ -204,7 +204,7 @@ func Read(data []byte) (*Document, error) {
 
 // lacksStepsOrSpans reports whether a timeline lacks parts that the page needs. The timeline may be nil.
 func lacksStepsOrSpans(t *timeline.Timeline) bool {
-	return t != nil && (len(t.Steps) == 0 || slices.ContainsFunc(t.Lanes, func(l timeline.Lane) bool { return len(l.Spans) == 0 }))
+	return t != nil && (len(t.Steps) == 0 || slices.ContainsFunc(t.Tracks, func(l timeline.Track) bool { return len(l.Spans) == 0 }))
 }
 
 // A key identifies a result.

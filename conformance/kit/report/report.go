@@ -97,7 +97,7 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 	}
 	if r.GaveUp {
 		fmt.Fprintf(b, "GAVE UP on %s after %d timeouts in a row: %s\n",
-			r.Surface, runner.Patience, plural(r.Count(incomplete), "case", "cases")+" did not run")
+			r.Surface, runner.MaxTimeouts, plural(r.Count(incomplete), "case", "cases")+" did not run")
 	}
 	if r.Broken != nil {
 		fmt.Fprintf(b, "BROKEN adapter of %s: %v\n%s", r.Surface, r.Broken, Stderr(r.Stderr))

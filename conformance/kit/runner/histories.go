@@ -44,7 +44,7 @@ func ScriptOf(c *corpus.Case) history.Script {
 }
 
 // judgeHistories makes the session's rounds of a concurrent case, each with a new
-// broker. It stops at the first illegal history, or after [Patience] searches that took
+// broker. It stops at the first illegal history, or after [MaxTimeouts] searches that took
 // too long. If too few calls overlapped, perhaps because the machine is busy, it
 // makes more rounds; see [Persistence].
 func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
@@ -62,7 +62,7 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 		if !s.judgeRound(ctx, o, round) {
 			return
 		}
-		if o.Histories.unknown == Patience {
+		if o.Histories.unknown == MaxTimeouts {
 			break
 		}
 	}
@@ -76,7 +76,7 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 		script = s.script(o.Case, round, s.surface.Profiles.Features(o.Case.System, s.Report.Hello.Features))
 	}
 	if o.Case.IsRandom() {
-		defer o.noteProfile(script)
+		defer o.recordProfile(script)
 	}
 	s.asked++
 	response, err := s.adapter.Do(ctx, script.Request(s.asked))
@@ -109,8 +109,8 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 	return o.Verdict != Fail
 }
 
-// noteProfile notes the profile of the script that has failed, or else the last profile of all scripts.
-func (o *Outcome) noteProfile(s history.Script) {
+// recordProfile records the profile of the script that has failed, or else the last profile of all scripts.
+func (o *Outcome) recordProfile(s history.Script) {
 	if p := s.Profile(); p > o.reached || o.Verdict.Failed() {
 		o.reached = p
 	}

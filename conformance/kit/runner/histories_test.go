@@ -174,7 +174,7 @@ func TestRun_SearchesThatTakeTooLong(t *testing.T) {
 	c := concurrent()
 	c.Rounds = 100
 	report, exit := run(t, surfaceOf(recorder(1, true, true, false)), []corpus.Case{c})
-	assert.Equal(t, runner.Patience, report.Outcomes[0].Histories.Histories)
+	assert.Equal(t, runner.MaxTimeouts, report.Outcomes[0].Histories.Histories)
 	assert.Contains(t, report.Outcomes[0].Detail, "3 of 3 histories took longer than 0s to check")
 	assert.Equal(t, runner.ExitIncomplete, exit)
 }

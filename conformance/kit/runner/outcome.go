@@ -70,7 +70,7 @@ type Report struct {
 	Outcomes []Outcome // in the order of the cases
 	Broken   error     // why the adapter could not be started, or how it broke the protocol
 	Stderr   string    // the end of its standard error, if Broken
-	GaveUp   bool      // after Patience timeouts in a row
+	GaveUp   bool      // after MaxTimeouts timeouts in a row
 }
 
 // Count counts outcomes.

@@ -41,7 +41,7 @@ type Options struct {
 	Progress func()
 
 	// Script returns the script for each round of a concurrent case, for a surface with these
-	// features; nil means that of the case.
+	// features; nil means the case's own script.
 	Script func(c *corpus.Case, round int, features []string) history.Script
 }
 

@@ -14,8 +14,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
-// Patience is how many timeouts in a row end the run of a surface.
-const Patience = 3
+// MaxTimeouts is how many timeouts in a row end the run of a surface.
+const MaxTimeouts = 3
 
 // A Session runs one case after the other on one surface. It must be closed, and
 // belongs to one goroutine.
@@ -187,7 +187,7 @@ func (s *Session) lost(o *Outcome, err error) {
 	case errors.As(err, &timeout):
 		o.Verdict = Timeout
 		s.timeouts++
-		s.Report.GaveUp = s.timeouts == Patience
+		s.Report.GaveUp = s.timeouts == MaxTimeouts
 	default:
 		o.Detail = "the adapter broke the protocol"
 		s.broke(err)

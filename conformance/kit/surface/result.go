@@ -9,7 +9,7 @@ import (
 // It is for a field whose value depends on the clock, or is for people.
 func Set() map[string]any { return map[string]any{"set": true} }
 
-// IsSet reports whether the value is that of [Set].
+// IsSet reports whether the value is the result of [Set].
 func IsSet(value any) bool {
 	fields, _ := value.(map[string]any)
 	return len(fields) == 1 && fields["set"] == true

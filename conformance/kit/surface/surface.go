@@ -175,7 +175,7 @@ const (
 	// SafeReplay says that the broker has arrivals, open records and replays (EX-47, EX-49, EX-50), and that wait
 	// returns when stop has given up (SV-10).
 	SafeReplay = "safe_replay"
-	// RestingFronts says that fronts that rest do not count for the 1,024 fronts of a window (EX-23).
+	// RestingFronts says that heads in a back-off do not count for the 1,024 heads of a window (EX-23).
 	RestingFronts = "resting_fronts"
 	// KeyProgress says that a failing record holds up only its key (EX-23, EX-24, SV-27 through SV-29).
 	KeyProgress = "key_progress"
@@ -209,7 +209,7 @@ var Watching = []string{Inspect, Pending, Peek, FailuresAfter, Delayed, IsPaused
 // Its hello does not name it, but has "serial" if it lacks it.
 const Threads = "threads"
 
-// Features lists the features of languages and then those of operations.
+// Features lists the features of languages and then the features of operations.
 var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, RawBytes}, OperationFeatures, UnmodelledFeatures)
 
 // OperationFeatures lists the features of modelled operations and their results. The project's own

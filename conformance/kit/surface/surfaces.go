@@ -5,15 +5,15 @@ import (
 	"slices"
 )
 
-// A Surface is one way to call the project's own brokers. The table here, and not the
-// adapter, decides what the surface has: otherwise an adapter that forgets a feature
+// A Surface is one way to call the project's own brokers, such as Python with a file. The kit takes a surface's
+// features from this file, and not from its adapter's hello. Otherwise an adapter that forgets a feature
 // would silently skip the cases that need it.
 type Surface struct {
 	Name     string
 	Command  []string // from the root of the checkout
 	Env      []string // NAME=VALUE, in addition to [Environment]
 	Systems  []string
-	Features []string          // of the language; every surface also has those of operations
+	Features []string          // of the language; every surface also has the OperationFeatures
 	Errors   map[string]string // kind of error => the native type's full name
 	Serial   bool              // calls of several threads run one after the other
 	Cluster  bool              // its brokers are in a cluster, so it lacks CloseWarning
@@ -36,11 +36,17 @@ var Clusters = []Surface{onCluster("1"), onCluster("3")}
 
 // BindingsOnCluster lists the surfaces that connect from the other languages to one NATS server. They run
 // only if they are asked for.
-var BindingsOnCluster = []Surface{proxied(inC), proxied(inPython), proxied(inAccelerated), asyncOnCluster(), proxied(inCpp), proxied(inJava)}
+var BindingsOnCluster = []Surface{
+	withCluster(inC), withCluster(inPython), withCluster(inAccelerated),
+	asyncOnCluster(), withCluster(inCpp), withCluster(inJava),
+}
 
 // BindingsOnFile lists the surfaces that open a file from the other languages. They run only if they are
 // asked for.
-var BindingsOnFile = []Surface{opened(inC), opened(inPython), opened(inAccelerated), opened(inAsync), opened(inCpp), opened(inJava)}
+var BindingsOnFile = []Surface{
+	withFile(inC), withFile(inPython), withFile(inAccelerated),
+	withFile(inAsync), withFile(inCpp), withFile(inJava),
+}
 
 // JavaVirtual makes concurrent calls on virtual threads. It runs only if it is asked for.
 var JavaVirtual = inJava.withFlag("virtual")
@@ -109,7 +115,7 @@ func accelerated() Surface {
 	return s
 }
 
-// with returns a copy with another name, whose command has these words in front.
+// with returns a copy of s with this name and value of Serial. It prepends the words to the command.
 func (s Surface) with(name string, serial bool, words ...string) Surface {
 	s.Name, s.Serial, s.Command = name, serial, slices.Concat(words, s.Command)
 	return s
@@ -138,21 +144,23 @@ func onCluster(servers string) Surface {
 	return s
 }
 
-// proxied returns the surface whose adapter runs behind that of the cluster, which starts the server.
-func proxied(s Surface) Surface {
+// withCluster returns a copy of s whose broker is on a cluster, such as python-cluster for python. The kit talks to
+// adapter-cluster, which starts a NATS server, and forwards the requests to the language's adapter.
+func withCluster(s Surface) Surface {
 	s = s.with(s.Name+"-cluster", s.Serial, program("adapter-cluster"))
 	s.Systems, s.Cluster = []string{"event"}, true
 	return s
 }
 
-// asyncOnCluster is not serial, because other tasks make calls while a task awaits the cluster.
+// asyncOnCluster returns python-async on a cluster. It is not serial, because other tasks make calls while a task
+// awaits the cluster.
 func asyncOnCluster() Surface {
-	s := proxied(inAsync)
+	s := withCluster(inAsync)
 	s.Serial = false
 	return s
 }
 
-// onFile returns the surface that spreads the calls of Go over several connections to a file, and
+// onFile returns Go's surface for a file. It spreads the calls of a case over several connections, and
 // concurrent calls over several processes.
 func onFile() Surface {
 	s := inGo.withFlag("file")
@@ -160,9 +168,11 @@ func onFile() Surface {
 	return s
 }
 
-// opened returns the surface s with its broker in a file. The adapter of the surface file starts the adapter of s,
-// and provides the paths. The result is not serial, because most calls of a file let other threads and tasks run.
-func opened(s Surface) Surface {
+// withFile returns a copy of s whose broker is in a file, such as python-file for python. The kit talks to Go's
+// adapter, which chooses the paths of the files, and forwards the requests to the language's adapter.
+//
+// The copy is never serial, because most calls on a file let other threads and tasks run.
+func withFile(s Surface) Surface {
 	s.SerialSends = s.Serial
 	s = s.with(s.Name+"-file", false, onFile().Command...)
 	s.Systems, s.InFile = []string{"event"}, true
@@ -181,7 +191,7 @@ func (s Surface) unmodelledFeatures() []string {
 	})
 }
 
-// Required returns what the hello of the adapter must have.
+// Required returns the systems and features that the adapter's hello must report.
 func (s Surface) Required() []string {
 	required := slices.Concat(s.Systems, s.AllFeatures())
 	if !s.Serial {

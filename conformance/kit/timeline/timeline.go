@@ -1,5 +1,5 @@
 // Package timeline replays calls on the reference model, and records how its state changes.
-// A report draws the result: a column for each step, and a lane for each part of the state.
+// A report draws the result: a column for each step, and a track for each part of the state.
 package timeline
 
 import (
@@ -16,10 +16,11 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
-// A Timeline shows what a correct broker does. The tags become the schema of the JSON report.
+// A Timeline shows what a correct broker does. The tags become the schema of the JSON report, in which the tracks
+// have the key "lanes".
 type Timeline struct {
-	Steps []Step `json:"steps" jsonschema:"In ascending order. A long timeline leaves out steps."`
-	Lanes []Lane `json:"lanes,omitempty" jsonschema:"Parts of the state of the reference model, from top to bottom."`
+	Steps  []Step  `json:"steps" jsonschema:"In ascending order. A long timeline leaves out steps."`
+	Tracks []Track `json:"lanes,omitempty" jsonschema:"Parts of the state of the reference model, from top to bottom."`
 }
 
 // A Step is a call with its answer.
@@ -40,20 +41,20 @@ type Step struct {
 	At           []int64 `json:"at,omitempty" jsonschema:"When a recorded call began and returned, in nanoseconds since the first call."`
 }
 
-// A Lane is a part of the state, for example the position of a group in a partition.
-type Lane struct {
+// A Track is a part of the state, for example the position of a group in a partition.
+type Track struct {
 	Name  string `json:"name"`
 	Spans []Span `json:"spans"`
 }
 
-// A Span is a run of steps after which a lane has the same cell.
+// A Span is a run of steps after which a track has the same cell.
 type Span struct {
 	From int `json:"from" jsonschema:"The number of the first step."`
 	To   int `json:"to" jsonschema:"The number of the last step."`
 	Cell
 }
 
-// A Cell is the state of a lane after a step.
+// A Cell is the state of a track after a step.
 type Cell struct {
 	Owner    string `json:"owner,omitempty" jsonschema:"The member, subscription or group that decides the colour."`
 	Text     string `json:"text"`
@@ -78,7 +79,7 @@ func UpTo(marks ...int) Keep {
 }
 
 // OfCase returns the timeline of a case. The threads of a concurrent case take turns. A case that is
-// not modelled has only its steps, without states and lanes.
+// not modelled has only its steps, without states and tracks.
 func OfCase(c *corpus.Case, keep Keep) Timeline {
 	if long, ok := c.InLongForm(); ok { // otherwise the model would seem to contradict the case
 		c = long
@@ -110,7 +111,7 @@ func OfHistory(h history.History, a history.Anomaly) Timeline {
 	return r.timeline()
 }
 
-// A recorder makes calls on the model and collects steps and lanes.
+// A recorder makes calls on the model and collects steps and tracks.
 type recorder struct {
 	system surface.System
 	model  model.System // nil if the model refused the constructor
@@ -195,20 +196,20 @@ func (r *recorder) describe(call corpus.Call, step Step) Step {
 	return step
 }
 
-// set gives a lane its cell after the last step.
-func (r *recorder) set(lane place, cell Cell) {
-	spans := r.spans[lane]
+// set gives a track its cell after the last step.
+func (r *recorder) set(track place, cell Cell) {
+	spans := r.spans[track]
 	if n := len(spans) - 1; n >= 0 && spans[n].Cell == cell && spans[n].To == r.number-1 {
 		spans[n].To = r.number
 		return
 	}
-	r.spans[lane] = append(spans, Span{r.number, r.number, cell})
+	r.spans[track] = append(spans, Span{r.number, r.number, cell})
 }
 
 func (r *recorder) timeline() Timeline {
 	t := Timeline{Steps: r.steps}
-	for _, lane := range slices.SortedFunc(maps.Keys(r.spans), comparePlaces) {
-		t.Lanes = append(t.Lanes, Lane{lane.String(), r.spans[lane]})
+	for _, track := range slices.SortedFunc(maps.Keys(r.spans), comparePlaces) {
+		t.Tracks = append(t.Tracks, Track{track.String(), r.spans[track]})
 	}
 	return t
 }
@@ -310,27 +311,27 @@ func Clip(text string) string {
 	return fmt.Sprintf("%s… (%d bytes)", strings.ToValidUTF8(text[:most], ""), len(text))
 }
 
-// String shows each step, and below it the lanes that it changes.
+// String shows each step, and below it the tracks that it changes.
 func (t Timeline) String() string {
 	var b strings.Builder
 	width := 0
-	for _, lane := range t.Lanes {
-		width = max(width, len([]rune(lane.Name)))
+	for _, track := range t.Tracks {
+		width = max(width, len([]rune(track.Name)))
 	}
 	for _, step := range t.Steps {
 		fmt.Fprintf(&b, "%4d %s%s → %s\n", step.Number, when(step.Thread > 0, "thread %d: ", step.Thread), step.Call, step.Expected)
 		b.WriteString(when(step.Model != "", "       model: %s\n", step.Model))
-		for _, lane := range t.Lanes {
-			if text := lane.change(step.Number); text != "" {
-				fmt.Fprintf(&b, "       %-*s  %s\n", width, lane.Name, text)
+		for _, track := range t.Tracks {
+			if text := track.change(step.Number); text != "" {
+				fmt.Fprintf(&b, "       %-*s  %s\n", width, track.Name, text)
 			}
 		}
 	}
 	return b.String()
 }
 
-// change returns the new text of the lane, or "" if the step does not change the lane.
-func (l Lane) change(step int) (text string) {
+// change returns the new text of the track, or "" if the step does not change the track.
+func (l Track) change(step int) (text string) {
 	for _, span := range l.Spans {
 		switch step {
 		case span.From:

@@ -13,19 +13,19 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// lanes returns a line for each lane, with the first step and the text of each span.
-func lanes(t timeline.Timeline) string {
+// tracks returns a line for each track, with the first step and the text of each span.
+func tracks(t timeline.Timeline) string {
 	var b strings.Builder
-	for _, lane := range t.Lanes {
-		b.WriteString("\n" + lane.Name)
-		for _, span := range lane.Spans {
+	for _, track := range t.Tracks {
+		b.WriteString("\n" + track.Name)
+		for _, span := range track.Spans {
 			fmt.Fprintf(&b, " [%d] %s", span.From, span.Text)
 		}
 	}
 	return b.String()
 }
 
-func TestOfCase_LanesOfEverySystem(t *testing.T) {
+func TestOfCase_TracksOfEverySystem(t *testing.T) {
 	all, err := corpus.Load(cases.FS)
 	require.NoError(t, err)
 	for id, expected := range map[string]string{
@@ -55,11 +55,11 @@ c · t [1] partitions [5, 6]`,
 	} {
 		selected, err := corpus.Select(all, []string{id})
 		require.NoError(t, err)
-		assert.Equal(t, expected, lanes(timeline.OfCase(&selected[0], timeline.All)), id)
+		assert.Equal(t, expected, tracks(timeline.OfCase(&selected[0], timeline.All)), id)
 	}
 }
 
-func TestOfCase_LanesOfKeysAndDelayedRecords(t *testing.T) {
+func TestOfCase_TracksOfKeysAndDelayedRecords(t *testing.T) {
 	step := func(op string, args ...any) corpus.Step { return corpus.Step{Call: corpus.Call{Op: op, Args: args}} }
 	send := func(key string, notBefore int64) corpus.Step {
 		return step("send", "t", "x", map[string]any{"time": int64(0), "key": key, "not_before": notBefore})
@@ -75,10 +75,10 @@ log · t/0 [3] holds #0 [4] holds #0–1 [6] empty
 log · t/0 delayed [5] due at 5
 g · t/0 [2] reads #0 [6] reads #2 [7] reads #3
 g · t/0 key a [6] m: ▶#0, #1 [7] #0 failed 1× rests until 7, #1
-g · t/0 no key [7] m: ▶#2`, lanes(timeline.OfCase(&c, timeline.All)))
+g · t/0 no key [7] m: ▶#2`, tracks(timeline.OfCase(&c, timeline.All)))
 }
 
-func TestOfCase_LanesOfPausesAndHistories(t *testing.T) {
+func TestOfCase_TracksOfPausesAndHistories(t *testing.T) {
 	step := func(op string, args ...any) corpus.Step { return corpus.Step{Call: corpus.Call{Op: op, Args: args}} }
 	c := corpus.Case{System: "event", New: []any{int64(9)}, Steps: []corpus.Step{
 		step("create", "t", int64(1)), step("retain", "t", int64(0), int64(1000)), step("create_group", "t", "g"),
@@ -88,7 +88,7 @@ func TestOfCase_LanesOfPausesAndHistories(t *testing.T) {
 log · t/0 [4] holds #0 [6] empty
 log · t/0 history [6] holds #0
 g · t [5] paused
-g · t/0 [3] at #0 [6] at #1`, lanes(timeline.OfCase(&c, timeline.All)))
+g · t/0 [3] at #0 [6] at #1`, tracks(timeline.OfCase(&c, timeline.All)))
 }
 
 func TestOfCase_EndlessHandler(t *testing.T) {

@@ -12,7 +12,7 @@ from typing import Any
 
 from eventbroker import EventBroker, HeldRecord, ProducerRecord, Topic
 
-PATIENCE = 600  # seconds
+LONG_TIMEOUT = 600  # seconds
 
 
 def connect(plan: dict[str, Any]) -> EventBroker:
@@ -22,9 +22,13 @@ def connect(plan: dict[str, Any]) -> EventBroker:
         return EventBroker(capacity)
     if home == "cluster":
         return EventBroker.connect(
-            plan["Address"], name="promises", capacity=capacity, timeout=PATIENCE, lease=PATIENCE
+            plan["Address"],
+            name="promises",
+            capacity=capacity,
+            timeout=LONG_TIMEOUT,
+            lease=LONG_TIMEOUT,
         )
-    return EventBroker.open(plan["Address"], capacity, sync=plan["Sync"], timeout=PATIENCE)
+    return EventBroker.open(plan["Address"], capacity, sync=plan["Sync"], timeout=LONG_TIMEOUT)
 
 
 async def make(broker: EventBroker, topic: Topic, call: dict[str, Any]) -> dict[str, Any]:
@@ -34,15 +38,15 @@ async def make(broker: EventBroker, topic: Topic, call: dict[str, Any]) -> dict[
     key, payloads = call["Key"], call["Payloads"]
     if len(payloads) > 1:
         batch = [ProducerRecord(payload, key=key) for payload in payloads]
-        sent, *_ = await broker.asend_many(topic.name, batch, timeout=PATIENCE)
+        sent, *_ = await broker.asend_many(topic.name, batch, timeout=LONG_TIMEOUT)
     elif call["ID"]:
         sent = await broker.asend(
             topic.name, payloads[0], key=key, id=call["ID"], delay=86400, replace=call["Replaces"]
         )
     elif call["UsesHandle"]:
-        sent = await topic.asend(payloads[0], key=key, timeout=PATIENCE)
+        sent = await topic.asend(payloads[0], key=key, timeout=LONG_TIMEOUT)
     else:
-        sent = await broker.asend(topic.name, payloads[0], key=key, timeout=PATIENCE)
+        sent = await broker.asend(topic.name, payloads[0], key=key, timeout=LONG_TIMEOUT)
     return {"Partition": sent.partition, "Offset": sent.offset, "Duplicate": sent.duplicate}
 
 
@@ -83,7 +87,7 @@ async def play(broker: EventBroker, plan: dict[str, Any]) -> dict[str, Any]:
         left = broker.delayed(name)
         for delayed in left:  # otherwise the group would be idle only tomorrow
             broker.cancel(name, delayed.record.id or "")
-        await broker.await_idle(name, "g", timeout=PATIENCE)
+        await broker.await_idle(name, "g", timeout=LONG_TIMEOUT)
     return {"Results": results, "Delayed": [d.record.payload for d in left], "Events": events}
 
 

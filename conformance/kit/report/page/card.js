@@ -90,12 +90,12 @@ function stderrFold(text, open) {
 
 const UNKNOWN_STEP = "The step is unknown. To find it, let the adapter log each call to standard error.";
 
-// evidence shows one result. The steps end with the wrong step. Without lanes, they are only a table.
+// evidence shows one result. The steps end with the wrong step. Without tracks, they are only a table.
 function evidence(c, result) {
   const timeline = result.history ?? c.timeline;
   const steps = timeline?.steps.filter((step) => result.history || step.number <= (result.step ?? Infinity)) ?? [];
   const unanswered = ["crash", "timeout", "incomplete"].includes(result.verdict);
-  const drawn = steps.some((step) => step.thread || timeline.lanes?.some((lane) => lane.spans[0].from <= step.number));
+  const drawn = steps.some((step) => step.thread || timeline.lanes?.some((track) => track.spans[0].from <= step.number));
   const rules = () =>
     c.clauses.map((clause) => html("p", { class: "rule" }, html("b", {}, clause.id), " ", prose(clause.text)));
   return [

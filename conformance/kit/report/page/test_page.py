@@ -19,9 +19,9 @@ SCREENSHOTS = ROOT / "build/screenshots"
 REBALANCE = "example-second-member-takes-partition-1"
 EXAMPLES = [REBALANCE, "example-publish-poll-retry-ack", "example-two-groups-read-one-record"]
 SENTENCE = "Step 8 (ack) should return false, but returned true."
-PATIENCE = 120_000  # milliseconds, for a busy machine
+LONG_TIMEOUT = 120_000  # milliseconds, for a busy machine
 WAIT_FOR_CLIPBOARD = f"""async () => {{
-    for (const end = Date.now() + {PATIENCE}; Date.now() < end; ) {{
+    for (const end = Date.now() + {LONG_TIMEOUT}; Date.now() < end; ) {{
         const text = await navigator.clipboard.readText();
         if (text) return text;
     }}
@@ -29,7 +29,7 @@ WAIT_FOR_CLIPBOARD = f"""async () => {{
 
 Show = Callable[..., None]
 
-expect.set_options(timeout=PATIENCE)
+expect.set_options(timeout=LONG_TIMEOUT)
 
 
 def faulty(fault: str, name: str = "mine") -> str:
@@ -55,7 +55,7 @@ def page(browser: Browser) -> Iterator[Page]:
     with browser.new_context(
         offline=True, permissions=["clipboard-read", "clipboard-write"]
     ) as context:
-        context.set_default_timeout(PATIENCE)
+        context.set_default_timeout(LONG_TIMEOUT)
         page, problems = context.new_page(), []
         page.on("pageerror", lambda error: problems.append(error.stack))
         page.on(

@@ -1,10 +1,10 @@
-// Draws a timeline as SVG. A scene has its steps and lanes, and the result that it shows.
+// Draws a timeline as SVG. A scene has its steps and tracks, and the result that it shows.
 
 const CHAR = 7.25; // pixels of a character in the font of timeline.css
 const ROW = 24;
 const GAP = 8; // between columns
 const COLOURS = 6; // of owners, in timeline.css
-const MOST_LANES = 14; // until the reader asks for all
+const MOST_TRACKS = 14; // until the reader asks for all
 const PAPER = 960; // width of a printed picture
 
 // fit shortens a text in the middle, because names often differ at their end.
@@ -28,7 +28,7 @@ function wasRight(step, result) {
   return result.verdict === "pass" ? !step.thread : step.number < result.step;
 }
 
-// headings returns the rows above the lanes. Each has a name, a style, and a text for a step.
+// headings returns the rows above the tracks. Each has a name, a style, and a text for a step.
 function headings({ steps, result }) {
   const isWrong = (step) => step.number === result.step;
   const actual = (step) => {
@@ -57,7 +57,7 @@ function layOut(scene, steps, left) {
   const rows = headings(scene);
   const lengths = new Map(steps.map((step) => [step, Math.max(...rows.map((row) => row.text(step).length))]));
   const side = (step) => Math.sign(step.number - (scene.result.step ?? 0));
-  for (const span of scene.lanes.flatMap((lane) => lane.spans)) {
+  for (const span of scene.tracks.flatMap((track) => track.spans)) {
     // A text can use several columns, but must not cross the frame of the wrong step.
     const room = steps.filter((step) => covers(span, step)).filter((step, _, [first]) => side(step) === side(first));
     for (const step of room) lengths.set(step, Math.max(lengths.get(step), textOf(span).length / room.length));
@@ -70,8 +70,8 @@ function layOut(scene, steps, left) {
   });
 }
 
-function drawLane(lane, row, columns, owners) {
-  return lane.spans.map((span) => {
+function drawTrack(track, row, columns, owners) {
+  return track.spans.map((span) => {
     const covered = columns.filter((column) => covers(span, column.step));
     if (covered.length === 0) return null;
     const colour = span.owner ? `owner-${owners.indexOf(span.owner) % COLOURS}` : "unowned";
@@ -131,17 +131,17 @@ function drawConflict(threads, columns, result) {
 
 // draw returns the picture of some steps of the scene, with names of at most mostName characters.
 function draw(scene, steps, mostName = 32) {
-  const { lanes, result } = scene;
+  const { tracks, result } = scene;
   const rows = headings(scene);
   const threads = unique(steps.map((step) => step.thread).filter(Boolean)).sort((a, b) => a - b);
   const owners = unique(
-    lanes
-      .flatMap((lane) => lane.spans)
+    tracks
+      .flatMap((track) => track.spans)
       .sort((a, b) => a.from - b.from)
       .map((span) => span.owner)
       .filter(Boolean),
   );
-  const names = [...threads.map((n) => `thread ${n}`), ...[...rows, ...lanes].map((row) => fit(row.name, mostName))];
+  const names = [...threads.map((n) => `thread ${n}`), ...[...rows, ...tracks].map((row) => fit(row.name, mostName))];
   const margin = Math.ceil(Math.max(...names.map((name) => name.length)) * CHAR) + 10;
   const columns = layOut(scene, steps, margin);
   const y = result.conflict ? -ROW : -2;
@@ -171,7 +171,7 @@ function draw(scene, steps, mostName = 32) {
         ),
       ),
     ),
-    lanes.map((lane, i) => drawLane(lane, threads.length + rows.length + i, columns, owners)),
+    tracks.map((track, i) => drawTrack(track, threads.length + rows.length + i, columns, owners)),
     drawConflict(threads, columns, result),
     columns.map(frame),
     svg(
@@ -293,21 +293,21 @@ function walkable(scene) {
 
 const LEGENDS = {
   event:
-    "A lane is group · topic/partition, coloured by its owner. “a: at #2”: member a gets offset 2 next. “▶#2”: offset 2 is in flight.",
-  message: "A lane is group · topic. “at #2”: offset 2 comes next. “▶#2”: offset 2 is in flight.",
-  pubsub: "A lane is subscription · topic. “at #2”: offset 2 comes next. “▶#2”: the handler got offset 2 in this step.",
-  assign: "A lane is member · topic.",
+    "A track is group · topic/partition, coloured by its owner. “a: at #2”: member a gets offset 2 next. “▶#2”: offset 2 is in flight.",
+  message: "A track is group · topic. “at #2”: offset 2 comes next. “▶#2”: offset 2 is in flight.",
+  pubsub: "A track is subscription · topic. “at #2”: offset 2 comes next. “▶#2”: the handler got offset 2 in this step.",
+  assign: "A track is member · topic.",
 };
 
-// timelineFigure shows the steps of a case. If there are too many lanes, it prefers lanes with late changes.
-function timelineFigure({ id, system }, allSteps, allLanes, result, mostLanes = MOST_LANES) {
+// timelineFigure shows the steps of a case. If there are too many tracks, it prefers tracks with late changes.
+function timelineFigure({ id, system }, allSteps, allTracks, result, mostTracks = MOST_TRACKS) {
   const steps = allSteps.slice(1); // the title shows the constructor
-  const changed = (lane) => lane.spans.findLast((span) => span.from <= steps.at(-1).number)?.from;
-  const begun = allLanes.filter(changed);
-  const shown = new Set(begun.toSorted((a, b) => changed(b) - changed(a)).slice(0, mostLanes));
-  const scene = { id, steps, allSteps, result, lanes: begun.filter((lane) => shown.has(lane)) };
+  const changed = (track) => track.spans.findLast((span) => span.from <= steps.at(-1).number)?.from;
+  const begun = allTracks.filter(changed);
+  const shown = new Set(begun.toSorted((a, b) => changed(b) - changed(a)).slice(0, mostTracks));
+  const scene = { id, steps, allSteps, result, tracks: begun.filter((track) => shown.has(track)) };
   const { view, panel } = walkable(scene);
-  const showAll = () => figure.replaceWith(timelineFigure({ id, system }, allSteps, allLanes, result, Infinity));
+  const showAll = () => figure.replaceWith(timelineFigure({ id, system }, allSteps, allTracks, result, Infinity));
   const sheets = html("div", { class: "sheets", print: () => replace(sheets, drawForPaper(scene)) });
   const order = result.history
     ? "Bars that overlap ran at the same time. The columns are the order that fits the other results best. "
@@ -315,7 +315,7 @@ function timelineFigure({ id, system }, allSteps, allLanes, result, mostLanes = 
   const title = html(
     "div",
     { class: "title faint" },
-    "The coloured lanes show the state of a correct broker, made with ",
+    "The coloured tracks show the state of a correct broker, made with ",
     html("code", {}, allSteps[0].call),
   );
   const caption = html(
@@ -325,9 +325,9 @@ function timelineFigure({ id, system }, allSteps, allLanes, result, mostLanes = 
     steps.some((step) => step.actual && step.number !== result.step && !wasRight(step, result)) &&
       "“?”: the result does not fit this order either. ",
     shown.size > 0 && LEGENDS[system],
-    scene.lanes.some((lane) => lane.name.startsWith("log ")) && " “holds #0–2”: the log keeps offsets 0 to 2.",
+    scene.tracks.some((track) => track.name.startsWith("log ")) && " “holds #0–2”: the log keeps offsets 0 to 2.",
     html("span", { class: "on-screen" }, " Point at a step to see its call, or click and use ← and →. "),
-    shown.size < begun.length && html("button", { click: showAll }, `Show all ${begun.length} lanes`),
+    shown.size < begun.length && html("button", { click: showAll }, `Show all ${begun.length} tracks`),
     html("button", { click: () => save(scene) }, "Save as SVG"),
   );
   const figure = html("figure", {}, title, view, sheets, panel, caption);

@@ -39,7 +39,7 @@ var findings = []fault{
 			g.Windows = slices.Clone(g.Windows)
 			for p, window := range g.Windows {
 				g.Windows[p] = nil
-				for _, i := range window.Fronts() {
+				for _, i := range window.Heads() {
 					g.Windows[p] = append(g.Windows[p], window[i])
 				}
 			}

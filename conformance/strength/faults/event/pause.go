@@ -19,10 +19,10 @@ var pauses = []fault{
 		What:   "A pause ends when the last member leaves.",
 		Around: afterInGroup(func(g *group) { g.Paused = g.Paused && len(g.Members) > 0 }, "leave"),
 	}, {
-		What:   "retry_now ends the rest of a partition that has a record in flight.",
-		Around: afterInGroup(func(g *group) { g.Cursors[0].Rest = 0 }, "retry_now"),
+		What:   "retry_now ends the back-off of a partition that has a record in flight.",
+		Around: afterInGroup(func(g *group) { g.Cursors[0].BackoffEnd = 0 }, "retry_now"),
 	}, {
-		What: "retry_now ends the rests of all groups.",
+		What: "retry_now ends the back-offs of all groups.",
 		Around: faults.After(func(e *model.Event, c call, ended any) any {
 			for name := range placeOf(e, c).topic.Groups {
 				_, _ = faults.Do(e, c.With("group", name))
@@ -30,7 +30,7 @@ var pauses = []fault{
 			return ended
 		}, "retry_now"),
 	}, {
-		What: "retry_record_now ends all rests of a group ordered by key.",
+		What: "retry_record_now ends all back-offs of a group ordered by key.",
 		Around: faults.After(func(e *model.Event, c call, ended any) any {
 			if ended == true && placeOf(e, c).group.ByKey() {
 				_, _ = faults.Do(e, c.As("retry_now"))

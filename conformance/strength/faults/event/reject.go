@@ -9,18 +9,18 @@ import (
 
 var rejects = []fault{
 	{
-		What: "reject leaves the rest of the partition.",
+		What: "reject leaves the back-off of the partition.",
 		Around: aroundReject(func(before, after *group) {
 			for p := range after.Cursors {
-				after.Cursors[p].Rest = before.Cursors[p].Rest
+				after.Cursors[p].BackoffEnd = before.Cursors[p].BackoffEnd
 			}
 		}),
 	}, {
-		What: "reject ends the rests of all records of a group ordered by key.",
+		What: "reject ends the back-offs of all records of a group ordered by key.",
 		Around: aroundReject(func(_, after *group) {
 			for _, window := range after.Windows {
 				for i := range window {
-					window[i].Rest = 0
+					window[i].BackoffEnd = 0
 				}
 			}
 		}),

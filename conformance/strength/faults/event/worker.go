@@ -27,15 +27,15 @@ var workers = []fault{
 			}
 		},
 	}, {
-		What: "Fronts that rest count for the limit of a window.",
+		What: "Heads in a back-off count for the limit of a window.",
 		Rules: func(r *rules) {
-			r.Fronts = func(w model.EventWindow) int64 { return correct.Fronts(w) + w.Count(model.EventEntry.Rests) }
+			r.Heads = func(w model.EventWindow) int64 { return correct.Heads(w) + w.Count(model.EventEntry.HasBackoff) }
 		},
 	}, {
 		What: "Dead letters that are held back count for the limit of a window.",
 		Rules: func(r *rules) {
-			r.Fronts = func(w model.EventWindow) int64 {
-				return max(correct.Fronts(w), w.Count(func(e model.EventEntry) bool { return e.Again }))
+			r.Heads = func(w model.EventWindow) int64 {
+				return max(correct.Heads(w), w.Count(func(e model.EventEntry) bool { return e.Again }))
 			}
 		},
 	}, {
@@ -115,9 +115,9 @@ var workers = []fault{
 			r.BackoffAfter = func(m model.MemberRules, attempt int64) int64 { return min(correct.BackoffAfter(m, attempt), 10_000) }
 		},
 	}, {
-		What: "Jitter depends only on the length of the rest.",
+		What: "Jitter depends only on the length of the back-off.",
 		Rules: func(r *rules) {
-			r.Jittered = func(rest, _ int64) int64 { return correct.Jittered(rest, 1) }
+			r.Jittered = func(backoff, _ int64) int64 { return correct.Jittered(backoff, 1) }
 		},
 	}, {
 		What: "A reason is cut before its bytes are validated.",

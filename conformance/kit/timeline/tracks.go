@@ -11,7 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
-// A place identifies a lane.
+// A place identifies a track.
 type place struct {
 	topic  string
 	reader string // a group, subscription or member; "" for the log of the topic
@@ -36,7 +36,7 @@ func (p place) String() string {
 	return name + when(p.part != whole, "/%d", p.part) + when(p.detail != "", " %s", p.detail)
 }
 
-// event sets a lane for each partition of each group, coloured by its owner.
+// event sets a track for each partition of each group, coloured by its owner.
 func (r *recorder) event(m *model.Event) {
 	offset := func(l model.EventLetter) string {
 		return fmt.Sprint("#", l.Offset) + when(l.Partition > 0, " of /%d", l.Partition)
@@ -69,7 +69,7 @@ func (r *recorder) event(m *model.Event) {
 					text = delivery(c.InFlight, c.Attempts+1)
 				}
 				text += when(c.Previous != "", " with %s", c.Previous)
-				text = when(c.Owner != "", "%s: ", c.Owner) + text + when(c.Rest > 0 && c.InFlight == model.NoDelivery, ", rests until %d", c.Rest)
+				text = when(c.Owner != "", "%s: ", c.Owner) + text + when(c.BackoffEnd > 0 && c.InFlight == model.NoDelivery, ", rests until %d", c.BackoffEnd)
 				r.set(place{name, group, p, ""}, Cell{c.Owner, text, c.InFlight != model.NoDelivery})
 			}
 			r.letters(name, group, list(g.DeadLetters, offset), list(g.Again, offset))
@@ -77,7 +77,7 @@ func (r *recorder) event(m *model.Event) {
 	}
 }
 
-// window sets the lane of a partition of a group ordered by key, and a lane for each key in its window.
+// window sets the track of a partition of a group ordered by key, and a track for each key in its window.
 // A key is coloured by the member that has its record in flight.
 func (r *recorder) window(topic, group string, p int, window model.EventWindow, next int64) {
 	r.set(place{topic, group, p, ""}, Cell{Text: fmt.Sprint("reads #", next)})
@@ -99,14 +99,14 @@ func (r *recorder) window(topic, group string, p int, window model.EventWindow, 
 }
 
 func entryText(e model.EventEntry) string {
-	text := fmt.Sprint("#", e.Offset) + when(e.Attempts > 0, " failed %d×", e.Attempts) + when(e.Rest > 0, " rests until %d", e.Rest)
+	text := fmt.Sprint("#", e.Offset) + when(e.Attempts > 0, " failed %d×", e.Attempts) + when(e.BackoffEnd > 0, " rests until %d", e.BackoffEnd)
 	if e.InFlight() {
 		text = e.Holder + ": " + delivery(e.Offset, e.Attempts+1)
 	}
 	return text + when(e.Again, " again")
 }
 
-// message sets a lane for each group.
+// message sets a track for each group.
 func (r *recorder) message(m *model.Message) {
 	offset := func(l model.MessageDeadLetter) string { return fmt.Sprint("#", l.Offset) }
 	for name, topic := range m.Topics {
@@ -122,7 +122,7 @@ func (r *recorder) message(m *model.Message) {
 	}
 }
 
-// pubsub sets a lane for each subscription. Handlers run within a step, so a lane shows
+// pubsub sets a track for each subscription. Handlers run within a step, so a track shows
 // the messages that its handler got since handled was counted.
 func (r *recorder) pubsub(m *model.PubSub, handled map[place]int) {
 	offset := func(l *model.PubSubLetter) string { return fmt.Sprint("#", l.Offset) }
@@ -168,7 +168,7 @@ func countHandled(m model.System) map[place]int {
 	return counts
 }
 
-// assignment sets a lane for each topic of each member in the result of range_assign.
+// assignment sets a track for each topic of each member in the result of range_assign.
 func (r *recorder) assignment(members map[string]any) {
 	for id, value := range members {
 		member, topics := wire.Format(id), value.(map[string]any)
@@ -181,18 +181,18 @@ func (r *recorder) assignment(members map[string]any) {
 	}
 }
 
-// log sets the lane of a log that retains the offsets from first to before next. The lane
+// log sets the track of a log that retains the offsets from first to before next. The track
 // begins with the first record.
-func (r *recorder) log(lane place, first, next int64, full bool) {
+func (r *recorder) log(track place, first, next int64, full bool) {
 	switch {
 	case first < next:
-		r.set(lane, Cell{Text: fmt.Sprint("holds #", first) + when(first < next-1, "–%d", next-1) + when(full, ", full")})
+		r.set(track, Cell{Text: fmt.Sprint("holds #", first) + when(first < next-1, "–%d", next-1) + when(full, ", full")})
 	case next > 0:
-		r.set(lane, Cell{Text: "empty"})
+		r.set(track, Cell{Text: "empty"})
 	}
 }
 
-// letters sets the lane of dead letters, if there are any.
+// letters sets the track of dead letters, if there are any.
 func (r *recorder) letters(topic, reader, dead, again string) {
 	if text := when(dead != "", "; dead %s", dead) + when(again != "", "; again %s", again); text != "" {
 		r.set(place{topic, reader, deadLetters, ""}, Cell{Text: strings.TrimPrefix(text, "; ")})

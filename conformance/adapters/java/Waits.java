@@ -6,10 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** The waits of the adapter itself. They ignore interrupts, which the binding sends to late handlers. */
-final class Patience {
+final class Waits {
     private static final Duration LIMIT = Duration.ofSeconds(8);
 
-    private Patience() {}
+    private Waits() {}
 
     /** Waits until the condition holds, and throws after the limit. */
     static void require(String what, BooleanSupplier condition) {
