@@ -120,12 +120,12 @@ broker/event/internal/core:
     topicState.newIDFilter: {survivors: 1, why: only saves time}
     topicState.hasBlocker: {survivors: 1, why: "gap: a paused group that has never had a delivery"}
     topicState.watchIdle: {survivors: 1, why: hasBlocker has done the same before}
-    topicState.wakeGroups: {survivors: 1, why: only a needless wake-up}
+    groupList.wakeForDelays: {survivors: 1, why: only a needless wake-up}
     topicState.publishDue: {survivors: 1, why: any change of the count will do}
     topicState.publishBlocked: {survivors: 1, why: "gap: the wake-up for the next delayed record"}
     topicState.publishFirst: {survivors: 1, why: any change of the count will do}
     failAttempt: {survivors: 2, why: "a case would need 2,147,483,646 attempts"}
-    group.leaveByKey: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
+    keyState.leave: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
     standbys.Pop: {survivors: 1, why: only frees memory}
     GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
     keyCursor.Before: {survivors: 1, why: no two records have the same offset}
@@ -133,9 +133,9 @@ broker/event/internal/core:
     GroupView.pendingIn: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
     member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
     keyState.endDelivery: {survivors: 6, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
-    topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
-    topicState.takeByKey: {survivors: 14, why: "only capacity and time; no record fits after one that does not; gap: the turn after a call with at most one record, and the exact deadline of a suspect"}
-    topicState.nextQueue: {survivors: 1, why: every record has more than one byte}
+    keyState.readyAt: {survivors: 1, why: any time in the past will do}
+    keyState.take: {survivors: 14, why: "only capacity and time; no record fits after one that does not; gap: the turn after a call with at most one record, and the exact deadline of a suspect"}
+    keyState.nextQueue: {survivors: 1, why: every record has more than one byte}
     topicState.settleByKey: {survivors: 2, why: only needless wake-ups}
     turns.track: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
     turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
@@ -154,10 +154,10 @@ broker/event/internal/core:
     Replicated.End: {survivors: 2, why: "only saves time; gap: a damaged block that the checkpoint after a call reads"}
     Replicated.LiftLimits: {survivors: 1, why: "only frees memory"}
     Replicated.Quarantine: {survivors: 1, why: "gap: a partition that seems to have moved"}
-    topicState.useBlocks: {survivors: 1, why: "gap: an operator's call that reads a delayed record and then another block"}
-    topicState.isAnyQuarantined: {survivors: 2, why: "gap: exactly which blocks a seek passes without reading them"}
+    partition.useBlocks: {survivors: 1, why: "gap: an operator's call that reads a delayed record and then another block"}
+    groupList.isAnyQuarantined: {survivors: 2, why: "gap: exactly which blocks a seek passes without reading them"}
     topicState.checkQuarantine: {survivors: 1, why: "gap: a back-off that ends in the same millisecond"}
-    topicState.firstRedelivery: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
+    deliveryState.firstRedelivery: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     partition.read: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     keyState.moveWaits: {survivors: 3, why: "the order changes only for times before 1970; gap: the turns of a cluster"}
     Replicated.RepairSeek: {survivors: 1, why: a seek without steps changes nothing}
@@ -172,7 +172,7 @@ broker/event/internal/core:
     Replicated.Send: {survivors: 1, why: "gap: that a record gets the time of its call"}
     Replicated.StopSend: {survivors: 1, why: "gap: the text of the error"}
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
-    topicState.countStep: {survivors: 1, why: only saves reading the blocks of a window}
+    group.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
     topicState.restore: {survivors: 8, why: "a new broker begins with that time; no unsettled record needs closing; gap: a state whose mark Overfull differs from its records in memory"}
     topicState.restoreIDs: {survivors: 1, why: only frees memory}
@@ -208,7 +208,7 @@ broker/event/internal/core:
     topicState.finish: {survivors: 1, why: only a needless search for senders}
     topicState.wakeAll: {survivors: 4, why: "no call waits for a deleted topic, and its timers do nothing"}
     deliveryState.describe: {survivors: 1, why: "with one redelivery on the disk, the sum is the same"}
-    topicState.describeWindow: {survivors: 3, why: "no two records have the same offset; gap: the attempts of a record behind a redelivery"}
+    window.describe: {survivors: 3, why: "no two records have the same offset; gap: the attempts of a record behind a redelivery"}
     Broker.Progress: {survivors: 1, why: "gap: a redelivery behind a record that finds no room among the dead letters"}
     waiter.take: {survivors: 1, why: "gap: a pause of 1 ns"}
     waiter.tryToTake: {survivors: 15, why: "only time and ignored results; gap: Wait before any Next, reused sleepers, a refused record, and room made by a waiting call"}
@@ -217,11 +217,11 @@ broker/event/internal/core:
     group.wakeWatchers: {survivors: 3, why: only frees memory; only needless calls}
     group.wakeHolders: {survivors: 2, why: the loop wakes the same members; only needless calls}
     entryQueue.Less: {survivors: 2, why: no two entries are equal}
-    topicState.admit: {survivors: 1, why: "any change of the count will do"}
-    topicState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
-    topicState.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
-    topicState.removeHead: {survivors: 3, why: "gap: a redelivery that takes over a backlog with at most one record on the disk"}
-    topicState.popBacklog: {survivors: 2, why: only frees memory}
+    keyState.admit: {survivors: 1, why: "any change of the count will do"}
+    keyState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
+    window.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
+    keyState.removeHead: {survivors: 3, why: "gap: a redelivery that takes over a backlog with at most one record on the disk"}
+    window.popBacklog: {survivors: 2, why: only frees memory}
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
     topicState.openHistory: {survivors: 1, why: only the keys of the map count}
     topicState.closeHistoryIfUnused: {survivors: 2, why: no segment has 1 byte; a late timer finds no history}
@@ -241,8 +241,8 @@ broker/event/internal/core:
     Broker.RetryNow: {survivors: 2, why: only needless wake-ups}
     partition.offsetAt: {survivors: 2, why: "only saves time; gap: the entry that is blamed for a damaged block"}
     Broker.Snapshot: {survivors: 3, why: "a move by 0 only takes time; gap: an error of 1 ms, and a broker that closes during a backup after the clock was set"}
-    topicState.removePendingByKey: {survivors: 1, why: "gap: that a file or a cluster tells the holder of a rejected record at once"}
-    topicState.trimAfterHead: {survivors: 2, why: a needless trim only takes time}
+    keyState.removePending: {survivors: 1, why: "gap: that a file or a cluster tells the holder of a rejected record at once"}
+    partition.trimAfterHead: {survivors: 2, why: a needless trim only takes time}
     topicState.settleByPartition: {survivors: 2, why: "a needless wake-up; gap: a wait that ends at a back-off of 1 ms"}
     deadLetterList.removeID: {survivors: 1, why: only frees memory}
     Broker.EndDelays: {survivors: 3, why: "no record has the number 0; gap: later records that a step in the same millisecond reads again, and a record that is due 1 ms after a clock was set back"}
@@ -281,11 +281,11 @@ broker/event/internal/core:
     Replicated.setCall: {survivors: 1, why: "only frees memory"}
     topicState.nextSender: {survivors: 7, why: "both ways find the same sender, so the choice only saves time"}
     topicState.whyBehind: {survivors: 2, why: "gap: the text for a full window, and for a replay without max_bytes"}
-    topicState.findInWindow: {survivors: 2, why: "the records are sorted, and a record at the limit gives the same result"}
+    window.findStart: {survivors: 2, why: "the records are sorted, and a record at the limit gives the same result"}
     Replicated.PassedBlocks: {survivors: 1, why: "gap: a partition without blocks before a partition with blocks"}
     window.beginAt: {survivors: 1, why: "gap: the stored marks of a window that begins at the earliest retained record"}
-    topicState.hasFullWindow: {survivors: 2, why: "gap: a window with 1,024 entries, of which at most one is in a back-off"}
-    topicState.addEntry: {survivors: 1, why: "only frees memory"}
+    keyState.hasFullWindow: {survivors: 2, why: "gap: a window with 1,024 entries, of which at most one is in a back-off"}
+    keyState.addEntry: {survivors: 1, why: "only frees memory"}
 
 broker/event/internal/inspect:
   functions:

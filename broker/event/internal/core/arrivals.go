@@ -30,7 +30,7 @@ func (t *topicState) trackArrival(partition int, due int64) {
 		return
 	}
 	list = append(list, stored.Arrival{Offset: t.partitions[partition].end(), Due: due})
-	list = slices.Delete(list, 0, max(stored.LastArrival(list, t.firstNeeded(partition)), 0))
+	list = slices.Delete(list, 0, max(stored.LastArrival(list, t.partitions[partition].firstNeeded()), 0))
 	if len(list) > maxArrivals {
 		i := leastUseful(list)
 		list = slices.Delete(list, i, i+1)
@@ -42,10 +42,10 @@ func (t *topicState) trackArrival(partition int, due int64) {
 }
 
 // firstNeeded returns an offset below which all groups have settled the partition's records.
-func (t *topicState) firstNeeded(partition int) int64 {
-	first := t.partitions[partition].earliest()
-	for _, g := range t.groups {
-		for _, e := range g.window(partition).entries {
+func (p *partition) firstNeeded() int64 {
+	first := p.earliest()
+	for _, g := range p.topic.groups {
+		for _, e := range g.window(p.index).entries {
 			first = min(first, e.Offset)
 		}
 	}

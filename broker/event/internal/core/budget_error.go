@@ -11,14 +11,15 @@ import (
 // budgetError says what fills the budget, and how to make room. It reads only counters, because a full broker may
 // refuse many calls. Ties go by name, so that all replicas agree.
 func (t *topicState) budgetError() error {
-	b := t.budget
+	b := t.account.budget
 	ids := ""
 	if b.ids > 0 {
 		ids = fmt.Sprintf(" and %d in remembered ids", b.ids*stored.IDBudget)
 	}
 	largest := t
 	for _, other := range t.broker.topics.all() { // they share the lock
-		if more := other.usage.all - largest.usage.all; more > 0 || more == 0 && other.name < largest.name {
+		more := other.account.usage.all - largest.account.usage.all
+		if more > 0 || more == 0 && other.name < largest.name {
 			largest = other
 		}
 	}
@@ -30,34 +31,20 @@ func (t *topicState) budgetError() error {
 // explainUsage returns the main cause of the topic's bytes, and a hint.
 func (t *topicState) explainUsage() string {
 	idBytes := t.ids.count() * stored.IDBudget
-	recordBytes := t.usage.all - t.usage.deadLetters - idBytes
-	slowest, lag := t.groupWithMost(func(g *group, partition int) int { return GroupView{t, g}.Records(partition) })
-	failed, _ := t.groupWithMost((*group).deadLettersIn)
+	recordBytes := t.account.usage.all - t.account.usage.deadLetters - idBytes
+	slowest, lag := t.groupList.withMost(func(g *group, i int) int { return GroupView{t, g}.Records(i) })
+	failed, _ := t.groupList.withMost((*group).deadLettersIn)
 	switch {
-	case idBytes > max(recordBytes, t.usage.deadLetters):
+	case idBytes > max(recordBytes, t.account.usage.deadLetters):
 		return fmt.Sprintf("remembers %d ids; shorten its id window", t.ids.count())
 	case len(t.groups) == 0:
 		return "has no group, so it keeps all records; start a worker"
-	case t.usage.deadLetters > recordBytes:
+	case t.account.usage.deadLetters > recordBytes:
 		return fmt.Sprintf("its group %q has the most dead letters; redeliver or discard them", failed.name)
 	case t.delays.len() > lag:
 		return fmt.Sprintf("has %d delayed records; cancel some", t.delays.len())
 	}
 	return fmt.Sprintf("its group %q has not settled %d records%s", slowest.name, lag, slowest.explainLag())
-}
-
-// groupWithMost returns the group with the highest sum of counts, and that sum. It returns nil without groups.
-func (t *topicState) groupWithMost(count func(g *group, partition int) int) (found *group, most int) {
-	for _, g := range t.groupList {
-		sum := 0
-		for i := range t.partitions {
-			sum += count(g, i)
-		}
-		if found == nil || sum > most || sum == most && g.name < found.name {
-			found, most = g, sum
-		}
-	}
-	return found, most
 }
 
 func (g *group) deadLettersIn(partition int) int {

@@ -15,7 +15,7 @@ func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.De
 	return func(yield func(base.DelayedRecord) bool) {
 		from := stored.DueTime{Due: afterDue, Number: min(afterSequence, base.Never-1) + 1}
 		for d := range v.topic.delayedFrom(from, limit) {
-			record := v.topic.consumerRecord(d.partition, base.Delayed, d.Record)
+			record := v.topic.partitions[d.partition].consumerRecord(base.Delayed, d.Record)
 			if !yield(base.DelayedRecord{Record: record, Due: time.UnixMilli(d.Time.Due), Sequence: d.Time.Number}) {
 				return
 			}

@@ -65,7 +65,7 @@ func newDelays(partitions int) *delays {
 
 // delay adds a delayed record to a partition that has room for it.
 func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash, when timing) base.Receipt {
-	t.budget.giveWay()
+	t.account.budget.giveWay()
 	t.addDelayed(partition, record, id, when)
 	receipt := base.Receipt{Partition: partition, Offset: base.Delayed}
 	if !id.IsZero() {
@@ -83,7 +83,7 @@ func (t *topicState) addDelayed(partition int, record stored.Record, id stored.I
 	d := t.delays
 	q := &d.partitions[partition]
 	if when.due < q.due() {
-		t.wakeGroups(partition)
+		t.groupList.wakeForDelays(partition)
 	}
 	if len(q.inMemory) == 0 && t.replicated.isFile() {
 		t.replicated.Estimate.AddRun(len(t.partitions))
@@ -94,7 +94,7 @@ func (t *topicState) addDelayed(partition int, record stored.Record, id stored.I
 		Record:   record,
 		Relative: when.isRelative && t.replicated.hasLevel(remote.ClockLevel),
 	}})
-	t.count(record.Size())
+	t.account.count(record.Size())
 }
 
 // removeDelayed removes a record that is published or cancelled, and reports whether it was its partition's first.
@@ -111,21 +111,8 @@ func (t *topicState) removeDelayed(record *delayedRecord) (wasFirst bool) {
 		d.blocked &^= base.Bit(record.partition) // the next record may not be due
 		d.findFirst()
 	}
-	t.count(-record.Record.Size())
+	t.account.count(-record.Record.Size())
 	return wasFirst
-}
-
-// wakeGroups wakes the calls that wait for the partition or for an idle group, because the partition's first
-// delayed record has changed.
-func (t *topicState) wakeGroups(partition int) {
-	for _, g := range t.groups {
-		if owner := g.owner(partition); owner != nil {
-			owner.wake()
-			g.watched &^= owner.owned
-		}
-		g.wake(partition)
-		g.endIdleWait(true)
-	}
 }
 
 // publishDue publishes the records that are due (EX-28).
@@ -134,7 +121,7 @@ func (t *topicState) publishDue(now int64) {
 		d := t.delays
 		var published moveCount
 		for !published.isEnough() && d.partitions[i].due() <= now && t.mayPublish(i) {
-			if t.isAtCapacity(i) {
+			if t.partitions[i].isAtCapacity() {
 				if d.blocked&base.Bit(i) == 0 {
 					t.progressCount++
 				}
@@ -155,9 +142,9 @@ func (t *topicState) mayPublish(partition int) bool {
 // publishBlocked publishes the records that have waited for room, if they have room now.
 func (t *topicState) publishBlocked() {
 	for blocked := t.delays.blocked; blocked != 0; blocked &= blocked - 1 {
-		if i := bits.TrailingZeros64(blocked); !t.isAtCapacity(i) && t.mayPublish(i) {
+		if i := bits.TrailingZeros64(blocked); !t.partitions[i].isAtCapacity() && t.mayPublish(i) {
 			t.publishFirst(i)
-			t.wakeGroups(i)
+			t.groupList.wakeForDelays(i)
 		}
 	}
 }
@@ -167,7 +154,7 @@ func (t *topicState) publishFirst(partition int) int {
 	q := &t.delays.partitions[partition]
 	var first *delayedRecord
 	if _, inRun := q.first(); inRun {
-		first = readDelayed(t.useDelayedBlocks(partition), partition, q.runs[0], q.runs[0].Records.First)
+		first = readDelayed(t.partitions[partition].useDelayedBlocks(), partition, q.runs[0], q.runs[0].Records.First)
 		first.Record = t.moveFromRun(first)
 	} else {
 		first = q.inMemory[0]
@@ -211,7 +198,7 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 		return at
 	}
 	for i := range t.partitions {
-		isBlocked := t.delays.blocked&base.Bit(i) != 0 && t.isAtCapacity(i)
+		isBlocked := t.delays.blocked&base.Bit(i) != 0 && t.partitions[i].isAtCapacity()
 		if partitions&^t.delays.quarantined&base.Bit(i) == 0 || isBlocked {
 			continue
 		}

@@ -99,27 +99,28 @@ func (d *deliveryState) setBackoff(partition int, now, backoff int64) {
 }
 
 // firstRedelivery returns the partition's first redelivery.
-func (t *topicState) firstRedelivery(d *deliveryState, partition int) base.ConsumerRecord {
-	first := d.progress[partition].redeliveries[0]
-	if d.deadOnDisk.Redeliveries(partition) == 0 {
+func (d *deliveryState) firstRedelivery(p *partition) base.ConsumerRecord {
+	first := d.progress[p.index].redeliveries[0]
+	if d.deadOnDisk.Redeliveries(p.index) == 0 {
 		return first
 	}
-	onDisk := d.deadOnDisk.Redelivery(t.useBlocks(partition, 0), partition, 0)
+	onDisk := d.deadOnDisk.Redelivery(p.useBlocks(0), p.index, 0)
 	onDisk.Attempt = first.Attempt // first is only a placeholder
 	return onDisk
 }
 
 // settleRedelivery removes the partition's first redelivery for good.
 func (t *topicState) settleRedelivery(g *group, partition int) {
-	offset, size := t.dropRedelivery(g.deliveries, partition)
-	t.countDeadLetters(-size)
+	offset, size := g.deliveries.dropRedelivery(&t.partitions[partition])
+	t.account.countDeadLetters(-size)
 	g.releaseID(partition, offset)
 }
 
 // dropRedelivery removes the partition's first redelivery, and returns its offset and the bytes that the budget counts
 // for it.
-func (t *topicState) dropRedelivery(d *deliveryState, partition int) (offset int64, size int) {
-	first := t.firstRedelivery(d, partition)
+func (d *deliveryState) dropRedelivery(from *partition) (offset int64, size int) {
+	partition := from.index
+	first := d.firstRedelivery(from)
 	size = base.BudgetSize(&first)
 	p := &d.progress[partition]
 	p.redeliveries[0] = base.ConsumerRecord{} // frees the payload, or is the placeholder of the next redelivery

@@ -111,7 +111,8 @@ func (t *topicState) trackSeek(g *group, partition int, to int64) {
 		}
 	}
 	skip(g.committed[partition], to)
-	for _, e := range g.window(partition).entries {
+	w := g.window(partition)
+	for _, e := range w.entries {
 		if !e.Letter {
 			skip(e.Offset, e.Offset+1)
 		}
@@ -126,7 +127,7 @@ func (t *topicState) trackSeek(g *group, partition int, to int64) {
 			skip(offset, offset+1)
 		}
 		for i := e.backlog.onDisk.Len(); i < e.backlog.len(); i++ {
-			offset := t.heldBackAt(e, i).Number
+			offset := w.heldBackAt(e, i).Number
 			skip(offset, offset+1)
 		}
 	}
@@ -142,7 +143,7 @@ func (t *topicState) trackDiscards(g *group, discarded []base.ConsumerRecord) {
 	offsets := make([]map[int64]bool, len(t.partitions))
 	for i := range discarded {
 		r := &discarded[i]
-		if r.ID() == "" || r.Offset >= g.committed[r.Partition] || t.isHeldBack(g.window(r.Partition), r) {
+		if r.ID() == "" || r.Offset >= g.committed[r.Partition] || g.window(r.Partition).isHeldBack(r) {
 			continue
 		}
 		if offsets[r.Partition] == nil {
@@ -165,12 +166,12 @@ func (t *topicState) trackDiscards(g *group, discarded []base.ConsumerRecord) {
 }
 
 // isHeldBack reports whether the window has a copy of the record in the backlog of its key.
-func (t *topicState) isHeldBack(w *window, r *base.ConsumerRecord) bool {
+func (w *window) isHeldBack(r *base.ConsumerRecord) bool {
 	if r.Offset < w.firstOffset() {
 		return false
 	}
 	head := w.heads[stored.RecordOf(r).KeyHash()]
-	return head != nil && head.lowest <= r.Offset && t.holdsBack(head, r.Offset)
+	return head != nil && head.lowest <= r.Offset && w.holdsBack(head, r.Offset)
 }
 
 // cloneDropped gives equal lists the same form, whether they were emptied or restored.

@@ -59,7 +59,7 @@ func (v View) IsRetained(at base.Position) bool {
 
 // Groups returns the views of all groups, sorted by name.
 func (v View) Groups() (groups []GroupView) {
-	for _, g := range v.topic.sortedGroups() {
+	for _, g := range v.topic.groupList.sorted() {
 		groups = append(groups, GroupView{v.topic, g})
 	}
 	return groups
@@ -102,7 +102,7 @@ func (v GroupView) IsUnsettled(record Found) bool {
 	if at.Offset >= v.group.committed[at.Partition] || v.isRedelivered(at) {
 		return true
 	}
-	return v.topic.hasRecord(v.group.window(at.Partition), at.Offset, record.key)
+	return v.group.window(at.Partition).hasRecord(at.Offset, record.key)
 }
 
 // DeadLettersWithID yields the dead letters that have this id, in no order.

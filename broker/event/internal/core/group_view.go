@@ -37,7 +37,7 @@ func (v GroupView) Records(partition int) int {
 
 // HasFullWindow reports whether records of the partition wait because the group's window has no room.
 func (v GroupView) HasFullWindow(partition int) bool {
-	return v.topic.hasFullWindow(v.group, partition)
+	return v.group.keys != nil && v.group.keys.hasFullWindow(partition)
 }
 
 // Replays reports whether the group's first record of the partition has come from the history. committed is the offset
@@ -66,9 +66,10 @@ func (v GroupView) DeadLettersAfter(delivery int64) (inMemory, onDisk iter.Seq[b
 // First returns the first record of the partition that the group has not settled, or an empty record. committed
 // is the offset that [View.Describe] has returned. First is faster than [GroupView.Unsettled] for a full window.
 func (v GroupView) First(partition int, committed int64) base.ConsumerRecord {
-	for _, e := range v.group.window(partition).entries {
+	w := v.group.window(partition)
+	for _, e := range w.entries {
 		if !e.Letter && e.Offset == committed {
-			return v.topic.consumerRecord(partition, committed, v.topic.entryRecord(e))
+			return w.source.consumerRecord(committed, w.entryRecord(e))
 		}
 	}
 	for record := range v.Unsettled(partition, committed) {
@@ -80,8 +81,8 @@ func (v GroupView) First(partition int, committed int64) base.ConsumerRecord {
 // Unsettled yields the partition's records from the offset on that the group has not settled, without redeliveries.
 func (v GroupView) Unsettled(partition int, from int64) iter.Seq[base.ConsumerRecord] {
 	return func(yield func(base.ConsumerRecord) bool) {
-		for r := range v.topic.windowRecords(v.group.window(partition), from) {
-			if !yield(v.topic.consumerRecord(partition, r.Number, r.Record)) {
+		for r := range v.group.window(partition).recordsFrom(from) {
+			if !yield(v.topic.partitions[partition].consumerRecord(r.Number, r.Record)) {
 				return
 			}
 		}
@@ -98,13 +99,13 @@ type keyCursor struct {
 
 func (c *keyCursor) Before(other *keyCursor) bool { return c.record.Number < other.record.Number }
 
-// windowRecords merges the records of all keys from the offset on, by their offsets.
-func (t *topicState) windowRecords(w *window, from int64) iter.Seq[stored.Numbered] {
+// recordsFrom merges the records of all keys from the offset on, by their offsets.
+func (w *window) recordsFrom(from int64) iter.Seq[stored.Numbered] {
 	return func(yield func(stored.Numbered) bool) {
 		var cursors pqueue.Queue[*keyCursor]
 		addHeldBack := func(e *entry, index int) {
 			if index < e.backlog.len() {
-				cursors.Add(&keyCursor{e, index, t.heldBackAt(e, index)})
+				cursors.Add(&keyCursor{e, index, w.heldBackAt(e, index)})
 			}
 		}
 		for _, e := range w.entries {
@@ -112,13 +113,13 @@ func (t *topicState) windowRecords(w *window, from int64) iter.Seq[stored.Number
 				cursors.Add(&keyCursor{e, -1, stored.Numbered{Number: e.Offset}})
 				continue
 			}
-			isWanted := func(i int) bool { return t.heldBackAt(e, i).Number >= from }
+			isWanted := func(i int) bool { return w.heldBackAt(e, i).Number >= from }
 			addHeldBack(e, sort.Search(e.backlog.len(), isWanted))
 		}
 		for len(cursors) > 0 {
 			c := cursors.RemoveFirst()
 			if c.index < 0 {
-				c.record.Record = t.entryRecord(c.entry)
+				c.record.Record = w.entryRecord(c.entry)
 			}
 			if !yield(c.record) {
 				return
@@ -226,7 +227,7 @@ func (v GroupView) pendingOf(partition int, isRedelivery bool) Pending {
 	p.Reason = progress.retries.Reason
 	if isRedelivery {
 		p.Reason = progress.redeliveryRetries.Reason
-		p.Offset = v.topic.firstRedelivery(d, partition).Offset
+		p.Offset = d.firstRedelivery(&v.topic.partitions[partition]).Offset
 	}
 	switch mask := base.Bit(partition); {
 	case g.inFlight&mask != 0 && isRedelivery == (d.redelivering&mask != 0):
@@ -244,10 +245,10 @@ func (v GroupView) pendingOf(partition int, isRedelivery bool) Pending {
 // Read returns a pending record with the attempt of its current or next delivery.
 func (v GroupView) Read(p *Pending) base.ConsumerRecord {
 	if p.entry != nil {
-		return v.topic.readEntry(p.entry)
+		return v.group.window(p.Partition).readEntry(p.entry)
 	}
 	var r base.ConsumerRecord
-	v.topic.readNext(&r, v.group, p.Partition, p.IsRedelivery)
+	v.topic.partitions[p.Partition].readNext(&r, v.group, p.IsRedelivery)
 	r.Delivery = p.Delivery
 	return r
 }

@@ -52,7 +52,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	t.history.firstEnd = 0
 	t.trimHistory(b.callTime())
 	t.closeHistoryIfUnused()
-	if t.isReplayed() {
+	if t.groupList.replayed() != 0 {
 		t.publishWaiting() // a larger history has more room for a replay
 	}
 	return true, nil
@@ -94,8 +94,8 @@ func (t *topicState) openHistory(saved stored.History) {
 	for i, unsettled := range saved.Open {
 		t.partitions[i].unsettled = unsettled
 	}
-	if t.budget != nil {
-		t.budget.histories[t] = true
+	if t.account.budget != nil {
+		t.account.budget.histories[t] = true
 	}
 	t.countHistory(saved.Size())
 }
@@ -106,15 +106,15 @@ func (t *topicState) closeHistoryIfUnused() {
 	}
 	t.history.stopTimer()
 	t.history = nil
-	if t.budget != nil {
-		delete(t.budget.histories, t)
+	if t.account.budget != nil {
+		delete(t.account.budget.histories, t)
 	}
 }
 
 func (t *topicState) countHistory(bytes int64) {
 	t.history.bytes += bytes
-	if t.budget != nil {
-		t.budget.historyBytes += bytes
+	if t.account.budget != nil {
+		t.account.budget.historyBytes += bytes
 	}
 }
 
@@ -140,7 +140,7 @@ func (t *topicState) enterHistory(p *partition, segment stored.Segment, now int6
 	}
 	h.Period.Bytes += segment.Bytes
 	t.countHistory(segment.Bytes)
-	t.count(-int(segment.Bytes))
+	t.account.count(-int(segment.Bytes))
 	p.retainedBytes -= segment.Bytes
 	if p.unsettled > 0 || t.replicated.hasLevel(replayLevel) {
 		p.unsettled += segment.End - p.earliest()

@@ -159,12 +159,12 @@ func (t *topicState) describeUnsettled(g *group) string {
 	}
 	for i, p := range t.describeGroup(g).Partitions {
 		onDisk := g.deliveries.deadOnDisk
-		if p.Lag == 0 || onDisk != nil && t.isFirstDamaged(onDisk.Offered[i]) {
+		if p.Lag == 0 || onDisk != nil && t.replicated.isFirstDamaged(onDisk.Offered[i]) {
 			continue
 		}
 		first := base.ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1}
 		if g.keys == nil && g.deliveries.toRedeliver&base.Bit(i) != 0 {
-			t.readNext(&first, g, i, true)
+			t.partitions[i].readNext(&first, g, true)
 		}
 		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d",
 			i, first.Offset, first.Attempt)

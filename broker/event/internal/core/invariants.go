@@ -129,7 +129,7 @@ func (t *topicState) verify() error {
 		return errors.New("a sender waits for room, but there is room")
 	}
 	for i := range t.partitions {
-		if err := t.verifyPartition(i); err != nil {
+		if err := t.partitions[i].verify(); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
@@ -180,7 +180,7 @@ func (p *partition) verifyCounts() error {
 	isNeeded := func(g *group) bool {
 		return p.topic.describeGroup(g).Partitions[p.index].Committed <= p.unsettledStart()
 	}
-	if p.unsettled > 0 && !slices.ContainsFunc(p.topic.sortedGroups(), isNeeded) {
+	if p.unsettled > 0 && !slices.ContainsFunc(p.topic.groupList.sorted(), isNeeded) {
 		return fmt.Errorf("offset %d counts as unsettled, but all groups have settled it", p.unsettledStart())
 	}
 	return nil
@@ -191,7 +191,7 @@ func (t *topicState) verifyGroup(g *group) error {
 		return errors.New("calls wait until it is idle, but it is")
 	}
 	if g.keys != nil {
-		return cmp.Or(t.verifyWindows(g), t.verifyDeliveries(g))
+		return cmp.Or(g.keys.verify(), t.verifyDeliveries(g))
 	}
 	for i := range t.partitions {
 		retained := t.partitions[i].log.Has(g.committed[i])
@@ -253,9 +253,8 @@ func (g *group) verifyWatched() error {
 	return nil
 }
 
-// verifyWindows checks that each head is in flight or in one queue, and counts the records anew.
-func (t *topicState) verifyWindows(g *group) error {
-	k := g.keys
+// verify checks that each head is in flight or in one queue, and counts the records anew.
+func (k *keyState) verify() error {
 	inFlight := 0
 	for i := range k.windows {
 		w := &k.windows[i]
@@ -273,7 +272,7 @@ func (t *topicState) verifyWindows(g *group) error {
 					places++
 				}
 			}
-			if e.holder != nil && e.holder.group == g && k.inFlight[e.Delivery] == e {
+			if e.holder != nil && e.holder.group == k.group && k.inFlight[e.Delivery] == e {
 				places++
 				inFlight++
 			}
@@ -289,10 +288,10 @@ func (t *topicState) verifyWindows(g *group) error {
 			}
 			for n := range e.backlog.len() {
 				records++
-				bytes += t.heldBackAt(e, n).Record.Size()
+				bytes += w.heldBackAt(e, n).Record.Size()
 			}
 		}
-		if records != w.records || bytes != w.bytes || records > t.capacity {
+		if records != w.records || bytes != w.bytes || records > k.limits.capacity {
 			return fmt.Errorf("partition %d: %d records of %d bytes, counted as %d of %d",
 				i, records, bytes, w.records, w.bytes)
 		}
@@ -347,16 +346,16 @@ func (g *group) verifyHandOvers() error {
 	return nil
 }
 
-// verifyPartition compares the counts of groups with the groups' committed offsets.
-func (t *topicState) verifyPartition(i int) error {
-	p := &t.partitions[i]
+// verify compares the counts of groups with the groups' committed offsets.
+func (p *partition) verify() error {
+	t := p.topic
 	if p.retained() > t.capacity && !t.wasReplayed {
 		return fmt.Errorf("%d records with a capacity of %d", p.retained(), t.capacity)
 	}
 	counts := map[int64]int32{} // offset => number of groups
 	atEnd := map[*group]bool{}
 	for _, g := range t.groups {
-		if offset := g.committed[i]; offset == p.log.Next() {
+		if offset := g.committed[p.index]; offset == p.log.Next() {
 			atEnd[g] = true
 		} else {
 			counts[offset]++
@@ -380,8 +379,8 @@ func (t *topicState) verifyPartition(i int) error {
 	if len(atEnd) > 0 {
 		return fmt.Errorf("%d groups at the end are not listed", len(atEnd))
 	}
-	if len(t.groups) > 0 && t.partitions[i].firstCommitted() > t.partitions[i].earliest() {
-		return fmt.Errorf("the record at %d is retained though every group acknowledged it", t.partitions[i].earliest())
+	if len(t.groups) > 0 && p.firstCommitted() > p.earliest() {
+		return fmt.Errorf("the record at %d is retained though every group acknowledged it", p.earliest())
 	}
 	return nil
 }

@@ -211,12 +211,12 @@ func (r *Replicated) waitsForRoom(session remote.Session, t *topicState, after i
 // otherwise wait for a service which its own isolation has stopped. The send never overtakes one of its connection. If
 // lendRoom returns true, the caller must call endLoan.
 func (r *Replicated) lendRoom(t *topicState) bool {
-	if !r.mayHaveSuspects() || !t.budget.isFull() || r.waitsForRoom(r.call.Session, t, 0) {
+	if !r.mayHaveSuspects() || !t.account.budget.isFull() || r.waitsForRoom(r.call.Session, t, 0) {
 		return false
 	}
 	for d := range r.runningSuspects {
 		if d.session == r.call.Session && d.suspicion == primeSuspect && d.deadline(trialHandOvers) > r.now {
-			t.budget.lent = t.budget.max / 2
+			t.account.budget.lent = t.account.budget.max / 2
 			return true
 		}
 	}
@@ -226,12 +226,16 @@ func (r *Replicated) lendRoom(t *topicState) bool {
 func (b *budget) endLoan() { b.lent = 0 }
 
 // book books a prime suspect that is due, but that the member cannot take yet. Call it before the member takes records.
-func (t *topicState) book(m *member, now int64) {
-	if at := t.takeTimes(m); at.booking <= now && now < at.prime {
+// It returns the member's times after that.
+func (t *topicState) book(m *member, now int64) takeTimes {
+	at := t.takeTimes(m)
+	if at.booking <= now && now < at.prime {
 		m.BookedUntil = at.prime + bookingMargin
 		t.replicated.bookers[m] = true
 		t.progressCount++
+		return t.takeTimes(m)
 	}
+	return at
 }
 
 // trackTaken ends the bookings for a prime suspect that the member has just taken. The next prime suspect needs a new

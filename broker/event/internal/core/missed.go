@@ -12,11 +12,11 @@ func (t *topicState) missedBy(partitions uint64, added ...*group) base.Missed {
 	if len(added) == 0 {
 		return base.Missed{}
 	}
-	other, records := t.groupWithMost(func(g *group, partition int) int {
+	other, records := t.groupList.withMost(func(g *group, partition int) int {
 		if g.keys == nil || partitions&base.Bit(partition) == 0 {
 			return 0
 		}
-		return t.countLastCopies(g, partition)
+		return g.window(partition).countLastCopies(g.committed[partition])
 	})
 	if records == 0 {
 		return base.Missed{}
@@ -30,10 +30,9 @@ func (t *topicState) missedBy(partitions uint64, added ...*group) base.Missed {
 
 // countLastCopies returns the number of the window's records that the partition no longer has. It reads no block,
 // because damage must not keep a group from being created. So in a file, the result may be too low.
-func (t *topicState) countLastCopies(g *group, partition int) (n int) {
-	w := g.window(partition)
-	oldest := t.partitions[partition].oldest()
-	inLog := int(g.committed[partition] - oldest) // the partition has at most this many of the window's records
+func (w *window) countLastCopies(committed int64) (n int) {
+	oldest := w.source.oldest()
+	inLog := int(committed - oldest) // the partition has at most this many of the window's records
 	if inLog == 0 {
 		return w.records
 	}
@@ -41,15 +40,15 @@ func (t *topicState) countLastCopies(g *group, partition int) (n int) {
 		if !e.Letter && e.Offset < oldest {
 			n++
 		}
-		n += t.countHeldBack(e, oldest)
+		n += w.countHeldBack(e, oldest)
 	}
 	return max(n, w.records-inLog)
 }
 
 // countHeldBack counts the records below the offset in the entry's backlog. It returns 0 if only a block could tell.
-func (t *topicState) countHeldBack(e *entry, below int64) int {
+func (w *window) countHeldBack(e *entry, below int64) int {
 	if b := e.backlog; b != nil {
-		isLater := func(i int) bool { return t.heldBackAt(e, b.onDisk.Len()+i).Number >= below }
+		isLater := func(i int) bool { return w.heldBackAt(e, b.onDisk.Len()+i).Number >= below }
 		if inMemory := sort.Search(b.log.Len(), isLater); inMemory > 0 {
 			return b.onDisk.Len() + inMemory
 		}
@@ -59,7 +58,7 @@ func (t *topicState) countHeldBack(e *entry, below int64) int {
 
 // asksForAll returns the set of partitions in which a start skips nothing on purpose. to is the result of findStart.
 func (t *topicState) asksForAll(start int64, to []base.Position) (partitions uint64) {
-	if start == base.End || t.isFuture(start) {
+	if start == base.End || t.broker.isFuture(start) {
 		return 0
 	}
 	for _, p := range to {

@@ -47,7 +47,7 @@ func (g *group) join(name string, rules *base.Rules) *member {
 func (g *group) leave(m *member) {
 	delete(g.byName, m.name)
 	if g.keys != nil {
-		g.leaveByKey(m)
+		g.keys.leave(m)
 	} else {
 		g.removeOwner(m)
 	}
@@ -61,11 +61,12 @@ func (t *topicState) take(dst []base.ConsumerRecord, m *member, want demand, now
 	if t.delays != nil {
 		t.publishDue(now)
 	}
+	var at *takeTimes
 	if t.replicated.mayHaveSuspects() {
-		t.book(m, now)
+		at = new(t.book(m, now))
 	}
 	if m.group.keys != nil {
-		return t.takeByKey(dst, m, want, now)
+		return m.group.keys.take(dst, m, want, at, now)
 	}
 	return t.takeByPartition(dst, m, want, now)
 }
@@ -97,7 +98,7 @@ func (t *topicState) settle(m *member, s *base.Settlement, why cause, now int64)
 func (t *topicState) move(g *group, p *partition, offset int64) {
 	d := g.ensureDeliveries()
 	if g.keys != nil {
-		t.seekByKey(g, p, offset)
+		g.keys.seek(p.index, offset)
 	} else {
 		d.seekByPartition(p.index)
 	}
@@ -111,7 +112,7 @@ func (t *topicState) move(g *group, p *partition, offset int64) {
 // endBackoffs ends the back-off of the record at this position, or for nil all back-offs. It returns their number.
 func (t *topicState) endBackoffs(g *group, only *base.Position) int {
 	if g.keys != nil {
-		return g.keys.endBackoffsByKey(only)
+		return g.keys.endBackoffs(only)
 	}
 	return t.endBackoffsByPartition(g, only)
 }
@@ -146,7 +147,7 @@ func (g *group) countSuspects() int {
 // removePending makes the group go on behind a pending record. It ends the record's delivery or its back-off.
 func (t *topicState) removePending(g *group, p *Pending) {
 	if g.keys != nil {
-		t.removePendingByKey(g, p.entry)
+		g.keys.removePending(p.entry)
 	} else {
 		t.removePendingByPartition(g, p)
 	}

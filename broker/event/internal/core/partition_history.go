@@ -18,12 +18,12 @@ func (p *partition) nextSegment(passed int64) stored.Segment {
 	if !p.log.Has(offset) {
 		q := p.onDisk
 		if q.Freed == 0 { // this reads only if the history was opened within a block, and without a budget
-			q.Freed = stored.BytesBefore(t.useBlocks(p.index, 0), q, t.name, p.index)
+			q.Freed = stored.BytesBefore(p.useBlocks(0), q, t.name, p.index)
 			p.retainedBytes -= int64(q.Freed)
 		}
 		span := q.SpanOf(offset)
 		isWorthSkipping := span.First == offset && span.Count > 1 && stored.MaxPeriodBytes(t.history.bytes) > 0
-		if span.End() <= passed && (isWorthSkipping || t.isAnyQuarantined(p.index)) {
+		if span.End() <= passed && (isWorthSkipping || t.groupList.isAnyQuarantined(p.index)) {
 			return stored.Segment{End: span.End(), Bytes: p.retainedBytesOf(span), Latest: base.Never}
 		}
 	}
@@ -48,13 +48,13 @@ func (p *partition) retainedBytesOf(span *block.Span) int64 {
 // which is too late only if the partition can be replayed before a record enters the history (EX-50).
 func (p *partition) resetFreed() {
 	t := p.topic
-	if p.onDisk == nil || t.budget != nil {
+	if p.onDisk == nil || t.account.budget != nil {
 		return
 	}
 	p.onDisk.Freed = 0
 	replayed, _ := t.replayed()
 	if (replayed&base.Bit(p.index) != 0 || p.retained() > t.capacity) && t.replicated.hasLevel(replayLevel) {
-		p.onDisk.Freed = stored.BytesBefore(t.useBlocks(p.index, 0), p.onDisk, t.name, p.index)
+		p.onDisk.Freed = stored.BytesBefore(p.useBlocks(0), p.onDisk, t.name, p.index)
 	}
 }
 

@@ -8,7 +8,7 @@ import "github.com/eventbroker/eventbroker/broker/internal/remote"
 //
 //   - suspects run beside other records, and prime suspects alone (isolation.go)
 //   - slow retries let other records go first (member.yieldAfter)
-//   - only heads that are ready or in flight crowd a window (topicState.isCrowded)
+//   - only heads that are ready or in flight crowd a window (keyState.isCrowded)
 //   - a redelivery displaces the head of its key (window.displace)
 //   - records in windows leave room in a full broker (topicState.isExempt)
 //

@@ -33,20 +33,21 @@ func (t *topicState) countQueued(partition int) int {
 	}
 	count := int(p.end() - unread)
 	if entries*len(t.partitions) <= maxComparedEntries {
-		count += t.countInWindows(partition, unread)
+		count += t.groupList.countInWindows(partition, unread)
 	}
 	return max(count, longest)
 }
 
 // countInWindows counts the different records in windows below an offset that all groups have reached. Groups settle a
 // key's records in order, so the group with the most records of a key also has those of the other groups.
-func (t *topicState) countInWindows(partition int, below int64) (count int) {
+func (l groupList) countInWindows(partition int, below int64) (count int) {
 	keyless := map[int64]bool{} // set of offsets
 	most := map[uint64]int{}    // hash of a key => records
-	for _, g := range t.groups {
+	for _, g := range l {
 		own := map[uint64]int{}
-		for _, e := range g.window(partition).entries {
-			heldBack := max(t.countHeldBack(e, below), e.backlog.len()-int(g.committed[partition]-below))
+		w := g.window(partition)
+		for _, e := range w.entries {
+			heldBack := max(w.countHeldBack(e, below), e.backlog.len()-int(g.committed[partition]-below))
 			own[e.Key] += heldBack
 			switch {
 			case e.Letter || e.Offset >= below:

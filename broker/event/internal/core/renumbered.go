@@ -14,7 +14,7 @@ func (g *group) mayBeRenumbered(at base.Position) bool {
 // FindRenumbered returns the position at which the group still has a record that a salvage has given a new offset.
 // It reads the window's records of the same key, so call it only if the record's state is otherwise unknown.
 func (v GroupView) FindRenumbered(id string, record Found) (Found, bool) {
-	t, g := v.topic, v.group
+	g := v.group
 	if g.deliveries == nil || !g.mayBeRenumbered(record.Position) {
 		return Found{}, false
 	}
@@ -24,16 +24,17 @@ func (v GroupView) FindRenumbered(id string, record Found) (Found, bool) {
 	if held := g.deliveries.redeliveredIDs.held[stored.HashID(id)]; len(held) > 0 {
 		return Found{Position: held[0], key: record.key}, true
 	}
-	for _, e := range g.window(record.Partition).entries {
+	w := g.window(record.Partition)
+	for _, e := range w.entries {
 		if !record.key.Fits(e.Key) || e.lowest >= record.Offset { // a salvage only raises offsets
 			continue
 		}
 		for i := e.backlog.len() - 1; i >= 0; i-- {
-			if held := t.heldBackAt(e, i); held.Record.Frame().ID() == id {
+			if held := w.heldBackAt(e, i); held.Record.Frame().ID() == id {
 				return at(held.Number), true
 			}
 		}
-		if t.entryRecord(e).Frame().ID() == id {
+		if w.entryRecord(e).Frame().ID() == id {
 			return at(e.Offset), true
 		}
 	}

@@ -70,7 +70,7 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 		if stays {
 			continue
 		}
-		step := t.countStep(g, i, positions[i].Committed, to)
+		step := g.countStep(i, positions[i].Committed, to)
 		if movesGroup(step) || s.To == remote.ToOffset && g.isFailing(positions[i]) {
 			steps = append(steps, step)
 		}
@@ -95,7 +95,7 @@ func (t *topicState) repairTarget(g *group, p *partition, committed int64, s *re
 		return p.end(), false, nil
 	case remote.ToOffset:
 	}
-	if fault := t.offsetFault(p.index, s.Offset); fault != "" {
+	if fault := p.offsetFault(s.Offset); fault != "" {
 		return 0, false, base.Invalid("offset", "%s", fault)
 	}
 	return s.Offset, false, nil
@@ -109,7 +109,7 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 		if t.history != nil && s.To != remote.ToOffset { // it may drop records while the operator reads the plan
 			plan.To = max(plan.To, t.partitions[i].oldest())
 		}
-		step := t.countStep(g, i, positions[i].Committed, plan.To)
+		step := g.countStep(i, positions[i].Committed, plan.To)
 		hasPassed := plan.Repeated == 0 && step.Repeated > 0
 		isNeeded := movesGroup(step) || !movesGroup(plan) && g.isFailing(positions[i])
 		switch {
@@ -120,7 +120,7 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 		case hasPassed: // only a group ordered by key can both skip and repeat
 			refusal = fmt.Sprintf("the workers have settled later records of partition %d, which would come again", i)
 		}
-		if refusal = cmp.Or(refusal, t.offsetFault(i, plan.To)); refusal != "" {
+		if refusal = cmp.Or(refusal, t.partitions[i].offsetFault(plan.To)); refusal != "" {
 			return nil, refusal
 		}
 		steps = append(steps, step)
@@ -136,19 +136,19 @@ func (g *group) isFailing(p base.GroupPartition) bool {
 }
 
 // offsetFault says why a group cannot continue at the offset (EX-09), or returns "" if it can.
-func (t *topicState) offsetFault(partition int, offset int64) string {
-	earliest := t.partitions[partition].oldest()
-	end := t.partitions[partition].end()
+func (p *partition) offsetFault(offset int64) string {
+	earliest := p.oldest()
+	end := p.end()
 	if earliest <= offset && offset <= end {
 		return ""
 	}
 	return fmt.Sprintf("partition %d allows %d (earliest) through %d (end), but not %d",
-		partition, earliest, end, offset)
+		p.index, earliest, end, offset)
 }
 
 // countStep counts the records that a seek to this offset would skip and repeat. It reads blocks of a file only if
 // the offset is in a window, so damaged records can be skipped.
-func (t *topicState) countStep(g *group, partition int, from, to int64) remote.SeekStep {
+func (g *group) countStep(partition int, from, to int64) remote.SeekStep {
 	read := g.committed[partition]
 	step := remote.SeekStep{
 		Partition: partition, From: from, To: to, Skipped: max(to-read, 0), Repeated: max(read-to, 0),
@@ -156,7 +156,7 @@ func (t *topicState) countStep(g *group, partition int, from, to int64) remote.S
 	w := g.window(partition)
 	before := w.records
 	if to < read {
-		before = t.countBefore(w, to)
+		before = w.countBefore(to)
 	}
 	step.Skipped += int64(before)
 	step.Repeated -= int64(w.records - before)
@@ -164,7 +164,7 @@ func (t *topicState) countStep(g *group, partition int, from, to int64) remote.S
 }
 
 // countBefore returns the number of the window's records before the offset, without redeliveries.
-func (t *topicState) countBefore(w *window, offset int64) (n int) {
+func (w *window) countBefore(offset int64) (n int) {
 	for _, e := range w.entries {
 		if !e.Letter {
 			if e.Offset >= offset {
@@ -172,7 +172,7 @@ func (t *topicState) countBefore(w *window, offset int64) (n int) {
 			}
 			n++
 		}
-		n += sort.Search(e.backlog.len(), func(i int) bool { return t.heldBackAt(e, i).Number >= offset })
+		n += sort.Search(e.backlog.len(), func(i int) bool { return w.heldBackAt(e, i).Number >= offset })
 	}
 	return n
 }

@@ -2,7 +2,6 @@ package core
 
 import (
 	"math/bits"
-	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
@@ -29,8 +28,8 @@ func (t *topicState) finishAdding(g *group) {
 }
 
 // isAtCapacity reports whether the partition has as many records as its capacity allows.
-func (t *topicState) isAtCapacity(partition int) bool {
-	p := &t.partitions[partition]
+func (p *partition) isAtCapacity() bool {
+	t := p.topic
 	return p.retained() >= t.capacity && p.used(t.relieved()) >= t.capacity // the first test only saves time
 }
 
@@ -82,10 +81,6 @@ func (t *topicState) replayed() (partitions uint64, bytes int64) {
 		bytes += t.partitions[bits.TrailingZeros64(set)].retainedBytes
 	}
 	return partitions, bytes
-}
-
-func (t *topicState) isReplayed() bool {
-	return slices.ContainsFunc(t.groupList, func(g *group) bool { return g.replaying != 0 })
 }
 
 // nextDuringReplay is nextSender without batches. It finds the room only once, because that reads all partitions.

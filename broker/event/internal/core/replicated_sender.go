@@ -27,7 +27,7 @@ func (r *Replicated) Send(topic, payload string, o base.SendOptions, mayWait boo
 		return base.Sent{}, err
 	}
 	if r.lendRoom(t.state) {
-		defer t.state.budget.endLoan()
+		defer t.state.account.budget.endLoan()
 	}
 	o.Time = r.orCallTime(o.Time)
 	receipt, s, err := t.StartSend(payload, &o)
@@ -48,7 +48,7 @@ func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWa
 		return base.Sent{}, err
 	}
 	if r.lendRoom(t.state) {
-		defer t.state.budget.endLoan()
+		defer t.state.account.budget.endLoan()
 	}
 	var timeout time.Duration
 	if mayWait {
@@ -74,7 +74,7 @@ func (r *Replicated) claimSender(s *Sender) base.Sent {
 	}
 	t := s.state
 	isBehindBatch := t.hasBatches && t.senders[manyPartitions].Front() != s.element
-	return base.Sent{Waiting: r.number, NeedsExpiry: isBehindBatch || t.budget != nil} // ids may come later
+	return base.Sent{Waiting: r.number, NeedsExpiry: isBehindBatch || t.account.budget != nil} // ids may come later
 }
 
 // StopSend is [Sender.Stop] for the session's sender of the call with this number. It also reports whether the

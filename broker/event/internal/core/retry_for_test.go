@@ -102,7 +102,7 @@ func TestWindow_CountsBackoffsOnlyUntilAMemberOfTheirLevelJoins(t *testing.T) {
 		})
 		return count
 	}
-	isFull := func() bool { return r.topic.hasFullWindow(r.topic.groups["g"], 0) }
+	isFull := func() bool { return r.topic.groups["g"].keys.hasFullWindow(0) }
 	r.call(1, func() {
 		for range 3 * base.MaxEntries {
 			block.Must(r.Send("t", "", base.SendOptions{}, false))

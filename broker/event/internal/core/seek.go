@@ -80,7 +80,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 		}
 	}
 	for _, i := range staying { // only now, because another partition may refuse the seek
-		g.restartWindow(i)
+		g.keys.restartWindow(i)
 	}
 	t.seek(g, to...)
 	lag = int64(t.lag(g) - t.delays.len())

@@ -85,7 +85,7 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 // room would then have to search for the id, which may be on a disk.
 func (t *topicState) sendLatest(s *Sender, old *replacement) (base.Receipt, error) {
 	var r room
-	err := t.asIfCancelled(t.freedForLatest(old), func() error {
+	err := t.account.asIfCancelled(t.freedForLatest(old), func() error {
 		r = t.roomFor(nil)
 		if r.fits(s) {
 			return nil
@@ -165,7 +165,7 @@ func (t *topicState) send(s *Sender) bool {
 
 // publishAt publishes a sender's record in a partition that has room. The id may be zero.
 func (t *topicState) publishAt(partition int, record stored.Record, id stored.IDHash) base.Receipt {
-	t.budget.giveWay()
+	t.account.budget.giveWay()
 	receipt := base.Receipt{Partition: partition, Offset: t.partitions[partition].append(record)}
 	if !id.IsZero() {
 		t.ensureIDs()

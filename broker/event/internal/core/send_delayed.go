@@ -57,7 +57,7 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 // sendDelayed delays the sender's record (EX-27), in place of the old one.
 func (t *topicState) sendDelayed(s *Sender, when timing, old *replacement) (base.Receipt, error) {
 	var r room
-	err := t.asIfCancelled(old.delayed, func() error {
+	err := t.account.asIfCancelled(old.delayed, func() error {
 		r = t.delayRoom(old.delayed)
 		if r.fitsOne(s.partition) {
 			return nil
@@ -81,7 +81,7 @@ func (t *topicState) sendTimed(s *Sender, old *replacement) error {
 		freed, cause = t.freedForLatest(old), "latest"
 	}
 	var inLog, inDelays room
-	err := t.asIfCancelled(freed, func() error {
+	err := t.account.asIfCancelled(freed, func() error {
 		inLog = t.roomFor(nil)
 		inDelays = t.delayRoom(old.delayed)
 		switch {
@@ -100,20 +100,9 @@ func (t *topicState) sendTimed(s *Sender, old *replacement) error {
 	return err
 }
 
-// asIfCancelled calls check while the budget does not count the records.
-func (t *topicState) asIfCancelled(records []*delayedRecord, check func() error) error {
-	size := 0
-	for _, d := range records {
-		size += d.Record.Size()
-	}
-	t.count(-size)
-	defer t.count(size)
-	return check()
-}
-
 // delayRoom returns the room for delayed records, including the room of the replaced ones.
 func (t *topicState) delayRoom(replaced []*delayedRecord) (r room) {
-	if t.budget.isFull() {
+	if t.account.budget.isFull() {
 		return r
 	}
 	for _, d := range replaced {
@@ -131,7 +120,7 @@ func (t *topicState) delayRoom(replaced []*delayedRecord) (r room) {
 }
 
 func (t *topicState) delaysFullError(partition int) error {
-	if t.budget.isFull() {
+	if t.account.budget.isFull() {
 		return t.budgetError()
 	}
 	return fmt.Errorf("%w: %s of topic %q has %d delayed records, as many as capacity_per_partition allows; %s",
@@ -143,7 +132,7 @@ func (t *topicState) adviseOnDelays() string {
 }
 
 func (t *topicState) delayedBatchError(r *room, d *need) error {
-	if t.budget.isFull() {
+	if t.account.budget.isFull() {
 		return t.budgetError()
 	}
 	free, wanted, where := r.all, d.records, "the partitions"

@@ -30,7 +30,7 @@ func (p *partition) offsetAt(at, from int64) int64 {
 	}
 	start := stored.Start{Time: at, From: from, UntimedFrom: p.untimedFrom(at)}
 	if p.onDisk != nil {
-		if offset, found := start.Find(p.topic.useBlocks(p.index, 0), p.onDisk, p.topic.name, p.index); found {
+		if offset, found := start.Find(p.useBlocks(0), p.onDisk, p.topic.name, p.index); found {
 			return offset
 		}
 	}
@@ -56,7 +56,7 @@ func (p *partition) offsetAt(at, from int64) int64 {
 // Publish stores no time, because reading the clock would cost as much as the rest of the call. But a record that was
 // settled before the time was also published before it.
 func (p *partition) untimedFrom(at int64) int64 {
-	if !p.topic.selectsUntimed(at) {
+	if !p.topic.broker.selectsUntimed(at) {
 		return p.end()
 	}
 	at = p.topic.broker.onOwnClock(at)
@@ -68,22 +68,22 @@ func (p *partition) untimedFrom(at int64) int64 {
 }
 
 // selectsUntimed reports whether the start selects a record that has no time, and that is not settled.
-func (t *topicState) selectsUntimed(at int64) bool {
-	return t.replicated.hasLevel(replayLevel) && !t.isFuture(at)
+func (b *Broker) selectsUntimed(at int64) bool {
+	return b.replicated.hasLevel(replayLevel) && !b.isFuture(at)
 }
 
 // isFuture reports whether the start is after the current time. Calls below replayLevel know no future.
-func (t *topicState) isFuture(at int64) bool {
-	return t.replicated.hasLevel(replayLevel) && t.broker.onOwnClock(at) > t.broker.callTime()
+func (b *Broker) isFuture(at int64) bool {
+	return b.replicated.hasLevel(replayLevel) && b.onOwnClock(at) > b.callTime()
 }
 
-// findInWindow returns the offset of the window's first record that the start selects, or limit if that is lower.
-func (t *topicState) findInWindow(w *window, at, limit int64) int64 {
+// findStart returns the offset of the window's first record that the start selects, or limit if that is lower.
+func (w *window) findStart(b *Broker, at, limit int64) int64 {
 	start := stored.Start{Time: at, UntimedFrom: base.Never}
-	if t.selectsUntimed(at) {
+	if b.selectsUntimed(at) {
 		start.UntimedFrom = 0
 	}
-	for r := range t.windowRecords(w, 0) {
+	for r := range w.recordsFrom(0) {
 		if r.Number >= limit {
 			break
 		}
@@ -107,12 +107,12 @@ func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) 
 	}
 	selected := oldest
 	if start != 0 && t.replicated.hasLevel(replayLevel) {
-		selected = t.findInWindow(g.window(p.index), start, oldest)
+		selected = g.window(p.index).findStart(t.broker, start, oldest)
 	}
 	switch {
 	case selected == committed && g.committed[p.index] == oldest:
 		return committed, true, nil
-	case selected == oldest && (offset > oldest || t.isFuture(start)): // the start is clearly meant to skip
+	case selected == oldest && (offset > oldest || t.broker.isFuture(start)): // the start is clearly meant to skip
 		return offset, false, nil
 	}
 	const format = "would lose offset %d of partition %d, which group %q has not settled, and the topic no longer " +

@@ -13,7 +13,7 @@ func (r *Replicated) Suspects() (found []remote.Suspects) {
 		return nil
 	}
 	for _, t := range r.Broker.topics.sorted() {
-		for _, g := range t.sortedGroups() {
+		for _, g := range t.groupList.sorted() {
 			s := remote.Suspects{Topic: t.name, Group: g.name, Records: g.countSuspects()}
 			for _, name := range slices.Sorted(maps.Keys(g.byName)) {
 				if at := t.takeTimes(g.byName[name]); at.others > r.Broker.callTime() {

@@ -46,7 +46,7 @@ func (v View) Capacity() int { return v.topic.capacity }
 // Full counts the partitions that have reached their capacity.
 func (v View) Full() (n int) {
 	for i := range v.topic.partitions {
-		if v.topic.isAtCapacity(i) {
+		if v.topic.partitions[i].isAtCapacity() {
 			n++
 		}
 	}
@@ -60,7 +60,7 @@ func (v View) Blocked() (b base.Blocked) {
 	unreserved := t.roomFor(nil)
 	for i := range t.partitions {
 		switch {
-		case t.isAtCapacity(i):
+		case t.partitions[i].isAtCapacity():
 		case !free.fitsOne(i):
 			b.ByBytes++
 		case !unreserved.fitsOne(i):
@@ -89,7 +89,7 @@ func (v View) Records(partition int, from int64) iter.Seq[base.ConsumerRecord] {
 	p := &v.topic.partitions[partition]
 	return func(yield func(base.ConsumerRecord) bool) {
 		for offset := max(from, p.startOf(v.firstShown(p))); offset < p.end(); offset++ {
-			if !yield(v.topic.consumerRecord(partition, offset, p.record(offset))) {
+			if !yield(p.consumerRecord(offset, p.record(offset))) {
 				return
 			}
 		}
@@ -97,9 +97,9 @@ func (v View) Records(partition int, from int64) iter.Seq[base.ConsumerRecord] {
 }
 
 // consumerRecord returns a record without an attempt and a delivery.
-func (t *topicState) consumerRecord(partition int, offset int64, r stored.Record) base.ConsumerRecord {
+func (p *partition) consumerRecord(offset int64, r stored.Record) base.ConsumerRecord {
 	return base.ConsumerRecord{
-		Topic: t.name, Partition: partition, Offset: offset, Payload: r.Payload(), Attributes: r.Frame(),
+		Topic: p.topic.name, Partition: p.index, Offset: offset, Payload: r.Payload(), Attributes: r.Frame(),
 	}
 }
 
@@ -112,7 +112,7 @@ func (v View) Describe() base.TopicDescription {
 			Earliest: t.partitions[i].earliest(), Next: t.partitions[i].end(), Retained: t.partitions[i].retained(),
 		}
 	}
-	for _, g := range t.sortedGroups() {
+	for _, g := range t.groupList.sorted() {
 		d.Groups = append(d.Groups, t.describeGroup(g))
 	}
 	return d
@@ -132,7 +132,7 @@ func (t *topicState) describeGroup(g *group) base.GroupDescription {
 		if g.deliveries != nil {
 			g.deliveries.describe(p, i)
 		}
-		t.describeWindow(p, g.window(i))
+		g.window(i).describe(p)
 	}
 	return base.GroupDescription{Name: g.name, Members: members, Partitions: partitions}
 }
@@ -152,8 +152,8 @@ func (d *deliveryState) describe(p *base.GroupPartition, partition int) {
 	}
 }
 
-// describeWindow corrects the description of a partition for a group ordered by key (EX-25).
-func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
+// describe corrects the description of a partition for a group ordered by key (EX-25).
+func (w *window) describe(p *base.GroupPartition) {
 	p.Lag += w.records + w.redeliveries
 	p.DeadLetters -= w.redeliveries
 	since := int64(base.Never)
@@ -166,8 +166,8 @@ func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
 		case !e.Letter && e.Offset < p.Committed:
 			p.Committed = e.Offset
 			p.Attempts = e.Failures
-		case e.Letter && e.backlog.len() > 0 && !t.isFirstDamaged(&e.backlog.onDisk):
-			if offset := t.heldBackAt(e, 0).Number; offset < p.Committed {
+		case e.Letter && e.backlog.len() > 0 && !w.replicated.isFirstDamaged(&e.backlog.onDisk):
+			if offset := w.heldBackAt(e, 0).Number; offset < p.Committed {
 				p.Committed = offset
 				p.Attempts = 0
 			}
@@ -182,7 +182,7 @@ func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
 func (v View) Details() base.TopicDetails {
 	t := v.topic
 	d := base.TopicDetails{Delayed: t.delays.len(), NextDue: t.delays.firstDue()}
-	for _, g := range t.sortedGroups() {
+	for _, g := range t.groupList.sorted() {
 		d.Groups = append(d.Groups, g.details())
 	}
 	return d
@@ -233,7 +233,7 @@ func (b *Broker) Progress(topic, group string) (base.Progress, error) {
 		p.InFlight[i] = 1
 	}
 	for i, w := range g.keys.allWindows() {
-		refused := t.opensAt(g, i) == base.Never
+		refused := g.keys.opensAt(i) == base.Never
 		for _, e := range w.entries {
 			if e.holder != nil {
 				p.InFlight[i]++
@@ -256,7 +256,7 @@ func (v View) FindStart(group string, partition int, start int64) int64 {
 		return p.offsetAt(start, 0)
 	}
 	read := g.committed[partition]
-	if offset := v.topic.findInWindow(g.window(partition), start, read); offset < read {
+	if offset := g.window(partition).findStart(v.topic.broker, start, read); offset < read {
 		return offset
 	}
 	return p.offsetAt(start, read)

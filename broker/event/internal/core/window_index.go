@@ -159,7 +159,7 @@ func (w *window) hasEntry(offset int64) bool {
 }
 
 // hasRecord is hasEntry, but also searches the backlogs.
-func (t *topicState) hasRecord(w *window, offset int64, key stored.KeyHint) bool {
+func (w *window) hasRecord(offset int64, key stored.KeyHint) bool {
 	if offset < w.firstOffset() {
 		return false
 	}
@@ -173,7 +173,7 @@ func (t *topicState) hasRecord(w *window, offset int64, key stored.KeyHint) bool
 	}
 	heads = filter(heads, func(e *entry) bool { return e.backlog.len() > 0 && (e.Letter || e.Offset < offset) })
 	slices.SortFunc(heads, func(a, b *entry) int { return cmp.Compare(a.index, b.index) })
-	return slices.ContainsFunc(heads, func(e *entry) bool { return t.holdsBack(e, offset) })
+	return slices.ContainsFunc(heads, func(e *entry) bool { return w.holdsBack(e, offset) })
 }
 
 func filter(entries []*entry, chosen func(*entry) bool) (result []*entry) {

@@ -52,7 +52,7 @@ func TestWindowIndex_FindsWhatASearchFinds(t *testing.T) {
 			plain.index = nil
 			require.ElementsMatch(t, plain.entriesAt(offset), w.entriesAt(offset))
 			require.ElementsMatch(t, plain.entriesWithID(idOf(offset)), w.entriesWithID(idOf(offset)))
-			require.Equal(t, topic.hasRecord(&plain, offset, 0), topic.hasRecord(w, offset, hints[offset]))
+			require.Equal(t, plain.hasRecord(offset, 0), w.hasRecord(offset, hints[offset]))
 		}
 	}
 	r.restart()

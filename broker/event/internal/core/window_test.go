@@ -118,5 +118,5 @@ func TestWindow_IsNotFullBecauseOfOneBackoff(t *testing.T) {
 	r.send(0, "a")
 	r.settle(m, r.take(m, 1)[0], base.Fail)
 	r.send(0, "b")
-	assert.False(t, r.topic.hasFullWindow(r.topic.groups["g"], 0))
+	assert.False(t, r.topic.groups["g"].keys.hasFullWindow(0))
 }
