@@ -89,7 +89,7 @@ broker/event/internal/core:
     topicState.leaveBudget: {survivors: 4, why: "only frees memory; gap: a call that races with the deletion of its topic"}
     group.budgetSize: {survivors: 2, why: "gap: the exact bytes after the deletion of a group that only polls"}
     Replicated.MoveWaits: {survivors: 5, why: "any time in the past will do; gap: the broker's time until the next call"}
-    topicState.moveHistory: {survivors: 1, why: any time in the past will do}
+    history.moveWaits: {survivors: 1, why: any time in the past will do}
     Consumer.MaxRecord: {survivors: 1, why: "gap: the zero Consumer"}
     Consumer.hadRules: {survivors: 1, why: "gap: the text of the error for a member that is gone"}
     collectDeadLetters: {survivors: 1, why: only capacity}
@@ -227,15 +227,15 @@ broker/event/internal/core:
     topicState.closeHistoryIfUnused: {survivors: 2, why: no segment has 1 byte; a late timer finds no history}
     partition.nextSegment: {survivors: 7, why: "gap: exactly which blocks a seek passes without reading them, and which delivery a damaged block ends"}
     partition.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
-    topicState.enterHistory: {survivors: 2, why: any higher number and any early time will do}
-    topicState.dropOldSegments: {survivors: 1, why: only saves time}
-    topicState.nextToDrop: {survivors: 1, why: either of two segments of one period will do}
+    history.enter: {survivors: 2, why: any higher number and any early time will do}
+    history.dropOldSegments: {survivors: 1, why: only saves time}
+    history.nextToDrop: {survivors: 1, why: either of two segments of one period will do}
     partition.dropSegment: {survivors: 1, why: only frees memory}
-    topicState.scheduleHistoryEnd: {survivors: 3, why: one more timer finds nothing to drop}
+    history.scheduleEnd: {survivors: 3, why: one more timer finds nothing to drop}
     history.stopTimer: {survivors: 1, why: one more timer finds nothing to drop}
     Replicated.expireHistories: {survivors: 1, why: only saves time}
     budget.giveWay: {survivors: 2, why: only saves time; no segment has 1 byte}
-    topicState.hasLargerHistory: {survivors: 1, why: no two topics have the same name}
+    history.isLargerThan: {survivors: 1, why: no two topics have the same name}
     Replicated.ShedHistory: {survivors: 1, why: no segment has 1 byte}
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
     Broker.RetryNow: {survivors: 2, why: only needless wake-ups}
@@ -263,10 +263,10 @@ broker/event/internal/core:
     GroupView.DeadLettersWithID: {survivors: 1, why: no caller stops early}
     topicState.forgetID: {survivors: 2, why: "gap: an id that only a redelivery holds, while a file still has its place as a delayed record"}
     Pending.ComparePosition: {survivors: 2, why: only the sign of the result counts}
-    topicState.isHistoryTooLarge: {survivors: 1, why: the first test only saves time}
+    history.isTooLarge: {survivors: 1, why: the first test only saves time}
     dropFromLargest: {survivors: 1, why: any time above 0 will do}
     partition.closeSettled: {survivors: 5, why: "only saves time; no segment begins after the last; gap: the stored time of a segment that is still unsettled"}
-    topicState.closeAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
+    history.closeAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
     topicState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
     topicState.findInDelayRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}
     topicState.removePending: {survivors: 1, why: only a needless wake-up}
@@ -277,7 +277,7 @@ broker/event/internal/core:
     topicState.holdID: {survivors: 2, why: "the hint only saves reading blocks; gap: a state whose dead letter has an id, but without other data of ids"}
     Broker.RejectID: {survivors: 2, why: "no pending record has the id, so any position will do"}
     topicState.findHeldID: {survivors: 2, why: "equal positions are the same record"}
-    topicState.giveWayToReplay: {survivors: 1, why: "only a replayed partition gets a record beyond its capacity"}
+    history.giveWayToReplay: {survivors: 1, why: "only a replayed partition gets a record beyond its capacity"}
     Replicated.setCall: {survivors: 1, why: "only frees memory"}
     topicState.nextSender: {survivors: 7, why: "both ways find the same sender, so the choice only saves time"}
     topicState.whyBehind: {survivors: 2, why: "gap: the text for a full window, and for a replay without max_bytes"}

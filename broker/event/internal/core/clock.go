@@ -1,123 +1,46 @@
 package core
 
-import (
-	"container/heap"
-	"time"
-)
+import "time"
 
-// MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs, senders, ids, histories and the
-// option Delay keep the time that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
-func (r *Replicated) MoveWaits(by time.Duration) {
-	step := by.Milliseconds()
-	r.call.Time = r.call.Time.Add(by)
-	r.now = max(r.call.Time.UnixMilli(), 0)
-	for _, s := range r.senders {
-		moveTime(&s.deadline, step)
-	}
-	r.firstDeadline = 0 // the next call finds all three
-	r.firstPeriodEnd = 0
-	r.firstHistoryEnd = 0
-	for _, t := range r.Broker.topics.all() {
-		moveTime(&t.diskFullUntil, step)
-		t.delays.moveWaits(step)
-		t.ids.moveWaits(step)
-		t.moveHistory(step)
-		for _, list := range t.arrivals {
-			for i := range list {
-				moveTime(&list[i].Due, step)
-			}
-		}
-		for _, g := range t.groups {
-			moveTime(&g.pausedSince, step)
-			for i := range g.deliveries.progress {
-				p := &g.deliveries.progress[i]
-				moveTime(&p.since, step)
-				moveTime(&p.backoffEnd, step)
-			}
-			for _, m := range g.byName {
-				moveTime(&m.YieldsUntil, step)
-				moveTime(&m.BookedUntil, step)
-			}
-			g.keys.moveWaits(step)
-		}
-	}
+// A clock tells the time of a broker. Its fields never change.
+type clock struct {
+	created   time.Time   // with a monotonic reading, from which the clock counts
+	createdAt int64       // the same time in milliseconds since 1970
+	calls     *Replicated // whose calls bring their own time; nil in memory
 }
 
-// moveTime leaves 0 as it is, and makes no other time 0, because that means none.
-func moveTime(at *int64, step int64) {
-	if *at != 0 {
-		*at = max(*at+step, 1)
+// now returns the current time. If the system's clock is set while the broker exists, that does not affect it.
+func (c *clock) now() int64 { return c.timeAt(time.Since(c.created)) }
+
+// timeAt returns what now returns when the broker has this age.
+func (c *clock) timeAt(age time.Duration) int64 { return c.createdAt + age.Milliseconds() }
+
+// callTime returns the current time, or for a replicated broker the time of its current call.
+func (c *clock) callTime() int64 {
+	if c.calls != nil {
+		return c.calls.time()
 	}
+	return c.now()
 }
 
-// moveWaits moves the back-offs and the beginnings of the deliveries. k may be nil.
-func (k *keyState) moveWaits(step int64) {
-	if k == nil {
-		return
+// onOwnClock converts a time of the system to one of callTime. The result is never too late, although both clocks
+// round down.
+func (c *clock) onOwnClock(at int64) int64 {
+	if c.calls == nil {
+		at += c.now() - time.Now().UnixMilli()
 	}
-	for i := range k.windows {
-		w := &k.windows[i]
-		for _, e := range w.entries {
-			moveTime(&e.Since, step)
-			moveTime(&e.Rests, step)
-		}
-		heap.Init(&w.backingOff)
-	}
-	heap.Init(&k.suspects)
-	heap.Init(&k.primes)
-	moveTime(&k.turns.since, step)
+	return at - 1
 }
 
-// moveWaits moves the relative records. d may be nil.
-func (d *delays) moveWaits(step int64) {
-	if d == nil {
-		return
+// onSystemClock converts a time of callTime to one of the system. They differ only in memory, after the system's clock
+// was set or the machine has slept.
+func (c *clock) onSystemClock(at int64) int64 {
+	if c.calls != nil {
+		return at
 	}
-	for i := range d.partitions {
-		q := &d.partitions[i]
-		for _, delayed := range q.inMemory {
-			if delayed.Relative {
-				moveTime(&delayed.Time.Due, step)
-			}
-		}
-		for _, run := range q.runs {
-			if run.Relative {
-				moveTime(&run.Next.Due, step)
-				run.Moved += step
-			}
-		}
-		heap.Init(&q.inMemory)
-		q.runs.Reorder()
+	now := time.Now()
+	if step := now.UnixMilli() - c.timeAt(now.Sub(c.created)); step < -1 || step > 1 { // rounding gives a millisecond
+		return at + step
 	}
-	d.blocked = 0 // a first record may not be due any more
-	d.ending = nil
-	d.findFirst()
-}
-
-// moveWaits moves the periods, and follows the relative delayed records. ids may be nil.
-func (ids *idState) moveWaits(step int64) {
-	if ids == nil {
-		return
-	}
-	ids.Moved += step
-	for i := range ids.Periods {
-		moveTime(&ids.Periods[i].First, step)
-		moveTime(&ids.Periods[i].Last, step)
-	}
-}
-
-// moveHistory moves the times at which records have entered the history, if there is one.
-func (t *topicState) moveHistory(step int64) {
-	h := t.history
-	if h == nil {
-		return
-	}
-	h.firstEnd = 0
-	moveTime(&h.Period.Began, step)
-	moveTime(&h.CutAt, step)
-	for _, p := range t.partitions {
-		for i := range p.segments {
-			moveTime(&p.segments[i].Entered, step)
-		}
-	}
+	return at
 }

@@ -19,6 +19,16 @@ type history struct {
 	firstEnd int64       // the time of no segment is over earlier; it may differ between copies
 	timer    *time.Timer // in memory: drops the segments whose time is over; may be nil
 	timerAt  int64       // when the timer fires, or base.Never
+
+	// What it needs of its topic and its broker. These fields never change.
+	topicName  string
+	partitions []partition
+	groups     *groupList
+	limits     *topicLimits
+	account    *account
+	clock      *clock
+	replicated *Replicated                // nil in memory
+	startTimer func(at int64) *time.Timer // in memory: calls dropOldSegments at this time, under the topic's lock
 }
 
 // Retain sets the limits of the topic's history, and reports whether they have changed (EX-44).
@@ -36,7 +46,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	if r == t.history.retention() {
 		return false, nil
 	}
-	t.dropExpired() // a longer time brings back no record
+	t.history.dropExpired() // a longer time brings back no record
 	if t.history == nil {
 		for i := range t.partitions { // first, because it may find a damaged block
 			t.partitions[i].resetFreed()
@@ -50,7 +60,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	t.history.Duration = r.Duration.Milliseconds()
 	t.history.MaxBytes = r.MaxBytes
 	t.history.firstEnd = 0
-	t.trimHistory(b.callTime())
+	t.history.trim(b.callTime())
 	t.closeHistoryIfUnused()
 	if t.groupList.replayed() != 0 {
 		t.publishWaiting() // a larger history has more room for a replay
@@ -85,7 +95,24 @@ func (h *history) retention() base.Retention {
 }
 
 func (t *topicState) openHistory(saved stored.History) {
-	t.history = &history{History: saved, timerAt: base.Never}
+	onTimer := func(t *topicState) {
+		if h := t.history; h != nil {
+			h.timerAt = base.Never
+			h.dropOldSegments(h.clock.now())
+		}
+	}
+	t.history = &history{
+		History:    saved,
+		timerAt:    base.Never,
+		topicName:  t.name,
+		partitions: t.partitions,
+		groups:     &t.groupList,
+		limits:     &t.topicLimits,
+		account:    &t.account,
+		clock:      &t.broker.clock,
+		replicated: t.replicated,
+		startTimer: func(at int64) *time.Timer { return t.startTimer(at, onTimer) },
+	}
 	t.history.Partitions = nil
 	t.history.Open = nil
 	for i, segments := range saved.Partitions {
@@ -95,9 +122,9 @@ func (t *topicState) openHistory(saved stored.History) {
 		t.partitions[i].unsettled = unsettled
 	}
 	if t.account.budget != nil {
-		t.account.budget.histories[t] = true
+		t.account.budget.histories[t.history] = true
 	}
-	t.countHistory(saved.Size())
+	t.history.count(saved.Size())
 }
 
 func (t *topicState) closeHistoryIfUnused() {
@@ -105,49 +132,47 @@ func (t *topicState) closeHistoryIfUnused() {
 		return
 	}
 	t.history.stopTimer()
+	if t.account.budget != nil {
+		delete(t.account.budget.histories, t.history)
+	}
 	t.history = nil
-	if t.account.budget != nil {
-		delete(t.account.budget.histories, t)
+}
+
+func (h *history) count(bytes int64) {
+	h.bytes += bytes
+	if h.account.budget != nil {
+		h.account.budget.historyBytes += bytes
 	}
 }
 
-func (t *topicState) countHistory(bytes int64) {
-	t.history.bytes += bytes
-	if t.account.budget != nil {
-		t.account.budget.historyBytes += bytes
-	}
-}
-
-// trimToHistory is [partition.trim] for a topic with a history.
-func (t *topicState) trimToHistory(p *partition) {
-	now := t.broker.callTime()
+// admit is [partition.trim] for a topic with a history.
+func (h *history) admit(p *partition) {
+	now := h.clock.callTime()
 	passed := p.firstCommitted()
 	p.closeSettled(now)
-	for len(t.groups) > 0 && p.earliest() < passed {
-		t.enterHistory(p, p.nextSegment(passed), now)
+	for len(*h.groups) > 0 && p.earliest() < passed {
+		h.enter(p, p.nextSegment(passed), now)
 		p.closeSettled(now)
-		t.trimHistory(now) // at once, so that a small history never has long segments
+		h.trim(now) // at once, so that a small history never has long segments
 	}
-	t.trimHistory(now)
-	t.closeHistoryIfUnused()
+	h.trim(now)
 }
 
-// enterHistory moves the earliest retained records into the history, as a new segment or as a part of the last segment.
-func (t *topicState) enterHistory(p *partition, segment stored.Segment, now int64) {
-	h := t.history
+// enter moves the earliest retained records into the history, as a new segment or as a part of the last segment.
+func (h *history) enter(p *partition, segment stored.Segment, now int64) {
 	if h.isPeriodOver(segment.Bytes, now) {
 		h.Period = stored.HistoryPeriod{Number: h.Period.Number + 1, Began: now}
 	}
 	h.Period.Bytes += segment.Bytes
-	t.countHistory(segment.Bytes)
-	t.account.count(-int(segment.Bytes))
+	h.count(segment.Bytes)
+	h.account.count(-int(segment.Bytes))
 	p.retainedBytes -= segment.Bytes
-	if p.unsettled > 0 || t.replicated.hasLevel(replayLevel) {
+	if p.unsettled > 0 || h.replicated.hasLevel(replayLevel) {
 		p.unsettled += segment.End - p.earliest()
 	}
 	segment.Entered = now
 	segment.Period = h.Period.Number
-	if n := len(p.segments); n > 0 && (p.segments[n-1].Period == segment.Period || t.replicated.isDiskFull()) {
+	if n := len(p.segments); n > 0 && (p.segments[n-1].Period == segment.Period || h.replicated.isDiskFull()) {
 		last := &p.segments[n-1]
 		segment.Bytes += last.Bytes
 		segment.Latest = max(segment.Latest, last.Latest)
@@ -158,7 +183,7 @@ func (t *topicState) enterHistory(p *partition, segment stored.Segment, now int6
 		h.firstEnd = 0
 	}
 	p.segments = append(p.segments, segment)
-	t.replicated.estimateSegments(1)
+	h.replicated.estimateSegments(1)
 }
 
 // isPeriodOver reports whether records with this many bytes begin a new period.

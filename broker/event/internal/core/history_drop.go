@@ -1,7 +1,6 @@
 package core
 
 import (
-	"cmp"
 	"iter"
 	"maps"
 	"slices"
@@ -10,45 +9,42 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// trimHistory drops the segments that exceed a limit and that no group needs (EX-45, EX-46).
-func (t *topicState) trimHistory(now int64) {
-	h := t.history
+// trim drops the segments that exceed a limit and that no group needs (EX-45, EX-46).
+func (h *history) trim(now int64) {
 	if now >= h.firstEnd {
-		t.dropOldSegments(now)
+		h.dropOldSegments(now)
 	} else { // only this copy may have seen a later time, and found that a group needed the segment
-		t.scheduleHistoryEnd(h.firstEnd)
+		h.scheduleEnd(h.firstEnd)
 	}
-	for t.isHistoryTooLarge() {
-		p := t.nextToDrop(h.HasLimit())
+	for h.isTooLarge() {
+		p := h.nextToDrop(h.HasLimit())
 		if p == nil {
 			return
 		}
-		p.dropSegment()
+		h.count(-p.dropSegment())
 		h.CutAt = 0
 	}
 }
 
-func (t *topicState) isHistoryTooLarge() bool {
-	h := t.history
+func (h *history) isTooLarge() bool {
 	if h.MaxBytes == 0 {
 		return !h.HasLimit()
 	}
-	return h.bytes > h.MaxBytes && h.bytes-t.unsettledBytes() > h.MaxBytes // the first test only saves time
+	return h.bytes > h.MaxBytes && h.bytes-h.unsettledBytes() > h.MaxBytes // the first test only saves time
 }
 
 // dropOldSegments drops the segments whose time is over, and makes sure that it is called again in time. If a group
 // needs such a segment, firstEnd stays in the past, so the call that moves the group comes here again.
-func (t *topicState) dropOldSegments(now int64) {
-	h := t.history
+func (h *history) dropOldSegments(now int64) {
 	h.firstEnd = base.Never
 	if h.Duration == 0 {
 		return
 	}
 	next := int64(base.Never)
-	for i := range t.partitions {
-		p := &t.partitions[i]
-		for range p.expiredSegments(now) {
-			p.dropSegment()
+	for i := range h.partitions {
+		p := &h.partitions[i]
+		for range h.expiredSegments(p, now) {
+			h.count(-p.dropSegment())
 			h.CutAt = 0
 		}
 		if len(p.segments) == 0 {
@@ -60,7 +56,7 @@ func (t *topicState) dropOldSegments(now int64) {
 			next = min(next, end)
 		}
 	}
-	t.scheduleHistoryEnd(next)
+	h.scheduleEnd(next)
 }
 
 // endOf returns when the time of the segment is over. The history must have a Duration.
@@ -69,10 +65,10 @@ func (h *history) endOf(segment *stored.Segment) int64 {
 }
 
 // expiredSegments returns the number of the first segments whose time is over, and that no group needs.
-func (p *partition) expiredSegments(now int64) (n int) {
+func (h *history) expiredSegments(p *partition, now int64) (n int) {
 	for ; n < len(p.segments); n++ {
 		segment := &p.segments[n]
-		if p.topic.history.endOf(segment) > now || !p.isSettled(segment) {
+		if h.endOf(segment) > now || !p.isSettled(segment) {
 			break
 		}
 	}
@@ -92,17 +88,17 @@ func (p *partition) isSettled(segment *stored.Segment) bool {
 
 // dropExpired precedes a call that may keep records of the history. In memory, the timer may be late; a replicated
 // broker has called Expire.
-func (t *topicState) dropExpired() {
-	if t.history != nil && t.replicated == nil {
-		t.dropOldSegments(t.broker.now())
+func (h *history) dropExpired() {
+	if h != nil && h.replicated == nil {
+		h.dropOldSegments(h.clock.now())
 	}
 }
 
 // nextToDrop returns the partition whose first segment has entered first, of the segments that no group needs, or nil.
 // With onlySettled, it also keeps the segments that have unsettled records.
-func (t *topicState) nextToDrop(onlySettled bool) (first *partition) {
-	for i := range t.partitions {
-		p := &t.partitions[i]
+func (h *history) nextToDrop(onlySettled bool) (first *partition) {
+	for i := range h.partitions {
+		p := &h.partitions[i]
 		if len(p.segments) == 0 || first != nil && first.segments[0].Period <= p.segments[0].Period {
 			continue
 		}
@@ -113,20 +109,14 @@ func (t *topicState) nextToDrop(onlySettled bool) (first *partition) {
 	return first
 }
 
-func (t *topicState) scheduleHistoryEnd(at int64) {
-	h := t.history
+func (h *history) scheduleEnd(at int64) {
 	switch {
-	case t.replicated != nil:
-		t.replicated.firstHistoryEnd = min(t.replicated.firstHistoryEnd, at)
+	case h.replicated != nil:
+		h.replicated.firstHistoryEnd = min(h.replicated.firstHistoryEnd, at)
 	case at < h.timerAt:
 		h.stopTimer()
 		h.timerAt = at
-		h.timer = t.startTimer(at, func(t *topicState) {
-			if t.history != nil {
-				t.history.timerAt = base.Never
-				t.dropOldSegments(t.broker.now())
-			}
-		})
+		h.timer = h.startTimer(at)
 	}
 }
 
@@ -143,14 +133,22 @@ func (r *Replicated) expireHistories() (hasDropped bool) {
 		return false
 	}
 	r.firstHistoryEnd = base.Never
-	for _, t := range r.Broker.topics.all() {
-		if h := t.history; h != nil {
-			before := h.bytes
-			t.dropOldSegments(r.time())
-			hasDropped = hasDropped || h.bytes < before
-		}
+	for _, h := range r.histories() {
+		before := h.bytes
+		h.dropOldSegments(r.time())
+		hasDropped = hasDropped || h.bytes < before
 	}
 	return hasDropped
+}
+
+// histories returns the histories of all topics, in no order.
+func (r *Replicated) histories() (all []*history) {
+	for _, t := range r.Broker.topics.all() {
+		if t.history != nil {
+			all = append(all, t.history)
+		}
+	}
+	return all
 }
 
 // giveWay precedes each new record. It keeps the histories from exceeding the budget. b may be nil.
@@ -168,26 +166,32 @@ func (b *budget) dropHistories() {
 	}
 }
 
-// dropFromLargest drops a segment of the largest history that can drop one, and returns its bytes, or 0. All topics
-// must have a history.
-func dropFromLargest(topics iter.Seq[*topicState]) int64 {
-	var chosen *partition
-	for t := range topics {
-		if chosen == nil || t.hasLargerHistory(chosen.topic) {
-			chosen = cmp.Or(t.nextToDrop(false), chosen)
+// dropFromLargest drops a segment of the largest history that can drop one, and returns its bytes, or 0.
+func dropFromLargest(histories iter.Seq[*history]) int64 {
+	var largest *history
+	var from *partition
+	for h := range histories {
+		if largest != nil && !h.isLargerThan(largest) {
+			continue
+		}
+		if p := h.nextToDrop(false); p != nil {
+			largest = h
+			from = p
 		}
 	}
-	if chosen == nil {
+	if largest == nil {
 		return 0
 	}
-	if t := chosen.topic; t.replicated.hasLevel(replayLevel) {
-		t.history.CutAt = max(t.broker.callTime(), 1)
+	if largest.replicated.hasLevel(replayLevel) {
+		largest.CutAt = max(largest.clock.callTime(), 1)
 	}
-	return chosen.dropSegment()
+	bytes := from.dropSegment()
+	largest.count(-bytes)
+	return bytes
 }
 
-func (t *topicState) hasLargerHistory(other *topicState) bool {
-	return t.history.bytes > other.history.bytes || t.history.bytes == other.history.bytes && t.name < other.name
+func (h *history) isLargerThan(other *history) bool {
+	return h.bytes > other.bytes || h.bytes == other.bytes && h.topicName < other.topicName
 }
 
 // One call of ShedHistory drops this part of all histories, or at least this many bytes.
@@ -203,20 +207,18 @@ func (r *Replicated) ShedHistory() bool {
 
 // HistoryBytes returns the size of all histories.
 func (r *Replicated) HistoryBytes() (all int64) {
-	for _, t := range r.Broker.topics.all() {
-		if t.history != nil {
-			all += t.history.bytes
-		}
+	for _, h := range r.histories() {
+		all += h.bytes
 	}
 	return all
 }
 
 // ShedBytes is ShedHistory for a part of at least this size.
 func (r *Replicated) ShedBytes(wanted int64) bool {
-	topics := slices.DeleteFunc(r.Broker.topics.all(), func(t *topicState) bool { return t.history == nil })
+	histories := r.histories()
 	var shed int64
 	for shed < wanted {
-		bytes := dropFromLargest(slices.Values(topics))
+		bytes := dropFromLargest(slices.Values(histories))
 		if bytes == 0 {
 			break
 		}

@@ -134,7 +134,7 @@ func TestDropSegment_CountsTheFreedBytesOfTheFirstBlock(t *testing.T) {
 		{End: 21, Bytes: first + second + 1000}: {First: 20, End: 20, Blocks: spans[2:]}, // ends in memory
 	} {
 		q := block.Queue{First: 1, End: 20, Blocks: spans, Freed: 100}
-		p := partition{onDisk: &q, segments: []stored.Segment{segment}, topic: &topicState{history: &history{}}}
+		p := partition{onDisk: &q, segments: []stored.Segment{segment}}
 		p.log.StartAt(q.End)
 		p.log.Append(logRecord{})
 		p.dropSegment()

@@ -32,9 +32,9 @@ func (p *partition) closeSettled(now int64) {
 
 // closeAllSettled follows a seek or the deletion of a group. It must precede the first trim, because the size of the
 // history would otherwise drop settled records of one partition before older ones of another.
-func (t *topicState) closeAllSettled() {
-	for i := 0; t.history != nil && i < len(t.partitions); i++ {
-		t.partitions[i].closeSettled(t.broker.callTime())
+func (h *history) closeAllSettled() {
+	for i := 0; h != nil && i < len(h.partitions); i++ {
+		h.partitions[i].closeSettled(h.clock.callTime())
 	}
 }
 
@@ -51,10 +51,13 @@ func (p *partition) settledEnd() int64 {
 	return earliest - min(left, p.unsettled)
 }
 
-// unsettledBytes returns the bytes of the segments that begin at settledEnd or later.
-func (t *topicState) unsettledBytes() (bytes int64) {
-	for i := range t.partitions {
-		p := &t.partitions[i]
+// unsettledBytes returns the bytes of the segments that begin at settledEnd or later. h may be nil.
+func (h *history) unsettledBytes() (bytes int64) {
+	if h == nil {
+		return 0
+	}
+	for i := range h.partitions {
+		p := &h.partitions[i]
 		end := p.settledEnd()
 		for k := len(p.segments) - 1; k >= 0 && p.startOf(k) >= end; k-- {
 			bytes += p.segments[k].Bytes

@@ -16,14 +16,14 @@ func (v View) firstShown(p *partition) (first int) {
 	if len(p.segments) == 0 || h.Duration == 0 {
 		return 0
 	}
-	return p.expiredSegments(v.topic.broker.callTime())
+	return h.expiredSegments(p, v.topic.broker.callTime())
 }
 
 // History sums up the topic's history (EX-48). It leaves Since to [View.FirstArrival].
 func (v View) History() base.History {
 	t := v.topic
 	limits := t.history.retention()
-	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes, Bytes: -t.unsettledBytes()}
+	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes, Bytes: -t.history.unsettledBytes()}
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		first := v.firstShown(p)

@@ -133,34 +133,34 @@ func (t *topicState) verify() error {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
-	return t.verifyHistory()
+	return t.history.verify()
 }
 
-// verifyHistory compares the segments with their records.
-func (t *topicState) verifyHistory() error {
-	if t.history == nil {
+// verify compares the segments with their records. h may be nil.
+func (h *history) verify() error {
+	if h == nil {
 		return nil
 	}
 	var all int64
-	for i := range t.partitions {
-		offset := t.partitions[i].oldest()
-		for _, p := range t.partitions[i].segments {
+	for i := range h.partitions {
+		offset := h.partitions[i].oldest()
+		for _, p := range h.partitions[i].segments {
 			var bytes, latest int64
 			for ; offset < p.End; offset++ {
-				bytes += int64(t.partitions[i].record(offset).Size())
-				latest = max(latest, t.partitions[i].record(offset).Arrival())
+				bytes += int64(h.partitions[i].record(offset).Size())
+				latest = max(latest, h.partitions[i].record(offset).Arrival())
 			}
-			if bytes == 0 || bytes != p.Bytes || latest > p.Latest || p.Period > t.history.Period.Number {
+			if bytes == 0 || bytes != p.Bytes || latest > p.Latest || p.Period > h.Period.Number {
 				return fmt.Errorf("partition %d: segment %+v has %d bytes, and the latest time %d", i, p, bytes, latest)
 			}
 			all += bytes
 		}
-		if err := t.partitions[i].verifyCounts(); err != nil {
+		if err := h.partitions[i].verifyCounts(); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
-	if all != t.history.bytes {
-		return fmt.Errorf("the history has %d bytes, but %d are counted", all, t.history.bytes)
+	if all != h.bytes {
+		return fmt.Errorf("the history has %d bytes, but %d are counted", all, h.bytes)
 	}
 	return nil
 }

@@ -52,7 +52,7 @@ func (p *partition) resetFreed() {
 		return
 	}
 	p.onDisk.Freed = 0
-	replayed, _ := t.replayed()
+	replayed := t.groupList.replayed()
 	if (replayed&base.Bit(p.index) != 0 || p.retained() > t.capacity) && t.replicated.hasLevel(replayLevel) {
 		p.onDisk.Freed = stored.BytesBefore(p.useBlocks(0), p.onDisk, t.name, p.index)
 	}
@@ -89,7 +89,8 @@ func (p *partition) startOf(segment int) int64 {
 	return p.segments[segment-1].End
 }
 
-// dropSegment removes the first segment and its records, without reading them. It returns their bytes.
+// dropSegment removes the first segment and its records, without reading them. It returns their bytes, which
+// the history must no longer count.
 func (p *partition) dropSegment() int64 {
 	segment := p.segments[0]
 	p.segments = p.segments[1:]
@@ -109,6 +110,5 @@ func (p *partition) dropSegment() int64 {
 		p.log.Shrink()
 	}
 	p.unsettled = min(p.unsettled, p.earliest()-p.oldest())
-	p.topic.countHistory(-segment.Bytes)
 	return segment.Bytes
 }

@@ -30,7 +30,7 @@ func (t *topicState) finishAdding(g *group) {
 // isAtCapacity reports whether the partition has as many records as its capacity allows.
 func (p *partition) isAtCapacity() bool {
 	t := p.topic
-	return p.retained() >= t.capacity && p.used(t.relieved()) >= t.capacity // the first test only saves time
+	return p.retained() >= t.capacity && p.used(t.history.relieved()) >= t.capacity // the first test only saves time
 }
 
 // used returns the number of the records that count for the capacity. relieved is the result of that method.
@@ -49,18 +49,17 @@ func (p *partition) used(relieved uint64) int {
 }
 
 // relieved returns the partitions that a group replays, if the history has room for their records.
-func (t *topicState) relieved() uint64 {
-	h := t.history
+func (h *history) relieved() uint64 {
 	if h == nil || !h.HasLimit() {
 		return 0
 	}
-	replayed, bytes := t.replayed()
+	replayed, bytes := h.replayed()
 	if replayed == 0 || h.MaxBytes == 0 {
 		return replayed
 	}
 	excess := h.bytes + bytes - h.MaxBytes
-	for i := 0; excess >= 0 && i < len(t.partitions); i++ { // the history would drop these segments for a new record
-		p := &t.partitions[i]
+	for i := 0; excess >= 0 && i < len(h.partitions); i++ { // the history would drop these segments for a new record
+		p := &h.partitions[i]
 		needed := p.firstCommitted()
 		for k := 0; excess >= 0 && k < len(p.segments) && p.segments[k].End <= needed; k++ {
 			excess -= p.segments[k].Bytes
@@ -73,12 +72,10 @@ func (t *topicState) relieved() uint64 {
 }
 
 // replayed returns the partitions that a group replays, and the bytes of their retained records.
-func (t *topicState) replayed() (partitions uint64, bytes int64) {
-	for _, g := range t.groupList {
-		partitions |= g.replaying
-	}
+func (h *history) replayed() (partitions uint64, bytes int64) {
+	partitions = h.groups.replayed()
 	for set := partitions; set != 0; set &= set - 1 {
-		bytes += t.partitions[bits.TrailingZeros64(set)].retainedBytes
+		bytes += h.partitions[bits.TrailingZeros64(set)].retainedBytes
 	}
 	return partitions, bytes
 }
@@ -96,17 +93,16 @@ func (t *topicState) nextDuringReplay() (next *Sender) {
 
 // giveWayToReplay precedes each new record of a topic with a history. If the record exceeds the capacity, the history
 // makes room for it.
-func (t *topicState) giveWayToReplay(to *partition) {
-	h := t.history
-	if to.retained() < t.capacity || h.MaxBytes == 0 {
+func (h *history) giveWayToReplay(to *partition) {
+	if to.retained() < h.limits.capacity || h.MaxBytes == 0 {
 		return
 	}
-	replayed, bytes := t.replayed()
+	replayed, bytes := h.replayed()
 	for replayed&base.Bit(to.index) != 0 && h.bytes+bytes >= h.MaxBytes {
-		p := t.nextToDrop(false)
+		p := h.nextToDrop(false)
 		if p == nil {
 			return
 		}
-		p.dropSegment()
+		h.count(-p.dropSegment())
 	}
 }

@@ -17,7 +17,7 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, e
 	if err := t.checkPosition(partition, offset); err != nil {
 		return false, err
 	}
-	t.dropExpired()
+	t.history.dropExpired()
 	p := &t.partitions[partition]
 	if err := broker.CheckRange("offset", int(offset), int(p.oldest()), int(p.end())); err != nil || g == nil {
 		return false, err
@@ -37,7 +37,7 @@ func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Orde
 		return base.AddedGroup{}, err
 	}
 	defer t.mu.Unlock()
-	t.dropExpired()
+	t.history.dropExpired()
 	g, err := t.ensureGroup(group, order)
 	if existing != nil {
 		return base.AddedGroup{}, err
@@ -65,7 +65,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 		return 0, err
 	}
 	defer t.mu.Unlock()
-	t.dropExpired()
+	t.history.dropExpired()
 	var to []base.Position
 	var staying []int
 	for i, p := range t.describeGroup(g).Partitions {
@@ -95,7 +95,7 @@ func (t *topicState) seek(g *group, to ...base.Position) {
 		t.trackSeek(g, p.Partition, p.Offset)
 		t.move(g, &t.partitions[p.Partition], p.Offset)
 	}
-	t.closeAllSettled()
+	t.history.closeAllSettled()
 	for _, p := range to {
 		t.partitions[p.Partition].trim()
 		g.quarantined &^= base.Bit(p.Partition) // only now, so that trim reads no damaged block

@@ -68,19 +68,19 @@ func (p *partition) untimedFrom(at int64) int64 {
 }
 
 // selectsUntimed reports whether the start selects a record that has no time, and that is not settled.
-func (b *Broker) selectsUntimed(at int64) bool {
-	return b.replicated.hasLevel(replayLevel) && !b.isFuture(at)
+func (c *clock) selectsUntimed(at int64) bool {
+	return c.calls.hasLevel(replayLevel) && !c.isFuture(at)
 }
 
 // isFuture reports whether the start is after the current time. Calls below replayLevel know no future.
-func (b *Broker) isFuture(at int64) bool {
-	return b.replicated.hasLevel(replayLevel) && b.onOwnClock(at) > b.callTime()
+func (c *clock) isFuture(at int64) bool {
+	return c.calls.hasLevel(replayLevel) && c.onOwnClock(at) > c.callTime()
 }
 
 // findStart returns the offset of the window's first record that the start selects, or limit if that is lower.
-func (w *window) findStart(b *Broker, at, limit int64) int64 {
+func (w *window) findStart(c *clock, at, limit int64) int64 {
 	start := stored.Start{Time: at, UntimedFrom: base.Never}
-	if b.selectsUntimed(at) {
+	if c.selectsUntimed(at) {
 		start.UntimedFrom = 0
 	}
 	for r := range w.recordsFrom(0) {
@@ -107,7 +107,7 @@ func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) 
 	}
 	selected := oldest
 	if start != 0 && t.replicated.hasLevel(replayLevel) {
-		selected = g.window(p.index).findStart(t.broker, start, oldest)
+		selected = g.window(p.index).findStart(&t.broker.clock, start, oldest)
 	}
 	switch {
 	case selected == committed && g.committed[p.index] == oldest:

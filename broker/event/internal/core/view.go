@@ -256,7 +256,7 @@ func (v View) FindStart(group string, partition int, start int64) int64 {
 		return p.offsetAt(start, 0)
 	}
 	read := g.committed[partition]
-	if offset := g.window(partition).findStart(v.topic.broker, start, read); offset < read {
+	if offset := g.window(partition).findStart(&v.topic.broker.clock, start, read); offset < read {
 		return offset
 	}
 	return p.offsetAt(start, read)
