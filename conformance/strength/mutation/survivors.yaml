@@ -174,9 +174,8 @@ broker/event/internal/core:
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
     group.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
-    topicState.restore: {survivors: 8, why: "a new broker begins with that time; no unsettled record needs closing; gap: a state whose mark Overfull differs from its records in memory"}
+    topicState.restore: {survivors: 10, why: "a new broker begins with that time; no unsettled record needs closing; gap: a state whose mark Overfull differs from its records in memory, or with delayed ids but no other data of ids"}
     topicState.restoreIDs: {survivors: 1, why: only frees memory}
-    topicState.restoreDelays: {survivors: 2, why: "gap: a state with delayed ids, but without other data of ids"}
     restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}
     restoreEntry: {survivors: 1, why: an empty backlog is like none}
     topicState.roomFor: {survivors: 2, why: they only end the loop early}
@@ -247,10 +246,10 @@ broker/event/internal/core:
     deadLetterList.removeID: {survivors: 1, why: only frees memory}
     Broker.EndDelays: {survivors: 3, why: "no record has the number 0; gap: later records that a step in the same millisecond reads again, and a record that is due 1 ms after a clock was set back"}
     delays.takeForEnding: {survivors: 7, why: "a new queue only takes time; only frees memory; gap: a step that finds the queue of another step"}
-    topicState.newSeries: {survivors: 1, why: any new number will do}
-    topicState.delayedFrom: {survivors: 4, why: "its callers stop at the same limit; gap: a damaged block directly behind a page"}
+    delays.newSeries: {survivors: 1, why: any new number will do}
+    delays.recordsFrom: {survivors: 4, why: "its callers stop at the same limit; gap: a damaged block directly behind a page"}
     topicState.addDelayed: {survivors: 1, why: only a needless wake-up}
-    topicState.moveFromRun: {survivors: 2, why: only frees memory; a larger estimate is safe}
+    delays.moveFromRun: {survivors: 2, why: only frees memory; a larger estimate is safe}
     topicState.trackDropped: {survivors: 4, why: "a larger estimate is safe; gap: that old ranges also go between the ends of periods"}
     topicState.pruneDropped: {survivors: 5, why: "only frees memory; gap: a range exactly at the limit"}
     topicState.trackSeek: {survivors: 2, why: "a backlog from the target on has nothing to skip; gap: exactly which records are in doubt after a damaged block"}
@@ -268,7 +267,7 @@ broker/event/internal/core:
     partition.closeSettled: {survivors: 5, why: "only saves time; no segment begins after the last; gap: the stored time of a segment that is still unsettled"}
     history.closeAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
     topicState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
-    topicState.findInDelayRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}
+    delays.findInRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}
     topicState.removePending: {survivors: 1, why: only a needless wake-up}
     partition.record: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     partition.resetFreed: {survivors: 8, why: "gap: a history that begins within a block, during a replay or with damage"}

@@ -14,7 +14,7 @@ import (
 func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.DelayedRecord] {
 	return func(yield func(base.DelayedRecord) bool) {
 		from := stored.DueTime{Due: afterDue, Number: min(afterSequence, base.Never-1) + 1}
-		for d := range v.topic.delayedFrom(from, limit) {
+		for d := range v.topic.delays.recordsFrom(from, limit) {
 			record := v.topic.partitions[d.partition].consumerRecord(base.Delayed, d.Record)
 			if !yield(base.DelayedRecord{Record: record, Due: time.UnixMilli(d.Time.Due), Sequence: d.Time.Number}) {
 				return
@@ -23,35 +23,36 @@ func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.De
 	}
 }
 
-// delayedFrom yields at most limit delayed records from this time on, in their order. They must not change meanwhile.
-func (t *topicState) delayedFrom(from stored.DueTime, limit int) iter.Seq[*delayedRecord] {
+// recordsFrom yields at most limit delayed records from this time on, in their order. They must not change meanwhile.
+// d may be nil.
+func (d *delays) recordsFrom(from stored.DueTime, limit int) iter.Seq[*delayedRecord] {
 	return func(yield func(*delayedRecord) bool) {
-		if t.delays == nil {
+		if d == nil {
 			return
 		}
-		next := pqueue.Queue[*delayedRecord](t.delays.firstInMemory(from, limit)) // and the next record of each run
+		next := pqueue.Queue[*delayedRecord](d.firstInMemory(from, limit)) // and the next record of each run
 		// A record of a run waits with only its time, so that a damaged block behind the page is not read.
 		addFromRun := func(partition int, run *stored.Run, number int64) {
 			if number = run.SkipCancelled(number); number < run.Records.End {
-				unread := stored.Delayed{Time: run.TimeOf(t.replicated.blocks, number)}
+				unread := stored.Delayed{Time: run.TimeOf(d.replicated.blocks, number)}
 				next.Add(&delayedRecord{Delayed: unread, partition: partition, run: run, index: number})
 			}
 		}
-		for i := range t.delays.partitions {
-			for _, run := range t.delays.partitions[i].runs {
-				addFromRun(i, run, run.SearchOnce(t.replicated.blocks, from))
+		for i := range d.partitions {
+			for _, run := range d.partitions[i].runs {
+				addFromRun(i, run, run.SearchOnce(d.replicated.blocks, from))
 			}
 		}
 		for left := limit; left > 0 && len(next) > 0; left-- {
-			d := next.RemoveFirst()
-			if d.run != nil {
-				d = readDelayed(t.replicated.blocks, d.partition, d.run, d.index)
+			record := next.RemoveFirst()
+			if record.run != nil {
+				record = readDelayed(d.replicated.blocks, record.partition, record.run, record.index)
 			}
-			if !yield(d) {
+			if !yield(record) {
 				return
 			}
-			if d.run != nil && left > 1 {
-				addFromRun(d.partition, d.run, d.index+1)
+			if record.run != nil && left > 1 {
+				addFromRun(record.partition, record.run, record.index+1)
 			}
 		}
 	}

@@ -30,7 +30,7 @@ func (v View) FindID(id string) (Found, bool) {
 	switch place, found := t.findPlace(hash); {
 	case !found:
 	case place.Delayed:
-		if d := t.findInDelayRuns(hash, place); d != nil {
+		if d := t.delays.findInRuns(hash, place, t.ids.DueTime(place)); d != nil {
 			return foundDelayed(d), true
 		}
 	case place.Cancelled && t.isInIDWindow(place):

@@ -61,7 +61,7 @@ func (t *topicState) wakeUpTimeByKey(g *group) remote.WakeUpTime {
 	if g.isPaused() {
 		return wakeUpTime
 	}
-	wakeUpTime.Due = min(g.keys.readyAt(), t.nextDue(base.AllPartitions), k.suspects.due(), k.primes.due())
+	wakeUpTime.Due = min(g.keys.readyAt(), t.delays.nextDue(base.AllPartitions), k.suspects.due(), k.primes.due())
 	return wakeUpTime
 }
 
