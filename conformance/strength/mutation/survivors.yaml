@@ -108,16 +108,16 @@ broker/event/internal/core:
     idTable.sweep: {survivors: 2, why: only when memory is freed}
     appendSorted: {survivors: 5, why: they only take time or memory}
     Sender.newIDs: {survivors: 2, why: a single record needs no index; no caller stops early}
-    topicState.unawaitIDs: {survivors: 1, why: only frees memory}
+    idState.unawait: {survivors: 1, why: only frees memory}
     topicState.endWaitsFor: {survivors: 1, why: only saves time}
     Broker.SetIDWindow: {survivors: 1, why: "gap: a window whose timer is late"}
     idState.endOf: {survivors: 1, why: any time in the past will do}
-    topicState.endPeriods: {survivors: 4, why: only when memory is freed}
-    topicState.dropEndedRuns: {survivors: 1, why: a node without runs is like none}
-    topicState.schedulePeriodEnd: {survivors: 1, why: a second timer changes nothing}
+    idState.endPeriods: {survivors: 4, why: only when memory is freed}
+    idState.dropEndedRuns: {survivors: 1, why: a node without runs is like none}
+    idState.schedulePeriodEnd: {survivors: 1, why: a second timer changes nothing}
     idState.stopTimer: {survivors: 1, why: a second timer changes nothing}
-    topicState.isKept: {survivors: 3, why: "an entry at the offset is found before; gap: the order in which a file reads the backlogs of several groups"}
-    topicState.newIDFilter: {survivors: 1, why: only saves time}
+    idState.isKept: {survivors: 3, why: "an entry at the offset is found before; gap: the order in which a file reads the backlogs of several groups"}
+    idState.newFilter: {survivors: 1, why: only saves time}
     topicState.hasBlocker: {survivors: 1, why: "gap: a paused group that has never had a delivery"}
     topicState.watchIdle: {survivors: 1, why: hasBlocker has done the same before}
     groupList.wakeForDelays: {survivors: 1, why: only a needless wake-up}
@@ -175,7 +175,7 @@ broker/event/internal/core:
     group.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
     topicState.restore: {survivors: 10, why: "a new broker begins with that time; no unsettled record needs closing; gap: a state whose mark Overfull differs from its records in memory, or with delayed ids but no other data of ids"}
-    topicState.restoreIDs: {survivors: 1, why: only frees memory}
+    idState.restore: {survivors: 1, why: only frees memory}
     restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}
     restoreEntry: {survivors: 1, why: an empty backlog is like none}
     topicState.roomFor: {survivors: 2, why: they only end the loop early}
@@ -250,23 +250,23 @@ broker/event/internal/core:
     delays.recordsFrom: {survivors: 4, why: "its callers stop at the same limit; gap: a damaged block directly behind a page"}
     topicState.addDelayed: {survivors: 1, why: only a needless wake-up}
     delays.moveFromRun: {survivors: 2, why: only frees memory; a larger estimate is safe}
-    topicState.trackDropped: {survivors: 4, why: "a larger estimate is safe; gap: that old ranges also go between the ends of periods"}
-    topicState.pruneDropped: {survivors: 5, why: "only frees memory; gap: a range exactly at the limit"}
-    topicState.trackSeek: {survivors: 2, why: "a backlog from the target on has nothing to skip; gap: exactly which records are in doubt after a damaged block"}
-    topicState.trackDiscards: {survivors: 1, why: only the keys of the map count}
+    idState.trackDropped: {survivors: 4, why: "a larger estimate is safe; gap: that old ranges also go between the ends of periods"}
+    idState.pruneDropped: {survivors: 5, why: "only frees memory; gap: a range exactly at the limit"}
+    idState.trackSeek: {survivors: 2, why: "a backlog from the target on has nothing to skip; gap: exactly which records are in doubt after a damaged block"}
+    idState.trackDiscards: {survivors: 1, why: only the keys of the map count}
     cloneDropped: {survivors: 1, why: "gap: ranges that change while their snapshot is written"}
     entryHeap.fix: {survivors: 1, why: only saves time}
     entryHeap.remove: {survivors: 1, why: only saves time}
     entryHeap.Pop: {survivors: 1, why: only frees memory}
     GroupView.PendingAt: {survivors: 3, why: "gap: a needless read of the first redelivery, and the order of two pending copies of a record"}
     GroupView.DeadLettersWithID: {survivors: 1, why: no caller stops early}
-    topicState.forgetID: {survivors: 2, why: "gap: an id that only a redelivery holds, while a file still has its place as a delayed record"}
+    idState.forget: {survivors: 2, why: "gap: an id that only a redelivery holds, while a file still has its place as a delayed record"}
     Pending.ComparePosition: {survivors: 2, why: only the sign of the result counts}
     history.isTooLarge: {survivors: 1, why: the first test only saves time}
     dropFromLargest: {survivors: 1, why: any time above 0 will do}
     partition.closeSettled: {survivors: 5, why: "only saves time; no segment begins after the last; gap: the stored time of a segment that is still unsettled"}
     history.closeAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
-    topicState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
+    idState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
     delays.findInRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}
     topicState.removePending: {survivors: 1, why: only a needless wake-up}
     partition.record: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
@@ -275,7 +275,7 @@ broker/event/internal/core:
     redeliveredIDs.settle: {survivors: 4, why: "only frees memory; gap: the stored ranges after a redelivery that has no id, or is not the last of its record"}
     topicState.holdID: {survivors: 2, why: "the hint only saves reading blocks; gap: a state whose dead letter has an id, but without other data of ids"}
     Broker.RejectID: {survivors: 2, why: "no pending record has the id, so any position will do"}
-    topicState.findHeldID: {survivors: 2, why: "equal positions are the same record"}
+    idState.findHeld: {survivors: 2, why: "equal positions are the same record"}
     history.giveWayToReplay: {survivors: 1, why: "only a replayed partition gets a record beyond its capacity"}
     Replicated.setCall: {survivors: 1, why: "only frees memory"}
     topicState.nextSender: {survivors: 7, why: "both ways find the same sender, so the choice only saves time"}

@@ -14,13 +14,13 @@ func (b *Broker) cancel(topic, id string, keepsID bool) (bool, error) {
 		return false, err
 	}
 	defer t.mu.Unlock()
-	record := t.findDelayed(hash)
+	record := t.ids.findDelayed(hash, t.delays)
 	if record == nil {
 		return false, nil
 	}
 	t.cancel(record)
 	if keepsID {
-		t.rememberID(hash, stored.IDPlace{
+		t.ids.remember(hash, stored.IDPlace{
 			Partition: int32(record.partition), WasDelayed: true, Gone: true, Cancelled: true,
 		})
 		t.replicated.estimateID()
@@ -49,9 +49,9 @@ func (t *topicState) replace(old *replacement) {
 		t.cancel(record)
 	}
 	for _, id := range old.ids {
-		t.forgetID(id)
+		t.ids.forget(id)
 	}
 	for _, record := range old.latest {
-		t.outdateDeadLetters(record, searchAll)
+		t.ids.outdateDeadLetters(record, searchAll)
 	}
 }

@@ -100,10 +100,10 @@ func (t *topicState) publishFirst(partition int) int {
 	}
 	offset := t.partitions[partition].append(record)
 	if !first.id.IsZero() {
-		t.rememberID(first.id, stored.IDPlace{
-			Partition: int32(partition), Offset: offset, WasDelayed: true, Key: t.keyHint(record),
+		t.ids.remember(first.id, stored.IDPlace{
+			Partition: int32(partition), Offset: offset, WasDelayed: true, Key: t.ids.keyHint(record),
 		})
-		t.outdateDeadLetters(record, searchRecent)
+		t.ids.outdateDeadLetters(record, searchRecent)
 	}
 	return first.Record.Size()
 }

@@ -17,8 +17,8 @@ const keptRanges = 64
 // beginTrackingDrops makes the group track what it drops, if a call of [stored.FindLevel] adds or joins it. Earlier
 // releases have tracked nothing, so the records that it has read until then are in doubt. The calls of their clients
 // are tracked from now on, too.
-func (t *topicState) beginTrackingDrops(g *group) {
-	if g.dropped != nil || !t.replicated.hasLevel(stored.FindLevel) {
+func (g *group) beginTrackingDrops(r *Replicated) {
+	if g.dropped != nil || !r.hasLevel(stored.FindLevel) {
 		return
 	}
 	g.dropped = make([]stored.Dropped, len(g.committed))
@@ -27,37 +27,37 @@ func (t *topicState) beginTrackingDrops(g *group) {
 	}
 }
 
-// tracksDrops is false for a topic without ids, because only an id finds a record.
-func (t *topicState) tracksDrops(g *group) bool { return t.ids != nil && g.dropped != nil }
+// tracksDrops is false for a topic without ids, because only an id finds a record. ids may be nil.
+func (ids *idState) tracksDrops(g *group) bool { return ids != nil && g.dropped != nil }
 
 // trackDropped adds ranges of settled records. tracksDrops must be true.
-func (t *topicState) trackDropped(g *group, partition int, ranges []stored.DroppedRange) {
+func (ids *idState) trackDropped(g *group, partition int, ranges []stored.DroppedRange) {
 	if len(ranges) == 0 {
 		return
 	}
 	d := &g.dropped[partition]
-	if t.replicated.isDiskFull() { // a seek and a discard must work, because they make room
+	if ids.replicated.isDiskFull() { // a seek and a discard must work, because they make room
 		for _, r := range ranges {
 			d.DoubtBelow(r.End)
 		}
 		return
 	}
 	for i := range ranges {
-		ranges[i].Period = t.ids.LastPeriod()
+		ranges[i].Period = ids.LastPeriod()
 	}
 	before := len(d.Ranges)
 	d.Add(ranges)
-	if t.replicated != nil {
-		t.replicated.Estimate.AddRanges(max(len(d.Ranges)-before, 1)) // a range that grows may get longer numbers
+	if ids.replicated != nil {
+		ids.replicated.Estimate.AddRanges(max(len(d.Ranges)-before, 1)) // a range that grows may get longer numbers
 	}
-	t.pruneDropped(d, partition)
+	ids.pruneDropped(d, partition)
 }
 
 // pruneDropped removes the first ranges once the ids of all records up to their end have expired.
-func (t *topicState) pruneDropped(d *stored.Dropped, partition int) {
-	earliest := t.partitions[partition].earliest()
+func (ids *idState) pruneDropped(d *stored.Dropped, partition int) {
+	earliest := ids.partitions[partition].earliest()
 	n := 0
-	for n < len(d.Ranges)-keptRanges && d.Ranges[n].Period <= t.ids.Ended && d.Ranges[n].End <= earliest {
+	for n < len(d.Ranges)-keptRanges && d.Ranges[n].Period <= ids.Ended && d.Ranges[n].End <= earliest {
 		d.DoubtBelow(d.Ranges[n].End)
 		n++
 	}
@@ -67,25 +67,27 @@ func (t *topicState) pruneDropped(d *stored.Dropped, partition int) {
 }
 
 // pruneAllDropped follows the end of a period of ids.
-func (t *topicState) pruneAllDropped() {
-	for _, g := range t.groupList {
+func (ids *idState) pruneAllDropped() {
+	for _, g := range *ids.groups {
 		for i := range g.dropped {
-			t.pruneDropped(&g.dropped[i], i)
+			ids.pruneDropped(&g.dropped[i], i)
 		}
 	}
 }
 
 // trackStart marks the records before the committed offset of a new group as dropped, because the group skips them.
-func (t *topicState) trackStart(g *group, partition int) {
-	if start := g.committed[partition]; start > 0 && t.tracksDrops(g) {
-		t.trackDropped(g, partition, []stored.DroppedRange{{End: start}})
-		t.trackLateness(g, partition)
+// ids may be nil.
+func (ids *idState) trackStart(g *group, partition int) {
+	if start := g.committed[partition]; start > 0 && ids.tracksDrops(g) {
+		ids.trackDropped(g, partition, []stored.DroppedRange{{End: start}})
+		ids.trackLateness(g, partition)
 	}
 }
 
 // trackLateness marks the records before the committed offset of a new group as meant only for earlier groups.
-func (t *topicState) trackLateness(g *group, partition int) {
-	if t.tracksDrops(g) && t.replicated.hasLevel(stored.SteadyFindLevel) {
+// ids may be nil.
+func (ids *idState) trackLateness(g *group, partition int) {
+	if ids.tracksDrops(g) && ids.replicated.hasLevel(stored.SteadyFindLevel) {
 		g.dropped[partition].Start = g.committed[partition]
 	}
 }
@@ -96,12 +98,12 @@ func (v GroupView) IsLate(at base.Position) bool {
 }
 
 // trackSeek precedes a move of the group to this offset. The records from there on will end anew, and the unsettled
-// records before it are dropped.
-func (t *topicState) trackSeek(g *group, partition int, to int64) {
+// records before it are dropped. ids may be nil.
+func (ids *idState) trackSeek(g *group, partition int, to int64) {
 	if g.dropped != nil {
 		g.dropped[partition].RemoveFrom(to)
 	}
-	if !t.tracksDrops(g) {
+	if !ids.tracksDrops(g) {
 		return
 	}
 	var skipped []stored.DroppedRange
@@ -119,7 +121,7 @@ func (t *topicState) trackSeek(g *group, partition int, to int64) {
 		if e.lowest >= to || e.backlog.len() == 0 {
 			continue
 		}
-		offsets, isComplete := stored.NumbersBelow(t.replicated.blockReader(), &e.backlog.onDisk, to)
+		offsets, isComplete := stored.NumbersBelow(ids.replicated.blockReader(), &e.backlog.onDisk, to)
 		if !isComplete { // a seek is the way past a damaged block, so it must not fail
 			g.dropped[partition].DoubtBelow(min(to, g.committed[partition]))
 		}
@@ -131,16 +133,16 @@ func (t *topicState) trackSeek(g *group, partition int, to int64) {
 			skip(offset, offset+1)
 		}
 	}
-	t.trackDropped(g, partition, skipped)
+	ids.trackDropped(g, partition, skipped)
 }
 
 // trackDiscards marks the discarded dead letters that have ids as dropped. It leaves out a record that a seek has given
-// to the group again, because the end of that copy will count.
-func (t *topicState) trackDiscards(g *group, discarded []base.ConsumerRecord) {
-	if !t.tracksDrops(g) {
+// to the group again, because the end of that copy will count. ids may be nil.
+func (ids *idState) trackDiscards(g *group, discarded []base.ConsumerRecord) {
+	if !ids.tracksDrops(g) {
 		return
 	}
-	offsets := make([]map[int64]bool, len(t.partitions))
+	offsets := make([]map[int64]bool, len(ids.partitions))
 	for i := range discarded {
 		r := &discarded[i]
 		if r.ID() == "" || r.Offset >= g.committed[r.Partition] || g.window(r.Partition).isHeldBack(r) {
@@ -161,7 +163,7 @@ func (t *topicState) trackDiscards(g *group, discarded []base.ConsumerRecord) {
 				ranges = append(ranges, stored.DroppedRange{First: offset, End: offset + 1})
 			}
 		}
-		t.trackDropped(g, partition, ranges)
+		ids.trackDropped(g, partition, ranges)
 	}
 }
 

@@ -19,37 +19,29 @@ type Found struct {
 // FindID returns the record for which a send with this id would be a duplicate (EX-36). It returns false if there is
 // none, or if a salvage or a copy to other partitions has left the record without a position.
 func (v View) FindID(id string) (Found, bool) {
-	t := v.topic
-	if t.ids == nil {
+	ids := v.topic.ids
+	if ids == nil {
 		return Found{}, false
 	}
 	hash := stored.HashID(id)
-	if t.delays != nil && t.delays.byID[hash] != nil {
-		return foundDelayed(t.delays.byID[hash]), true
-	}
-	switch place, found := t.findPlace(hash); {
-	case !found:
-	case place.Delayed:
-		if d := t.delays.findInRuns(hash, place, t.ids.DueTime(place)); d != nil {
-			return foundDelayed(d), true
-		}
-	case place.Cancelled && t.isInIDWindow(place):
+	switch delayed, place, hasPlace := ids.locate(hash, v.topic.delays); {
+	case delayed != nil:
+		at := base.Position{Partition: delayed.partition, Offset: base.Delayed}
+		return Found{Position: at, Due: delayed.Time.Due}, true
+	case !hasPlace:
+	case place.Cancelled && ids.isInWindow(place):
 		return Found{Position: base.Position{Partition: int(place.Partition), Offset: base.Delayed}}, true
-	case !place.Gone && (t.isInIDWindow(place) || t.isKept(place)):
+	case !place.Gone && (ids.isInWindow(place) || ids.isKept(place)):
 		at := base.Position{Partition: int(place.Partition), Offset: place.Offset}
 		return Found{Position: at, key: place.Key}, true
 	}
-	return t.findHeldID(hash)
+	return ids.findHeld(hash)
 }
 
-func foundDelayed(d *delayedRecord) Found {
-	return Found{Position: base.Position{Partition: d.partition, Offset: base.Delayed}, Due: d.Time.Due}
-}
-
-// isInIDWindow asks the clock, because in a file or a cluster only the next change ends a period that is over.
-func (t *topicState) isInIDWindow(place stored.IDPlace) bool {
-	p := t.ids.Period(place.Number)
-	return p != nil && t.ids.endOf(*p) > t.broker.callTime()
+// isInWindow asks the clock, because in a file or a cluster only the next change ends a period that is over.
+func (ids *idState) isInWindow(place stored.IDPlace) bool {
+	p := ids.Period(place.Number)
+	return p != nil && ids.endOf(*p) > ids.clock.callTime()
 }
 
 // IsRetained reports whether the topic retains the record at a position that it has given out.

@@ -15,32 +15,32 @@ func (b *Broker) Forget(topic, id string) (bool, error) {
 	if t.ids == nil {
 		return false, nil
 	}
-	receipt, delayed := t.findID(hash)
+	receipt, delayed := t.ids.find(hash, t.delays)
 	if delayed != nil {
 		return false, base.Invalid("id", "belongs to a delayed record; cancel removes that record, and frees its id")
 	}
 	if !receipt.Duplicate {
 		return false, nil
 	}
-	t.forgetID(hash)
+	t.ids.forget(hash)
 	t.replicated.estimateID()
 	t.sendWaiting()
 	return true, nil
 }
 
-// forgetID frees an id that the topic remembers, and that no delayed record has. The caller must hand the bytes that
+// forget frees an id that the topic remembers, and that no delayed record has. The caller must hand the bytes that
 // this frees to the waiting senders.
 //
 // It stores a place that hides the older places of the id, until no older run can have the id.
-func (t *topicState) forgetID(id stored.IDHash) {
-	t.forgetHeldID(id)
-	place, found := t.findPlace(id)
+func (ids *idState) forget(id stored.IDHash) {
+	ids.forgetHeld(id)
+	place, found := ids.findPlace(id)
 	if !found || place.Delayed {
 		return
 	}
-	t.leavePeriod(place.Number)
-	forgotten := stored.IDPlace{Gone: true, Hides: len(t.ids.Runs) > 0}
-	t.ids.recent.put(stored.ID{Hash: id, Place: forgotten}, t.newIDFilter)
+	ids.leavePeriod(place.Number)
+	forgotten := stored.IDPlace{Gone: true, Hides: len(ids.Runs) > 0}
+	ids.recent.put(stored.ID{Hash: id, Place: forgotten}, ids.newFilter)
 }
 
 // estimateID counts an id that a call stores without a new record. r may be nil.

@@ -42,12 +42,12 @@ func (t *topicState) awaitIDs(s *Sender) {
 	}
 }
 
-// unawaitIDs undoes awaitIDs.
-func (t *topicState) unawaitIDs(s *Sender) {
+// unawait undoes awaitIDs. ids may be nil.
+func (ids *idState) unawait(s *Sender) {
 	for _, id := range s.newIDs {
-		t.ids.awaited[id] = slices.DeleteFunc(t.ids.awaited[id], func(a awaitedID) bool { return a.sender == s })
-		if len(t.ids.awaited[id]) == 0 {
-			delete(t.ids.awaited, id)
+		ids.awaited[id] = slices.DeleteFunc(ids.awaited[id], func(a awaitedID) bool { return a.sender == s })
+		if len(ids.awaited[id]) == 0 {
+			delete(ids.awaited, id)
 		}
 	}
 }

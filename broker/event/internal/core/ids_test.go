@@ -150,7 +150,7 @@ func TestIDs_ASnapshotHasOnlyThoseThatAreRemembered(t *testing.T) {
 			block.Must(r.Broker.CreateGroup("t", strconv.Itoa(i), base.ByPartition))
 		}
 	})
-	r.topic.rememberID(stored.HashID("gone"), stored.IDPlace{Offset: 5, Gone: true})
+	r.topic.ids.remember(stored.HashID("gone"), stored.IDPlace{Offset: 5, Gone: true})
 	want := []stored.ID{{Hash: stored.HashID("in flight"), Place: stored.IDPlace{Key: stored.HintOf(0)}}}
 	for range 5 {
 		assert.Equal(t, want, r.Snapshot().Topics["t"].IDs.Recent)
@@ -179,10 +179,10 @@ func TestIDs_TheFilterAgreesWithTheSearch(t *testing.T) {
 			r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{inFlight[i].Delivery})) })
 			inFlight = slices.Delete(inFlight, i, i+1)
 		}
-		keeps := r.topic.newIDFilter()
+		keeps := r.topic.ids.newFilter()
 		for offset := range r.topic.partitions[0].end() {
 			place := stored.IDPlace{Offset: offset}
-			require.Equal(t, r.topic.isRemembered(place), keeps(place), "step %d, offset %d", step, offset)
+			require.Equal(t, r.topic.ids.isRemembered(place), keeps(place), "step %d, offset %d", step, offset)
 		}
 	}
 }
@@ -229,10 +229,10 @@ func BenchmarkSnapshotIDs(b *testing.B) {
 	t := block.Must(r.Broker.topics.find("t"))
 	t.ensureIDs()
 	for i := range 2_000_000 {
-		t.rememberID(stored.HashID(strconv.Itoa(i)), stored.IDPlace{})
+		t.ids.remember(stored.HashID(strconv.Itoa(i)), stored.IDPlace{})
 	}
 	for b.Loop() {
-		t.snapshotIDs()
+		t.ids.snapshot()
 	}
 }
 

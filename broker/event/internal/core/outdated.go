@@ -18,31 +18,34 @@ const (
 	searchAll    = math.MaxInt
 )
 
-// outdateDeadLetters marks the dead letters that have the id of a new record.
-func (t *topicState) outdateDeadLetters(record stored.Record, depth int) {
-	for _, g := range t.groupList {
+// outdateDeadLetters marks the dead letters that have the id of a new record. ids may be nil.
+func (ids *idState) outdateDeadLetters(record stored.Record, depth int) {
+	if !ids.tracksOutdated() {
+		return
+	}
+	for _, g := range *ids.groups {
 		d := g.deliveries
-		if d == nil || d.dead.byID == nil && d.deadOnDisk == nil || !t.tracksOutdated() {
+		if d == nil || d.dead.byID == nil && d.deadOnDisk == nil {
 			continue
 		}
 		id := record.Frame().ID()
-		t.markOutdated(d, d.dead.byID[id]...)
-		t.markOutdated(d, d.deadOnDisk.DeliveriesWithID(t.replicated.blockReader(), id, depth)...)
+		ids.markOutdated(d, d.dead.byID[id]...)
+		ids.markOutdated(d, d.deadOnDisk.DeliveriesWithID(ids.replicated.blockReader(), id, depth)...)
 	}
 }
 
-// tracksOutdated is false on a full disk, where a call that needs more disk would fail.
-func (t *topicState) tracksOutdated() bool {
-	return t.ids != nil && t.replicated.hasLevel(stored.SteadyFindLevel) && !t.replicated.isDiskFull()
+// tracksOutdated is false on a full disk, where a call that needs more disk would fail. ids may be nil.
+func (ids *idState) tracksOutdated() bool {
+	return ids != nil && ids.replicated.hasLevel(stored.SteadyFindLevel) && !ids.replicated.isDiskFull()
 }
 
-func (t *topicState) markOutdated(d *deliveryState, deliveries ...int64) {
+func (ids *idState) markOutdated(d *deliveryState, deliveries ...int64) {
 	for _, delivery := range deliveries {
 		if d.outdated == nil {
 			d.outdated = map[int64]bool{}
 		}
-		if t.replicated != nil && !d.outdated[delivery] {
-			t.replicated.Estimate.AddOutdated()
+		if ids.replicated != nil && !d.outdated[delivery] {
+			ids.replicated.Estimate.AddOutdated()
 		}
 		d.outdated[delivery] = true
 	}
@@ -50,23 +53,23 @@ func (t *topicState) markOutdated(d *deliveryState, deliveries ...int64) {
 
 // hasSuccessor reports whether the topic remembers the id of the group's record for a later published record. It
 // returns false if a block is damaged, because that must not stop the settlement.
-func (t *topicState) hasSuccessor(g *group, r *base.ConsumerRecord) bool {
+func (ids *idState) hasSuccessor(g *group, r *base.ConsumerRecord) bool {
 	if r.ID() == "" {
 		return false
 	}
 	var damage error
 	defer func() {
 		if damage != nil { // another process may have that block in its cache
-			stored.MarkUncached(t.replicated.blockReader())
+			stored.MarkUncached(ids.replicated.blockReader())
 		}
 	}()
 	defer remote.CatchBlockError(&damage)
-	place, found := t.findPlace(stored.HashID(r.ID()))
+	place, found := ids.findPlace(stored.HashID(r.ID()))
 	at := base.Position{Partition: int(place.Partition), Offset: place.Offset}
 	if !found || place.Delayed || place.Gone || at == (base.Position{Partition: r.Partition, Offset: r.Offset}) {
 		return false
 	}
-	return !g.mayBeRenumbered(at) && t.isRemembered(place)
+	return !g.mayBeRenumbered(at) && ids.isRemembered(place)
 }
 
 // IsOutdated reports whether a later record has taken the id of the dead letter with this number.

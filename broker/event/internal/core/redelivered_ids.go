@@ -93,7 +93,7 @@ func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 		id = stored.RedeliveredID{Partition: record.Partition, Offset: record.Offset, Forgotten: true}
 	}
 	id.Hash = hash
-	id.Key = t.keyHint(stored.Record{Text: string(record.Attributes), Attributes: int32(len(record.Attributes))})
+	id.Key = t.ids.keyHint(stored.Record{Text: string(record.Attributes), Attributes: int32(len(record.Attributes))})
 	id.Count++
 	id.Forgotten = id.Forgotten && !holds
 	ids.put(id)
@@ -129,9 +129,9 @@ func (g *group) releaseID(partition int, offset int64) {
 	}
 }
 
-// findHeldID returns the first record whose redeliveries hold the id.
-func (t *topicState) findHeldID(id stored.IDHash) (first Found, found bool) {
-	for _, g := range t.groupList {
+// findHeld returns the first record whose redeliveries hold the id.
+func (ids *idState) findHeld(id stored.IDHash) (first Found, found bool) {
+	for _, g := range *ids.groups {
 		if g.deliveries == nil || len(g.deliveries.redeliveredIDs.held) == 0 {
 			continue
 		}
@@ -144,9 +144,9 @@ func (t *topicState) findHeldID(id stored.IDHash) (first Found, found bool) {
 	return first, found
 }
 
-// forgetHeldID ends the hold of all redeliveries on the id (EX-52).
-func (t *topicState) forgetHeldID(id stored.IDHash) {
-	for _, g := range t.groupList {
+// forgetHeld ends the hold of all redeliveries on the id (EX-52).
+func (ids *idState) forgetHeld(id stored.IDHash) {
+	for _, g := range *ids.groups {
 		if g.deliveries != nil {
 			g.deliveries.redeliveredIDs.forget(id)
 		}

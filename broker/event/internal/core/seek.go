@@ -48,7 +48,7 @@ func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Orde
 	t.seek(g, to...)
 	if len(t.groupList) > 1 { // otherwise this start has thrown the retained records away
 		for i := range t.partitions {
-			t.trackLateness(g, i)
+			t.ids.trackLateness(g, i)
 		}
 	}
 	t.finish(g)
@@ -92,7 +92,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 // because a history must not drop a later position to make room. The caller must call finish.
 func (t *topicState) seek(g *group, to ...base.Position) {
 	for _, p := range to {
-		t.trackSeek(g, p.Partition, p.Offset)
+		t.ids.trackSeek(g, p.Partition, p.Offset)
 		t.move(g, &t.partitions[p.Partition], p.Offset)
 	}
 	t.history.closeAllSettled()

@@ -60,7 +60,7 @@ func isPlain(o *base.SendOptions) bool {
 func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, queued *Sender, err error) {
 	var old replacement
 	if !s.id.IsZero() {
-		if receipt = t.findDuplicate(s.id, when, &old); receipt.Duplicate {
+		if receipt = t.ids.findDuplicate(s.id, t.delays, when, &old); receipt.Duplicate {
 			return receipt, nil, nil
 		}
 	}
@@ -169,8 +169,8 @@ func (t *topicState) publishAt(partition int, record stored.Record, id stored.ID
 	receipt := base.Receipt{Partition: partition, Offset: t.partitions[partition].append(record)}
 	if !id.IsZero() {
 		t.ensureIDs()
-		t.rememberID(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset, Key: t.keyHint(record)})
-		t.outdateDeadLetters(record, searchRecent)
+		t.ids.remember(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset, Key: t.ids.keyHint(record)})
+		t.ids.outdateDeadLetters(record, searchRecent)
 		t.endWaitsFor(id, receipt)
 	}
 	return receipt

@@ -214,7 +214,7 @@ func (t *topicState) findDuplicates(s *Sender) (old replacement) {
 		return old
 	}
 	for i, id := range s.newIDs {
-		if receipt := t.findDuplicate(id, b.timing(i), &old); receipt.Duplicate {
+		if receipt := t.ids.findDuplicate(id, t.delays, b.timing(i), &old); receipt.Duplicate {
 			b.markDuplicate(i, receipt)
 		} else if b.timing(i).isLatest {
 			old.latest = append(old.latest, b.records[i])
