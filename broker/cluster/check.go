@@ -97,8 +97,9 @@ func (c *check) getPage(ctx context.Context, name string) ([]byte, error) {
 	return a.Data, c.read(int64(len(a.Data)))
 }
 
-// A checkReader panics like a state machine if it cannot tell whether a page is lost, so that the writer of a copy
-// can clean up. It returns only damage, because the broker goes on after some errors.
+// A checkReader turns the panic of a failed fetch, a [pages.ReadError], into a [remote.BlockError], which the writer of
+// a copy catches in order to clean up. It returns an error only for a lost page, because the broker goes on after some
+// errors.
 type checkReader struct{ pages *pages.Reader }
 
 func (r checkReader) Get(b remote.Block) (string, error) {

@@ -23,9 +23,9 @@ func (s *state) records() (n int) {
 	return n
 }
 
-// noteSnapshot also follows a snapshot that has failed; otherwise a drain would repeat it every second. The caller
+// trackSnapshot also follows a snapshot that has failed; otherwise a drain would repeat it every second. The caller
 // holds r.mu.
-func (r *Replica) noteSnapshot(bytes, records int) {
+func (r *Replica) trackSnapshot(bytes, records int) {
 	r.kept = [2]keptSnapshot{{bytes, records}, r.kept[0]}
 }
 
@@ -34,7 +34,7 @@ func (r *Replica) noteSnapshot(bytes, records int) {
 func (r *Replica) checkDrain() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.saving || r.state.unstored != nil || !r.isServing {
+	if r.saving || r.state.unstored != nil || !r.answeredLastBatch {
 		return
 	}
 	for _, kept := range r.kept {

@@ -1,7 +1,7 @@
 package cluster
 
 // While the servers are full, a replica replaces each send by a short mark before it appends the request, so payloads
-// take no room. The state fails every mark, and accepts every send that has reached the log. If the log gets a request
+// take no space. The state fails every mark, and accepts every send that has reached the log. If the log gets a request
 // in both forms, only the first counts, as for any repeated request.
 
 import (
@@ -18,15 +18,15 @@ import (
 // refusedCall is the mark. No client makes this call, because its operation is empty.
 const refusedCall = "\x00full"
 
-// A roomChange says whether the servers are full.
-type roomChange struct {
+// A spaceChange says whether the servers are full.
+type spaceChange struct {
 	After  uint64 // FullAt in the author's state; so a late copy of the entry does not count
 	IsFull bool
 	Shed   int64 // the bytes that the histories drop
 }
 
-// changeRoom reports whether the change counts.
-func (s *state) changeRoom(c *roomChange) bool {
+// changeSpace reports whether the change counts.
+func (s *state) changeSpace(c *spaceChange) bool {
 	if c == nil || c.After != s.FullAt {
 		return false
 	}

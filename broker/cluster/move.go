@@ -70,10 +70,10 @@ func (s *state) existingBrokers() map[string]*remote.ExistingBroker {
 	return found
 }
 
-// A roomChecker is a [Transport] that can ask whether the log has room for an import.
-type roomChecker interface {
-	// CheckRoom takes the bytes of the import, and the most that it may take together with the log and the snapshots.
-	CheckRoom(ctx context.Context, size, peak int64) error
+// A spaceChecker is a [Transport] that can ask whether the log has space for an import.
+type spaceChecker interface {
+	// CheckSpace takes the bytes of the import, and the most that it may take together with the log and the snapshots.
+	CheckSpace(ctx context.Context, size, peak int64) error
 }
 
 // Import sends an archive through the log. The cluster gets all its brokers with the last part, or none if
@@ -121,8 +121,8 @@ func (p *partSender) sendImport(a *archive.Archive, written remote.Meter) (last 
 	if err != nil {
 		return 0, err
 	}
-	if t, ok := p.sender.transport.(roomChecker); ok {
-		if err := t.CheckRoom(p.ctx, a.Size, peakOf(a, u != nil)); err != nil {
+	if t, ok := p.sender.transport.(spaceChecker); ok {
+		if err := t.CheckSpace(p.ctx, a.Size, peakOf(a, u != nil)); err != nil {
 			return 0, err
 		}
 	}

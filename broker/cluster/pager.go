@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// garbageDelay is the least time between two checkpoints that only free room.
+	// garbageDelay is the least time between two checkpoints that only free space.
 	garbageDelay = 3 * time.Second
 	// maxCache bounds the growth of the cache for many readers.
 	maxCache = 512 << 20
@@ -30,10 +30,15 @@ type pager struct {
 	index           pages.Index // as it was last read; zero after the state was replaced
 	lastStored      *snapshot   // the last checkpoint that is known to be stored, or nil
 	wantsCheckpoint bool
-	hasOrdered      bool      // this replica has ordered the last checkpoint
-	hasClients      bool      // it has appended the last request of a client
 	checkpointAt    time.Time // when the last checkpoint was made or loaded
 	sizedAt         int64     // the reader's Fetched when the cache last got its size
+
+	// orderedLastCheckpoint is true if this replica has appended the entry that caused the last checkpoint. It then
+	// stores the checkpoint without the delay of a standby; see hasWaited.
+	orderedLastCheckpoint bool
+	// appendedLastClientRequest is true if the last request of a client came through this replica. Unlike
+	// answeredLastBatch, it ignores the requests that replicas make themselves to expire data; see collects.
+	appendedLastClientRequest bool
 
 	garbage map[pages.ID]bool    // the pages that this replica will delete
 	sweptAt time.Time            // when it has last listed all pages, or zero if garbage may lack some
@@ -120,9 +125,9 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 	s := r.state
 	answers = s.apply(e, b.Requests)
 	if slices.ContainsFunc(b.Requests, s.isOfClient) {
-		r.hasClients = b.Replica == r.id
+		r.appendedLastClientRequest = b.Replica == r.id
 	}
-	r.applyRoom(e, b)
+	r.trackSpace(e, b)
 	if b.BlockSize != 0 {
 		r.makeCheckpoint(b)
 	} else if s.reader.Fetched-r.sizedAt > r.leastCache()/4 {
@@ -140,7 +145,7 @@ func (r *Replica) makeCheckpoint(b batch) {
 	}
 	s.checkpoint(b.BlockSize)
 	// The snapshot's true size is known only when it is stored.
-	r.noteSnapshot(r.snapshotSize+r.unsaved, s.records())
+	r.trackSnapshot(r.snapshotSize+r.unsaved, s.records())
 	if isFirst { // the size of the whole snapshot would delay the next checkpoint
 		r.snapshotSize = 0
 	}
@@ -148,18 +153,18 @@ func (r *Replica) makeCheckpoint(b batch) {
 	r.afterCheckpoint(b.Replica == r.id)
 }
 
-func (r *Replica) afterCheckpoint(hasOrdered bool) {
+func (r *Replica) afterCheckpoint(isOwn bool) {
 	r.unsaved = 0
-	r.added = 0
+	r.callBytes = 0
 	r.wantsCheckpoint = false
-	r.hasOrdered = hasOrdered
+	r.orderedLastCheckpoint = isOwn
 	r.checkpointAt = time.Now()
 	r.sizeCache()
 	r.changed.raise()
 }
 
-// sizeCache gives the cache room for a block of each reader. Otherwise readers that take turns would push each other's
-// blocks out, and each record would cost a page.
+// sizeCache makes the cache large enough for a block of each reader. Otherwise readers that take turns would push each
+// other's blocks out, and each record would cost a page.
 func (r *Replica) sizeCache() {
 	r.sizedAt = r.state.reader.Fetched
 	if m := r.state.paged(); m != nil && r.state.Pages != nil {
@@ -193,7 +198,7 @@ func (r *Replica) blockSizeFor(e extent) int64 {
 // long to repeat.
 func (r *Replica) isCheckpointDue() bool {
 	s := r.state
-	size := int64(r.unsaved) + r.moved()
+	size := int64(r.unsaved) + r.movedBytes()
 	if s.Pages == nil {
 		return size+int64(r.snapshotSize) >= int64(r.options.SnapshotBytes)
 	}
@@ -201,7 +206,7 @@ func (r *Replica) isCheckpointDue() bool {
 	return max(size, s.reader.Fetched) >= int64(max(r.options.SnapshotBytes, r.snapshotSize+3*s.pagedSize))
 }
 
-// hasGarbage reports whether further checkpoints may free much room on the servers. The size of the log does not
+// hasGarbage reports whether further checkpoints may free much space on the servers. The size of the log does not
 // tell, because a short entry can delete a topic.
 func (r *Replica) hasGarbage() bool {
 	s := r.state
@@ -223,7 +228,7 @@ func (r *Replica) hasGarbage() bool {
 // hasWaited reports whether the last checkpoint is this old. A replica that stands by waits longer, so that it acts
 // only if the other one has died.
 func (r *Replica) hasWaited(d time.Duration) bool {
-	if !r.isServing && !r.hasOrdered {
+	if !r.answeredLastBatch && !r.orderedLastCheckpoint {
 		d += 2 * garbageDelay
 	}
 	return time.Since(r.checkpointAt) >= d

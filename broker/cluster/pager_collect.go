@@ -85,7 +85,7 @@ func (r *Replica) deleteGarbage(ctx context.Context) error {
 // collects reports whether deleting is this replica's job. A replica that stands by does not know which pages the
 // backups of the other one need, although it may append entries and order checkpoints.
 func (r *Replica) collects() bool {
-	return r.hasClients || (r.isServing || r.hasOrdered) && !r.state.mayBeExported()
+	return r.appendedLastClientRequest || (r.answeredLastBatch || r.orderedLastCheckpoint) && !r.state.mayBeExported()
 }
 
 // mayBeExported reports whether a client may be making a backup. A [Move] does not renew its lease meanwhile.

@@ -13,7 +13,8 @@ import (
 // loads the newest one, because it could unpin no page.
 const maxUnconfirmed = 4
 
-// storeCheckpoints stores each checkpoint, or learns that another replica has. It also orders those that free room.
+// storeCheckpoints stores each checkpoint, or learns that another replica has. It also orders the checkpoints that free
+// space.
 func (r *Replica) storeCheckpoints(ctx context.Context) {
 	for pause := time.Second; ctx.Err() == nil; {
 		select {
@@ -58,11 +59,11 @@ func (r *Replica) storeCheckpoint(ctx context.Context, s *state) error {
 	copied := s.unstored
 	pinned := s.reader.Pinned()
 	r.mu.Unlock()
-	if fits, err := r.makeRoomFor(ctx, copied, pinned); !fits {
+	if fits, err := r.makeSpaceFor(ctx, copied, pinned); !fits {
 		return err
 	}
 	if err := r.storeSnapshot(ctx, index.Newest, copied, pinned); err != nil {
-		r.noteRefusal(err)
+		r.handleRefusal(err)
 		return err
 	}
 	r.changed.raise()

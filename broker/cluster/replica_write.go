@@ -20,7 +20,7 @@ func (r *Replica) write(ctx context.Context) {
 		timeout := time.After(attemptTime)
 		if r.isRefused(ctx, applied) {
 			refusals++
-			if refusals <= maxRefusals && r.takeBack(serial) {
+			if refusals <= maxRefusals && r.requeue(serial) {
 				continue
 			}
 		}
@@ -75,7 +75,7 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 		return encodeProbe(b), appended.applied
 	}
 	if holds := r.mustHoldMoves(); (holds || r.nextChange != nil) && r.Healthy() {
-		b.Room = r.nextChange
+		b.Space = r.nextChange
 		b.HoldsMoves = holds
 		return encode(pagesLevel, b), appended.applied
 	}

@@ -14,7 +14,7 @@ import (
 // a random Sum. So replicas with different options can take over each other's reserve.
 const reservePrefix = "reserve-"
 
-// A reserve holds room on the servers with pages of zeros. Letting it grow also shows how much is free, which a
+// A reserve holds space on the servers with pages of zeros. Letting it grow also shows how much is free, which a
 // replica may not ask. Only one goroutine may use it.
 type reserve struct {
 	store    pages.Store

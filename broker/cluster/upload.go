@@ -129,7 +129,7 @@ func (s *state) storedBytes() (size int64) {
 
 // The caller of these methods holds r.mu.
 
-// uploadBlockSize returns 0 if the broker should come as an archive. A small one then takes room only in the log.
+// uploadBlockSize returns 0 if the broker should come as an archive. A small one then takes space only in the log.
 func (r *Replica) uploadBlockSize(e extent) int64 {
 	if !r.usesPages() || e.Bytes < int64(r.options.SnapshotBytes)/4 {
 		return 0

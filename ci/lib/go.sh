@@ -18,7 +18,7 @@ go_tests_with_threads() {
     mapfile -t packages < <(go list ./broker/... ./cabi/... ./conformance/kit/bubble |
         grep -vE '/(pubsub/disk|assign|generate|codec|offsetlog|textfile)(/|$)')
     "$@" -short \
-        -skip '^Test(Released|Brokers?Agree|(File)?Machine_|Damage$|Salvage_|LossOfPower|FailingDisk|Copy_|Import(Blocks)?_Refuses|Scan_|Streamed_|Pages_Agree|Room_WorkersMove|FullDisk_With|History_(Keeps(Rec|Its)|InSegments))' "${packages[@]}"
+        -skip '^Test(Released|Brokers?Agree|(File)?Machine_|Damage$|Salvage_|LossOfPower|FailingDisk|Copy_|Import(Blocks)?_Refuses|Scan_|Streamed_|Pages_Agree|Space_WorkersMove|FullDisk_With|History_(Keeps(Rec|Its)|InSegments))' "${packages[@]}"
 }
 
 # with_rounds ROUNDS OPTION...: runs the long form of Go's random tests.

@@ -92,7 +92,7 @@ func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Ent
 		case m := <-messages:
 			switch m.Subject { // an entry keeps the subject of the log, and may have any header
 			case receipts:
-				t.noteReceipt(m)
+				t.handleReceipt(m)
 				continue
 			case inbox:
 				err = t.control(m)
@@ -150,9 +150,9 @@ type tail struct {
 	end       uint64 // the highest position in a receipt, or 0
 }
 
-// noteReceipt passes on a refusal. Other streams may send receipts, too: in another JetStream domain
+// handleReceipt passes on a refusal. Other streams may send receipts, too: in another JetStream domain
 // even with the same name.
-func (t *tail) noteReceipt(m *nats.Msg) {
+func (t *tail) handleReceipt(m *nats.Msg) {
 	var receipt struct {
 		jetstream.PubAck
 		Error *jetstream.APIError `json:"error"`

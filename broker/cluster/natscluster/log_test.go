@@ -91,7 +91,7 @@ func TestTail_DoubtsTheReceiptsOfOtherStreams(t *testing.T) {
 	stalledAfter := func(delivered uint64, receipts ...string) error {
 		idle := tail{log: &streamLog{dialer: &dialer{name: "orders"}}, from: 50, delivered: delivered}
 		for _, receipt := range receipts {
-			idle.noteReceipt(&nats.Msg{Data: []byte(receipt)})
+			idle.handleReceipt(&nats.Msg{Data: []byte(receipt)})
 		}
 		return idle.stalled()
 	}

@@ -23,7 +23,7 @@ package natscluster
 //	stream.go      creates and checks the streams
 //	log.go         appends and tails
 //	snapshot.go    saves and loads
-//	room.go        asks whether a copy fits the servers
+//	quota.go       asks whether a copy fits the servers
 
 import (
 	"context"

@@ -160,9 +160,9 @@ func (b *workload) send() bool {
 	return true
 }
 
-// fill sends until a pause brings no more room.
+// fill sends until a pause brings no more space.
 func (b *workload) fill() {
-	for ; b.send(); time.Sleep(3 * roomPause) {
+	for ; b.send(); time.Sleep(3 * spacePause) {
 		for b.send() {
 			require.Less(b.t, b.sent, int64(5000))
 		}
@@ -179,7 +179,7 @@ func (b *workload) drain() {
 	require.Empty(b.t, must(b.Poll("t", "g", "m", 1)))
 }
 
-func (b *workload) awaitRoom() {
+func (b *workload) awaitSpace() {
 	for began := time.Now(); !b.send(); time.Sleep(time.Second) {
 		require.Less(b.t, time.Since(began), 30*time.Second, "sends do not work again")
 	}
@@ -188,7 +188,7 @@ func (b *workload) awaitRoom() {
 func (b *workload) cycle() {
 	b.fill()
 	b.drain()
-	b.awaitRoom()
+	b.awaitSpace()
 }
 
 func (b *workload) hasProblem() bool {
@@ -196,7 +196,7 @@ func (b *workload) hasProblem() bool {
 	return slices.ContainsFunc(must(b.Problems()), isFull)
 }
 
-func TestRoom_ABrokerDrainsItself(t *testing.T) {
+func TestSpace_ABrokerDrainsItself(t *testing.T) {
 	for limit := int64(100_000); limit < 800_000; limit += limit / 5 {
 		inQuota(t, limit, func(t *testing.T, q *quota) {
 			b := q.newWorkload()
@@ -212,7 +212,7 @@ func TestRoom_ABrokerDrainsItself(t *testing.T) {
 }
 
 // Another program takes the last byte.
-func TestRoom_EndsAtEachStep(t *testing.T) {
+func TestSpace_EndsAtEachStep(t *testing.T) {
 	for step := range 40 {
 		inQuota(t, 1<<30, func(_ *testing.T, q *quota) {
 			b := q.newWorkload()
@@ -229,7 +229,7 @@ func TestRoom_EndsAtEachStep(t *testing.T) {
 	}
 }
 
-func TestRoom_SurvivesAKillAtEachStep(t *testing.T) {
+func TestSpace_SurvivesAKillAtEachStep(t *testing.T) {
 	for step, isReached := 1, true; isReached; step += 1 + step/5 {
 		inQuota(t, 400_000, func(_ *testing.T, q *quota) {
 			b := q.newWorkload()
@@ -249,7 +249,7 @@ func TestRoom_SurvivesAKillAtEachStep(t *testing.T) {
 	}
 }
 
-func TestRoom_AReplicaStartsOnFullServers(t *testing.T) {
+func TestSpace_AReplicaStartsOnFullServers(t *testing.T) {
 	inQuota(t, 1<<30, func(_ *testing.T, q *quota) {
 		b := q.newWorkload()
 		for range 100 {
@@ -261,22 +261,22 @@ func TestRoom_AReplicaStartsOnFullServers(t *testing.T) {
 	})
 }
 
-func TestRoom_StaysFullUntilTheQuotaIsRaised(t *testing.T) {
+func TestSpace_StaysFullUntilTheQuotaIsRaised(t *testing.T) {
 	inQuota(t, 500_000, func(t *testing.T, q *quota) {
 		b := q.newWorkload()
 		b.fill()
-		for range 3000 { // even their marks exceed the free room
+		for range 3000 { // even their marks exceed the free space
 			require.False(t, b.send())
 		}
 		time.Sleep(30 * time.Minute) // likewise the ticks
 		require.False(t, b.send())
 		q.limit.Store(1 << 20)
-		b.awaitRoom()
+		b.awaitSpace()
 		b.drain()
 	})
 }
 
-func TestRoom_RefusesEachKindOfSend(t *testing.T) {
+func TestSpace_RefusesEachKindOfSend(t *testing.T) {
 	inQuota(t, 500_000, func(t *testing.T, q *quota) {
 		messages := must(ConnectMessage(t.Context(), &fakeTransport{world: q.world}, 3, largePayloads))
 		defer func() { _ = messages.Close() }()
@@ -323,7 +323,7 @@ func (c *cuttingTransport) Request(ctx context.Context, data []byte) ([]byte, er
 	return c.fakeTransport.Request(ctx, data)
 }
 
-func TestRoom_TheRefusalBeginsAndEndsBetweenParts(t *testing.T) {
+func TestSpace_TheRefusalBeginsAndEndsBetweenParts(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		link := &cuttingTransport{fakeTransport: fakeTransport{world: w}}
 		b := &workload{Broker: must(Connect(t.Context(), link, 9, largePayloads)), t: t, size: 2*maxPart + 1000}
@@ -337,7 +337,7 @@ func TestRoom_TheRefusalBeginsAndEndsBetweenParts(t *testing.T) {
 	})
 }
 
-func TestRoom_AnImportThatDoesNotFit(t *testing.T) {
+func TestSpace_AnImportThatDoesNotFit(t *testing.T) {
 	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		q.snapshotBytes = 1 << 20
 		q.restartAll()
@@ -352,11 +352,11 @@ func TestRoom_AnImportThatDoesNotFit(t *testing.T) {
 		q.limit.Store(8 << 20)
 		require.ErrorIs(t, q.importArchive(a, unmetered), broker.ErrDiskFull)
 		assert.Empty(t, must(b.Topics()))
-		q.newWorkload().awaitRoom()
+		q.newWorkload().awaitSpace()
 	})
 }
 
-func TestRoom_WithALossyLog(t *testing.T) {
+func TestSpace_WithALossyLog(t *testing.T) {
 	inQuota(t, 500_000, func(_ *testing.T, q *quota) {
 		b := q.newWorkload()
 		q.lossy.Store(true)
@@ -364,12 +364,12 @@ func TestRoom_WithALossyLog(t *testing.T) {
 		b.drain()
 		q.lossy.Store(false)
 		time.Sleep(time.Minute)
-		b.awaitRoom()
+		b.awaitSpace()
 	})
 }
 
 // A record that moves to another list is stored anew before its old page is deleted.
-func TestRoom_WorkersMoveRecords(t *testing.T) {
+func TestSpace_WorkersMoveRecords(t *testing.T) {
 	for name, c := range map[string]struct {
 		options event.SendOptions
 		outcome event.Outcome
@@ -403,7 +403,7 @@ func TestRoom_WorkersMoveRecords(t *testing.T) {
 	}
 }
 
-func TestRoom_TheMessageBrokerGoesOn(t *testing.T) {
+func TestSpace_TheMessageBrokerGoesOn(t *testing.T) {
 	for limit := int64(300_000); limit < 2_000_000; limit += limit / 3 {
 		inQuota(t, limit, func(t *testing.T, q *quota) {
 			b := must(ConnectMessage(t.Context(), &fakeTransport{world: q.world}, 3, largePayloads))
@@ -420,19 +420,19 @@ func TestRoom_TheMessageBrokerGoesOn(t *testing.T) {
 	}
 }
 
-func TestRoom_HistoriesGiveWay(t *testing.T) {
+func TestSpace_HistoriesGiveWay(t *testing.T) {
 	inQuota(t, 800_000, func(t *testing.T, q *quota) {
 		b := q.newWorkload()
 		must(b.Retain("t", event.Retention{MaxBytes: 1 << 30}))
 		for range 400 {
-			b.awaitRoom()
+			b.awaitSpace()
 			b.drain()
 		}
 		assert.Greater(t, must(b.Inspect("t")).History.Records, int64(100))
 	})
 }
 
-func TestRoom_AConversionThatDoesNotFit(t *testing.T) {
+func TestSpace_AConversionThatDoesNotFit(t *testing.T) {
 	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		old := q.connectAt(pagesLevel-1, &fakeTransport{world: q.world}, 1000)
 		must(old.Create("t", 1))
@@ -452,7 +452,7 @@ func TestRoom_AConversionThatDoesNotFit(t *testing.T) {
 	})
 }
 
-func TestRoom_TheReserveFollowsTheUse(t *testing.T) {
+func TestSpace_TheReserveFollowsTheUse(t *testing.T) {
 	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		b := q.newWorkload()
 		time.Sleep(5 * time.Minute)
@@ -470,7 +470,7 @@ func TestRoom_TheReserveFollowsTheUse(t *testing.T) {
 }
 
 // The cluster has no event broker yet, and the first checkpoints fit.
-func TestRoom_AnUploadThatDoesNotFit(t *testing.T) {
+func TestSpace_AnUploadThatDoesNotFit(t *testing.T) {
 	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		a := uploadOf(q.longArchive())
 		q.limit.Store(3 << 20)
@@ -479,11 +479,11 @@ func TestRoom_AnUploadThatDoesNotFit(t *testing.T) {
 			return nil
 		}), broker.ErrDiskFull)
 		q.requireEmpty()
-		q.newWorkload().awaitRoom()
+		q.newWorkload().awaitSpace()
 	})
 }
 
-func TestRoom_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
+func TestSpace_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
 	inQuota(t, 500_000, func(t *testing.T, q *quota) {
 		b := &workload{Broker: q.connectRoomy(), t: t, size: 1000} // a member would need the latest level
 		must(b.Create("t", 1))
@@ -499,7 +499,7 @@ func TestRoom_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
 }
 
 // A replica that has applied a request logs its repetition, but a recovery treats the first entry as lost.
-func TestRoom_ARepetitionMayCountAsTheFirstRequest(t *testing.T) {
+func TestSpace_ARepetitionMayCountAsTheFirstRequest(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.connectRoomy()
 		h := hello{System: "event", Lease: defaultLease, Existing: true}

@@ -26,10 +26,10 @@ type quota struct {
 // free is an upper bound, because an account cannot learn what other accounts store on its servers.
 func (q quota) free() int64 { return max(q.limit-q.used, 0) }
 
-// CheckRoom fails with [broker.ErrDiskFull] if an import of this size exceeds the quota of the account, or the
+// CheckSpace fails with [broker.ErrDiskFull] if an import of this size exceeds the quota of the account, or the
 // max_file_store of a server that runs alone. Servers in a cluster tell that limit only to their system account.
-// CheckRoom only logs a warning if the peak might not fit, or if the servers do not answer.
-func (t *transport) CheckRoom(ctx context.Context, size, peak int64) error {
+// CheckSpace only logs a warning if the peak might not fit, or if the servers do not answer.
+func (t *transport) CheckSpace(ctx context.Context, size, peak int64) error {
 	logger := t.dialer.logger
 	q, copies, err := t.askForQuota(ctx, peak)
 	switch needed := size * copies; {
@@ -51,8 +51,8 @@ func (t *transport) CheckRoom(ctx context.Context, size, peak int64) error {
 	return nil
 }
 
-// askForQuota returns the quota with the least room, and the number of servers that store the log. It may ignore a
-// quota that has room for the wanted bytes on each server.
+// askForQuota returns the quota with the least space, and the number of servers that store the log. It may ignore a
+// quota that has space for the wanted bytes on each server.
 func (t *transport) askForQuota(ctx context.Context, wanted int64) (q quota, copies int64, err error) {
 	// It has a connection of its own, because a missing permission would end the transport.
 	d := &dialer{name: t.dialer.name, hosts: t.dialer.hosts, options: t.dialer.options}
@@ -81,7 +81,7 @@ func (t *transport) askForQuota(ctx context.Context, wanted int64) (q quota, cop
 	copies = int64(config.Replicas)
 	q = accountQuota(account, copies)
 	if runsAlone(conn) {
-		// A stream that has reserved room does not keep other streams from using it.
+		// A stream that has reserved space does not keep other streams from using it.
 		used, reserved := int64(account.Store), int64(account.ReservedStore)
 		limit := reserved + reservable(ctx, js, config.Name, used+wanted)
 		if limit < min(q.limit, used+wanted) {
