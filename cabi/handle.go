@@ -82,7 +82,7 @@ func (t *handleTable) add(value any) uint64 {
 	return t.store(&entry{value: value, poison: new(atomic.Pointer[string])})
 }
 
-// addMarked adds a broker in a cluster or a file. Its handle and those of its objects have the bits of marks.
+// addMarked adds a broker in a cluster or a file. Its handle and its objects' handles have the bits of marks.
 func (t *handleTable) addMarked(value any, marks uint64) uint64 {
 	return t.store(&entry{handle: marks, value: value, poison: new(atomic.Pointer[string])})
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints the licences of the other projects whose code is in the library, or in the programs
 # of these Go packages: cabi/notices.sh [PACKAGE...]. Everybody who distributes them must
-# include the licences. The files cabi/NOTICES and bindings/python/NOTICES have those of the
+# include the licences. The files cabi/NOTICES and bindings/python/NOTICES cover the
 # library; with --check the command fails if they are not current.
 set -euo pipefail
 

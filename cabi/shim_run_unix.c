@@ -58,7 +58,7 @@ static int has_handler(int number, void (*handler)(int)) {
 
 __attribute__((constructor)) static void start(void) { sigint_ignored_at_load = has_handler(SIGINT, SIG_IGN); }
 
-/* Reports whether the action looks like that of system(), which sets no flags, unlike signal(). */
+/* Reports whether the action seems to come from system(), which sets no flags, unlike signal(). */
 static int may_be_from_system(const struct sigaction *action) {
     return !sigint_ignored_at_load && action->sa_handler == SIG_IGN && !(action->sa_flags & (SA_RESTART | SA_ONSTACK));
 }

@@ -38,10 +38,8 @@ func compareUTF16(a, b string) int {
 	return cmp.Compare(len(a), len(b))
 }
 
-// utf16Order maps a byte of UTF-8 so that the order of bytes becomes that of
-// UTF-16 code units. The two orders differ only for U+E000 through U+FFFF (first
-// byte EE or EF), which in UTF-16 come after the characters above U+FFFF (first
-// byte F0 to F4).
+// utf16Order maps a byte of UTF-8 so that bytes sort like UTF-16 code units. The two orders differ only for U+E000
+// through U+FFFF (first byte EE or EF), which in UTF-16 come after the characters above U+FFFF (first byte F0 to F4).
 func utf16Order(c byte) byte {
 	if c == 0xEE || c == 0xEF {
 		return c | 0x10

@@ -157,7 +157,7 @@ func TestRangeTakesLittleMemory(t *testing.T) {
 	assert.Less(t, allocated(func() { _, _ = Range(partitions, members) }), uint64(4*1_000_000+64<<10))
 }
 
-// Appending to the partitions of a member must not overwrite those of another.
+// Appending to the partitions of a member must not overwrite another member's partitions.
 func TestRangesDoNotOverlapInMemory(t *testing.T) {
 	got, err := Range(map[string]int{"t": 4}, []Member{member("a", "t"), member("b", "t")})
 	require.NoError(t, err)

@@ -36,7 +36,7 @@ func (s *state) logDigest() LogDigest {
 	return LogDigest{s.Log, s.Position, crc64.Update(s.Digest, crc64.MakeTable(crc64.ISO), stored)}
 }
 
-// forget notes that a session has ended without its client knowing.
+// forget records that a session has ended without its client knowing.
 func (s *state) forget(id remote.Session) {
 	if s.level >= digestLevel {
 		s.Forgotten = max(s.Forgotten, id)

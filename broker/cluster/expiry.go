@@ -35,7 +35,7 @@ type expiry struct {
 // took to arrive. The local clock only measures, because it may differ from the log's clock. The caller holds r.mu.
 func (r *Replica) now() time.Time { return r.state.Time.Add(time.Since(r.applied)) }
 
-// expire makes the calls that are due, and looks for a drain, until ctx ends.
+// expire makes the calls that are due, and checks for a drain, until ctx ends.
 func (r *Replica) expire(ctx context.Context) {
 	for ctx.Err() == nil {
 		for _, e := range r.dueExpiries() {

@@ -30,7 +30,7 @@ func (w *world) crash(rules event.Rules, topics ...string) (taken []event.Consum
 	return taken
 }
 
-// serveUntilKilled is a process with two services in the group of the topic t, and one in that of u.
+// serveUntilKilled is a process with two services in the group of the topic t, and one in the group of u.
 // It returns false if the groups become idle before it gets a killer. With maxAttempts 0, the services retry by time.
 func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan error) bool {
 	b, c := w.connect(Options{})
@@ -257,7 +257,7 @@ func TestLoss_ADeadLetterMakesRoomInEveryReplica(t *testing.T) {
 	})
 }
 
-// The dead letter of the group g makes room in partition 0, and that of h in partition 1. A sender takes the
+// The dead letter of the group g makes room in partition 0, and h's dead letter in partition 1. A sender takes the
 // first room, so replicas would differ if they followed the order of a map.
 func TestLoss_VisitsTheGroupsByName(t *testing.T) {
 	for range 5 {
@@ -323,7 +323,7 @@ func TestLoss_AConnectionHasOneSuspectAtATime(t *testing.T) {
 	})
 }
 
-// The healthy service of u allows fewer attempts than that of the killer.
+// The healthy service of u allows fewer attempts than the killer's service.
 func TestLoss_ARecordWithFewerAttemptsOutlivesTheKiller(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})

@@ -14,7 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// These tests are about a cluster that nobody changes.
+// These tests are about a cluster that no client changes.
 
 const (
 	secret      = "a reset link"

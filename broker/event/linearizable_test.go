@@ -14,10 +14,9 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
 )
 
-// Several goroutines make calls at the same time. The results must equal those of the
-// reference model for some order of the calls that respects their times: a call that
-// ended before another began comes first (EB-15). `conform check` does the same on
-// every surface.
+// Several goroutines make calls at the same time. The results must equal the reference model's results for some order
+// of the calls that respects their times: a call that ended before another began comes first (EB-15). `conform check`
+// does the same on every surface.
 func TestConcurrentCallsAreLinearizable(t *testing.T) {
 	overlapping := 0
 	seeds := uint64(400)

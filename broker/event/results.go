@@ -93,7 +93,7 @@ type TopicStatus = base.TopicStatus
 //     other states it is empty.
 //   - Delivery int64: the number with which a dead letter is redelivered or discarded. In other states it is 0, with
 //     one exception: if a later record has taken a dead letter's id and is forgotten, the state is unknown, and the
-//     delivery, attempt and reason are those of the outdated dead letter.
+//     delivery, attempt and reason describe the outdated dead letter.
 type GroupRecordStatus = base.GroupRecordStatus
 
 // A RecordState is a string for the field State of a [GroupRecordStatus].

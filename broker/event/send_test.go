@@ -76,7 +76,7 @@ func TestRecordsWithoutAttributes(t *testing.T) {
 	assert.True(t, none.Time().IsZero())
 }
 
-// The time of a record that sets none is that of the call.
+// A record without a time gets the time of the call.
 func TestSendTakesTheTime(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newBroker(t, 3)

@@ -33,7 +33,7 @@ type Position = base.Position
 //
 //	Partition int   // from 0
 //	Offset    int64 // in its partition, from 0; or Delayed
-//	Duplicate bool  // nothing was sent, and the position is that of the first record with the ID
+//	Duplicate bool  // nothing was sent, and the position comes from the first record with the ID
 type Receipt = base.Receipt
 
 // A DelayedRecord is an element of [Broker.Delayed]. Its fields are:

@@ -47,7 +47,7 @@ type encoding struct {
 	order binary.ByteOrder
 }
 
-// UTF-32 comes first, because its little-endian form begins like that of UTF-16.
+// UTF-32 comes first, because its little-endian form begins like little-endian UTF-16.
 var wideEncodings = []encoding{
 	{4, binary.LittleEndian}, {4, binary.BigEndian}, {2, binary.LittleEndian}, {2, binary.BigEndian},
 }

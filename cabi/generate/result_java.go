@@ -146,7 +146,7 @@ func javaComponents(r result, separator, prefix string) string {
 
 // javaResults returns the class with the hidden records and the readers.
 func javaResults(results []result) string {
-	const public = "io.github.eventbroker." // inside the class, a simple name is that of the hidden record
+	const public = "io.github.eventbroker." // inside the class, a simple name means the hidden record
 	var out strings.Builder
 	for _, r := range results {
 		if !slices.Contains(javaRecords, r.name) {

@@ -1,5 +1,5 @@
 # Proves that the sanitizers of this build work: they must report the faults of
-# deliberate.c. The tests of C and those of C++ include this file.
+# deliberate.c. The tests of C and C++ include this file.
 option(EVENTBROKER_LIBRARY_ASAN "the library was built with -asan" OFF)
 
 add_executable(deliberate "${CMAKE_CURRENT_LIST_DIR}/deliberate.c")

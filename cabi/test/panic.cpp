@@ -68,7 +68,7 @@ int main(int, char **arguments) {
 
     const uint64_t other = broker_with_topic(1, 1);
     auto open = open_handles();
-    for (const auto &[kind, handle] : open) /* those of a broker that is already unusable, too */
+    for (const auto &[kind, handle] : open) /* the handles of a broker that is already unusable, too */
         CHECK_EQ(eb_test_panic(handle), EB_INTERNAL);
     CHECK_REFUSES(eb_event_create(other, S(""), 1), "topic"); /* another message */
     for (const Function &f : read_functions(arguments[1]))

@@ -92,7 +92,7 @@ func (t *transport) connection(ctx context.Context) (*inbox, error) {
 	return in, nil
 }
 
-// stuck notes the outcome of a request, and reports whether it is time to try another server.
+// stuck records the outcome of a request, and reports whether it is time to try another server.
 func (t *transport) stuck(err error) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()

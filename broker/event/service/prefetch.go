@@ -14,7 +14,7 @@ import (
 
 const (
 	maxSettlements = 1024    // in one call
-	maxAheadBytes  = 1 << 20 // of the payloads that are taken ahead, judged by the last record
+	maxAheadBytes  = 1 << 20 // of the payloads that are taken ahead, estimated from the last record
 
 	// A record or an acknowledgement waits for four round trips, within these limits. The timer may double that.
 	minFlushTimeout = 20 * time.Millisecond

@@ -12,12 +12,12 @@ type Borrower struct {
 	variable reflect.Value
 	address  unsafe.Pointer // of the variable
 	plan     *plan
-	spares   []spare // at most one for each step
-	isSet    bool    // the variable may not be zero
+	buffers  []reusableBuffer // at most one for each step
+	isSet    bool             // the variable may not be zero
 }
 
-// A spare is the memory for what a pointer or a slice holds. It is zero unless it is lent.
-type spare struct {
+// A reusableBuffer is the memory for what a pointer or a slice holds. It is zero unless it is lent.
+type reusableBuffer struct {
 	step   *step
 	list   reflect.Value  // a slice with the length that was lent last
 	length int64          // of list
@@ -25,7 +25,7 @@ type spare struct {
 	isLent bool
 }
 
-// maxLent is the most bytes that a spare lends. A longer list gets its own memory.
+// maxLent is the most bytes that a reusableBuffer lends. A longer list gets its own memory.
 const maxLent = 16 << 10
 
 // NewBorrower returns a borrower for the variable that the pointer points to.
@@ -51,8 +51,8 @@ func (b *Borrower) Release() {
 	}
 	b.isSet = false
 	b.variable.SetZero()
-	for i := range b.spares {
-		if s := &b.spares[i]; s.isLent {
+	for i := range b.buffers {
+		if s := &b.buffers[i]; s.isLent {
 			s.isLent = false
 			s.list.Clear()
 		}
@@ -65,7 +65,7 @@ func (b *Borrower) lend(to *step, length int64) unsafe.Pointer {
 	if b == nil || length > maxLent || uintptr(length)*to.element.size > maxLent {
 		return nil
 	}
-	s := b.spareOf(to)
+	s := b.bufferOf(to)
 	if s.isLent {
 		return nil
 	}
@@ -80,12 +80,13 @@ func (b *Borrower) lend(to *step, length int64) unsafe.Pointer {
 	return s.first
 }
 
-func (b *Borrower) spareOf(step *step) *spare {
-	for i := range b.spares {
-		if b.spares[i].step == step {
-			return &b.spares[i]
+func (b *Borrower) bufferOf(step *step) *reusableBuffer {
+	for i := range b.buffers {
+		if b.buffers[i].step == step {
+			return &b.buffers[i]
 		}
 	}
-	b.spares = append(b.spares, spare{step: step, list: reflect.New(reflect.SliceOf(step.element.typ)).Elem()})
-	return &b.spares[len(b.spares)-1]
+	list := reflect.New(reflect.SliceOf(step.element.typ)).Elem()
+	b.buffers = append(b.buffers, reusableBuffer{step: step, list: list})
+	return &b.buffers[len(b.buffers)-1]
 }

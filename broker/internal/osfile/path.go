@@ -50,7 +50,7 @@ func missingFolder(path string) error {
 }
 
 // WriteError converts the error of a read or write to [broker.ErrDiskFull] or [broker.ErrStorage]. The error shows the
-// name instead of the system's path, which may be that of a temporary file.
+// name instead of the system's path, which may belong to a temporary file.
 func WriteError(name string, err error) error {
 	if cause := NoRoom(err); cause != nil {
 		return fmt.Errorf("%w: %s: %w", broker.ErrDiskFull, name, cause)

@@ -165,7 +165,7 @@ func (l *ledger) addPause(length time.Duration) {
 	l.events = append(l.events, delayingEvent{at: l.now(), standstill: length})
 }
 
-// addBurst notes the work of these records in the group where it is longest.
+// addBurst records the work of these records in the group where it is longest.
 func (l *ledger) addBurst(count int, r record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

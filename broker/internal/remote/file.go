@@ -26,7 +26,7 @@ type Request struct {
 	Call       []byte
 	KeepTrying bool            // see [Client.Call]
 	IsWork     bool            // the call only takes or settles records
-	Hurried    context.Context // its end counts like that of the call's context; may be nil
+	Hurried    context.Context // its end counts like the end of the call's context; may be nil
 
 	// Direct, unless it is nil, has the call as a value, and gets the result in place of [Result.Value]. That saves
 	// their decoding and encoding. The state machine defines its type.

@@ -17,8 +17,8 @@ type Paged interface {
 	State(level codec.Level) []byte
 	// Resume replaces the state by a result of WriteBlocks or State. An empty state has no topics.
 	Resume(level codec.Level, from BlockReader, state []byte) error
-	// Stream writes a result of State at the latest level like that of Snapshot at this level. It may run at the same
-	// time as other methods, and may panic with a [BlockError].
+	// Stream writes a result of State at the latest level like a result of Snapshot at this level. It may run at the
+	// same time as other methods, and may panic with a [BlockError].
 	Stream(level codec.Level, from BlockReader, state []byte, to io.Writer) error
 
 	// ExpectDamage says that blocks may be damaged, until the next Resume. A change that needs such a block then causes

@@ -16,7 +16,7 @@ import (
 //   - The bucket "format" has no record "total".
 //   - A cursor has only next, attempts and lost.
 //   - A dead letter has one more byte after its attempts, which is 1 while it is being
-//     redelivered. Its attempts are then those of the redelivery.
+//     redelivered. Its attempts then belong to the redelivery.
 //   - The file has a list of its free pages.
 
 // migrate converts the open file from layout 1 to the current layout.

@@ -55,11 +55,11 @@ func (d *simulatedDisk) after(wantEvent, wantSector func() bool) []byte {
 		case e.kind == truncate:
 			file = resize(file, int(e.offset))
 		default:
-			for i, piece := range slices.Collect(slices.Chunk(e.data, sector)) {
+			for i, chunk := range slices.Collect(slices.Chunk(e.data, sector)) {
 				at := int(e.offset) + i*sector
 				if wantSector() {
-					file = resize(file, max(len(file), at+len(piece)))
-					copy(file[at:], piece)
+					file = resize(file, max(len(file), at+len(chunk)))
+					copy(file[at:], chunk)
 				}
 			}
 		}

@@ -76,7 +76,7 @@ func (s *session) subscribe() {
 	require.NoError(s.t, err)
 }
 
-func (s *session) note(values ...any) { s.log = append(s.log, fmt.Sprint(values...)) }
+func (s *session) record(values ...any) { s.log = append(s.log, fmt.Sprint(values...)) }
 
 // deliver settles the next delivery, if a message waits.
 func (s *session) deliver(outcome Outcome) {
@@ -87,7 +87,7 @@ func (s *session) deliver(outcome Outcome) {
 	require.NoError(s.t, err)
 	if d != nil {
 		_, err = d.Settle(outcome, "no")
-		s.note(d.Payload, " attempt ", d.Attempt, " ", err)
+		s.record(d.Payload, " attempt ", d.Attempt, " ", err)
 	}
 }
 
@@ -101,15 +101,15 @@ func (s *session) play(seed uint64, store *memoryJournal, restarts bool) []strin
 		}
 		switch {
 		case n < 15:
-			s.note(s.TryPublish("t", fmt.Sprint(i)))
+			s.record(s.TryPublish("t", fmt.Sprint(i)))
 		case n < 70:
 			s.deliver(Failed)
 		case n < 77:
 			s.deliver(Confirmed)
 		case n < 85:
-			s.note(s.Redeliver("t", "s"))
+			s.record(s.Redeliver("t", "s"))
 		case n < 86:
-			s.note(s.Unsubscribe("t", "s"))
+			s.record(s.Unsubscribe("t", "s"))
 			s.subscribe()
 		case restarts:
 			s.restart()
@@ -118,7 +118,7 @@ func (s *session) play(seed uint64, store *memoryJournal, restarts bool) []strin
 		deadLetters, err := s.DeadLetters("t", "s")
 		require.NoError(s.t, err)
 		for _, l := range deadLetters {
-			s.note("dead ", l.Payload, " ", l.Attempts, l.Error, l.Again)
+			s.record("dead ", l.Payload, " ", l.Attempts, l.Error, l.Again)
 		}
 	}
 	return s.log
@@ -154,7 +154,7 @@ func TestMarkedLettersAreNoticed(t *testing.T) {
 	journal := storedDeadLetters(true)
 	s := newSession(t, func() Journal { return journal })
 	s.deliver(Failed)
-	s.note(s.Redeliver("t", "s"))
+	s.record(s.Redeliver("t", "s"))
 	s.restart()
 	s.deliver(Confirmed)
 	s.deliver(Confirmed)
@@ -165,7 +165,7 @@ func TestMarkedLettersAreNoticed(t *testing.T) {
 func TestUnmarkedLettersAreDeadAgain(t *testing.T) {
 	journal := storedDeadLetters(false)
 	s := newSession(t, func() Journal { return journal })
-	s.note(s.Redeliver("t", "s"))
+	s.record(s.Redeliver("t", "s"))
 	s.deliver(Confirmed)
 	s.restart()
 	s.deliver(Confirmed)

@@ -6,7 +6,7 @@
 // a [Journal] of their own.
 //
 // Any number of goroutines may use the same [Engine]. Each call is atomic. Only
-// [Engine.Publish], [Engine.WaitIdle] and [Worker.Next] wait. The errors are those of package
+// [Engine.Publish], [Engine.WaitIdle] and [Worker.Next] wait. The errors are the same as in package
 // pubsub.
 package engine
 

@@ -13,7 +13,7 @@ type Journal interface {
 	CreateTopic(topic string, options TopicOptions) error
 
 	// Append stores the next message of the topic and removes the messages
-	// before the offset earliest, which is at most that of the new message.
+	// before the offset earliest, which is at most the new message's offset.
 	Append(topic string, offset int64, payload string, earliest int64) error
 
 	// Save stores the progress of a cursor, which may be new, adds dead letters, and
@@ -31,7 +31,7 @@ type Journal interface {
 // in a topic.
 type CursorID struct {
 	Name  string
-	Group bool // whether Name is that of a group
+	Group bool // whether Name names a group
 }
 
 // Progress is the progress of a cursor.
@@ -49,7 +49,7 @@ type Progress struct {
 // A DeadLetter is a message that failed in every attempt. [Progress] says whether it is
 // being redelivered.
 type DeadLetter struct {
-	ID       int64 // unique within the cursor, and greater than those of older dead letters
+	ID       int64 // unique within the cursor, and greater than the IDs of older dead letters
 	Offset   int64
 	Payload  string
 	Attempts int    // failed attempts before it became a dead letter

@@ -372,7 +372,7 @@ func (m *stateMachine) serve(t *rapid.T) {
 	}
 }
 
-// checkDelivery compares a delivery with that of the model.
+// checkDelivery compares a delivery with the model's delivery.
 func (m *stateMachine) checkDelivery(t *rapid.T, call *naiveCall, d *Delivery) {
 	if call == nil {
 		same(t, true, d == nil, "nothing waits")

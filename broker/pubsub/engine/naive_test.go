@@ -61,7 +61,7 @@ type naiveWalk struct {
 	*Walk
 	topics  []*naiveTopic
 	cursors []*naiveCursor
-	begun   bool       // whether cursors are those of the first topic
+	begun   bool       // whether cursors belong to the first topic
 	last    *naiveCall // of the first cursor
 	over    bool
 }

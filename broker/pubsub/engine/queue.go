@@ -8,8 +8,7 @@ import (
 )
 
 // A queue holds the cursors that have a message and wait for a worker. The pool
-// has one queue, and each lane has its own. Its lock is taken after that of a
-// topic.
+// has one queue, and each lane has its own. Its lock is taken after a topic's lock.
 type queue struct {
 	limit   int  // maximum number of running calls
 	standby bool // whether there is an extra thread, which replaces one whose call times out
@@ -104,7 +103,7 @@ func (q *queue) wake() {
 }
 
 // needsThread reports whether the host must start another thread, and counts it.
-func (q *queue) needsThread() (spare bool) {
+func (q *queue) needsThread() (isNeeded bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.threads >= q.wantedThreads() {

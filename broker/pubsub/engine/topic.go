@@ -34,7 +34,7 @@ type topic struct {
 type Subscription struct {
 	name   string
 	tag    any
-	cursor *cursor // its own or that of its group
+	cursor *cursor // its own or its group's cursor
 	lane   *queue  // queue of its worker with Lanes; nil with other dispatchers
 }
 
@@ -211,7 +211,7 @@ func (s *Subscription) close() {
 	}
 }
 
-// disconnect removes a cursor, even that of a group, with its subscriptions
+// disconnect removes a cursor, even a group's cursor, with its subscriptions
 // (PS-13).
 func (t *topic) disconnect(c *cursor) error {
 	if err := t.removeCursor(c); err != nil {

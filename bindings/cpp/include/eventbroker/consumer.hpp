@@ -49,9 +49,9 @@ struct MovableNumber : std::atomic<std::int64_t> {
 
 } // namespace detail
 
-/// A handle for a member of a group, returned by Topic::consumer or Topic::join. Its methods do the same as those
-/// of EventBroker, but do not look up the names again; only next() has no counterpart there. You can use a Consumer
-/// while the member is not in the group.
+/// A handle for a member of a group, returned by Topic::consumer or Topic::join. Its methods work like the methods of
+/// EventBroker, but do not look up the names again; only next() has no counterpart there. You can use a Consumer while
+/// the member is not in the group.
 ///
 /// If you close a Consumer, the member does not leave the group. The Consumer keeps its topic in memory until you
 /// close it, even if the broker is closed. Any number of threads may use it, but must not move or destroy it during a

@@ -147,7 +147,7 @@ inline std::exception_ptr error_of(std::int64_t status) noexcept {
     }
 }
 
-/// Throws std::invalid_argument with a message like those of the library.
+/// Throws std::invalid_argument with a message in the library's style.
 [[noreturn]] inline void refuse(const std::string &argument, const std::string &reason) {
     throw std::invalid_argument("invalid argument: " + argument + ": " + reason);
 }

@@ -81,7 +81,7 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 /// A broker that at() has created, or that has BrokerOptions::kafka_limits, allows more.
 ///
 /// Any number of threads may use the same object. Each call is atomic, and only wait_idle(), the calls that begin with
-/// send, and those of Consumer that begin with next wait. But do not move or destroy the object during another call.
+/// send, and Consumer's calls that begin with next wait. But do not move or destroy the object during another call.
 ///
 /// If a group with a service or a loop has not handled all records, close(), the destructor or the end of the process
 /// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A broker in a file or on a
@@ -246,7 +246,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Makes the group continue at the offset of the partition, and returns true. It returns false if the group does
-    /// not exist. The offset is that of a queued record, of a record in the history, or of the next record that will
+    /// not exist. The offset must belong to a queued record, a record in the history, or the next record that will
     /// be published. If the group's current record is in flight, its delivery ends. Records that every group has passed
     /// are deleted, or enter the history; see retain(). To send a skipped record with its id again, call forget()
     /// first, or use ProducerRecord::set_latest. To give up one failing record, use reject() instead. A group ordered
@@ -418,7 +418,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     ///
     ///     broker.send_with_receipt("orders", ProducerRecord("a book", "customer-7").set_id("order-17"), 10s);
     ///
-    /// If the topic remembers the id, nothing changes, and the receipt is that of the first send, with duplicate set.
+    /// If the topic remembers the id, nothing changes, and you get the first send's receipt, with duplicate set.
     /// So you can repeat a call that has thrown. On a cluster, a call whose records all have ids waits for a late
     /// answer until its timeout is over, even if ConnectOptions::timeout is shorter.
     Receipt send_with_receipt(Text topic, const ProducerRecord &record,

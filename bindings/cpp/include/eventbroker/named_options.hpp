@@ -34,7 +34,7 @@ struct SendOptions {
     std::optional<Key> id{};
 
     /// Delays the record by this time, up to 3,650 days, or until not_before. Set at most one of them. The record never
-    /// waits for room, and has the offset delayed_offset. Later records overtake it, also those of its key.
+    /// waits for room, and has the offset delayed_offset. Later records overtake it, even with the same key.
     std::optional<std::chrono::milliseconds> delay{};
     std::optional<Time> not_before{};
 

@@ -234,7 +234,7 @@ class PubSub {
     }
 
     /// Removes a subscription and returns true, or returns false if it does not exist. It deletes the offset and
-    /// the dead letters of the subscription, but not those of a group. If the handler is running, it continues to
+    /// the dead letters of the subscription, but a group keeps its own. If the handler is running, it continues to
     /// its end, and its result counts; no other call begins.
     bool unsubscribe(Text topic, Text name) {
         validate(topic, name);
@@ -284,8 +284,8 @@ class PubSub {
     }
 
     /// Makes a subscription, or its group, continue at the given offset and returns true, or returns false if the
-    /// subscription does not exist. The offset is that of a message that the topic still has, or the end of its log.
-    /// The attempts are counted from 1 again.
+    /// subscription does not exist. The offset must belong to a message that the topic still has, or be the end of its
+    /// log. The attempts are counted from 1 again.
     bool seek(Text topic, Text name, Integer offset) {
         return detail::check(eb_pubsub_seek(handle(), topic.data(), topic.size(), name.data(), name.size(),
                                             offset.value("offset"))) == 1;

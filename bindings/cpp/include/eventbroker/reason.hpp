@@ -13,7 +13,7 @@
 
 namespace eventbroker::detail {
 
-/// The type and the text of an exception, for example "std::runtime_error: no credit", and those of the innermost
+/// The type and the text of an exception, for example "std::runtime_error: no credit", and the same for the innermost
 /// exception that is nested in it. It works without memory and without RTTI.
 class Reason {
   public:

@@ -17,7 +17,7 @@ namespace eventbroker {
 struct Receipt {
     std::int64_t partition;
     std::int64_t offset; ///< delayed_offset if the record was delayed
-    bool duplicate;      ///< nothing has changed, and the position is that of the first send with this id
+    bool duplicate;      ///< nothing has changed, and the position comes from the first send with this id
 };
 
 [[nodiscard]] inline bool operator==(const Receipt &a, const Receipt &b) {

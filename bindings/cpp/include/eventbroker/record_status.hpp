@@ -40,7 +40,7 @@ struct GroupRecordStatus : private detail::Extensible {
 
     /// The number with which a dead letter is redelivered or discarded. In other states it is 0, with one exception: if
     /// a later record has taken a dead letter's id and is forgotten, the state is unknown, and the delivery, attempt
-    /// and reason are those of the outdated dead letter.
+    /// and reason describe the outdated dead letter.
     std::int64_t delivery = 0;
 };
 

@@ -57,7 +57,7 @@ struct SendOptions {
 
     /// Delays the record by this time, up to 3,650 days, or until not_before. Set at most one of them. send() then
     /// returns the offset delayed_offset, and never waits for room. A member of the topic publishes the record when it
-    /// is due and the member asks for records. Until then, later records overtake it, also those of its key.
+    /// is due and the member asks for records. Until then, later records overtake it, even with the same key.
     std::chrono::milliseconds delay{0};
     std::optional<Time> not_before = std::nullopt;
 };

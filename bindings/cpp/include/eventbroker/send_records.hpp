@@ -60,8 +60,8 @@ inline bool has_options(const ProducerRecord &record) {
            record.latest();
 }
 
-/// Converts the records, and returns the result of function(records, records_len, count). The frame is that of
-/// eb_event_send_records with options, and otherwise that of eb_event_send_many.
+/// Converts the records, and returns the result of function(records, records_len, count). With options, the frame is
+/// for eb_event_send_records, and otherwise for eb_event_send_many.
 template <typename Function>
 std::int64_t call_with(const std::vector<ProducerRecord> &records, bool with_options, Function function) {
     WordWriter frame;

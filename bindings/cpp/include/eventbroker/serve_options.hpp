@@ -39,7 +39,7 @@ struct ServeOptions {
     /// The name of the member, which must be new in the group. By default it is HOST-PID-RANDOM.
     std::optional<std::string> member = std::nullopt;
 
-    /// Called after each failed attempt, on a thread of the service: that of the handler, unless the handler has ended
+    /// Called after each failed attempt, on a thread of the service: the handler's thread, unless the handler has ended
     /// it. The record is not settled yet, so on_error may settle it. By default, the service prints a line to
     /// std::cerr.
     std::function<void(const HeldRecord &, std::exception_ptr)> on_error = nullptr;

@@ -36,7 +36,7 @@ inline std::shared_ptr<Workers> workers_of(const Service &service);
 /// the group. The destructor calls close(), so what the handler refers to must live at least as long as the Service.
 /// No method waits for an overdue handler, nor does the destructor; see ServeOptions::handler_timeout.
 ///
-/// Handlers and callbacks may call all methods, also those of other services. If the caller would then wait for itself,
+/// Handlers and callbacks may call all methods, also on other services. If the caller would then wait for itself,
 /// stop(), drain(), close() and the destructor return at once, and the service leaves the group when its handlers have
 /// finished; wait() and wait_idle() throw timed_out_error. In on_assigned and on_revoked, stop() and drain() wait for
 /// the handlers. If a handler destroys its own Service, the records of all running handlers are released, and the

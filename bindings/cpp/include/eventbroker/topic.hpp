@@ -27,7 +27,7 @@ namespace eventbroker {
 
 class EventBroker;
 
-/// A handle for a topic, returned by EventBroker::topic. Its methods do the same as those of EventBroker, but do
+/// A handle for a topic, returned by EventBroker::topic. Its methods work like the methods of EventBroker, but do
 /// not look up the topic again.
 ///
 /// Closing a Topic does not change the broker or the consumers of the Topic. The Topic keeps its topic in memory

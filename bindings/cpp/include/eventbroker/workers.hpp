@@ -110,7 +110,7 @@ class Workers : public std::enable_shared_from_this<Workers> {
     void close() const noexcept { wait_as(current_service, current_delivery, EB_EVENT_UNTIL_STOPPED, -1); }
 
     /// Closes the service and joins its threads, for the destructor of Service. Threads that wait for the caller, and
-    /// those of overdue handlers, end by themselves.
+    /// threads with overdue handlers, end by themselves.
     void end() noexcept {
         if (threads_.is_forked()) {
             threads_.forget();
@@ -149,7 +149,7 @@ class Workers : public std::enable_shared_from_this<Workers> {
         return eb_event_service_wait(handle(), 0, until, timeout, caller, delivery, Log().entry());
     }
 
-    /// Joins the threads, except those of overdue handlers. Call it when no other handler runs.
+    /// Joins the threads, unless they run overdue handlers. Call it when no other handler runs.
     void join_workers() noexcept {
         joining_ = true;
         threads_.finish();

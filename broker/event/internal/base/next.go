@@ -90,7 +90,7 @@ func CheckNext(maxRecords int, o *NextOptions) error {
 // A Batch is what a call of Next must know about the batch of a loop (SV-21). The zero value is for all other calls.
 type Batch struct {
 	State BatchState
-	// Failed says that the settlements are those of a failed batch, so no record is known to be at fault.
+	// Failed says that the settlements belong to a failed batch, so no record is known to be at fault.
 	Failed bool
 	// Closed is set by a call for a [BegunBatch] that ends because a record cannot join the batch.
 	Closed bool

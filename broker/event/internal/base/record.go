@@ -36,7 +36,7 @@ type Position struct {
 type Receipt struct {
 	Partition int   // from 0
 	Offset    int64 // in its partition, from 0; or Delayed
-	Duplicate bool  `level:"5"` // nothing was sent, and the position is that of the first record with the id
+	Duplicate bool  `level:"5"` // nothing was sent, and the position comes from the first record with the id
 }
 
 // A ProducerRecord is one record of SendMany. Beside the payload, its fields have the meaning

@@ -17,7 +17,7 @@ func (n *Connection) Home() string {
 	return "cluster"
 }
 
-// Address returns the result of [remote.Addresser], or that of Home if the client has none.
+// Address returns the result of [remote.Addresser], or the result of Home if the client has none.
 func (n *Connection) Address() string {
 	if addresser, ok := n.client.(remote.Addresser); ok && addresser.Address() != "" {
 		return addresser.Address()

@@ -155,7 +155,7 @@ func oneOf[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values
 // These may need a checkpoint: a poll whose buffer is too small, and the seeks that ask whether a block is damaged.
 var mayLackReadCache = []string{"poll", "seek_to", "repair_seek"}
 
-// Three machines make the calls in turn, replay those of the others, and often begin anew from saved blocks. The
+// Three machines make the calls in turn, replay each other's calls, and often begin anew from saved blocks. The
 // fourth keeps everything in memory. The kit's traces are too short for queues over many blocks. No replay
 // may read a block (FI-10).
 func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {

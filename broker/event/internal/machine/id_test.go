@@ -175,7 +175,7 @@ func TestMachine_HidesIDsFromAnEarlierClient(t *testing.T) {
 	assert.Equal(t, "the-dead-letter", block.Must(b.DeadLetters("t", "g"))[0].ID())
 }
 
-// FI-11. The times of overdue records cannot move back to before 1970, so those of a run are not exact afterwards.
+// FI-11. The times of overdue records cannot move back to before 1970, so the times of a run are not exact afterwards.
 func TestMoveWaits_To1970AndBack(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)
 	f.send(100, func(int) base.SendOptions { return base.SendOptions{} })

@@ -303,7 +303,7 @@ func (x *trial) failures() map[int64]base.Failure {
 	return all
 }
 
-// next settles some deliveries of the group, also those of other members, and takes records.
+// next settles some deliveries of the group, even if other members hold them, and takes records.
 func (x *trial) next(m trialMember) {
 	x.setPresence(m.session, remote.Present)
 	c := protocol.Call{Op: "next", Topic: "t", Group: m.group, Member: m.name(), Count: x.IntN(3), Room: 1 << 20}

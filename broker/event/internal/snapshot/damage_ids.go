@@ -33,7 +33,7 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []o
 	}
 	s.readIDs(firstKept, func(b stored.IDBlock) bool { return s.isDamaged(b.Block) })
 	for i := range ids.Recent {
-		if id := &ids.Recent[i]; damaged.mayHave(id.Hash) { // so the place may be that of an earlier record
+		if id := &ids.Recent[i]; damaged.mayHave(id.Hash) { // so the place may belong to an earlier record
 			id.Place.Key = 0
 		}
 	}

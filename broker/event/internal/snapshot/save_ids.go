@@ -24,8 +24,8 @@ func delayedIDs(t stored.Topic) (ids []stored.ID) {
 	return ids
 }
 
-// writeIDs moves the recent ids and those of the new delayed records into the tree of runs; see [stored.RootNode]. The
-// topic's records must be in blocks already.
+// writeIDs moves the recent ids and the ids of the new delayed records into the tree of runs; see [stored.RootNode].
+// The topic's records must be in blocks already.
 func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
 	ids := t.topic.IDs
 	complete, small := w.To.Sizes()

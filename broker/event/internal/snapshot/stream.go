@@ -14,8 +14,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A Streamed is a [remote.Streamed]: a state whose records, dead letters and ids may be in blocks. Its bytes are those
-// of a [stored.State] that has them all in memory.
+// A Streamed is a [remote.Streamed]: a state whose records, dead letters and ids may be in blocks. It has the same
+// bytes as a [stored.State] that has them all in memory.
 type Streamed struct {
 	File *stored.File
 	remote.BlockReader

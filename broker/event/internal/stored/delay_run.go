@@ -26,7 +26,7 @@ type Run struct {
 	Gaps      int    `level:"5"` // number of the cancelled records that Records still has
 
 	// Firsts has the time of each block's first record that is not cancelled, as two 64-bit numbers and without Moved.
-	// So a call needs no other block than that of its record. The list ends with the last block, and may begin with
+	// So a call needs only its record's block. The list ends with the last block, and may begin with
 	// blocks that are gone. It is empty in a run from a lower level, or from which a salvage has removed a block.
 	Firsts []byte `level:"6"`
 }

@@ -100,7 +100,7 @@ func CompareIDs(a, b ID) int { return a.Hash.Compare(b.Hash) }
 // An IDPlace is the place of a published record, or with Delayed of a record in a [Run].
 type IDPlace struct {
 	Offset    int64 // with Delayed: when the record is due, less IDs.Moved if it is relative
-	Number    int64 // of the period, or 0 for none; with Delayed: that of the record
+	Number    int64 // of the period, or 0 for none; with Delayed: the record's number
 	Partition int32
 
 	Delayed    bool // the place is outdated unless a run has a record with the id there

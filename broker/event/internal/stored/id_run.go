@@ -22,7 +22,7 @@ func (h IDHash) Node(depth int) int64 {
 	return int64(RootNode<<(nodeBits*depth) | h.High>>(64-nodeBits*depth))
 }
 
-// NodeDepth returns the depth of a node; that of the root is 0.
+// NodeDepth returns the depth of a node; the root has depth 0.
 func NodeDepth(node int64) (depth int) {
 	for ; node > RootNode; node >>= nodeBits {
 		depth++

@@ -20,7 +20,7 @@ func WithRulesOf(level codec.Level, answers func() string) string {
 }
 
 // Unordered returns the submatches of the pattern in the answers, sorted. So it shows that today's rules deliver the
-// same records as those of a sample.
+// same records as the rules of a sample.
 func Unordered(answers, pattern string) (found []string) {
 	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(answers, -1) {
 		found = append(found, strings.Join(match[1:], " "))

@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs what a broker reports outside any call: warnings about its file, and about closing. */
 final class BrokerLog {
-    private static final long PATIENCE = 5000; // milliseconds; the thread may need a lock of the one that waits for it
+    private static final long JOIN_TIMEOUT = 5000; // milliseconds; the thread may need a lock that its joiner holds
     private static final Map<Long, Thread> THREADS = new ConcurrentHashMap<>(); // by the handle of their broker
 
     private BrokerLog() {}
@@ -75,7 +75,7 @@ final class BrokerLog {
         }
         boolean interrupted = Thread.interrupted();
         try {
-            thread.join(PATIENCE);
+            thread.join(JOIN_TIMEOUT);
         } catch (InterruptedException _) {
             interrupted = true;
         }

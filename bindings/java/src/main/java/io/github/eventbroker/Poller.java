@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class Poller {
     private static final int BATCH = 1024;
     private static final int IDLE = 1000; // milliseconds without a wake-up, after which the thread may end
-    private static final int LONG_IDLE = 60_000; // milliseconds between two looks while a handle is watched
+    private static final int LONG_IDLE = 60_000; // milliseconds between two checks while a handle is watched
     private static final Map<Long, CountDownLatch> WAITS = new ConcurrentHashMap<>(); // handle => wakes its threads
 
     private static long poller; // 0 while there is no thread; guarded by the class

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * A record for {@link EventBroker#sendMany}, for example {@code new ProducerRecord("a book").key("customer-7")}. The
- * setters mean the same as those of {@link SendOptions}. {@code sendMany} validates the values, so that its error can
+ * setters mean the same as in {@link SendOptions}. {@code sendMany} validates the values, so that its error can
  * name the record.
  */
 public final class ProducerRecord {

@@ -5,7 +5,7 @@ package io.github.eventbroker;
  *
  * @param offset {@link EventBroker#DELAYED} if the record was delayed
  * @param duplicate whether the topic remembered the id; the call has then published nothing, and the partition and the
- *     offset are those of the first send. To send the record again, call {@link EventBroker#forget} first, or use
+ *     offset come from the first send. To send the record again, call {@link EventBroker#forget} first, or use
  *     {@link SendOptions#latest}.
  */
 public record Receipt(int partition, long offset, boolean duplicate) {}

@@ -276,7 +276,7 @@ public final class Service implements AutoCloseable {
 
     /** Interrupts the worker of an overdue delivery, and starts another worker. */
     private void replace(long delivery) {
-        // The worker may not have noted its delivery yet. It takes no later record, and stays in the list if it ends.
+        // The worker may not have stored its delivery yet. It takes no later record, and stays in the list if it ends.
         while (true) {
             for (Worker worker : workers) {
                 if (worker.delivery == delivery) {
@@ -381,7 +381,7 @@ public final class Service implements AutoCloseable {
             }
         }
 
-        /** Interrupts a late handler or listener. It spares the last onRevoked if that began after the deadline. */
+        /** Interrupts a late handler or listener. It skips the last onRevoked if that began after the deadline. */
         synchronized void interrupt(Deadline deadline) {
             late = true;
             if (!listens || began - deadline.nanoTime() < 0) {

@@ -57,8 +57,8 @@ final class Subscriptions {
     private final AtomicInteger missingThreads = new AtomicInteger(); // threads of the pool that could not be started
 
     // Unstarted threads for the pool. A thread inherits thread-locals from its creator, so each thread of the pool
-    // creates a spare before its first handler can change them.
-    private final Queue<Thread> spares = new ConcurrentLinkedQueue<>();
+    // creates a standby before its first handler can change them.
+    private final Queue<Thread> standbys = new ConcurrentLinkedQueue<>();
 
     private final Lock lock = new ReentrantLock(); // guards all changes of the fields below
     private final Map<Key, Subscription> byName = new HashMap<>();
@@ -202,8 +202,8 @@ final class Subscriptions {
         }
         if (delivery.startWorker) {
             try {
-                Thread spare = spares.poll(); // null only after an OutOfMemoryError
-                (spare != null ? spare : newPoolThread(worker)).start();
+                Thread standby = standbys.poll(); // null only after an OutOfMemoryError
+                (standby != null ? standby : newPoolThread(worker)).start();
             } catch (OutOfMemoryError _) {
                 missingThreads.incrementAndGet();
             }
@@ -336,9 +336,9 @@ final class Subscriptions {
     private Thread newPoolThread(long worker) {
         return newThread("pool", () -> {
             try {
-                spares.add(newPoolThread(worker));
+                standbys.add(newPoolThread(worker));
             } catch (OutOfMemoryError _) {
-                // The pool needs this thread more than the spare.
+                // The pool needs this thread more than the standby.
             }
             work(worker);
         });

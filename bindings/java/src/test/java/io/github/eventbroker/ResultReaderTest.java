@@ -7,7 +7,7 @@ import java.lang.foreign.Arena;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Frames of other versions of the library. The cases test those of this version. */
+/** Frames of other versions of the library. The cases test this version's results. */
 class ResultReaderTest {
     static byte[] frame(Object... values) {
         var frame = new FrameWriter();

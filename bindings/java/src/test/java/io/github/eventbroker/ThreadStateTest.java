@@ -30,7 +30,7 @@ class ThreadStateTest {
         finish.release(100);
     }
 
-    /** Notes the tenant that a new thread has inherited, and then changes it. */
+    /** Records the tenant that a new thread has inherited, and then changes it. */
     void changeTenant() {
         if (used.get() == null) {
             inherited.add(String.valueOf(tenant.get()));
