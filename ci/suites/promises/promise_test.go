@@ -43,11 +43,11 @@ var (
 	historyLasts = quote("the history lasts", "history.md",
 		"**The time** begins when the last group settles the record. So a backlog does not shorten it.")
 	historyExpires = quote("the history expires", "history.md",
-		"No call returns a record whose time is over.")
+		"When that time is over, the record is deleted.")
 	historyIsSettled = quote("the history is settled", "reference.md",
 		"The records that all groups have settled, and that a topic [keeps for a replay]")
 	replayRefusesNoSender = quote("a replay refuses no sender", "history.md",
-		"A replay does not stop the senders.")
+		"Senders can go on during a replay, as long as the history has room.")
 	replayHasNoGap = quote("a replay has no gap", "history.md",
 		"goes on into the new records without a gap")
 	defaultStart = quote("the default start", "history.md",
@@ -58,7 +58,7 @@ var (
 		"A time in the future means the end")
 	seekRevokes = quote("a seek revokes", "history.md",
 		"A seek takes the records from running handlers")
-	seekFailsOnlyToSave = quote("a seek fails only to save a record", "reference.md",
+	seekFailsOnlyToSave = quote("a seek fails only to save a record", "history.md",
 		"`seek_to` fails if going back would lose a record.")
 	deadLettersStay = quote("dead letters stay", "reference.md",
 		"Dead letters stay as they are.")
