@@ -180,18 +180,18 @@ broker/event/internal/core:
     restoreEntry: {survivors: 1, why: an empty backlog is like none}
     topicState.roomFor: {survivors: 2, why: they only end the loop early}
     room.reserve: {survivors: 1, why: no room is left either way}
-    topicState.reservedAgainst: {survivors: 1, why: "gap: the text of the error"}
-    topicState.nextAmongBatches: {survivors: 4, why: "only capacity; no two senders have the same number; gap: room for one record"}
+    senderQueues.reservedAgainst: {survivors: 1, why: "gap: the text of the error"}
+    senderQueues.nextAmongBatches: {survivors: 4, why: "only capacity; no two senders have the same number; gap: room for one record"}
     Topic.StartSend: {survivors: 1, why: an early wake-up only takes time}
     topicState.findRoom: {survivors: 1, why: callers ignore the partition if there is no room}
     isPlain: {survivors: 1, why: "gap: a delay of 1 ns"}
-    topicState.sendSpecial: {survivors: 1, why: "only a needless search for senders"}
+    Sender.sendSpecial: {survivors: 1, why: "only a needless search for senders"}
     murmur2: {survivors: 1, why: the array may be longer}
     Broker.newSendBatch: {survivors: 1, why: "gap: that all records of a batch get the same time"}
     sendBatch.needOf: {survivors: 1, why: an empty share only takes time}
     topicState.publishBatch: {survivors: 1, why: only frees memory}
     Sender.Stop: {survivors: 1, why: only a needless search for senders}
-    topicState.enqueue: {survivors: 1, why: only the keys of the map count}
+    Sender.enqueue: {survivors: 1, why: only the keys of the map count}
     topicState.sendWaiting: {survivors: 1, why: the budget has published all that have room}
     earlier: {survivors: 1, why: no two senders have the same number}
     BackoffAfter: {survivors: 2, why: the bounds only end the loop early}

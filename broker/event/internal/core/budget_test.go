@@ -47,7 +47,7 @@ func TestBudget_ADeletedTopicFreesItsIDsAndItsHistory(t *testing.T) {
 func TestBudget_TheSendersOfAllTopicsWaitInOneLine(t *testing.T) {
 	b := &Broker{}
 	require.NoError(t, b.Init(1, broker.Options{MaxBytes: 10_000}))
-	var last int
+	var last int64
 	for _, name := range []string{"a", "b"} {
 		block.Must(b.Create(name, 1))
 		topic := block.Must(b.Topic(name))

@@ -63,7 +63,7 @@ func (r *Replicated) expireSenders() bool {
 			continue
 		}
 		s.isExpired = true
-		s.state.dequeue(s.Sender)
+		s.dequeue()
 		if s.batch != nil {
 			s.state.sendWaiting()
 		}

@@ -73,6 +73,6 @@ func (t *topicState) endWaitsFor(id stored.IDHash, receipt base.Receipt) {
 			t.publishBatch(b, &room{}, nil) // it has only duplicates
 		}
 		s.published = true
-		t.dequeue(s)
+		s.dequeue()
 	}
 }

@@ -58,7 +58,7 @@ func (t *topicState) countOverdueLosses(g *group, session remote.Session) {
 		if g.quarantined&base.Bit(at.Partition) != 0 { // the record may be unreadable
 			continue
 		}
-		found := t.rejectableAt(g, at)
+		found := GroupView{t, g}.rejectableAt(at)
 		if len(found) == 0 {
 			continue
 		}

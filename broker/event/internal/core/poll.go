@@ -22,7 +22,7 @@ func (c *Consumer) Poll(dst []base.Record, maxRecords, room int) (records []base
 	}
 	t := c.topic.state
 	t.mu.Lock()
-	m := t.find(c)
+	m := c.find()
 	if m != nil && !m.group.isPaused() {
 		if t.delays != nil {
 			t.publishDue(c.topic.broker.callTime())
@@ -104,7 +104,7 @@ func (c *Consumer) Settle(partition int, offset int64, commit bool) (bool, error
 		return false, err
 	}
 	t.mu.Lock()
-	m := t.find(c)
+	m := c.find()
 	ended := m != nil && t.settleOffset(m, partition, offset, commit)
 	if ended {
 		t.finish(m.group)
@@ -132,7 +132,7 @@ func (c *Consumer) AckMany(dst []bool, positions []base.Position) ([]bool, error
 	}
 	acked := slices.Grow(dst, len(positions))
 	t.mu.Lock()
-	m := t.find(c)
+	m := c.find()
 	for _, p := range positions {
 		acked = append(acked, m != nil && t.settleOffset(m, p.Partition, p.Offset, true))
 	}

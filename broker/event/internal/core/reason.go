@@ -3,7 +3,7 @@ package core
 import "github.com/eventbroker/eventbroker/broker/event/internal/stored"
 
 // keepReason gives a record that is retried the reason of the failure that the group has just counted (EX-30).
-func (t *topicState) keepReason(g *group, retries *stored.Retries, reason string) {
+func (g *group) keepReason(r *Replicated, retries *stored.Retries, reason string) {
 	if reason != "" {
 		reason = g.counters.Reason // is cut and copied already, so records with the same reason share their memory
 	}
@@ -11,12 +11,12 @@ func (t *topicState) keepReason(g *group, retries *stored.Retries, reason string
 		return
 	}
 	// No reason is better than the reason of an earlier attempt.
-	if !t.replicated.hasLevel(retriesLevel) || t.replicated.isDiskFull() {
+	if !r.hasLevel(retriesLevel) || r.isDiskFull() {
 		reason = ""
 	}
 	retries.Reason = reason
-	if reason != "" && t.replicated != nil {
-		t.replicated.Estimate.AddReason(reason)
+	if reason != "" && r != nil {
+		r.Estimate.AddReason(reason)
 	}
 }
 

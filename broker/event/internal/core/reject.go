@@ -25,7 +25,7 @@ func (b *Broker) Reject(topic, group string, partition int, offset int64) (bool,
 	if err := t.checkPosition(partition, offset); err != nil {
 		return false, err
 	}
-	found := t.rejectableAt(g, base.Position{Partition: partition, Offset: offset})
+	found := GroupView{t, g}.rejectableAt(base.Position{Partition: partition, Offset: offset})
 	if len(found) == 0 {
 		return false, nil
 	}
@@ -43,9 +43,10 @@ func (b *Broker) RejectID(topic, group, id string) (bool, error) {
 		return false, err
 	}
 	defer t.mu.Unlock()
+	view := GroupView{t, g}
 	firstAmong := func(candidates []*Pending) *Pending {
 		for _, p := range candidates {
-			if (GroupView{t, g}).Read(p).ID() == id {
+			if view.Read(p).ID() == id {
 				return p
 			}
 		}
@@ -56,35 +57,35 @@ func (b *Broker) RejectID(topic, group, id string) (bool, error) {
 		for i := range g.keys.allWindows() {
 			entries = append(entries, g.window(i).entriesWithID(id)...)
 		}
-		if p := firstAmong(t.rejectable(g, entries, base.AllPartitions)); p != nil {
+		if p := firstAmong(view.rejectable(entries, base.AllPartitions)); p != nil {
 			return base.Position{Partition: p.Partition, Offset: p.Offset}
 		}
 		return base.Position{Offset: -1}
 	})
 	// After a salvage, a redelivery may have the position of another record.
-	if p := firstAmong(t.rejectableAt(g, at)); p != nil {
+	if p := firstAmong(view.rejectableAt(at)); p != nil {
 		return t.reject(g, p)
 	}
 	return false, nil
 }
 
 // rejectableAt is rejectable for the records at a position.
-func (t *topicState) rejectableAt(g *group, at base.Position) []*Pending {
-	found := t.rejectable(g, g.window(at.Partition).entriesAt(at.Offset), base.Bit(at.Partition))
+func (v GroupView) rejectableAt(at base.Position) []*Pending {
+	found := v.rejectable(v.group.window(at.Partition).entriesAt(at.Offset), base.Bit(at.Partition))
 	return slices.DeleteFunc(found, func(p *Pending) bool { return p.Offset != at.Offset })
 }
 
 // rejectable returns pending records by their positions: those of these entries, or in a group ordered by partition
 // those of these partitions.
-func (t *topicState) rejectable(g *group, entries []*entry, partitions uint64) (sorted []*Pending) {
-	if g.keys == nil {
-		for p := range (GroupView{t, g}).pendingIn(partitions) {
+func (v GroupView) rejectable(entries []*entry, partitions uint64) (sorted []*Pending) {
+	if v.group.keys == nil {
+		for p := range v.pendingIn(partitions) {
 			sorted = append(sorted, new(*p))
 		}
 	}
 	for _, e := range entries {
 		// A copy to other partitions may have put a failed redelivery behind another head of its key.
-		if (e.holder != nil || e.Failures > 0) && (!e.Letter || g.window(e.partition).isHead(e)) {
+		if (e.holder != nil || e.Failures > 0) && (!e.Letter || v.group.window(e.partition).isHead(e)) {
 			var p Pending
 			p.setEntry(e)
 			sorted = append(sorted, &p)
@@ -106,25 +107,25 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 		record.Attempt = p.Failures
 	} else {
 		g.counters.Failed++
-		t.markRejected(g.byName[p.Member], p.Delivery)
+		g.byName[p.Member].markRejected(t.replicated, p.Delivery)
 	}
 	t.addDeadLetter(g, "", record, cmp.Or(p.Reason, reasonRejected), t.broker.callTime())
 	t.removePending(g, p)
-	t.addUnlogged(g, record.Delivery)
+	g.addUnlogged(t.replicated, record.Delivery)
 	t.finish(g)
 	return true, nil
 }
 
-// markRejected lets the holder's service find the worker that it must replace (SV-28). The service only reads the
+// markRejected lets the member's service find the worker that it must replace (SV-28). The service only reads the
 // list, so old numbers leave it only when it is full.
-func (t *topicState) markRejected(holder *member, delivery int64) {
-	if holder.rules == nil || !t.replicated.hasProgressRules() {
+func (m *member) markRejected(r *Replicated, delivery int64) {
+	if m.rules == nil || !r.hasProgressRules() {
 		return
 	}
-	kept := holder.Rejected[max(len(holder.Rejected)-maxRejected+1, 0):]
-	holder.Rejected = append(slices.Clip(kept), delivery)
-	if t.replicated != nil {
-		t.replicated.Estimate.AddPositions(1)
+	kept := m.Rejected[max(len(m.Rejected)-maxRejected+1, 0):]
+	m.Rejected = append(slices.Clip(kept), delivery)
+	if r != nil {
+		r.Estimate.AddPositions(1)
 	}
 }
 

@@ -80,17 +80,6 @@ func (h *history) replayed() (partitions uint64, bytes int64) {
 	return partitions, bytes
 }
 
-// nextDuringReplay is nextSender without batches. It finds the room only once, because that reads all partitions.
-func (t *topicState) nextDuringReplay() (next *Sender) {
-	r := t.freeRoom()
-	for partition, queue := range t.senders {
-		if r.fitsOne(partition) {
-			next = earlier(next, queue.Front().Value.(*Sender))
-		}
-	}
-	return next
-}
-
 // giveWayToReplay precedes each new record of a topic with a history. If the record exceeds the capacity, the history
 // makes room for it.
 func (h *history) giveWayToReplay(to *partition) {

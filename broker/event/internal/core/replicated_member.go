@@ -130,7 +130,7 @@ func (r *Replicated) Poll(
 		return nil, 0, err
 	}
 	t := c.topic.state
-	if err := t.checkQuarantine(t.find(c), false, r.time()); err != nil {
+	if err := t.checkQuarantine(c.find(), false, r.time()); err != nil {
 		return nil, 0, err
 	}
 	records, need, err = c.Poll(dst, maxRecords, room)
@@ -158,7 +158,7 @@ func (r *Replicated) Next(
 	t := c.topic.state
 	progress := t.progressCount
 	o.Now = r.orCallTime(o.Now)
-	if err := t.checkQuarantine(t.find(c), len(settlements) > 0, o.Now.UnixMilli()); err != nil && maxRecords > 0 {
+	if err := t.checkQuarantine(c.find(), len(settlements) > 0, o.Now.UnixMilli()); err != nil && maxRecords > 0 {
 		return base.NextResult{}, err
 	}
 	taken, err := c.Next(context.Background(), dst, settlements, maxRecords, &o, &batch)
@@ -237,7 +237,7 @@ func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, erro
 	if err != nil {
 		return base.Ownership{}, err
 	}
-	found := c.topic.state.find(c)
+	found := c.find()
 	if found == nil {
 		return base.Ownership{}, c.notMemberError()
 	}

@@ -73,7 +73,7 @@ func (r *Replicated) claimSender(s *Sender) base.Sent {
 		s.batch.needsLease = !r.isFile()
 	}
 	t := s.state
-	isBehindBatch := t.hasBatches && t.senders[manyPartitions].Front() != s.element
+	isBehindBatch := t.senders.hasBatches() && t.senders.batches.Front() != s.element
 	return base.Sent{Waiting: r.number, NeedsExpiry: isBehindBatch || t.account.budget != nil} // ids may come later
 }
 
@@ -107,7 +107,7 @@ func (r *Replicated) dropSenders() (freed bool) {
 		if s.batch != nil && s.isWaiting() {
 			freed = true
 		}
-		s.state.dequeue(s.Sender)
+		s.dequeue()
 		delete(r.senders, number)
 	}
 	return freed
@@ -124,7 +124,7 @@ func (r *Replicated) LiftLimits() (dropped int64) {
 		default:
 			dropped++
 		}
-		s.state.dequeue(s.Sender)
+		s.dequeue()
 	}
 	clear(r.senders)
 	b := &r.Broker

@@ -45,9 +45,9 @@ func (t *Topic) StartSend(payload string, o *base.SendOptions) (base.Receipt, *S
 	s.state.mu.DeferWake()
 	defer s.state.mu.UnlockAndWake()
 	if !isPlain {
-		return s.state.sendSpecial(&s, when)
+		return s.sendSpecial(when)
 	}
-	receipt, queued := s.state.sendOrEnqueue(&s)
+	receipt, queued := s.sendOrEnqueue()
 	return receipt, queued, nil
 }
 
@@ -57,7 +57,8 @@ func isPlain(o *base.SendOptions) bool {
 }
 
 // sendSpecial is sendOrEnqueue for a record that may have an id or a delay.
-func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, queued *Sender, err error) {
+func (s *Sender) sendSpecial(when timing) (receipt base.Receipt, queued *Sender, err error) {
+	t := s.state
 	var old replacement
 	if !s.id.IsZero() {
 		if receipt = t.ids.findDuplicate(s.id, t.delays, when, &old); receipt.Duplicate {
@@ -69,13 +70,13 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 	}
 	switch {
 	case when.due != 0:
-		receipt, err = t.sendDelayed(s, when, &old)
+		receipt, err = s.sendDelayed(when, &old)
 	case when.isLatest:
-		receipt, err = t.sendLatest(s, &old)
+		receipt, err = s.sendLatest(&old)
 	default:
-		receipt, queued = t.sendOrEnqueue(s)
+		receipt, queued = s.sendOrEnqueue()
 	}
-	if !s.id.IsZero() && (t.hasBatches || when.replaces) { // it may have freed room
+	if !s.id.IsZero() && (t.senders.hasBatches() || when.replaces) { // it may have freed room
 		t.sendWaiting()
 	}
 	return receipt, queued, err
@@ -83,7 +84,8 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 
 // sendLatest publishes the sender's record in place of the old one (EX-52). It never waits, because the call that makes
 // room would then have to search for the id, which may be on a disk.
-func (t *topicState) sendLatest(s *Sender, old *replacement) (base.Receipt, error) {
+func (s *Sender) sendLatest(old *replacement) (base.Receipt, error) {
+	t := s.state
 	var r room
 	err := t.account.asIfCancelled(t.freedForLatest(old), func() error {
 		r = t.roomFor(nil)
@@ -102,19 +104,19 @@ func (t *topicState) sendLatest(s *Sender, old *replacement) (base.Receipt, erro
 // freedForLatest returns the replaced records whose bytes a record with Latest and without a delay may use. It returns
 // none while senders wait, because the record would overtake them, and they may have its key.
 func (t *topicState) freedForLatest(old *replacement) []*delayedRecord {
-	if len(t.senders) > 0 {
+	if !t.senders.isEmpty() {
 		return nil
 	}
 	return old.delayed
 }
 
 // sendOrEnqueue publishes the sender's record, or else returns a copy of the sender that waits.
-func (t *topicState) sendOrEnqueue(s *Sender) (base.Receipt, *Sender) {
-	if t.send(s) {
+func (s *Sender) sendOrEnqueue() (base.Receipt, *Sender) {
+	if s.send() {
 		return s.receipt[0], nil
 	}
 	queued := new(*s)
-	t.enqueue(queued)
+	queued.enqueue()
 	return base.Receipt{}, queued
 }
 
@@ -151,7 +153,8 @@ func (t *topicState) choosePartition(given *int, key string) (int, error) {
 }
 
 // send publishes the sender's record if there is room, and reports whether it has.
-func (t *topicState) send(s *Sender) bool {
+func (s *Sender) send() bool {
+	t := s.state
 	partition, found := t.findRoom(s.partition)
 	if !found {
 		return false
@@ -169,7 +172,8 @@ func (t *topicState) publishAt(partition int, record stored.Record, id stored.ID
 	receipt := base.Receipt{Partition: partition, Offset: t.partitions[partition].append(record)}
 	if !id.IsZero() {
 		t.ensureIDs()
-		t.ids.remember(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset, Key: t.ids.keyHint(record)})
+		place := stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset, Key: t.ids.keyHint(record)}
+		t.ids.remember(id, place)
 		t.ids.outdateDeadLetters(record, searchRecent)
 		t.endWaitsFor(id, receipt)
 	}

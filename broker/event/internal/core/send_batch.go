@@ -28,7 +28,7 @@ func (t *Topic) StartSendMany(records []base.ProducerRecord, timeout time.Durati
 	}
 	defer s.state.mu.Unlock()
 	hasIDs := batch.ids != nil
-	if err := s.state.sendBatch(s, timeout != 0); err != nil {
+	if err := s.sendBatch(timeout != 0); err != nil {
 		return nil, err
 	}
 	if hasIDs { // it may have freed room
@@ -38,10 +38,11 @@ func (t *Topic) StartSendMany(records []base.ProducerRecord, timeout time.Durati
 }
 
 // sendBatch publishes the sender's batch, or makes the sender wait.
-func (t *topicState) sendBatch(s *Sender, mayWait bool) error {
-	old := t.findDuplicates(s)
+func (s *Sender) sendBatch(mayWait bool) error {
+	t := s.state
+	old := s.findDuplicates()
 	if s.batch.timings != nil {
-		return t.sendTimed(s, &old)
+		return s.sendTimed(&old)
 	}
 	switch r := t.roomFor(nil); {
 	case r.fits(s):
@@ -49,7 +50,7 @@ func (t *topicState) sendBatch(s *Sender, mayWait bool) error {
 	case !mayWait:
 		return s.fullError()
 	default:
-		t.enqueue(s)
+		s.enqueue()
 	}
 	return nil
 }
@@ -208,7 +209,8 @@ func (b *sendBatch) markRepeats() error {
 }
 
 // findDuplicates marks the records whose id the topic remembers, and returns what the batch replaces.
-func (t *topicState) findDuplicates(s *Sender) (old replacement) {
+func (s *Sender) findDuplicates() (old replacement) {
+	t := s.state
 	b := s.batch
 	if b.ids == nil {
 		return old

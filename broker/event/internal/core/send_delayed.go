@@ -55,7 +55,8 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 }
 
 // sendDelayed delays the sender's record (EX-27), in place of the old one.
-func (t *topicState) sendDelayed(s *Sender, when timing, old *replacement) (base.Receipt, error) {
+func (s *Sender) sendDelayed(when timing, old *replacement) (base.Receipt, error) {
+	t := s.state
 	var r room
 	err := t.account.asIfCancelled(old.delayed, func() error {
 		r = t.delayRoom(old.delayed)
@@ -73,7 +74,8 @@ func (t *topicState) sendDelayed(s *Sender, when timing, old *replacement) (base
 
 // sendTimed sends a batch that has delayed records or the option Latest, in place of the old records. It never waits
 // (EX-40).
-func (t *topicState) sendTimed(s *Sender, old *replacement) error {
+func (s *Sender) sendTimed(old *replacement) error {
+	t := s.state
 	b := s.batch
 	delayed := b.needOf(true)
 	freed, cause := old.delayed, "delayed records"

@@ -26,8 +26,8 @@ const (
 )
 
 // addUnlogged lists a new dead letter, and wakes the group's services.
-func (t *topicState) addUnlogged(g *group, delivery int64) {
-	if !t.replicated.hasProgressRules() {
+func (g *group) addUnlogged(r *Replicated, delivery int64) {
+	if !r.hasProgressRules() {
 		return
 	}
 	list := &g.deliveries.unlogged
@@ -36,8 +36,8 @@ func (t *topicState) addUnlogged(g *group, delivery int64) {
 		return
 	}
 	list.Deliveries = append(list.Deliveries, delivery)
-	if t.replicated != nil {
-		t.replicated.Estimate.AddPositions(2) // the second is for LeftOut
+	if r != nil {
+		r.Estimate.AddPositions(2) // the second is for LeftOut
 	}
 	g.revoke(0, 0) // ends no delivery, and only wakes the services
 }

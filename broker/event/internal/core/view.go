@@ -268,7 +268,7 @@ func (b *Broker) WaitingSends(except string) (count int, err error) {
 		if topic == except {
 			return
 		}
-		for _, queue := range v.topic.senders {
+		for _, queue := range v.topic.senders.byPartition {
 			count += queue.Len()
 		}
 	})
