@@ -230,7 +230,7 @@ broker/event/internal/core:
     history.dropOldSegments: {survivors: 1, why: only saves time}
     history.nextToDrop: {survivors: 1, why: either of two segments of one period will do}
     partition.dropSegment: {survivors: 1, why: only frees memory}
-    history.scheduleEnd: {survivors: 3, why: one more timer finds nothing to drop}
+    history.scheduleExpiry: {survivors: 3, why: one more timer finds nothing to drop}
     history.stopTimer: {survivors: 1, why: one more timer finds nothing to drop}
     Replicated.expireHistories: {survivors: 1, why: only saves time}
     budget.giveWay: {survivors: 2, why: only saves time; no segment has 1 byte}
@@ -264,8 +264,8 @@ broker/event/internal/core:
     Pending.ComparePosition: {survivors: 2, why: only the sign of the result counts}
     history.isTooLarge: {survivors: 1, why: the first test only saves time}
     dropFromLargest: {survivors: 1, why: any time above 0 will do}
-    partition.closeSettled: {survivors: 5, why: "only saves time; no segment begins after the last; gap: the stored time of a segment that is still unsettled"}
-    history.closeAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
+    partition.markSettled: {survivors: 5, why: "only saves time; no segment begins after the last; gap: the stored time of a segment that is still unsettled"}
+    history.markAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
     idState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
     delays.findInRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}
     topicState.removePending: {survivors: 1, why: only a needless wake-up}

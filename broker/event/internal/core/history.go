@@ -16,9 +16,9 @@ type history struct {
 	stored.History       // without its lists, which the partitions have
 	bytes          int64 // of all segments
 
-	firstEnd int64       // the time of no segment is over earlier; it may differ between copies
-	timer    *time.Timer // in memory: drops the segments whose time is over; may be nil
-	timerAt  int64       // when the timer fires, or base.Never
+	firstExpiry int64       // the time of no segment is over earlier; it may differ between copies
+	timer       *time.Timer // in memory: drops the segments whose time is over; may be nil
+	timerAt     int64       // when the timer fires, or base.Never
 
 	// What it needs of its topic and its broker. These fields never change.
 	topicName  string
@@ -59,7 +59,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	}
 	t.history.Duration = r.Duration.Milliseconds()
 	t.history.MaxBytes = r.MaxBytes
-	t.history.firstEnd = 0
+	t.history.firstExpiry = 0
 	t.history.trim(b.callTime())
 	t.closeHistoryIfUnused()
 	if t.groupList.replayed() != 0 {
@@ -149,10 +149,10 @@ func (h *history) count(bytes int64) {
 func (h *history) admit(p *partition) {
 	now := h.clock.callTime()
 	passed := p.firstCommitted()
-	p.closeSettled(now)
+	p.markSettled(now)
 	for len(*h.groups) > 0 && p.earliest() < passed {
 		h.enter(p, p.nextSegment(passed), now)
-		p.closeSettled(now)
+		p.markSettled(now)
 		h.trim(now) // at once, so that a small history never has long segments
 	}
 	h.trim(now)
@@ -180,7 +180,7 @@ func (h *history) enter(p *partition, segment stored.Segment, now int64) {
 		return
 	}
 	if len(p.segments) == 0 {
-		h.firstEnd = 0
+		h.firstExpiry = 0
 	}
 	p.segments = append(p.segments, segment)
 	h.replicated.estimateSegments(1)

@@ -11,10 +11,10 @@ import (
 
 // trim drops the segments that exceed a limit and that no group needs (EX-45, EX-46).
 func (h *history) trim(now int64) {
-	if now >= h.firstEnd {
+	if now >= h.firstExpiry {
 		h.dropOldSegments(now)
 	} else { // only this copy may have seen a later time, and found that a group needed the segment
-		h.scheduleEnd(h.firstEnd)
+		h.scheduleExpiry(h.firstExpiry)
 	}
 	for h.isTooLarge() {
 		p := h.nextToDrop(h.HasLimit())
@@ -30,13 +30,13 @@ func (h *history) isTooLarge() bool {
 	if h.MaxBytes == 0 {
 		return !h.HasLimit()
 	}
-	return h.bytes > h.MaxBytes && h.bytes-h.unsettledBytes() > h.MaxBytes // the first test only saves time
+	return h.bytes > h.MaxBytes && h.bytes-h.exemptBytes() > h.MaxBytes // the first test only saves time
 }
 
 // dropOldSegments drops the segments whose time is over, and makes sure that it is called again in time. If a group
-// needs such a segment, firstEnd stays in the past, so the call that moves the group comes here again.
+// needs such a segment, firstExpiry stays in the past, so the call that moves the group comes here again.
 func (h *history) dropOldSegments(now int64) {
-	h.firstEnd = base.Never
+	h.firstExpiry = base.Never
 	if h.Duration == 0 {
 		return
 	}
@@ -50,17 +50,17 @@ func (h *history) dropOldSegments(now int64) {
 		if len(p.segments) == 0 {
 			continue
 		}
-		end := h.endOf(&p.segments[0])
-		h.firstEnd = min(h.firstEnd, end)
+		end := h.expiryOf(&p.segments[0])
+		h.firstExpiry = min(h.firstExpiry, end)
 		if end > now {
 			next = min(next, end)
 		}
 	}
-	h.scheduleEnd(next)
+	h.scheduleExpiry(next)
 }
 
-// endOf returns when the time of the segment is over. The history must have a Duration.
-func (h *history) endOf(segment *stored.Segment) int64 {
+// expiryOf returns when the time of the segment is over. The history must have a Duration.
+func (h *history) expiryOf(segment *stored.Segment) int64 {
 	return segment.Entered + 1 + h.Duration // the time is rounded down
 }
 
@@ -68,7 +68,7 @@ func (h *history) endOf(segment *stored.Segment) int64 {
 func (h *history) expiredSegments(p *partition, now int64) (n int) {
 	for ; n < len(p.segments); n++ {
 		segment := &p.segments[n]
-		if h.endOf(segment) > now || !p.isSettled(segment) {
+		if h.expiryOf(segment) > now || !p.isSettled(segment) {
 			break
 		}
 	}
@@ -95,21 +95,21 @@ func (h *history) dropExpired() {
 }
 
 // nextToDrop returns the partition whose first segment has entered first, of the segments that no group needs, or nil.
-// With onlySettled, it also keeps the segments that have unsettled records.
-func (h *history) nextToDrop(onlySettled bool) (first *partition) {
+// With keepsExempt, it also keeps the segments that have unsettled records.
+func (h *history) nextToDrop(keepsExempt bool) (first *partition) {
 	for i := range h.partitions {
 		p := &h.partitions[i]
 		if len(p.segments) == 0 || first != nil && first.segments[0].Period <= p.segments[0].Period {
 			continue
 		}
-		if end := p.segments[0].End; end <= p.firstCommitted() && (!onlySettled || end <= p.settledEnd()) {
+		if end := p.segments[0].End; end <= p.firstCommitted() && (!keepsExempt || end <= p.exemptStart()) {
 			first = p
 		}
 	}
 	return first
 }
 
-func (h *history) scheduleEnd(at int64) {
+func (h *history) scheduleExpiry(at int64) {
 	switch {
 	case h.replicated != nil:
 		h.replicated.firstHistoryEnd = min(h.replicated.firstHistoryEnd, at)

@@ -11,8 +11,8 @@ package core
 // unsettledStart returns the offset of the first unsettled record, or the earliest retained offset.
 func (p *partition) unsettledStart() int64 { return p.earliest() - p.unsettled }
 
-// closeSettled begins the time of the unsettled records that every group has settled by now.
-func (p *partition) closeSettled(now int64) {
+// markSettled begins the time of the unsettled records that every group has settled by now.
+func (p *partition) markSettled(now int64) {
 	if p.unsettled == 0 {
 		return
 	}
@@ -25,21 +25,21 @@ func (p *partition) closeSettled(now int64) {
 		return
 	}
 	for i := p.segmentAt(first); i < len(p.segments) && p.startOf(i) < settled; i++ {
-		p.segments[i].Entered = max(p.segments[i].Entered, now) // otherwise firstEnd might be too late
+		p.segments[i].Entered = max(p.segments[i].Entered, now) // otherwise firstExpiry might be too late
 	}
 	p.unsettled -= settled - first
 }
 
-// closeAllSettled follows a seek or the deletion of a group. It must precede the first trim, because the size of the
+// markAllSettled follows a seek or the deletion of a group. It must precede the first trim, because the size of the
 // history would otherwise drop settled records of one partition before older ones of another.
-func (h *history) closeAllSettled() {
+func (h *history) markAllSettled() {
 	for i := 0; h != nil && i < len(h.partitions); i++ {
-		h.partitions[i].closeSettled(h.clock.callTime())
+		h.partitions[i].markSettled(h.clock.callTime())
 	}
 }
 
-// settledEnd returns the offset from which the size of the history leaves out the unsettled records.
-func (p *partition) settledEnd() int64 {
+// exemptStart returns the offset from which the size of the history leaves out the unsettled records.
+func (p *partition) exemptStart() int64 {
 	earliest := p.earliest()
 	if p.unsettled == 0 {
 		return earliest
@@ -51,14 +51,14 @@ func (p *partition) settledEnd() int64 {
 	return earliest - min(left, p.unsettled)
 }
 
-// unsettledBytes returns the bytes of the segments that begin at settledEnd or later. h may be nil.
-func (h *history) unsettledBytes() (bytes int64) {
+// exemptBytes returns the bytes of the segments that begin at exemptStart or later. h may be nil.
+func (h *history) exemptBytes() (bytes int64) {
 	if h == nil {
 		return 0
 	}
 	for i := range h.partitions {
 		p := &h.partitions[i]
-		end := p.settledEnd()
+		end := p.exemptStart()
 		for k := len(p.segments) - 1; k >= 0 && p.startOf(k) >= end; k-- {
 			bytes += p.segments[k].Bytes
 		}

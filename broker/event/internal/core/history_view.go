@@ -23,12 +23,12 @@ func (v View) firstShown(p *partition) (first int) {
 func (v View) History() base.History {
 	t := v.topic
 	limits := t.history.retention()
-	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes, Bytes: -t.history.unsettledBytes()}
+	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes, Bytes: -t.history.exemptBytes()}
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		first := v.firstShown(p)
 		sum.Oldest = append(sum.Oldest, p.startOf(first))
-		sum.Records += p.settledEnd() - p.startOf(first)
+		sum.Records += p.exemptStart() - p.startOf(first)
 		sum.Bytes += stored.SegmentBytes(p.segments[first:])
 	}
 	return sum
@@ -38,7 +38,7 @@ func (v View) History() base.History {
 // there is no such record, or if the record has no attributes.
 func (v View) FirstArrival(partition int) time.Time {
 	p := &v.topic.partitions[partition]
-	if offset := p.startOf(v.firstShown(p)); offset < p.settledEnd() {
+	if offset := p.startOf(v.firstShown(p)); offset < p.exemptStart() {
 		if record := p.read(offset); record.Attributes != 0 {
 			return time.UnixMilli(record.Arrival())
 		}

@@ -111,7 +111,7 @@ func (h *history) moveWaits(step int64) {
 	if h == nil {
 		return
 	}
-	h.firstEnd = 0
+	h.firstExpiry = 0
 	moveTime(&h.Period.Began, step)
 	moveTime(&h.CutAt, step)
 	for _, p := range h.partitions {

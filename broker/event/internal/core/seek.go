@@ -95,7 +95,7 @@ func (t *topicState) seek(g *group, to ...base.Position) {
 		t.ids.trackSeek(g, p.Partition, p.Offset)
 		t.move(g, &t.partitions[p.Partition], p.Offset)
 	}
-	t.history.closeAllSettled()
+	t.history.markAllSettled()
 	for _, p := range to {
 		t.partitions[p.Partition].trim()
 		g.quarantined &^= base.Bit(p.Partition) // only now, so that trim reads no damaged block

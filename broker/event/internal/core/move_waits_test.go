@@ -80,6 +80,6 @@ func TestMoveWaits_AHistoryExpiresWithoutNewRecords(t *testing.T) {
 	h.CutAt = r.now
 	r.setClockBack()
 	assert.Equal(t, r.now, h.CutAt)
-	assert.LessOrEqual(t, h.firstEnd, r.now+1001)
+	assert.LessOrEqual(t, h.firstExpiry, r.now+1001)
 	assert.True(t, r.expireAt(r.now+1001))
 }
