@@ -7,16 +7,27 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A group tracks which records it drops, and not which it handles, because an acknowledgement must stay cheap. So a
-// settled record counts as handled unless [stored.Dropped] says otherwise (EX-55).
+// Find must tell whether a group has handled the record of an id, even after that record is deleted (EX-55). Storing
+// this for each record would slow down every acknowledgement. So a group stores only the rare exceptions: the ranges of
+// offsets that it has dropped, by a seek, by its start, or by discarding a dead letter.
+//
+// For example, a group handles the offsets 0 to 4, seeks to 8, and handles 8 and 9. It stores one range, 5 to 7. So the
+// record at 6 was dropped, and the record at 9 was handled, because it is settled and in no range.
+//
+// Invariants:
+//
+//   - No range has a record that the group has yet to read from the log, so acknowledging such a record changes no
+//     range.
+//   - If a range cannot be stored or is removed for its age, [stored.Dropped.UnknownBelow] rises above it. So a dropped
+//     record may become unknown, but never looks handled.
 
 // keptRanges is the number of a partition's last ranges that a group keeps however old they are. A redelivery makes
 // the topic remember an old id again, and the other groups can then still tell what they have done with its record.
 const keptRanges = 64
 
-// beginTrackingDrops makes the group track what it drops, if a call of [stored.FindLevel] adds or joins it. Earlier
-// releases have tracked nothing, so the records that it has read until then are in doubt. The calls of their clients
-// are tracked from now on, too.
+// beginTrackingDrops makes the group track what it drops, if a call of [stored.FindLevel] adds or joins it. Calls of
+// earlier levels have tracked nothing, so the outcome of the records before the committed offsets is unknown. From now
+// on, calls of every level are tracked.
 func (g *group) beginTrackingDrops(r *Replicated) {
 	if g.dropped != nil || !r.hasLevel(stored.FindLevel) {
 		return
@@ -66,7 +77,7 @@ func (ids *idState) pruneDropped(d *stored.Dropped, partition int) {
 	}
 }
 
-// pruneAllDropped follows the end of a period of ids.
+// pruneAllDropped is pruneDropped for all groups and partitions. Call it when ids have expired.
 func (ids *idState) pruneAllDropped() {
 	for _, g := range *ids.groups {
 		for i := range g.dropped {
@@ -97,8 +108,8 @@ func (v GroupView) IsLate(at base.Position) bool {
 	return v.group.dropped != nil && at.Offset < v.group.dropped[at.Partition].Start
 }
 
-// trackSeek precedes a move of the group to this offset. The records from there on will end anew, and the unsettled
-// records before it are dropped. ids may be nil.
+// trackSeek marks the unsettled records before this offset as dropped. It forgets the ranges from the offset on,
+// because the group gets those records again. Call it before the group moves. ids may be nil.
 func (ids *idState) trackSeek(g *group, partition int, to int64) {
 	if g.dropped != nil {
 		g.dropped[partition].RemoveFrom(to)
@@ -113,6 +124,7 @@ func (ids *idState) trackSeek(g *group, partition int, to int64) {
 		}
 	}
 	skip(g.committed[partition], to)
+	// The seek also empties the window, whose records are below the committed offset. Redeliveries stay.
 	w := g.window(partition)
 	for _, e := range w.entries {
 		if !e.Letter {
@@ -137,7 +149,7 @@ func (ids *idState) trackSeek(g *group, partition int, to int64) {
 }
 
 // trackDiscards marks the discarded dead letters that have ids as dropped. It leaves out a record that a seek has given
-// to the group again, because the end of that copy will count. ids may be nil.
+// to the group again, because the outcome of that copy will count. ids may be nil.
 func (ids *idState) trackDiscards(g *group, discarded []base.ConsumerRecord) {
 	if !ids.tracksDrops(g) {
 		return

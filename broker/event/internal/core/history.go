@@ -11,14 +11,41 @@ import (
 // replayLevel is explained at [stored.ReplayLevel].
 const replayLevel = stored.ReplayLevel
 
-// A history is the state of [stored.History]. This file lets records enter it, and history_drop.go drops them.
+// A history keeps the records that every group has acknowledged, so that a group can read them again (EX-44). Without a
+// history, the topic deletes these records at once.
+//
+// Copying each record to a second store would slow down every acknowledgement. So the records stay in their partition's
+// log, and only a border moves. The history describes the records before that border in segments. A segment knows its
+// size and its age, so the history can drop it without reading a record from the disk.
+//
+// For example, a partition has the offsets 10 to 17, and its slowest group has the committed offset 15:
+//
+//	oldest()             earliest()  end()
+//	| 10 11 12 | 13 14   | 15 16 17  |
+//	| segment  | segment | retained  |
+//
+// When that group acknowledges 15, the record joins the last segment or begins a new segment, and earliest() becomes
+// 16. When the history exceeds its size, it drops 10 to 12 together, and oldest() becomes 13.
+//
+// Invariants:
+//
+//   - The segments of a partition cover the offsets from oldest() up to earliest(), in order and without gaps.
+//   - A record never returns from the history to the retained records, even if a group seeks back to it.
+//   - No group has a committed offset below oldest().
+//   - The bytes of a record in the log count either for the topic's account or for the history.
+//
+// This file lets records enter. history_drop.go drops them, history_unsettled.go has the rules for order by key, and
+// replay.go has the rules for a group that reads the past.
 type history struct {
-	stored.History       // without its lists, which the partitions have
-	bytes          int64 // of all segments
+	stored.History       // its fields Partitions and Open are nil, because each partition has its own part
+	bytes          int64 // the sum over the segments of all partitions
 
-	firstExpiry int64       // the time of no segment is over earlier; it may differ between copies
-	timer       *time.Timer // in memory: drops the segments whose time is over; may be nil
-	timerAt     int64       // when the timer fires, or base.Never
+	// No segment expires before firstExpiry. It may be too early, and may differ between replicas, because it only
+	// saves searches. Set it to 0 to make the next trim search.
+	firstExpiry int64
+
+	timer   *time.Timer // in memory: drops the expired segments; may be nil
+	timerAt int64       // when the timer fires, or base.Never
 
 	// What it needs of its topic and its broker. These fields never change.
 	topicName  string
@@ -46,7 +73,7 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	if r == t.history.retention() {
 		return false, nil
 	}
-	t.history.dropExpired() // a longer time brings back no record
+	t.history.dropExpired() // first, because a longer duration must bring back no expired record
 	if t.history == nil {
 		for i := range t.partitions { // first, because it may find a damaged block
 			t.partitions[i].resetFreed()
@@ -81,7 +108,7 @@ func (b *Broker) checkRetention(r base.Retention) error {
 	return nil
 }
 
-// boundsHistories reports whether a full disk or the option max_bytes makes histories give way (EX-45, FI-12).
+// boundsHistories reports whether a full disk or the option max_bytes limits the size of histories (EX-45, FI-12).
 func (b *Broker) boundsHistories() bool {
 	return b.replicated.isFile() || b.budget != nil && b.replicated.hasLevel(retriesLevel)
 }
@@ -94,6 +121,7 @@ func (h *history) retention() base.Retention {
 	return base.Retention{Duration: time.Duration(h.Duration) * time.Millisecond, MaxBytes: h.MaxBytes}
 }
 
+// openHistory gives the topic a history. saved is the zero value for a new history.
 func (t *topicState) openHistory(saved stored.History) {
 	onTimer := func(t *topicState) {
 		if h := t.history; h != nil {
@@ -127,6 +155,7 @@ func (t *topicState) openHistory(saved stored.History) {
 	t.history.count(saved.Size())
 }
 
+// closeHistoryIfUnused removes a history without limits once it is empty. Until then, a group still needs its records.
 func (t *topicState) closeHistoryIfUnused() {
 	if t.history.HasLimit() || t.history.bytes > 0 {
 		return
@@ -138,6 +167,7 @@ func (t *topicState) closeHistoryIfUnused() {
 	t.history = nil
 }
 
+// count adds to the size of the history, also in the budget.
 func (h *history) count(bytes int64) {
 	h.bytes += bytes
 	if h.account.budget != nil {
@@ -145,11 +175,13 @@ func (h *history) count(bytes int64) {
 	}
 }
 
-// admit is [partition.trim] for a topic with a history.
+// admit lets the partition's records enter that every group has acknowledged, and then enforces the limits. Call it
+// whenever a group has moved in the partition, also if no record can enter, because a segment may have waited for that.
 func (h *history) admit(p *partition) {
 	now := h.clock.callTime()
 	passed := p.firstCommitted()
 	p.markSettled(now)
+	// A topic without groups keeps its retained records (EB-14).
 	for len(*h.groups) > 0 && p.earliest() < passed {
 		h.enter(p, p.nextSegment(passed), now)
 		p.markSettled(now)
@@ -167,11 +199,14 @@ func (h *history) enter(p *partition, segment stored.Segment, now int64) {
 	h.count(segment.Bytes)
 	h.account.count(-int(segment.Bytes))
 	p.retainedBytes -= segment.Bytes
+	// Records enter as unsettled, and markSettled then checks them. A call of an earlier level skips that state,
+	// unless an earlier record has it, because the unsettled records must be the last of the history.
 	if p.unsettled > 0 || h.replicated.hasLevel(replayLevel) {
 		p.unsettled += segment.End - p.earliest()
 	}
 	segment.Entered = now
 	segment.Period = h.Period.Number
+	// On a full disk the last segment grows beyond its period, because a new segment would need room.
 	if n := len(p.segments); n > 0 && (p.segments[n-1].Period == segment.Period || h.replicated.isDiskFull()) {
 		last := &p.segments[n-1]
 		segment.Bytes += last.Bytes
@@ -179,14 +214,14 @@ func (h *history) enter(p *partition, segment stored.Segment, now int64) {
 		*last = segment
 		return
 	}
-	if len(p.segments) == 0 {
+	if len(p.segments) == 0 { // firstExpiry covers only the partitions that had a segment
 		h.firstExpiry = 0
 	}
 	p.segments = append(p.segments, segment)
 	h.replicated.estimateSegments(1)
 }
 
-// isPeriodOver reports whether records with this many bytes begin a new period.
+// isPeriodOver reports whether records with this many bytes begin a new [stored.HistoryPeriod].
 func (h *history) isPeriodOver(bytes, now int64) bool {
 	return h.Period.Bytes+bytes > stored.MaxPeriodBytes(h.bytes) ||
 		h.Duration != 0 && now > h.Period.Began+h.Duration/stored.PeriodsPerHistory

@@ -9,15 +9,37 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
+// A history must stay within its limits, and must never take the room of new records. So it drops segments for these
+// causes (EX-45, EX-46):
+//
+//	a segment is older than Duration       dropOldSegments
+//	the history is larger than MaxBytes    trim
+//	the broker has reached its max_bytes   budget.giveWay
+//	the disk is full                       Replicated.ShedHistory
+//	a replay needs the room                giveWayToReplay
+//
+// For example, partition 0 has segments of the periods 1 and 3, and partition 1 has a segment of period 2. A history
+// that is too large drops them in the order 1, 2, 3. But if a group has gone back to the oldest record of partition 0,
+// the history can drop only the segment of period 2, and may stay too large until that group moves on.
+//
+// Invariants:
+//
+//   - Only the first segment of a partition is dropped, so a log has no gaps.
+//   - A segment stays until the committed offset of every group has passed it.
+//   - All replicas drop the same segments in the same call. So only a broker in memory uses a timer, and names and
+//     partition numbers break ties.
+
 // trim drops the segments that exceed a limit and that no group needs (EX-45, EX-46).
 func (h *history) trim(now int64) {
 	if now >= h.firstExpiry {
 		h.dropOldSegments(now)
-	} else { // only this copy may have seen a later time, and found that a group needed the segment
+	} else {
+		// The times of calls can go back. This replica alone may have searched at a later time, found that a group
+		// needed an expired segment, and scheduled nothing for it.
 		h.scheduleExpiry(h.firstExpiry)
 	}
 	for h.isTooLarge() {
-		p := h.nextToDrop(h.HasLimit())
+		p := h.nextToDrop(h.HasLimit()) // without limits, exempt records go, too
 		if p == nil {
 			return
 		}
@@ -26,6 +48,8 @@ func (h *history) trim(now int64) {
 	}
 }
 
+// isTooLarge reports whether the history exceeds MaxBytes. A history without any limit is always too large, because it
+// should keep nothing.
 func (h *history) isTooLarge() bool {
 	if h.MaxBytes == 0 {
 		return !h.HasLimit()
@@ -33,8 +57,8 @@ func (h *history) isTooLarge() bool {
 	return h.bytes > h.MaxBytes && h.bytes-h.exemptBytes() > h.MaxBytes // the first test only saves time
 }
 
-// dropOldSegments drops the segments whose time is over, and makes sure that it is called again in time. If a group
-// needs such a segment, firstExpiry stays in the past, so the call that moves the group comes here again.
+// dropOldSegments drops the expired segments, and schedules the next expiry. If a group needs an expired segment,
+// firstExpiry stays in the past, so the call that moves the group tries again.
 func (h *history) dropOldSegments(now int64) {
 	h.firstExpiry = base.Never
 	if h.Duration == 0 {
@@ -52,19 +76,19 @@ func (h *history) dropOldSegments(now int64) {
 		}
 		end := h.expiryOf(&p.segments[0])
 		h.firstExpiry = min(h.firstExpiry, end)
-		if end > now {
+		if end > now { // otherwise the segment waits for a group, and a timer would fire again and again
 			next = min(next, end)
 		}
 	}
 	h.scheduleExpiry(next)
 }
 
-// expiryOf returns when the time of the segment is over. The history must have a Duration.
+// expiryOf returns when the segment expires. The history must have a Duration.
 func (h *history) expiryOf(segment *stored.Segment) int64 {
 	return segment.Entered + 1 + h.Duration // the time is rounded down
 }
 
-// expiredSegments returns the number of the first segments whose time is over, and that no group needs.
+// expiredSegments counts the partition's first segments that have expired, and that no group needs.
 func (h *history) expiredSegments(p *partition, now int64) (n int) {
 	for ; n < len(p.segments); n++ {
 		segment := &p.segments[n]
@@ -86,16 +110,16 @@ func (p *partition) isSettled(segment *stored.Segment) bool {
 	return segment.End <= p.unsettledStart()
 }
 
-// dropExpired precedes a call that may keep records of the history. In memory, the timer may be late; a replicated
-// broker has called Expire.
+// dropExpired makes up for a late timer. Call it before a change that could keep expired records, such as a seek. A
+// replicated broker has called [Replicated.Expire] already. h may be nil.
 func (h *history) dropExpired() {
 	if h != nil && h.replicated == nil {
 		h.dropOldSegments(h.clock.now())
 	}
 }
 
-// nextToDrop returns the partition whose first segment has entered first, of the segments that no group needs, or nil.
-// With keepsExempt, it also keeps the segments that have unsettled records.
+// nextToDrop returns the partition with the oldest segment that every group has passed, or nil. With keepsExempt, it
+// ignores the segments that have exempt records; see history_unsettled.go.
 func (h *history) nextToDrop(keepsExempt bool) (first *partition) {
 	for i := range h.partitions {
 		p := &h.partitions[i]
@@ -109,6 +133,7 @@ func (h *history) nextToDrop(keepsExempt bool) (first *partition) {
 	return first
 }
 
+// scheduleExpiry makes sure that dropOldSegments runs at this time, even if the topic gets no call.
 func (h *history) scheduleExpiry(at int64) {
 	switch {
 	case h.replicated != nil:
@@ -151,7 +176,8 @@ func (r *Replicated) histories() (all []*history) {
 	return all
 }
 
-// giveWay precedes each new record. It keeps the histories from exceeding the budget. b may be nil.
+// giveWay drops segments while the histories and the other stored bytes together fill the budget. Call it before a new
+// record is published or delayed. b may be nil.
 func (b *budget) giveWay() {
 	if b != nil && b.historyBytes > 0 { // mostly false, so only this check is inlined
 		b.dropHistories()
@@ -183,7 +209,7 @@ func dropFromLargest(histories iter.Seq[*history]) int64 {
 		return 0
 	}
 	if largest.replicated.hasLevel(replayLevel) {
-		largest.CutAt = max(largest.clock.callTime(), 1)
+		largest.CutAt = max(largest.clock.callTime(), 1) // 0 would mean never
 	}
 	bytes := from.dropSegment()
 	largest.count(-bytes)

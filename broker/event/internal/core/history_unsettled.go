@@ -1,17 +1,27 @@
 package core
 
-// A group ordered by key acknowledges a record when the record enters its window, so that a failing record makes no
-// partition full. So a record can enter the history long before it is settled. The history treats such an unsettled
-// record (EX-49) as it would treat a retained record, as far as its memory stays bounded:
+// A group ordered by key acknowledges a record as soon as the record enters its window, so that a failing record makes
+// no partition full. So a record can enter the history long before it is settled, and could expire while a worker still
+// retries it. Two rules protect such records (EX-49):
 //
-//   - The time of an unsettled record has not begun.
-//   - The size leaves out as many unsettled records as the groups have left. It counts the other unsettled records,
-//     because one failing record keeps all later records unsettled.
+//   - A record of the history counts as unsettled until every group has settled it and all earlier records. Only then
+//     does its Duration begin.
+//   - The last unsettled records are exempt from MaxBytes, but only as many as the groups have yet to settle. Otherwise
+//     one failing record would let the history grow without limit.
+//
+// For example, the history has the offsets 10 to 19, and the only group has settled all except 12 and 15. Then 12 to 19
+// count as unsettled, and do not expire. Two records are left, so 18 and 19 are exempt. MaxBytes may still drop 12 from
+// the history, but the window has its own copy.
+//
+// Invariants:
+//
+//   - oldest() <= unsettledStart() <= exemptStart() <= earliest()
+//   - unsettledStart() never falls, even if a group seeks back.
 
 // unsettledStart returns the offset of the first unsettled record, or the earliest retained offset.
 func (p *partition) unsettledStart() int64 { return p.earliest() - p.unsettled }
 
-// markSettled begins the time of the unsettled records that every group has settled by now.
+// markSettled moves unsettledStart past the records that every group has settled by now, and begins their Duration.
 func (p *partition) markSettled(now int64) {
 	if p.unsettled == 0 {
 		return
@@ -30,15 +40,16 @@ func (p *partition) markSettled(now int64) {
 	p.unsettled -= settled - first
 }
 
-// markAllSettled follows a seek or the deletion of a group. It must precede the first trim, because the size of the
-// history would otherwise drop settled records of one partition before older ones of another.
+// markAllSettled is markSettled for all partitions. Call it after a seek or the deletion of a group, and before the
+// first trim. Otherwise MaxBytes could drop records of one partition while older records of another still look exempt.
+// h may be nil.
 func (h *history) markAllSettled() {
 	for i := 0; h != nil && i < len(h.partitions); i++ {
 		h.partitions[i].markSettled(h.clock.callTime())
 	}
 }
 
-// exemptStart returns the offset from which the size of the history leaves out the unsettled records.
+// exemptStart returns the offset of the first exempt record, or the earliest retained offset.
 func (p *partition) exemptStart() int64 {
 	earliest := p.earliest()
 	if p.unsettled == 0 {
@@ -51,7 +62,7 @@ func (p *partition) exemptStart() int64 {
 	return earliest - min(left, p.unsettled)
 }
 
-// exemptBytes returns the bytes of the segments that begin at exemptStart or later. h may be nil.
+// exemptBytes returns the bytes of the segments that have only exempt records. h may be nil.
 func (h *history) exemptBytes() (bytes int64) {
 	if h == nil {
 		return 0

@@ -7,8 +7,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A view changes nothing, and a file or a cluster drops an expired segment only a moment later. So views skip the
-// segments that the next change would drop (EX-46).
+// No call may return an expired record (EX-46). But a view changes nothing, and the broker may drop an expired segment
+// a moment late. So views skip the segments that dropOldSegments would drop now. For example, if the segment with the
+// offsets 10 to 12 has just expired, a view reports 13 as the oldest offset, although the log still begins at 10.
 
 // firstShown returns the index of the partition's first segment that has not expired.
 func (v View) firstShown(p *partition) (first int) {
@@ -34,8 +35,8 @@ func (v View) History() base.History {
 	return sum
 }
 
-// FirstArrival returns the arrival of the partition's first settled record in the history. It returns the zero time if
-// there is no such record, or if the record has no attributes.
+// FirstArrival returns the arrival of the partition's first record in the history. It returns the zero time if there is
+// no such record, if the record is exempt, or if it has no attributes.
 func (v View) FirstArrival(partition int) time.Time {
 	p := &v.topic.partitions[partition]
 	if offset := p.startOf(v.firstShown(p)); offset < p.exemptStart() {

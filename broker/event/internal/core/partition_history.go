@@ -8,10 +8,14 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// This file has the methods of partition that only a history needs.
+// This file has the methods of partition that only a [history] needs. A history counts bytes, but most records of a
+// file are in blocks, which are slow to read and may be damaged. So these methods derive sizes from the totals of
+// blocks and segments where they can. For example, if a block has 1,000 bytes of records, of which 100 are dropped and
+// 300 are in segments, then 600 are retained. [block.Queue.Freed] has the dropped bytes of the first block.
 
-// nextSegment describes the earliest retained record. If a seek has passed its block, it may describe the rest of that
-// block without reading it, so that the seek is fast, and can pass damage.
+// nextSegment returns a segment for the earliest retained record. passed is the lowest committed offset. If all groups
+// have passed the block of that record, the segment may cover the rest of the block without reading it. So a long seek
+// is fast, and can pass damage.
 func (p *partition) nextSegment(passed int64) stored.Segment {
 	t := p.topic
 	offset := p.earliest()
@@ -22,6 +26,7 @@ func (p *partition) nextSegment(passed int64) stored.Segment {
 			p.retainedBytes -= int64(q.Freed)
 		}
 		span := q.SpanOf(offset)
+		// A skipped block has no known arrivals, and is dropped whole. A small history must be exact (EX-46).
 		isWorthSkipping := span.First == offset && span.Count > 1 && stored.MaxPeriodBytes(t.history.bytes) > 0
 		if span.End() <= passed && (isWorthSkipping || t.groupList.isAnyQuarantined(p.index)) {
 			return stored.Segment{End: span.End(), Bytes: p.retainedBytesOf(span), Latest: base.Never}
@@ -31,7 +36,8 @@ func (p *partition) nextSegment(passed int64) stored.Segment {
 	return stored.Segment{End: offset + 1, Bytes: int64(record.Size()), Latest: record.Arrival()}
 }
 
-// retainedBytesOf counts the retained records in the block of the earliest one, without reading it.
+// retainedBytesOf returns the bytes of the retained records in the block that has the earliest retained record. It
+// reads no block.
 func (p *partition) retainedBytesOf(span *block.Span) int64 {
 	if span.First == p.earliest() {
 		return int64(stored.BytesOf(span))
@@ -44,8 +50,9 @@ func (p *partition) retainedBytesOf(span *block.Span) int64 {
 	return bytes - stored.SegmentBytes(p.segments)
 }
 
-// resetFreed precedes a new history. Without a budget, [block.Queue.Freed] is out of date. nextSegment counts it anew,
-// which is too late only if the partition can be replayed before a record enters the history (EX-50).
+// resetFreed prepares [block.Queue.Freed] for a new history, because only a budget or a history keeps it up to date.
+// Counting it reads a block, so that is usually left to nextSegment. But a replay may need retainedBytes before a
+// record enters the history (EX-50), so resetFreed counts at once if a replay is possible.
 func (p *partition) resetFreed() {
 	t := p.topic
 	if p.onDisk == nil || t.account.budget != nil {

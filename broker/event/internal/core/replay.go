@@ -6,11 +6,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
-// Reading the past must not stop the present. So the records that only replaying groups need count for the size of
-// the history, and not for the capacity (EX-50). They stay retained, because they are not settled: they keep their
-// ids, their time has not begun, and they count for the budget.
+// A group replays a partition when it reads old records, after a seek or as a new group. Meanwhile it acknowledges no
+// new record, so the partition would soon be full and stop the senders. To avoid that, the retained records that only
+// replaying groups need count for the history's MaxBytes instead of the capacity (EX-50).
+//
+// For example, the capacity is 100. The group "audit" has gone back into the history, and 500 records have been sent
+// since then. The group "billing" has acknowledged 480 of them. The partition retains all 500, but only 20 count for
+// the capacity. If the records that "audit" needs reach MaxBytes, all 500 count, and the partition is full.
+//
+// Invariants:
+//
+//   - A group replays a partition until it reaches the partition's end.
+//   - The records beyond the capacity are still retained: they keep their ids, do not expire, and count for the budget.
+//   - The room is computed from the offsets and sizes on each call, so the end of a replay has nothing to undo.
 
-// trackReplay follows each step that places a group in the partition.
+// trackReplay begins a replay if the group is in the history, or further from the end than the capacity. Call it
+// whenever a group is added or moved by a seek.
 func (t *topicState) trackReplay(g *group, p *partition) {
 	offset := g.committed[p.index]
 	isInPast := offset < p.earliest() || p.end()-offset > int64(t.capacity)
@@ -33,7 +44,7 @@ func (p *partition) isAtCapacity() bool {
 	return p.retained() >= t.capacity && p.used(t.history.relieved()) >= t.capacity // the first test only saves time
 }
 
-// used returns the number of the records that count for the capacity. relieved is the result of that method.
+// used returns the number of the records that count for the capacity. relieved is the result of [history.relieved].
 func (p *partition) used(relieved uint64) int {
 	mask := base.Bit(p.index)
 	if relieved&mask == 0 {
@@ -48,7 +59,8 @@ func (p *partition) used(relieved uint64) int {
 	return int(p.end() - max(first, p.earliest()))
 }
 
-// relieved returns the partitions that a group replays, if the history has room for their records.
+// relieved returns the partitions in which replaying groups do not count for the capacity. These are all replayed
+// partitions if the history has room for their retained records, and otherwise none. h may be nil.
 func (h *history) relieved() uint64 {
 	if h == nil || !h.HasLimit() {
 		return 0
@@ -58,7 +70,8 @@ func (h *history) relieved() uint64 {
 		return replayed
 	}
 	excess := h.bytes + bytes - h.MaxBytes
-	for i := 0; excess >= 0 && i < len(h.partitions); i++ { // the history would drop these segments for a new record
+	// Segments that every group has passed count as room, because giveWayToReplay would drop them.
+	for i := 0; excess >= 0 && i < len(h.partitions); i++ {
 		p := &h.partitions[i]
 		needed := p.firstCommitted()
 		for k := 0; excess >= 0 && k < len(p.segments) && p.segments[k].End <= needed; k++ {
@@ -80,8 +93,8 @@ func (h *history) replayed() (partitions uint64, bytes int64) {
 	return partitions, bytes
 }
 
-// giveWayToReplay precedes each new record of a topic with a history. If the record exceeds the capacity, the history
-// makes room for it.
+// giveWayToReplay drops segments to make room for a record that exceeds the capacity of a replayed partition. Call it
+// before each record enters a log.
 func (h *history) giveWayToReplay(to *partition) {
 	if to.retained() < h.limits.capacity || h.MaxBytes == 0 {
 		return

@@ -7,8 +7,17 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A start is a time, and stands for an offset in each partition (EX-47). 0 is the oldest record, and [base.End] is
-// the end.
+// Users say by a time where a group begins or continues, but a group needs an offset in each partition (EX-47). Such a
+// time is a start. It selects the records whose arrival is at that time or later, and stands for the first of them, or
+// for the end if it selects none. The arrival is a record's time, or its due time if that is later. The start 0 stands
+// for the oldest record, and [base.End] for the end.
+//
+// Senders may set a record's time, so arrivals are not sorted, and a binary search would be wrong. For example, the
+// offsets 0 to 3 have the arrivals 10, 40, 20 and 50. The start 30 stands for offset 1, so the group also gets offset
+// 2.
+//
+// The invariant is that a start skips no record of the log that it selects. If an arrival is unknown, the search
+// assumes the latest that is possible.
 
 // findStart returns the position that the start stands for in each partition.
 func (t *topicState) findStart(start int64) []base.Position {
@@ -41,6 +50,7 @@ func (p *partition) offsetAt(at, from int64) int64 {
 		}
 		return offset < limit
 	}
+	// A segment knows its latest arrival, so the search can skip it. The retained records must be read one by one.
 	for i := range p.segments {
 		if start.MaySelect(&p.segments[i]) && isFoundBefore(p.segments[i].End) {
 			return offset
@@ -102,15 +112,15 @@ func (w *window) findStart(c *clock, at, limit int64) int64 {
 func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) (offset int64, stays bool, err error) {
 	offset = p.offsetAt(start, 0)
 	oldest := p.oldest()
-	if start == base.End || committed >= oldest {
+	if start == base.End || committed >= oldest { // the seek skips everything, or the window has no last copy
 		return offset, false, nil
 	}
-	selected := oldest
+	selected := oldest // the first last copy that the start asks for, or oldest if there is none
 	if start != 0 && t.replicated.hasLevel(replayLevel) {
 		selected = g.window(p.index).findStart(&t.broker.clock, start, oldest)
 	}
 	switch {
-	case selected == committed && g.committed[p.index] == oldest:
+	case selected == committed && g.committed[p.index] == oldest: // the seek would neither skip nor repeat
 		return committed, true, nil
 	case selected == oldest && (offset > oldest || t.broker.isFuture(start)): // the start is clearly meant to skip
 		return offset, false, nil

@@ -6,8 +6,18 @@ import "github.com/eventbroker/eventbroker/broker/internal/codec"
 // delayed records were due, and remembers that it was cut short.
 const ReplayLevel codec.Level = 6
 
-// A History describes the first part of each partition's log: the records that all groups have settled (EX-44). So
-// entering the history, and replaying it, moves no record.
+// A History describes the records that a topic keeps after all groups have acknowledged them (EX-44). They stay in the
+// first part of each partition's log, so entering the history and replaying it move no record. Only their division into
+// segments is stored here; package core has the rules.
+//
+// For example, a log has the offsets 10 to 17, and its segments end at 13 and 15. Then 10 to 12 and 13 to 14 are in the
+// history, and 15 to 17 are retained.
+//
+// Invariants:
+//
+//   - A partition's first segment begins at the first record of its log, and each other segment at the End before it.
+//   - Every segment has at least one record.
+//   - Open counts no more records than the partition's segments have.
 type History struct {
 	Duration   int64       // in milliseconds, or 0
 	MaxBytes   int64       // or 0
@@ -53,7 +63,8 @@ type Segment struct {
 	Period  int64 // the number of its period; the lowest is dropped first
 }
 
-// A HistoryPeriod is a time in which each partition gets at most one segment.
+// A HistoryPeriod is a time in which each partition gets at most one segment. It ends after a fraction of the Duration
+// or of the size of the history. So a history has few segments, and dropping a whole segment loses little.
 type HistoryPeriod struct {
 	Number int64 // no segment has a higher number
 	Began  int64 // in milliseconds since 1970
