@@ -61,7 +61,7 @@ func (a *app) listDeadLetters(ctx context.Context, t *target, list *listing, rea
 		if list.limit > 0 && list.printed == list.limit {
 			flags := []string{"--after", strconv.FormatInt(after, 10)}
 			if reason != "" {
-				flags = append(flags, "--reason", reason)
+				flags = append(flags, flagWords("--reason", reason)...)
 			}
 			fmt.Fprintf(a.err, "The group has %s. More: %s\n", figure.Count(t.groupStatus.DeadLetters, "dead letter"),
 				a.commandLine("dead-letters", t.home, t.names(), flags...))

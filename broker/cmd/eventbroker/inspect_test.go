@@ -145,6 +145,9 @@ func TestDeadLetters(t *testing.T) {
 	assert.Equal(t, []string{"timed out"}, f.reasons("--after", "3"))
 	assert.Equal(t, "        2  timed out\n        1  declined\n",
 		ok(t, "dead-letters", f.home, "orders", "billing", "--count", "--limit", "2"))
+	f.deadLetters("--json", "--json")
+	assert.Contains(t, run(t, "dead-letters", f.home, "orders", "billing", "--reason=--json", "--limit", "1").err,
+		"--reason=--json")
 }
 
 func TestUsersTextStaysText(t *testing.T) {

@@ -24,3 +24,11 @@ func (a *app) commandLine(command string, h home, names []string, flags ...strin
 	}
 	return "eventbroker " + command + " " + strings.Join(words, " ")
 }
+
+// flagWords returns a flag with its value, as one word if the value may look like a flag.
+func flagWords(flag, value string) []string {
+	if strings.HasPrefix(value, "-") {
+		return []string{flag + "=" + value}
+	}
+	return []string{flag, value}
+}

@@ -260,10 +260,7 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 	case admin.Damaged:
 		return []suggestion{{"see more", a.commandLine("check", t.home, nil)}}
 	case admin.NoMembers:
-		group := []string{"--group", p.Group}
-		if strings.HasPrefix(p.Group, "-") { // otherwise it may look like a flag
-			group = []string{"--group=" + p.Group}
-		}
+		group := flagWords("--group", p.Group)
 		return []suggestion{line("see more", "peek"), {"delete", a.commandLine("delete", t.home, names[:1], group...)}}
 	case admin.DeadLetters:
 		return []suggestion{
