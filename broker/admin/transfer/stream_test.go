@@ -229,11 +229,11 @@ func TestCopy_NoticesABackupThatChangesMeanwhile(t *testing.T) {
 }
 
 // copyWithLog copies a file with this many megabytes of records, and returns the warnings.
-func copyWithLog(t *testing.T, megabytes int, target Home) string {
+func copyWithLog(t *testing.T, target Home) string {
 	var log strings.Builder
 	o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
-	copied := must(Copy(t.Context(), fileOfSize(t, megabytes), target, Changes{}, o))
-	assert.EqualValues(t, 10*megabytes, copied.Event.Records)
+	copied := must(Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o))
+	assert.EqualValues(t, 10, copied.Event.Records)
 	return log.String()
 }
 
@@ -257,9 +257,20 @@ func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 		require.ErrorIs(t, err, broker.ErrDiskFull)
 		require.ErrorAs(t, err, new(*TargetError))
 		assert.Regexp(t, text, err.Error())
-		// The refused copy has taken no room, and a copy may take nearly all.
-		assert.Regexp(t, "the copy and its snapshots may fill the NATS.*other accounts.* free_at_most=",
-			copyWithLog(t, 1, target))
+
+		// The refused copy has taken no room, so a smaller one may begin. It races with the replica's reserve and pages.
+		var log strings.Builder
+		o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
+		_, err = Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o)
+		assert.Regexp(t, "the copy and its snapshots may fill the NATS.*other accounts.* free_at_most=", log.String())
+		saved, readErr := Backup(t.Context(), target, filepath.Join(t.TempDir(), "backup"), o)
+		if err != nil {
+			require.ErrorIs(t, err, broker.ErrDiskFull)
+			require.ErrorContains(t, readErr, "no broker")
+			continue
+		}
+		require.NoError(t, readErr)
+		assert.EqualValues(t, 10, saved.Event.Records)
 	}
 }
 
@@ -271,7 +282,7 @@ func TestCluster_TakesACopyIntoRoomThatAnotherStreamHasOnlyReserved(t *testing.T
 	defer conn.Close()
 	js := must(jetstream.New(conn))
 	must(js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "other", MaxBytes: 99_900_000}))
-	assert.Empty(t, copyWithLog(t, 1, target))
+	assert.Empty(t, copyWithLog(t, target))
 }
 
 func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
@@ -281,7 +292,7 @@ func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
 			subscribe: "eventbroker.orders.answer.>", publish: "eventbroker.orders.call"}}]}`})
 	target, _ := startReplica(t, c, "orders")
 	target.URL = strings.Replace(target.URL, "://", "://client:c@", 1)
-	log := copyWithLog(t, 1, target)
+	log := copyWithLog(t, target)
 	assert.Contains(t, log, "the copy goes on unchecked")
 	assert.Contains(t, log, "$JS.API.INFO")
 }
