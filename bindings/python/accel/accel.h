@@ -13,7 +13,7 @@
  * another call. If next has to wait for a record, or send for room, they do so in Python.
  * step waits without the lock.
  *
- * A call to a file may wait, so it releases the lock. Calls to a cluster need a helper thread,
+ * A call to a file may wait, so it releases the lock. Calls to a cluster need an executor thread,
  * so they go to the Python methods. The exceptions are the calls with EB_NO_WAIT: the first attempt
  * of send, and the methods whose names begin with try or _try, which event loops may call.
  */

@@ -142,7 +142,7 @@ def test_every_order_is_paid_and_a_failure_is_retried(shop: Shop, payments: Paym
     assert sorted(payments.paid) == sorted(orders)
     assert entry.startswith("handler failed: topic=orders group=billing")
     assert "attempt=1 then=retry" in entry
-    assert "".join(traceback).count("Traceback") == 1  # that of the failure
+    assert "".join(traceback).count("Traceback") == 1  # from the failure
 
 
 def test_sigterm_under_load_loses_no_order(shop: Shop, payments: Payments) -> None:

@@ -27,10 +27,10 @@ class Alone(pytest.Item):
     def __init__(self, *, test: pytest.Item, **options: Any) -> None:
         super().__init__(name=test.name, **options)
         self.own_markers = test.own_markers
-        self._place = test.reportinfo()
+        self._location = test.reportinfo()
 
     def reportinfo(self) -> tuple[os.PathLike[str] | str, int | None, str]:
-        return self._place
+        return self._location
 
     def runtest(self) -> None:
         done = self._run_child()

@@ -38,7 +38,7 @@ def no_earlier_garbage() -> None:
 
 
 @pytest.fixture(autouse=True)
-def patience(monkeypatch: pytest.MonkeyPatch) -> None:
+def long_grace(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let cleaning up wait for a file. On a busy machine, the usual second may be too short."""
     monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
 

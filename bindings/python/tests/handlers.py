@@ -23,10 +23,10 @@ if TYPE_CHECKING:
 HANG = 60  # seconds after which a test stops waiting for another thread
 PROGRAM_HANG = 300  # seconds after which it stops waiting for a program, on a busy machine
 
-_looking = threading.Lock()  # held while stack_of has switched off the garbage collector
+_reading_stacks = threading.Lock()  # held while stack_of has switched off the garbage collector
 
 
-def place(function: Callable[..., object], lines: int) -> str:
+def location(function: Callable[..., object], lines: int) -> str:
     """Return the end of the reason for an exception this many lines below the function's `def`."""
     code = function.__code__
     return f"; at {Path(code.co_filename).name}:{code.co_firstlineno + lines} in {code.co_name}"
@@ -42,7 +42,7 @@ def eventually(holds: Callable[[], object]) -> None:
 
 def stack_of(thread: int | None) -> list[FrameType]:
     """Return the frames of a thread, with the innermost first."""
-    with _looking:
+    with _reading_stacks:
         gc.disable()  # in Python 3.11, a finalizer in _current_frames can deadlock
         innermost = sys._current_frames().get(thread or 0)
         gc.enable()
@@ -73,17 +73,17 @@ def is_asleep(thread: threading.Thread) -> bool:
     Python misses a signal that comes just before a thread falls asleep, until the thread wakes.
     """
 
-    def look() -> object:
+    def snapshot() -> object:
         frame = stack_of(thread.ident)[0]
         return frame.f_code, frame.f_lasti
 
-    before = look()
+    before = snapshot()
     time.sleep(0.02)  # the thread can take the interpreter's lock meanwhile
     if sys.platform == "linux":
         status = Path(f"/proc/self/task/{thread.native_id}/stat").read_bytes()
         if not status.rpartition(b") ")[2].startswith(b"S"):
             return False
-    return look() == before
+    return snapshot() == before
 
 
 class Collector:

@@ -7,7 +7,9 @@ import sys
 import pytest
 
 needs_fork = pytest.mark.skipif(not hasattr(os, "fork"), reason="Windows has no fork")
-needs_alarm = pytest.mark.skipif(not hasattr(signal, "setitimer"), reason="Windows has no SIGALRM")
+needs_sigalrm = pytest.mark.skipif(
+    not hasattr(signal, "setitimer"), reason="Windows has no SIGALRM"
+)
 
 
 def needs_unix(feature: str) -> pytest.MarkDecorator:

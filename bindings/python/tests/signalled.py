@@ -217,7 +217,7 @@ def one_signal_ends_all_calls_of_arun() -> None:
 
 
 def the_programs_own_settings_remain() -> None:
-    def look(_: object) -> None:
+    def check(_: object) -> None:
         seen.append(signal.getsignal(signal.SIGINT))
         signal.raise_signal(signal.SIGTERM)
         signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -230,7 +230,7 @@ def the_programs_own_settings_remain() -> None:
         signal.set_wakeup_fd(writer.fileno())
         signal.signal(signal.SIGINT, signal.SIG_IGN)
         broker.send("t", "a")
-        run_tasks(loop, look)
+        run_tasks(loop, check)
         assert signal.set_wakeup_fd(-1) == writer.fileno()
         assert reader.recv(2) == bytes([signal.SIGTERM])
     loop.close()

@@ -207,11 +207,11 @@ class Cycle:
         kept.append('v' * 30)
 
 kept, seen = [], []
-for patience in range(70):
-    consumer = topic.join(f'g{patience}', 'm')
+for allocations in range(70):
+    consumer = topic.join(f'g{allocations}', 'm')
     consumer._name = 't' * int('30')
     Cycle()
-    gc.set_threshold(1 + patience, 1000, 1000)
+    gc.set_threshold(1 + allocations, 1000, 1000)
     records = consumer.poll(64)
     gc.set_threshold(0)
     assert {one.topic for one in records} <= {'t' * 30, 'u' * 30}, records[0]

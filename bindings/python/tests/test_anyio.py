@@ -42,8 +42,8 @@ def cancel(block: Callable[[Callable[[], None]], Awaitable[object]]) -> None:
     asyncio.run(main())
 
 
-class SlowHelpers:
-    """After hold, helper threads work only when the event loop has run many more times."""
+class SlowExecutors:
+    """After hold, executor threads work only when the event loop has run many more times."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         self._open = threading.Event()
@@ -61,7 +61,7 @@ class SlowHelpers:
         after_iterations(self._open.set)
 
     def release(self) -> bool:
-        """Let the helpers work, and return whether they could do so before."""
+        """Let the executor threads work, and return whether they could do so before."""
         was_open = self._open.is_set()
         self._open.set()
         return was_open
@@ -90,23 +90,23 @@ async def close_the_broker(broker: EventBroker, end: Callable[[], None]) -> None
 def test_the_end_of_a_block(
     broker: EventBroker, monkeypatch: pytest.MonkeyPatch, block: Any
 ) -> None:
-    helpers = SlowHelpers(monkeypatch)
+    executors = SlowExecutors(monkeypatch)
 
     def end(cancel_scope: Callable[[], None]) -> None:
-        helpers.hold()
+        executors.hold()
         cancel_scope()
 
     cancel(lambda cancel_scope: block(broker, partial(end, cancel_scope)))
-    assert helpers.release()
+    assert executors.release()
 
 
 def test_a_send_is_withdrawn(broker: EventBroker, monkeypatch: pytest.MonkeyPatch) -> None:
-    helpers = SlowHelpers(monkeypatch)
+    executors = SlowExecutors(monkeypatch)
     wait = Poller.wait
 
     async def send(cancel_scope: Callable[[], None]) -> None:
         def cancel_and_wait(*given: Any) -> Any:
-            helpers.hold()
+            executors.hold()
             cancel_scope()
             return wait(*given)
 
@@ -114,7 +114,7 @@ def test_a_send_is_withdrawn(broker: EventBroker, monkeypatch: pytest.MonkeyPatc
         await broker.asend("t", "b", timeout=None)
 
     cancel(send)
-    assert helpers.release()
+    assert executors.release()
     broker.seek("t", "g", 0, 1)
     assert broker.send("t", "c").offset == 1
 

@@ -104,7 +104,7 @@ def test_not_an_int(broker: EventBroker) -> None:
             broker.publish("t", value, "x")
 
 
-CURES: list[tuple[bool, str, dict[str, Any], str]] = [
+HINTS: list[tuple[bool, str, dict[str, Any], str]] = [
     (False, "send", {"payload": b"x"}, "not bytes; convert it with decode()"),
     (False, "send", {"key": bytearray(1)}, "not bytearray; convert it with decode()"),
     (False, "send", {"key": 7}, "not int; convert it with str()"),
@@ -118,8 +118,8 @@ CURES: list[tuple[bool, str, dict[str, Any], str]] = [
 ]
 
 
-@pytest.mark.parametrize(("binary", "method", "wrong", "said"), CURES)
-def test_a_wrong_type_names_the_cure(binary: Any, method: str, wrong: Any, said: str) -> None:
+@pytest.mark.parametrize(("binary", "method", "wrong", "said"), HINTS)
+def test_a_wrong_type_gets_a_hint(binary: Any, method: str, wrong: Any, said: str) -> None:
     good = {"topic": "t", "partition": 0, "payload": b"x" if binary else "x"}
     with EventBroker(1, binary=binary) as broker, pytest.raises(TypeError) as raised:
         getattr(broker, method)(**good | wrong)

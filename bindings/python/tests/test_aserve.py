@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from unittest.mock import AsyncMock
 
 import pytest
-from handlers import HANG, place
+from handlers import HANG, location
 
 from eventbroker import EventBroker, HeldRecord
 from eventbroker._native.system import system
@@ -58,20 +58,20 @@ class Hangs:
 
 @pytest.mark.alone
 def test_everything_runs_in_the_callers_loop_and_ends_with_the_block(broker: EventBroker) -> None:
-    places: set[tuple[object, ...]] = set()
+    contexts: set[tuple[object, ...]] = set()
 
-    async def note(*_: object) -> None:
+    async def track(*_: object) -> None:
         await asyncio.sleep(0)
         threads = frozenset(threading.enumerate()) - before
-        places.add((asyncio.get_running_loop(), *(thread.name for thread in threads)))
+        contexts.add((asyncio.get_running_loop(), *(thread.name for thread in threads)))
 
     async def main() -> None:
         tasks = asyncio.all_tasks()
-        callbacks: Any = {"on_assigned": note, "on_revoked": note}
-        async with broker.aserve("t", "g", note, handler_timeout=HANG, **callbacks) as service:
+        callbacks: Any = {"on_assigned": track, "on_revoked": track}
+        async with broker.aserve("t", "g", track, handler_timeout=HANG, **callbacks) as service:
             await service.wait_idle(HANG)
         pollers = [] if system.HAS_DESCRIPTORS else ["eventbroker-poller"]
-        assert places == {(asyncio.get_running_loop(), *pollers)}
+        assert contexts == {(asyncio.get_running_loop(), *pollers)}
         assert asyncio.all_tasks() == tasks
 
     before = frozenset(threading.enumerate())
@@ -181,7 +181,7 @@ def test_a_cancellation_stays_with_its_record(broker: EventBroker, waits: bool) 
 
     run(main())
     failures = [(*one.record[1:3], one.reason) for one in broker.failures("t", "g")]
-    reason = "CancelledError" + place(handle, 5)
+    reason = "CancelledError" + location(handle, 5)
     assert (progress(broker), failures) == ((0, 16, 0), [(0, 0, reason)] * waits)
 
 

@@ -69,10 +69,10 @@ def test_a_binary_file_returns_bytes_without_the_option(path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("address", "has_helper"), [("memory:", False), ("orders.db", False), ("nats:///shop", True)]
+    ("address", "has_executor"), [("memory:", False), ("orders.db", False), ("nats:///shop", True)]
 )
-def test_only_a_cluster_needs_a_helper_for_ctrl_c(
-    address: str, has_helper: bool, monkeypatch: pytest.MonkeyPatch
+def test_only_a_cluster_needs_an_executor_for_ctrl_c(
+    address: str, has_executor: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def report(*_: object) -> int:
         raise InterceptedError(threading.current_thread() is not threading.main_thread())
@@ -80,7 +80,7 @@ def test_only_a_cluster_needs_a_helper_for_ctrl_c(
     monkeypatch.setattr(abi, "event_at", report)
     with pytest.raises(InterceptedError) as raised:
         EventBroker.at(address)
-    assert raised.value.args == (has_helper,)
+    assert raised.value.args == (has_executor,)
 
 
 FORGOTTEN = """
@@ -151,7 +151,7 @@ def test_groups_are_any_iterable_of_names() -> None:
         ("max_attempts", 1.5, TypeError, "not float"),
     ],
 )
-def test_a_wrong_limit_of_retries_names_the_cure(
+def test_a_wrong_limit_of_retries_gets_a_hint(
     name: str, value: Any, error: type[Exception], said: str
 ) -> None:
     with EventBroker(1) as broker, pytest.raises(error, match=f": {name}: .*{said}$"):

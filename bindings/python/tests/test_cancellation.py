@@ -162,10 +162,10 @@ def test_the_second_task_that_awaits_the_sending_task_is_cancelled(full: EventBr
 
 @needs_cancelling
 @pytest.mark.parametrize("turns", [None, 0, 1, 2])
-def test_a_send_that_waits_for_a_helper_keeps_the_cancellation(
+def test_a_send_that_waits_for_an_executor_keeps_the_cancellation(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, turns: int | None
 ) -> None:
-    """The only helper becomes free this many iterations of the loop before the cancellation."""
+    """The only executor thread becomes free this many loop iterations before the cancellation."""
     positions: list[Position] = []
 
     async def work() -> None:
@@ -188,7 +188,7 @@ def test_a_send_that_waits_for_a_helper_keeps_the_cancellation(
         assert task.cancelled()
         if turns is None:
             assert calls.locked()
-        else:  # a helper that has got the call releases the semaphore from its own thread
+        else:  # an executor thread that has got the call releases the semaphore from its own thread
             await asyncio.wait_for(calls.acquire(), HANG)
 
     monkeypatch.setattr("eventbroker._calls.poller._MAX_CALLS", 1)
@@ -290,7 +290,7 @@ def test_anyio_keeps_its_shields(full: EventBroker, monkeypatch: pytest.MonkeyPa
 def test_a_record_on_its_way_to_a_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_begun: bool
 ) -> None:
-    """If its helper has begun, the task waits for the outcome. Otherwise the helper skips it."""
+    """If the call has begun, the task waits for the outcome. Otherwise the call is skipped."""
     arrived = threading.Event()
     cancelled = threading.Event()
     ended = threading.Event()
@@ -315,7 +315,7 @@ def test_a_record_on_its_way_to_a_file(
         await asyncio.wait([task])
         return None if task.cancelled() else task.result()
 
-    with open_file(tmp_path, 10, sync=True) as broker:  # so that asend needs a helper
+    with open_file(tmp_path, 10, sync=True) as broker:  # so that asend needs an executor thread
         monkeypatch.setattr(kind, name, pause)
         assert asyncio.run(main()) == ((0, 0) if has_begun else None)
         assert ended.wait(HANG)

@@ -37,7 +37,7 @@ from eventbroker import (
 )
 from eventbroker._calls import background_call
 from eventbroker._calls.poller import Poller
-from eventbroker._event.send_group import SendGroup
+from eventbroker._event.merged_batch import MergedBatch
 from eventbroker._native.error import OUTAGE
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ SOON = 0.3
 
 
 @pytest.fixture
-def patience() -> None:
+def long_grace() -> None:
     """Keep the short limit of cleaning up, because it must end during an outage."""
 
 
@@ -100,7 +100,7 @@ def members(broker: EventBroker) -> list[str]:
 
 
 def interrupt(call: Callable[[], object]) -> None:
-    """Press Ctrl-C when the call waits for a helper, and check that this ends it."""
+    """Press Ctrl-C when the call waits for an executor thread, and check that this ends it."""
     main = threading.get_ident()
 
     def press() -> None:
@@ -220,11 +220,11 @@ def test_a_settlement_with_an_unknown_outcome_is_carried_out(
 
 
 def test_a_nested_loop_counts_as_the_main_thread(broker: EventBroker) -> None:
-    """Although helpers make its calls. A loop that a helper runs itself must wait."""
+    """Although executor threads make its calls. A loop on such a thread must wait."""
     with broker.consume("t", "g", member="c") as outer:
         held = next(iter(outer))
         with broker.consume("t", "g", member="b", timeout=SOON) as other:
-            assert background_call.run(lambda: next(iter(other), None)) is None  # on a helper
+            assert background_call.run(lambda: next(iter(other), None)) is None  # on such a thread
         with broker.consume("t", "g", member="a", timeout=HANG) as inner:
             assert (next(iter(inner)).payload, held.revoked) == ("a", True)
 
@@ -381,16 +381,16 @@ def test_a_send_with_an_id_waits_for_a_late_answer(
     assert broker.send("t", "b", id="b", timeout=NEVER).duplicate
 
 
-def test_a_group_of_sends_with_ids_waits_for_a_late_answer(
+def test_a_batch_of_sends_with_ids_waits_for_a_late_answer(
     cluster: Cluster, broker: EventBroker, hasty: EventBroker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The server stops just before the group's call. A later send keeps its own time limit."""
+    """The server stops just before the batch's call. A later send keeps its own time limit."""
 
     def stop_server(*arguments: Any) -> object:
-        insist(lambda: hasty.create("u", 2))  # so that no earlier call keeps the group's call back
+        insist(lambda: hasty.create("u", 2))  # so that no earlier call keeps the batch's call back
         silence.enter_context(cluster.silent())
         is_silent.set()
-        return send_patiently(*arguments)
+        return send_with_timeout(*arguments)
 
     async def main() -> None:
         sends = (hasty.asend("u", c, id=c, partition=1, timeout=None) for c in "ab")
@@ -406,13 +406,13 @@ def test_a_group_of_sends_with_ids_waits_for_a_late_answer(
 
     silence = ExitStack()
     is_silent = threading.Event()
-    send_patiently = SendGroup.send_patiently
-    monkeypatch.setattr(SendGroup, "send_patiently", stop_server)
+    send_with_timeout = MergedBatch.send_with_timeout
+    monkeypatch.setattr(MergedBatch, "send_with_timeout", stop_server)
     broker.create("u", 2)
     asyncio.run(main())
 
 
-def test_a_group_of_sends_with_ids_does_not_wait_for_room(cluster: Cluster) -> None:
+def test_a_batch_of_sends_with_ids_does_not_wait_for_room(cluster: Cluster) -> None:
     async def main(broker: EventBroker) -> None:
         sends = (broker.asend("t", c, id=c, timeout=None) for c in "bc")
         _, second, third = await start_behind_a_call(broker.asend("t", "a"), *sends)
@@ -580,7 +580,7 @@ else:
     eventually(lambda: outage or not members(broker))
 
 
-def test_a_prefetched_record_needs_no_helper(cluster: Cluster) -> None:
+def test_a_prefetched_record_needs_no_executor(cluster: Cluster) -> None:
     async def by_key(broker: EventBroker, work: Callable[[], object]) -> None:
         await (await broker.aserve("t", "g", lambda _: work(), order="key", prefetch=8)).drain()
 

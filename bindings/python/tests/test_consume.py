@@ -12,7 +12,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, eventually, place
+from handlers import HANG, eventually, location
 from intercept import intercept
 
 from eventbroker import EventBroker, HeldRecord, Records
@@ -263,7 +263,7 @@ def test_a_reason_may_have_any_text(broker: EventBroker) -> None:
             with pytest.raises(TypeError, match=r"rest: must be .* or str, .*; pass str\(exc\)$"):
                 record.retry(ValueError())  # type: ignore[arg-type]
             record.retry(reason="\udc80\0é")
-    raised = "ValueError: ?" + place(test_a_reason_may_have_any_text, 5)
+    raised = "ValueError: ?" + location(test_a_reason_may_have_any_text, 5)
     assert [failure.reason for failure in broker.failures("t", "g")] == ["?\0é", raised]
 
 

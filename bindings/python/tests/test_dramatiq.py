@@ -13,7 +13,7 @@ import dramatiq
 import pytest
 from dramatiq.results import ResultMissing, Results
 from dramatiq.results.backends.stub import StubBackend
-from handlers import HANG, eventually, place
+from handlers import HANG, eventually, location
 from homes import HOMES, Cluster, new_home
 from marks import needs_fork, needs_unix
 
@@ -93,13 +93,13 @@ def test_a_key_keeps_its_order_across_retries(app: App) -> None:
     work = app.actor(fail_if_bad, key=lambda name: name[0], max_retries=5, max_backoff=2)
     for name in ("a1", "a2 bad", "a3"):
         work.send(name)
-    assert app.finish() == ["ValueError: no credit" + place(fail_if_bad, 2)]
+    assert app.finish() == ["ValueError: no credit" + location(fail_if_bad, 2)]
     assert app.calls == ["a1", *["a2 bad"] * 6, "a3"]
 
 
-@pytest.mark.parametrize(("hours", "rest"), [(2, 2), (72, 24)])
+@pytest.mark.parametrize(("hours", "backoff"), [(2, 2), (72, 24)])
 def test_a_retry_holds_back_only_its_key(
-    app: App, hours: int, rest: int, caplog: pytest.LogCaptureFixture
+    app: App, hours: int, backoff: int, caplog: pytest.LogCaptureFixture
 ) -> None:
     def postpone(name: str) -> None:
         if name == "a1":
@@ -110,10 +110,10 @@ def test_a_retry_holds_back_only_its_key(
     work.send("a2")
     app.worker.start()
     eventually(lambda: any(one.rests_until for one in app.client.pending(*QUEUE)))
-    [resting] = app.client.pending(*QUEUE)
-    assert resting.reason == "dramatiq.errors.Retry: no stock" + place(postpone, 2)
-    assert resting.rests_until == pytest.approx(time.time() + rest * 3600, abs=600)
-    assert ("a retry of work with a key waits at most a day" in caplog.text) == (hours != rest)
+    [pending] = app.client.pending(*QUEUE)
+    assert pending.reason == "dramatiq.errors.Retry: no stock" + location(postpone, 2)
+    assert pending.rests_until == pytest.approx(time.time() + backoff * 3600, abs=600)
+    assert ("a retry of work with a key waits at most a day" in caplog.text) == (hours != backoff)
     work.send("b1")
     eventually(lambda: app.calls == ["a1", "b1"])
 
@@ -187,7 +187,7 @@ def test_a_consumer_returns_messages_in_the_order_of_sending(app: App) -> None:
 
 def test_a_retry_without_a_key_has_the_changed_options(app: App) -> None:
     app.actor(fail_if_bad, max_retries=2, max_backoff=2).send("bad")
-    assert app.finish() == ["ValueError: no credit" + place(fail_if_bad, 2)]
+    assert app.finish() == ["ValueError: no credit" + location(fail_if_bad, 2)]
     assert app.calls == ["bad"] * 3
     assert "no credit" in app.client.dead_letters(*QUEUE)[0].json()["options"]["traceback"]
     assert app.client.inspect("default").ids == 0  # they would take room for an hour
@@ -198,7 +198,7 @@ def test_a_retry_that_cannot_be_sent_is_not_lost(app: App) -> None:
         raise ValueError("x" * 2**20)  # dramatiq adds the traceback to the message
 
     app.actor(fail, max_retries=1, max_backoff=2).send("a")
-    end = "..." + place(fail, 1)
+    end = "..." + location(fail, 1)
     assert app.finish() == ["ValueError: ".ljust(512 - len(end), "x") + end]
     assert app.calls == ["a", "a"]
 

@@ -36,7 +36,7 @@ import os, random, signal, time, dramatiq, eventbroker.dramatiq
 
 dramatiq.set_broker(eventbroker.dramatiq.Broker("tasks.db"))
 
-def note(name, line):
+def log(name, line):
     with open(name, "a") as file:
         file.write(f"{line}\\n")
 
@@ -45,16 +45,16 @@ def work(number):
     time.sleep(random.random() / 50)
     if random.random() < 0.1:
         raise dramatiq.Retry()
-    note("done", number)
+    log("done", number)
 
-def note_start():
-    note(f"started-{os.getppid()}", 1)
+def log_start():
+    log(f"started-{os.getppid()}", 1)
 
 @dramatiq.actor
 def kill():
     while not os.path.exists(f"started-{os.getppid()}"):  # until then, a kill can hang the command
         time.sleep(0.01)
-    note("killed", 1)
+    log("killed", 1)
     os.kill(os.getpid(), signal.SIGKILL)
 
 class Docker(dramatiq.Middleware):
@@ -110,7 +110,7 @@ class Shop:
 
     @contextmanager
     def workers(self) -> Iterator[subprocess.Popen[bytes]]:
-        with python(self.folder, *COMMAND, "--fork-function=tasks:note_start") as process:
+        with python(self.folder, *COMMAND, "--fork-function=tasks:log_start") as process:
             yield process
         eventually(lambda: not self.client.describe("default").groups[0].members)
 

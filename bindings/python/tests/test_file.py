@@ -116,22 +116,22 @@ def locked(path: Path) -> Iterator[None]:
 
 
 @contextmanager
-def noting_helpers() -> Iterator[list[str]]:
-    """Yield a list that gets a "-" for each call that goes to a helper."""
+def tracking_executors() -> Iterator[list[str]]:
+    """Yield a list that gets a "-" for each call that goes to an executor thread."""
     steps: list[str] = []
     start = BackgroundCall.start
 
-    def note_helper(call: BackgroundCall[Any]) -> BackgroundCall[Any]:
+    def track_executor(call: BackgroundCall[Any]) -> BackgroundCall[Any]:
         steps.append("-")
         return start(call)
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(BackgroundCall, "start", note_helper)
+        patch.setattr(BackgroundCall, "start", track_executor)
         yield steps
 
 
-async def until_helpers(steps: list[str], count: int) -> None:
-    """Let the other tasks run until noting_helpers has noted that many calls."""
+async def until_executors(steps: list[str], count: int) -> None:
+    """Let the other tasks run until tracking_executors has seen that many calls."""
     await asyncio.to_thread(eventually, lambda: len(steps) >= count)
 
 
@@ -232,8 +232,8 @@ def test_a_path_with_spaces_and_any_letters(tmp_path: Path) -> None:
         assert broker.topics() == ["t"]
 
 
-def test_the_main_thread_needs_no_helper(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delattr(background_call, "_find_helper")
+def test_the_main_thread_needs_no_executor(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr(background_call, "_find_executor")
     with EventBroker.open(path) as broker:
         broker.create("t", 1)
         broker.send("t", "a", time=0)
@@ -292,10 +292,10 @@ def test_tasks_run_while_a_stopped_process_holds_the_lock(path: Path) -> None:
         async with await EventBroker.aopen(path, timeout=2 * HANG) as broker:
             await broker.acreate("t", 1)
             consumer = await (await broker.atopic("t")).ajoin("g", "m")
-            with locked(path), noting_helpers() as steps:
+            with locked(path), tracking_executors() as steps:
                 calls = (broker.asend("t", "a"), broker.apublish("t", 0, "a"), consumer.anext())
                 waiting = asyncio.gather(*calls, EventBroker.aopen(path, timeout=2 * HANG))
-                await until_helpers(steps, 3)  # apublish waits for asend
+                await until_executors(steps, 3)  # apublish waits for asend
             *_, taken, other = await waiting
             other.close()
             assert taken.records[0].payload == "a"

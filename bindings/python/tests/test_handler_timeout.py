@@ -89,7 +89,7 @@ def test_an_async_on_error_is_cancelled(broker: EventBroker) -> None:
 
 @pytest.mark.parametrize("blocked", ["before its task exists", "before its first step"])
 def test_an_overdue_async_handler_never_starts(broker: EventBroker, blocked: str) -> None:
-    loop = coroutines._find_loop()
+    loop = coroutines._get_loop()
     go = threading.Event()
     began: list[HeldRecord] = []
 

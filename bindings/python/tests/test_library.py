@@ -52,9 +52,9 @@ def test_calls_release_the_interpreters_lock_and_run_no_python_code() -> None:
 
 
 def test_a_process_without_calls_never_loads_the_library(run_python: RunPython) -> None:
-    look = "; from eventbroker._native.system import system; print(bool(system.find_loaded()))"
-    assert run_python(USE + look).stdout == "True\nTrue\n"
-    assert run_python("from eventbroker import *" + look).stdout == "False\n"
+    check = "; from eventbroker._native.system import system; print(bool(system.find_loaded()))"
+    assert run_python(USE + check).stdout == "True\nTrue\n"
+    assert run_python("from eventbroker import *" + check).stdout == "False\n"
 
 
 @needs_linux("LD_DEBUG")

@@ -29,7 +29,7 @@ LAST_CALLS = "the file may lack the last calls: error="
 @pytest.fixture
 def damaged(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """A file whose only record is damaged. Its name must not be taken for a format."""
-    monkeypatch.setattr(broker_log, "_PATIENCE", HANG)
+    monkeypatch.setattr(broker_log, "_THREAD_TIMEOUT", HANG)
     path = tmp_path / "%s{0}.db"
     with EventBroker.open(path) as broker:
         broker.create("t", 1)
@@ -126,7 +126,7 @@ def program_for(path: Path) -> str:
 import logging, sys
 from eventbroker import *
 from eventbroker._calls import broker_log
-broker_log._PATIENCE = {HANG}
+broker_log._THREAD_TIMEOUT = {HANG}
 logging.basicConfig(stream=sys.stdout, format="%(levelname)s %(message).15s")
 broker = EventBroker.open({str(path)!r})
 broker.join("t", "g", "m")

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG, eventually, waits
-from marks import needs_alarm
+from marks import needs_sigalrm
 
 from eventbroker import (
     BrokerRecord,
@@ -275,7 +275,7 @@ print(lost)
 """
 
 
-@needs_alarm
+@needs_sigalrm
 def test_an_interrupted_call_gives_its_records_back(run_python: RunPython) -> None:
     """Only an interrupt between the return and the assignment loses a record, which is rare."""
     done = run_python(INTERRUPTS)
@@ -289,11 +289,11 @@ def test_an_interrupted_wait_gives_its_records_back(consumer: Consumer) -> None:
     broker_of(consumer).publish("t", 0, "x")
 
     def call_with_interrupt(at: int, record: ConsumerRecord) -> bool:
-        places = itertools.count()
+        steps = itertools.count()
 
         def interrupt(frame: FrameType, event: str, _: object) -> None:
             inside = frame.f_code is not call_with_interrupt.__code__
-            if inside and event in {"call", "c_return"} and next(places) == at:
+            if inside and event in {"call", "c_return"} and next(steps) == at:
                 raise KeyboardInterrupt
 
         sys.setprofile(interrupt)

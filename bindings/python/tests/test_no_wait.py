@@ -1,4 +1,4 @@
-"""An event loop calls a file directly, and needs a helper thread only for a call that would wait.
+"""An event loop calls a file directly, and needs an executor thread only if a call would wait.
 
 A slow disk can refuse any direct call. So a test of a direct call repeats it until it succeeds.
 """
@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, Slow, eventually
 from test_awaitable import COUNT, by_asend, by_aserve, by_loop, check_other_tasks_run
-from test_file import locked, noting_helpers, until_helpers
+from test_file import locked, tracking_executors, until_executors
 
 from eventbroker import EventBroker, FullError, HeldRecord
 
@@ -49,27 +49,27 @@ SENDS = [by_asend, by_asend_many, by_asend_with_id]
 
 
 def count_direct_calls(broker: EventBroker, repeat: Any) -> int:
-    """Return how often repeat has done its work twice without a helper in between."""
+    """Return how often repeat has done its work twice without an executor thread in between."""
     broker.send_many("t", ["x"] * COUNT)
-    with noting_helpers() as steps:
+    with tracking_executors() as steps:
         asyncio.run(repeat(broker, lambda: steps.append("w")))
     assert steps.count("w") == COUNT
     return sum(len([*row]) - 1 for step, row in groupby(steps) if step == "w")
 
 
 @pytest.mark.parametrize("repeat", [*SENDS, by_aserve, by_prefetch, by_loop])
-def test_a_record_needs_no_helper(broker: EventBroker, repeat: Any) -> None:
+def test_a_record_needs_no_executor(broker: EventBroker, repeat: Any) -> None:
     eventually(lambda: count_direct_calls(broker, repeat))
 
 
 @pytest.mark.parametrize("repeat", [*SENDS, by_aserve, by_loop])
-def test_a_helper_waits_for_each_sync(path: Path, repeat: Any) -> None:
+def test_an_executor_waits_for_each_sync(path: Path, repeat: Any) -> None:
     with EventBroker.open(path, sync=True) as broker:
         broker.create("t", 1)
         assert count_direct_calls(broker, repeat) == 0
 
 
-def test_a_helper_gets_all_options(path: Path) -> None:
+def test_an_executor_gets_all_options(path: Path) -> None:
     """With the accelerator, the cases reach only the direct call."""
 
     async def send(broker: EventBroker) -> None:
@@ -89,7 +89,7 @@ def test_a_helper_gets_all_options(path: Path) -> None:
         assert broker.inspect("t").sent == 1
 
 
-def test_with_sync_for_sends_only_sends_need_a_helper(path: Path) -> None:
+def test_with_sync_for_sends_only_sends_need_an_executor(path: Path) -> None:
     with EventBroker.open(path, sync="sends") as broker:
         broker.create("t", 1)
         eventually(lambda: count_direct_calls(broker, by_aserve))
@@ -117,9 +117,9 @@ def test_a_send_whose_time_is_over_waits_for_no_more_turns(path: Path) -> None:
         broker.create("t", 1)
         broker.create_group("t", "g")
         broker.send("t", "a")
-        with noting_helpers() as steps, pytest.raises(FullError):
+        with tracking_executors() as steps, pytest.raises(FullError):
             asyncio.run(main())
-    assert [*steps, "-"].index("-") <= 3  # until its end, or a helper
+    assert [*steps, "-"].index("-") <= 3  # until its end, or an executor thread
 
 
 def test_each_record_has_its_own_task(broker: EventBroker) -> None:
@@ -152,11 +152,11 @@ def test_a_stopped_process_holds_up_no_other_task_or_thread(
         looping = asyncio.create_task(loop())
         async with broker.aserve("t", "tasks", handle) as service:
             await asyncio.to_thread(eventually, lambda: len(handled) == 2 and slow.entered.is_set())
-            with locked(path), noting_helpers() as steps:
+            with locked(path), tracking_executors() as steps:
                 is_locked.set()
                 slow.leave.set()
                 sending = asyncio.gather(broker.asend("t", "b"), broker.asend_many("t", ["b"]))
-                await until_helpers(steps, 3)  # two acknowledgements and the first send
+                await until_executors(steps, 3)  # two acknowledgements and the first send
                 assert handled == ["a", "a"]
             await sending
             await broker.asend("t", "c")

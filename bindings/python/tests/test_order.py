@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 import pytest
 from handlers import HANG, eventually
-from test_file import BUSY, noting_helpers, running
+from test_file import BUSY, running, tracking_executors
 
 from eventbroker import (
     EventBroker,
@@ -24,10 +24,10 @@ from eventbroker import (
     UnknownOutcomeError,
 )
 from eventbroker._calls.background_call import BackgroundCall
-from eventbroker._calls.outbox import outboxes
+from eventbroker._calls.send_queue import send_queues
 from eventbroker._calls.wait import this_thread
+from eventbroker._event.merged_batch import MergedBatch
 from eventbroker._event.send import RecordSending
-from eventbroker._event.send_group import SendGroup
 from eventbroker._native.system import monotonic
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ def open_broker(request: pytest.FixtureRequest, path: Path) -> Open:
 
 @pytest.fixture
 def synced(path: Path) -> Iterator[EventBroker]:
-    """A broker whose sends all need a helper."""
+    """A broker whose sends all need an executor thread."""
     with EventBroker.open(path, sync=True) as broker:
         broker.create("t", 1)
         yield broker
@@ -88,9 +88,9 @@ def send_to_keys(broker: EventBroker, count: int, prefix: str = "") -> None:
 def check_keys(open_broker: Open, count: int = 500) -> None:
     with open_broker(count) as broker:
         broker.create("t", 4)
-        with noting_helpers() as calls:
+        with tracking_executors() as calls:
             send_to_keys(broker, count)
-    assert not outboxes
+    assert not send_queues
     assert len(calls) < count / 2  # so they share syncs and round trips
 
 
@@ -101,7 +101,7 @@ def check_all_kinds_of_sends(open_broker: Open) -> None:
     with open_broker(1000) as broker:
         broker.create("t", 1)
         topic = broker.topic("t")
-        ways: list[Callable[[str], Awaitable[Any]]] = [
+        methods: list[Callable[[str], Awaitable[Any]]] = [
             lambda text: broker.asend("t", text, key="key", headers=record(text).headers, time=7),
             lambda text: topic.asend(text, id=text, timeout=None),
             lambda text: broker.asend_many("t", [record(text), text]),
@@ -110,21 +110,21 @@ def check_all_kinds_of_sends(open_broker: Open) -> None:
             lambda text: topic.apublish(payload=text, partition=0),
             lambda text: broker.apublish_many("t", [(0, text)]),
         ]
-        chosen = random.Random(1).choices(range(len(ways)), k=100)
-        results = begin_all(ways[way](str(i)) for i, way in enumerate(chosen))
+        chosen = random.Random(1).choices(range(len(methods)), k=100)
+        results = begin_all(methods[method](str(i)) for i, method in enumerate(chosen))
         stored = read_all(broker)
     at = 0
-    for i, way in enumerate(chosen):
+    for i, method in enumerate(chosen):
         pair = [(0, at), (0, at + 1)]
-        assert results[i] == [(0, at), (0, at), pair, pair, at, at, [at]][way]
-        assert (stored[at].payload, stored[at].id) == (str(i), str(i) if way in (1, 3) else None)
-        if way in (0, 2, 3):
+        assert results[i] == [(0, at), (0, at), pair, pair, at, at, [at]][method]
+        assert (stored[at].payload, stored[at].id) == (str(i), str(i) if method in (1, 3) else None)
+        if method in (0, 2, 3):
             assert (stored[at].key, stored[at].header("name"), stored[at].time) == (
                 "key",
                 str(i),
                 7,
             )
-        at += 2 if way in (2, 3) else 1
+        at += 2 if method in (2, 3) else 1
     assert len(stored) == at
 
 
@@ -229,7 +229,7 @@ def check_sends_share_a_refusal(open_broker: Open) -> None:
         full = partial(broker.asend, "t", "x", partition=0)
         sends = [full(timeout=timeout) for timeout in [0, 1e-6] * 100]
         others = [full(id="known"), full(delay=DAY), full(partition=1)]
-        with noting_helpers() as calls:
+        with tracking_executors() as calls:
             *refused, duplicate, delayed, other = begin_all([*sends, *others])
         assert read_payloads(broker) == ["first"]
     assert [type(error) for error in refused] == [FullError] * 200
@@ -290,7 +290,7 @@ def test_beside_a_busy_writer(path: Path) -> None:
 
 
 class Gate:
-    """Holds up the helpers that call a method."""
+    """Holds up the executor threads that call a method."""
 
     def __init__(self) -> None:
         self.reached = threading.Event()
@@ -348,7 +348,7 @@ def test_a_full_partition_holds_up_no_other(path: Path) -> None:
         asyncio.run(main())
 
 
-def test_a_cancelled_send_in_the_outbox_has_no_effect(synced: EventBroker) -> None:
+def test_a_cancelled_send_in_the_send_queue_has_no_effect(synced: EventBroker) -> None:
     async def main() -> None:
         tasks = await start_behind_a_call(*(synced.asend("t", text) for text in "abcd"))
         tasks[1].cancel()
@@ -357,15 +357,15 @@ def test_a_cancelled_send_in_the_outbox_has_no_effect(synced: EventBroker) -> No
         assert [task.cancelled() for task in tasks] == [False, True, False, True]
 
     asyncio.run(main())
-    assert (read_payloads(synced), outboxes) == (["a", "c"], {})
+    assert (read_payloads(synced), send_queues) == (["a", "c"], {})
 
 
 @pytest.mark.parametrize("is_refused", [False, True])
-def test_a_cancelled_send_learns_the_outcome_of_its_group(
+def test_a_cancelled_send_learns_the_outcome_of_its_batch(
     synced: EventBroker, is_refused: bool
 ) -> None:
     async def main() -> list[object]:
-        with gate_before(SendGroup, "send") as gate:
+        with gate_before(MergedBatch, "send") as gate:
             sends = [synced.asend("t", text) for text in "abc"]
             last = synced.asend("t", "d", partition=int(is_refused))
             tasks = await start_behind_a_call(*sends, last)
@@ -390,7 +390,7 @@ def test_a_send_stays_behind_a_call_that_its_task_has_given_up(
             first.cancel()
             await asyncio.wait([first])
             assert first.cancelled()
-            with noting_helpers() as calls:
+            with tracking_executors() as calls:
                 second = asyncio.create_task(synced.asend_many("t", ["b"]))
                 for _ in range(5):
                     await asyncio.sleep(0)
@@ -402,17 +402,17 @@ def test_a_send_stays_behind_a_call_that_its_task_has_given_up(
     assert read_payloads(synced) == ["a", "b"]
 
 
-def test_a_group_shares_an_error_that_no_record_has_caused(
+def test_a_batch_shares_an_error_that_no_record_has_caused(
     synced: EventBroker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def fail(_: SendGroup) -> None:
+    def fail(_: MergedBatch) -> None:
         raise StorageError("why")
 
     async def main() -> list[Any]:
         tasks = await start_behind_a_call(*(synced.asend("t", text) for text in "abc"))
         return await asyncio.gather(*tasks, return_exceptions=True)
 
-    monkeypatch.setattr(SendGroup, "send", fail)
+    monkeypatch.setattr(MergedBatch, "send", fail)
     _, second, third = asyncio.run(main())
     assert repr(second) == repr(third) == "StorageError('why')"
     assert second is not third
@@ -434,19 +434,21 @@ def test_a_send_does_not_wait_for_the_timeouts_of_all_earlier_calls(
             early = [synced.asend("t", "a"), synced.apublish("t", 0, "b"), synced.asend("t", "c")]
             tasks: list[asyncio.Future[Any]] = [*map(asyncio.ensure_future, early)]
             await gate.until_reached()
-            monkeypatch.setattr("eventbroker._calls.outbox.monotonic", lambda: monotonic() + DAY)
+            monkeypatch.setattr(
+                "eventbroker._calls.send_queue.monotonic", lambda: monotonic() + DAY
+            )
             tasks.append(asyncio.ensure_future(synced.apublish("t", 0, "d")))
             await asyncio.sleep(0)
             await this_thread.budget.follow_callers()
         return await asyncio.gather(*tasks, return_exceptions=True)
 
     assert [*map(type, asyncio.run(main()))] == [failure, TimedOutError, TimedOutError, int]
-    assert (read_payloads(synced), outboxes) == (["d"], {})
+    assert (read_payloads(synced), send_queues) == (["d"], {})
 
 
 def test_cancels_and_sends_of_other_ids_go_together(synced: EventBroker) -> None:
     async def main() -> None:
-        with gate_before(SendGroup, "send") as gate:
+        with gate_before(MergedBatch, "send") as gate:
             a, b, c = (synced.asend("t", text) for text in "abc")
             tasks = await start_behind_a_call(a, b, synced.acancel("t", "id"), c)
             await gate.until_reached()
@@ -473,9 +475,9 @@ def test_calls_that_affect_the_same_records_go_one_by_one(
         with gate_before(EventBroker, first[0]) as gate:
             tasks = await start_behind_a_call(synced.asend("t", "x"), *calls)
             await gate.until_reached()
-            [outbox] = [reference() for reference in outboxes.values()]
-            assert outbox is not None
-            assert len(outbox._lanes[None].places) == 1  # the second call has not begun
+            [queue] = [reference() for reference in send_queues.values()]
+            assert queue is not None
+            assert len(queue._subqueues[None].entries) == 1  # the second call has not begun
         return await asyncio.gather(*tasks[1:])
 
     synced.send_many("t", [ProducerRecord("x", id=name, delay=DAY) for name in "ab"])
@@ -500,9 +502,9 @@ def test_a_send_need_not_wait_for_the_loop_to_notice_a_returned_call(
         first = asyncio.create_task(broker.apublish("t", 0, "a"))
         with gate_before(BackgroundCall, "_run"):
             await asyncio.sleep(0)
-        [outbox] = [reference() for reference in outboxes.values()]
-        assert outbox is not None
-        eventually(lambda: outbox._lanes[None].returned)  # it blocks the loop
+        [queue] = [reference() for reference in send_queues.values()]
+        assert queue is not None
+        eventually(lambda: queue._subqueues[None].returned)  # it blocks the loop
         second = await broker.asend("t", "b")
         has_loop_run = first.done()
         assert await first == second.offset - 1

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
-from marks import needs_alarm
+from marks import needs_sigalrm
 
 if TYPE_CHECKING:
     import subprocess
@@ -47,7 +47,7 @@ b.close()
     assert (done.stdout, done.stderr, done.returncode) == ("1\n1\n", "", 0)
 
 
-@needs_alarm
+@needs_sigalrm
 def test_ctrl_c_at_any_point_of_drain_loses_nothing(run_python: RunPython) -> None:
     """Ctrl-C may come after the library has handed out a message and before it gets the result."""
     done = run_python(f"""{HEAD}
@@ -72,7 +72,7 @@ print(len(b._handlers._subscribers), len(b._handlers.receiving))
     assert (done.stdout, done.stderr, done.returncode) == ("5000 1 True\n0 0\n", "", 0)
 
 
-@needs_alarm
+@needs_sigalrm
 def test_ctrl_c_during_the_cleanup_after_ctrl_c_loses_nothing(run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 b = PubSub(max_attempts=0)
@@ -174,7 +174,7 @@ b.close()
     assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n", "", 0)
 
 
-@needs_alarm
+@needs_sigalrm
 def test_a_signal_handler_may_use_the_broker(run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 b = PubSub()

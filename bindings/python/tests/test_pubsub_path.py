@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import Collector
-from marks import needs_alarm, needs_fork, needs_unix
+from marks import needs_fork, needs_sigalrm, needs_unix
 
 from eventbroker import (
     DamagedError,
@@ -103,7 +103,7 @@ print(b.publish("t", "y") == count)
 
 
 @pytest.mark.alone
-@needs_alarm
+@needs_sigalrm
 def test_ctrl_c_while_a_file_is_opened(path: Path) -> None:
     """The file is free afterwards."""
     with PubSub(path=path) as broker:

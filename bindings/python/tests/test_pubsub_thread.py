@@ -82,7 +82,7 @@ def test_a_slow_subscriber_does_not_delay_the_others(broker: PubSub) -> None:
 
 
 class Watched:
-    """A handler that notes calls at the same time or out of order."""
+    """A handler that records calls at the same time or out of order."""
 
     def __init__(self, fail_every: int) -> None:
         self.running = threading.Lock()

@@ -1,4 +1,4 @@
-"""The cause and the place in the reason for an exception, and the stack in the log."""
+"""The cause and the location in the reason for an exception, and the stack in the log."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, place
+from handlers import HANG, location
 
 from eventbroker import EventBroker
 
@@ -43,7 +43,7 @@ async def abill(record: object) -> None:
     bill(record)
 
 
-REASON = f"RuntimeError: billing failed; caused by KeyError: 'price'{place(find_price, 1)}"
+REASON = f"RuntimeError: billing failed; caused by KeyError: 'price'{location(find_price, 1)}"
 
 
 def serve(broker: EventBroker, handler: Any) -> str:
@@ -54,14 +54,14 @@ def serve(broker: EventBroker, handler: Any) -> str:
 
 
 def serve_raising(broker: EventBroker, error: BaseException) -> str:
-    """Return the reason for the exception, up to its place."""
+    """Return the reason for the exception, up to its location."""
 
     def fail(_: object) -> None:
         raise error
 
     reason = serve(broker, fail)
-    assert reason.endswith(place(fail, 1))
-    return reason.removesuffix(place(fail, 1))
+    assert reason.endswith(location(fail, 1))
+    return reason.removesuffix(location(fail, 1))
 
 
 def install(package: str, source: str, **names: Any) -> Any:
@@ -72,7 +72,7 @@ def install(package: str, source: str, **names: Any) -> Any:
 
 
 @pytest.mark.parametrize("handler", [bill, abill])
-def test_a_reason_has_its_root_and_place(broker: EventBroker, handler: Any) -> None:
+def test_a_reason_has_its_root_and_location(broker: EventBroker, handler: Any) -> None:
     assert serve(broker, handler) == REASON
 
 
@@ -133,17 +133,17 @@ def test_long_texts(broker: EventBroker) -> None:
     assert re.fullmatch(r"OSError: é+\.{3}; caused by OSError: ✓+\.{3}", reason)
 
 
-def test_the_place_is_outside_libraries(broker: EventBroker) -> None:
+def test_the_location_is_outside_libraries(broker: EventBroker) -> None:
     parse = install("bank", "def call(record): record.json()")
 
     def handle(record: object) -> None:
         parse(record)
 
     decorated = install("tracing", "def call(record): handle(record)", handle=handle)
-    assert serve(broker, decorated).endswith(place(handle, 1))
+    assert serve(broker, decorated).endswith(location(handle, 1))
 
 
-def test_an_installed_handler_has_a_place(broker: EventBroker) -> None:
+def test_an_installed_handler_has_a_location(broker: EventBroker) -> None:
     parse = install("bank", "def call(): loads('')", loads=json.loads)
     handler = install("shop", "def call(_): pay()\ndef pay(): parse()", parse=parse)
     assert serve(broker, handler).endswith("; at shop.py:2 in pay")

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from unittest.mock import AsyncMock
 
 import pytest
-from handlers import HANG, place
+from handlers import HANG, location
 
 from eventbroker import EventBroker, PubSub
 
@@ -121,8 +121,8 @@ class Pool:
 @pytest.mark.parametrize(
     ("work", "reason"),
     [
-        (fail, "ValueError: late" + place(fail, 2)),
-        (lambda: asyncio.ensure_future(fail()), "ValueError: late" + place(fail, 2)),
+        (fail, "ValueError: late" + location(fail, 2)),
+        (lambda: asyncio.ensure_future(fail()), "ValueError: late" + location(fail, 2)),
         (fail_in_future, "ValueError: late"),
         (generate, "TypeError: the handler returned a generator, whose body has not run"),
         (

@@ -181,18 +181,18 @@ def test_a_service_of_another_loop_is_refused(broker: EventBroker) -> None:
         loop.run_until_complete(service.stop())
 
 
-def test_a_wrong_argument_names_the_cure(broker: EventBroker) -> None:
+def test_a_wrong_argument_gets_a_hint(broker: EventBroker) -> None:
     async def main() -> None:
         async with broker.aserve("t", "g", id) as service:
             check("write await arun(...), or use serve instead of aserve", service)
             with pytest.raises(TypeError, match=r"or Service, not list; .* arun\(\*services\)$"):
                 await arun([service])  # type: ignore[arg-type]
 
-    def check(cure: str, given: Any) -> None:
+    def check(hint: str, given: Any) -> None:
         with pytest.raises(TypeError) as raised:
             run(good, given)
         kind = type(given).__name__
-        said = f"invalid argument: services: item 1 must be Service, not {kind}; {cure}"
+        said = f"invalid argument: services: item 1 must be Service, not {kind}; {hint}"
         assert str(raised.value) == said
 
     with broker.serve("t", "g", id) as good, broker.consume("t", "g") as records:

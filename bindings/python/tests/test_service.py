@@ -14,7 +14,7 @@ import weakref
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, eventually, place, waits
+from handlers import HANG, eventually, location, waits
 from marks import needs_fork
 from systems import send_signal
 
@@ -91,7 +91,7 @@ def test_the_logger_gets_levels_and_exceptions(
     eventually(lambda: len(caplog.records) == 2)
     failed, ended = caplog.records
     assert (failed.name, failed.levelno) == ("eventbroker", logging.WARNING)
-    assert failed.getMessage().endswith(f'error="LookupError: 100%s{place(fail, 2)}"')
+    assert failed.getMessage().endswith(f'error="LookupError: 100%s{location(fail, 2)}"')
     assert failed.exc_info
     assert failed.exc_info[1] is error
     assert (ended.levelno, ended.exc_info) == (logging.ERROR, None)
@@ -103,8 +103,8 @@ def test_jitter_reaches_the_library(
 ) -> None:
     with broker.serve("t", "g", lambda _: 1 / 0, backoff=3600, jitter=jitter):
         eventually(lambda: len(caplog.messages) == 4)
-    rests = {message.split("backoff=")[1] for message in caplog.messages}
-    assert len(rests) == (4 if jitter else 1)
+    backoffs = {message.split("backoff=")[1] for message in caplog.messages}
+    assert len(backoffs) == (4 if jitter else 1)
 
 
 def test_an_exception_without_a_text_is_a_failed_attempt(
@@ -126,10 +126,10 @@ def test_an_exception_without_a_text_is_a_failed_attempt(
 def test_callbacks_may_be_async(broker: EventBroker) -> None:
     calls: list[object] = []
 
-    async def note(*arguments: Any) -> None:
+    async def track(*arguments: Any) -> None:
         calls.append(repr(arguments[-1]))
 
-    callbacks = {"on_assigned": note, "on_revoked": note, "on_error": note}
+    callbacks = {"on_assigned": track, "on_revoked": track, "on_error": track}
     service = broker.serve("t", "g", lambda r: {"0": 1, "1": 1, "2": 1}[r.payload], **callbacks)  # type: ignore[arg-type]
     with pytest.raises(KeyError):
         service.wait_idle(HANG)
@@ -600,11 +600,11 @@ def test_async_handlers_in_a_row_stay_apart(broker: EventBroker, has_to_wait: bo
         if record.payload == "bad":
             raise SystemExit
 
-    def note(record: HeldRecord, _: BaseException) -> None:
+    def track(record: HeldRecord, _: BaseException) -> None:
         failed.append(record.payload)
 
     broker.publish_many("t", [(0, "bad" if n == 50 else "good") for n in range(96)])
-    broker.serve("t", "g", handle, max_attempts=1, on_error=note).drain()
+    broker.serve("t", "g", handle, max_attempts=1, on_error=track).drain()
     assert [value for value, _ in seen] == [""] * 100
     assert failed == [letter.payload for letter in broker.dead_letters("t", "g")] == ["bad"]
     assert len({task for _, task in seen}) == 100

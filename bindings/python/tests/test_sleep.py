@@ -93,24 +93,24 @@ def time_out(*_: object) -> NoReturn:
     raise TimeoutError  # an OSError, like those that the sleep expects of the system
 
 
-@pytest.mark.parametrize("way", ["wait", "run", "consume", "batches", "next"])
+@pytest.mark.parametrize("method", ["wait", "run", "consume", "batches", "next"])
 @pytest.mark.parametrize("home", ["memory", "file"])
-def test_an_idle_wait_makes_no_calls(home: str, way: str, path: Path, calls: list[int]) -> None:
+def test_an_idle_wait_makes_no_calls(home: str, method: str, path: Path, calls: list[int]) -> None:
     # A loop does not sleep while the process has another member of a group with the same name.
-    group = f"{home}-{way}"
+    group = f"{home}-{method}"
     with EventBroker.at(path if home == "file" else "memory:") as broker, ExitStack() as stack:
         broker.create("t", 1)
         end: Callable[[], object] = partial(broker.send, "t", "x")
         call: Callable[[], object]
-        if way in ("wait", "run"):
+        if method in ("wait", "run"):
             service = stack.enter_context(broker.serve("t", group, id))
-            call = service.wait if way == "wait" else partial(run, service)
+            call = service.wait if method == "wait" else partial(run, service)
             end = service.stop
-        elif way == "next":
+        elif method == "next":
             call = partial(broker.topic("t").join(group, "m").next, timeout=HANG)
         else:
             records: Any = stack.enter_context(broker.consume("t", group))
-            call = partial(next, iter(records if way == "consume" else records.batches(2)))
+            call = partial(next, iter(records if method == "consume" else records.batches(2)))
         with when_asleep(end):
             call()
         assert len(calls) < 5  # a call before the sleep, one after it, and few in vain

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 from handlers import PROGRAM_HANG
-from marks import needs_alarm
+from marks import needs_sigalrm
 
 from eventbroker import EventBroker
 from eventbroker.assign import Member, Subscription, range_assign
@@ -83,7 +83,7 @@ def test_each_thread_gets_its_own_results_and_errors() -> None:
 
 
 @pytest.mark.alone
-@needs_alarm
+@needs_sigalrm
 def test_a_signal_handler_may_poll_during_a_poll() -> None:
     """The inner poll must not write into the buffer that the outer one reads."""
     broker = EventBroker(1)

@@ -10,10 +10,10 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: at has sync by default, at: 'None, sync: Sync = «False»', to: 'True', test: tests/test_options.py::test_at}
   - {what: at has a short timeout by default, at: 'Duration = «30», lease', to: '3', test: tests/test_options.py::test_at}
   - {what: at has a short lease by default, at: 'lease: Duration = «10»', to: '3', test: tests/test_options.py::test_at}
-  - {what: at has no helper for a cluster, at: '«b"://" in data»', to: 'False', test: tests/test_at.py::test_only_a_cluster_needs_a_helper_for_ctrl_c}
+  - {what: at has no executor thread for a cluster, at: '«b"://" in data»', to: 'False', test: tests/test_at.py::test_only_a_cluster_needs_an_executor_for_ctrl_c}
   - {what: async at drops binary, at: '**options, binary=«binary»', to: None, test: tests/test_options.py::test_at}
   - {what: async at drops options, at: '**«options», binary=binary', to: '{}', test: tests/test_options.py::test_at}
-  - {what: async backup blocks the loop, at: 'backup, «acall_in_helper»)', to: None, test: tests/test_at.py::test_tasks_run_during_a_backup_of_memory}
+  - {what: async backup blocks the loop, at: 'backup, «acall_in_executor»)', to: None, test: tests/test_at.py::test_tasks_run_during_a_backup_of_memory}
   - {what: reopen drops capacity_per_partition, at: 'kept = («capacity_per_partition»,', to: None, on: python-file}
   - {what: reopen drops max_payload, after: 'kept = (', at: '«max_payload»', to: None, on: python-file}
   - {what: reopen drops binary, after: 'kept = (', at: '«binary»', to: None, on: python-file}
@@ -57,11 +57,11 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async send drops id, after: 'sent := self', at: '«id», replace', to: None, on: python-async}
   - {what: async send drops replace, after: 'sent := self', at: '«replace»', to: 'False', on: python-async}
   - {what: async send to a file drops id, at: '«id», replace, latest).asend', to: None,
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops replace, at: '«replace», latest).asend', to: 'False',
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops latest, at: '«latest»).asend', to: 'False',
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: cancel cuts id, at: 'return text, «len(text)»', to: 'min(«», 8)'}
   - {what: async send drops key, after: 'sent := self', at: '«key»', to: None, on: python-async}
   - {what: async send drops headers, after: 'sent := self', at: '«headers»', to: None, on: python-async}
@@ -71,17 +71,17 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async send drops not_before, after: 'sent := self', at: '«not_before»', to: None, on: python-async}
   - {what: async send drops timeout, at: 'latest).asend(«timeout»)', to: '0', on: python-async}
   - {what: async send to a file drops key, after: 'sent := self', at: 'record = (topic, payload, «key»', to: None,
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops headers, after: 'sent := self', at: 'record = (topic, payload, key, «headers»', to: None,
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops time, after: 'sent := self', at: '«time», partition, delay', to: None,
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops partition, after: 'sent := self', at: '«partition», delay', to: None,
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops delay, after: 'sent := self', at: 'partition, «delay»', to: None,
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops not_before, after: 'sent := self', at: 'partition, delay, «not_before»', to: None,
-     test: tests/test_no_wait.py::test_a_helper_gets_all_options}
+     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: send_many drops timeout, at: 'count).send(«timeout»)', to: '0'}
   - {what: async send_many drops timeout, at: 'sending.asend(«timeout»)', to: '0', on: python-async}
   # Polling and settling
@@ -177,15 +177,15 @@ bindings/python/src/eventbroker/_event/sending.py:
   - {what: async send that is cancelled loses its result, at: 'self._stop()) >= «0»', to: '64', test: tests/test_cancellation.py::test_a_task_ends_with_the_position}
   - {what: async send that is cancelled starts its call, at: 'None if «self._is_finished»', to: 'False', test: tests/test_cancellation.py::test_a_record_on_its_way_to_a_file}
 
-bindings/python/src/eventbroker/_calls/outbox.py:
+bindings/python/src/eventbroker/_calls/send_queue.py:
   - {what: a full partition holds up the others, at: 'if «lacks_room» and not self._is_split', to: 'False',
      test: tests/test_order.py::test_a_full_partition_holds_up_no_other}
-  - {what: a cancelled send ignores its group, at: 'if «self.is_in_group»: self._woken', to: 'False',
-     test: tests/test_order.py::test_a_cancelled_send_learns_the_outcome_of_its_group}
-  - {what: a cancelled send stays in the outbox, at: 'and «self.places[0].is_gone()»', to: 'False',
-     test: tests/test_order.py::test_a_cancelled_send_in_the_outbox_has_no_effect}
-  - {what: the sends of a group share one exception, at: 'append(«copy(error)»', to: error,
-     test: tests/test_order.py::test_a_group_shares_an_error_that_no_record_has_caused}
+  - {what: a cancelled send ignores its batch, at: 'if «self.is_merged»: self._woken', to: 'False',
+     test: tests/test_order.py::test_a_cancelled_send_learns_the_outcome_of_its_batch}
+  - {what: a cancelled send stays in the send queue, at: 'and «self.entries[0].is_gone()»', to: 'False',
+     test: tests/test_order.py::test_a_cancelled_send_in_the_send_queue_has_no_effect}
+  - {what: the sends of a batch share one exception, at: 'append(«copy(error)»', to: error,
+     test: tests/test_order.py::test_a_batch_shares_an_error_that_no_record_has_caused}
 
 bindings/python/src/eventbroker/_calls/cancellation.py:
   - {what: a postponed cancellation is lost, at: '«task.cancel(*message)»', to: None, test: tests/test_cancellation.py::test_the_next_await_is_cancelled}
@@ -260,7 +260,7 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: async next drops settlements, at: 'taken = self.next(«settlements», limit', to: '()', on: python-async}
   - {what: async next drops max_records, at: 'self.next(settlements, «limit»', to: 'min(«», 1)', on: python-async}
   - {what: async next has two max_records by default, after: 'def anext(', at: 'max_records: int = «1»', to: '2', test: tests/test_values.py::test_one_record}
-  - {what: async next timeout is too short, after: 'def anext(', at: '«find_deadline(timeout)»', to: 'min(«», find_deadline(timeout and timeout / 1000))',
+  - {what: async next timeout is too short, after: 'def anext(', at: '«to_deadline(timeout)»', to: 'min(«», to_deadline(timeout and timeout / 1000))',
      on: python-async}
   - {what: async next that waits drops max_records, at: 'self._take_more, «limit»', to: '1', on: python-async}
   - {what: async next that waits loses settled, at: 'limit, 0, «taken.settled»)', to: '[]', on: python-async}
@@ -274,7 +274,7 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: next_rebalance timeout is too short, at: '(), «timeout», 0)', to: «» and «» / 1000, test: tests/test_timeouts.py::test_rebalance}
   - {what: next_rebalance loses revoked, at: '«revoked.value»', to: '0', test: tests/test_values.py::test_rebalances}
   - {what: next_rebalance loses assigned, at: '«assigned.value»', to: '0', test: tests/test_values.py::test_rebalances}
-  - {what: async next_rebalance timeout is too short, after: 'def anext_rebalance(', at: 'find_deadline(«timeout»)', to: «» and «» / 1000,
+  - {what: async next_rebalance timeout is too short, after: 'def anext_rebalance(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000,
      test: tests/test_timeouts.py::test_async_rebalance}
   - {what: a closed handle raises another error, at: 'raise «ClosedError»(f"', to: ValueError, test: tests/test_deprecated.py::test_batches_of_closed_handles}
 
@@ -403,8 +403,8 @@ bindings/python/src/eventbroker/_native/log.py:
 bindings/python/src/eventbroker/_service/member.py:
   - {what: serve handler_timeout is too short, at: '«to_milliseconds("handler_timeout", limit)»', to: '-(-«» // 1000)'}
   - {what: serve tells the library of one of its workers, at: '«check_int("workers", workers)»', to: 'min(«», 1)'}
-  - {what: consume that waits has a short timeout, at: 'last), find_deadline(«timeout»)', to: «» and «» / 1000}
-  - {what: async consume timeout is too short, after: 'def atake(', at: 'find_deadline(«timeout»)', to: «» and «» / 1000, on: python-async}
+  - {what: consume that waits has a short timeout, at: 'last), to_deadline(«timeout»)', to: «» and «» / 1000}
+  - {what: async consume timeout is too short, after: 'def atake(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000, on: python-async}
   - {what: consume drops the reason of its body, at: 'reason, «len(reason)»)', to: '0', test: tests/test_consume.py::test_a_reason_may_have_any_text}
 
 bindings/python/src/eventbroker/_service/held_record.py:
@@ -439,8 +439,8 @@ bindings/python/src/eventbroker/_service/held_record.py:
 bindings/python/src/eventbroker/_service/batches.py:
   - {what: batches size is one less, at: '«check_int("size", size)»', to: «» - (1 < size <= 64)}
   - {what: batches wait is too short, at: '«to_milliseconds("wait", wait, 0)»', to: «» // 1000}
-  - {what: batches timeout is too short, after: 'def take(', at: 'find_deadline(«timeout»)', to: «» and «» / 1000}
-  - {what: async batches timeout is too short, after: 'def atake(', at: 'find_deadline(«timeout»)', to: «» and «» / 1000, on: python-async}
+  - {what: batches timeout is too short, after: 'def take(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000}
+  - {what: async batches timeout is too short, after: 'def atake(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000, on: python-async}
   - {what: batch is reversed, at: 'for record in «found»]', to: '«»[::-1]'}
   - {what: settle_batch ack releases, at: '_finish(«"ack"»,', to: '"release"'}
   - {what: settle_batch retry releases, at: '_finish(«"fail"»,', to: '"release"'}

@@ -4,7 +4,7 @@
 >>> with EventBroker.at("memory:") as broker:  # or "orders.db", or "nats://HOST/NAME"
 ...     broker.create("orders", groups=["billing"])
 ...     position = broker.send("orders", json={"item": "book"}, key="ada")
-...     with broker.serve("orders", "billing", lambda order: print(order.json())) as billing:
+...     with broker.serve("orders", "billing", lambda record: print(record.json())) as billing:
 ...         billing.wait_idle()  # in a test; a worker calls eventbroker.run(billing)
 True
 {'item': 'book'}
@@ -72,7 +72,7 @@ Windows:
     - Ctrl-C ends the package's waits, but not your own Event.wait(). Use run or service.wait().
     - Outside run, Ctrl-Break ends the process, unless you call
       signal.signal(signal.SIGBREAK, signal.default_int_handler).
-    - Each event loop gets a helper thread, and its timeouts end up to 50 ms late.
+    - Each event loop gets an extra thread, and its timeouts end up to 50 ms late.
     - A waiting next takes max_payload bytes of memory for each record that it asks for.
 
 gevent and eventlet:
@@ -175,7 +175,7 @@ __all__ = [
     "accelerated",
     "assign",
 ]
-# `import *` leaves these out, because it would replace a program's own run, or that of asyncio.
+# `import *` leaves these out, because it would replace a program's own run, or asyncio's.
 _FUNCTIONS = ("arun", "run")
 __version__ = "0.4.0"
 

@@ -1,6 +1,6 @@
 """`python -m eventbroker` starts the program eventbroker, which pip installs with this package.
 
-The program gets the signals and the standard streams, and its exit code is that of the process.
+The program gets the signals and the standard streams, and the process ends with its exit code.
 """
 
 from __future__ import annotations

@@ -43,7 +43,7 @@ _T = TypeVar("_T")
 
 _GROUP = "dramatiq"
 _ROOM_TIMEOUT = 30  # seconds for which a message waits for room in a full queue
-_MAX_REST = 86_400  # seconds
+_MAX_BACKOFF = 86_400  # seconds
 _RETRY_FOR = 3650 * 86_400  # the maximum, because dramatiq ends the retries
 _ENDED = (ClosedError, DamagedError, InternalError, StorageError)  # what an ended connection raises
 
@@ -57,7 +57,7 @@ class Broker(dramatiq.Broker):
 
     Each queue is a topic with the group "dramatiq". Its messages with the same key run one at a
     time and in order, also across retries. A key is a str, an int or a UUID; None is no key.
-    The option `key` of a message is the key itself, and that of an actor a function:
+    The option `key` of a message is the key itself, and an actor's option is a function:
 
         @dramatiq.actor(key=lambda customer, item: customer)
         def bill(customer, item): ...
@@ -121,15 +121,15 @@ class Broker(dramatiq.Broker):
         self.emit_before("enqueue", message, delay)
         if isinstance(original, _Delivery) and original.reason and original.finish:
             # A retry. The record stays until a copy is sent, and with a key to keep its place.
-            original.rest = min(seconds, _MAX_REST)
+            original.backoff = min(seconds, _MAX_BACKOFF)
             if original.record.key is None:
                 self._send(message, None, seconds)
-                original.rest = None
-            elif seconds > _MAX_REST:
+                original.backoff = None
+            elif seconds > _MAX_BACKOFF:
                 warn_once(f"a retry of {message.actor_name} with a key waits at most a day")
         else:
             try:
-                self._send(message, self._find_key(message), seconds)
+                self._send(message, self._get_key(message), seconds)
             except Exception as error:
                 if cause := _succeeded.get():
                     cause.reason = f"cannot send to {message.actor_name}: {error}"
@@ -249,7 +249,7 @@ class Broker(dramatiq.Broker):
 
         return self._call(find)
 
-    def _find_key(self, message: dramatiq.Message[Any]) -> bytes | None:
+    def _get_key(self, message: dramatiq.Message[Any]) -> bytes | None:
         key = message.options.get("key")
         actor = self.actors.get(message.actor_name)
         if "key" not in message.options and actor and actor.options.get("key"):
@@ -316,7 +316,7 @@ class _Delivery(dramatiq.MessageProxy):
         self.record = record
         self.finish: Callable[[], None] | None = finish  # None after the settlement
         self.reason = ""  # why it has failed
-        self.rest: float | None = None  # if set, ack retries the record after these seconds
+        self.backoff: float | None = None  # if set, ack retries the record after these seconds
 
     def stuff_exception(self, exception: BaseException) -> None:
         super().stuff_exception(exception)
@@ -378,10 +378,10 @@ class _Consumer(dramatiq.Consumer):
         return None
 
     def ack(self, message: dramatiq.MessageProxy) -> None:
-        if message.rest is None:
+        if message.backoff is None:
             message.settle(HeldRecord.ack)
         else:
-            message.settle(HeldRecord.retry, message.rest, message.reason)
+            message.settle(HeldRecord.retry, message.backoff, message.reason)
 
     def nack(self, message: dramatiq.MessageProxy) -> None:
         message.settle(HeldRecord.reject, message.reason or "a middleware has failed the message")

@@ -11,7 +11,7 @@ from eventbroker._native.system import monotonic
 
 from .background_call import arun
 from .poller import Poller
-from .wait import find_deadline, this_thread
+from .wait import this_thread, to_deadline
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Coroutine
@@ -36,7 +36,7 @@ def awaitable(
 ) -> Callable[Concatenate[_Self, _P], Coroutine[Any, Any, _T]]:
     """Return the form for asyncio of a method that takes no records.
 
-    make_call takes the place of acall.
+    make_call replaces acall.
     """
     name = method.__name__
     run: Callable[[Any, partial[Any]], Awaitable[_T]] = make_call or acall
@@ -58,12 +58,12 @@ async def acall(
 ) -> _T:
     """Return work(). If the task is cancelled, undo gives back the records that it has taken."""
     if target._may_wait():
-        return await acall_in_helper(target, work, undo)
+        return await acall_in_executor(target, work, undo)
     await this_thread.budget.before_call()
     return work()
 
 
-async def acall_in_helper(
+async def acall_in_executor(
     _: _Target, work: Callable[[], _T], undo: Callable[[_T], object] | None = None
 ) -> _T:
     """Do the same as acall for work that waits even if the broker is in memory."""
@@ -74,9 +74,9 @@ async def acall_in_helper(
 async def wait_in_slices(wait: Callable[[float], _T], timeout: Duration | None, longest: int) -> _T:
     """Return wait(timeout), which may raise TimedOutError.
 
-    A helper thread waits at most longest ms at a time, so that it ends soon after a cancellation.
+    An executor thread waits at most longest ms at a time, so it ends soon after a cancellation.
     """
-    end = find_deadline(timeout)
+    end = to_deadline(timeout)
     while True:
         left = max(0, end - monotonic())
         try:

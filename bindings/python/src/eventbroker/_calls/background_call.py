@@ -1,11 +1,12 @@
-"""BackgroundCall: a call to a cluster or a file that a helper thread makes.
+"""BackgroundCall: a call to a cluster or a file that an executor thread makes.
 
 A call to a cluster lasts until the cluster answers, and nothing interrupts it. So the main thread,
-which must react to Ctrl-C, and event loops leave it to a helper. If they stop waiting, the call
-goes on, and an undo function gives back what it has taken.
+which must react to Ctrl-C, and event loops leave it to an executor thread: a daemon thread from the
+pool in this module. If they stop waiting, the call goes on, and an undo function gives back what it
+has taken.
 
-Only event loops need a helper for a file, because there the library reacts to Ctrl-C. They first
-try to send, take and acknowledge records with NO_WAIT.
+For a file, only event loops need an executor thread, because there the library reacts to Ctrl-C.
+They first try to send, take and acknowledge records with NO_WAIT.
 """
 
 from __future__ import annotations
@@ -33,14 +34,14 @@ if TYPE_CHECKING:
 _T = TypeVar("_T")
 
 _GRACE = 1.0  # s: how long cleaning up waits for a cluster
-_MAX_IDLE = 64  # helpers
+_MAX_IDLE = 64  # executor threads
 
 _idle: list[SimpleQueue[BackgroundCall[Any]]] = []  # their inboxes; pop and append are atomic
 system.after_fork(_idle.clear)
 
 
 class BackgroundCall(Generic[_T]):
-    """A function that runs on a helper thread.
+    """A function that runs on an executor thread.
 
     concurrent.futures does not fit: the interpreter's exit waits for its threads, and Ctrl-C can
     leave its locks locked.
@@ -55,8 +56,8 @@ class BackgroundCall(Generic[_T]):
         self.done = False
 
     def start(self) -> BackgroundCall[_T]:
-        """Give the work to a helper. If there can be no helper, do it now."""
-        if inbox := _find_helper():
+        """Give the work to an executor thread. If no thread can run, do it now."""
+        if inbox := _find_executor():
             inbox.put(self)
         else:
             self._run()
@@ -91,7 +92,7 @@ class BackgroundCall(Generic[_T]):
         return self._result
 
     def abandon(self, undo: Callable[[_T], object] | None) -> None:
-        """Let a helper call undo with the result, unless the work fails."""
+        """Let an executor thread call undo with the result, unless the work fails."""
         if undo and (not self.done or hasattr(self, "_result")):
             BackgroundCall(lambda: undo(self.result())).start()
 
@@ -103,29 +104,29 @@ class _Thread(threading.local):
 _thread = _Thread()
 
 
-def _find_helper() -> SimpleQueue[BackgroundCall[Any]] | None:
-    """Return the inbox of a helper that has nothing to do, or None if no thread can run."""
+def _find_executor() -> SimpleQueue[BackgroundCall[Any]] | None:
+    """Return the inbox of an idle executor thread, or None if no thread can run."""
     if sys.is_finalizing() or find_greenlet_package():
         return None
     with suppress(IndexError):
         return _idle.pop()
     inbox: SimpleQueue[BackgroundCall[Any]] = SimpleQueue()
     try:
-        Thread(target=_help, args=[inbox], name="eventbroker-call", daemon=True).start()
+        Thread(target=_execute, args=[inbox], name="eventbroker-call", daemon=True).start()
     except RuntimeError:
         return None
     return inbox
 
 
-def _help(inbox: SimpleQueue[BackgroundCall[Any]]) -> None:
+def _execute(inbox: SimpleQueue[BackgroundCall[Any]]) -> None:
     inbox.get()._run()
     while len(_idle) < _MAX_IDLE:
         _idle.append(inbox)
         inbox.get()._run()
 
 
-def needs_helper(handle: int = CONNECTED) -> bool:
-    """Return whether this thread must leave calls with a connected handle to a helper."""
+def needs_executor(handle: int = CONNECTED) -> bool:
+    """Return whether this thread must leave calls with a connected handle to an executor thread."""
     if handle & FILE:
         return False
     return threading.get_ident() == threading.main_thread().ident and not _thread.is_in_call
@@ -133,7 +134,7 @@ def needs_helper(handle: int = CONNECTED) -> bool:
 
 def run(work: Callable[[], _T], undo: Callable[[_T], object] | None = None) -> _T:
     """Return work(), which calls a cluster. Ctrl-C ends the wait."""
-    if not needs_helper():
+    if not needs_executor():
         return work()
     pending = BackgroundCall(work)
     try:
@@ -179,7 +180,7 @@ async def await_briefly(future: asyncio.Future[None]) -> bool:
 
 def call(function: Callable[..., int], *arguments: Any) -> int:
     """Return the result of a function of the library that takes a handle, or raise its error."""
-    if arguments[0] >= CONNECTED and needs_helper(arguments[0]):
+    if arguments[0] >= CONNECTED and needs_executor(arguments[0]):
         return run(partial(call, function, *arguments))
     if (result := function(*arguments)) < -1:
         raise error_of(result)

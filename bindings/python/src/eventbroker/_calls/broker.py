@@ -26,7 +26,7 @@ from eventbroker._values.payload import Generic, Payload
 
 from . import broker_log
 from .background_call import BackgroundCall, arun, run
-from .outbox import flush
+from .send_queue import flush
 from .shield import shield_after
 from .wait import this_thread
 
@@ -239,7 +239,7 @@ def _encode_options(binary: bool, remaining: dict[str, Any]) -> structs.ConnectO
     return options
 
 
-def find_timeout(broker: int) -> float:
+def get_connection_timeout(broker: int) -> float:
     """Return the timeout of a connection in seconds, or 0 if another language owns the broker."""
     owner = open_brokers.get(broker)
     return 0 if owner is None else owner._timeout

@@ -22,7 +22,9 @@ from .thread import Thread
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_PATIENCE = 5.0  # s: how long a call waits for the thread, which may need a lock of the caller
+_THREAD_TIMEOUT = (
+    5.0  # s: how long a call waits for the thread, which may need a lock of the caller
+)
 
 _threads: dict[int, Thread] = {}  # by the handle of their broker, until it is closed
 
@@ -34,7 +36,7 @@ def start(broker: int) -> None:
     """
     if not broker & FILE or sys.is_finalizing() or find_greenlet_package():
         return
-    # Before the thread starts, as in find_logger. But the logger must not exist yet, because
+    # Before the thread starts, as in get_logger. But the logger must not exist yet, because
     # logging.config would disable it, and so hide the failures of services, too.
     import logging  # noqa: F401, PLC0415
 
@@ -45,7 +47,7 @@ def start(broker: int) -> None:
         system.call_without_signals(thread.start)  # the program may block them later, for sigwait
         _forward(broker)  # the thread's first call may come after the first entry
         with suppress(Empty):
-            is_hidden.get(timeout=_PATIENCE)
+            is_hidden.get(timeout=_THREAD_TIMEOUT)
 
 
 def close(
@@ -57,7 +59,7 @@ def close(
         _forward(broker, warn)  # from this call on, the library keeps the entries
     status = function(broker)
     if thread and thread.is_alive() and thread.ident != threading.get_ident():
-        thread.join(_PATIENCE)
+        thread.join(_THREAD_TIMEOUT)
     _threads.pop(broker, None)
     _forward(broker, warn)
     return status

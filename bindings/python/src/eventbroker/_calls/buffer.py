@@ -31,7 +31,7 @@ from eventbroker._native.structs import (
 from eventbroker._native.system import system
 from eventbroker._values.consumer_record import ConsumerRecord, DelayedRecord, Failure
 
-from .background_call import needs_helper, run
+from .background_call import needs_executor, run
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -63,7 +63,7 @@ def call_with_buffer(
     *options: object,
 ) -> _T:
     """Make a call that also takes a buffer, and return read(buffer, its result, *options)."""
-    if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_helper(handle):
+    if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_executor(handle):
         again: Callable[[], _T] = partial(call_with_buffer, call, arguments, read, *options)
         return run(again)
     try:
@@ -169,9 +169,9 @@ def read_dead_letters(buffer: Buffer, count: int, binary: bool) -> list[tuple[in
     """Return the offset, the payload, the attempts and the error of each dead letter."""
     found = []
     start = count * PUBSUB_DEAD_LETTER_LAYOUT.size
-    for offset, attempts, length, rest in PUBSUB_DEAD_LETTER_LAYOUT.iter_unpack(buffer[:start]):
+    for offset, attempts, length, extra in PUBSUB_DEAD_LETTER_LAYOUT.iter_unpack(buffer[:start]):
         middle = start + length
-        end = start + length + rest
+        end = start + length + extra
         payload = buffer[start:middle] if binary else buffer[start:middle].decode()
         found.append((offset, payload, attempts, buffer[middle:end].decode()))
         start = end

@@ -80,8 +80,8 @@ class Cancellation:
         self._cancelled: list[_Cancelled] = []  # this task, as of the last request
         self._is_awaited = False  # by another task, at a request
 
-    def note(self) -> None:
-        """Note a request while it is made, and the tasks that have passed it on to this task.
+    def on_cancel(self) -> None:
+        """Record a request while it is made, and the tasks that have passed it on to this task.
 
         A task that awaits another task leaves its cancellation to that task. It would never be
         cancelled if that task ended with the result of the call.
@@ -128,7 +128,7 @@ def _cancel_again(cancelled: list[_Cancelled], message: tuple[object, ...]) -> N
     """Cancel each task unless its request was taken back. If it has ended, cancel its awaiters."""
     for task, count, awaiting in cancelled:
         if not task.done() and task.cancelling() >= count:
-            task.uncancel()  # it is the same request; first, because cancel may lead to note
+            task.uncancel()  # it is the same request; first, because cancel may call on_cancel
             task.cancel(*message)
         elif task.done() and awaiting:  # they first get the result
             task.get_loop().call_soon(_cancel_again, awaiting, message)

@@ -67,7 +67,7 @@ _lock = threading.RLock()  # guards _thread; reentrant because signal handlers m
 _thread: _LoopThread | None = None
 
 
-def _find_loop() -> asyncio.AbstractEventLoop:
+def _get_loop() -> asyncio.AbstractEventLoop:
     """Return the event loop, and start its thread before the first use.
 
     Raises:
@@ -101,7 +101,7 @@ def run(awaitable: Awaitable[_T], admit: Admit | None = None, follow: Follow | N
     If the result is None, follow may return further work, which then runs in the same way.
     """
     try:
-        loop = _find_loop()
+        loop = _get_loop()
     except BaseException:
         _discard(awaitable)
         raise

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 _MAX_CALLS = 64  # to clusters at the same time, because each needs a thread
 _MAX_READY = 256
 _GRACE = 1.0  # s: how long the end of an event loop waits for the poller's thread
-_PAUSE = 0.01  # s: how often a poller looks if it has neither a pipe nor a thread
+_PAUSE = 0.01  # s: how often a poller checks if it has neither a pipe nor a thread
 
 _threads: dict[int, Thread] = {}  # by the handle of their poller, until it is closed
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_REASON
-from eventbroker._native.stack import find_place
+from eventbroker._native.stack import find_location
 
 from .result import describe_error
 
@@ -17,19 +17,19 @@ _GROUP: Any = getattr(builtins, "BaseExceptionGroup", ())  # since Python 3.11
 
 
 def make_reason(error: BaseException, text: bytes) -> bytes:
-    """Return the text of the exception with its root cause and its place in the user's code."""
+    """Return the text of the exception with its root cause and location in the user's code."""
     chain = _list_chain(error)
     cause = describe_error(chain[-1]) if len(chain) > 1 else b""
     file = function = b""
     line = 0
-    if entry := find_place(chain):
+    if entry := find_location(chain):
         code = entry.tb_frame.f_code
         file = code.co_filename.encode(errors="replace")
         function = code.co_name.encode(errors="replace")
         line = entry.tb_lineno or 0
-    place = (file, len(file), line, function, len(function))
+    location = (file, len(file), line, function, len(function))
     buffer = _Buffer()
-    size = abi.event_reason(text, len(text), cause, len(cause), *place, buffer, len(buffer))
+    size = abi.event_reason(text, len(text), cause, len(cause), *location, buffer, len(buffer))
     return buffer.raw[:size] if size >= 0 else text  # the call fails in a forked child
 
 

@@ -51,7 +51,7 @@ def sleep_until_ready(handle: int, end: float, is_due: Callable[[], bool] = bool
 
     Args:
         handle: anything that eb_event_poller_watch takes.
-        end: a result of find_deadline.
+        end: a result of to_deadline.
         is_due: returns whether a signal handler has left work for the caller.
     """
     milliseconds = int(min(1000 * (end - monotonic()) - SLICE, _LONGEST))

@@ -13,7 +13,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from weakref import ref
 
-from eventbroker._native.lazy import asyncio, find_running_loop
+from eventbroker._native.lazy import asyncio, current_loop
 from eventbroker._native.system import monotonic
 
 if TYPE_CHECKING:
@@ -29,9 +29,9 @@ class TimeBudget:
         """Begin with a budget that is spent."""
         self.end = 0.0  # until then, no task needs to call is_spent
         self.callers = 0  # tasks that wait in before_call
-        self._watched: ref[AbstractEventLoop] | None = None  # the loop, until it calls _note_run
-        self._yielded = 0  # tasks that have yielded since the last _note_run
-        self._sharing = 1  # tasks that yielded before the last _note_run; they share the budget
+        self._watched: ref[AbstractEventLoop] | None = None  # the loop, until it calls _on_loop_run
+        self._yielded = 0  # tasks that have yielded since the last _on_loop_run
+        self._sharing = 1  # tasks that yielded before the last _on_loop_run; they share the budget
 
     async def before_call(self) -> None:
         """Let other tasks run if the budget is spent, and keep the order of calls.
@@ -39,7 +39,7 @@ class TimeBudget:
         While a task waits here, later callers queue behind it. This comes before the call, so that
         a cancelled call has no effect.
         """
-        if (self.callers and find_running_loop()) or (monotonic() > self.end and self.is_spent()):
+        if (self.callers and current_loop()) or (monotonic() > self.end and self.is_spent()):
             self.callers += 1
             try:
                 await self.yield_to_loop()
@@ -53,7 +53,7 @@ class TimeBudget:
 
     def is_spent(self) -> bool:
         """Return True if the loop has not run since the budget was renewed. Otherwise renew it."""
-        loop = find_running_loop()
+        loop = current_loop()
         if loop is not None and not self._watch(loop):
             return True
         self.end = monotonic() + _LENGTH
@@ -76,10 +76,10 @@ class TimeBudget:
         if self._watched is not None and self._watched() is loop:
             return False
         self._watched = ref(loop)
-        loop.call_soon(self._note_run)
+        loop.call_soon(self._on_loop_run)
         return True
 
-    def _note_run(self) -> None:
+    def _on_loop_run(self) -> None:
         self._watched = None
         self._sharing = self._yielded or 1
         self._yielded = 0

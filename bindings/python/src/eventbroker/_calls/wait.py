@@ -12,7 +12,7 @@ from weakref import WeakSet
 
 from eventbroker._native.constants import CONNECTED, EVENT_AGAIN, FILE
 from eventbroker._native.greenlets import find_greenlet_package
-from eventbroker._native.lazy import find_running_loop
+from eventbroker._native.lazy import current_loop
 from eventbroker._native.system import monotonic, system
 from eventbroker._values.argument import check_timeout
 
@@ -30,7 +30,7 @@ _T = TypeVar("_T")
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
 
 _FILE_SLICE = 250  # ms: longer, because each call reads the changes of other processes
-_CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
+_CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, made on another thread
 _LONGEST = 3_600_000  # ms: of one call of the library
 _PAUSE = 0.02  # s: how often a greenlet tries again
 _BLOCKS = (
@@ -48,7 +48,7 @@ class _Thread(threading.local):
 this_thread = _Thread()
 
 
-def find_deadline(timeout: Duration | None) -> float:
+def to_deadline(timeout: Duration | None) -> float:
     """Return when the timeout is over, on the clock of monotonic.
 
     Raises the same exceptions as check_timeout().
@@ -57,12 +57,12 @@ def find_deadline(timeout: Duration | None) -> float:
     return inf if seconds is None else monotonic() + seconds
 
 
-def find_milliseconds_left(end: float) -> int:
-    """Return how many milliseconds are left until a result of find_deadline, or -1 for no limit."""
+def milliseconds_until(end: float) -> int:
+    """Return how many milliseconds are left until a result of to_deadline, or -1 for no limit."""
     return -1 if end == inf else max(0, ceil(1000 * (end - monotonic())))
 
 
-def find_slice(handle: int) -> int:
+def get_slice(handle: int) -> int:
     """Return how many milliseconds a call with this handle may wait if its caller must react."""
     return SLICE if handle < CONNECTED else _FILE_SLICE if handle & FILE else _CLUSTER_SLICE
 
@@ -76,7 +76,7 @@ def slices(timeout: Duration | None, short: int = SLICE) -> Iterator[int]:
     With greenlets each call gets 0 ms, because a call that waits would stop them all. They run
     between the calls.
     """
-    end = find_deadline(timeout)
+    end = to_deadline(timeout)
     if find_greenlet_package():
         return iter(lambda: _pause(end - monotonic()), -1)
     longest = short if threading.get_ident() == threading.main_thread().ident else _LONGEST
@@ -131,7 +131,7 @@ def call_and_wait(
 
 def _warn_if_blocking() -> None:
     """Warn if the caller is about to block the event loop of a service that it may wait for."""
-    loop = find_running_loop()
+    loop = current_loop()
     if any(task.get_loop() is loop and not task.done() for task in this_thread.supervisors):
         level = 1
         frame = sys._getframe()

@@ -71,7 +71,7 @@ class ThreadWorker(Worker):
             raise
 
 
-def find_worker() -> Worker | None:
+def current_worker() -> Worker | None:
     """Return the worker that runs this code."""
     if (found := current.get()) is None:
         return None

@@ -45,7 +45,7 @@ def open_path_like(at: Callable[[], _Broker]) -> _Broker:
     try:
         broker = at()
     except ValueError as error:
-        if "put ./ before it" not in str(error):  # a Path would undo this cure
+        if "put ./ before it" not in str(error):  # a Path would undo this hint
             raise
         raise ValueError(f"{error}\nA Path drops ./ and shortens //, so {_AS_STR}.") from None
     if broker._handle < CONNECTED:

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any, Literal, overload
 from weakref import WeakValueDictionary
 
 from eventbroker._calls import coroutines
-from eventbroker._calls.awaitable import acall, acall_in_helper, awaitable, wait_in_slices
-from eventbroker._calls.background_call import arun, call, needs_helper, run
+from eventbroker._calls.awaitable import acall, acall_in_executor, awaitable, wait_in_slices
+from eventbroker._calls.background_call import arun, call, needs_executor, run
 from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import (
     call_with_buffer,
@@ -22,8 +22,8 @@ from eventbroker._calls.buffer import (
     read_failures,
     read_records,
 )
-from eventbroker._calls.outbox import outboxes
-from eventbroker._calls.wait import call_and_wait, find_slice, this_thread
+from eventbroker._calls.send_queue import send_queues
+from eventbroker._calls.wait import call_and_wait, get_slice, this_thread
 from eventbroker._native import abi, log
 from eventbroker._native.accelerate import accelerate, accelerated
 from eventbroker._native.constants import (
@@ -36,7 +36,7 @@ from eventbroker._native.constants import (
     TIMED_OUT,
 )
 from eventbroker._native.ffi import check
-from eventbroker._native.lazy import find_running_loop
+from eventbroker._native.lazy import current_loop
 from eventbroker._native.structs import EventOptions, EventRules
 from eventbroker._native.system import monotonic
 from eventbroker._service.async_service import AsyncService
@@ -149,10 +149,12 @@ _FOREIGN_LOOP = (
 class EventBroker(Broker[Payload]):
     """Topics of records that groups of workers handle: in memory, in a file or on a cluster.
 
+    >>> def bill(record):
+    ...     print(record.json())
     >>> with EventBroker.at("memory:") as broker:  # or "orders.db", or "nats://HOST/NAME"
     ...     broker.create("orders", groups=["billing"])
     ...     position = broker.send("orders", json={"total": 12}, key="ann")
-    ...     with broker.serve("orders", "billing", lambda order: print(order.json())) as service:
+    ...     with broker.serve("orders", "billing", bill) as service:
     ...         service.wait_idle()  # in a test; a worker calls eventbroker.run(service)
     True
     {'total': 12}
@@ -281,7 +283,8 @@ class EventBroker(Broker[Payload]):
         work = partial(cls._attach, abi.event_close, abi.event_at, arguments, options, limits)
         if isinstance(address, PathLike):
             work = partial(open_path_like, work)
-        return run(work, cls.close) if b"://" in data else work()  # Ctrl-C needs a helper for a URL
+        # Ctrl-C can end the wait for a cluster only if an executor thread makes the call.
+        return run(work, cls.close) if b"://" in data else work()
 
     @overload
     @classmethod
@@ -430,7 +433,7 @@ class EventBroker(Broker[Payload]):
                 86,400.
 
         Raises:
-            ValueError: an option is out of range or differs from that of the file, no file can be
+            ValueError: an option is out of range or differs from the file's, no file can be
                 opened at path, it is on a network file system, or a newer version has written it.
             InUseError: another process uses the file with another lock file.
             DamagedError: the file is damaged or belongs to another program. Every method can raise
@@ -916,7 +919,7 @@ class EventBroker(Broker[Payload]):
         The sends that one event loop begins for a key keep their order, also if no task waits for
         the earlier ones. In a file or on a cluster, sends that have queued up make one call, and so
         share a sync or a round trip. Each still gets its own error, or its own wait for room.
-        acancel, aforget, aend_delay and aend_delays keep their place among the sends of their ids.
+        acancel, aforget, aend_delay and aend_delays keep their order among the sends of their ids.
 
         There is no such order between topics or event loops, nor for blocking calls, MessageBroker
         and PubSub. While a partition is full, sends with different keys can overtake each other,
@@ -939,7 +942,7 @@ class EventBroker(Broker[Payload]):
         budget = this_thread.budget
         if monotonic() > budget.end or budget.callers:
             await budget.before_call()
-        is_queued = outboxes and must_queue(self._handle, topic)
+        is_queued = send_queues and must_queue(self._handle, topic)
         if not is_queued and (
             sent := self._try_send(
                 topic,
@@ -1025,7 +1028,7 @@ class EventBroker(Broker[Payload]):
         """
         await this_thread.budget.before_call()
         frame, count, has_options = self._encode_records(records)
-        if not (outboxes and must_queue(self._handle, topic)) and (
+        if not (send_queues and must_queue(self._handle, topic)) and (
             positions := self._try_send_many(topic, frame, count, has_options, timeout)
         ):
             return positions
@@ -1157,7 +1160,7 @@ class EventBroker(Broker[Payload]):
                 is out of range.
         """
         handle = self._handle or raise_closed()
-        if handle >= CONNECTED and needs_helper(handle):
+        if handle >= CONNECTED and needs_executor(handle):
             undo = partial(give_back, partial(self.retry, topic, group, member))
             return run(partial(EventBroker.poll, self, topic, group, member, max_records), undo)
         t = encode("topic", topic)
@@ -1303,7 +1306,7 @@ class EventBroker(Broker[Payload]):
 
     async def await_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
         """Low-level: do the same as wait_idle for asyncio: other tasks run while this one waits."""
-        longest = find_slice(self._handle)
+        longest = get_slice(self._handle)
         await wait_in_slices(partial(self.wait_idle, topic, group), timeout, longest)
 
     def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
@@ -1464,9 +1467,9 @@ class EventBroker(Broker[Payload]):
         ...     broker.create("orders", 1)
         ...     broker.retain("orders", seconds=86_400, max_bytes=1_000_000)
         ...     position = broker.send("orders", "a book")
-        ...     late = broker.serve("orders", "billing", lambda order: None).drain()
+        ...     late = broker.serve("orders", "billing", lambda r: None).drain()
         ...     broker.create_group("orders", "report", start="oldest")
-        ...     late = broker.serve("orders", "report", lambda order: print(order.payload)).drain()
+        ...     late = broker.serve("orders", "report", lambda r: print(r.payload)).drain()
         True
         True
         True
@@ -1730,7 +1733,7 @@ class EventBroker(Broker[Payload]):
             RuntimeError: the threads cannot be started.
         """
         functions = (handler, on_assigned, on_revoked, on_error)
-        if find_running_loop() and not coroutines.inside.get() and any(map(is_async, functions)):
+        if current_loop() and not coroutines.inside.get() and any(map(is_async, functions)):
             warnings.warn(_FOREIGN_LOOP, RuntimeWarning, stacklevel=2)
         flags = (
             to_flags(on_assigned, on_revoked, on_error) | EVENT_WAIT_FOR_OTHERS | EVENT_FORGET_LATE
@@ -1792,13 +1795,14 @@ class EventBroker(Broker[Payload]):
         has had no effect, except for the settlements of anext.
 
         asend, asend_many, aserve and `async for` over records call a file directly, unless the call
-        would wait for a lock, the disk or room. Then they use a helper thread, like all other
-        awaited calls to a file or a cluster. A prefetched record needs no helper. With helpers, a
-        cancelled call may still take effect, and calls of different tasks can overtake each other,
-        except for sends; see asend. An event loop has at most 64 such calls on their way, not
-        counting services and loops, and normally one send for each topic. Further calls wait, and
-        the timeout of the connection begins when they start. In memory, only aat, abackup,
-        anext_rebalance, await_idle of a broker, loops with handler_timeout and PubSub use a helper.
+        would wait for a lock, the disk or room. Then they use one of the package's executor
+        threads, like all other awaited calls to a file or a cluster. A prefetched record needs no
+        thread. On these threads, a cancelled call may still take effect, and calls of different
+        tasks can overtake each other, except for sends; see asend. An event loop has at most 64
+        such calls in progress, not counting services and loops, and normally one send for each
+        topic. Further calls wait, and the timeout of the connection begins when they start. In
+        memory, only aat, abackup, anext_rebalance, await_idle of a broker, loops with
+        handler_timeout and PubSub use an executor thread.
         """
         flags = to_flags(on_assigned, on_revoked, on_error)
         rules = (max_attempts, backoff, max_backoff, jitter, order)
@@ -2059,7 +2063,7 @@ class EventBroker(Broker[Payload]):
     apending = awaitable(pending)
     apeek = awaitable(peek)
     adelayed = awaitable(delayed)
-    abackup = awaitable(backup, acall_in_helper)
+    abackup = awaitable(backup, acall_in_executor)
 
     def _children(self) -> WeakValueDictionary[int, Child[Any]]:
         """Return the open Topic and Consumer objects by their handles."""

@@ -15,7 +15,7 @@ _WORD = 8  # bytes
 _read_word = Struct("<q").unpack_from
 
 
-def read_route(partition: int, attributes: bytes) -> int | bytes:
+def read_partition_key(partition: int, attributes: bytes) -> int | bytes:
     """Return what chooses the partition of a record: its number, or else the key."""
     return partition if partition >= 0 else _read_text(attributes, _WORD)
 

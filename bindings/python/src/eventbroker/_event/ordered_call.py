@@ -1,4 +1,13 @@
-"""The awaited calls that keep their order among the sends, such as apublish and acancel."""
+"""The awaited calls that keep their order among the sends, such as apublish and acancel.
+
+For example, one task begins asend(id="7", delay=60), and the next begins acancel for that id. On a
+thread of its own, the cancel could arrive first and find nothing. So in a file or on a cluster,
+these calls pass the topic's send queue, too.
+
+- Each runs the blocking method, so overrides and mocks take effect. Only calls of the package's own
+  publish are merged.
+- The arguments are not validated yet. Reading them here never fails; the method raises the error.
+"""
 
 from __future__ import annotations
 
@@ -7,9 +16,9 @@ from ctypes import c_int64
 from types import BuiltinMethodType
 from typing import TYPE_CHECKING, Any
 
-from eventbroker._calls.broker import find_timeout
-from eventbroker._calls.outbox import Place, has_outbox
-from eventbroker._calls.parcel import Parcel
+from eventbroker._calls.broker import get_connection_timeout
+from eventbroker._calls.pending_call import PendingCall
+from eventbroker._calls.send_queue import Entry, has_send_queue
 from eventbroker._calls.wait import this_thread
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_PAYLOAD
@@ -24,7 +33,7 @@ if TYPE_CHECKING:
     from .topic import Topic
 
 
-class _Call(Parcel):
+class _Call(PendingCall):
     """A call of a blocking method, which a subclass of the broker may override."""
 
     result: Any
@@ -34,18 +43,18 @@ class _Call(Parcel):
         self._broker = broker
         self._context = copy_context()
 
-    def find_patience(self) -> float:
-        return find_timeout(self._broker._handle)
+    def answer_timeout(self) -> float:
+        return get_connection_timeout(self._broker._handle)
 
-    def call(self, group: list[Any]) -> None:  # noqa: ARG002 - it goes alone
+    def call(self, batch: list[Any]) -> None:  # noqa: ARG002 - it is never merged
         self.result = self._context.run(self._work)
 
 
 class _CallForId(_Call):
     only_follows_ids = True
 
-    def find_ids(self) -> Collection[bytes]:
-        return [_find_text(self._work, 1, "id")]
+    def record_ids(self) -> Collection[bytes]:
+        return [_get_text(self._work, 1, "id")]
 
 
 class _EndDelays(_Call):
@@ -55,7 +64,7 @@ class _EndDelays(_Call):
 
 
 class _Publish(_Call):
-    """A call of publish. Its group is a call of publish_many, which has the same results."""
+    """A call of publish. A batch of them is one publish_many, which has the same results."""
 
     def __init__(
         self, work: partial[Any], broker: EventBroker[Any], topic: bytes, given: dict[str, Any]
@@ -67,20 +76,20 @@ class _Publish(_Call):
         self._kind = (_Publish, id(broker)) if is_usual else None
         self.size = len(payload) if is_usual else 0  # type: ignore[arg-type]
 
-    def find_kind(self) -> object:
+    def batch_kind(self) -> object:
         return self._kind
 
-    def call(self, group: list[Any]) -> None:
-        if len(group) == 1:
-            super().call(group)
+    def call(self, batch: list[Any]) -> None:
+        if len(batch) == 1:
+            super().call(batch)
             return
-        messages = [member._message for member in group]
+        messages = [pending._message for pending in batch]
         data, count = encode_messages(messages, self._broker._binary, EVENT_MAX_PAYLOAD)
         offsets = (c_int64 * count)()
         names = (self._broker._handle, self._topic, len(self._topic))
         check(abi.event_publish_many(*names, data, len(data), count, offsets))
-        for member, offset in zip(group, offsets, strict=True):
-            member.result = offset
+        for pending, offset in zip(batch, offsets, strict=True):
+            pending.result = offset
 
 
 async def publish_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
@@ -88,7 +97,7 @@ async def publish_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
     await this_thread.budget.before_call()
     if not broker._may_wait():
         return work()
-    topic = _find_text(work, 0, "topic")
+    topic = _get_text(work, 0, "topic")
     given = _name_arguments(work, "topic", "partition", "payload")
     return await _call_in_order(broker, topic, _Publish(work, broker, topic, given))
 
@@ -119,27 +128,27 @@ async def end_delays_in_order(broker: EventBroker[Any], work: partial[Any]) -> A
 
 
 def must_queue(broker: int, topic: object) -> bool:
-    """Do the same as has_outbox for a topic that is not validated yet."""
-    return has_outbox(broker, _to_bytes(topic))
+    """Do the same as has_send_queue for a topic that is not validated yet."""
+    return has_send_queue(broker, _to_bytes(topic))
 
 
 async def _work_in_order(kind: type[_Call], broker: EventBroker[Any], work: partial[Any]) -> Any:
     await this_thread.budget.before_call()
     if not broker._may_wait():
         return work()
-    return await _call_in_order(broker, _find_text(work, 0, "topic"), kind(work, broker))
+    return await _call_in_order(broker, _get_text(work, 0, "topic"), kind(work, broker))
 
 
 async def _call_in_order(broker: EventBroker[Any], topic: bytes, call: _Call) -> Any:
-    place = Place(broker._handle, topic, call, None)
+    entry = Entry(broker._handle, topic, call, None)
     try:
-        await place.wait()
+        await entry.wait()
     finally:
-        place.leave()
+        entry.leave()
     return call.result
 
 
-def _find_text(work: partial[Any], index: int, name: str) -> bytes:
+def _get_text(work: partial[Any], index: int, name: str) -> bytes:
     """Return the argument that has this index or this name."""
     return _to_bytes(work.args[index] if index < len(work.args) else work.keywords.get(name))
 
@@ -157,7 +166,7 @@ def _to_bytes(text: Any) -> bytes:
 
 
 def _is_original(method: Any) -> bool:
-    """Return whether a bound method is the package's own. A group would bypass an override."""
+    """Return whether a bound method is the package's own. A batch would bypass an override."""
     if isinstance(method, BuiltinMethodType):  # of the accelerator
         return True
     return str(getattr(method, "__globals__", {}).get("__package__")) == __package__

@@ -120,15 +120,15 @@ class ProducerRecord(_Fields[Payload]):
     @cached_property
     def latest(self) -> bool:
         """Whether the record is like one with replace, but never a duplicate."""
-        return self._find_options().get("latest", False)  # type: ignore[no-any-return]
+        return self._get_options().get("latest", False)  # type: ignore[no-any-return]
 
-    def _find_options(self) -> dict[str, Any]:
+    def _get_options(self) -> dict[str, Any]:
         """Return the options that differ from their defaults."""
         options = zip(_DEFAULTS, self._options, strict=False)
         return {name: value for name, value in options if value is not _DEFAULTS[name]}
 
     def _asdict(self) -> dict[str, Any]:
-        return super()._asdict() | self._find_options()
+        return super()._asdict() | self._get_options()
 
     def _replace(self, **changes: Any) -> Self:
         options = tuple(map(changes.pop, _DEFAULTS, (*self._options, False)))
@@ -160,7 +160,7 @@ class ProducerRecord(_Fields[Payload]):
         super().__setattr__(name, value)
 
     def __repr__(self) -> str:
-        options = "".join(f", {name}={value!r}" for name, value in self._find_options().items())
+        options = "".join(f", {name}={value!r}" for name, value in self._get_options().items())
         return f"{format_record(self)[:-1]}{options})"
 
 

@@ -29,7 +29,7 @@ from eventbroker._values.json_payload import NO_PAYLOAD
 from eventbroker._values.position import Position
 from eventbroker._values.words import WordWriter
 
-from .frame import NO_ID, PADDING, pack_end, pack_head, read_route
+from .frame import NO_ID, PADDING, pack_end, pack_head, read_partition_key
 from .sending import Sending
 
 if TYPE_CHECKING:
@@ -78,13 +78,13 @@ class RecordSending(Sending[Position]):
             byref(self._offset),
         )
 
-    def find_route(self) -> object:
-        return read_route(self._arguments[3], self._arguments[6])
+    def partition_key(self) -> object:
+        return read_partition_key(self._arguments[3], self._arguments[6])
 
     def needs_room_by(self, time: float) -> bool:
         return not self._is_delayed and self._deadline < time
 
-    def encode_for_group(self) -> bytes:
+    def encode_for_batch(self) -> bytes:
         partition, data, size, attributes = self._arguments[3:7]
         head = pack_head(partition, size)
         return b"".join((head, data, PADDING[size % 8], attributes, NO_ID, pack_end(*self._due, 0)))

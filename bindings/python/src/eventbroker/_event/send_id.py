@@ -14,9 +14,9 @@ from eventbroker._native.ffi import check
 from eventbroker._values.argument import Duration, Time, check_bool, encode
 from eventbroker._values.position import Position
 
-from .frame import PADDING, pack_end, pack_head, pack_length, read_ids, read_route
+from .frame import PADDING, pack_end, pack_head, pack_length, read_ids, read_partition_key
+from .merged_batch import read_receipts
 from .send import encode_attributes, encode_due, encode_partition, encode_payload
-from .send_group import read_receipts
 from .sending import Sending
 
 _T = TypeVar("_T")
@@ -35,12 +35,12 @@ class _ReceiptSending(Sending[_T]):
         arguments = (broker, topic, len(topic), frame, len(frame))
         super().__init__(arguments, abi.event_sender_stop_receipts, self._receipts, count)
 
-    def find_ids(self) -> list[bytes]:
+    def record_ids(self) -> list[bytes]:
         if self._ids is None:
-            self._ids = read_ids(self.encode_for_group())
+            self._ids = read_ids(self.encode_for_batch())
         return self._ids
 
-    def encode_for_group(self) -> bytes:
+    def encode_for_batch(self) -> bytes:
         frame: bytes = self._arguments[3]
         return frame
 
@@ -48,7 +48,7 @@ class _ReceiptSending(Sending[_T]):
 class IdBatchSending(_ReceiptSending[list[Position]]):
     """A call of send_many in which a record has an id, a delay, replace or latest."""
 
-    _is_batch = True
+    _returns_list = True
 
     def __init__(self, broker: int, topic: str, frame: bytes, count: int) -> None:
         """Publish nothing yet. frame and count are the result of encode_records."""
@@ -95,9 +95,9 @@ class IdSending(_ReceiptSending[Position]):
         super().__init__(broker, t, frame, 1)
         self._choice = None if replace or latest else (number, attributes)
 
-    def find_route(self) -> object:
+    def partition_key(self) -> object:
         """Return None for replace and latest, because the old record may have another key."""
-        return self._choice and read_route(*self._choice)
+        return self._choice and read_partition_key(*self._choice)
 
     def _try(self, broker: int) -> int:
         return int(abi.event_send_record(broker, *self._arguments[1:], 0, self._receipts))

@@ -31,7 +31,7 @@ _to_position = partial(tuple.__new__, Position)
 class BatchSending(Sending[list[Position]]):
     """A call of send_many without ids and delays."""
 
-    _is_batch = True
+    _returns_list = True
 
     def __init__(self, broker: int, topic: str, frame: bytes, count: int) -> None:
         """Publish nothing yet. frame and count are the result of encode_records."""
@@ -46,7 +46,7 @@ class BatchSending(Sending[list[Position]]):
             count,
         )
 
-    def encode_for_group(self) -> bytes:
+    def encode_for_batch(self) -> bytes:
         return add_options(self._arguments[3])
 
     def _try(self, broker: int) -> int:
@@ -95,8 +95,8 @@ def _encode_record(record: Any, binary: bool) -> tuple[int, bytes, bytes, bytes 
         return ANY_PARTITION, encode("payload", record, binary), NO_ATTRIBUTES, None
     if not issubclass(type(record), ProducerRecord):
         wanted = f"{'bytes' if binary else 'str'} or ProducerRecord"
-        cure = "" if isinstance(record, tuple) else "pass ProducerRecord(json=...)"
-        raise type_error("payload", record, wanted, cure)
+        hint = "" if isinstance(record, tuple) else "pass ProducerRecord(json=...)"
+        raise type_error("payload", record, wanted, hint)
     payload, key, headers, at, partition = record
     if binary and record._is_json:
         payload = payload.encode()
@@ -109,7 +109,7 @@ def _encode_record(record: Any, binary: bool) -> tuple[int, bytes, bytes, bytes 
 
 
 def _name_record(error: Exception, index: int) -> Exception:
-    """Turn the error for an argument of send into that for a field of a record."""
+    """Turn the error for an argument of send into the error for a field of a record."""
     prefix = "invalid argument: "
     if type(error) not in (TypeError, ValueError) or not str(error).startswith(prefix):
         return error  # from the caller's iterator of headers

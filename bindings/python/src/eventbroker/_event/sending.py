@@ -1,30 +1,41 @@
 """Sending: a call of send or send_many, which may wait for room.
 
-A Sending has three states, and never goes back:
+If a partition is full, the library keeps the record in the broker's queue for room, and returns a
+*sender*: a handle to wait on. The broker can publish the record at any moment until the sender is
+stopped, and only the stop returns the outcome. So the sender must be stopped however the wait ends.
+
+For example, a task awaits asend(..., timeout=5) on a full partition, and is cancelled after one
+second. The sender is stopped. If the record was still waiting, it is withdrawn, and asend raises
+CancelledError. If a worker had just made room, asend returns the position, and the cancellation is
+postponed. Otherwise the program would take a published record for unsent.
 
     state     how to tell                  the record
     new       _sender is 0                 is not in the broker's queue for room
     waiting   _sender, not _is_stopping    is in that queue, or was published from it
-    ended     _published or _is_stopping   has its outcome, or a helper is about to learn it
+    ended     _published or _is_stopping   has its outcome, or another thread is about to learn it
 
-_begin leads from new to waiting or ended, and _end from waiting to ended. The library itself writes
-_sender, so that no signal can lose it. After an error in the state new, there is nothing to undo.
+_begin leads from new to waiting or ended, and _end from waiting to ended. The invariants:
 
-There are three ways through these states. They differ in who makes the steps:
+- The state never goes back. After an error in the state new, there is nothing to undo.
+- The library itself writes _sender, so that no signal can lose the handle.
+- Every sender is stopped, also after Ctrl-C or a cancellation.
+- The steps of one asend on executor threads never overlap, and none follows the withdrawal.
 
-    way                steps                                      wait for room
-    send               the caller; a helper for the main thread   in the library
-                       on a cluster, because of Ctrl-C
-    _asend_in_memory   the task, because no step can wait         in the poller
-    _asend_connected   the task if a file allows it, or a helper  in the poller
+Three code paths lead through these states:
 
-In the last way, a send that a file does not take at once makes its first step through an outbox,
-which keeps the order. If the outbox sends the record in a group, the state goes from new to ended.
+    method             who calls the library                                   waits for room in
+    send               the caller; an executor thread if the main thread       the library
+                       calls a cluster, because it must react to Ctrl-C
+    _asend_in_memory   the task, because no call can block                     the poller
+    _asend_connected   the task if a file is free, or an executor thread       the poller
 
-An interrupted call must take its record out of the queue, even if more signals are pending. Their
-handlers can raise at the start of a Python function and after a C function has returned. Python
-3.10 also runs them at the start of `except` and `finally`, unless a `try` comes first. So the last
-step of a wait is a `finally` that begins with `try` and calls one C function.
+In _asend_connected, a record that no file takes at once goes through the send queue, which keeps
+the order. If it is published there in a merged batch, the state goes from new to ended.
+
+An interrupted call must stop its sender even if more signals are pending. Their handlers can raise
+at the start of a Python function and after a C function has returned. Python 3.10 also runs them at
+the start of `except` and `finally`, unless a `try` comes first. So the last step of a wait is a
+`finally` that begins with `try` and calls one C function.
 """
 
 from __future__ import annotations
@@ -35,12 +46,12 @@ from functools import partial
 from math import ceil, inf
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
-from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
-from eventbroker._calls.broker import find_timeout, open_brokers
+from eventbroker._calls.background_call import BackgroundCall, arun, needs_executor, run
+from eventbroker._calls.broker import get_connection_timeout, open_brokers
 from eventbroker._calls.cancellation import Cancellation, acquire
-from eventbroker._calls.outbox import Place, has_outbox
-from eventbroker._calls.parcel import MAX_GROUP_SIZE, Parcel
+from eventbroker._calls.pending_call import MAX_BATCH_SIZE, PendingCall
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.send_queue import Entry, has_send_queue
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import call_and_wait
 from eventbroker._native import abi
@@ -49,7 +60,7 @@ from eventbroker._native.lazy import asyncio
 from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration, check_timeout
 
-from .send_group import SendGroup
+from .merged_batch import MergedBatch
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -58,18 +69,18 @@ if TYPE_CHECKING:
 
 _T = TypeVar("_T")
 
-# How often asend lets the event loop run before it waits for room in a file. The wait needs helper
+# How often asend lets the event loop run before it waits for room in a file. The wait needs executor
 # threads, and often the workers of the same loop make room in less time.
 _TURNS = 8
 
-# A batch may exceed max_bytes by its own size. So a group gets only a small part of that limit.
-_GROUPS_IN_MAX_BYTES = 64
+# A batch may exceed max_bytes by its own size. So merging stops at a small part of that limit.
+_BATCHES_IN_MAX_BYTES = 64
 
-_PROMPT = "prompt"  # the kind of the sends that do not wait for a late answer
+_PROMPT = "prompt"  # the batch kind of the sends that do not wait for a late answer
 
 
-class _Helpers:
-    """Puts the steps that helper threads make for one asend in order, and ends them."""
+class _Steps:
+    """Serializes the steps of one asend on executor threads, so that the withdrawal comes last."""
 
     def __init__(self) -> None:
         self._turn = allocate_lock()  # held during a step
@@ -93,20 +104,20 @@ class _Helpers:
         return BackgroundCall(in_turn).start() if self._has_begun else None
 
 
-class Sending(Parcel, Generic[_T]):
+class Sending(PendingCall, Generic[_T]):
     """Sends a record or a batch, and waits for room. Subclasses make the calls of the library."""
 
-    _is_batch = False
+    _returns_list = False
     _is_delayed = False
     _tries_first = True  # whether a call with a timeout begins with a call that has none
-    _is_stopping = False  # whether _stop has run, or a helper will run it
+    _is_stopping = False  # whether _stop has run, or an executor thread will run it
     _published: _T | None = None  # the result, as soon as any thread knows it
 
     # Only _asend_connected sets these.
     _timeout: float | None
     _deadline: float  # when the timeout is over
-    _helpers: _Helpers
-    _may_try_directly: bool  # at its next turn in the outbox
+    _steps: _Steps
+    _may_try_directly: bool  # at its next turn in the send queue
 
     def __init__(
         self, arguments: tuple[Any, ...], stop: Callable[..., int], *output: object
@@ -120,7 +131,8 @@ class Sending(Parcel, Generic[_T]):
         """Publish the record, and wait for room if there is none."""
         timeout = check_timeout(timeout)
         broker = self._arguments[0]
-        is_direct = broker < CONNECTED or not needs_helper(broker)
+        is_direct = broker < CONNECTED or not needs_executor(broker)
+        # Chosen now, because the `finally` must not run a Python function.
         stop = self._stop if is_direct else partial(start_new_thread, self._stop, ())
         try:
             return self._send_or_cancel(timeout, is_direct)
@@ -150,9 +162,9 @@ class Sending(Parcel, Generic[_T]):
 
     def asend(self, timeout: Duration | None) -> Awaitable[_T]:
         """Do the same as send for asyncio. A published record postpones a cancellation."""
-        way = self._asend_in_memory if self._arguments[0] < CONNECTED else self._asend_connected
+        send = self._asend_in_memory if self._arguments[0] < CONNECTED else self._asend_connected
         seconds = check_timeout(timeout)
-        return way(seconds, inf if seconds is None else monotonic() + seconds)
+        return send(seconds, inf if seconds is None else monotonic() + seconds)
 
     async def _asend_in_memory(self, timeout: float | None, end: float) -> _T:
         if not self._must_wait(status := self._try(self._arguments[0]), timeout):
@@ -164,7 +176,7 @@ class Sending(Parcel, Generic[_T]):
             """Stop the sender inside Task.cancel, so that it gets no room before the task runs."""
             if (stopped := self._stop()) >= 0:
                 self._published = self._result(stopped)
-            cancellation.note()
+            cancellation.on_cancel()
 
         try:
             self._enqueue(-1)
@@ -182,35 +194,38 @@ class Sending(Parcel, Generic[_T]):
 
     async def _asend_connected(self, timeout: float | None, end: float) -> _T:
         broker, topic = self._arguments[:2]
-        tries = broker & FILE != 0 and not has_outbox(broker, topic)
+        tries = broker & FILE != 0 and not has_send_queue(broker, topic)
         status = self._try(broker | NO_WAIT) if tries else WOULD_WAIT
         is_full = self._must_wait(status, timeout)
         if status != WOULD_WAIT and not is_full:
             return self._result(status)
         self._timeout = timeout
         self._deadline = end
-        self._helpers = helpers = _Helpers()
+        self._steps = steps = _Steps()
+        # A file that was busy just now is not tried again. A full partition may soon have room.
         self._may_try_directly = is_full or not tries
         cancellation = Cancellation()
-        place = Place(broker, topic, self, cancellation.note)
+        entry = Entry(broker, topic, self, cancellation.on_cancel)
         try:
             try:
-                if is_full:  # the place keeps later sends from taking the room meanwhile
+                if is_full:  # the entry keeps later sends from taking the room meanwhile
                     await _let_workers_run(end)
-                await place.wait()
+                await entry.wait()
             finally:
-                place.leave()
+                entry.leave()
             if self._published is None:
-                await self._await_room(end, cancellation.note)
+                await self._await_room(end, cancellation.on_cancel)
         except asyncio.CancelledError as error:
-            withdrawal = helpers.finish(self._withdraw)
+            # The record may be published already. If it has a library call of its own, the
+            # withdrawal finds that out. If it was merged, the outcome of its batch decides.
+            withdrawal = steps.finish(self._withdraw)
             with shield_after(asyncio.CancelledError):
-                await (arun(withdrawal.wait_briefly) if withdrawal else place.await_group())
+                await (arun(withdrawal.wait_briefly) if withdrawal else entry.await_batch())
             if self._published is None or not cancellation.postpone(error):
                 raise
         except BaseException:  # such as Ctrl-C in this task
-            if self._sender or not place.is_done:  # otherwise its call has failed
-                helpers.finish(self._withdraw)
+            if self._sender or not entry.is_done:  # otherwise its call has failed
+                steps.finish(self._withdraw)
             raise
         return cast("_T", self._published)
 
@@ -218,74 +233,77 @@ class Sending(Parcel, Generic[_T]):
         poller = Poller.of_running_loop()
         await poller.wait(self._sender.value, end - monotonic(), on_cancel)
         await acquire(poller.calls, on_cancel)  # the record may be published
-        stop = partial(self._helpers.step, self._end)
+        stop = partial(self._steps.step, self._end)
         await arun(stop, limit=poller.calls, on_cancel=on_cancel, is_acquired=True)
 
-    def find_kind(self) -> object:
-        """Keep apart the sends that wait for a late answer, because their group needs a timeout."""
+    def batch_kind(self) -> object:
+        """Keep apart the sends that wait for a late answer, because their batch needs a timeout."""
         if self._timeout == 0 or self._arguments[0] & FILE:
             return _PROMPT
-        limit = find_timeout(self._arguments[0])
+        limit = get_connection_timeout(self._arguments[0])
         if self._timeout is not None and self._timeout <= limit:
             return _PROMPT
-        if len(self.find_ids()) < self.count:
+        if len(self.record_ids()) < self.count:  # only records with ids wait for a late answer
             return _PROMPT
         return (Sending, self._timeout) if limit else None
 
-    def find_max_size(self) -> int:
+    def max_batch_size(self) -> int:
         owner = open_brokers.get(self._arguments[0])
         if owner is None or not owner._max_bytes:
-            return MAX_GROUP_SIZE
-        return min(MAX_GROUP_SIZE, owner._max_bytes // _GROUPS_IN_MAX_BYTES)
+            return MAX_BATCH_SIZE
+        return min(MAX_BATCH_SIZE, owner._max_bytes // _BATCHES_IN_MAX_BYTES)
 
-    def find_patience(self) -> float:
-        if self.find_kind() == _PROMPT:
-            return find_timeout(self._arguments[0])
+    def answer_timeout(self) -> float:
+        if self.batch_kind() == _PROMPT:
+            return get_connection_timeout(self._arguments[0])
         return inf if self._timeout is None else self._timeout
 
-    def _find_wait(self) -> float | None:
-        """Return the timeout for its call, which is 0 if the outbox has used up the time."""
+    def _call_timeout(self) -> float | None:
+        """Return the timeout for its call, which is 0 if the time has run out in the queue."""
         return 0 if monotonic() > self._deadline else self._timeout
 
     def is_waiting(self) -> bool:
         return bool(self._sender) and not self._is_stopping
 
-    def try_directly(self, group: list[Sending[Any]]) -> bool:
+    def try_directly(self, batch: list[Sending[Any]]) -> bool:
         broker, topic = self._arguments[:2]
         if not (broker & FILE and self._may_try_directly):
             self._may_try_directly = True
             return False
-        if len(group) > 1:
-            return SendGroup(broker, topic, group).try_directly()
+        if len(batch) > 1:
+            return MergedBatch(broker, topic, batch).try_directly()
         status = self._try(broker | NO_WAIT)
-        if status == WOULD_WAIT or self._must_wait(status, self._find_wait()):
+        if status == WOULD_WAIT or self._must_wait(status, self._call_timeout()):
             return False
         self._published = self._result(status)
         return True
 
-    def call(self, group: list[Sending[Any]]) -> Callable[[], None] | None:
-        if len(group) == 1:
-            self._helpers.step(self._begin, self._find_wait())
+    def call(self, batch: list[Sending[Any]]) -> Callable[[], None] | None:
+        if len(batch) == 1:
+            self._steps.step(self._begin, self._call_timeout())
             return None
-        together = SendGroup(self._arguments[0], self._arguments[1], group)
-        if self.find_kind() != _PROMPT:
-            return together.send_patiently(self._timeout, find_timeout(self._arguments[0]))
-        together.send()
+        merged = MergedBatch(self._arguments[0], self._arguments[1], batch)
+        if self.batch_kind() != _PROMPT:
+            return merged.send_with_timeout(
+                self._timeout, get_connection_timeout(self._arguments[0])
+            )
+        merged.send()
         return None
 
-    def note_published(self, positions: list[Position]) -> None:
-        """Keep the positions that the records have got in a group."""
-        self._published = cast("_T", positions if self._is_batch else positions[0])
+    def set_positions(self, positions: list[Position]) -> None:
+        """Keep the positions that the records have got in a merged batch."""
+        self._published = cast("_T", positions if self._returns_list else positions[0])
 
     def _begin(self, timeout: float | None) -> None:
-        """Publish the record, or put it into the queue."""
+        """Publish the record, or put it into the broker's queue for room."""
+        # A plain try is cheaper than a sender, unless it is likely to fail.
         tries = timeout == 0 or (self._tries_first and (self.expects_room or self._is_delayed))
         if tries and not self._must_wait(status := self._try(self._arguments[0]), timeout):
             self._published = self._result(status)
             return
         self._enqueue(-1 if timeout is None else ceil(1000 * timeout))
         if not tries and abi.event_sender_wait(self._sender, 0) != 0:
-            self._end()
+            self._end()  # it has its outcome already, so the caller need not wait
 
     def _end(self) -> _T:
         status = self._stop()
@@ -294,7 +312,7 @@ class Sending(Parcel, Generic[_T]):
         return self._published
 
     def _withdraw(self) -> None:
-        """Take the record out of the queue, or learn that it is published."""
+        """Take the record out of the queue for room, or learn that it is published."""
         if self.is_waiting():
             self._end()
 
@@ -307,7 +325,7 @@ class Sending(Parcel, Generic[_T]):
         """Return whether the result of _try leads to a wait. A delayed record never waits."""
         return status == FULL and timeout != 0 and not self._is_delayed
 
-    def encode_for_group(self) -> bytes:
+    def encode_for_batch(self) -> bytes:
         """Return the records as a frame for eb_event_send_records."""
         raise NotImplementedError
 

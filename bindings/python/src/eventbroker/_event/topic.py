@@ -10,7 +10,7 @@ from itertools import starmap
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from eventbroker._calls.awaitable import acall, awaitable
-from eventbroker._calls.background_call import arun, call, needs_helper, run
+from eventbroker._calls.background_call import arun, call, needs_executor, run
 from eventbroker._calls.broker import raise_closed
 from eventbroker._calls.buffer import (
     call_with_buffer,
@@ -20,7 +20,7 @@ from eventbroker._calls.buffer import (
 )
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
-from eventbroker._calls.wait import call_and_wait, find_deadline, find_slice, slices, this_thread
+from eventbroker._calls.wait import call_and_wait, get_slice, slices, this_thread, to_deadline
 from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerate, accelerated
 from eventbroker._native.constants import (
@@ -89,7 +89,7 @@ class Child(Owner, Generic[Payload]):
         cls, broker: EventBroker[Payload], topic: str, new: Callable[..., int], *arguments: Any
     ) -> Self:
         """Return a new object that owns the handle which new(*arguments, address) makes."""
-        if broker._handle >= CONNECTED and needs_helper(broker._handle):
+        if broker._handle >= CONNECTED and needs_executor(broker._handle):
             return run(partial(cls._of, broker, topic, new, *arguments), cls.close)
         child = cls.__new__(cls)
         child._broker = broker
@@ -320,7 +320,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
     def poll(self, max_records: int) -> list[BrokerRecord[Payload]]:
         """Return the next records for the member. See EventBroker.poll."""
-        if self._handle >= CONNECTED and needs_helper(self._handle):
+        if self._handle >= CONNECTED and needs_executor(self._handle):
             return run(partial(self.poll, max_records), partial(give_back, self._get_clone().retry))
         arguments = (self._handle or self._raise_closed(), check_int("max_records", max_records))
         found = call_with_buffer(abi.event_consumer_poll, arguments, read_records, self._binary)
@@ -397,12 +397,12 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
         You can cancel the wait at any time: no record gets lost, because a call that waits
         has taken none. Its settlements were carried out before it began to wait. In a file or on
-        a cluster, a call that is on its way still settles, and releases the records it takes.
+        a cluster, a call that is in progress still settles, and releases the records it takes.
 
         If your task is cancelled while it handles a record, pass record.release() to the next call.
         """
         limit = check_int("max_records", max_records)
-        end = find_deadline(timeout)
+        end = to_deadline(timeout)
         poller = Poller.of_running_loop()  # may fail, so it comes before the settlements
         connected = self._handle >= CONNECTED
         budget = this_thread.budget
@@ -462,8 +462,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
         If you cancel it, the next call of anext_rebalance returns the changes that it has missed.
         """
-        end = find_deadline(timeout)
-        longest = find_slice(self._handle)
+        end = to_deadline(timeout)
+        longest = get_slice(self._handle)
         while True:
             task = self._rebalancing
             is_own = task is None or task.cancelled()
@@ -513,8 +513,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
         The following call raises the error. This one must return what it has settled.
         """
-        end = find_deadline(timeout)
-        for wait in slices(timeout, find_slice(self._handle)):
+        end = to_deadline(timeout)
+        for wait in slices(timeout, get_slice(self._handle)):
             try:
                 taken = self._take_more(limit, wait, settled)
             except _PERSISTENT_ERRORS:
@@ -554,10 +554,10 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         """Settle and take records. The results of earlier settlements come first.
 
         If Ctrl-C prevents the return of the records, they are delivered again. So a caller must
-        return the result as it is: Ctrl-C can interrupt every other call, also that of Taken.
+        return the result as it is: Ctrl-C can interrupt every other call, also Taken(...).
         """
         handle = self._handle or self._raise_closed()
-        if handle >= CONNECTED and needs_helper(handle):
+        if handle >= CONNECTED and needs_executor(handle):
             again = partial(self._take, function, settled, limit, milliseconds, earlier)
             return run(again, self._get_clone()._release)
         size = min(max(limit, 1), EVENT_MAX_RECORDS) * self._max_record_size

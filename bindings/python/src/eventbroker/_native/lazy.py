@@ -6,7 +6,7 @@ import sys
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Literal
 
-__all__ = ["asyncio", "find_running_loop", "inspect", "is_time_type", "json"]
+__all__ = ["asyncio", "current_loop", "inspect", "is_time_type", "json"]
 
 
 class _Module:
@@ -31,7 +31,7 @@ else:
     json = _Module("json")
 
 
-def find_running_loop() -> asyncio.AbstractEventLoop | None:
+def current_loop() -> asyncio.AbstractEventLoop | None:
     """Return the event loop that is running in this thread, without importing asyncio."""
     find = getattr(sys.modules.get("asyncio"), "_get_running_loop", None)
     return find() if find else None

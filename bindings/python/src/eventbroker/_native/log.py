@@ -22,7 +22,7 @@ _NAME = "eventbroker"
 
 
 @cache  # also because Ctrl-C in getLogger can leave the lock of logging locked
-def find_logger() -> Logger:
+def get_logger() -> Logger:
     """Return the logger. Importing logging takes long, so that waits until entries can come.
 
     Call it before threads start: a fork during their import would leave the module locked.
@@ -41,7 +41,7 @@ def _choose_logger() -> Logger:
     import logging  # noqa: PLC0415
 
     if _NAME in logging.root.manager.loggerDict:
-        return find_logger()
+        return get_logger()
     stand_in = logging.Logger(_NAME)
     stand_in.parent = logging.root
     return stand_in

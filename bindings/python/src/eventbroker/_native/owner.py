@@ -56,7 +56,7 @@ class Owner:
         self._handle = 0  # not earlier: a closed object must not have an open broker
 
     def _may_wait(self) -> bool:
-        """Return whether every call may wait, so that an event loop must leave it to a helper."""
+        """Return whether every call may wait, so that an event loop needs an executor thread."""
         return self._handle >= CONNECTED
 
     def __enter__(self) -> Self:

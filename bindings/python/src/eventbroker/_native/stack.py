@@ -25,7 +25,7 @@ def make_exc_info(
     return type(error), error, copy
 
 
-def find_place(chain: list[BaseException]) -> TracebackType | None:
+def find_location(chain: list[BaseException]) -> TracebackType | None:
     """Return the innermost entry in the user's code, for an exception and its causes.
 
     If all code is installed or standard, the user's code is the package of the handler.

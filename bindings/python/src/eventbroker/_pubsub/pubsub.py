@@ -241,7 +241,7 @@ class PubSub(Broker[Payload]):
             binary=check_bool("binary", binary),
             kafka_limits=check_bool("kafka_limits", kafka_limits),
         )
-        log.find_logger()
+        log.get_logger()
         self._binary = binary
         self._lanes = options.dispatcher == PUBSUB_LANES
         self._has_threads = dispatcher != "synchronous"
@@ -642,7 +642,7 @@ class PubSub(Broker[Payload]):
         )
 
     async def adrain(self) -> int:
-        """Do the same as drain for asyncio: a helper thread calls the handlers."""
+        """Do the same as drain for asyncio: an executor thread calls the handlers."""
         if pubsub_thread.is_in_handler():
             return self.drain()
         return await arun(partial(copy_for_thread().run, self.drain))

@@ -144,14 +144,14 @@ class Pool:
             raise
 
     def remove_thread(self) -> None:
-        """Note that a thread ends."""
+        """Record that a thread ends."""
         with self._lock:
             self._threads -= 1
             if self._threads == 0:
                 abi.pubsub_end(self.worker)
 
     def add_missing(self) -> None:
-        """Note that a thread could not be started."""
+        """Record that a thread could not be started."""
         with self._lock:
             self._missing += 1
 

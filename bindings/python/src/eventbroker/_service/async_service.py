@@ -17,7 +17,7 @@ from eventbroker._native.lazy import asyncio
 from eventbroker._values.argument import Duration, check_timeout
 from eventbroker._values.payload import Payload
 
-from .base_service import find_caller
+from .base_service import get_caller
 from .task_service import TaskService
 
 if TYPE_CHECKING:
@@ -143,7 +143,7 @@ class AsyncService(TaskService[Payload]):
             self._shut_down()
         else:
             self._check_loop()
-        caller = find_caller(until)
+        caller = get_caller(until)
         late = await self._await(until, timeout, caller)
         if until != EVENT_UNTIL_IDLE and caller == (0, 0) and not late:
             await self._join_tasks(check_timeout(timeout))

@@ -12,7 +12,7 @@ from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
-from eventbroker._calls.worker import ThreadWorker, find_worker
+from eventbroker._calls.worker import ThreadWorker, current_worker
 from eventbroker._native import abi, log
 from eventbroker._native.constants import (
     EVENT_AGAIN,
@@ -33,7 +33,7 @@ from eventbroker._values.argument import Duration, check_handler, to_millisecond
 from eventbroker._values.payload import Generic, Payload
 
 from .held_record import HeldRecord
-from .records import find_thread
+from .records import get_thread_number
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -95,7 +95,7 @@ class BaseService(Generic[Payload]):
         """Begin what eb_event_service_wait does. At the end, add the late records to late."""
         waiter = c_uint64()
         limit = -1 if timeout is None else to_milliseconds("timeout", timeout, 0)
-        arguments = (self._handle, find_thread(self._member), until, limit, *caller)
+        arguments = (self._handle, get_thread_number(self._member), until, limit, *caller)
         try:
             check(abi.event_service_waiter(*arguments, byref(waiter)))
             yield waiter.value
@@ -113,7 +113,7 @@ class BaseService(Generic[Payload]):
         late: list[HeldRecord[Payload]] = []
         poller = Poller.of_running_loop()
         with (
-            suppress(*find_ignored_errors(until)),
+            suppress(*get_ignored_errors(until)),
             self._waiter(until, timeout, caller, late) as waiter,
         ):
             while (result := log.call(abi.event_waiter_wait, waiter, 0)) == EVENT_AGAIN:
@@ -168,9 +168,9 @@ class BaseService(Generic[Payload]):
         return result != EVENT_IGNORED
 
 
-def find_caller(until: int) -> tuple[int, int]:
+def get_caller(until: int) -> tuple[int, int]:
     """Return caller and caller_delivery for eb_event_service_waiter."""
-    if (worker := find_worker()) is None:
+    if (worker := current_worker()) is None:
         return 0, 0
     is_thread = isinstance(worker, ThreadWorker)
     if worker.delivery == CALLBACK_THREAD and not (is_thread and until == EVENT_UNTIL_STOPPED):
@@ -178,7 +178,7 @@ def find_caller(until: int) -> tuple[int, int]:
     return worker.service, worker.delivery
 
 
-def find_ignored_errors(until: int) -> tuple[type[Exception], ...]:
+def get_ignored_errors(until: int) -> tuple[type[Exception], ...]:
     """Return the exceptions after which this kind of wait has nothing to do."""
     if until == EVENT_UNTIL_ENDED:
         return (ClosedError,)  # the end of its event loop has closed the service

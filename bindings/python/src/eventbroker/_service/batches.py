@@ -9,9 +9,9 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, overload
 
 from eventbroker._calls.awaitable import awaitable
-from eventbroker._calls.background_call import arun, needs_helper, run
+from eventbroker._calls.background_call import arun, needs_executor, run
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
-from eventbroker._calls.wait import find_deadline, find_milliseconds_left
+from eventbroker._calls.wait import milliseconds_until, to_deadline
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_END, EVENT_RECORD, OUTCOME_NAMES
 from eventbroker._native.error import ClosedError
@@ -94,17 +94,17 @@ class BatchTaker:
 
     def take(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Finish the batch last, and wait for another. Return None if the loop is over."""
-        end = find_deadline(timeout)
-        taken = self._step(thread, last, find_milliseconds_left(end), 0)
+        end = to_deadline(timeout)
+        taken = self._step(thread, last, milliseconds_until(end), 0)
         if taken == EVENT_AGAIN:
             taken = self._member.repeat(partial(self._step, thread, last), end)
         return None if isinstance(taken, int) else taken
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Do the same as take for asyncio."""
-        end = find_deadline(timeout)
+        end = to_deadline(timeout)
         while True:
-            step = partial(self._step, thread, last, find_milliseconds_left(end), 0)
+            step = partial(self._step, thread, last, milliseconds_until(end), 0)
             taken = await arun(step, self._release) if self._member._connected else step()
             if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the batch
                 return None if isinstance(taken, int) else taken
@@ -118,8 +118,8 @@ class BatchTaker:
         member = self._member
         number = c_int64()
         if member._connected:
-            thread = thread or threading.get_ident()  # 0 could mean a helper
-            if needs_helper(member._handle):
+            thread = thread or threading.get_ident()  # 0 could mean an executor thread
+            if needs_executor(member._handle):
                 return run(partial(self._step, thread, last, timeout, wait), self._release)
         arguments = (thread, last, *self._limits, timeout, wait, byref(number))
         try:

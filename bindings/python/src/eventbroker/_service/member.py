@@ -9,16 +9,16 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 from weakref import WeakValueDictionary
 
-from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
+from eventbroker._calls.background_call import BackgroundCall, arun, needs_executor, run
 from eventbroker._calls.buffer import Buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import (
-    find_deadline,
-    find_milliseconds_left,
-    find_slice,
+    get_slice,
+    milliseconds_until,
     repeat,
     this_thread,
+    to_deadline,
 )
 from eventbroker._calls.worker import ThreadWorker
 from eventbroker._native import abi, log
@@ -43,7 +43,7 @@ from eventbroker._native.constants import (
     WOULD_WAIT,
 )
 from eventbroker._native.error import ClosedError, ForkedError
-from eventbroker._native.lazy import find_running_loop
+from eventbroker._native.lazy import current_loop
 from eventbroker._native.owner import Owner
 from eventbroker._native.structs import EVENT_CONSUMER_RECORD_LAYOUT, EventServiceOptions
 from eventbroker._native.system import monotonic
@@ -100,7 +100,7 @@ class Member(Owner):
         self._is_timed_loop = flags == EVENT_LOOP and options.handler_timeout_ms != 0
         self._is_cluster_loop = flags == EVENT_LOOP and handle >= CONNECTED and not handle & FILE
         options.flags |= EVENT_SUPERVISED if self._is_timed_loop or self._is_cluster_loop else 0
-        log.find_logger()
+        log.get_logger()
         self._broker = broker  # keeps it open
         self._binary = broker._binary
         self._name = t.decode()
@@ -108,7 +108,7 @@ class Member(Owner):
         self._connected = handle >= CONNECTED
         self._prefetches = options.prefetch != 0
         self._free_buffers: list[Buffer] = []  # each step takes one out; pop and append are atomic
-        self._finishing: list[BackgroundCall[int]] = []  # calls of finish that may be on their way
+        self._finishing: list[BackgroundCall[int]] = []  # calls of finish that may still be running
         arguments = (*names, byref(options))
         self._max_record_size = self._own_new(
             abi.event_service_close, abi.event_service, *arguments
@@ -120,7 +120,7 @@ class Member(Owner):
         handle = self._handle  # a supervisor that referred to the member would keep it open
         join = partial(log.call, abi.event_service_join, handle)
         try:
-            if self._connected and needs_helper(handle):
+            if self._connected and needs_executor(handle):
                 run(join)
             else:
                 join()
@@ -159,7 +159,7 @@ class Member(Owner):
         if taken == WOULD_WAIT:
             taken = self.step(thread, last, limit, 0)
         if taken == EVENT_AGAIN:
-            taken = self.repeat(partial(self.step, thread, last), find_deadline(timeout))
+            taken = self.repeat(partial(self.step, thread, last), to_deadline(timeout))
         return None if isinstance(taken, int) else taken
 
     def repeat(self, step: Callable[[int, int], _T], end: float) -> _T:
@@ -170,8 +170,8 @@ class Member(Owner):
             if not self._is_cluster_loop and not self._has_sibling():
                 sleep_until_ready(self._handle, end)
 
-        short = find_slice(self._handle)
-        return repeat(lambda wait: step(find_milliseconds_left(end), wait), short, sleep)
+        short = get_slice(self._handle)
+        return repeat(lambda wait: step(milliseconds_until(end), wait), short, sleep)
 
     def _has_sibling(self) -> bool:
         """Return whether the process has another member in the group.
@@ -185,9 +185,9 @@ class Member(Owner):
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | None:
         """Do the same as take for asyncio."""
-        end = find_deadline(timeout)
+        end = to_deadline(timeout)
         while True:
-            taken = self.try_step(thread, last, left := find_milliseconds_left(end))
+            taken = self.try_step(thread, last, left := milliseconds_until(end))
             if taken == WOULD_WAIT:
                 taken = await self.astep(thread, last, left)
             if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the record
@@ -195,13 +195,13 @@ class Member(Owner):
             await self.await_record(end - monotonic())
 
     async def astep(self, thread: int, last: int, timeout: int) -> HeldRecord[Any] | int:
-        """Let a helper make the step that try_step has refused. It does not wait for a record."""
+        """Repeat a refused try_step on an executor thread. It does not wait for a record."""
         return await arun(partial(self.step, thread, last, timeout, 0), self._release)
 
     async def yield_to_loop(self, last: int) -> None:
         """Let other tasks run. First finish the delivery last, whose time limit they may exceed.
 
-        If that would wait, the next step finishes it in a helper, and other tasks run meanwhile.
+        If that would wait, the next step finishes it on an executor thread, while other tasks run.
         """
         if self.try_ack(last):
             await this_thread.budget.yield_to_loop()
@@ -213,8 +213,8 @@ class Member(Owner):
 
     def step(self, thread: int, last: int, timeout: int, wait: int) -> HeldRecord[Any] | int:
         """Return the record or the status of eb_event_service_next. An exception gives it back."""
-        if self._connected and needs_helper(self._handle):
-            thread = thread or threading.get_ident()  # 0 would mean the helper
+        if self._connected and needs_executor(self._handle):
+            thread = thread or threading.get_ident()  # 0 would mean the executor thread
             return run(partial(self.step, thread, last, timeout, wait), self._release)
         return self._step(self._handle, thread, last, timeout, wait)
 
@@ -226,7 +226,7 @@ class Member(Owner):
         self, handle: int, thread: int, last: int, timeout: int, wait: int
     ) -> HeldRecord[Any] | int:
         if self._connected:
-            thread = thread or threading.get_ident()  # as for a helper
+            thread = thread or threading.get_ident()  # as for an executor thread
         try:
             buffer = self._free_buffers.pop()
         except IndexError:
@@ -251,13 +251,13 @@ class Member(Owner):
             self.finish(taken._delivery, "release")
 
     def finish(self, delivery: int, outcome: str, reason: bytes = b"") -> None:
-        """Finish a delivery, unless it is 0. An event loop leaves a wait to a helper."""
+        """Finish a delivery, unless it is 0. An event loop leaves a wait to an executor thread."""
         if not delivery:
             return
         settlement = (OUTCOME_NAMES.index(outcome), reason, len(reason))
         finish = partial(self.call, abi.event_service_finish, delivery, *settlement)
         with suppress(ForkedError):  # in a forked child, it remains the parent's record
-            if self._connected and find_running_loop():
+            if self._connected and current_loop():
                 self._finishing[:] = [pending for pending in self._finishing if not pending.done]
                 self._finishing.append(BackgroundCall(finish).start())
             else:
@@ -281,7 +281,7 @@ class Member(Owner):
         """Call the library with the handle, and log. Return 0 if the handle is closed."""
         logged = partial(log.call, function, self._handle, *arguments, error=error)
         try:
-            return run(logged) if self._connected and needs_helper(self._handle) else logged()
+            return run(logged) if self._connected and needs_executor(self._handle) else logged()
         except ClosedError:
             return 0
 

@@ -13,10 +13,10 @@ from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import this_thread
-from eventbroker._calls.worker import find_worker
+from eventbroker._calls.worker import current_worker
 from eventbroker._native import abi
 from eventbroker._native.greenlets import find_greenlet_package
-from eventbroker._native.lazy import asyncio, find_running_loop
+from eventbroker._native.lazy import asyncio, current_loop
 from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration  # noqa: TC001 - for typing.get_type_hints
 from eventbroker._values.payload import Generic, Payload
@@ -89,13 +89,13 @@ class Records(Generic[Payload]):
         """
         return Batches(self, BatchTaker(self._member, size, wait))
 
-    def _note_entry(self) -> None:
+    def _mark_entered(self) -> None:
         if self._entered_by is not None:
             raise RuntimeError("each `with` needs its own call of consume")
-        self._entered_by = _find_task() or threading.get_ident()
+        self._entered_by = _current_task() or threading.get_ident()
 
     def __enter__(self) -> Self:
-        self._note_entry()
+        self._mark_entered()
         self._member.join()
         return self
 
@@ -118,7 +118,7 @@ class Records(Generic[Payload]):
 
     async def __aenter__(self) -> Self:
         self._is_async = True
-        self._note_entry()
+        self._mark_entered()
         await self._member.ajoin()
         return self
 
@@ -159,7 +159,7 @@ class Records(Generic[Payload]):
                 "        for record in records:"
             )
         slot = _LoopSlot(self._member)
-        task = _find_task()
+        task = _current_task()
         if task is None:
             _thread.blocking.add(slot)
         if self._entered_by != (task or threading.get_ident()):
@@ -205,7 +205,7 @@ class _LoopSlot:
 
     def __init__(self, member: Member) -> None:
         self.member = member
-        self.thread = _find_holder(member)
+        self.thread = _get_holder(member)
         self.held = 0  # the delivery of the record, or the number of the batch
         self.done = 0  # equals held once the body has finished
         self.dropped = False  # whether the loop is abandoned
@@ -237,7 +237,7 @@ class _Loop:
     def __del__(self) -> None:
         if self._is_settled_by_with:
             self._slot.dropped = True
-        elif (task := _find_task()) is None:
+        elif (task := _current_task()) is None:
             self._slot.settle(failed=True)
         elif sys.version_info >= (3, 11):
             self._slot.settle(failed=not task.cancelling())
@@ -260,7 +260,7 @@ class _RecordLoop(_Loop):
         slot = self._slot
         slot.done = slot.held
         member = slot.member
-        thread = slot.thread or find_thread(slot.member)
+        thread = slot.thread or get_thread_number(slot.member)
         budget = this_thread.budget
         if monotonic() > budget.end and budget.is_spent():
             await member.yield_to_loop(slot.done)
@@ -295,7 +295,7 @@ class _BatchLoop(_Loop):
         slot = self._slot
         budget = this_thread.budget
         slot.done = slot.held
-        thread = slot.thread or find_thread(slot.member)
+        thread = slot.thread or get_thread_number(slot.member)
         if not slot.member._connected and monotonic() > budget.end and budget.is_spent():
             await slot.member.yield_to_loop(slot.done)
         if (batch := await self._taker.atake(thread, slot.done, self._timeout)) is None:
@@ -322,24 +322,24 @@ _thread = _Thread()
 _tasks: WeakKeyDictionary[Task, WeakSet[_LoopSlot]] = WeakKeyDictionary()
 
 
-def _find_task() -> Task | None:
+def _current_task() -> Task | None:
     """Return the task that is running, if any."""
-    return asyncio.current_task() if find_running_loop() else None
+    return asyncio.current_task() if current_loop() else None
 
 
-def find_thread(member: Member) -> int:
+def get_thread_number(member: Member) -> int:
     """Return the number by which the library knows which records the caller holds (SV-14)."""
-    return _find_holder(member) or (threading.get_ident() if member._connected else 0)
+    return _get_holder(member) or (threading.get_ident() if member._connected else 0)
 
 
-def _find_holder(member: Member) -> int:
+def _get_holder(member: Member) -> int:
     """Return the number of the caller's worker, task or greenlet, or 0 if its thread counts."""
     group = (member._name, member._group)
-    if (worker := find_worker()) and isinstance(worker.record, HeldRecord):
+    if (worker := current_worker()) and isinstance(worker.record, HeldRecord):
         owner = worker.record._member
         if (owner._name, owner._group) == group:  # in other groups, its tasks are distinct
             return worker.ident
-    if (task := _find_task()) is None:
+    if (task := _current_task()) is None:
         return threading.get_ident() if find_greenlet_package() else 0
     for slot in _thread.blocking:  # the body of its loop may have called asyncio.run
         if slot.held not in (0, slot.done) and (slot.member._name, slot.member._group) == group:

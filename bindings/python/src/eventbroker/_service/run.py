@@ -21,7 +21,7 @@ from eventbroker._values.argument import type_error
 
 from . import signals
 from .async_service import AsyncService
-from .base_service import find_caller
+from .base_service import get_caller
 from .records import Batches, Records
 from .service import Service
 
@@ -63,15 +63,15 @@ def run(*services: Service[Any]) -> None:
             itself. In the second case, no service has stopped.
     """
     _check_services("run", services, (Service,))
-    caller = find_caller(EVENT_UNTIL_ENDED)
+    caller = get_caller(EVENT_UNTIL_ENDED)
     if services and coroutines.inside.get():  # it would block the event loop of async handlers
         caller = (services[0]._handle, 0)
     waiter = _Waiter(services)
     try:
-        signals.listen(waiter.note_signal)
+        signals.listen(waiter.on_signal)
         waiter.begin(caller)
         repeat(waiter.wait, SLICE, waiter.sleep)
-        if linger := signals.find_linger(waiter.note_signal):
+        if linger := signals.get_linger(waiter.on_signal):
             time.sleep(linger)
         waiter.close()
     except BaseException:  # not finally: an earlier handler may raise in the middle of close
@@ -97,15 +97,15 @@ async def arun(*services: AsyncService[Any] | Service[Any]) -> None:
     poller = Poller.of_running_loop()
     waiter = _Waiter(services, asyncio.get_running_loop())
     try:
-        signals.listen(waiter.note_signal)  # first, because a cluster may take long to join
+        signals.listen(waiter.on_signal)  # first, because a cluster may take long to join
         for service in in_tasks:
             if service._is_new:
                 await service
             service._check_loop()
-        waiter.begin(find_caller(EVENT_UNTIL_ENDED))
+        waiter.begin(get_caller(EVENT_UNTIL_ENDED))
         while waiter.wait(0) == EVENT_AGAIN:
             await poller.wait(waiter.handle.value, inf)
-        if linger := signals.find_linger(waiter.note_signal):
+        if linger := signals.get_linger(waiter.on_signal):
             await asyncio.sleep(linger)
         waiter.close()
     except BaseException as error:
@@ -132,7 +132,7 @@ class _Waiter:
         self._warnings: set[str] = set()  # that are logged
         self._failure: Exception | None = None
 
-    def note_signal(self) -> None:
+    def on_signal(self) -> None:
         """Set the flag and wake the event loop. A signal handler calls this."""
         self._has_signal = True
         if self._loop is not None:
@@ -176,7 +176,7 @@ class _Waiter:
             self._timer.cancel()
         abi.event_waiter_stop(self.handle)
         abi.event_waiter_close(self.handle)
-        signals.forget(self.note_signal)
+        signals.forget(self.on_signal)
 
     def _tick(self) -> None:
         """Wake the event loop regularly until close, without a call of the library."""
@@ -185,11 +185,11 @@ class _Waiter:
             self._check_signals()
 
     def _is_due(self) -> bool:
-        return self._has_signal or signals.awaits_repeats(self.note_signal)
+        return self._has_signal or signals.awaits_repeats(self.on_signal)
 
     def _check_signals(self) -> None:
-        signals.expire(self.note_signal)
-        for warning in signals.list_warnings(self.note_signal):
+        signals.expire(self.on_signal)
+        for warning in signals.list_warnings(self.on_signal):
             if warning not in self._warnings:
                 self._warnings.add(warning)
                 log.write(LOG_WARNING, warning.encode())
@@ -218,10 +218,10 @@ def _check_services(function: str, services: Sequence[object], kinds: tuple[type
     for index, given in enumerate(services):
         if not issubclass(type(given), kinds):
             wanted = " or ".join(kind.__name__ for kind in kinds)
-            raise type_error(f"services: item {index}", given, wanted, _find_cure(function, given))
+            raise type_error(f"services: item {index}", given, wanted, _find_hint(function, given))
 
 
-def _find_cure(function: str, given: object) -> str:
+def _find_hint(function: str, given: object) -> str:
     serve = "aserve" if function == "arun" else "serve"
     if isinstance(given, AsyncService):
         return "write await arun(...), or use serve instead of aserve"

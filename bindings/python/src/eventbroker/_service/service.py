@@ -15,7 +15,7 @@ from eventbroker._calls.result import finish_in_thread, warn_of_failure
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import repeat, slices
-from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
+from eventbroker._calls.worker import ThreadWorker, copy_for_thread, current_worker, exiting
 from eventbroker._native import abi, log
 from eventbroker._native.constants import (
     EVENT_AGAIN,
@@ -36,7 +36,7 @@ from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
 from .async_worker import AsyncWorker, is_async_def
-from .base_service import CALLBACK_THREAD, BaseService, find_caller, find_ignored_errors
+from .base_service import CALLBACK_THREAD, BaseService, get_caller, get_ignored_errors
 from .held_record import HeldRecord
 from .member import supervise
 
@@ -135,7 +135,7 @@ class Service(BaseService[Payload], Owner):
         the service has failed, it also raises the reason, like wait, unless the topic or group was
         deleted before the call. It raises DamagedError if damage holds up all remaining records.
         """
-        if coroutines.inside.get() or find_worker() is not None:
+        if coroutines.inside.get() or current_worker() is not None:
             self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left
             return self.stop(timeout)
         return self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=False)
@@ -180,19 +180,19 @@ class Service(BaseService[Payload], Owner):
 
     async def astop(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Do the same as stop for asyncio: other tasks run while this one waits."""
-        return await self._await(EVENT_UNTIL_STOPPED, timeout, find_caller(EVENT_UNTIL_STOPPED))
+        return await self._await(EVENT_UNTIL_STOPPED, timeout, get_caller(EVENT_UNTIL_STOPPED))
 
     async def adrain(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Do the same as drain for asyncio: other tasks run while this one waits."""
-        return await self._await(EVENT_UNTIL_DRAINED, timeout, find_caller(EVENT_UNTIL_DRAINED))
+        return await self._await(EVENT_UNTIL_DRAINED, timeout, get_caller(EVENT_UNTIL_DRAINED))
 
     async def await_end(self, timeout: Duration | None = None) -> None:
         """Do the same as wait for asyncio: other tasks run while this one waits."""
-        await self._await(EVENT_UNTIL_ENDED, timeout, find_caller(EVENT_UNTIL_ENDED))
+        await self._await(EVENT_UNTIL_ENDED, timeout, get_caller(EVENT_UNTIL_ENDED))
 
     async def await_idle(self, timeout: Duration | None = 10.0) -> None:
         """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
-        await self._await(EVENT_UNTIL_IDLE, timeout, find_caller(EVENT_UNTIL_IDLE))
+        await self._await(EVENT_UNTIL_IDLE, timeout, get_caller(EVENT_UNTIL_IDLE))
 
     async def __aenter__(self) -> Self:
         return self
@@ -209,9 +209,9 @@ class Service(BaseService[Payload], Owner):
     ) -> list[HeldRecord[Payload]]:
         """Do what eb_event_service_wait does, in slices, and return the late records."""
         late: list[HeldRecord[Payload]] = []
-        caller = (self._handle, 0) if at_once else find_caller(until)
+        caller = (self._handle, 0) if at_once else get_caller(until)
         with (
-            suppress(*find_ignored_errors(until)),
+            suppress(*get_ignored_errors(until)),
             self._waiter(until, timeout, caller, late) as waiter,
         ):
             wait = partial(log.call, abi.event_waiter_wait, waiter)
@@ -272,7 +272,9 @@ class Service(BaseService[Payload], Owner):
     def _supervise(self, _: Worker) -> None:
         """Replace the workers of overdue handlers until the service has ended."""
         while delivery := supervise(self._handle):
-            self._overdue.add(delivery)  # its worker may not have noted it yet, or may have ended
+            self._overdue.add(
+                delivery
+            )  # its worker may not have recorded it yet, or may have ended
             for worker in self._workers.copy():
                 if worker.delivery in self._overdue:
                     worker.cancel()

@@ -91,7 +91,7 @@ def expire(listener: _Listener) -> None:
         forget(listener)
 
 
-def find_linger(listener: _Listener) -> float:
+def get_linger(listener: _Listener) -> float:
     """Return how many seconds a run whose services have ended must still wait for repeats."""
     times = _listeners.get(listener)
     return max(0, times[0] + SIGNAL_LINGER - monotonic()) if times else 0

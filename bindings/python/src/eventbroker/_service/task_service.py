@@ -55,7 +55,7 @@ class _TaskWorker(Worker):
     takes_records = False
     succeeded = 0  # the delivery that it has yet to acknowledge
     has_waited = False  # in the user's code
-    arrived = 0  # the last delivery that _note_arrival has seen
+    arrived = 0  # the last delivery that _on_arrival has seen
     was_idle = False
 
 
@@ -142,7 +142,7 @@ class TaskService(BaseService[Payload]):
         task = self._context.run(kind, run, loop=self._loop, name="eventbroker-service")
         self._tasks[task] = worker
         worker.tasks = [task]
-        task.add_done_callback(self._note_done)
+        task.add_done_callback(self._on_task_done)
         return task
 
     async def _run(
@@ -150,9 +150,9 @@ class TaskService(BaseService[Payload]):
     ) -> None:
         try:
             await work(worker)
-            if worker.has_ended:  # then _note_done has nothing to do, and would cost a callback
+            if worker.has_ended:  # then _on_task_done has nothing to do, and would cost a callback
                 task: Any = asyncio.current_task(self._loop)
-                task.remove_done_callback(self._note_done)
+                task.remove_done_callback(self._on_task_done)
                 del self._tasks[task]
         except (KeyboardInterrupt, SystemExit):
             self._abort()
@@ -160,7 +160,7 @@ class TaskService(BaseService[Payload]):
         except Exception as error:
             self._end_with_error(error, CALLBACK_THREAD if work == self._watch else worker.delivery)
 
-    def _note_done(self, task: asyncio.Task[None]) -> None:
+    def _on_task_done(self, task: asyncio.Task[None]) -> None:
         """Clean up after a task that was cancelled, perhaps before its first step."""
         worker = self._tasks.pop(task)
         if not task.cancelled():
@@ -191,11 +191,11 @@ class TaskService(BaseService[Payload]):
             self._add_worker()  # under a backlog, their number doubles with each loop iteration
         busy.was_idle = False
 
-    def _note_wait(self, worker: _TaskWorker) -> None:
+    def _on_wait(self, worker: _TaskWorker) -> None:
         if worker.takes_records and not worker.has_waited:
             worker.has_waited = True
             self._shares_tasks = False
-            if worker.delivery != worker.arrived:  # otherwise _note_arrival has added them
+            if worker.delivery != worker.arrived:  # otherwise _on_arrival has added them
                 self._add_workers(worker)
 
     def _replace(self, worker: _TaskWorker) -> None:
@@ -218,7 +218,7 @@ class TaskService(BaseService[Payload]):
         """Handle records until the task must not be used again, or the worker is not needed."""
         member = self._member
         handler = self._handler
-        on_wait = partial(self._note_wait, worker)
+        on_wait = partial(self._on_wait, worker)
         task: Any = asyncio.current_task()
         cancelling = getattr(task, "cancelling", lambda: task._must_cancel)  # for Python 3.10
         try_step = member.try_step
@@ -268,7 +268,7 @@ class TaskService(BaseService[Payload]):
             worker.succeeded = 0
             if not isinstance(taken, int):
                 if member._connected:
-                    self._note_arrival(worker, taken._delivery)
+                    self._on_arrival(worker, taken._delivery)
                 return taken
             if taken == EVENT_AGAIN:
                 if self._has_idle_worker:
@@ -283,8 +283,8 @@ class TaskService(BaseService[Payload]):
                 self._has_ended = True
                 return None
 
-    def _note_arrival(self, worker: _TaskWorker, delivery: int) -> None:
-        """Prepare for a record of a file or a cluster, which a helper may have brought too late."""
+    def _on_arrival(self, worker: _TaskWorker, delivery: int) -> None:
+        """Prepare for a record of a file or a cluster, which may have arrived too late."""
         worker.arrived = delivery
         if delivery in self._overdue or delivery in self._late or self._is_aborted:
             worker.cancel()
@@ -336,7 +336,7 @@ class TaskService(BaseService[Payload]):
     ) -> None:
         try:
             if (callback := self._callbacks.get(name)) is not None:
-                await call_in_task(context, partial(self._note_wait, worker), callback, *arguments)
+                await call_in_task(context, partial(self._on_wait, worker), callback, *arguments)
         except BaseException as error:
             await self._report(context, source, worker, error)
 

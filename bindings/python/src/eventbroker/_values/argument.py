@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 from eventbroker._native.lazy import inspect, is_time_type
 
-from .cure import find_cure
+from .hint import find_hint
 
 if TYPE_CHECKING:
     from datetime import datetime, timedelta
@@ -308,21 +308,21 @@ def value_error(name: str, reason: str) -> ValueError:
     return ValueError(_message(name, reason))
 
 
-def type_error(name: str, value: object, wanted: str, cure: str = "") -> Exception:
+def type_error(name: str, value: object, wanted: str, hint: str = "") -> Exception:
     """Return the error for an argument of a wrong type: a ValueError for None, or a TypeError.
 
-    The message ends with the cure. Without one, it ends with the usual cure for such a value.
+    The message ends with the hint. Without one, it ends with the usual hint for such a value.
     """
     if value is None:
         return value_error(name, "is null")
-    return wrong_type(name, value, wanted, cure)
+    return wrong_type(name, value, wanted, hint)
 
 
-def wrong_type(name: str, value: object, wanted: str, cure: str = "") -> TypeError:
+def wrong_type(name: str, value: object, wanted: str, hint: str = "") -> TypeError:
     """Do the same as type_error(), but return a TypeError for None, too."""
     reason = f"must be {wanted}, not {type(value).__qualname__}"
-    cure = cure or find_cure(name, value, wanted)
-    return TypeError(_message(name, f"{reason}; {cure}" if cure else reason))
+    hint = hint or find_hint(name, value, wanted)
+    return TypeError(_message(name, f"{reason}; {hint}" if hint else reason))
 
 
 def _is_number(value: object) -> bool:

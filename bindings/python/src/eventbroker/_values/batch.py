@@ -116,10 +116,10 @@ def encode_after(after: DelayedRecord[Any] | tuple[Time, int] | None) -> tuple[i
     """Return the arguments after_due_ms and after_sequence of eb_event_delayed."""
     if after is None:
         return 0, 0
-    place = after[1:] if isinstance(after, DelayedRecord) else after
-    if not isinstance(place, (tuple, list)) or len(place) != 2:  # noqa: PLR2004 - a pair has two
+    cursor = after[1:] if isinstance(after, DelayedRecord) else after
+    if not isinstance(cursor, (tuple, list)) or len(cursor) != 2:  # noqa: PLR2004 - a pair has two
         raise type_error("after", after, "DelayedRecord or a pair of its due and sequence")
-    due, sequence = place
+    due, sequence = cursor
     return encode_time("after_due", due), check_int("after_sequence", sequence)
 
 

@@ -88,7 +88,7 @@ class GrowingTuple:
             # Serializers look for the types of the items here, and a class does not inherit them.
             cls.__annotations__ = cls.__bases__[-1].__annotations__
 
-    def _find_later(self) -> dict[str, Any]:
+    def _get_later_fields(self) -> dict[str, Any]:
         """Return the later fields that differ from their defaults."""
         return {
             name: value
@@ -100,13 +100,13 @@ class GrowingTuple:
         """Return a copy with other values for these fields."""
         later = {name: changes.pop(name) for name in self._later_fields if name in changes}
         changed: Self = super()._replace(**changes)  # type: ignore[misc]
-        vars(changed).update(self._find_later() | later)
+        vars(changed).update(self._get_later_fields() | later)
         return changed
 
     __replace__ = _replace  # for copy.replace
 
     def __repr__(self) -> str:
-        later = "".join(f", {name}={value!r}" for name, value in self._find_later().items())
+        later = "".join(f", {name}={value!r}" for name, value in self._get_later_fields().items())
         return f"{super().__repr__().removesuffix(')')}{later})"
 
     def __setattr__(self, name: str, value: object) -> None:

@@ -34,8 +34,8 @@ def write_json(payload: object, value: object, binary: bool) -> Any:
     try:
         text = _get_encoder()(value)
     except TypeError as error:
-        cure = "convert it to a dict, list, str or number"
-        raise TypeError(f"invalid argument: json: {error}; {cure}") from None
+        hint = "convert it to a dict, list, str or number"
+        raise TypeError(f"invalid argument: json: {error}; {hint}") from None
     except (ValueError, RecursionError) as error:
         raise value_error("json", str(error)) from None
     number = next(_numbers)
@@ -92,5 +92,5 @@ def _describe(record: Any) -> str:
     if record.offset < 0:
         name = "" if record.id is None else f" {record.id!r}"
         return f"the delayed record{name} of topic {record.topic}"
-    place = f"offset {record.offset} of partition {record.partition}"
-    return f"the record at {place} of topic {record.topic}"
+    position = f"offset {record.offset} of partition {record.partition}"
+    return f"the record at {position} of topic {record.topic}"

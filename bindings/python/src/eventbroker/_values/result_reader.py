@@ -44,10 +44,10 @@ class ResultReader(WordReader):
     def record(self) -> ConsumerRecord[Any]:
         """Read the frame "consumer_record"."""
         frame = self.frame()
-        place = frame.text(), frame.number(), frame.number()
+        position = frame.text(), frame.number(), frame.number()
         payload = frame.octets() if self._binary else frame.text()
         attributes = frame.octets()
-        record = ConsumerRecord(*place, payload, attempt=frame.number(), delivery=frame.number())
+        record = ConsumerRecord(*position, payload, attempt=frame.number(), delivery=frame.number())
         if attributes:
             vars(record)["_attributes"] = attributes
         return record

@@ -103,8 +103,8 @@ def _encode_retry_for(retry_for: Duration | None) -> int:
     if retry_for is None:
         return 0
     if to_seconds("retry_for", retry_for) > MAX_DELAY:
-        cure = "for no limit, omit it and pass max_attempts=0"
-        raise value_error("retry_for", f"must be at most 3,650 days; {cure}")
+        hint = "for no limit, omit it and pass max_attempts=0"
+        raise value_error("retry_for", f"must be at most 3,650 days; {hint}")
     if (milliseconds := round_up("retry_for", retry_for)) == 0:  # the library would take a default
         raise value_error("retry_for", "must be more than 0; for no retries, pass max_attempts=1")
     return milliseconds

@@ -106,7 +106,7 @@ def find_danger(file: str) -> str:
             magic = signature = b""
         if (magic, signature) != (b"MZ", b"PE\0\0"):
             return f"{file} is not a shared library"
-        if machine != _MACHINES[processor := _find_processor()]:
+        if machine != _MACHINES[processor := _get_processor()]:
             return (
                 f"{file} is built for another processor than this Python ({processor}). "
                 "On Windows, use a Python for x86-64"
@@ -124,7 +124,7 @@ def explain(_file: str) -> str:
     return ""
 
 
-def _find_processor() -> str:
+def _get_processor() -> str:
     """Return the processor of this Python. Windows on ARM also runs programs for the others."""
     if "arm64" in sys.version.lower():
         return "ARM64"

@@ -11,24 +11,24 @@ _TEXTS = ("key", "id", "headers")  # arguments that programs often have as a num
 _TIMEDELTA = "pass a timedelta, such as timedelta(hours=1)"
 
 
-def find_cure(name: str, value: object, wanted: str) -> str:
+def find_hint(name: str, value: object, wanted: str) -> str:
     """Return the advice for this value, or "" if none applies. The arguments are type_error's."""
     kind = type(value)
     if issubclass(kind, BaseException) and name in ("rest", "reason") and "str" in wanted:
         return "pass str(exc)"
     if wanted.startswith(("str", "bytes")):
-        return _cure_text(name, kind, wanted)
+        return _hint_for_text(name, kind, wanted)
     if wanted == "int":
-        return _cure_int(name, value)
+        return _hint_for_int(name, value)
     if "timedelta" in wanted:
-        return _cure_duration(name, value)
+        return _hint_for_duration(name, value)
     if wanted.endswith("float or datetime"):
-        return _cure_time(name, kind)
+        return _hint_for_time(name, kind)
     is_single = issubclass(kind, str) and wanted == "a list or another iterable"
     return "put it into a list" if is_single and name != "headers" else ""
 
 
-def _cure_int(name: str, value: object) -> str:
+def _hint_for_int(name: str, value: object) -> str:
     if _is_text_of(int, value):
         return "convert it with int()"
     if name == "partition_count" and issubclass(type(value), (str, list, tuple, set)):
@@ -38,10 +38,10 @@ def _cure_int(name: str, value: object) -> str:
     return ""
 
 
-def _cure_duration(name: str, value: object) -> str:
+def _hint_for_duration(name: str, value: object) -> str:
     if is_time_type(type(value), "date"):
-        cures = {"delay": "pass a time as not_before", "seconds": _TIMEDELTA}
-        return cures.get(name, "subtract datetime.now() from it")
+        hints = {"delay": "pass a time as not_before", "seconds": _TIMEDELTA}
+        return hints.get(name, "subtract datetime.now() from it")
     if _is_text_of(float, value):
         return "convert it with float()"
     return _TIMEDELTA if issubclass(type(value), str) else ""
@@ -57,7 +57,7 @@ def _is_text_of(number: type[float], value: object) -> bool:
     return True
 
 
-def _cure_text(name: str, kind: type, wanted: str) -> str:
+def _hint_for_text(name: str, kind: type, wanted: str) -> str:
     is_binary = wanted.startswith("bytes")
     then = ", and then with encode()" if is_binary else ""
     if issubclass(kind, str if is_binary else _BYTES):
@@ -74,7 +74,7 @@ def _is_identifier(kind: type) -> bool:
     return issubclass(kind, int) or kind.__name__ == "UUID"  # importing uuid takes long
 
 
-def _cure_time(name: str, kind: type) -> str:
+def _hint_for_time(name: str, kind: type) -> str:
     if is_time_type(kind, "timedelta"):
         if name == "not_before":
             return "pass a duration as delay"

@@ -1,4 +1,11 @@
-"""SendGroup: one call of the library for the records of several awaited sends."""
+"""MergedBatch: one library call for the records of several awaited sends.
+
+Each task expects the result of its own call. For example, asend(a) and asend_many([b, c]) become
+the batch [a, b, c]. The first task gets the first position, and the second task the other two.
+
+- The broker publishes all records or none. After a refusal, the send queue tries smaller batches.
+- A batch does not wait for room, because each send has its own timeout and can be cancelled alone.
+"""
 
 from __future__ import annotations
 
@@ -22,15 +29,15 @@ if TYPE_CHECKING:
 _new_tuple: Any = tuple.__new__
 
 
-class SendGroup:
-    """A batch that does not wait for room. If it is published, each member gets its positions."""
+class MergedBatch:
+    """The records of several sends, in their order."""
 
-    def __init__(self, broker: int, topic: bytes, members: Sequence[Sending[Any]]) -> None:
+    def __init__(self, broker: int, topic: bytes, sends: Sequence[Sending[Any]]) -> None:
         """Publish nothing yet."""
-        frame = b"".join([member.encode_for_group() for member in members])
+        frame = b"".join([send.encode_for_batch() for send in sends])
         self._broker = broker
-        self._members = members
-        self._count = sum(member.count for member in members)
+        self._sends = sends
+        self._count = sum(send.count for send in sends)
         self._records = (topic, len(topic), frame, len(frame), self._count)
         self._receipts = (c_int64 * (3 * self._count))()
 
@@ -46,7 +53,7 @@ class SendGroup:
         """Publish all records, or raise an error."""
         self._hand_out(abi.event_send_records(self._broker, *self._records, 0, self._receipts))
 
-    def send_patiently(
+    def send_with_timeout(
         self, timeout: float | None, connection_timeout: float
     ) -> Callable[[], None] | None:
         """Do the same as send, but return a function that waits for a late answer (CL-02).
@@ -76,9 +83,9 @@ class SendGroup:
     def _hand_out(self, status: int) -> None:
         positions = read_receipts(status, self._receipts)
         start = 0
-        for member in self._members:
-            member.note_published(positions[start : start + member.count])
-            start += member.count
+        for send in self._sends:
+            send.set_positions(positions[start : start + send.count])
+            start += send.count
 
 
 def read_receipts(status: int, receipts: Any) -> list[Position]:
