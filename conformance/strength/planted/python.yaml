@@ -2,7 +2,6 @@
 # Forms for asyncio are called "async", and the methods of the accelerator "fast".
 
 bindings/python/src/eventbroker/_event/event_broker.py:
-  # at, the constructor, open and connect
   - {what: at drops capacity, at: 'stored = («capacity»', to: None}
   - {what: at drops max_payload, after: 'stored = (', at: '«max_payload»', to: None}
   - {what: at drops binary, after: 'stored = (', at: '«binary»', to: None}
@@ -13,7 +12,6 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: at has no executor thread for a cluster, at: '«b"://" in data»', to: 'False', test: tests/test_at.py::test_only_a_cluster_needs_an_executor_for_ctrl_c}
   - {what: async at drops binary, at: '**options, binary=«binary»', to: None, test: tests/test_options.py::test_at}
   - {what: async at drops options, at: '**«options», binary=binary', to: '{}', test: tests/test_options.py::test_at}
-  - {what: async backup blocks the loop, at: 'backup, «acall_in_executor»)', to: None, test: tests/test_at.py::test_tasks_run_during_a_backup_of_memory}
   - {what: reopen drops capacity_per_partition, at: 'kept = («capacity_per_partition»,', to: None, on: python-file}
   - {what: reopen drops max_payload, after: 'kept = (', at: '«max_payload»', to: None, on: python-file}
   - {what: reopen drops binary, after: 'kept = (', at: '«binary»', to: None, on: python-file}
@@ -23,31 +21,24 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: reopen creates no file by default, at: 'create: bool = «True»', to: 'False', on: python-file}
   - {what: reopen drops sync, at: '*kept, create, «sync»', to: 'False', test: tests/test_options.py::test_open}
   - {what: reopen has sync by default, at: 'True, sync: Sync = «False»', to: 'True', test: tests/test_options.py::test_open}
-  - {what: serve drops prefetch, after: 'def serve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
-  - {what: async serve drops prefetch, after: 'def aserve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
   - {what: reopen has a short timeout by default, at: 'timeout: Duration = «30», ) ->', to: '3', test: tests/test_options.py::test_open}
   - {what: async reopen drops capacity_per_partition, at: 'cls.open, path, «capacity_per_partition»', to: None, on: python-async-file}
   - {what: async reopen drops binary, at: 'binary=«binary», **options)', to: None, on: python-async-file}
   - {what: async reopen drops options, at: 'binary=binary, **«options»)', to: '{}', on: python-async-file}
-  - {what: backup bends the path, after: 'def backup(', at: 'encode_file_path(«path»)', to: 'f"{path}~"', on: python-file}
   - {what: connect capacity is one more, at: '«check_int("capacity", capacity)»', to: «» + 1, test: tests/test_options.py::test_connect}
   - {what: connect drops binary, at: 'url, name, «binary», options)', to: 'False', test: tests/test_options.py::test_connect}
   - {what: connect swaps existing and new, at: 'connect_existing if «limit is None»', to: not «», test: tests/test_options.py::test_connect}
   - {what: async connect drops capacity, at: '"capacity": «capacity»', to: None, test: tests/test_options.py::test_connect}
   - {what: async connect drops binary, at: '"binary": «binary»', to: 'False', test: tests/test_options.py::test_connect}
   - {what: async connect drops options, at: '"binary": binary, **«options»', to: '{}', test: tests/test_options.py::test_connect}
-  # Topics, groups and members
-  - {what: create_group order is key by default, at: 'group: str, order: Order = «OMITTED_ORDER»', to: '"key"'}
-  - {what: create_group from at is by partition by default, after: 'def create_group(', at: '«OMITTED_ORDER»', to: '"partition"'}
-  - {what: join_with from at is by partition by default, after: 'def join_with(', at: '«OMITTED_ORDER»', to: '"partition"'}
+
+bindings/python/src/eventbroker/_event/everyday.py:
+  - {what: async backup blocks the loop, at: 'backup, «acall_in_executor»)', to: None, test: tests/test_at.py::test_tasks_run_during_a_backup_of_memory}
+  - {what: serve drops prefetch, after: 'def serve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
+  - {what: async serve drops prefetch, after: 'def aserve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
+  - {what: backup bends the path, after: 'def backup(', at: 'encode_file_path(«path»)', to: 'f"{path}~"', on: python-file}
   - {what: create_with drops groups, at: '«encode_groups(groups)»', to: 'b""'}
   - {what: create_with drops partition_count, at: '*names, «count», frame', to: '0'}
-  - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
-  - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
-  - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
-  # Publishing
-  - {what: publish cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
-  - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
   - {what: send drops timeout, at: 'latest).send(«timeout»)', to: '0'}
   - {what: send with an id never waits, at: 'latest).send(«timeout»)', to: 0 if id else «»}
   - {what: async send with an id never waits, at: 'latest).asend(«timeout»)', to: 0 if id else «», on: python-async}
@@ -62,7 +53,6 @@ bindings/python/src/eventbroker/_event/event_broker.py:
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops latest, at: '«latest»).asend', to: 'False',
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: cancel cuts id, at: 'return text, «len(text)»', to: 'min(«», 8)'}
   - {what: async send drops key, after: 'sent := self', at: '«key»', to: None, on: python-async}
   - {what: async send drops headers, after: 'sent := self', at: '«headers»', to: None, on: python-async}
   - {what: async send drops time, after: 'sent := self', at: '«time»', to: None, on: python-async}
@@ -84,28 +74,8 @@ bindings/python/src/eventbroker/_event/event_broker.py:
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: send_many drops timeout, at: 'count).send(«timeout»)', to: '0'}
   - {what: async send_many drops timeout, at: 'sending.asend(«timeout»)', to: '0', on: python-async}
-  # Polling and settling
-  - {what: poll swaps partition and offset, at: '«BrokerRecord(name, p, offset, payload)»', to: 'BrokerRecord(name, offset, p, payload)'}
-  - {what: poll returns the group as topic, at: 'name = «t».decode()', to: g}
-  - {what: async poll drops max_records, at: 'self.poll, topic, group, member, «max_records»)', to: 'min(«», 1)', on: python-async}
-  - {what: ack does retry, at: '_settle(«abi.event_ack»,', to: abi.event_retry}
-  - {what: retry does ack, at: '_settle(«abi.event_retry»,', to: abi.event_ack}
-  - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
-  - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
-  - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
-  - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
-  # Looking at records, and dead letters
-  - {what: failures_after skips a record by default, at: 'after: int = «0»', to: '1', test: tests/test_options.py::test_pages}
-  - {what: failures_after has few max_records by default, at: 'after: int = 0, max_records: int = «100»', to: '10', test: tests/test_options.py::test_pages}
-  - {what: pending has few max_records by default, after: 'def pending(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
-  - {what: peek skips a record by default, at: 'offset: int = «0»', to: '1', test: tests/test_options.py::test_pages}
-  - {what: peek has few max_records by default, after: 'def peek(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
-  - {what: dead_letters returns the group as topic, at: 'read, «names[1]».decode()', to: 'names[3]'}
   - {what: redeliver does discard, at: '«abi.event_redeliver»', to: abi.event_discard}
-  - {what: discard does redeliver, at: '«abi.event_discard»', to: abi.event_redeliver}
-  - {what: seek offset is one less, at: '*names, p, «o»)', to: o - (o > 0)}
   - {what: retain without a limit drops the history, at: 'if «seconds is None and max_bytes is None»:', to: 'False', test: tests/test_history.py::test_retain_without_a_limit_changes_nothing}
-  # Loops and services
   - {what: consume drops member, after: 'def consume(', at: 'group, «member», rules', to: None}
   - {what: consume drops max_attempts, after: 'def consume(', at: 'rules = («max_attempts»', to: '3'}
   - {what: consume drops backoff, after: 'def consume(', at: 'rules = (max_attempts, «backoff»', to: '0.1'}
@@ -161,6 +131,36 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async serve from at has 3 attempts by default, after: 'def aserve(', at: '«OMITTED_ATTEMPTS»', to: '3', on: python-async}
   - {what: async serve from at has no jitter by default, after: 'def aserve(', at: '«OMITTED_JITTER»', to: 'False', on: python-async}
   - {what: async serve from at is by partition by default, after: 'def aserve(', at: '«OMITTED_ORDER»', to: '"partition"', on: python-async}
+
+bindings/python/src/eventbroker/_event/operators.py:
+  - {what: cancel cuts id, at: 'return text, «len(text)»', to: 'min(«», 8)'}
+  - {what: failures_after skips a record by default, at: 'after: int = «0»', to: '1', test: tests/test_options.py::test_pages}
+  - {what: failures_after has few max_records by default, at: 'after: int = 0, max_records: int = «100»', to: '10', test: tests/test_options.py::test_pages}
+  - {what: pending has few max_records by default, after: 'def pending(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
+  - {what: peek skips a record by default, at: 'offset: int = «0»', to: '1', test: tests/test_options.py::test_pages}
+  - {what: peek has few max_records by default, after: 'def peek(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
+  - {what: dead_letters returns the group as topic, at: 'read, «names[1]».decode()', to: 'names[3]'}
+  - {what: discard does redeliver, at: '«abi.event_discard»', to: abi.event_redeliver}
+  - {what: seek offset is one less, at: '*names, p, «o»)', to: o - (o > 0)}
+
+bindings/python/src/eventbroker/_event/low_level.py:
+  - {what: create_group order is key by default, at: 'group: str, order: Order = «OMITTED_ORDER»', to: '"key"'}
+  - {what: create_group from at is by partition by default, after: 'def create_group(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: join_with from at is by partition by default, after: 'def join_with(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
+  - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
+  - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
+  - {what: publish cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
+  - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
+  - {what: poll swaps partition and offset, at: '«BrokerRecord(name, p, offset, payload)»', to: 'BrokerRecord(name, offset, p, payload)'}
+  - {what: poll returns the group as topic, at: 'name = «t».decode()', to: g}
+  - {what: async poll drops max_records, at: 'self.poll, topic, group, member, «max_records»)', to: 'min(«», 1)', on: python-async}
+  - {what: ack does retry, at: '_settle(«abi.event_ack»,', to: abi.event_retry}
+  - {what: retry does ack, at: '_settle(«abi.event_retry»,', to: abi.event_ack}
+  - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
+  - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
+  - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
+  - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
 
 bindings/python/src/eventbroker/_event/send.py:
   - {what: send time is 0 by default, at: 'words.count(«EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}

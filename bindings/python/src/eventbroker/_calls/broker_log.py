@@ -22,9 +22,7 @@ from .thread import Thread
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_THREAD_TIMEOUT = (
-    5.0  # s: how long a call waits for the thread, which may need a lock of the caller
-)
+_THREAD_TIMEOUT = 5.0  # s: how long a call waits for the thread, which may need the caller's lock
 
 _threads: dict[int, Thread] = {}  # by the handle of their broker, until it is closed
 

@@ -31,7 +31,7 @@ def call_in_task(
     """Call a handler of aserve, and await the work that it returns, all in the context.
 
     A task has a context of its own, too, but costs more than a record. on_wait is called before
-    each wait. It returns the last work's result.
+    each wait. The last work gives the result.
 
     Raises:
         TypeError: the handler has returned a generator.

@@ -159,9 +159,7 @@ class _Subqueue:
     def __init__(self, partition_key: object) -> None:
         self.partition_key = partition_key
         self.entries: deque[Entry] = deque()  # whose library calls have not started
-        self.running = (
-            0  # library calls; several only if calls with only_follows_ids are among them
-        )
+        self.running = 0  # library calls: at most one batch, and calls with only_follows_ids
         self.called_at = 0.0  # when the running calls began
         self.returned: deque[tuple[list[Entry], _Outcome]] = deque()  # executor threads append
         self.batch_limit = EVENT_MAX_BATCH  # maximum number of entries in the next batch

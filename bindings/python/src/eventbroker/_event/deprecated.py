@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.record import DeadLetter
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import Self
 
-    from .event_broker import EventBroker
+    from .low_level import EventBroker
 
 __all__ = ["DeprecatedConsumer", "DeprecatedTopic", "Letter"]
 
@@ -52,15 +52,11 @@ else:
             return hash(self[1:])
 
 
-def _broker_class() -> type[EventBroker[Any]]:
-    """Return EventBroker. A subclass may define its batches through the methods below."""
-    from .event_broker import EventBroker  # noqa: PLC0415 - it imports this module
-
-    return EventBroker
-
-
 class _Child(Generic[Payload]):
-    """What the methods below need of topic.Child."""
+    """What the methods below need of topic.Child.
+
+    They bypass a subclass of the broker, because its overrides may call these methods.
+    """
 
     _handle: int
     _broker: EventBroker[Payload]
@@ -75,7 +71,8 @@ class DeprecatedTopic(_Child[Payload]):
         """Deprecated: use EventBroker.publish_many, which does the same."""
         if not self._handle:
             self._raise_closed()
-        return _broker_class().publish_many(self._broker, self._name, messages)
+        public = self._broker._get_public_class()
+        return public.publish_many(self._broker, self._name, messages)
 
 
 class DeprecatedConsumer(_Child[Payload]):
@@ -87,4 +84,5 @@ class DeprecatedConsumer(_Child[Payload]):
         """Deprecated: use EventBroker.ack_many, which does the same."""
         if not self._handle:
             self._raise_closed()
-        return _broker_class().ack_many(self._broker, self._name, *self._names, positions)
+        public = self._broker._get_public_class()
+        return public.ack_many(self._broker, self._name, *self._names, positions)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from ctypes import byref, c_int64
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_PAYLOAD, EVENT_NOW
@@ -20,8 +20,6 @@ from eventbroker._values.argument import (
     round_up,
     to_timestamp,
     type_error,
-    unwrap_duration,
-    unwrap_time,
     value_error,
 )
 from eventbroker._values.batch import copy_pair
@@ -37,13 +35,11 @@ if TYPE_CHECKING:
 
     from eventbroker._values.payload import Payload
 
-    from .event_broker import EventBroker
 
 Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | None"
 
 ANY_PARTITION = -1
 NO_ATTRIBUTES = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
-_PLAIN_TIMES = frozenset((int, float, type(None)))
 _HEADER = 16  # bytes that a header counts besides its name and value
 
 
@@ -98,30 +94,6 @@ class RecordSending(Sending[Position]):
 
     def _result(self, status: int) -> Position:
         return Position(check(status), self._offset.value)
-
-
-def try_converted(
-    broker: EventBroker[Any],
-    record: tuple[Any, ...],
-    timeout: Duration | None,
-    id: str | None,
-    replace: bool,
-    latest: bool,
-) -> Position | None:
-    """Offer a record again that the accelerator has left to Python, or return None.
-
-    The accelerator reads neither a datetime nor a timedelta. But even with this detour, it takes a
-    fraction of the time that ctypes takes.
-    """
-    topic, payload, key, headers, at, partition, delay, not_before = record
-    if _PLAIN_TIMES.issuperset(map(type, (at, timeout, delay, not_before))):
-        return None
-    at = unwrap_time("time", at)
-    timeout = unwrap_duration(timeout)
-    delay = unwrap_duration(delay)
-    not_before = unwrap_time("not_before", not_before)
-    options = (key, headers, at, partition, timeout, delay, not_before, id, replace, latest)
-    return broker._try_send(topic, payload, *options)
 
 
 def encode_payload(payload: Payload, binary: bool) -> bytes:

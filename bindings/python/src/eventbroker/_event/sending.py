@@ -73,7 +73,7 @@ _T = TypeVar("_T")
 # threads, and often the workers of the same loop make room in less time.
 _TURNS = 8
 
-# A batch may exceed max_bytes by its own size. So merging stops at a small part of that limit.
+# A batch may exceed max_bytes by its own size. So merging stops at a fraction of that limit.
 _BATCHES_IN_MAX_BYTES = 64
 
 _PROMPT = "prompt"  # the batch kind of the sends that do not wait for a late answer

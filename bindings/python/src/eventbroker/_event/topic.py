@@ -53,8 +53,9 @@ from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
+from .everyday import try_converted
+from .low_level import give_back
 from .ordered_call import publish_to_topic_in_order
-from .send import try_converted
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
@@ -64,7 +65,7 @@ if TYPE_CHECKING:
 
     from eventbroker._values.consumer_record import Settlement
 
-    from .event_broker import EventBroker
+    from .everyday import EventBroker
     from .producer_record import ProducerRecords
     from .send import Headers
 
@@ -578,9 +579,3 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
                 back = encode_settlements([record.release() for record in records])
                 function(handle, back.buffer_info()[0], len(records), 0, milliseconds, buffer, size)
             raise
-
-
-def give_back(retry: Callable[[int, int], bool], records: list[BrokerRecord[Any]]) -> None:
-    """Give back the records of a poll whose caller is gone."""
-    for record in records:
-        retry(record.partition, record.offset)

@@ -272,9 +272,7 @@ class Service(BaseService[Payload], Owner):
     def _supervise(self, _: Worker) -> None:
         """Replace the workers of overdue handlers until the service has ended."""
         while delivery := supervise(self._handle):
-            self._overdue.add(
-                delivery
-            )  # its worker may not have recorded it yet, or may have ended
+            self._overdue.add(delivery)  # its worker may not have stored it yet, or may have ended
             for worker in self._workers.copy():
                 if worker.delivery in self._overdue:
                     worker.cancel()

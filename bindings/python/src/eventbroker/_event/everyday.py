@@ -1,0 +1,779 @@
+"""The everyday calls of EventBroker, such as create, send and serve."""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Iterable  # noqa: TC003 - for typing.get_type_hints
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._calls import coroutines
+from eventbroker._calls.awaitable import acall_in_executor, awaitable
+from eventbroker._calls.background_call import call
+from eventbroker._calls.broker import raise_closed
+from eventbroker._calls.buffer import read_failures
+from eventbroker._calls.send_queue import send_queues
+from eventbroker._calls.wait import this_thread
+from eventbroker._native import abi, log
+from eventbroker._native.accelerate import accelerated
+from eventbroker._native.constants import (
+    EVENT_FORGET_LATE,
+    EVENT_MAX_PAYLOAD,
+    EVENT_WAIT_FOR_OTHERS,
+)
+from eventbroker._native.lazy import current_loop
+from eventbroker._native.system import monotonic
+from eventbroker._service.async_service import AsyncService
+from eventbroker._service.member import Member, to_flags
+from eventbroker._service.records import Records
+from eventbroker._service.service import Service
+from eventbroker._values.argument import (
+    Duration,
+    Time,
+    check_bool,
+    check_int,
+    check_timeout,
+    is_async,
+    round_up,
+    unwrap_duration,
+    unwrap_time,
+)
+from eventbroker._values.batch import encode_groups
+from eventbroker._values.file import encode_file_path
+from eventbroker._values.json_payload import write_json
+from eventbroker._values.payload import Payload
+from eventbroker._values.results import read_problem, read_record_status, read_topic_status
+from eventbroker._values.rules import (
+    OMITTED_ATTEMPTS,
+    OMITTED_DURATION,
+    OMITTED_JITTER,
+    OMITTED_ORDER,
+)
+
+from . import operators
+from .operators import encode_id
+from .ordered_call import call_for_id_in_order, must_queue
+from .send import RecordSending
+from .send_id import IdBatchSending, IdSending
+from .send_many import BatchSending, encode_records
+from .sending import wait_for_room
+
+if TYPE_CHECKING:
+    from types import EllipsisType
+
+    from eventbroker._service.base_service import OnError, OnPartitions, RecordHandler
+    from eventbroker._values.batch import Deliveries
+    from eventbroker._values.consumer_record import Failure
+    from eventbroker._values.file import FilePath
+    from eventbroker._values.position import Position
+    from eventbroker._values.results import Problem, RecordStatus, TopicStatus
+    from eventbroker._values.rules import Order
+
+    from .producer_record import ProducerRecords
+    from .send import Headers
+    from .sending import Sending
+
+_PLAIN_TIMES = frozenset((int, float, type(None)))
+_FOREIGN_LOOP = (
+    "serve runs async functions in another event loop, where the pools, clients and locks of the "
+    "running loop do not work: use `async with broker.aserve(...)`"
+)
+
+
+class EventBroker(operators.EventBroker[Payload]):
+    """Adds the everyday methods. event_broker.py has the public class."""
+
+    def create(
+        self, topic: str, partition_count: int | None = None, *, groups: Iterable[str] = ()
+    ) -> bool:
+        """Add a topic and its groups, unless they exist. Every process may call it when it starts.
+
+        Args:
+            topic: the name of the topic.
+            partition_count: from 1 through 64. None means 1 for a new topic. If a topic in a file
+                or a cluster has another number than this, the log gets a warning, once.
+            groups: up to 1,024 names of consumer groups. The topic keeps each record until all its
+                groups have handled it. Missing groups are created as by create_group.
+
+        Returns:
+            True, or False if the topic exists.
+
+        Raises:
+            ValueError: a name is malformed, or a number is out of range.
+        """
+        names = self._encode(topic)
+        count = 0 if partition_count is None else check_int("partition_count", partition_count)
+        frame = encode_groups(groups)
+        if partition_count is not None and not (count and frame):  # create_with would accept 0
+            return log.call(call, abi.event_create_with_log, *names, count) == 1
+        return log.call(call, abi.event_create_with, *names, count, frame, len(frame)) == 1
+
+    def send(
+        self,
+        topic: str,
+        payload: Payload | EllipsisType = ...,
+        *,
+        json: Any = ...,
+        key: Payload | None = None,
+        headers: Headers[Payload] = None,
+        time: Time | None = None,
+        partition: int | None = None,
+        timeout: Duration | None = 0,
+        delay: Duration | None = None,
+        not_before: Time | None = None,
+        id: str | None = None,
+        replace: bool = False,
+        latest: bool = False,
+    ) -> Position:
+        """Publish a record with a key, headers and a time, and return its position.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 4)
+        ...     broker.send("orders", "paid", key="order 7", headers={"currency": "EUR"})
+        ...     with broker.consume("orders", "billing") as records:
+        ...         for record in records:
+        ...             print(record.payload, record.key, record.headers)
+        ...             records.stop()
+        True
+        Position(partition=2, offset=0)
+        paid order 7 (('currency', 'EUR'),)
+
+        The key, the headers, the id and the payload share the limit max_payload. poll returns only
+        the payload; everything else that returns records has them all, and the time.
+
+        Ctrl-C takes a waiting record out of the queue. But like any exception of a signal handler,
+        it can also come after the record was published. Only a call with an id is safe to repeat:
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     [broker.send("orders", "paid", id="payment 7").duplicate for _ in range(2)]
+        True
+        [False, True]
+
+        Args:
+            topic: name of the topic.
+            payload: the payload. Pass either this or json.
+            json: a value to send as JSON, which record.json() returns. None is sent as null.
+                A tuple arrives as a list, and each key of a dict as a str.
+            key: what the record is about. Records with the same key are in the same partition:
+                the partition that Kafka's Java producer chooses. Without a key, the partitions
+                take turns. An empty key is the same as None.
+            headers: pairs of name and value, or a mapping. A name may come more than once.
+            time: the time of the record. The default is now.
+            partition: the partition, if the key should not decide.
+            timeout: how many seconds to wait for room if the partition is full, up to 86,400.
+                None means without limit. A record with a delay or latest never waits for room.
+                It does not shorten the wait in an outage; the timeout of at does.
+            delay: deliver the record only after this many seconds, up to 3,650 days. Until then it
+                holds back no other record, and has no offset: the position has the offset DELAYED.
+                It joins the order of its key when it is due and a worker asks for records, so a
+                later record can overtake one that is due. None or 0 means no delay.
+            not_before: the same with a time. Pass at most one of the two.
+            id: up to 256 bytes of text that identify the record. If the topic remembers this id,
+                the call needs no room, publishes nothing, and returns the first position, whose
+                property duplicate is True; see set_id_window. To send the record again, call forget
+                first, or pass latest. An empty id is the same as None. On a cluster, a call with an
+                id waits for a late answer until its timeout is over.
+            replace: if a delayed record has this id, cancel it and send this record, in one step.
+                It needs an id, and delay or not_before.
+            latest: the same as replace, but it needs no delay, and the record is never a duplicate.
+                If the earlier record is published already, both are handled. So a repeated call
+                sends the record again.
+
+        Raises:
+            FullError: there is no room. The message says which group is behind.
+            ValueError: the topic or the partition does not exist, or an argument is too long
+                or out of range; or json has NaN or an infinity.
+            TypeError: both or neither of payload and json are given, or JSON has no form for a
+                part of the value.
+        """
+        if json is not ...:
+            payload = write_json(payload, json, self._binary)
+        record = (topic, payload, key, headers, time, partition, delay, not_before)
+        if accelerated and (sent := try_converted(self, record, timeout, id, replace, latest)):
+            return sent
+        return self._sending(record, id, replace, latest).send(timeout)
+
+    async def asend(
+        self,
+        topic: str,
+        payload: Payload | EllipsisType = ...,
+        *,
+        json: Any = ...,
+        key: Payload | None = None,
+        headers: Headers[Payload] = None,
+        time: Time | None = None,
+        partition: int | None = None,
+        timeout: Duration | None = 0,
+        delay: Duration | None = None,
+        not_before: Time | None = None,
+        id: str | None = None,
+        replace: bool = False,
+        latest: bool = False,
+    ) -> Position:
+        """Do the same as send for asyncio: other tasks run while this one waits for room.
+
+        The sends that one event loop begins for a key keep their order, also if no task waits for
+        the earlier ones. In a file or on a cluster, sends that have queued up make one call, and so
+        share a sync or a round trip. Each still gets its own error, or its own wait for room.
+        acancel, aforget, aend_delay and aend_delays keep their order among the sends of their ids.
+
+        There is no such order between topics or event loops, nor for blocking calls, MessageBroker
+        and PubSub. While a partition is full, sends with different keys can overtake each other,
+        and any send can overtake a batch for several partitions.
+
+        If the task is cancelled and the record is not published, asend raises CancelledError, and
+        has no effect. If the record is already published, asend returns its position, and the task
+        is cancelled at its next await. So asyncio.timeout and asyncio.wait_for then return it, too.
+
+        In these cases, a published record still gives CancelledError, so repeat it only with an id:
+
+        - A file or a cluster has not answered one second after the cancellation, or the task is
+          cancelled a second time meanwhile.
+        - You cancel asyncio.gather or, before Python 3.12, asyncio.wait_for, which drop results.
+        - In Python 3.10, you cancel a task that does more than await asend, unless anyio cancels
+          it. Use the timeout of asend instead.
+        """
+        if json is not ...:
+            payload = write_json(payload, json, self._binary)
+        budget = this_thread.budget
+        if monotonic() > budget.end or budget.callers:
+            await budget.before_call()
+        is_queued = send_queues and must_queue(self._handle, topic)
+        if not is_queued and (
+            sent := self._try_send(
+                topic,
+                payload,
+                key,
+                headers,
+                time,
+                partition,
+                timeout,
+                delay,
+                not_before,
+                id,
+                replace,
+                latest,
+            )
+        ):
+            return sent
+        record = (topic, payload, key, headers, time, partition, delay, not_before)
+        if (
+            accelerated
+            and not is_queued
+            and (sent := try_converted(self, record, timeout, id, replace, latest))
+        ):
+            return sent
+        return await self._sending(record, id, replace, latest).asend(timeout)
+
+    def _try_send(self, *_: object) -> Position | None:
+        """Publish a usual record without any wait, or return None. Only the accelerator does it."""
+        return None
+
+    # For the accelerator.
+    _wait_for_room = staticmethod(wait_for_room)
+    _write_json = staticmethod(write_json)
+
+    def _sending(
+        self, record: tuple[Any, ...], id: str | None, replace: bool, latest: bool
+    ) -> Sending[Position]:
+        handle = self._handle or raise_closed()
+        if id is None and replace is False and latest is False:
+            return RecordSending(handle, self._binary, *record)
+        return IdSending(handle, self._binary, *record, id, replace, latest)  # type: ignore[call-arg]
+
+    def send_many(
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: Duration | None = 0
+    ) -> list[Position]:
+        """Publish up to 1,024 records, all or none, and return their positions.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.send_many("orders", ["a pen", ProducerRecord("a book", key="ann")])
+        True
+        [Position(partition=0, offset=0), Position(partition=0, offset=1)]
+
+        In a file, a batch is one write, and with sync one sync. On a cluster, it takes one entry
+        of the log for each 256 KiB, and takes effect with the last entry. A batch that has to wait
+        needs one more call for its result, and in a file it is transferred a second time.
+
+        A record is a duplicate as in send, or if an earlier record of the batch has its id. A batch
+        with a delayed record or with latest never waits for room.
+
+        Args:
+            topic: name of the topic.
+            records: payloads, or ProducerRecords for the other arguments of send.
+            timeout: how many seconds to wait until there is room for all records, as in send.
+
+        Raises:
+            FullError: there is no room for all records. The message says which group is behind.
+            ValueError: the topic does not exist, a record is wrong, or the batch can never fit,
+                because it exceeds the capacity or max_bytes. The error names the wrong record.
+        """
+        frame, count, has_options = self._encode_records(records)
+        if positions := self._try_send_many(topic, frame, count, has_options, timeout):
+            return positions
+        kind = IdBatchSending if has_options else BatchSending
+        return kind(self._handle or raise_closed(), topic, frame, count).send(timeout)
+
+    async def asend_many(
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: Duration | None = 0
+    ) -> list[Position]:
+        """Do the same as send_many for asyncio: other tasks run while this one waits for room.
+
+        A cancellation has the same effect as in asend, for all records alike.
+        """
+        await this_thread.budget.before_call()
+        frame, count, has_options = self._encode_records(records)
+        if not (send_queues and must_queue(self._handle, topic)) and (
+            positions := self._try_send_many(topic, frame, count, has_options, timeout)
+        ):
+            return positions
+        kind = IdBatchSending if has_options else BatchSending
+        sending = kind(self._handle or raise_closed(), topic, frame, count)
+        return await sending.asend(timeout)
+
+    def _encode_records(self, records: ProducerRecords[Payload]) -> tuple[bytes, int, bool]:
+        if not self._handle:
+            raise_closed()
+        return encode_records(records, self._binary, self._max_payload or EVENT_MAX_PAYLOAD)
+
+    def _try_send_many(self, *_: object) -> list[Position] | None:
+        """Do the same as _try_send for a batch."""
+        return None
+
+    def cancel(self, topic: str, id: str, *, keep_id: bool = False) -> bool:
+        """Remove the delayed record with this id.
+
+        Args:
+            topic: the topic.
+            id: the id of the record.
+            keep_id: whether the topic remembers the id for its window from now on, so that a
+                repeated send does not bring the record back. Otherwise the id is free at once.
+
+        Returns:
+            True, or False if no delayed record has the id; it may be published already.
+
+        Raises:
+            ValueError: the topic does not exist, or the id is empty or too long.
+        """
+        arguments = (*self._encode(topic), *encode_id(id))
+        keeps = check_bool("keep_id", keep_id)
+        return call(abi.event_cancel_keeping_id if keeps else abi.event_cancel, *arguments) == 1
+
+    def failures(self, topic: str, group: str) -> list[Failure[Payload]]:
+        """Return the dead letters, each with its reason, member and time. See dead_letters.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     with broker.serve("orders", "billing", lambda r: r.reject("no credit")) as service:
+        ...         offset = broker.publish("orders", 0, "a")
+        ...         service.wait_idle()
+        ...     failures = broker.failures("orders", "billing")
+        ...     [(failure.record.payload, failure.reason) for failure in failures]
+        ...     broker.discard("orders", "billing", failures)
+        True
+        [('a', 'no credit')]
+        1
+        """
+        return self._call_for_list(abi.event_failures, read_failures, topic, group)
+
+    def redeliver(self, topic: str, group: str, deliveries: Deliveries) -> int:
+        """Deliver dead letters again, before other records of their partitions.
+
+        Services, loops and next get them, but poll does not. Their attempts count from 1 again.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            deliveries: what failures or dead_letters has returned, a part of it, or the delivery
+                numbers. They take effect in steps of 65,536. After an error, repeat the call.
+
+        Returns:
+            The number of dead letters found; other numbers are ignored.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, a number
+                is below 1, or there are too many.
+        """
+        return self._call_with_deliveries(abi.event_redeliver, topic, group, deliveries)
+
+    def retain(
+        self, topic: str, *, seconds: Duration | None = None, max_bytes: int | None = None
+    ) -> bool:
+        """Keep the records that all groups have settled, so that a group can read them again.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.retain("orders", seconds=86_400, max_bytes=1_000_000)
+        ...     position = broker.send("orders", "a book")
+        ...     late = broker.serve("orders", "billing", lambda r: None).drain()
+        ...     broker.create_group("orders", "report", start="oldest")
+        ...     late = broker.serve("orders", "report", lambda r: print(r.payload)).drain()
+        True
+        True
+        True
+        a book
+
+        These records are the topic's history. It drops its oldest records first, and never makes a
+        partition full.
+
+        Each call sets both limits, so it removes a limit that you leave out. If no limit is left,
+        the topic keeps nothing, like a new one: retain(topic, seconds=0) drops the history. To see
+        the limits, call history(topic).
+
+        Args:
+            topic: the topic.
+            seconds: how long to keep a record after it was settled, up to 3,650 days. None or 0
+                means no limit. It needs max_bytes, unless the broker is in a file or has max_bytes,
+                like every broker that at creates.
+            max_bytes: how many bytes of records to keep. None or 0 means no limit.
+
+        Returns:
+            True, or False if the topic has these limits already.
+
+        Raises:
+            TypeError: neither seconds nor max_bytes is given.
+            ValueError: the topic does not exist, a limit is out of range, or max_bytes is missing.
+        """
+        names = self._encode(topic)
+        if seconds is None and max_bytes is None:
+            raise TypeError("retain needs seconds or max_bytes; pass seconds=0 to drop the history")
+        duration = 0 if seconds is None else round_up("seconds", seconds)
+        size = 0 if max_bytes is None else check_int("max_bytes", max_bytes, 0)
+        return call(abi.event_retain, *names, duration, size) == 1
+
+    def consume(
+        self,
+        topic: str,
+        group: str,
+        *,
+        member: str | None = None,
+        retry_for: Duration | None = None,
+        max_attempts: int = OMITTED_ATTEMPTS,
+        backoff: Duration = 0.1,
+        timeout: Duration | None = None,
+        max_backoff: Duration = OMITTED_DURATION,
+        jitter: bool = OMITTED_JITTER,
+        handler_timeout: Duration | None = None,
+        order: Order = OMITTED_ORDER,
+    ) -> Records[Payload]:
+        """Return a loop over the records of a topic, which waits for new ones.
+
+        The `with` joins the group as a new member, and leaves it at the end. Loop over the
+        records inside it; in asyncio, use `async with` and `async for`:
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.publish_many("orders", [(0, "a"), (0, "b")])
+        ...     with broker.consume("orders", "billing") as records:
+        ...         for record in records:
+        ...             print(record.payload)
+        ...             if record.payload == "b":
+        ...                 records.stop()
+        True
+        [0, 1]
+        a
+        b
+
+        A record is acknowledged when the body of the loop has finished, that is, when the loop
+        asks for the next record. If an exception leaves the `with`, that was a failed attempt,
+        and the record is delivered again. After `break`, `return`, Ctrl-C or the end of a
+        cancelled task it is also delivered again, but no failed attempt counts; call
+        record.ack() before the `break` if the record is done. If you begin another loop in the
+        same `with`, a record that the last loop has not finished counts as failed.
+
+        Several threads or tasks can loop over the same records. If one of them does not finish
+        a record, that was a failed attempt, unless its task is being cancelled. Outside the thread
+        or task of the `with`, this attempt has no reason. records.stop() ends all their loops.
+
+        When a partition moves, a task waits for the record that another task or thread holds. So
+        do not block on a service of a group whose record another task of your event loop holds.
+        asyncio.to_thread and, before Python 3.12, asyncio.wait_for hide the task that holds the
+        record, so a loop or drain inside them waits for that record, too.
+        In the body of a loop, do not await another task that loops over the same group.
+
+        To handle several records at once, loop over records.batches(size).
+
+        Args:
+            topic: name of the topic.
+            group: name of the consumer group. If it does not exist, it starts at the earliest
+                record.
+            member: name of the member, which must be new in the group. The default has the
+                name of the host, the process id and a random part.
+            retry_for: how long a record is retried before it becomes a dead letter, up to 3,650
+                days. Its back-offs count, and its failed attempts after the first. If you omit this
+                and max_attempts, a broker from at retries for an hour. With a limit of time, the
+                third or fourth process that crashes with a record makes it a dead letter, too.
+            max_attempts: how many attempts may fail before the record becomes a dead letter.
+                0 means no limit. If you omit it, there is no limit with retry_for or with a broker
+                from at, and otherwise it is 3. The first limit that a record reaches counts.
+            backoff: how many seconds a record waits after the first failed attempt. The time
+                doubles with each failure, up to max_backoff. Other keys or partitions go on.
+            timeout: end the loop if no record comes for this many seconds. None means never.
+            max_backoff: where the doubling ends, from backoff through 86,400 seconds. Omitting it
+                or 0 means 60 with a broker from at and otherwise 10, or backoff if that is longer.
+            jitter: whether each back-off is shortened by up to a half, which spreads the retries.
+                If you omit it, it is on with a broker from at, and otherwise off.
+            handler_timeout: how many seconds the body may take for a record, from 0.001 through
+                86,400. After that, the attempt has failed and the record is revoked, but the body
+                is neither interrupted nor cancelled. None or 0 means no limit.
+            order: "partition" or "key"; see create_group. With a broker from at, omit it.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, an option is out of range, or
+                the group has another order.
+        """
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
+        joining = Member(self, topic, group, member, rules, retry_for, handler_timeout)
+        return Records(joining, check_timeout(timeout))
+
+    def serve(
+        self,
+        topic: str,
+        group: str,
+        handler: RecordHandler[Payload],
+        *,
+        workers: int = 1,
+        member: str | None = None,
+        retry_for: Duration | None = None,
+        max_attempts: int = OMITTED_ATTEMPTS,
+        backoff: Duration = 0.1,
+        on_assigned: OnPartitions | None = None,
+        on_revoked: OnPartitions | None = None,
+        on_error: OnError[Payload] | None = None,
+        max_backoff: Duration = OMITTED_DURATION,
+        jitter: bool = OMITTED_JITTER,
+        handler_timeout: Duration | None = None,
+        order: Order = OMITTED_ORDER,
+        prefetch: int = 0,
+    ) -> Service[Payload]:
+        """Call a handler with each record of a topic, on background threads.
+
+        serve joins the group as a new member and returns. A record is acknowledged when the
+        handler returns, whatever it returns. So a future or a generator gets a RuntimeWarning,
+        once. So does False or an exception as the result, unless the handler has settled the
+        record. If the handler raises an exception, the record is delivered again, as consume
+        describes, and the exception is logged as a warning of the logger "eventbroker". Each call
+        begins with the context variables that the caller of serve had.
+
+        In a group that is ordered by key, as a broker from at makes it, the workers handle
+        different keys at the same time. Otherwise they share the partitions of the member, each of
+        which delivers one record at a time, so create more partitions than workers. When a
+        partition moves to another service or loop, the running handler finishes, and the new owner
+        waits for it.
+
+        Args:
+            topic: name of the topic.
+            group: name of the consumer group.
+            handler: function that takes a HeldRecord. An `async def` runs in an event loop of
+                the package, which all its async handlers share, on a background thread. For your
+                own event loop, use aserve. serve warns if it gets such a handler inside a running
+                loop. An attempt that is overdue before the package's loop runs it never starts.
+            workers: how many records to handle at the same time, from 1 through 1,024.
+            member: see consume.
+            retry_for: see consume. With a broker from at, the default is an hour, unless you pass
+                max_attempts.
+            max_attempts: see consume. With a broker from at, the default is no limit.
+            backoff: see consume.
+            on_assigned: function that is called with a list of partitions when the member has
+                got them, on a thread of the service. It needs the order "partition", which a broker
+                from at then gives to a new group.
+            on_revoked: the same when it has lost them, also at the end of the service.
+            on_error: function that gets the record and the BaseException of a failed handler, in
+                place of the log. It may settle the record, which otherwise counts a failed attempt.
+            max_backoff: see consume. With a broker from at, the default is 60 seconds.
+            jitter: see consume. With a broker from at, the default is True.
+            handler_timeout: how many seconds a handler may take, from 0.001 through 86,400. After
+                that, the attempt has failed, and another worker takes its place. An async handler
+                is cancelled; any other runs on, and can ask record.revoked. The service fails if
+                workers + 64 such handlers are still running. None or 0 means no limit.
+            order: see consume. With a broker from at, a new group gets "key" by default.
+            prefetch: how many records the service may take before a worker is free, from 0 through
+                1,024. It then also sends its acknowledgements together. That is faster in a file
+                and on a cluster, but more records come again after a crash. No effect in memory.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, an option is out of range, or
+                the group has another order.
+            RuntimeError: the threads cannot be started.
+        """
+        functions = (handler, on_assigned, on_revoked, on_error)
+        if current_loop() and not coroutines.inside.get() and any(map(is_async, functions)):
+            warnings.warn(_FOREIGN_LOOP, RuntimeWarning, stacklevel=2)
+        flags = (
+            to_flags(on_assigned, on_revoked, on_error) | EVENT_WAIT_FOR_OTHERS | EVENT_FORGET_LATE
+        )
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
+        joining = Member(
+            self, topic, group, member, rules, retry_for, handler_timeout, workers, flags, prefetch
+        )
+        return Service(joining, handler, workers, on_assigned, on_revoked, on_error)
+
+    def aserve(
+        self,
+        topic: str,
+        group: str,
+        handler: RecordHandler[Payload],
+        *,
+        workers: int = 1,
+        member: str | None = None,
+        retry_for: Duration | None = None,
+        max_attempts: int = OMITTED_ATTEMPTS,
+        backoff: Duration = 0.1,
+        on_assigned: OnPartitions | None = None,
+        on_revoked: OnPartitions | None = None,
+        on_error: OnError[Payload] | None = None,
+        max_backoff: Duration = OMITTED_DURATION,
+        jitter: bool = OMITTED_JITTER,
+        handler_timeout: Duration | None = None,
+        order: Order = OMITTED_ORDER,
+        prefetch: int = 0,
+    ) -> AsyncService[Payload]:
+        """Call an async handler with each record of a topic, in tasks of the running event loop.
+
+            async with broker.aserve("orders", "billing", bill, workers=20) as service:
+                await service.wait()
+
+        The service starts with `async with`, or when you await it. Arguments and errors are those
+        of serve. The handler and the callbacks run in your event loop, so they can use your pools
+        and clients, and must not block. For a broker in memory, there is no thread.
+
+        A record is acknowledged when the handler has finished, and so has a coroutine, task or
+        future that it returns. If it returns a generator, the attempt fails. A handler is cancelled
+        when handler_timeout or the timeout of stop takes its record away. The service cannot see
+        a task that the handler only starts. A result such as False gets the warning of serve.
+
+        A handler that blocks holds up all the others, so they may exceed their handler_timeout.
+        send, send_many and wait_idle warn if they block the event loop. A handler that hangs in
+        asyncio.to_thread keeps the process from ending. KeyboardInterrupt and SystemExit in a
+        handler end the event loop, as in any task.
+
+        If the `async with` is cancelled or asyncio.run ends, the handlers are cancelled, and the
+        block waits for their clean-up, also in a cancelled scope of anyio. The last on_revoked is
+        left out if all tasks are cancelled.
+
+        Each record has its own task. But in memory and with prefetch, handlers share a task until
+        the first of them has had to wait, so clean up what belongs to asyncio.current_task().
+
+        Other tasks run at least every 4 ms, plus the time of one record for each busy task. So any
+        awaited call of the broker can be cancelled, even if it need not wait. If it then raises, it
+        has had no effect, except for the settlements of anext.
+
+        asend, asend_many, aserve and `async for` over records call a file directly, unless the call
+        would wait for a lock, the disk or room. Then they use one of the package's executor
+        threads, like all other awaited calls to a file or a cluster. A prefetched record needs no
+        thread. On these threads, a cancelled call may still take effect, and calls of different
+        tasks can overtake each other, except for sends; see asend. An event loop has at most 64
+        such calls in progress, not counting services and loops, and normally one send for each
+        topic. Further calls wait, and the timeout of the connection begins when they start. In
+        memory, only aat, abackup, anext_rebalance, await_idle of a broker, loops with
+        handler_timeout and PubSub use an executor thread.
+        """
+        flags = to_flags(on_assigned, on_revoked, on_error)
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
+        joining = Member(
+            self, topic, group, member, rules, retry_for, handler_timeout, workers, flags, prefetch
+        )
+        return AsyncService(joining, handler, workers, on_assigned, on_revoked, on_error)
+
+    def inspect(self, topic: str) -> TopicStatus:
+        """Return the totals of a topic and of each group, at one instant. Raises like groups().
+
+        Like find, problems, pending, peek, delayed, failures_after, history and is_paused, it
+        changes nothing and adds no group. On a cluster, these add nothing to the log, so they may
+        miss the latest calls of other clients.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.create_group("orders", "billing")
+        ...     position = broker.send("orders", "a book", time=1_800_000_000)
+        ...     status = broker.inspect("orders")
+        True
+        True
+        >>> [(group.name, group.lag, group.oldest, group.since) for group in status.groups]
+        [('billing', 1, 1800000000.0, None)]
+        """
+        frame = self._call_for_frame(abi.event_inspect_frames, *self._encode(topic))
+        return read_topic_status(frame)
+
+    def find(self, topic: str, id: str) -> RecordStatus:
+        """Return what has become of the record with this id, in each group. Raises like cancel.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", groups=["billing"])
+        ...     position = broker.send("orders", "a book", id="order 7")
+        ...     [broker.find("orders", name).state for name in ("order 7", "order 8")]
+        True
+        ['waiting', 'unknown']
+
+        It finds a record while the topic remembers the id, and a dead letter for as long as that
+        exists; see set_id_window.
+        """
+        frame = self._call_for_frame(abi.event_find, *self._encode(topic), *encode_id(id))
+        return read_record_status(frame)
+
+    def problems(self) -> list[Problem[Payload]]:
+        """Return what an operator should look at, in all topics, the worst kind first.
+
+        The command `eventbroker status` shows the same. A healthy broker has none.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders")
+        ...     position = broker.send("orders", "a book")
+        ...     [(problem.kind, problem.topic) for problem in broker.problems()]
+        True
+        [('no_groups', 'orders')]
+        """
+        handle = self._handle or raise_closed()
+        return self._call_for_frame(abi.event_problems, handle).results(read_problem)
+
+    def backup(self, path: FilePath) -> None:
+        """Write the state of the broker to a file, which at and open can open.
+
+        Other threads and processes may use the broker meanwhile. The backup has the state of one
+        instant, without members and deliveries in flight. An earlier backup at path is replaced
+        when the new one is complete and on the disk.
+
+        Raises:
+            ValueError: the broker is neither from at nor from open, no file can be created at path,
+                or the file there is no unchanged backup.
+            InUseError: the file at path is open.
+            DiskFullError, StorageError: the file cannot be written. An earlier backup remains.
+        """
+        handle = self._handle or raise_closed()
+        data = encode_file_path(path)
+        call(abi.event_backup, handle, data, len(data))
+
+    acreate = awaitable(create)
+    acancel = awaitable(cancel, call_for_id_in_order)
+    afailures = awaitable(failures)
+    aredeliver = awaitable(redeliver)
+    aretain = awaitable(retain)
+    ainspect = awaitable(inspect)
+    afind = awaitable(find)
+    aproblems = awaitable(problems)
+    abackup = awaitable(backup, acall_in_executor)
+
+
+def try_converted(
+    broker: EventBroker[Any],
+    record: tuple[Any, ...],
+    timeout: Duration | None,
+    id: str | None,
+    replace: bool,
+    latest: bool,
+) -> Position | None:
+    """Offer a record again that the accelerator has left to Python, or return None.
+
+    The accelerator reads neither a datetime nor a timedelta. But even with this detour, it takes a
+    fraction of the time that ctypes takes.
+    """
+    topic, payload, key, headers, at, partition, delay, not_before = record
+    if _PLAIN_TIMES.issuperset(map(type, (at, timeout, delay, not_before))):
+        return None
+    at = unwrap_time("time", at)
+    timeout = unwrap_duration(timeout)
+    delay = unwrap_duration(delay)
+    not_before = unwrap_time("not_before", not_before)
+    options = (key, headers, at, partition, timeout, delay, not_before, id, replace, latest)
+    return broker._try_send(topic, payload, *options)

@@ -1,0 +1,471 @@
+"""The calls of EventBroker for operators, which inspect and repair topics and groups."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._calls.awaitable import awaitable
+from eventbroker._calls.background_call import call
+from eventbroker._calls.broker import raise_closed
+from eventbroker._calls.buffer import (
+    call_with_buffer,
+    read_bytes,
+    read_consumer_records,
+    read_delayed,
+    read_failures,
+)
+from eventbroker._native import abi
+from eventbroker._values.argument import Duration, Time, check_int, encode, round_up
+from eventbroker._values.batch import encode_after, encode_deliveries
+from eventbroker._values.description import read_description, read_names
+from eventbroker._values.details import read_details
+from eventbroker._values.payload import Payload
+from eventbroker._values.result_reader import ResultReader
+from eventbroker._values.results import read_history, read_pending_record
+from eventbroker._values.start import encode_start
+
+from . import low_level
+from .ordered_call import call_for_id_in_order, end_delays_in_order
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from eventbroker._values.batch import Deliveries
+    from eventbroker._values.consumer_record import ConsumerRecord, DelayedRecord, Failure
+    from eventbroker._values.description import TopicDescription
+    from eventbroker._values.details import TopicDetails
+    from eventbroker._values.results import PendingRecord, TopicHistory
+    from eventbroker._values.start import Start
+
+
+class EventBroker(low_level.EventBroker[Payload]):
+    """Adds the methods that are marked "For operators". event_broker.py has the public class."""
+
+    def delete_group(self, topic: str, group: str) -> bool:
+        """For operators: delete a consumer group with its members and its progress.
+
+        Records that all other groups have acknowledged are removed at once, so a
+        group that is not used any more stops keeping partitions full. If no other
+        group is left, the topic keeps its records, except those that a group ordered
+        by key has read. To send a removed record with its id again, call forget first,
+        or pass latest.
+
+        Returns:
+            True, or False if the group does not exist.
+
+        Raises:
+            ValueError: the topic does not exist, or a name is malformed.
+        """
+        return call(abi.event_delete_group, *self._encode(topic, group)) == 1
+
+    def delete_topic(self, topic: str) -> bool:
+        """For operators: delete a topic with its records and groups.
+
+        Topic and Consumer objects stand for the names, so they work again when a topic
+        with the same name is created.
+
+        Returns:
+            True, or False if the topic does not exist.
+
+        Raises:
+            ValueError: the name is malformed.
+        """
+        return call(abi.event_delete_topic, *self._encode(topic)) == 1
+
+    def forget(self, topic: str, id: str) -> bool:
+        """For operators: free an id, so that the next send with it is no duplicate.
+
+        The record that has the id stays as it is.
+
+        Returns:
+            True, or False if the topic does not remember the id.
+
+        Raises:
+            ValueError: as for cancel, or the record is delayed; cancel it instead.
+        """
+        return call(abi.event_forget, *self._encode(topic), *encode_id(id)) == 1
+
+    def end_delay(self, topic: str, id: str) -> bool:
+        """For operators: make the delayed record with this id due now. Raises like cancel.
+
+        Returns:
+            True, or False if no delayed record has the id, or if the record is due already.
+        """
+        return call(abi.event_end_delay, *self._encode(topic), *encode_id(id)) == 1
+
+    def end_delays(self, topic: str) -> int:
+        """For operators: make all delayed records due now, in their order. Raises like groups().
+
+        With this and retry_now, a test need not sleep.
+
+        Returns:
+            The number of records that were not due yet.
+        """
+        return call(abi.event_end_delays, *self._encode(topic))
+
+    def set_id_window(self, topic: str, window: Duration) -> float:
+        """For operators: set how long a topic remembers an id after publishing its record.
+
+        The default is an hour. A topic also remembers an id while the record is delayed, or is kept
+        for a group.
+
+        Args:
+            topic: the topic.
+            window: seconds, from 0 through 3,650 days. It also holds for the ids whose window is
+                not over.
+
+        Returns:
+            The earlier window in seconds.
+
+        Raises:
+            ValueError: the topic does not exist, or window is out of range.
+        """
+        names = self._encode(topic)
+        return call(abi.event_set_id_window, *names, round_up("window", window)) / 1000
+
+    def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
+        """For operators: return the records that the group has rejected, in that order.
+
+        Returns:
+            Each record as Consumer.next returned it the last time. The list is empty if
+            the group does not exist.
+
+        Raises:
+            ValueError: the topic does not exist, or the group's name is malformed.
+        """
+        return self._call_for_list(abi.event_dead_letters, read_consumer_records, topic, group)
+
+    def failures_after(
+        self, topic: str, group: str, after: int = 0, max_records: int = 100
+    ) -> list[Failure[Payload]]:
+        """For operators: return one page of failures, in the order of their delivery numbers.
+
+            after = 0
+            while page := broker.failures_after("orders", "billing", after):
+                print(page)
+                after = page[-1].record.delivery
+
+        Args:
+            topic: the topic.
+            group: the consumer group. If it does not exist, the list is empty.
+            after: only failures with a higher delivery number are returned.
+            max_records: see peek.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, after is
+                negative, or max_records is out of range.
+        """
+        numbers = {"after": after, "max_records": max_records}
+        return self._call_for_list(abi.event_failures_after, read_failures, topic, group, **numbers)
+
+    def _call_for_list(
+        self,
+        function: Callable[..., int],
+        read: Callable[..., list[Any]],
+        topic: str,
+        group: str,
+        **numbers: int,
+    ) -> list[Any]:
+        names = self._encode(topic, group)
+        arguments = (*names, *map(check_int, numbers, numbers.values()))
+        return call_with_buffer(function, arguments, read, names[1].decode(), self._binary)
+
+    def discard(self, topic: str, group: str, deliveries: Deliveries) -> int:
+        """For operators: delete dead letters, and return how many it has found. See redeliver.
+
+        To send such a record with its id again, call forget first, or pass latest.
+        """
+        return self._call_with_deliveries(abi.event_discard, topic, group, deliveries)
+
+    def _call_with_deliveries(
+        self, function: Callable[..., int], topic: str, group: str, deliveries: Deliveries
+    ) -> int:
+        names = self._encode(topic, group)
+        numbers = encode_deliveries(deliveries)
+        return call(function, *names, numbers, len(numbers))
+
+    def seek(self, topic: str, group: str, partition: int, offset: int) -> bool:
+        """For operators: make a group continue at an offset of a partition.
+
+        If the group's current record is in flight, its delivery ends. Records that
+        every group has passed are deleted, or enter the history; see retain. To send a
+        skipped record with its id again, call forget first, or pass latest. To make one
+        failing record a dead letter, use reject instead. A group ordered by key loses all
+        unsettled records before the offset, also in a seek to the earliest one.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            partition: the partition.
+            offset: the offset of a record that the topic has, also in its history, or of the
+                next record that will be published.
+
+        Returns:
+            True, or False if the group does not exist.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, the group's name is
+                malformed, or the partition has no such offset.
+        """
+        names = self._encode(topic, group)
+        p = check_int("partition", partition)
+        o = check_int("offset", offset)
+        return call(abi.event_seek, *names, p, o) == 1
+
+    def seek_to(self, topic: str, group: str, start: Start) -> int:
+        """For operators: do a seek in all partitions at one instant, to repeat or skip records.
+
+        To send a skipped record with its id again, call forget first, or pass latest.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            start: "oldest" for the oldest record, also in the history, or "end" for the next record
+                that will be published. A time stands for the first record of each partition that
+                has at least this time, or else for the end. A delayed record counts from when it
+                was due.
+
+        Returns:
+            The group's lag: how many records it now has to handle.
+
+        Raises:
+            ValueError: the topic or the group does not exist, or start is out of range. By key,
+                also if the start would skip unsettled records by accident, because they are older
+                than the oldest record that a seek can reach.
+        """
+        return call(abi.event_seek_to, *self._encode(topic, group), encode_start(start))
+
+    def history(self, topic: str) -> TopicHistory:
+        """For operators: return the history's limits and its size. Raises like groups()."""
+        return read_history(self._call_for_frame(abi.event_history, *self._encode(topic)))
+
+    def _call_for_frame(self, function: Callable[..., int], *arguments: Any) -> ResultReader:
+        return ResultReader(call_with_buffer(function, arguments, read_bytes), self._binary)
+
+    def pause(self, topic: str, group: str) -> bool:
+        """For operators: deliver no more records to a group until resume.
+
+        Use it, for example, while a database is down. Running handlers finish, their results count,
+        and members stay. In a file or on a cluster, the pause holds for all processes, and after a
+        restart. drain and wait_idle go on waiting.
+
+        Returns:
+            True, or False if the group is paused already.
+
+        Raises:
+            ValueError: the topic or the group does not exist.
+        """
+        return call(abi.event_pause, *self._encode(topic, group)) == 1
+
+    def resume(self, topic: str, group: str) -> bool:
+        """For operators: end a pause. Return whether the group was paused. Raises like pause."""
+        return call(abi.event_resume, *self._encode(topic, group)) == 1
+
+    def is_paused(self, topic: str, group: str) -> bool:
+        """For operators: return whether a group is paused. Raises like pause."""
+        return call(abi.event_is_paused, *self._encode(topic, group)) == 1
+
+    def retry_now(self, topic: str, group: str) -> int:
+        """For operators: end all back-offs of a group, and return their number.
+
+        Failed attempts still count, and the whole back-off counts for retry_for.
+
+        Raises:
+            ValueError: the topic or the group does not exist.
+        """
+        return call(abi.event_retry_now, *self._encode(topic, group))
+
+    def retry_record_now(self, topic: str, group: str, partition: int, offset: int) -> bool:
+        """For operators: end the back-off of one record, for example of a result of pending.
+
+        Returns:
+            True, or False if the record is not in a back-off.
+
+        Raises:
+            ValueError: the topic, the group or the partition does not exist, or offset is negative.
+        """
+        names = self._encode(topic, group)
+        position = (check_int("partition", partition), check_int("offset", offset))
+        return call(abi.event_retry_record_now, *names, *position) == 1
+
+    def reject(self, topic: str, group: str, partition: int, offset: int) -> bool:
+        """For operators: make a dead letter of one record that the group is running or retrying.
+
+        It touches no other record. The dead letter keeps the reason of the record's last failure.
+        If a handler has the record, its result has no effect.
+
+        Returns:
+            True, or False if the group is neither running nor retrying this record; see pending.
+
+        Raises:
+            FullError: the partition has no room for another dead letter; see discard.
+            ValueError: the topic, the group or the partition does not exist, or offset is negative.
+        """
+        names = self._encode(topic, group)
+        position = (check_int("partition", partition), check_int("offset", offset))
+        return call(abi.event_reject, *names, *position) == 1
+
+    def reject_id(self, topic: str, group: str, id: str) -> bool:
+        """For operators: do the same as reject for the record with this id."""
+        return call(abi.event_reject_id, *self._encode(topic, group), *encode_id(id)) == 1
+
+    def topics(self) -> list[str]:
+        """For operators: return the names of all topics, sorted."""
+        handle = self._handle or raise_closed()
+        return read_names(call_with_buffer(abi.event_topics, (handle,), read_bytes))
+
+    def groups(self, topic: str) -> list[str]:
+        """For operators: return the names of the topic's consumer groups, sorted.
+
+        Raises:
+            ValueError: the topic does not exist.
+        """
+        return read_names(call_with_buffer(abi.event_groups, self._encode(topic), read_bytes))
+
+    def describe(self, topic: str) -> TopicDescription:
+        """For operators: return a topic and its groups at one instant. Raises like groups()."""
+        frame = call_with_buffer(abi.event_describe, self._encode(topic), read_bytes)
+        return read_description(frame)
+
+    def details(self, topic: str) -> TopicDetails:
+        """For operators: return what describe does not show, at one instant. Raises like groups().
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.create_group("orders", "billing", order="key")
+        ...     broker.send("orders", "remind", not_before=4_000_000_000)
+        ...     details = broker.details("orders")
+        True
+        True
+        Position(partition=0, offset=-2)
+        >>> details.delayed, details.next_due
+        (1, 4000000000.0)
+        >>> details.groups
+        [GroupDetails(name='billing', order='key', in_flight=0, retrying=0, held_back=0)]
+        """
+        return read_details(call_with_buffer(abi.event_details, self._encode(topic), read_bytes))
+
+    def pending(
+        self, topic: str, group: str, max_records: int = 100
+    ) -> list[PendingRecord[Payload]]:
+        """For operators: return the records that a group works on, to find a handler that hangs.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     consumer = broker.topic("orders").join("billing", "m1")
+        ...     position = broker.send("orders", "a book")
+        ...     taken = consumer.next_at(1_800_000_000)
+        ...     [stuck] = broker.pending("orders", "billing")
+        True
+        >>> stuck.record.payload, stuck.member, stuck.since, stuck.rests_until
+        ('a book', 'm1', 1800000000.0, None)
+
+        Args:
+            topic: the topic.
+            group: the consumer group. If it does not exist, the list is empty.
+            max_records: limits each of the two parts of the result; see peek.
+
+        Returns:
+            First the records that have been in flight longest. Then, of the other unsettled records
+            that have a failed attempt, those with the highest attempt.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, or max_records is
+                out of range.
+        """
+        arguments = (*self._encode(topic, group), check_int("max_records", max_records))
+        frame = self._call_for_frame(abi.event_pending_frames, *arguments)
+        return frame.results(read_pending_record)
+
+    def peek(
+        self, topic: str, group: str, partition: int, offset: int = 0, max_records: int = 100
+    ) -> list[ConsumerRecord[Payload]]:
+        """For operators: return records of a partition without taking them.
+
+        Their attempt and delivery are 0.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.publish_many("orders", [(0, "a"), (0, "b")])
+        ...     [record.payload for record in broker.peek("orders", "", 0)]
+        True
+        [0, 1]
+        ['a', 'b']
+
+        Args:
+            topic: the topic.
+            group: "" for all records, also of the history, or a group for the records that it has
+                not settled, without dead letters. If the group does not exist, the list is empty.
+            partition: the partition.
+            offset: the lowest offset to return.
+            max_records: from 1 through 1,000. The list also ends when its payloads, keys and
+                headers reach 4 MiB, so only an empty list means that there are no more records.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, the group's name is malformed,
+                offset is negative, or max_records is out of range.
+        """
+        numbers = {"partition": partition, "offset": offset, "max_records": max_records}
+        return self._call_for_list(abi.event_peek, read_consumer_records, topic, group, **numbers)
+
+    def delayed(
+        self,
+        topic: str,
+        after: DelayedRecord[Payload] | tuple[Time, int] | None = None,
+        max_records: int = 100,
+    ) -> list[DelayedRecord[Payload]]:
+        """For operators: return one page of the delayed records, sorted by when they are due.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("mails", 1)
+        ...     position = broker.send("mails", "remind", id="order 7", not_before=4_000_000_000)
+        ...     page = broker.delayed("mails")
+        ...     [(one.record.id, one.due) for one in page], broker.delayed("mails", after=page[-1])
+        True
+        ([('order 7', 4000000000.0)], [])
+
+        Args:
+            topic: the topic.
+            after: the last element of the previous page, or the pair of its due and its sequence.
+            max_records: see peek.
+
+        Raises:
+            ValueError: the topic does not exist, or after or max_records is out of range.
+        """
+        names = self._encode(topic)
+        arguments = (*names, *encode_after(after), check_int("max_records", max_records))
+        name = names[1].decode()
+        return call_with_buffer(abi.event_delayed, arguments, read_delayed, name, self._binary)
+
+    adelete_group = awaitable(delete_group)
+    adelete_topic = awaitable(delete_topic)
+    aforget = awaitable(forget, call_for_id_in_order)
+    aend_delay = awaitable(end_delay, end_delays_in_order)
+    aend_delays = awaitable(end_delays, end_delays_in_order)
+    aset_id_window = awaitable(set_id_window)
+    adead_letters = awaitable(dead_letters)
+    afailures_after = awaitable(failures_after)
+    adiscard = awaitable(discard)
+    aseek = awaitable(seek)
+    aseek_to = awaitable(seek_to)
+    ahistory = awaitable(history)
+    apause = awaitable(pause)
+    aresume = awaitable(resume)
+    ais_paused = awaitable(is_paused)
+    aretry_now = awaitable(retry_now)
+    aretry_record_now = awaitable(retry_record_now)
+    areject = awaitable(reject)
+    areject_id = awaitable(reject_id)
+    atopics = awaitable(topics)
+    agroups = awaitable(groups)
+    adescribe = awaitable(describe)
+    adetails = awaitable(details)
+    apending = awaitable(pending)
+    apeek = awaitable(peek)
+    adelayed = awaitable(delayed)
+
+
+def encode_id(id: str) -> tuple[bytes, int]:
+    """Return an id in UTF-8, and its length."""
+    text = encode("id", id)
+    return text, len(text)
