@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import sys
+from graphlib import TopologicalSorter
 from importlib.util import resolve_name
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -55,6 +56,20 @@ def test_imports_run_one_way() -> None:
             if root == "eventbroker" and part != importer and level >= LEVELS[importer]:
                 wrong.append(f"{file.relative_to(PACKAGE)} imports {name}")
     assert wrong == []
+
+
+def test_no_files_import_each_other_in_a_circle() -> None:
+    files = {
+        ".".join(file.relative_to(PACKAGE.parent).with_suffix("").parts): file
+        for file in PACKAGE.rglob("*.py")
+    }
+    modules = {name.removesuffix(".__init__"): file for name, file in files.items()}
+    graph: TopologicalSorter[str] = TopologicalSorter()
+    for module, file in modules.items():
+        for name in imported_names(file):
+            is_module = name in modules or name == "eventbroker._accel"
+            graph.add(module, name if is_module else name.rpartition(".")[0])
+    graph.prepare()  # its CycleError lists the circle
 
 
 @pytest.mark.skipif(sys.version_info < (3, 15), reason="needs lazy imports")

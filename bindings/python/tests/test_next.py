@@ -7,7 +7,7 @@ import math
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import pytest
 from handlers import HANG, eventually, waits
@@ -43,7 +43,7 @@ def consumer() -> Iterator[Consumer]:
 
 
 def broker_of(consumer: Consumer) -> EventBroker:
-    return consumer._broker
+    return cast("EventBroker", consumer._broker)
 
 
 # Arguments

@@ -77,6 +77,12 @@ def test_help_lists_the_everyday_calls_and_marks_the_others() -> None:
     assert unmarked == methods | {f"a{name}" for name in methods - {"consume"}}
 
 
+@pytest.mark.parametrize("method", ["topic", "send", "pause", "join"])
+def test_a_wrong_call_names_the_public_class(broker: EventBroker, method: str) -> None:
+    with pytest.raises(TypeError, match=rf"^EventBroker\.{method}\(\) missing"):
+        getattr(broker, method)()
+
+
 @pytest.mark.parametrize(("unit", "name"), [("é", "characters"), (b"\xff", "bytes")])
 def test_a_record_prints_only_the_beginning_of_its_payload(unit: Any, name: str) -> None:
     def make(payload: Any) -> list[Any]:

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import Self
 
-    from .low_level import EventBroker
+    from .everyday import EventBroker
 
 __all__ = ["DeprecatedConsumer", "DeprecatedTopic", "Letter"]
 

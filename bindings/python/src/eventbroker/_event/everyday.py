@@ -51,7 +51,7 @@ from eventbroker._values.rules import (
 
 from . import operators
 from .operators import encode_id
-from .ordered_call import call_for_id_in_order, must_queue
+from .ordered_call import CallForId, in_order, must_queue
 from .send import RecordSending
 from .send_id import IdBatchSending, IdSending
 from .send_many import BatchSending, encode_records
@@ -126,6 +126,7 @@ class EventBroker(operators.EventBroker[Payload]):
     ) -> Position:
         """Publish a record with a key, headers and a time, and return its position.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 4)
         ...     broker.send("orders", "paid", key="order 7", headers={"currency": "EUR"})
@@ -286,6 +287,7 @@ class EventBroker(operators.EventBroker[Payload]):
     ) -> list[Position]:
         """Publish up to 1,024 records, all or none, and return their positions.
 
+        >>> from eventbroker import EventBroker, ProducerRecord
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     broker.send_many("orders", ["a pen", ProducerRecord("a book", key="ann")])
@@ -363,6 +365,7 @@ class EventBroker(operators.EventBroker[Payload]):
     def failures(self, topic: str, group: str) -> list[Failure[Payload]]:
         """Return the dead letters, each with its reason, member and time. See dead_letters.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     with broker.serve("orders", "billing", lambda r: r.reject("no credit")) as service:
@@ -402,6 +405,7 @@ class EventBroker(operators.EventBroker[Payload]):
     ) -> bool:
         """Keep the records that all groups have settled, so that a group can read them again.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     broker.retain("orders", seconds=86_400, max_bytes=1_000_000)
@@ -462,6 +466,7 @@ class EventBroker(operators.EventBroker[Payload]):
         The `with` joins the group as a new member, and leaves it at the end. Loop over the
         records inside it; in asyncio, use `async with` and `async for`:
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     broker.publish_many("orders", [(0, "a"), (0, "b")])
@@ -683,6 +688,7 @@ class EventBroker(operators.EventBroker[Payload]):
         changes nothing and adds no group. On a cluster, these add nothing to the log, so they may
         miss the latest calls of other clients.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     broker.create_group("orders", "billing")
@@ -699,6 +705,7 @@ class EventBroker(operators.EventBroker[Payload]):
     def find(self, topic: str, id: str) -> RecordStatus:
         """Return what has become of the record with this id, in each group. Raises like cancel.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", groups=["billing"])
         ...     position = broker.send("orders", "a book", id="order 7")
@@ -717,6 +724,7 @@ class EventBroker(operators.EventBroker[Payload]):
 
         The command `eventbroker status` shows the same. A healthy broker has none.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders")
         ...     position = broker.send("orders", "a book")
@@ -745,7 +753,7 @@ class EventBroker(operators.EventBroker[Payload]):
         call(abi.event_backup, handle, data, len(data))
 
     acreate = awaitable(create)
-    acancel = awaitable(cancel, call_for_id_in_order)
+    acancel = awaitable(cancel, in_order(CallForId))
     afailures = awaitable(failures)
     aredeliver = awaitable(redeliver)
     aretain = awaitable(retain)

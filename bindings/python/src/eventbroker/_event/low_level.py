@@ -38,7 +38,7 @@ from eventbroker._values.record import BrokerRecord
 from eventbroker._values.rules import OMITTED_DURATION, OMITTED_ORDER, encode_order, encode_rules
 from eventbroker._values.start import encode_start
 
-from .ordered_call import publish_in_order, publish_many_in_order
+from .ordered_call import OrderedCall, Publish, in_order
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -379,8 +379,8 @@ class EventBroker(Broker[Payload]):
     ajoin = awaitable(join)
     ajoin_with = awaitable(join_with)
     aleave = awaitable(leave)
-    apublish = awaitable(publish, publish_in_order)
-    apublish_many = awaitable(publish_many, publish_many_in_order)
+    apublish = awaitable(publish, in_order(Publish))
+    apublish_many = awaitable(publish_many, in_order(OrderedCall))
     aack = awaitable(ack)
     aack_many = awaitable(ack_many)
     aretry = awaitable(retry)

@@ -23,8 +23,16 @@ from eventbroker._values.position import Duplicate, Position
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
+    from typing import Protocol
 
-    from .sending import Sending
+    class _Send(Protocol):
+        """What a batch needs of a Sending."""
+
+        count: int
+
+        def encode_for_batch(self) -> bytes: ...
+        def set_positions(self, positions: list[Position]) -> None: ...
+
 
 _new_tuple: Any = tuple.__new__
 
@@ -32,7 +40,7 @@ _new_tuple: Any = tuple.__new__
 class MergedBatch:
     """The records of several sends, in their order."""
 
-    def __init__(self, broker: int, topic: bytes, sends: Sequence[Sending[Any]]) -> None:
+    def __init__(self, broker: int, topic: bytes, sends: Sequence[_Send]) -> None:
         """Publish nothing yet."""
         frame = b"".join([send.encode_for_batch() for send in sends])
         self._broker = broker

@@ -25,7 +25,7 @@ from eventbroker._values.results import read_history, read_pending_record
 from eventbroker._values.start import encode_start
 
 from . import low_level
-from .ordered_call import call_for_id_in_order, end_delays_in_order
+from .ordered_call import CallForId, EndDelays, in_order
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -330,6 +330,7 @@ class EventBroker(low_level.EventBroker[Payload]):
     def details(self, topic: str) -> TopicDetails:
         """For operators: return what describe does not show, at one instant. Raises like groups().
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     broker.create_group("orders", "billing", order="key")
@@ -350,6 +351,7 @@ class EventBroker(low_level.EventBroker[Payload]):
     ) -> list[PendingRecord[Payload]]:
         """For operators: return the records that a group works on, to find a handler that hangs.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     consumer = broker.topic("orders").join("billing", "m1")
@@ -384,6 +386,7 @@ class EventBroker(low_level.EventBroker[Payload]):
 
         Their attempt and delivery are 0.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
         ...     broker.publish_many("orders", [(0, "a"), (0, "b")])
@@ -416,6 +419,7 @@ class EventBroker(low_level.EventBroker[Payload]):
     ) -> list[DelayedRecord[Payload]]:
         """For operators: return one page of the delayed records, sorted by when they are due.
 
+        >>> from eventbroker import EventBroker
         >>> with EventBroker(10) as broker:
         ...     broker.create("mails", 1)
         ...     position = broker.send("mails", "remind", id="order 7", not_before=4_000_000_000)
@@ -439,9 +443,9 @@ class EventBroker(low_level.EventBroker[Payload]):
 
     adelete_group = awaitable(delete_group)
     adelete_topic = awaitable(delete_topic)
-    aforget = awaitable(forget, call_for_id_in_order)
-    aend_delay = awaitable(end_delay, end_delays_in_order)
-    aend_delays = awaitable(end_delays, end_delays_in_order)
+    aforget = awaitable(forget, in_order(CallForId))
+    aend_delay = awaitable(end_delay, in_order(EndDelays))
+    aend_delays = awaitable(end_delays, in_order(EndDelays))
     aset_id_window = awaitable(set_id_window)
     adead_letters = awaitable(dead_letters)
     afailures_after = awaitable(failures_after)

@@ -14,7 +14,7 @@ from __future__ import annotations
 from contextvars import copy_context
 from ctypes import c_int64
 from types import BuiltinMethodType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from eventbroker._calls.broker import get_connection_timeout
 from eventbroker._calls.pending_call import PendingCall
@@ -26,54 +26,62 @@ from eventbroker._native.ffi import check
 from eventbroker._values.batch import encode_messages
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Awaitable, Callable, Collection
     from functools import partial
 
-    from .event_broker import EventBroker
-    from .topic import Topic
+    from eventbroker._calls.broker import Broker
+    from eventbroker._native.owner import Owner
+
+_Target = TypeVar("_Target", bound="Owner")
 
 
-class _Call(PendingCall):
+class OrderedCall(PendingCall):
     """A call of a blocking method, which a subclass of the broker may override."""
 
     result: Any
 
-    def __init__(self, work: partial[Any], broker: EventBroker[Any]) -> None:
+    def __init__(self, broker: Broker[Any], work: partial[Any], topic: str | None = None) -> None:
+        """Store the call. A method of Topic needs topic, because its arguments lack the name."""
+        self.broker = broker
+        self.topic = _get_text(work, 0, "topic") if topic is None else _to_bytes(topic)
         self._work = work
-        self._broker = broker
         self._context = copy_context()
 
     def answer_timeout(self) -> float:
-        return get_connection_timeout(self._broker._handle)
+        return get_connection_timeout(self.broker._handle)
 
     def call(self, batch: list[Any]) -> None:  # noqa: ARG002 - it is never merged
         self.result = self._context.run(self._work)
 
 
-class _CallForId(_Call):
+class CallForId(OrderedCall):
+    """A call of cancel or forget."""
+
     only_follows_ids = True
 
     def record_ids(self) -> Collection[bytes]:
         return [_get_text(self._work, 1, "id")]
 
 
-class _EndDelays(_Call):
-    """Not even calls for other ids may overtake it, because records are due in the calls' order."""
+class EndDelays(OrderedCall):
+    """A call of end_delay or end_delays.
+
+    It also keeps its order with calls for other ids, because records become due in that order.
+    """
 
     runs_alone = True
 
 
-class _Publish(_Call):
+class Publish(OrderedCall):
     """A call of publish. A batch of them is one publish_many, which has the same results."""
 
-    def __init__(
-        self, work: partial[Any], broker: EventBroker[Any], topic: bytes, given: dict[str, Any]
-    ) -> None:
-        super().__init__(work, broker)
-        self._topic = topic
+    def __init__(self, broker: Broker[Any], work: partial[Any], topic: str | None = None) -> None:
+        super().__init__(broker, work, topic)
+        names = ("topic", "partition", "payload") if topic is None else ("partition", "payload")
+        given = _name_arguments(work, *names)
         self._message = (given.get("partition"), payload := given.get("payload"))
         is_usual = bool(given) and type(payload) in (str, bytes) and _is_original(work.func)
-        self._kind = (_Publish, id(broker)) if is_usual else None
+        self._kind = (Publish, id(broker)) if is_usual else None
         self.size = len(payload) if is_usual else 0  # type: ignore[arg-type]
 
     def batch_kind(self) -> object:
@@ -84,68 +92,37 @@ class _Publish(_Call):
             super().call(batch)
             return
         messages = [pending._message for pending in batch]
-        data, count = encode_messages(messages, self._broker._binary, EVENT_MAX_PAYLOAD)
+        data, count = encode_messages(messages, self.broker._binary, EVENT_MAX_PAYLOAD)
         offsets = (c_int64 * count)()
-        names = (self._broker._handle, self._topic, len(self._topic))
+        names = (self.broker._handle, self.topic, len(self.topic))
         check(abi.event_publish_many(*names, data, len(data), count, offsets))
         for pending, offset in zip(batch, offsets, strict=True):
             pending.result = offset
 
 
-async def publish_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
-    """Return the result of EventBroker.publish."""
-    await this_thread.budget.before_call()
-    if not broker._may_wait():
-        return work()
-    topic = _get_text(work, 0, "topic")
-    given = _name_arguments(work, "topic", "partition", "payload")
-    return await _call_in_order(broker, topic, _Publish(work, broker, topic, given))
+def in_order(
+    make_call: Callable[[_Target, partial[Any]], OrderedCall],
+) -> Callable[[_Target, partial[Any]], Awaitable[Any]]:
+    """Return a replacement for acall that passes the topic's send queue."""
 
+    async def run(target: _Target, work: partial[Any]) -> Any:
+        await this_thread.budget.before_call()
+        if not target._may_wait():
+            return work()
+        call = make_call(target, work)
+        entry = Entry(call.broker._handle, call.topic, call, None)
+        try:
+            await entry.wait()
+        finally:
+            entry.leave()
+        return call.result
 
-async def publish_to_topic_in_order(target: Topic[Any], work: partial[Any]) -> Any:
-    """Return the result of Topic.publish."""
-    await this_thread.budget.before_call()
-    if not target._may_wait():
-        return work()
-    topic = _to_bytes(target._name)
-    given = _name_arguments(work, "partition", "payload")
-    return await _call_in_order(target._broker, topic, _Publish(work, target._broker, topic, given))
-
-
-async def publish_many_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
-    """Return the result of EventBroker.publish_many."""
-    return await _work_in_order(_Call, broker, work)
-
-
-async def call_for_id_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
-    """Return the result of EventBroker.cancel or forget."""
-    return await _work_in_order(_CallForId, broker, work)
-
-
-async def end_delays_in_order(broker: EventBroker[Any], work: partial[Any]) -> Any:
-    """Return the result of EventBroker.end_delay or end_delays."""
-    return await _work_in_order(_EndDelays, broker, work)
+    return run
 
 
 def must_queue(broker: int, topic: object) -> bool:
     """Do the same as has_send_queue for a topic that is not validated yet."""
     return has_send_queue(broker, _to_bytes(topic))
-
-
-async def _work_in_order(kind: type[_Call], broker: EventBroker[Any], work: partial[Any]) -> Any:
-    await this_thread.budget.before_call()
-    if not broker._may_wait():
-        return work()
-    return await _call_in_order(broker, _get_text(work, 0, "topic"), kind(work, broker))
-
-
-async def _call_in_order(broker: EventBroker[Any], topic: bytes, call: _Call) -> Any:
-    entry = Entry(broker._handle, topic, call, None)
-    try:
-        await entry.wait()
-    finally:
-        entry.leave()
-    return call.result
 
 
 def _get_text(work: partial[Any], index: int, name: str) -> bytes:

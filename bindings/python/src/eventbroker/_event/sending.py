@@ -69,8 +69,8 @@ if TYPE_CHECKING:
 
 _T = TypeVar("_T")
 
-# How often asend lets the event loop run before it waits for room in a file. The wait needs executor
-# threads, and often the workers of the same loop make room in less time.
+# How often asend lets the event loop run before it waits for room in a file. The wait needs
+# executor threads, and often the workers of the same loop make room in less time.
 _TURNS = 8
 
 # A batch may exceed max_bytes by its own size. So merging stops at a fraction of that limit.

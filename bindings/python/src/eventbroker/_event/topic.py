@@ -55,7 +55,7 @@ from eventbroker._values.record import BrokerRecord
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
 from .everyday import try_converted
 from .low_level import give_back
-from .ordered_call import publish_to_topic_in_order
+from .ordered_call import Publish, in_order
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
@@ -109,6 +109,10 @@ class Child(Owner, Generic[Payload]):
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {self._name if self._handle else 'closed'}>"
+
+
+def _make_publish(topic: Child[Any], work: partial[Any]) -> Publish:
+    return Publish(topic._broker, work, topic._name)
 
 
 @accelerate(BrokerRecord, Position, Duplicate)
@@ -262,7 +266,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         consumer.join()
         return consumer
 
-    apublish = awaitable(publish, publish_to_topic_in_order)
+    apublish = awaitable(publish, in_order(_make_publish))
     aconsumer = awaitable(consumer)
     ajoin = awaitable(join)
 

@@ -21,8 +21,13 @@ from eventbroker._values.record import format_record
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
     from contextvars import Context
+    from typing import Protocol
 
-    from .receiver import Receiver
+    class _Receiver(Protocol):
+        """What Handlers needs of a Receiver."""
+
+        since: float
+
 
 IDLE = math.inf  # Receiver.since while it is not receiving
 _RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
@@ -117,7 +122,7 @@ class Handlers:
         self._cookies: dict[tuple[bytes, bytes], int] = {}  # topic and name => cookie
         self._ended: deque[tuple[int, int]] = deque()  # cookie, and value of _ends when it ended
         self._ends = 0  # how many subscriptions have ended
-        self.receiving: set[Receiver] = set()
+        self.receiving: set[_Receiver] = set()
 
     def renew_lock(self) -> None:
         """Replace the lock. It is reentrant because finalizers may run while it is held."""
@@ -171,12 +176,12 @@ class Handlers:
         """Return the subscriber with the cookie of a delivery."""
         return self._subscribers.get(cookie)
 
-    def begin(self, receiver: Receiver) -> None:
+    def begin(self, receiver: _Receiver) -> None:
         """Record that the receiver starts to receive a delivery."""
         receiver.since = self._ends
         self.receiving.add(receiver)
 
-    def finish(self, receiver: Receiver) -> None:
+    def finish(self, receiver: _Receiver) -> None:
         """Record that the receiver has found the subscriber of its delivery, or has no delivery."""
         self.receiving.discard(receiver)
         if self._ended:

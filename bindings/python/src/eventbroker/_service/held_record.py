@@ -22,7 +22,17 @@ from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.record import format_record
 
 if TYPE_CHECKING:
-    from .member import Member
+    from typing import Protocol
+
+    class Member(Protocol):
+        """What a record needs of the member.Member that has taken it."""
+
+        _name: str
+        _group: str
+        _binary: bool
+        _connected: bool
+
+        def call(self, function: Any, *arguments: object) -> int: ...
 
 
 @replace
