@@ -54,15 +54,18 @@ func (w *sampleWriter) killAfterStops(b *event.Broker) {
 	w.live(b, "stops", 1, stop, stop)
 }
 
-// loseOverdueHandlers loses a handler that is out of time so often that the recovery makes a dead letter.
+// loseOverdueHandlers loses a handler that is out of time until its record is a dead letter, and then a second one.
+// The recovery must make no dead letter here, because its number would depend on the random order of sessions.
 func (w *sampleWriter) loseOverdueHandlers(b *event.Broker) {
-	hang := func(worker *event.Broker, c *client, topic string) {
-		for _, r := range w.take(worker, topic, "worker", 2) {
-			w.settle(worker, "worker", r, event.Fail, event.Settled)
+	hang := func(partition int) sampleLife {
+		return func(worker *event.Broker, c *client, topic string) {
+			for _, r := range w.take(worker, topic, "worker", 2-partition) {
+				w.settle(worker, "worker", r, event.Fail, event.Settled)
+			}
+			callAsService(c, "set_overdue", topic, event.Position{Partition: partition})
 		}
-		callAsService(c, "set_overdue", topic, event.Position{})
 	}
-	w.live(b, "overdue", 0, hang, hang, hang)
+	w.live(b, "overdue", 0, hang(0), hang(0), hang(0), hang(1))
 }
 
 // makePrimeSuspects loses the last attempt of a suspect beside another record. The last connection has such a record,
