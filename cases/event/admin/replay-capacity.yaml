@@ -254,7 +254,7 @@ cases:
 
   - id: replay-makes-unsettled-records-give-way
     spec: [EX-50, EX-49]
-    why: the record of the other partition is open, but its window has a copy
+    why: the record of the other partition is unsettled, but its window has a copy
     needs: [safe_replay]
     new: [1]
     steps:

@@ -133,7 +133,7 @@ cases:
 
   - id: a-window-of-a-new-group-keeps-no-id-of-the-history
     spec: [EX-44, EX-49, EX-36]
-    why: the record behind a failing one is open but settled, so its id is free, also when a new group takes it
+    why: the record behind a failing one is settled, though not yet for the history, so its id is free, also when a new group takes it
     needs: [safe_replay]
     new: [9]
     steps:
@@ -169,7 +169,7 @@ cases:
 
   - id: seek-to-cannot-keep-a-window-and-repeat-the-history
     spec: [EX-47, EX-24]
-    why: the start asks for the last copy of a record, and for a settled record after it
+    why: the start asks for a window-only record, and for a settled record after it
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

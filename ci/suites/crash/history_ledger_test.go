@@ -99,7 +99,7 @@ type replayStart struct {
 type sample struct {
 	event.History
 	Removed       int64 // records that were sent, and are not retained
-	Left          int64 // the lag of all groups; the history leaves out at most so many records as unsettled
+	Left          int64 // the lag of all groups; the history leaves out at most this many records as exempt
 	Before, After []int64
 	Next          []int64 // the ends of the partitions after that instant
 }
@@ -266,17 +266,17 @@ func (l *historyLedger) found(now sample) {
 	for _, oldest := range now.Oldest {
 		dropped += oldest
 	}
-	unsettled := now.Removed - dropped - now.Records // in windows (EX-49)
-	least := l.bytes(now.Oldest, now.Before) - unsettled*l.largest(now.Oldest, now.After)
+	exempt := now.Removed - dropped - now.Records // in windows (EX-49)
+	least := l.bytes(now.Oldest, now.Before) - exempt*l.largest(now.Oldest, now.After)
 	most := l.bytes(now.Oldest, now.After)
-	if unsettled < 0 || unsettled > now.Left || now.Bytes < least || now.Bytes > most {
+	if exempt < 0 || exempt > now.Left || now.Bytes < least || now.Bytes > most {
 		l.complain("the history has a gap, or does not count %d to %d bytes: %+v", least, most, now)
 	}
 	l.boundSegments(l.lastSample, now)
 	// Only a group that is in the history, or a partly settled segment, may keep the history above its size.
 	if l.noReplays && (now.MaxBytes > 0 || now.Duration == 0) {
 		l.seen[withinLimit]++
-		if now.Bytes > now.MaxBytes && (now.MaxBytes == 0 || !l.countsOnlyPartlySettledSegments(now, unsettled)) {
+		if now.Bytes > now.MaxBytes && (now.MaxBytes == 0 || !l.countsOnlyPartlySettledSegments(now, exempt)) {
 			l.complain("the history is above its limit: %+v", now)
 		}
 	}
@@ -321,9 +321,9 @@ func (l *historyLedger) boundSegments(last, now sample) {
 }
 
 // countsOnlyPartlySettledSegments reports whether the sample fits a history that can drop nothing for its size, because
-// the first segment of each partition ends with an unsettled record (EX-45, EX-46). No call shows the segments, so it
+// the first segment of each partition ends with an exempt record (EX-45, EX-46). No call shows the segments, so it
 // tries each possible end.
-func (l *historyLedger) countsOnlyPartlySettledSegments(now sample, unsettled int64) bool {
+func (l *historyLedger) countsOnlyPartlySettledSegments(now sample, exempt int64) bool {
 	sums := map[int64]int64{0: 0} // the bytes of some partitions' first segments => the most settled records in them
 	var nonEmpty int64
 	for i, oldest := range now.Oldest {
@@ -344,7 +344,7 @@ func (l *historyLedger) countsOnlyPartlySettledSegments(now sample, unsettled in
 			}
 		}
 	}
-	return unsettled >= max(nonEmpty, 1) && 0 < now.Records && now.Records <= sums[now.Bytes]
+	return exempt >= max(nonEmpty, 1) && 0 < now.Records && now.Records <= sums[now.Bytes]
 }
 
 // explainDrop finds the limit for which the history has dropped records between two samples.

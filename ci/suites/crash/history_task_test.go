@@ -138,7 +138,7 @@ func (t task) restart(b *event.Broker) {
 func seekTo(b *event.Broker, group string, start event.Start) {
 	before := describeOffsets(b, group).committed
 	lag, err := b.SeekTo(topic, group, start)
-	hasKept := err == nil && start != event.Oldest && staysAtLastCopy(b, group, before)
+	hasKept := err == nil && start != event.Oldest && staysAtDroppedRecord(b, group, before)
 	if orderOf(group) == event.ByKey && (hasKept || errors.Is(err, broker.ErrInvalidArgument)) {
 		must(b.SeekTo(topic, group, event.End))
 		lag, err = b.SeekTo(topic, group, start)
@@ -146,8 +146,8 @@ func seekTo(b *event.Broker, group string, start event.Start) {
 	must(lag, err)
 }
 
-// staysAtLastCopy reports whether a seek has left the group at a record that the history has dropped.
-func staysAtLastCopy(b *event.Broker, group string, before []int64) bool {
+// staysAtDroppedRecord reports whether a seek has left the group at a record that the history has dropped.
+func staysAtDroppedRecord(b *event.Broker, group string, before []int64) bool {
 	oldest := must(b.History(topic)).Oldest
 	for i, committed := range describeOffsets(b, group).committed {
 		if committed == before[i] && committed < oldest[i] {

@@ -56,7 +56,7 @@ func TestHistory_AboveItsSizeWithAPartlySettledSegment(t *testing.T) {
 }
 
 // The ledger expects that a replay begins in the log, but a seek to a time may keep a window (EX-47).
-func TestHistory_AReplayerGivesUpItsLastCopies(t *testing.T) {
+func TestHistory_AReplayerGivesUpItsWindowOnlyRecords(t *testing.T) {
 	b := newTaskRig(t).connect()
 	must(b.Create(topic, partitions))
 	c, when := task{Key: byKey}.join(b), time.Now()

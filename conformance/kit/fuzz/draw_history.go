@@ -34,8 +34,8 @@ func isUsedUp(t *model.EventTopic) bool {
 	return limit > 0 && hasGroup(t, replays) && t.NeededBytes()+t.ReplayedBytes() >= limit
 }
 
-func hasOpenRecords(t *model.EventTopic) bool {
-	return slices.ContainsFunc(t.Partitions, func(log *model.EventPartition) bool { return log.Open > 0 })
+func hasUnsettledRecords(t *model.EventTopic) bool {
+	return slices.ContainsFunc(t.Partitions, func(log *model.EventPartition) bool { return log.Unsettled > 0 })
 }
 
 func hasDueRecords(t *model.EventTopic) bool {
@@ -72,7 +72,7 @@ func historyOp(d drawer, e *model.Event) string {
 		return pick(d, "seek_to", "seek_to", "create_group_at", "history")
 	case anyTopic(e, isNeeded) && d.oneIn(2):
 		return pick(d, "retain", "retain", "next_at", "history")
-	case anyTopic(e, hasOpenRecords) && d.oneIn(2):
+	case anyTopic(e, hasUnsettledRecords) && d.oneIn(2):
 		return pick(d, "retain", "create_group", "next_at", "history", "history")
 	case anyGroup(e, isByKey) && d.oneIn(2):
 		return byKeyOp(d, e)

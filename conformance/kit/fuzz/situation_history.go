@@ -9,18 +9,18 @@ import (
 
 // The subject for histories, and its situations.
 const (
-	histories                 = "(history)"
-	entered, dropped, gaveWay = "record entered", "record dropped", "gave way"
-	overLimit, turnedOff      = "needed beyond its limit", "needed without limits"
-	replayed, replayedByKey   = "replayed", "replayed by key"
-	open, unsettled           = "record open", "unsettled beyond its limit"
-	beganAtOpen, startAtDue   = "group began at an open record", "start found by the due time"
-	beyondCapacity, usedUp    = "sent beyond the capacity", "used up by a replay"
+	histories                    = "(history)"
+	entered, dropped, gaveWay    = "record entered", "record dropped", "gave way"
+	overLimit, turnedOff         = "needed beyond its limit", "needed without limits"
+	replayed, replayedByKey      = "replayed", "replayed by key"
+	unsettled, exempt            = "record open", "unsettled beyond its limit"
+	beganAtUnsettled, startAtDue = "group began at an open record", "start found by the due time"
+	beyondCapacity, usedUp       = "sent beyond the capacity", "used up by a replay"
 )
 
 var historySituations = row{histories, []string{
 	entered, dropped, gaveWay, overLimit, turnedOff, replayed, replayedByKey,
-	open, unsettled, beganAtOpen, startAtDue, beyondCapacity, usedUp,
+	unsettled, exempt, beganAtUnsettled, startAtDue, beyondCapacity, usedUp,
 }}
 
 // watchHistory is like watch, for the situations of histories.
@@ -50,10 +50,10 @@ func historySituationsOf(e *model.Event, was, is *model.EventTopic, call corpus.
 	shrunk, publishes := bytes < was.HistoryBytes(), call.Op == "publish" || call.Op == "send"
 	reached := map[string]bool{
 		entered: bytes > was.HistoryBytes(), dropped: shrunk && !publishes, gaveWay: shrunk && publishes,
-		overLimit: limit > 0 && e.SettledBytes(is) > limit, turnedOff: !is.Retention.IsOn() && bytes > 0,
-		open: hasOpenRecords(is), unsettled: limit > 0 && e.SettledBytes(is) <= limit && bytes > limit,
-		beganAtOpen: hasOpenRecords(was) && len(is.Groups) > len(was.Groups) && call.Op != "create_group_at",
-		usedUp:      isUsedUp(is),
+		overLimit: limit > 0 && e.CountedBytes(is) > limit, turnedOff: !is.Retention.IsOn() && bytes > 0,
+		unsettled: hasUnsettledRecords(is), exempt: limit > 0 && e.CountedBytes(is) <= limit && bytes > limit,
+		beganAtUnsettled: hasUnsettledRecords(was) && len(is.Groups) > len(was.Groups) && call.Op != "create_group_at",
+		usedUp:           isUsedUp(is),
 	}
 	start := startOf(call)
 	for p, log := range was.Partitions {

@@ -196,9 +196,9 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 				return correct(&model.EventPartition{Retained: log.Retained, Next: log.Next}, start)
 			}
 		},
-		"open records": func(r *model.EventRules) { r.Unsettled = func(*model.EventTopic, int) int { return 0 } },
-		"replay":       func(r *model.EventRules) { r.HistoryHasRoom = func(*model.EventTopic) bool { return false } },
-		"reason":       func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
+		"exempt records": func(r *model.EventRules) { r.Exempt = func(*model.EventTopic, int) int { return 0 } },
+		"replay":         func(r *model.EventRules) { r.HistoryHasRoom = func(*model.EventTopic) bool { return false } },
+		"reason":         func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
 	} {
 		rules := model.CorrectEventRules()
 		change(&rules)

@@ -32,7 +32,7 @@ func (t *EventTopic) copy() *EventTopic {
 	}
 	for p, partition := range t.Partitions {
 		to.Partitions[p] = &EventPartition{
-			slices.Clone(partition.History), partition.Open, slices.Clone(partition.Retained), partition.Next,
+			slices.Clone(partition.History), partition.Unsettled, slices.Clone(partition.Retained), partition.Next,
 			slices.Clone(partition.Delayed), partition.Overdue, slices.Clone(partition.Arrivals),
 		}
 	}
@@ -59,7 +59,7 @@ func (e *Event) Same(other Branching) bool {
 }
 
 func samePartition(a, b *EventPartition) bool {
-	return a.Next == b.Next && slices.Equal(a.History, b.History) && a.Open == b.Open &&
+	return a.Next == b.Next && slices.Equal(a.History, b.History) && a.Unsettled == b.Unsettled &&
 		slices.Equal(a.Retained, b.Retained) && slices.Equal(a.Delayed, b.Delayed) && a.Overdue == b.Overdue &&
 		slices.Equal(a.Arrivals, b.Arrivals)
 }

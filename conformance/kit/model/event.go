@@ -42,13 +42,13 @@ type EventTopic struct {
 
 // An EventPartition has the retained records, oldest first, and the next offset.
 type EventPartition struct {
-	History  []EventRecord // the removed records that are not dropped yet (EX-44)
-	Open     int           // how many of the last records of History are open (EX-49)
-	Retained []EventRecord
-	Next     int64
-	Delayed  []EventDelayed // in the order in which they will be published (EX-28)
-	Overdue  bool           // a delayed record was due, and has found no room
-	Arrivals []EventArrival // the delayed records that were published (EX-29)
+	History   []EventRecord // the removed records that are not dropped yet (EX-44)
+	Unsettled int           // how many of the last records of History are unsettled (EX-49)
+	Retained  []EventRecord
+	Next      int64
+	Delayed   []EventDelayed // in the order in which they will be published (EX-28)
+	Overdue   bool           // a delayed record was due, and has found no room
+	Arrivals  []EventArrival // the delayed records that were published (EX-29)
 }
 
 // An EventRecord is a retained record.

@@ -50,20 +50,20 @@ func (e *Event) history(c eventCall) any {
 	var records int64
 	for p, log := range topic.Partitions {
 		oldest = append(oldest, e.Rules.StartOffset(log, 0))
-		settled := e.settledHistory(topic, p)
-		records += int64(len(settled))
-		if len(settled) > 0 && settled[0].Attributes != "" {
-			times = append(times, settled[0].Arrival())
+		counted := e.countedHistory(topic, p)
+		records += int64(len(counted))
+		if len(counted) > 0 && counted[0].Attributes != "" {
+			times = append(times, counted[0].Arrival())
 		}
 	}
 	return map[string]any{
 		"duration": topic.Retention.Duration, "max_bytes": topic.Retention.MaxBytes,
-		"records": records, "bytes": e.SettledBytes(topic), "oldest": oldest,
+		"records": records, "bytes": e.CountedBytes(topic), "oldest": oldest,
 		"since": timeValue(earliest(times)),
 	}
 }
 
-// HistoryBytes returns what all records of the history count, also the unsettled ones.
+// HistoryBytes returns what all records of the history count, also the exempt ones.
 func (t *EventTopic) HistoryBytes() (bytes int64) {
 	for _, partition := range t.Partitions {
 		bytes += sizeOf(partition.History)
@@ -71,26 +71,27 @@ func (t *EventTopic) HistoryBytes() (bytes int64) {
 	return bytes
 }
 
-// enterHistory adds a record that is no longer retained. It is open, unless every group has settled it (EX-49).
+// enterHistory adds a record that is no longer retained. It counts as unsettled, unless every group has settled it
+// (EX-49).
 func (e *Event) enterHistory(topic *EventTopic, p int, record EventRecord) {
 	log := topic.Partitions[p]
 	log.History = append(log.History, record)
-	log.Open++
+	log.Unsettled++
 	topic.Entered = append(topic.Entered, p)
 	e.closeSettled(topic, p)
 	e.trim(topic)
 }
 
-// trim drops settled records while they exceed max_bytes. Without a limit, it drops all that it can (EX-45).
+// trim drops counted records while they exceed max_bytes. Without a limit, it drops all that it can (EX-45).
 func (e *Event) trim(topic *EventTopic) {
 	isOn := topic.Retention.IsOn()
 	if isOn && topic.HistoryBytes() > exactHistory {
 		e.MayHaveSegments = true
 	}
 	may := func(topic *EventTopic, p int) bool {
-		return topic.CanDrop(p) && (!isOn || len(e.settledHistory(topic, p)) > 0)
+		return topic.CanDrop(p) && (!isOn || len(e.countedHistory(topic, p)) > 0)
 	}
-	for !isOn || topic.Retention.isExceededBy(e.SettledBytes(topic)) {
+	for !isOn || topic.Retention.isExceededBy(e.CountedBytes(topic)) {
 		p, can := e.Rules.Droppable(topic, may)
 		if !can {
 			return
@@ -132,7 +133,7 @@ func (e *Event) HistoryBytes() (bytes int64) {
 func (t *EventTopic) drop(p int) {
 	log := t.Partitions[p]
 	log.History = log.History[1:]
-	log.Open = min(log.Open, len(log.History))
+	log.Unsettled = min(log.Unsettled, len(log.History))
 	i := slices.Index(t.Entered, p)
 	t.Entered = slices.Delete(t.Entered, i, i+1)
 }

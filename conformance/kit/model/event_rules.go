@@ -101,10 +101,10 @@ type EventRules struct {
 	// AsksFor reports whether a start asks for a record that only a window still has (EX-47).
 	AsksFor func(start int64, record EventRecord) bool
 
-	// StaysOpen reports whether an open record of the history is still open. Unsettled returns how many of the
-	// last records of a partition's history count as unsettled (EX-49).
-	StaysOpen func(topic *EventTopic, partition int, offset int64) bool
-	Unsettled func(topic *EventTopic, partition int) int
+	// StaysUnsettled reports whether an unsettled record of the history is still unsettled. Exempt returns how many of
+	// the last records of a partition's history are exempt from max_bytes (EX-49).
+	StaysUnsettled func(topic *EventTopic, partition int, offset int64) bool
+	Exempt         func(topic *EventTopic, partition int) int
 
 	// BeginsReplay reports whether moving a group to the offset begins a replay of the partition (EX-50).
 	BeginsReplay func(e *Event, topic *EventTopic, partition int, offset int64) bool
@@ -126,7 +126,7 @@ func CorrectEventRules() EventRules {
 		Partition:      func(count int) Range { return Range{0, int64(count) - 1} },
 		Identifier:     IsIdentifier,
 		Payload:        IsPayload,
-		Start:          (*EventPartition).firstOpen,
+		Start:          (*EventPartition).firstUnsettled,
 		Sort:           slices.Sort[[]string],
 		Assign:         modulo,
 		HandOver:       cancelWhereMoved,
@@ -168,8 +168,8 @@ func CorrectEventRules() EventRules {
 		Droppable:       enteredFirst,
 		StartOffset:     firstSince,
 		AsksFor:         arrivedSince,
-		StaysOpen:       isUncommitted,
-		Unsettled:       allLeft,
+		StaysUnsettled:  isUncommitted,
+		Exempt:          allLeft,
 		BeginsReplay:    isInThePast,
 		HistoryHasRoom:  isBelowItsSize,
 		CrowdsReplay:    exceedsTogether,

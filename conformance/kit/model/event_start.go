@@ -31,37 +31,38 @@ func (e *Event) seekTo(c eventCall) any {
 	return lag
 }
 
-// validateSeekTo refuses a start that would lose a last copy that it asks for, or skip last copies by accident (EX-47).
+// validateSeekTo refuses a start that would lose a window-only record that it asks for, or skip such records by
+// accident (EX-47).
 func (e *Event) validateSeekTo(c eventCall, topic *EventTopic) error {
 	if err := validateGroup(c, topic); err != nil || c.start == End {
 		return err
 	}
 	group := topic.Groups[c.group]
 	for p, log := range topic.Partitions {
-		copies := e.lastCopies(topic, group, p)
-		if len(copies) == 0 || e.stays(topic, group, p, c.start) {
+		records := e.windowOnly(topic, group, p)
+		if len(records) == 0 || e.stays(topic, group, p, c.start) {
 			continue
 		}
 		isAskedFor := func(r EventRecord) bool { return e.Rules.AsksFor(c.start, r) }
 		isOldest := e.Rules.StartOffset(log, c.start) == e.Rules.StartOffset(log, 0) && c.start <= Now
-		if isOldest || slices.ContainsFunc(copies, isAskedFor) {
+		if isOldest || slices.ContainsFunc(records, isAskedFor) {
 			return &InvalidArgument{"start", "would lose records that only the window has"}
 		}
 	}
 	return nil
 }
 
-// lastCopies returns the records that only the group's window still has, by offset.
-func (e *Event) lastCopies(topic *EventTopic, group *EventGroup, p int) []EventRecord {
+// windowOnly returns the records that only the group's window still has, by offset.
+func (e *Event) windowOnly(topic *EventTopic, group *EventGroup, p int) []EventRecord {
 	oldest := e.Rules.StartOffset(topic.Partitions[p], 0)
 	return slices.DeleteFunc(group.unsettled(topic, p), func(r EventRecord) bool { return r.Offset >= oldest })
 }
 
 // stays reports whether seek_to keeps the window, because the group then gets all that the start asks for.
 func (e *Event) stays(topic *EventTopic, group *EventGroup, p int, start int64) bool {
-	copies := e.lastCopies(topic, group, p)
+	records := e.windowOnly(topic, group, p)
 	hasPassedNothing := group.Cursors[p].Committed == e.Rules.StartOffset(topic.Partitions[p], 0)
-	return len(copies) > 0 && e.Rules.AsksFor(start, copies[0]) && hasPassedNothing
+	return len(records) > 0 && e.Rules.AsksFor(start, records[0]) && hasPassedNothing
 }
 
 // restart ends the deliveries, attempts and back-offs of the window's records, except for dead letters.
@@ -73,7 +74,7 @@ func (w EventWindow) restart() {
 	}
 }
 
-// arrivedSince reports whether the start asks for a last copy. The start 0 means the oldest record of the log.
+// arrivedSince reports whether the start asks for a window-only record. The start 0 means the oldest record of the log.
 func arrivedSince(start int64, record EventRecord) bool {
 	return start != 0 && record.Arrival() >= start
 }

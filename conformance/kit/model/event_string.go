@@ -54,7 +54,7 @@ func (p *EventPartition) String() string {
 	}
 	s := fmt.Sprintf("retains %d, next %d", retained, p.Next)
 	if len(p.History) > 0 {
-		s += fmt.Sprintf(", history from %d", p.History[0].Offset) + unlessZero(" with %d open", int64(p.Open))
+		s += fmt.Sprintf(", history from %d", p.History[0].Offset) + unlessZero(" with %d open", int64(p.Unsettled))
 	}
 	if len(p.Delayed) > 0 {
 		s += fmt.Sprintf(", delays %v", p.Delayed)

@@ -172,7 +172,7 @@ const (
 // Features of rules. Without one, the same operations have other results. So the calls of a case do not show that it
 // needs the feature.
 const (
-	// SafeReplay says that the broker has arrivals, open records and replays (EX-47, EX-49, EX-50), and that wait
+	// SafeReplay says that the broker has arrivals, unsettled records and replays (EX-47, EX-49, EX-50), and that wait
 	// returns when stop has given up (SV-10).
 	SafeReplay = "safe_replay"
 	// RestingFronts says that heads in a back-off do not count for the 1,024 heads of a window (EX-23).

@@ -25,27 +25,27 @@ var arrivals = []fault{
 	},
 }
 
-var openRecords = []fault{
+var unsettledRecords = []fault{
 	{
-		What: "A record stays open only while a window has it.",
+		What: "A record stays unsettled only while a window has it.",
 		Rules: func(r *rules) {
-			r.StaysOpen = func(t *topic, p int, offset int64) bool {
-				return correct.StaysOpen(withGroups(t, (*group).ByKey), p, offset)
+			r.StaysUnsettled = func(t *topic, p int, offset int64) bool {
+				return correct.StaysUnsettled(withGroups(t, (*group).ByKey), p, offset)
 			}
 		},
 	}, {
-		What: "A record stays open when the last group is deleted.",
+		What: "A record stays unsettled when the last group is deleted.",
 		Rules: func(r *rules) {
-			r.StaysOpen = func(t *topic, p int, offset int64) bool {
-				return len(t.Groups) == 0 || correct.StaysOpen(t, p, offset)
+			r.StaysUnsettled = func(t *topic, p int, offset int64) bool {
+				return len(t.Groups) == 0 || correct.StaysUnsettled(t, p, offset)
 			}
 		},
 	}, {
-		What: "Only the group with the most unsettled records counts.",
+		What: "Only the group with the most records left counts.",
 		Rules: func(r *rules) {
-			r.Unsettled = func(t *topic, p int) (most int) {
+			r.Exempt = func(t *topic, p int) (most int) {
 				for _, one := range t.Groups {
-					most = max(most, correct.Unsettled(withGroups(t, func(g *group) bool { return g == one }), p))
+					most = max(most, correct.Exempt(withGroups(t, func(g *group) bool { return g == one }), p))
 				}
 				return most
 			}

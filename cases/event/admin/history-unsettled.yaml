@@ -27,7 +27,7 @@ cases:
 
   - id: history-keeps-the-backlog-of-a-key
     spec: [EX-49, EX-48]
-    why: records that are held back are unsettled, too, and give the history no since
+    why: records that are held back are exempt, too, and give the history no since
     needs: [safe_replay]
     new: [9]
     steps:
@@ -62,7 +62,7 @@ cases:
 
   - id: open-record-waits-for-every-group
     spec: [EX-49, EB-07]
-    why: a group that went back keeps it open after the window has settled it
+    why: while a group has gone back, it counts as unsettled even after the window has settled it
     needs: [safe_replay]
     new: [9]
     steps:
@@ -123,7 +123,7 @@ cases:
 
   - id: failing-record-does-not-hold-back-max-bytes
     spec: [EX-49, EX-45]
-    why: one record is left in the window, so only the last one counts as unsettled; the window keeps its own copy
+    why: one record is left in the window, so only the last one is exempt; the window keeps its own copy
     needs: [safe_replay]
     new: [9]
     steps:

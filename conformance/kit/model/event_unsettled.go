@@ -1,0 +1,60 @@
+package model
+
+// With order by key, a record enters the history when it enters the last window, and so before it is settled.
+// It counts as unsettled until every group has committed it (EX-49).
+
+// closeSettled marks as settled the records that are below the committed offset of every group.
+func (e *Event) closeSettled(topic *EventTopic, p int) {
+	log := topic.Partitions[p]
+	for log.Unsettled > 0 && !e.Rules.StaysUnsettled(topic, p, log.firstUnsettled()) {
+		log.Unsettled--
+	}
+}
+
+// isUncommitted reports whether some group's committed offset, as describe shows it, has not passed the offset.
+func isUncommitted(topic *EventTopic, p int, offset int64) bool {
+	for _, group := range topic.Groups {
+		if group.window(p).describe(group.Cursors[p].Committed).Committed <= offset {
+			return true
+		}
+	}
+	return false
+}
+
+// firstUnsettled returns the offset of the first unsettled record, or else the earliest retained offset (EB-07).
+func (p *EventPartition) firstUnsettled() int64 {
+	if p.Unsettled == 0 {
+		return earliestRetained(p)
+	}
+	return p.History[len(p.History)-p.Unsettled].Offset
+}
+
+// allLeft returns how many of the last records of a partition's history are exempt from max_bytes: as many as all
+// groups have left, but only unsettled records.
+func allLeft(topic *EventTopic, p int) int {
+	log := topic.Partitions[p]
+	if log.Unsettled == 0 {
+		return 0
+	}
+	var left int64
+	for _, group := range topic.Groups {
+		inWindow := group.window(p).Count(func(entry EventEntry) bool { return !entry.Again })
+		inHistory := max(0, log.History[len(log.History)-1].Offset+1-group.Cursors[p].Committed)
+		left += inWindow + inHistory
+	}
+	return min(int(left), log.Unsettled)
+}
+
+// countedHistory returns the records of a partition's history without the exempt ones.
+func (e *Event) countedHistory(topic *EventTopic, p int) []EventRecord {
+	history := topic.Partitions[p].History
+	return history[:len(history)-e.Rules.Exempt(topic, p)]
+}
+
+// CountedBytes returns what the history counts for its max_bytes (EX-45).
+func (e *Event) CountedBytes(topic *EventTopic) (bytes int64) {
+	for p := range topic.Partitions {
+		bytes += sizeOf(e.countedHistory(topic, p))
+	}
+	return bytes
+}
