@@ -134,12 +134,16 @@ func (t task) restart(b *event.Broker) {
 	t.report("starts", replayStart{t.Key, int64(start), committed, before.next, must(b.History(topic)).Oldest})
 }
 
-// seekTo first empties the windows if they have records that the history has dropped (EX-47).
+// seekTo moves the group. It first empties the windows if they have records that the history has dropped (EX-47).
 func seekTo(b *event.Broker, group string, start event.Start) {
+	if orderOf(group) != event.ByKey {
+		must(b.SeekTo(topic, group, start))
+		return
+	}
 	before := describeOffsets(b, group).committed
 	lag, err := b.SeekTo(topic, group, start)
 	hasKept := err == nil && start != event.Oldest && staysAtDroppedRecord(b, group, before)
-	if orderOf(group) == event.ByKey && (hasKept || errors.Is(err, broker.ErrInvalidArgument)) {
+	if hasKept || errors.Is(err, broker.ErrInvalidArgument) {
 		must(b.SeekTo(topic, group, event.End))
 		lag, err = b.SeekTo(topic, group, start)
 	}

@@ -244,10 +244,9 @@ func kitDetects(c *corpus.Case, fault faults.ListFault) bool {
 		return false
 	}
 	broker, err := fault.New(c.New, c.Options)
-	system, _ := surface.FindSystem(c.System)
 	return err != nil || slices.ContainsFunc(c.Steps, func(want corpus.Step) bool {
 		got := corpus.Answer(broker, want.Call)
-		op, _ := system.Find(want.Call.Op)
+		op, _ := surface.FindOperation(c.System, want.Call.Op)
 		got.Returns = op.Comparable(got.Returns, want.Returns)
 		return got.Raises != want.Raises || want.Raises == "" && !wire.Equal(got.Returns, want.Returns)
 	})

@@ -149,11 +149,10 @@ func (c *Case) refuse(wrong []wrongCall, at int) bool {
 			m = c.model(before) // the call may have changed it
 		}
 	}
-	system, _ := surface.FindSystem(c.System)
 	m, c.Steps = c.model(nil), nil
 	for _, call := range slices.Concat(before, refused, after) {
 		step := Answer(m, call)
-		op, _ := system.Find(call.Op)
+		op, _ := surface.FindOperation(c.System, call.Op)
 		step.Returns = op.ResultFor(c.Needs, step.Returns)
 		c.Steps = append(c.Steps, step)
 	}
@@ -162,9 +161,8 @@ func (c *Case) refuse(wrong []wrongCall, at int) bool {
 
 // possible returns the calls that need no other features than the case.
 func (c *Case) possible(steps []Step) (calls []Call) {
-	system, _ := surface.FindSystem(c.System)
 	for _, step := range steps {
-		op, _ := system.Find(step.Call.Op)
+		op, _ := surface.FindOperation(c.System, step.Call.Op)
 		if !slices.ContainsFunc(op.Features(step.Call.Args), func(feature string) bool { return !slices.Contains(c.Needs, feature) }) {
 			calls = append(calls, step.Call)
 		}

@@ -154,8 +154,7 @@ func (t *teller) ask(call corpus.Call) bool {
 		countSituations()
 		countHistory()
 	}
-	system, _ := surface.FindSystem(t.c.System)
-	op, _ := system.Find(call.Op)
+	op, _ := surface.FindOperation(t.c.System, call.Op)
 	step := corpus.Step{Call: call, Returns: op.ResultFor(t.features, value), Raises: corpus.KindOf(err)}
 	t.c.Steps = append(t.c.Steps, step)
 	t.reached.add(t.c.System, call.Op, value, err)

@@ -85,12 +85,11 @@ func (h History) Profile() profile.Profile {
 
 // For returns the script without the calls and options of calls that need other features.
 func (s Script) For(features []string) Script {
-	system, _ := surface.FindSystem(s.System)
 	lists := s.lists()
 	for i, calls := range lists {
 		var possible []corpus.Call
 		for _, call := range calls {
-			op, _ := system.Find(call.Op)
+			op, _ := surface.FindOperation(s.System, call.Op)
 			call = withoutOptions(op, call, features)
 			if containsAll(features, op.Features(call.Args)) {
 				possible = append(possible, call)

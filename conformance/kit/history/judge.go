@@ -202,8 +202,7 @@ func (h History) returned(op Op, value any, err error) bool {
 func (h History) expected(op Op, value any) any { return h.operation(op).Comparable(value, op.Value) }
 
 func (h History) operation(op Op) surface.Operation {
-	system, _ := surface.FindSystem(h.System)
-	operation, _ := system.Find(op.Call.Op)
+	operation, _ := surface.FindOperation(h.System, op.Call.Op)
 	return operation
 }
 

@@ -121,13 +121,12 @@ func (h *History) readOp(raw json.RawMessage) (Op, error) {
 }
 
 func (h *History) readCall(v any) (corpus.Call, error) {
-	system, _ := surface.FindSystem(h.System)
 	list, _ := v.([]any)
 	if len(list) == 0 {
 		return corpus.Call{}, fmt.Errorf("call: expected a list")
 	}
 	name, _ := list[0].(string)
-	operation, ok := system.Find(name)
+	operation, ok := surface.FindOperation(h.System, name)
 	if !ok {
 		return corpus.Call{}, fmt.Errorf("call: %s has no operation %s", h.System, wire.Format(list[0]))
 	}

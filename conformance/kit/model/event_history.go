@@ -18,13 +18,10 @@ func (r EventRetention) IsOn() bool { return r != EventRetention{} }
 // isExceededBy reports whether the history has max_bytes, and this size is larger.
 func (r EventRetention) isExceededBy(bytes int64) bool { return r.MaxBytes > 0 && bytes > r.MaxBytes }
 
-// isUnbounded reports whether the broker lacks the option max_bytes, to which histories give way (EX-45).
-func isUnbounded(e *Event) bool { return e.MaxBytes == 0 }
-
 // validateHistoryBytes checks max_bytes of retain like a broker that is not in a file (EX-46).
 func (e *Event) validateHistoryBytes(value any, duration int64) (int64, error) {
 	maxBytes, err := integer("max_bytes", value, Range{0, math.MaxInt64})
-	if err == nil && maxBytes == 0 && duration > 0 && isUnbounded(e) {
+	if err == nil && maxBytes == 0 && duration > 0 && e.MaxBytes == 0 {
 		err = &InvalidArgument{"max_bytes", "is missing beside a duration"}
 	}
 	return maxBytes, err

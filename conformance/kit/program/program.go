@@ -108,9 +108,8 @@ func writable(c *corpus.Case, self surface.Surface) error {
 	if self.Name == "c" && c.Options["dispatcher"] != nil && c.Options["dispatcher"] != "synchronous" {
 		return fmt.Errorf("%s has a dispatcher for which a program in C must start threads", c.ID)
 	}
-	system, _ := surface.FindSystem(c.System)
 	for _, step := range c.Steps {
-		op, _ := system.Find(step.Call.Op)
+		op, _ := surface.FindOperation(c.System, step.Call.Op)
 		if self.Name == "c" && (op.Feature == surface.Next || op.Feature == surface.Describe) || self.Name == "go" && op.Waits {
 			return fmt.Errorf("%s calls %s, which programs in %s do not support", c.ID, op.Name, self.Name)
 		}

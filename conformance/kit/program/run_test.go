@@ -70,8 +70,7 @@ func sampleOf(t *testing.T, name string, every int) (sample []corpus.Case) {
 // newCall reports whether the case is the first with some successful call, or with such a call and a feature.
 func newCall(c *corpus.Case, made map[string]bool) (is bool) {
 	for _, s := range c.Steps {
-		system, _ := surface.FindSystem(c.System)
-		op, _ := system.Find(s.Call.Op)
+		op, _ := surface.FindOperation(c.System, s.Call.Op)
 		for _, feature := range append(op.Features(s.Call.Args), "") {
 			if call := c.System + " " + op.Name + " " + feature; s.Raises == "" && !made[call] {
 				made[call], is = true, true

@@ -65,8 +65,7 @@ func TestJudge_ALaterFieldNeedsItsFeature(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, needs, c.Needs)
 
-		system, _ := surface.FindSystem("event")
-		op, _ := system.Find("pending")
+		op, _ := surface.FindOperation("event", "pending")
 		result := c.Steps[0].Returns
 		assert.ElementsMatch(t, needs[1:], op.ResultFeatures(op.ResultFor(needs, result)))
 		assert.Empty(t, op.ResultFeatures(op.ResultFor(needs[:1], result)))

@@ -508,6 +508,12 @@ func FindSystem(name string) (System, bool) {
 	return System{}, false
 }
 
+// FindOperation returns a system's operation, if the model has it. [System.FindAny] also finds the others.
+func FindOperation(system, name string) (Operation, bool) {
+	s, _ := FindSystem(system)
+	return s.Find(name)
+}
+
 // Find returns the operation of that name.
 func (s System) Find(name string) (Operation, bool) {
 	for _, o := range s.Operations {

@@ -98,7 +98,7 @@ func (th *thread) step(do func(op string, args []any) any, tear bool, now *int64
 	if th.answers == nil {
 		th.from = *now
 	}
-	op, _ := surfaceOf(call.Op)
+	op, _ := surface.FindOperation("event", call.Op)
 	if !tear || op.Feature != surface.Batch {
 		value := do(call.Op, call.Args)
 		th.calls = th.calls[1:]
@@ -115,9 +115,4 @@ func (th *thread) step(do func(op string, args []any) any, tear bool, now *int64
 	done := history.Op{Call: call, From: th.from, To: *now + 1, Value: th.answers}
 	th.calls, th.answers = th.calls[1:], nil
 	return done, true
-}
-
-func surfaceOf(op string) (surface.Operation, bool) {
-	event, _ := surface.FindSystem("event")
-	return event.Find(op)
 }

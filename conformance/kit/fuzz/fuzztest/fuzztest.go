@@ -46,9 +46,8 @@ func Compare(t *testing.T, system string, traces uint64, construct func(args []a
 }
 
 func (b Broker) follow(t *testing.T, c corpus.Case) {
-	system, _ := surface.FindSystem(c.System)
 	for i, step := range c.Steps {
-		op, _ := system.Find(step.Call.Op)
+		op, _ := surface.FindOperation(c.System, step.Call.Op)
 		got, err := gocall.Call(b.Operations[step.Call.Op], step.Call.Args)
 		got = op.Comparable(got, step.Returns)
 		if gocall.KindOf(err) != step.Raises || err == nil && !wire.Equal(got, step.Returns) {
