@@ -29,7 +29,7 @@ const (
 	maxWorkers = 256
 	partitions = 64 // of a topic; each worker owns one
 	processes  = 64
-	patience   = 10 * time.Minute // for the start of a server and its answers on a busy machine
+	timeout    = 10 * time.Minute // for the start of a server and its answers on a busy machine
 )
 
 // A work does W once for a worker, and waits for the answer to each of the three calls.
@@ -55,7 +55,7 @@ func compareOnCluster(b *testing.B, prefix, jetStream string) (url string) {
 	b.Cleanup(replica.Kill)
 	ours := connect(b, url)
 	together(b, maxWorkers, func(worker int) error {
-		topic, member, _ := seat(worker)
+		topic, member, _ := assignmentOf(worker)
 		_, err := ours.Create(topic, partitions)
 		if err == nil {
 			_, err = ours.Join(topic, "billing", member)
@@ -100,19 +100,19 @@ func repeat(t testing.TB, workers int, w work) int64 {
 }
 
 func connect(t testing.TB, url string) *event.Broker {
-	b, err := natscluster.Connect(t.Context(), url, "orders", 100, natscluster.Options{Timeout: patience, Lease: patience})
+	b, err := natscluster.Connect(t.Context(), url, "orders", 100, natscluster.Options{Timeout: timeout, Lease: timeout})
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = b.Close() })
 	return b
 }
 
-func seat(worker int) (topic, member string, partition int) {
+func assignmentOf(worker int) (topic, member string, partition int) {
 	return fmt.Sprint("orders", worker/partitions), fmt.Sprintf("m%03d", worker), worker % partitions
 }
 
 func ourWork(b *event.Broker, firstWorker int) work {
 	return func(worker int) error {
-		topic, member, partition := seat(firstWorker + worker)
+		topic, member, partition := assignmentOf(firstWorker + worker)
 		offset, errPublish := b.Publish(topic, partition, string(payload))
 		_, errPoll := b.Poll(topic, "billing", member, 1)
 		acked, errAck := b.Ack(topic, "billing", member, partition, offset)
@@ -124,10 +124,10 @@ func ourWork(b *event.Broker, firstWorker int) work {
 }
 
 func jetStreamWork(b *testing.B, url string) work {
-	connection, err := nats.Connect(url, nats.Timeout(patience))
+	connection, err := nats.Connect(url, nats.Timeout(timeout))
 	require.NoError(b, err)
 	b.Cleanup(connection.Close)
-	js, err := jetstream.New(connection, jetstream.WithDefaultTimeout(patience))
+	js, err := jetstream.New(connection, jetstream.WithDefaultTimeout(timeout))
 	require.NoError(b, err)
 	var consumer jetstream.Consumer
 	require.Eventually(b, func() bool {
@@ -135,10 +135,10 @@ func jetStreamWork(b *testing.B, url string) work {
 		defer cancel()
 		stream, err := js.CreateStream(ctx, jetstream.StreamConfig{Name: "orders", Replicas: 3})
 		if err == nil {
-			consumer, err = stream.CreateConsumer(ctx, jetstream.ConsumerConfig{Durable: "billing", AckWait: patience})
+			consumer, err = stream.CreateConsumer(ctx, jetstream.ConsumerConfig{Durable: "billing", AckWait: timeout})
 		}
 		return err == nil
-	}, patience, 10*time.Millisecond)
+	}, timeout, 10*time.Millisecond)
 	return func(int) error {
 		if _, err := js.Publish(b.Context(), "orders", payload, jetstream.WithRetryAttempts(100)); err != nil {
 			return err

@@ -324,7 +324,7 @@ tables:
       - {what: "**Python, file**", ours: python file+bykey}
       - {what: "Python: Redis", ours: python redis}
 
-  # Each Go process repeats publish, poll and ack with its own topic in one file. A rate is that of all processes.
+  # Each Go process repeats publish, poll and ack with its own topic in one file. A rate counts all processes.
   - name: processes
     group: files
     rounds: 3

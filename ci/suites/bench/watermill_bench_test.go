@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// payload is that of W, the unit of work: publish 100 bytes, poll them in one group,
+// payload belongs to W, the unit of work: publish 100 bytes, poll them in one group,
 // acknowledge them.
 var payload = []byte(fmt.Sprintf("%0100d", 0))
 

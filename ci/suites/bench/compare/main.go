@@ -42,7 +42,7 @@ func main() {
 	flag.IntVar(&o.rounds, "rounds", 5, "how many rounds")
 	flag.StringVar(&o.only, "only", "", "measure only this group or table, or the pages")
 	flag.StringVar(&o.match, "match", "", "measure only the rows whose first cell contains this text")
-	flag.StringVar(&o.against, "against", "", "the earlier commit; by default that of targets.yaml")
+	flag.StringVar(&o.against, "against", "", "the earlier commit; the default is in targets.yaml")
 	flag.BoolVar(&o.write, "write", false, "also write the tables to the pages")
 	flag.BoolVar(&o.smoke, "smoke", false, "one tiny round")
 	flag.BoolVar(&o.saved, "saved", false, "measure nothing, and use the figures of the last run")

@@ -63,7 +63,7 @@ func (c *cluster) startReplica(program, name string) error {
 		return err
 	}
 	c.replicas = append(c.replicas, cmd)
-	defer time.AfterFunc(patience, func() { _ = cmd.Process.Kill() }).Stop()
+	defer time.AfterFunc(timeout, func() { _ = cmd.Process.Kill() }).Stop()
 	var printed []string
 	for lines := bufio.NewScanner(log); lines.Scan(); {
 		if strings.Contains(lines.Text(), " ready name=") {
@@ -84,7 +84,7 @@ func (c *cluster) replicaIDs() (pids []int) {
 
 func (c *cluster) connect() (*event.Broker, error) {
 	return natscluster.Connect(context.Background(), c.URL(), topic, event.MaxCapacity,
-		natscluster.Options{Timeout: patience})
+		natscluster.Options{Timeout: timeout})
 }
 
 func (c *cluster) killReplicas() {

@@ -46,7 +46,7 @@ type process struct {
 	out    *bufio.Reader
 }
 
-// startCrowd returns when all processes are ready. If traced is not empty, strace notes these system calls.
+// startCrowd returns when all processes are ready. If traced is not empty, strace records these system calls.
 func startCrowd(path, language, queue string, senders, workers int, traced string) (*crowd, error) {
 	command, err := sideCommand(language)
 	if err != nil {
@@ -180,7 +180,7 @@ func (c *crowd) send(pause, duration time.Duration) (flow, error) {
 		}
 		sent += count
 	}
-	f, err := c.collect(sent, patience)
+	f, err := c.collect(sent, timeout)
 	f.began = began
 	return f, err
 }
@@ -216,7 +216,7 @@ func (c *crowd) collect(sent int, limit time.Duration) (f flow, _ error) {
 
 // read returns the numbers of the next line.
 func (p *process) read() (numbers []int, _ error) {
-	if err := p.socket.SetReadDeadline(time.Now().Add(patience)); err != nil {
+	if err := p.socket.SetReadDeadline(time.Now().Add(timeout)); err != nil {
 		return nil, err
 	}
 	line, err := p.out.ReadString('\n')

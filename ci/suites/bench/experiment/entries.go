@@ -33,7 +33,7 @@ func entries(workers int) (_ figures, err error) {
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	logged := func() float64 {
 		stream, err := js.Stream(ctx, "EB_"+topic)

@@ -105,7 +105,7 @@ func keep(b *event.Broker, records int) (time.Duration, error) {
 	return sendAndHandle(b, 0, records)
 }
 
-// visit sends and handles records after those of keep. If there is a history, it then seeks to random times, and
+// visit sends and handles records after keep has run. If there is a history, it then seeks to random times, and
 // handles its own records again.
 func visit(b *event.Broker, records int) (time.Duration, error) {
 	longest, err := sendAndHandle(b, records, visitSize)

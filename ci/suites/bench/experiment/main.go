@@ -11,11 +11,11 @@
 //	sync-rate LANGUAGE QUEUE N     the syncs of all these processes in a second
 //	wake                           wake, and idle CPU in percent
 //	backlog RECORDS                memory and file size in MB, and the longest calls in ms
-//	ids RECORDS                    what so many ids cost in a file; see ids.go
-//	history RECORDS                what a history of so many records costs in a file; see history.go
+//	ids RECORDS                    what this many ids cost in a file; see ids.go
+//	history RECORDS                what a history of this many records costs in a file; see history.go
 //	search PARTITIONS RECORDS      CPU for a seek by time in such a history
-//	trimmed RECORDS                the size of a file whose history is limited to so many records
-//	replica VERSION RECORDS        the cost of so many records of 1 kB in a cluster; see replica.go, also for the next
+//	trimmed RECORDS                the size of a file whose history is limited to this many records
+//	replica VERSION RECORDS        the cost of this many records of 1 kB in a cluster; see replica.go, also for the next
 //	moved today RECORDS            memory and time of copy from a file, and of backup
 //	single VERSION RECORDS         time and the longest call, while the backlog fits the cache
 //	batches VERSION RECORDS        the same with batches

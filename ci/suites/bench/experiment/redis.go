@@ -23,7 +23,7 @@ func startRedis(socket string, durable bool) (*natstest.Process, error) {
 		return nil, err
 	}
 	for began := time.Now(); !isRedisReady(server); time.Sleep(5 * time.Millisecond) {
-		if !server.Running() || time.Since(began) > patience {
+		if !server.Running() || time.Since(began) > timeout {
 			server.Kill()
 			return nil, fmt.Errorf("redis-server is not ready:\n%s", server.Output())
 		}

@@ -77,7 +77,7 @@ func converted(s *site, records int) {
 	before := s.subjects()
 	s.command("status", s.address())
 	for began := time.Now(); s.err == nil && s.subjects()-before < records*payloadBytes/pageBytes; {
-		s.require(time.Since(began) < patience, "the records do not move into pages")
+		s.require(time.Since(began) < timeout, "the records do not move into pages")
 		time.Sleep(100 * time.Millisecond)
 	}
 	time.Sleep(scaled(3 * time.Second)) // also measures the last snapshot, and the deletions after it

@@ -45,7 +45,7 @@ const (
 	floodTime   = 400 * time.Millisecond
 	batchesTime = 1500 * time.Millisecond // so that the last 6,000 records count little, and Redis syncs meanwhile
 	trickleTime = 600 * time.Millisecond
-	patience    = 2 * time.Minute // for an answer of a side; a lost record would otherwise hang the run
+	timeout     = 2 * time.Minute // for an answer of a side; a lost record would otherwise hang the run
 )
 
 // ways has what each language knows behind a + of a queue.
@@ -203,7 +203,7 @@ type stretch struct {
 }
 
 func (s *side) run(step int, pause, duration time.Duration) (r stretch, err error) {
-	watchdog := time.AfterFunc(patience, func() { _ = s.cmd.Process.Kill() })
+	watchdog := time.AfterFunc(timeout, func() { _ = s.cmd.Process.Kill() })
 	before, began := usageOf(s.cmd.Process.Pid), time.Now()
 	if err := s.write(step, int64(pause), int64(scaled(duration))); err != nil {
 		return r, err
@@ -211,7 +211,7 @@ func (s *side) run(step int, pause, duration time.Duration) (r stretch, err erro
 	line, err := s.out.ReadString('\n')
 	r.time = float64(time.Since(began))
 	if !watchdog.Stop() {
-		return r, fmt.Errorf("the workers have not handled all records after %v", patience)
+		return r, fmt.Errorf("the workers have not handled all records after %v", timeout)
 	}
 	if err != nil {
 		return r, fmt.Errorf("read from %s: %w", s.cmd, err)

@@ -69,11 +69,11 @@ func (s *site) replaceReplica() {
 		s.figures["start-time"] = float64(time.Since(began))
 		s.figures["start-cpu"] = float64(cpuTime(s.replicaIDs()[0]))
 	}
-	s.notePeaks("start")
+	s.recordPeaks("start")
 }
 
-// notePeaks sets STEP-peak for the replica and STEP-server for the server, both since their start.
-func (s *site) notePeaks(step string) {
+// recordPeaks sets STEP-peak for the replica and STEP-server for the server, both since their start.
+func (s *site) recordPeaks(step string) {
 	if s.err == nil {
 		s.figures[step+"-server"], s.err = peakMemory(s.server)
 	}
@@ -99,7 +99,7 @@ func (s *site) finishLoad(c *child, task string) {
 	s.figures[task+"-records"] = records
 	s.figures[task+"-time"] = took / max(1, records)
 	s.figures[task+"-longest"] = longest
-	s.notePeaks(task)
+	s.recordPeaks(task)
 }
 
 // load runs a task of ../load.
@@ -122,7 +122,7 @@ func (s *site) command(name string, args ...string) (output []byte) {
 	}
 	s.figures[name+"-time"] = float64(time.Since(began))
 	s.figures[name+"-command"] = float64(cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss) * 1024 / megabyte
-	s.notePeaks(name)
+	s.recordPeaks(name)
 	return output
 }
 

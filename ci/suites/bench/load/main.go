@@ -1,5 +1,5 @@
 // Command load is the client of ../experiment/replica.go. It moves numbered records of 1,000 bytes, and fails unless
-// those of each key arrive once, intact and in order. It is also built with releases, from 0.3.0 on.
+// the records of each key arrive once, intact and in order. It is also built with releases, from 0.3.0 on.
 //
 // Its arguments are ADDRESS TASK COUNT. With jetstream+ before a server's URL, it uses a plain stream. The tasks are:
 //
@@ -141,8 +141,8 @@ func expect(payload string, number int) {
 	}
 }
 
-// noteCall is deferred with the time at which a call begins.
-func noteCall(start time.Time) { longest = max(longest, time.Since(start)) }
+// timeCall is deferred with the time at which a call begins.
+func timeCall(start time.Time) { longest = max(longest, time.Since(start)) }
 
 func check(err error) {
 	if err != nil {

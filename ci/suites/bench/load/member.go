@@ -39,7 +39,7 @@ func (m *member) send(first, end int) {
 		r := event.ProducerRecord{Payload: payloadOf(n), Key: strconv.Itoa(n % keys), Partition: &partition}
 		records = append(records, r)
 	}
-	defer noteCall(time.Now())
+	defer timeCall(time.Now())
 	if r := records[0]; len(records) == 1 {
 		must(m.broker.Send(ctx, topic, r.Payload, event.SendOptions{Key: r.Key, Partition: r.Partition}))
 		return
@@ -54,7 +54,7 @@ func (m *member) take(count int) (payloads []string) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	defer noteCall(time.Now())
+	defer timeCall(time.Now())
 	taken := must(m.consumer.Next(ctx, m.acks, count))
 	m.acks = m.acks[:0]
 	for _, r := range taken.Records {
@@ -110,7 +110,7 @@ func probe(b *event.Broker) (records int) {
 	for ; !ended.Load(); records++ {
 		start := time.Now()
 		must(b.Send(ctx, "probe", "x", event.SendOptions{}))
-		noteCall(start)
+		timeCall(start)
 		time.Sleep(time.Millisecond)
 	}
 	return records

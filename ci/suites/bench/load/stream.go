@@ -24,7 +24,7 @@ func openStream(url string) *stream {
 }
 
 func (s *stream) send(first, end int) {
-	defer noteCall(time.Now())
+	defer timeCall(time.Now())
 	var answers []jetstream.PubAckFuture
 	for n := first; n < end; n++ {
 		answers = append(answers, must(s.js.PublishAsync(topic, []byte(payloadOf(n)))))
@@ -39,7 +39,7 @@ func (s *stream) send(first, end int) {
 }
 
 func (s *stream) take(count int) (payloads []string) {
-	defer noteCall(time.Now())
+	defer timeCall(time.Now())
 	for _, m := range s.taken {
 		check(m.Ack())
 	}
