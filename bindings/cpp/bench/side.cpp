@@ -1,6 +1,9 @@
 // Sends records through one queue to workers in C++. ci/suites/bench/experiment/serve.go starts this program, and
 // describes its arguments, input and output. With EARLIER defined, it uses only calls that every release has.
 #include <eventbroker/event.hpp>
+#ifndef EARLIER
+#include <eventbroker/broker.hpp>
+#endif
 
 #include <atomic>
 #include <condition_variable>
@@ -128,55 +131,42 @@ template <typename Send>
     });
 }
 
-EventBroker open(const std::string &home, const std::string &place) {
-    if (home == "memory") {
-        return EventBroker(capacity);
-    }
-    if (home == "cluster") {
-        return EventBroker::connect(place, topic, capacity);
-    }
-#ifndef EARLIER
-    if (home == "at") {
-        eventbroker::AtOptions options;
-        options.capacity = capacity;
-        return EventBroker::at(place, options);
-    }
-    if (home == "file") {
-        eventbroker::FileOptions options;
-        options.capacity_per_partition = capacity;
-        return EventBroker::open(place, options);
-    }
-#endif
-    throw std::invalid_argument("there is no queue " + home);
-}
-
-[[noreturn]] void serve(const std::string &queue, int workers, const std::string &place) {
-    const std::string home = queue.substr(0, queue.find('+'));
-    const std::string way = queue.substr(home.size());
-    EventBroker b = open(way == "+at" ? "at" : home, place);
+/// Sends records without keys to a service in memory.
+[[noreturn]] void serve(int workers) {
+    EventBroker b(capacity);
     b.create(topic, partitions);
     eventbroker::ServeOptions options;
     options.workers = workers;
-#ifndef EARLIER
-    if (way == "+bykey") {
-        options.order = eventbroker::Order::key;
-    }
-#endif
     const auto service = b.serve(
         topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
 
     eventbroker::SendOptions waiting;
     waiting.timeout.reset();
-    if (!way.empty()) {
-        std::vector<eventbroker::SendOptions> keyed(1000, waiting);
-        for (std::size_t i = 0; i < keyed.size(); ++i) {
-            keyed[i].key = "customer-" + std::to_string(i);
-        }
-        std::size_t sent = 0;
-        answer_singly([&](const std::string &payload) { b.send(topic, payload, keyed[++sent % keyed.size()]); });
-    }
     answer_singly([&](const std::string &payload) { b.send(topic, payload, waiting); });
 }
+
+#ifndef EARLIER
+[[noreturn]] void serve_with_keys(const std::string &address, eventbroker::Order order, int workers) {
+    using eventbroker::Broker;
+    Broker::Options limits;
+    limits.capacity = capacity;
+    auto b = Broker::at(address, limits);
+    b.create(topic, partitions);
+    Broker::ServeOptions options;
+    options.workers = workers;
+    options.order = order;
+    const auto service = b.serve(
+        topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
+
+    std::vector<Broker::SendOptions> keyed(1000);
+    for (std::size_t i = 0; i < keyed.size(); ++i) {
+        keyed[i].key = "customer-" + std::to_string(i);
+        keyed[i].timeout.reset();
+    }
+    std::size_t sent = 0;
+    answer_singly([&](const std::string &payload) { b.send(topic, payload, keyed[++sent % keyed.size()]); });
+}
+#endif
 
 } // namespace
 
@@ -193,5 +183,15 @@ int main(int argc, char **argv) {
     if (queue == "calls" || queue == "handles") {
         calls(queue == "handles");
     }
-    serve(queue, workers, argv[3]);
+    if (queue == "memory") {
+        serve(workers);
+    }
+#ifndef EARLIER
+    const std::string way = queue.substr(queue.find('+') + 1);
+    if (way == "keys" || way == "bykey") {
+        serve_with_keys(argv[3], way == "bykey" ? eventbroker::Order::key : eventbroker::Order::partition, workers);
+    }
+#endif
+    std::cerr << "there is no queue " << queue << '\n';
+    return 2;
 }

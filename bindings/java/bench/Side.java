@@ -93,15 +93,8 @@ class Side {
             case "plain" -> executor(workers);
             case "calls" -> calls();
             case "handles" -> handles();
-            default -> serve(openHome(queue, place), new ServeOptions().workers(workers));
-        };
-    }
-
-    EventBroker openHome(String home, String place) {
-        return switch (home) {
-            case "memory" -> new EventBroker(CAPACITY);
-            case "cluster" -> EventBroker.connect(place, TOPIC, CAPACITY);
-            default -> throw new IllegalArgumentException("there is no queue " + home);
+            case "memory" -> serve(new EventBroker(CAPACITY), new ServeOptions().workers(workers));
+            default -> throw new IllegalArgumentException("there is no queue " + queue);
         };
     }
 

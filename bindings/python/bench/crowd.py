@@ -50,7 +50,10 @@ def share_file(path: str, role: str, topic: str, threads: int, ways: list[str]) 
     """Sends to the file, or serves it."""
     import eventbroker
 
-    broker = eventbroker.EventBroker.open(path, CAPACITY)
+    if hasattr(eventbroker.EventBroker, "at"):
+        broker = eventbroker.EventBroker.at(path, capacity=CAPACITY)
+    else:  # the targets for idle workers compare with version 0.2.0
+        broker = eventbroker.EventBroker.open(path, CAPACITY)
     broker.create(topic, PARTITIONS if "bykey" in ways else 16)
 
     def send(payload: str) -> None:

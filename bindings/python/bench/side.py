@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import sys
 from itertools import cycle, islice
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal
 
 from load import CAPACITY, GROUP, PARTITIONS, PREFETCH, TOPIC, answer, answer_async, handle
 
@@ -23,18 +23,22 @@ MEMBER = "m1"
 keys = cycle([f"customer-{i}" for i in range(1000)])
 
 
-def open_home(home: str, place: str, *, durable: bool = False) -> EventBroker[str]:
-    """Returns a broker that has the topic."""
+def has_keys(ways: list[str]) -> bool:
+    """Reports whether the records of a queue have keys."""
+    return "keys" in ways or "bykey" in ways
+
+
+def open_broker(address: str, ways: list[str]) -> EventBroker[str]:
+    """Returns a broker that has the topic. Without keys, it also works in releases that lack at."""
     from eventbroker import EventBroker
 
-    if home == "at":
-        broker = EventBroker.at(place, capacity=CAPACITY)
-    elif home == "memory":
+    sync: Literal["sends", False] = "sends" if "durable" in ways else False
+    if has_keys(ways):
+        broker = EventBroker.at(address, capacity=CAPACITY, sync=sync)
+    elif address == "memory:":
         broker = EventBroker(CAPACITY)
-    elif home == "file":
-        broker = EventBroker.open(place, CAPACITY, sync="sends" if durable else False)
     else:
-        broker = EventBroker.connect(place, name=TOPIC, capacity=CAPACITY)
+        broker = EventBroker.open(address, CAPACITY, sync=sync)
     broker.create(TOPIC, PARTITIONS)
     return broker
 
@@ -42,8 +46,8 @@ def open_home(home: str, place: str, *, durable: bool = False) -> EventBroker[st
 def options(ways: list[str]) -> dict[str, Any]:
     """Returns only the options of a service that differ, because a release lacks them."""
     if "batches" in ways:
-        return {"order": "key", "prefetch": PREFETCH}
-    return {"order": "key"} if "bykey" in ways else {}
+        return {"prefetch": PREFETCH}
+    return {"order": "partition"} if "keys" in ways else {}
 
 
 def batch(payload: str, count: int) -> list[ProducerRecord[str]]:
@@ -70,9 +74,9 @@ def serve(broker: EventBroker[str], ways: list[str], workers: int) -> None:
     def send_many(payload: str, count: int) -> None:
         broker.send_many(TOPIC, batch(payload, count), timeout=None)
 
-    senders = {"keys": send_with_keys, "bykey": send_with_keys, "batches": send_many}
+    send_singly = send_with_keys if has_keys(ways) else send
     with broker.serve(TOPIC, GROUP, handler, workers=workers, **options(ways)):
-        answer(next((senders[way] for way in ways if way in senders), send))
+        answer(send_many if "batches" in ways else send_singly)
 
 
 async def aserve(broker: EventBroker[str], ways: list[str], workers: int) -> None:
@@ -85,16 +89,21 @@ async def aserve(broker: EventBroker[str], ways: list[str], workers: int) -> Non
         for _ in range(count):
             await broker.asend(TOPIC, payload, timeout=None)
 
+    async def send_with_keys(payload: str, count: int) -> None:
+        for key in islice(keys, count):
+            await broker.asend(TOPIC, payload, key=key, timeout=None)
+
     async def send_many(payload: str, count: int) -> None:
         await broker.asend_many(TOPIC, batch(payload, count), timeout=None)
 
+    send_singly = send_with_keys if has_keys(ways) else send
     async with broker.aserve(TOPIC, GROUP, handler, workers=workers, **options(ways)):
-        await answer_async(send_many if "batches" in ways else send)
+        await answer_async(send_many if "batches" in ways else send_singly)
 
 
 def calls(with_handles: bool) -> None:
     """Publishes, polls and acknowledges each record on the sender's thread."""
-    broker = open_home("memory", "")
+    broker = open_broker("memory:", [])
     broker.join(TOPIC, GROUP, MEMBER)
     orders = broker.topic(TOPIC)
     billing = orders.consumer(GROUP, MEMBER)
@@ -125,14 +134,12 @@ def main(queue: str, workers: int, place: str) -> None:
         import peers
 
         peers.run(queue, workers, place)
-    elif "at" in ways:
-        serve(open_home("at", place), ["keys"], workers)
     elif "async" in ways:
         import asyncio
 
-        asyncio.run(aserve(open_home(home, place, durable="durable" in ways), ways, workers))
+        asyncio.run(aserve(open_broker(place, ways), ways, workers))
     else:
-        serve(open_home(home, place, durable="durable" in ways), ways, workers)
+        serve(open_broker(place, ways), ways, workers)
 
 
 if __name__ == "__main__":

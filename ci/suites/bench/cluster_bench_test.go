@@ -18,8 +18,9 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	_ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
@@ -100,7 +101,8 @@ func repeat(t testing.TB, workers int, w work) int64 {
 }
 
 func connect(t testing.TB, url string) *event.Broker {
-	b, err := natscluster.Connect(t.Context(), url, "orders", 100, natscluster.Options{Timeout: timeout, Lease: timeout})
+	o := eventbroker.Options{Capacity: 100, Timeout: timeout, Lease: timeout}
+	b, err := eventbroker.At(t.Context(), url+"/orders", o)
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = b.Close() })
 	return b

@@ -54,13 +54,13 @@ tables:
     group: serve
     rows:
       - {what: "Go, file: CPU", ours: serve go file 3 -> cpu, peer: serve a94940af/go file 3 -> cpu, against: a94940af, at_most: 0.55}
-      - {what: "Go, file, batches: CPU", ours: serve go file+batches 3 -> total-cpu, peer: serve go redis+batches 3 -> total-cpu, against: Redis, at_most: 0.6}
+      - {what: "Go, file, batches: CPU", ours: serve go file+bykey+batches 3 -> total-cpu, peer: serve go redis+batches 3 -> total-cpu, against: Redis, at_most: 0.6}
       - {what: "Python, file, aserve: CPU", ours: serve python file+async 3 -> cpu, peer: serve a94940af/python file+async 3 -> cpu, against: a94940af, at_most: 0.1}
       - {what: "Python, file: CPU", ours: serve python file 3 -> cpu, peer: serve a94940af/python file 3 -> cpu, against: a94940af, at_most: 0.6}
       - {what: "Go, sync for sends, send_many: rate", ours: serve go file+many+durable 3 -> time, peer: serve go redis+batches+durable 3 -> time, against: "Redis, appendfsync always", unit: /s, at_least: 1}
-      - {what: "Go, cluster, batches: rate", ours: serve go cluster+batches 3 -> time, peer: serve go jetstream+batches 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
-      - {what: "Python, cluster, batches: rate", ours: serve python cluster+batches 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
-      - {what: "Python, cluster, batches, aserve: rate", ours: serve python cluster+batches+async 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
+      - {what: "Go, cluster, batches: rate", ours: serve go cluster+bykey+batches 3 -> time, peer: serve go jetstream+batches 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
+      - {what: "Python, cluster, batches: rate", ours: serve python cluster+bykey+batches 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
+      - {what: "Python, cluster, batches, aserve: rate", ours: serve python cluster+bykey+batches+async 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
       - {what: "Go, memory: CPU", ours: serve go memory 3 -> cpu, peer: serve a94940af/go memory 3 -> cpu, against: a94940af, at_most: 1.05}
       - {what: "C++, memory: CPU", ours: serve cpp memory 3 -> cpu, peer: serve a94940af/cpp memory 3 -> cpu, against: a94940af, at_most: 1.05}
       - {what: "Java, memory: CPU", ours: serve java memory 3 -> cpu, peer: serve a94940af/java memory 3 -> cpu, against: a94940af, at_most: 1.05}
@@ -84,18 +84,18 @@ tables:
       - {title: CPU when slow, side: "serve {} 3 -> slow-cpu"}
       - {title: switches, side: "serve {} 3 -> switches", unit: count}
     rows:
-      - {what: "**Go**", ours: go memory}
+      - {what: "**Go**", ours: go memory+bykey}
       - {what: "Go: watermill", ours: go watermill}
       - {what: "Go: a channel", ours: go plain}
-      - {what: "**C++**", ours: cpp memory}
+      - {what: "**C++**", ours: cpp memory+bykey}
       - {what: "C++: a locked deque", ours: cpp plain}
-      - {what: "**Java**", ours: java memory}
+      - {what: "**Java**", ours: java memory+bykey}
       - {what: "Java: ThreadPoolExecutor", ours: java plain}
-      - {what: "**Python**", ours: python memory}
-      - {what: "**Python, ctypes**", ours: ctypes memory}
+      - {what: "**Python**", ours: python memory+bykey}
+      - {what: "**Python, ctypes**", ours: ctypes memory+bykey}
       - {what: "Python: dramatiq", ours: python dramatiq}
       - {what: "Python: queue.Queue", ours: python plain}
-      - {what: "**Python, aserve**", ours: python memory+async}
+      - {what: "**Python, aserve**", ours: python memory+bykey+async}
       - {what: "Python: asyncio.Queue", ours: python plain+async}
 
   - name: file
@@ -104,12 +104,13 @@ tables:
     rounds: 3
     columns: *speed
     rows:
-      - {what: "**Go**", ours: go file}
-      - {what: "**Go, with sync**", ours: go synced}
-      - {what: "**C++**", ours: cpp file}
-      - {what: "**Java**", ours: java file}
-      - {what: "**Python**", ours: python file}
-      - {what: "**Python, aserve**", ours: python file+async}
+      - {what: "**Go**", ours: go file+bykey}
+      - {what: "**Go, with sync**", ours: go synced+bykey}
+      - {what: "Go: Redis", ours: go redis}
+      - {what: "**C++**", ours: cpp file+bykey}
+      - {what: "**Java**", ours: java file+bykey}
+      - {what: "**Python**", ours: python file+bykey}
+      - {what: "**Python, aserve**", ours: python file+bykey+async}
       - {what: "Python: huey", ours: python huey}
 
   - name: cluster
@@ -118,22 +119,22 @@ tables:
     rounds: 3
     columns: *speed
     rows:
-      - {what: "**Go**", ours: go cluster}
+      - {what: "**Go**", ours: go cluster+bykey}
       - {what: "Go: JetStream", ours: go jetstream}
-      - {what: "**C++**", ours: cpp cluster}
-      - {what: "**Java**", ours: java cluster}
-      - {what: "**Python**", ours: python cluster}
-      - {what: "**Python, aserve**", ours: python cluster+async}
+      - {what: "**C++**", ours: cpp cluster+bykey}
+      - {what: "**Java**", ours: java cluster+bykey}
+      - {what: "**Python**", ours: python cluster+bykey}
+      - {what: "**Python, aserve**", ours: python cluster+bykey+async}
 
   # The sender calls send_many with 100 records. The workers take one record at a time.
   - name: many
     group: serve
     rounds: 3
     rows:
-      - {what: "Go, in memory", ours: serve go memory+many 3 -> time, peer: serve go memory 3 -> time, against: send, unit: /s}
-      - {what: "Go, in a file", ours: serve go file+many 3 -> time, peer: serve go file 3 -> time, against: send, unit: /s}
-      - {what: "Go, in a file with sync", ours: serve go synced+many 3 -> time, peer: serve go synced 3 -> time, against: send, unit: /s}
-      - {what: "Go, on a cluster", ours: serve go cluster+many 3 -> time, peer: serve go cluster 3 -> time, against: send, unit: /s}
+      - {what: "Go, in memory", ours: serve go memory+bykey+many 3 -> time, peer: serve go memory+bykey 3 -> time, against: send, unit: /s}
+      - {what: "Go, in a file", ours: serve go file+bykey+many 3 -> time, peer: serve go file+bykey 3 -> time, against: send, unit: /s}
+      - {what: "Go, in a file with sync", ours: serve go synced+bykey+many 3 -> time, peer: serve go synced+bykey 3 -> time, against: send, unit: /s}
+      - {what: "Go, on a cluster", ours: serve go cluster+bykey+many 3 -> time, peer: serve go cluster+bykey 3 -> time, against: send, unit: /s}
 
   - name: batches
     page: broker/docs/performance.md
@@ -145,11 +146,11 @@ tables:
       - {title: "rate, synced", side: "serve {}+durable 3 -> time", unit: /s}
       - {title: "CPU, synced", side: "serve {}+durable 3 -> total-cpu"}
     rows:
-      - {what: "**Go, file**", ours: go file+batches}
+      - {what: "**Go, file**", ours: go file+bykey+batches}
       - {what: "Go: Redis", ours: go redis+batches}
-      - {what: "**Python, file**", ours: python file+batches}
+      - {what: "**Python, file**", ours: python file+bykey+batches}
       - {what: "Python: Redis", ours: python redis+batches}
-      - {what: "**Python, file, aserve**", ours: python file+batches+async}
+      - {what: "**Python, file, aserve**", ours: python file+bykey+batches+async}
       - {what: "Python: Redis with asyncio", ours: python redis+batches+async}
 
   - name: cluster-batches
@@ -160,10 +161,10 @@ tables:
       - {title: rate, side: "serve {} 3 -> time", unit: /s}
       - {title: CPU, side: "serve {} 3 -> total-cpu"}
     rows:
-      - {what: "**Go, cluster**", ours: go cluster+batches}
+      - {what: "**Go, cluster**", ours: go cluster+bykey+batches}
       - {what: "Go: JetStream", ours: go jetstream+batches}
-      - {what: "**Python, cluster**", ours: python cluster+batches}
-      - {what: "**Python, cluster, aserve**", ours: python cluster+batches+async}
+      - {what: "**Python, cluster**", ours: python cluster+bykey+batches}
+      - {what: "**Python, cluster, aserve**", ours: python cluster+bykey+batches+async}
       - {what: "Python: JetStream with asyncio", ours: python jetstream+batches+async}
 
   - name: start
@@ -171,13 +172,13 @@ tables:
     group: serve
     rounds: 3
     columns:
-      - {title: start in memory, side: "serve {} memory 3 -> start"}
-      - {title: start in a file, side: "serve {} file 3 -> start"}
-      - {title: start on a cluster, side: "serve {} cluster 3 -> start"}
-      - {title: size at the start, side: "serve {} memory 3 -> rest", unit: MB}
-      - {title: peak in memory, side: "serve {} memory 3 -> peak", unit: MB}
-      - {title: peak in a file, side: "serve {} file 3 -> peak", unit: MB}
-      - {title: peak on a cluster, side: "serve {} cluster 3 -> peak", unit: MB}
+      - {title: start in memory, side: "serve {} memory+bykey 3 -> start"}
+      - {title: start in a file, side: "serve {} file+bykey 3 -> start"}
+      - {title: start on a cluster, side: "serve {} cluster+bykey 3 -> start"}
+      - {title: size at the start, side: "serve {} memory+bykey 3 -> size", unit: MB}
+      - {title: peak in memory, side: "serve {} memory+bykey 3 -> peak", unit: MB}
+      - {title: peak in a file, side: "serve {} file+bykey 3 -> peak", unit: MB}
+      - {title: peak on a cluster, side: "serve {} cluster+bykey 3 -> peak", unit: MB}
     rows:
       - {what: Go, ours: go}
       - {what: C++, ours: cpp}
@@ -189,17 +190,42 @@ tables:
     group: serve
     rounds: 3
     columns:
-      - {title: rate in memory, side: "serve {} memory+at 3 -> time", unit: /s}
-      - {title: rate in a file, side: "serve {} file+at 3 -> time", unit: /s}
-      - {title: rate on a cluster, side: "serve {} cluster+at 3 -> time", unit: /s}
-      - {title: delay in memory, side: "serve {} memory+at 3 -> median"}
-      - {title: delay in a file, side: "serve {} file+at 3 -> median"}
-      - {title: delay on a cluster, side: "serve {} cluster+at 3 -> median"}
+      - {title: rate in memory, side: "serve {} memory+bykey 3 -> time", unit: /s}
+      - {title: rate in a file, side: "serve {} file+bykey 3 -> time", unit: /s}
+      - {title: rate on a cluster, side: "serve {} cluster+bykey 3 -> time", unit: /s}
+      - {title: delay in memory, side: "serve {} memory+bykey 3 -> median"}
+      - {title: delay in a file, side: "serve {} file+bykey 3 -> median"}
+      - {title: delay on a cluster, side: "serve {} cluster+bykey 3 -> median"}
     rows:
       - {what: Go, ours: go}
       - {what: C++, ours: cpp}
       - {what: Java, ours: java}
       - {what: Python, ours: python}
+
+  - name: comparison
+    page: README.md
+    group: serve
+    rounds: 3
+    columns:
+      - {title: one at a time, side: "serve go {} 3 -> time", unit: /s}
+      - {title: in batches, side: "serve go {}+batches 3 -> time", unit: /s}
+    rows:
+      - {what: "**EventBroker in a file**", ours: file+bykey}
+      - {what: Redis Streams, ours: redis}
+      - {what: "**EventBroker on a cluster**", ours: cluster+bykey}
+      - {what: JetStream, ours: jetstream}
+
+  - name: features
+    page: broker/docs/performance.md
+    group: serve
+    rounds: 3
+    columns:
+      - {title: CPU, side: "serve go {}+bykey 3 -> cpu"}
+      - {title: with ids, side: "serve go {}+bykey+ids 3 -> cpu"}
+      - {title: with a history, side: "serve go {}+bykey+retain 3 -> cpu"}
+    rows:
+      - {what: in memory, ours: memory}
+      - {what: in a file, ours: file}
 
   # The CPU time for publish, poll and ack of one record in memory, on one thread.
   - name: calls
@@ -246,7 +272,7 @@ tables:
   # record finds the workers asleep. Both counts are from Python.
   #
   # The main thread of an idle worker is in service.wait, unless the row says run. The rows "full speed" use the
-  # workload of the table processes. The rows "one process" use the workload of the tables memory and file.
+  # workload of the table processes. The rows "one process" send records without keys to a service.
   - name: sharing
     group: processes
     rows:
@@ -324,6 +350,28 @@ tables:
       - {what: "**Python, file**", ours: python file+bykey}
       - {what: "Python: Redis", ours: python redis}
 
+  - name: idle
+    page: broker/docs/performance.md
+    group: processes
+    rounds: 3
+    columns:
+      - {title: file, side: "idle {} file+bykey 32 -> cpu", unit: "%"}
+      - {title: Redis, side: "idle {} redis 32 -> cpu", unit: "%"}
+    rows:
+      - {what: Go, ours: go}
+      - {what: Python, ours: python}
+
+  - name: full-speed
+    page: broker/docs/performance.md
+    group: processes
+    rounds: 3
+    columns:
+      - {title: 1 process, side: "work {} 1 -> time", unit: /s}
+      - {title: 4 processes, side: "work {} 4 -> time", unit: /s}
+      - {title: 16 processes, side: "work {} 16 -> time", unit: /s}
+    rows:
+      - {what: Go, ours: file}
+
   # Each Go process repeats publish, poll and ack with its own topic in one file. A rate counts all processes.
   - name: processes
     group: files
@@ -353,6 +401,18 @@ tables:
       - {what: "ten million: longest call of the publisher", ours: backlog 10000000 -> publisher-longest, unit: ms}
       - {what: "ten million: longest call of the worker", ours: backlog 10000000 -> worker-longest, unit: ms}
 
+  - name: backlog-size
+    page: broker/docs/performance.md
+    group: files
+    rounds: 1
+    columns:
+      - {title: size of the file, side: "backlog {} -> publisher-file", unit: MB}
+      - {title: extra memory of the sender, side: "backlog {} -> publisher-more", unit: MB}
+      - {title: extra memory of the worker, side: "backlog {} -> worker-more", unit: MB}
+      - {title: size after draining and closing, side: "backlog {} -> worker-file", unit: MB}
+    rows:
+      - {what: ten million records, ours: "10000000"}
+
   # The first rows send to a service. In the others, the records are handled, and a file only remembers their ids.
   - name: ids
     group: files
@@ -377,6 +437,21 @@ tables:
       - {what: "ten million ids: CPU of a send", ours: ids 10000000 -> send, peer: ids 10000000 -> send-empty, against: an empty file}
       - {what: "ten million ids: longest call of their sender", ours: ids 10000000 -> filler-longest, unit: ms}
       - {what: "ten million ids: size of the file", ours: ids 10000000 -> file, unit: MB}
+
+  - name: id-counts
+    page: broker/docs/performance.md
+    group: files
+    rounds: 1
+    columns:
+      - {title: size of the file, side: "ids {} -> file", unit: MB}
+      - {title: extra memory of their sender, side: "ids {} -> filler-more", unit: MB}
+      - {title: time to open, side: "ids {} -> open"}
+      - {title: "the same, empty file", side: "ids {} -> open-empty"}
+      - {title: CPU of a send, side: "ids {} -> send"}
+      - {title: "the same, empty file", side: "ids {} -> send-empty"}
+    rows:
+      - {what: a million ids, ours: "1000000"}
+      - {what: ten million ids, ours: "10000000"}
 
   # A service handles the records, and the history drops one for each that enters.
   - name: retain
@@ -404,6 +479,29 @@ tables:
       - {what: "a limit of 156 MB: size of the history", ours: trimmed 1000000 -> kept, peer: trimmed 1000000 -> limit, against: the limit, unit: MB, at_least: 0.95}
       - {what: "a limit of 156 MB: largest size of the file", ours: trimmed 1000000 -> late, peer: trimmed 1000000 -> limit, against: the limit, unit: MB, at_most: 1.25}
       - {what: "a limit of 156 MB: the same", ours: trimmed 1000000 -> late, peer: trimmed 1000000 -> early, against: after half of the records, unit: MB, at_most: 1.05}
+
+  - name: history-sizes
+    page: broker/docs/performance.md
+    group: files
+    rounds: 1
+    columns:
+      - {title: size of the file, side: "history {} -> file", unit: MB}
+      - {title: extra memory of their sender, side: "history {} -> keeper-more", unit: MB}
+      - {title: its longest call, side: "history {} -> keeper-longest", unit: ms}
+      - {title: CPU of a seek by time, side: "search 64 {} -> seek"}
+    rows:
+      - {what: a million records, ours: "1000000"}
+      - {what: ten million records, ours: "10000000"}
+
+  - name: history-limit
+    page: broker/docs/performance.md
+    group: files
+    rounds: 1
+    columns:
+      - {title: limit of the history, side: "trimmed {} -> limit", unit: MB}
+      - {title: largest size of the file, side: "trimmed {} -> late", unit: MB}
+    rows:
+      - {what: room for a million records, ours: "1000000"}
 
   # The groups are ordered by key. First, 100 workers handle 2,000 records with different keys, and a handler takes
   # 100 ms; the formula is workers ÷ handler time. Then 3 workers run handlers of 12 µs in memory, while a sender keeps
@@ -438,6 +536,18 @@ tables:
       - {what: "delayed records in a file: CPU for another record", ours: delayed file 1000000 -> with, peer: delayed file 1000000 -> without, against: without them, at_most: 3}
       - {what: "delayed records in a file: extra memory", ours: delayed file 1000000 -> more, unit: MB, at_most: 60}
       - {what: "delayed records in a file: longest call", ours: delayed file 1000000 -> longest, unit: ms}
+
+  - name: delayed
+    page: broker/docs/performance.md
+    group: keys
+    rounds: 1
+    columns:
+      - {title: extra memory, side: "delayed {} 1000000 -> more", unit: MB}
+      - {title: CPU for another record, side: "delayed {} 1000000 -> with"}
+      - {title: the same without delayed records, side: "delayed {} 1000000 -> without"}
+    rows:
+      - {what: in memory, ours: memory}
+      - {what: in a file, ours: file}
 
   # Each Go thread repeats publish, poll and ack on a cluster. Synced means sync_interval: always.
   - name: clients
@@ -544,6 +654,26 @@ tables:
     rows:
       - {what: "**1 group, 5 GB**", ours: replica today 5000000 -> drain}
       - {what: "**20 groups, 500 MB**", ours: lagging today 500000 -> lag}
+
+  - name: fetched
+    page: broker/docs/performance.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: bytes fetched for a byte delivered, side: "lagging {} -> fetched", unit: count}
+    rows:
+      - {what: "**20 groups, 500 MB**", ours: today 500000}
+
+  - name: upgrade
+    page: broker/docs/performance.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: longest call, side: "converted {} -> probe-longest"}
+      - {title: peak of the old replica, side: "converted {} -> send-peak", unit: MB}
+      - {title: peak of the new replica, side: "converted {} -> probe-peak", unit: MB}
+    rows:
+      - {what: 256 MiB, ours: d0a62878 252000}
 
   - name: moved
     page: broker/docs/performance.md

@@ -40,6 +40,15 @@ func (m machine) String() string {
 	return text
 }
 
+// thisCommit names the commit of the checkout. Changes to pages do not count, because --write makes them.
+func thisCommit() string {
+	commit := version("git", "rev-parse", "--short=8", "HEAD")
+	if exec.Command("git", "diff", "--quiet", "HEAD", "--", ":!*.md").Run() != nil {
+		return commit + " with changes"
+	}
+	return commit
+}
+
 func cpuModel() string {
 	data, _ := os.ReadFile("/proc/cpuinfo")
 	for line := range strings.Lines(string(data)) {

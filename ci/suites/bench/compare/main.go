@@ -115,6 +115,7 @@ func (o options) measure(t targets) (results, error) {
 		r.Scale, r.Rounds = 0.01, 1
 	}
 	r.Command = strings.Join(append([]string{"ci/bench"}, os.Args[1:]...), " ")
+	r.Commit = thisCommit()
 	experiments := plan(t.Tables, r.Rounds)
 	r.Machine = thisMachine(slices.ContainsFunc(experiments, func(e experiment) bool { return needsJava(e.name) }))
 	err := r.measure(ctx, experiments, os.Stderr)

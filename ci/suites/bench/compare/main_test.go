@@ -28,6 +28,7 @@ func copyPages(t *testing.T, scale float64) targets {
 	all, err := readTargets(targetsFile)
 	require.NoError(t, err)
 	r := results{Command: "ci/bench --made-up", Earlier: all.Earlier, Scale: scale, Figures: map[side][]float64{}}
+	r.Commit = "0123abcd"
 	for _, table := range all.Tables {
 		for _, s := range table.sides() {
 			r.Figures[s] = []float64{1234}
@@ -49,7 +50,7 @@ func TestPagesHaveAPlaceForTheirTables(t *testing.T) {
 	assert.Contains(t, string(readme), "| Go | 810,000/s |")
 	page, err := os.ReadFile(figuresFile)
 	require.NoError(t, err)
-	assert.Contains(t, string(page), marker("run")+"Measured with `ci/bench --made-up`")
+	assert.Contains(t, string(page), marker("run")+"Measured with `ci/bench --made-up` at commit 0123abcd,")
 	assert.Contains(t, string(page), "| Go: JetStream | 810,000/s | 810,000/s | 810,000/s |\n")
 }
 
@@ -80,6 +81,14 @@ func TestEveryMarkerHasATable(t *testing.T) {
 		require.NoError(t, err)
 		assert.ElementsMatch(t, written[path], markers.FindAllString(string(page), -1), path)
 	}
+}
+
+func TestReadmeRepeatsOnlyFiguresOfThePage(t *testing.T) {
+	sides := map[string][]side{} // page => sides
+	for _, table := range copyPages(t, 1).Tables {
+		sides[table.Page] = append(sides[table.Page], table.sides()...)
+	}
+	assert.Subset(t, sides[figuresFile], sides[readmeFile])
 }
 
 func TestTargetsArePrinted(t *testing.T) {

@@ -12,12 +12,24 @@ func TestSpread(t *testing.T) {
 }
 
 func TestAmounts(t *testing.T) {
-	assert.Equal(t, "1.50 ns", amount([]float64{1.5}, ""))
-	assert.Equal(t, "12.0 µs", amount([]float64{12_000}, ""))
-	assert.Equal(t, "1.20 ms", amount([]float64{1_200_000}, ""))
-	assert.Equal(t, "28.0 MB", amount([]float64{28}, "MB"))
-	assert.Equal(t, "3,330,000/s", amount([]float64{300}, perSecond))
-	assert.Equal(t, "333/s", amount([]float64{3e6}, perSecond))
+	for _, c := range []struct {
+		figure           float64
+		unit, two, three string
+	}{
+		{1.5, "", "1.5 ns", "1.50 ns"},
+		{12_000, "", "12 µs", "12.0 µs"},
+		{999_000, "", "1.0 ms", "999 µs"},
+		{9.96e9, "", "10 s", "9.96 s"},
+		{5246, "MB", "5,200 MB", "5,250 MB"},
+		{-123, "MB", "-120 MB", "-123 MB"},
+		{0.0456, count, "0.046", "0.0456"},
+		{0, count, "0.0", "0.00"},
+		{300, perSecond, "3,300,000/s", "3,330,000/s"},
+		{3e6, perSecond, "330/s", "333/s"},
+	} {
+		assert.Equal(t, c.two, amount([]float64{c.figure}, c.unit, figureDigits))
+		assert.Equal(t, c.three, amount([]float64{c.figure}, c.unit, targetDigits))
+	}
 }
 
 // The median of the ratios of a to b is 0.5, but the ratio of their medians is 0.25.
@@ -47,8 +59,8 @@ func TestEmptyColumnsAreLeftOut(t *testing.T) {
 func TestTableWithColumns(t *testing.T) {
 	assert.Equal(t, `| | time | size |
 | --- | --- | --- |
-| A | 10.0 ns | 10.0 MB |
-| B | 40.0 ns | 40.0 MB |
+| A | 10 ns | 10 MB |
+| B | 40 ns | 40 MB |
 `, sample.markdown(table{
 		Columns: []column{{Title: "time", Side: "{} -> x"}, {Title: "size", Side: "{} -> x", Unit: "MB"}},
 		Rows:    []row{{What: "A", Ours: "a"}, {What: "B", Ours: "b"}},

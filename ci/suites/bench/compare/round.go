@@ -12,6 +12,7 @@ import (
 // results has the measurements of a run.
 type results struct {
 	Command string             `json:"command"`
+	Commit  string             `json:"commit"`
 	Date    string             `json:"date"`
 	Earlier string             `json:"earlier"`
 	Machine machine            `json:"machine"`

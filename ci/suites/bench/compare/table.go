@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 	"io"
-	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"text/tabwriter"
 )
@@ -13,6 +13,12 @@ import (
 const (
 	perSecond = "/s" // shows such a time as a rate
 	count     = "count"
+)
+
+// The significant digits of a figure. Runs differ too much for a third digit, but a target such as 2.01 needs it.
+const (
+	figureDigits = 2
+	targetDigits = 3
 )
 
 // cells returns the lines of a table, of which the first has the titles. It leaves out empty columns.
@@ -25,7 +31,7 @@ func (r results) cells(t table) [][]string {
 		for _, row := range t.Rows {
 			line := []string{row.What}
 			for _, c := range t.Columns {
-				line = append(line, amount(r.Figures[c.of(row)], c.Unit))
+				line = append(line, amount(r.Figures[c.of(row)], c.Unit, figureDigits))
 			}
 			lines = append(lines, line)
 		}
@@ -35,12 +41,13 @@ func (r results) cells(t table) [][]string {
 	for _, row := range t.Rows {
 		peer, ratio, target := "", "", row.target()
 		if row.Peer != "" {
-			peer, ratio = amount(r.Figures[row.Peer], row.Unit), r.figure(row).String()
+			peer, ratio = amount(r.Figures[row.Peer], row.Unit, targetDigits), r.figure(row).String()
 		}
 		if !r.met(row) {
 			target += ", MISSED"
 		}
-		lines = append(lines, []string{row.What, amount(r.Figures[row.Ours], row.Unit), row.Against, peer, ratio, target})
+		ours := amount(r.Figures[row.Ours], row.Unit, targetDigits)
+		lines = append(lines, []string{row.What, ours, row.Against, peer, ratio, target})
 	}
 	for c := len(lines[0]) - 1; c > 1; c-- {
 		if !slices.ContainsFunc(lines[1:], func(line []string) bool { return line[c] != "" }) {
@@ -53,33 +60,46 @@ func (r results) cells(t table) [][]string {
 }
 
 // amount formats the median of the figures with their unit.
-func amount(figures []float64, unit string) string {
+func amount(figures []float64, unit string, digits int) string {
 	v := spreadOf(figures).Median
 	switch {
 	case unit == perSecond:
-		return rounded(1e9/v) + perSecond
+		return significant(1e9/v, digits) + perSecond
 	case unit == count:
-		return short(v)
+		return significant(v, digits)
 	case unit != "":
-		return short(v) + " " + unit
-	case v >= 1e9:
-		return short(v/1e9) + " s"
-	case v >= 1e6:
-		return short(v/1e6) + " ms"
-	case v >= 1e3:
-		return short(v/1e3) + " µs"
+		return significant(v, digits) + " " + unit
 	}
-	return short(v) + " ns"
+	v, _ = roundTo(v, digits) // before the choice of the unit, so that 999 µs become 1.0 ms
+	switch {
+	case v >= 1e9:
+		return significant(v/1e9, digits) + " s"
+	case v >= 1e6:
+		return significant(v/1e6, digits) + " ms"
+	case v >= 1e3:
+		return significant(v/1e3, digits) + " µs"
+	}
+	return significant(v, digits) + " ns"
 }
 
-// rounded formats a whole number with three significant digits, and with commas.
-func rounded(v float64) string {
-	step := max(1, math.Pow(10, math.Floor(math.Log10(v))-2))
-	digits := fmt.Sprintf("%.0f", math.Round(v/step)*step)
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
+// significant formats a number with this many significant digits, and with commas between the thousands.
+func significant(v float64, digits int) string {
+	v, exponent := roundTo(v, digits)
+	text := strconv.FormatFloat(v, 'f', max(0, digits-1-exponent), 64)
+	for i := len(text) - 3; exponent >= 3; i -= 3 {
+		text = text[:i] + "," + text[i:]
+		exponent -= 3
 	}
-	return digits
+	return text
+}
+
+// roundTo rounds to this many significant digits. It also returns the power of ten of the first digit.
+func roundTo(v float64, digits int) (rounded float64, exponent int) {
+	text := strconv.FormatFloat(v, 'e', digits-1, 64)
+	rounded, _ = strconv.ParseFloat(text, 64)
+	_, power, _ := strings.Cut(text, "e")
+	exponent, _ = strconv.Atoi(power)
+	return rounded, exponent
 }
 
 // reasons returns a list with the reasons for missed targets, after an empty line.
@@ -101,7 +121,8 @@ func (r results) about() string {
 	if r.Rounds > 1 {
 		rounds = fmt.Sprint(r.Rounds, " rounds")
 	}
-	return fmt.Sprintf("Measured with `%s` in %s on %s. Machine: %s.", r.Command, rounds, r.Date, r.Machine)
+	return fmt.Sprintf("Measured with `%s` at commit %s, in %s on %s. Machine: %s.",
+		r.Command, r.Commit, rounds, r.Date, r.Machine)
 }
 
 func (r results) markdown(t table) string {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 const (
@@ -83,7 +83,7 @@ func useBacklog(role, path string, records int) error {
 	var peaks [2]float64
 	var longest time.Duration
 	for i, path := range []string{path + "-" + role, path} {
-		b, err := file.Open(path, file.Options{})
+		b, err := openFile(path)
 		if err != nil {
 			return err
 		}
@@ -101,10 +101,14 @@ func useBacklog(role, path string, records int) error {
 	return nil
 }
 
+func openFile(path string) (*event.Broker, error) {
+	return eventbroker.At(context.Background(), path, eventbroker.Options{})
+}
+
 func createGroup(b *event.Broker) error {
 	_, err := b.Create(topic, partitions)
 	if err == nil {
-		_, err = b.CreateGroup(topic, group)
+		_, err = b.CreateGroup(topic, group, event.ByPartition)
 	}
 	return err
 }

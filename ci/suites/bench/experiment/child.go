@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"strconv"
 	"strings"
 )
 
@@ -70,4 +71,16 @@ func (c *child) read(numbers ...any) error {
 // stop ends the input of the child, and waits for its end.
 func (c *child) stop() error {
 	return errors.Join(c.in.Close(), c.cmd.Wait())
+}
+
+// parseNumbers returns all numbers of a line.
+func parseNumbers(line string) (numbers []float64, _ error) {
+	for field := range strings.FieldsSeq(line) {
+		n, err := strconv.ParseFloat(field, 64)
+		if err != nil {
+			return nil, err
+		}
+		numbers = append(numbers, n)
+	}
+	return numbers, nil
 }

@@ -10,8 +10,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	_ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
@@ -83,8 +84,8 @@ func (c *cluster) replicaIDs() (pids []int) {
 }
 
 func (c *cluster) connect() (*event.Broker, error) {
-	return natscluster.Connect(context.Background(), c.URL(), topic, event.MaxCapacity,
-		natscluster.Options{Timeout: timeout})
+	o := eventbroker.Options{Capacity: event.MaxCapacity, Timeout: timeout}
+	return eventbroker.At(context.Background(), c.URL()+"/"+topic, o)
 }
 
 func (c *cluster) killReplicas() {

@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -200,7 +199,7 @@ func (c *crowd) collect(sent int, limit time.Duration) (f flow, _ error) {
 				return f, err
 			}
 			for _, delay := range delays {
-				f.delays = append(f.delays, float64(delay))
+				f.delays = append(f.delays, delay)
 				busy[p] = true
 			}
 		}
@@ -215,7 +214,7 @@ func (c *crowd) collect(sent int, limit time.Duration) (f flow, _ error) {
 }
 
 // read returns the numbers of the next line.
-func (p *process) read() (numbers []int, _ error) {
+func (p *process) read() ([]float64, error) {
 	if err := p.socket.SetReadDeadline(time.Now().Add(timeout)); err != nil {
 		return nil, err
 	}
@@ -223,14 +222,7 @@ func (p *process) read() (numbers []int, _ error) {
 	if err != nil {
 		return nil, fmt.Errorf("read from %s: %w", p.role, err)
 	}
-	for field := range strings.FieldsSeq(line) {
-		n, err := strconv.Atoi(field)
-		if err != nil {
-			return nil, err
-		}
-		numbers = append(numbers, n)
-	}
-	return numbers, nil
+	return parseNumbers(line)
 }
 
 func (p *process) readNumber() (int, error) {
@@ -241,5 +233,5 @@ func (p *process) readNumber() (int, error) {
 	if len(numbers) != 1 {
 		return 0, fmt.Errorf("%s has printed %v instead of one number", p.role, numbers)
 	}
-	return numbers[0], nil
+	return int(numbers[0]), nil
 }

@@ -73,7 +73,7 @@ func countEntries(ctx context.Context, sender, worker *event.Broker, workers int
 			marks <- logged()
 		}
 		return nil
-	}, event.ServeOptions{Workers: workers})
+	}, event.ServeOptions{Workers: workers, Order: event.ByPartition})
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
 )
 
 const (
@@ -39,7 +38,7 @@ func history(path string, records int) (figures, error) {
 		return nil, err
 	}
 	result["first-seek"], err = meanCPU(opens, func() error {
-		b, err := file.Open(path, file.Options{})
+		b, err := openFile(path)
 		if err != nil {
 			return err
 		}
@@ -51,7 +50,7 @@ func history(path string, records int) (figures, error) {
 // search makes a file keep this many handled records. Its figure seek is the CPU time of a seek to a random time. Each
 // seek is made twice, and the second counts, because the system may cache only the smaller of two files whole.
 func search(path string, partitions, records int) (_ figures, err error) {
-	b, err := file.Open(path, file.Options{})
+	b, err := openFile(path)
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +153,7 @@ func sendAndHandle(b *event.Broker, first, records int) (longest time.Duration, 
 //	kept          the history at the end
 //	early, late   the largest size of the open file until three times the limit has passed, and until six times
 func trimmed(path string, records int) (_ figures, err error) {
-	b, err := file.Open(path, file.Options{})
+	b, err := openFile(path)
 	if err != nil {
 		return nil, err
 	}

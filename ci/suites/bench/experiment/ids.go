@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
 )
 
 const (
@@ -54,7 +53,7 @@ func timeOpens(paths map[string]string, result figures) error {
 	for range opens {
 		for suffix, path := range paths {
 			began := time.Now()
-			b, err := file.Open(path, file.Options{})
+			b, err := openFile(path)
 			if err != nil {
 				return err
 			}
@@ -72,7 +71,7 @@ func timeOpens(paths map[string]string, result figures) error {
 }
 
 func timeSends(path string) (float64, error) {
-	b, err := file.Open(path, file.Options{})
+	b, err := openFile(path)
 	if err != nil {
 		return 0, err
 	}
@@ -102,7 +101,7 @@ func sendMoreIDs(b *event.Broker, records int) (time.Duration, error) {
 func sendWithIDs(b *event.Broker, prefix string, records, step int) (longest time.Duration, _ error) {
 	_, err := b.Create(idTopic, 1)
 	if err == nil {
-		_, err = b.CreateGroup(idTopic, group)
+		_, err = b.CreateGroup(idTopic, group, event.ByPartition)
 	}
 	list := make([]event.ProducerRecord, step)
 	for sent := 0; err == nil && sent < records; sent += step {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 // The shape of the experiments slow and failing. child.py repeats the shape of slow.
@@ -27,11 +27,13 @@ const (
 
 // openByKey opens a broker in memory or in the file. Its topic has a group that is ordered by key.
 func openByKey(home, path string, partitions, capacity int) (b *event.Broker, err error) {
+	o := eventbroker.Options{Capacity: capacity}
 	switch home {
 	case "memory":
-		b, err = event.New(capacity, event.Options{KafkaLimits: true})
+		o.MaxBytes = 1 << 40 // so that only the capacity limits the backlog, as in a file
+		b, err = eventbroker.At(context.Background(), "memory:", o)
 	case "file":
-		b, err = file.Open(path, file.Options{Capacity: capacity})
+		b, err = eventbroker.At(context.Background(), path, o)
 	default:
 		err = fmt.Errorf("there is no home %q", home)
 	}

@@ -34,8 +34,7 @@ func names(count int) (_ figures, err error) {
 		if err := c.addReplica(name); err != nil {
 			return nil, err
 		}
-		process, err := launch(slices.Concat([]string{"env", "CLUSTER_NAME=" + name}, command,
-			[]string{"cluster+batches", "3", c.URL()}))
+		process, err := launch(slices.Concat(command, []string{"cluster+bykey+batches", "3", c.URL() + "/" + name}))
 		if err != nil {
 			return nil, err
 		}

@@ -12,21 +12,21 @@ import (
 
 // A side is a program in one language, with a thread that sends records of 100 bytes to workers.
 //
-// Its arguments are QUEUE WORKERS PLACE, where the place is the path of a file or socket, or the URL of a cluster.
+// Its arguments are QUEUE WORKERS PLACE, where the place is the address of a broker, or another library's path or URL.
 // For each line STEP PAUSE DURATION of its input, it sleeps for the pause and sends STEP records, again and again
 // until the duration is over. When the workers have caught up, it prints a line: the records sent and handled since its
 // start, the allocations of Go or 0, and after a pause the delay of each record. Times are in nanoseconds.
 //
-// A QUEUE is one of:
+// The pages show only queues with +bykey, whose broker comes from at. The queues memory, file, file+async, calls and
+// handles use the other constructors, because targets compare them with releases that lack at. A QUEUE is one of:
 //
-//	memory, file, cluster   send and serve, with 6 partitions of 1,000 records
+//	memory, file, cluster   send and serve without keys, in order of partitions, with 6 partitions of 1,000 records
 //	synced                  a file that waits for the disk; only in Go
 //	HOME+keys, HOME+bykey   with 1,000 keys, for a group in order of partitions or of keys
-//	HOME+at                 with 1,000 keys and the defaults of at, except the capacity; the place is the address
-//	HOME+many               with send_many, a step at a time; only in Go
-//	HOME+batches            the same with 1,000 keys, in order of keys, and with a prefetch of 1,000; also in Python
-//	HOME+ids                with a new id for each record; only in Go
-//	HOME+retain             with a history of 4 MB, which is full after the warm-up; only in Go
+//	QUEUE+many              with send_many, a step at a time; only in Go
+//	QUEUE+batches           the same with a prefetch of 1,000; also in Python, after +bykey
+//	QUEUE+ids               with a new id for each record; only in Go
+//	QUEUE+retain            with a history of 4 MB, which is full after the warm-up; only in Go
 //	redis+batches           Redis Streams; the sender keeps at most 6,000 records unhandled, and the workers hold 1,000
 //	jetstream+batches       the same with a stream of JetStream that has three copies
 //	QUEUE+async             with asyncio, for example asend and aserve; only in Python
@@ -35,6 +35,8 @@ import (
 //	calls, handles          publish, poll and ack in memory, without workers
 //	plain                   the queue of the standard library, for 6,000 records
 //	another library         see side/newer.go, and side.py of the binding
+//
+// A cluster without keys exists only in Go, and a file without keys only in Go and Python.
 type side struct {
 	*child
 	sent int
@@ -50,10 +52,10 @@ const (
 
 // ways has what each language knows behind a + of a queue.
 var ways = map[string][]string{
-	"go":     {"at", "keys", "bykey", "many", "ids", "retain", "batches", "durable"},
-	"cpp":    {"at", "keys", "bykey"},
-	"java":   {"at", "keys", "bykey"},
-	"python": {"at", "keys", "bykey", "async", "batches", "durable", "dramatiq"},
+	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable"},
+	"cpp":    {"keys", "bykey"},
+	"java":   {"keys", "bykey"},
+	"python": {"keys", "bykey", "async", "batches", "durable", "dramatiq"},
 	"ctypes": {"keys", "bykey", "async"},
 }
 
@@ -82,7 +84,7 @@ func sideCommand(language string) ([]string, error) {
 
 // serve measures a side. The figures are:
 //
-//	start, rest              the time until the first record is handled, and the resident MB then
+//	start, size              the time until the first record is handled, and the resident MB then
 //	cpu, time, allocations   for a record at full speed
 //	total-cpu                CPU time for a record, including the servers and the replica
 //	peak                     the most resident MB until then
@@ -104,9 +106,6 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 		return nil, err
 	}
 	defer stop()
-	if slices.Contains(words, "at") {
-		place = map[string]string{"memory": "memory:", "file": place, "cluster": place + "/orders"}[words[0]]
-	}
 	began := time.Now()
 	c, err := launch(append(command, queue, strconv.Itoa(workers), place))
 	if err != nil {
@@ -118,7 +117,7 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 		return nil, err
 	}
 	f := figures{"start": float64(time.Since(began))}
-	if f["rest"], err = peakMemory(c.cmd.Process.Pid); err != nil {
+	if f["size"], err = peakMemory(c.cmd.Process.Pid); err != nil {
 		return nil, err
 	}
 	if err := s.warmUp(); err != nil {
@@ -133,6 +132,8 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 // startPlace starts the servers of a queue, if it has any, and returns its place.
 func startPlace(path, home string, durable bool) (place string, stop func(), _ error) {
 	switch home {
+	case "memory":
+		return "memory:", func() {}, nil
 	case "redis":
 		server, err := startRedis(path, durable)
 		if err != nil {
@@ -150,7 +151,7 @@ func startPlace(path, home string, durable bool) (place string, stop func(), _ e
 		if err != nil {
 			return "", nil, err
 		}
-		return c.URL(), c.stop, nil
+		return c.URL() + "/" + topic, c.stop, nil
 	}
 	return path, func() {}, nil
 }
@@ -223,13 +224,9 @@ func (s *side) run(step int, pause, duration time.Duration) (r stretch, err erro
 
 // parse reads an answer, and fails unless the workers have handled as many records as were sent.
 func (s *side) parse(line string, r *stretch) error {
-	var numbers []float64
-	for field := range strings.FieldsSeq(line) {
-		n, err := strconv.ParseFloat(field, 64)
-		if err != nil {
-			return err
-		}
-		numbers = append(numbers, n)
+	numbers, err := parseNumbers(line)
+	if err != nil {
+		return err
 	}
 	if len(numbers) < 3 {
 		return fmt.Errorf("the answer %q is too short", line)

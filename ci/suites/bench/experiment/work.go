@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -9,7 +10,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 // A load is what some processes have done together. Each repeats W with its own topic in the same file:
@@ -85,7 +86,7 @@ func runLoad(path, home string, processes int, prefix func(process int) []string
 // repeatWork is a process of a load. It warms up, prints a line, reads a duration, and repeats W for so
 // long. Then it prints the count, the CPU time of all its threads, and the longest W.
 func repeatWork(home, path string, warmUp int) error {
-	b, err := file.Open(path, file.Options{Sync: home == "synced"})
+	b, err := eventbroker.At(context.Background(), path, eventbroker.Options{Sync: home == "synced"})
 	if err != nil {
 		return err
 	}

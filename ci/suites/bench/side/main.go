@@ -3,7 +3,7 @@
 // With a fourth argument, it is a process of ../experiment/crowd.go.
 //
 // With the build tag earlier, it uses only a file and the calls that every release has. The tag nofile leaves out the
-// file. CLUSTER_NAME changes the name on a cluster.
+// file.
 package main
 
 import (

@@ -4,13 +4,15 @@ package main
 
 import (
 	"fmt"
+	"log"
+	"slices"
 	"strings"
 	"time"
 	"unsafe"
 
+	_ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
-	"github.com/eventbroker/eventbroker/broker/file"
 )
 
 // prefetch is the most records that all workers of a queue with batches take in advance.
@@ -26,43 +28,44 @@ func openNewer(queue string, workers int, place string) sender {
 		return jetStream(place, workers)
 	case "jetstream+batches":
 		return jetStreamInBatches(place, workers)
-	case "redis+batches":
+	case "redis":
 		return redisStream(place, workers)
+	case "redis+batches":
+		return redisInBatches(place, workers)
 	}
-	home, way, _ := strings.Cut(queue, "+")
-	if way == "at" {
-		return serveInWay(must(eventbroker.At(ctx, place, eventbroker.Options{Capacity: capacity})), way, workers)
+	words := strings.Split(queue, "+")
+	if !slices.Contains([]string{"memory", "file", "synced", "cluster"}, words[0]) {
+		log.Fatalf("there is no queue %q", queue)
 	}
-	if home == "synced" || durable {
-		o := file.Options{Capacity: capacity, Sync: home == "synced", SyncSends: durable}
-		return serveInWay(must(file.Open(place, o)), way, workers)
-	}
-	return serveInWay(openHome(home, place), way, workers)
+	o := eventbroker.Options{Capacity: capacity, Sync: words[0] == "synced", SyncSends: durable}
+	return serveInWays(must(eventbroker.At(ctx, place, o)), words[1:], workers)
 }
 
-func serveInWay(b *event.Broker, way string, workers int) sender {
-	o := event.ServeOptions{Workers: workers}
-	switch way {
-	case "bykey":
-		o.Order = event.ByKey
-	case "batches":
-		o.Order = event.ByKey
-		o.Prefetch = prefetch
+func serveInWays(b *event.Broker, ways []string, workers int) sender {
+	o := event.ServeOptions{Workers: workers, Order: event.ByPartition}
+	nextKey := func() string { return "" }
+	newSender := singly
+	for _, way := range ways {
+		switch way {
+		case "keys":
+			nextKey = customers()
+		case "bykey":
+			nextKey = customers()
+			o.Order = event.ByKey
+		case "many":
+			newSender = inBatches
+		case "batches":
+			newSender = inBatches
+			o.Prefetch = prefetch
+		case "ids":
+			newSender = withIDs
+		}
 	}
-	send := serve(b, o)
-	switch way {
-	case "at", "keys", "bykey":
-		return withKeys(b, customers())
-	case "many":
-		return inBatches(b, func() string { return "" })
-	case "batches":
-		return inBatches(b, customers())
-	case "ids":
-		return withIDs(b)
-	case "retain":
+	serve(b, o)
+	if slices.Contains(ways, "retain") {
 		must(b.Retain(topic, event.Retention{MaxBytes: 4_000_000}))
 	}
-	return send
+	return newSender(b, nextKey)
 }
 
 // bounded makes the sender of another library wait for room, as a topic does.
@@ -101,7 +104,7 @@ func inBatches(b *event.Broker, nextKey func() string) sender {
 	}
 }
 
-func withKeys(b *event.Broker, nextKey func() string) sender {
+func singly(b *event.Broker, nextKey func() string) sender {
 	return func(payload string, count int) {
 		for range count {
 			must(b.Send(ctx, topic, payload, event.SendOptions{Key: nextKey(), Timeout: event.Forever}))
@@ -110,7 +113,7 @@ func withKeys(b *event.Broker, nextKey func() string) sender {
 }
 
 // withIDs reuses its buffer, so that making the ids costs little. The broker copies them.
-func withIDs(b *event.Broker) sender {
+func withIDs(b *event.Broker, nextKey func() string) sender {
 	id := []byte("order-000000000000")
 	return func(payload string, count int) {
 		for range count {
@@ -119,7 +122,7 @@ func withIDs(b *event.Broker) sender {
 				id[i] = '0'
 			}
 			id[i]++
-			o := event.SendOptions{ID: unsafe.String(&id[0], len(id)), Timeout: event.Forever}
+			o := event.SendOptions{Key: nextKey(), ID: unsafe.String(&id[0], len(id)), Timeout: event.Forever}
 			must(b.Send(ctx, topic, payload, o))
 		}
 	}

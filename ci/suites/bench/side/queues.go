@@ -1,12 +1,8 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"log"
-	"os"
 
-	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
@@ -24,8 +20,10 @@ type sender func(payload string, count int)
 // open starts the workers of a queue.
 func open(queue string, workers int, place string) sender {
 	switch queue {
-	case "memory", "file", "cluster":
-		return serve(openHome(queue, place), event.ServeOptions{Workers: workers})
+	case "memory":
+		return serve(openMemory(), event.ServeOptions{Workers: workers})
+	case "file":
+		return serve(openFile(place), event.ServeOptions{Workers: workers})
 	case "calls":
 		return calls()
 	case "handles":
@@ -36,19 +34,7 @@ func open(queue string, workers int, place string) sender {
 	return openNewer(queue, workers, place)
 }
 
-func openHome(home, place string) *event.Broker {
-	switch home {
-	case "memory":
-		return must(event.New(capacity, event.Options{}))
-	case "file":
-		return openFile(place)
-	case "cluster":
-		name := cmp.Or(os.Getenv("CLUSTER_NAME"), topic)
-		return must(natscluster.Connect(ctx, place, name, capacity, natscluster.Options{}))
-	}
-	log.Fatalf("there is no queue %q", home)
-	return nil
-}
+func openMemory() *event.Broker { return must(event.New(capacity, event.Options{})) }
 
 // serve starts a service, and returns a sender of records without keys.
 func serve(b *event.Broker, o event.ServeOptions) sender {
@@ -66,7 +52,7 @@ func serve(b *event.Broker, o event.ServeOptions) sender {
 
 // calls publishes, polls and acknowledges each record on the sender's goroutine.
 func calls() sender {
-	b := openHome("memory", "")
+	b := openMemory()
 	must(b.Create(topic, 1))
 	must(b.Join(topic, group, member))
 	return func(payload string, count int) {
@@ -81,7 +67,7 @@ func calls() sender {
 
 // handles does the same as calls, without looking up names.
 func handles() sender {
-	b := openHome("memory", "")
+	b := openMemory()
 	must(b.Create(topic, 1))
 	t := must(b.Topic(topic))
 	c := must(t.Join(group, member))

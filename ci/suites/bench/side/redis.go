@@ -9,8 +9,18 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// redisStream has a stream with a consumer group. The sender adds a step in one pipeline, which also trims the stream.
+// redisStream works like send and serve: the sender waits for each answer, and a worker takes one entry at a time.
 func redisStream(socket string, workers int) sender {
+	send := shareRedis(socket, topic, workers)
+	return bounded(func(payload string, count int) {
+		for range count {
+			send(payload)
+		}
+	})
+}
+
+// redisInBatches adds a whole step in one pipeline, which also trims the stream. The workers read batches.
+func redisInBatches(socket string, workers int) sender {
 	client := redis.NewClient(&redis.Options{Network: "unix", Addr: socket, PoolSize: workers + 1})
 	check(client.XGroupCreateMkStream(ctx, topic, group, "0").Err())
 	for i := range workers {
