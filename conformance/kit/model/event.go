@@ -444,7 +444,7 @@ func (e *Event) move(topic *EventTopic, group *EventGroup, p int, offset int64) 
 func (e *Event) RemoveAcknowledged(topic *EventTopic) {
 	for p := range topic.Partitions {
 		topic.endReplays(p)
-		e.closeSettled(topic, p)
+		e.markSettled(topic, p)
 	}
 	for p, partition := range topic.Partitions {
 		partition.Retained = slices.DeleteFunc(partition.Retained, func(r EventRecord) bool {

@@ -75,7 +75,7 @@ func (e *Event) enterHistory(topic *EventTopic, p int, record EventRecord) {
 	log.History = append(log.History, record)
 	log.Unsettled++
 	topic.Entered = append(topic.Entered, p)
-	e.closeSettled(topic, p)
+	e.markSettled(topic, p)
 	e.trim(topic)
 }
 

@@ -3,8 +3,8 @@ package model
 // With order by key, a record enters the history when it enters the last window, and so before it is settled.
 // It counts as unsettled until every group has committed it (EX-49).
 
-// closeSettled marks as settled the records that are below the committed offset of every group.
-func (e *Event) closeSettled(topic *EventTopic, p int) {
+// markSettled stops counting records as unsettled once they are below the committed offset of every group.
+func (e *Event) markSettled(topic *EventTopic, p int) {
 	log := topic.Partitions[p]
 	for log.Unsettled > 0 && !e.Rules.StaysUnsettled(topic, p, log.firstUnsettled()) {
 		log.Unsettled--
