@@ -54,7 +54,7 @@ func (q *senderQueues) dequeueAll() {
 	}
 }
 
-// nextAmongBatches is nextSender for a topic in which batches wait.
+// nextAmongBatches is [topicState.nextSender] for a topic in which batches wait. r is the free room.
 func (q *senderQueues) nextAmongBatches(r room) *Sender {
 	singles := make([]*Sender, 0, base.MaxPartitions+1) // the first sender of each queue
 	for partition, queue := range q.byPartition {
@@ -83,8 +83,8 @@ func (q *senderQueues) nextAmongBatches(r room) *Sender {
 	return nil
 }
 
-// nextDuringReplay is nextSender without batches. It gets the free room, because during a replay each call of hasRoom
-// may read all partitions.
+// nextDuringReplay is [topicState.nextSender] without batches. It gets the free room, because during a replay each call
+// of hasRoom may read all partitions.
 func (q *senderQueues) nextDuringReplay(r room) (next *Sender) {
 	for partition, queue := range q.byPartition {
 		if r.fitsOne(partition) {
