@@ -135,7 +135,7 @@ class EventBroker(operators.EventBroker[Payload]):
         ...             print(record.payload, record.key, record.headers)
         ...             records.stop()
         True
-        Position(partition=2, offset=0)
+        Position(partition=1, offset=0)
         paid order 7 (('currency', 'EUR'),)
 
         The key, the headers, the id and the payload share the limit max_payload. poll returns only
