@@ -10,8 +10,8 @@ import (
 const deliverySize = 56
 
 func putDelivery(frame []byte, token uint64, d *engine.Delivery) {
-	spare, _ := boolResult(d.Spare, nil)
-	putWords(frame, int64(token), int64(d.Tag.(uint64)), d.Offset, int64(d.Attempt), spare,
+	needsThread, _ := boolResult(d.Spare, nil)
+	putWords(frame, int64(token), int64(d.Tag.(uint64)), d.Offset, int64(d.Attempt), needsThread,
 		int64(len(d.Topic)), int64(len(d.Payload)))
 	n := copy(frame[deliverySize:], d.Topic)
 	copy(frame[deliverySize+n:], d.Payload)

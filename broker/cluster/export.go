@@ -16,7 +16,7 @@ import (
 )
 
 // Download writes an archive with the brokers at one instant, and returns the number of clients that they had. It holds
-// no records in memory. It calls begin for an empty destination, and again after a take-over.
+// no records in memory. It calls begin for an empty destination, and again if the answering replica stops.
 func (m *Move) Download(ctx context.Context, begin func() (io.Writer, error)) (clients int, err error) {
 	for {
 		destination, err := begin()
@@ -86,14 +86,15 @@ func snapshotToArchive(from io.Reader, to io.Writer) (clients int, err error) {
 			}
 			_, _ = r.Discard(len(brokers)) // they are in the buffer
 		}
-		if watched.Err != nil || sum.Sum32() != residue {
+		if watched.Err != nil || sum.Sum32() != crcResidue {
 			return damaged()
 		}
 		return nil
 	})
 }
 
-// users returns the number of connections that use a broker.
+// users returns the number of connections that use a broker. It leaves out sessions whose lease has ended, and the
+// sessions in which replicas drop expired data.
 func (m *metadata) users() (n int) {
 	for _, c := range m.Sessions {
 		if c != nil && c.System != "" && !c.Absent && c.Lease != expiryLease {

@@ -271,7 +271,7 @@ func waitingSends(t *testing.T, w *world) {
 	require.NoError(t, b.Close())
 }
 
-// longHistory has a history that keeps its records in pieces, and a replay by key. Then the clock is set back while
+// longHistory has a history that keeps its records in segments, and a replay by key. Then the clock is set back while
 // there are ids, a delayed record and a pause.
 func longHistory(t *testing.T, w *world) {
 	w.skew.Store(int64(10 * time.Second))

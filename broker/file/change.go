@@ -232,6 +232,6 @@ func (c *client) newMinimalSaver() *saver {
 		kept:     kept,
 		size:     size,
 		onGrow:   c.shared.size.Store,
-		free:     space{{0, size}}.without(c.local.occupied(kept)).without(c.claimed()),
+		free:     space{{0, size}}.without(c.local.occupied(kept)).without(c.allocated()),
 	}
 }

@@ -72,7 +72,7 @@ func TestFileFormat_SharedPage(t *testing.T) {
 		[]int64{sharedPageVersion, sharedPageMagic, contended, several, openLock, backupLock, firstSession, firstToken},
 		rule)
 	assert.Equal(t, []uintptr{712, 720, 744, 752, 760, 768, 776, 784, 100}, []uintptr{
-		unsafe.Offsetof(b.interruptions), unsafe.Offsetof(b.claim), unsafe.Offsetof(b.advanced),
+		unsafe.Offsetof(b.interruptions), unsafe.Offsetof(b.allocation), unsafe.Offsetof(b.advanced),
 		unsafe.Offsetof(b.watchdog), unsafe.Offsetof(b.janitor), unsafe.Offsetof(b.controlChange),
 		unsafe.Offsetof(b.slotsTaken), unsafe.Offsetof(b.slots), uintptr(len(b.slots))}, rule)
 	var s waitSlot

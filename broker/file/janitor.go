@@ -25,9 +25,9 @@ const expiryLevel codec.Level = 5
 
 // A janitor holds what a connection remembers between its polls. Only the goroutine of [client.maintain] uses it.
 type janitor struct {
-	// end is the position after the last frame, as the last poll has seen it.
+	// end is the position after the journal's last frame, as the last poll has seen it.
 	end int64
-	// skew is the result of skewAt when end was stored. A jump from it shows that the system's clock was set.
+	// skew is how far the system's clock had been adjusted when end was stored. A jump shows a new adjustment.
 	skew int64
 	// due is when the janitor must read the file if end stays the same, in milliseconds since 1970. 0 means at the next
 	// poll.

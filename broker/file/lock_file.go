@@ -79,9 +79,9 @@ func (c *client) mapSharedPage() (err error) {
 	return systemError(c.absolute+"-lock", err)
 }
 
-// claimLockFile opens a lock file that no other connection uses. It reuses the existing lock file, because the disk
-// may be full. It creates a new one if the connections of a replaced file still use the existing one.
-func (c *client) claimLockFile() error {
+// openUnusedLockFile opens a lock file that no other connection uses. It reuses the existing lock file, because the
+// disk may be full. It creates a new one if the connections of a replaced file still use the existing one.
+func (c *client) openUnusedLockFile() error {
 	path := c.absolute + "-lock"
 	size, err := c.openLockFile(os.O_CREATE)
 	if errors.Is(err, errOtherFile) {

@@ -138,7 +138,7 @@ func (c *client) isTooLarge(slack int64) bool {
 }
 
 // mustShrinkLater reports whether a backup, or another connection that moves blocks, keeps the file from shrinking.
-func (c *client) mustShrinkLater() bool { return c.isPinned() || c.claimed() != nil }
+func (c *client) mustShrinkLater() bool { return c.isPinned() || c.allocated() != nil }
 
 // shrink truncates the file if it is too large. Before that it moves the blocks at the end of the file into the free
 // space. It writes at most two checkpoints, however large the file is.

@@ -14,32 +14,33 @@ import (
 )
 
 // Blocks move towards the beginning of the file in three steps, of which only the first and the last take the write
-// lock: claim free space, copy the blocks into it, and write a checkpoint that names the copies. Until that checkpoint
-// nothing refers to the copies, so a kill or a loss of power leaves only free space behind.
+// lock: allocate free space, copy the blocks into it, and write a checkpoint that names the copies. Until that
+// checkpoint nothing refers to the copies, so a kill or a loss of power leaves only free space behind.
 
-// claimLevel is the level from which all connections obey a claim. The blocks of a file with a lower level stay.
-const claimLevel codec.Level = 6
+// allocationLevel is the level from which all connections obey an allocation. The blocks of a file with a lower level
+// stay.
+const allocationLevel codec.Level = 6
 
-// A claim is a range of the file, in whose free space only one connection may write. It is in the shared page. Only the
-// holder of the write lock makes a claim. It lasts while its connection lives, because a stopped process may continue
-// its write at any time.
-type claim struct {
+// An allocation is a range of the file, in whose free space only one connection may write. It is in the shared page.
+// Only the holder of the write lock makes an allocation. It lasts while its connection lives, because a stopped process
+// may continue its write at any time.
+type allocation struct {
 	offset, size atomic.Int64
-	session      atomic.Uint32 // 0 if there is no claim
+	session      atomic.Uint32 // 0 if there is no allocation
 }
 
-// release ends the claim if the session has it, and reports whether it did.
-func (c *claim) release(session uint32) bool { return c.session.CompareAndSwap(session, 0) }
+// release ends the allocation if the session has it, and reports whether it did.
+func (a *allocation) release(session uint32) bool { return a.session.CompareAndSwap(session, 0) }
 
-// claimed returns the range of the claim, or nil. It ends the claim of a dead process. It needs no lock, but the result
-// is certain only with the write lock.
-func (c *client) claimed() space {
-	claim := &c.shared.claim
-	session := claim.session.Load()
-	if session == 0 || c.isDead(remote.Session(session)) && claim.release(session) {
+// allocated returns the range of the allocation, or nil. It ends the allocation of a dead process. It needs no lock,
+// but the result is certain only with the write lock.
+func (c *client) allocated() space {
+	allocation := &c.shared.allocation
+	session := allocation.session.Load()
+	if session == 0 || c.isDead(remote.Session(session)) && allocation.release(session) {
 		return nil
 	}
-	return space{{claim.offset.Load(), claim.size.Load()}}
+	return space{{allocation.offset.Load(), allocation.size.Load()}}
 }
 
 // moveBlocks moves the blocks from this offset on, and the checkpoint, into earlier free space. If ctx ends, it moves
@@ -50,10 +51,10 @@ func (c *client) moveBlocks(ctx context.Context, from int64) error {
 	if err != nil || ctx.Err() != nil {
 		return err
 	}
-	defer c.shared.claim.release(c.session)
+	defer c.shared.allocation.release(c.session)
 	var room space
 	err = step(func() error {
-		room = c.claimRoomFor(blocks)
+		room = c.allocateRoomFor(blocks)
 		return nil
 	})
 	if err != nil {
@@ -69,7 +70,7 @@ func (c *client) moveBlocks(ctx context.Context, from int64) error {
 	}
 	taken := newSpace(written)
 	return step(func() error {
-		if !c.shared.claim.release(c.session) {
+		if !c.shared.allocation.release(c.session) {
 			copies = nil
 		}
 		if len(copies) == 0 && c.local.epoch.Checkpoint.Offset < from {
@@ -89,7 +90,7 @@ func (c *client) blocksToMove(from int64) ([]remote.Block, error) {
 	err := catching(c.path, func() error {
 		ep, _ := c.shared.position()
 		local, err := localStateAt(c.store, ep, ep.Start)
-		if err == nil && local.level >= claimLevel {
+		if err == nil && local.level >= allocationLevel {
 			_, err = local.machine.Save(local.level, list)
 		}
 		return err
@@ -121,25 +122,25 @@ func (l *blockList) Keep(b remote.Block) (remote.Block, error) {
 	return b, nil
 }
 
-// claimRoomFor claims free space for the blocks, and returns it. It returns nil if another connection has a claim. It
-// needs the write lock.
-func (c *client) claimRoomFor(blocks []remote.Block) space {
-	if len(blocks) == 0 || c.claimed() != nil {
+// allocateRoomFor allocates free space for the blocks, and returns it. It returns nil if another connection has an
+// allocation. It needs the write lock.
+func (c *client) allocateRoomFor(blocks []remote.Block) space {
+	if len(blocks) == 0 || c.allocated() != nil {
 		return nil
 	}
 	free := c.newSaver().free
 	room := spaceFor(blocks, free)
-	// On a full disk, the workers depend on the reserve, so it must lie outside the claim.
+	// On a full disk, the workers depend on the reserve, so it must lie outside the allocation.
 	reserve := min(c.local.need(&c.tuning, remote.Added).extent, free.largest())
 	if free.without(room).largest() < reserve {
 		offset, _ := free.take(reserve, math.MaxInt64)
 		room = spaceFor(blocks, free.without(space{{0, offset}}))
 	}
 	if len(room) > 0 {
-		claim := &c.shared.claim
-		claim.offset.Store(room[0].Offset)
-		claim.size.Store(room.end() - room[0].Offset)
-		claim.session.Store(c.session) // last, because the process may die
+		allocation := &c.shared.allocation
+		allocation.offset.Store(room[0].Offset)
+		allocation.size.Store(room.end() - room[0].Offset)
+		allocation.session.Store(c.session) // last, because the process may die
 	}
 	return room
 }
@@ -161,8 +162,8 @@ func spaceFor(blocks []remote.Block, free space) (room space) {
 	return room
 }
 
-// copyBlocks copies the blocks into the claimed room, and returns the offsets of the copies, which are on the disk. It
-// skips a block if that is damaged, or if there is no room before it. It takes its locks itself.
+// copyBlocks copies the blocks into the allocated room, and returns the offsets of the copies, which are on the disk.
+// It skips a block if that is damaged, or if there is no room before it. It takes its locks itself.
 func (c *client) copyBlocks(ctx context.Context, blocks []remote.Block, room space) (map[remote.Block]int64, error) {
 	copies := map[remote.Block]int64{}
 	var data []byte
@@ -181,7 +182,7 @@ func (c *client) copyBlocks(ctx context.Context, blocks []remote.Block, room spa
 		if errors.Is(err, broker.ErrDamaged) { // or it was dropped meanwhile, and its space is used again
 			continue
 		}
-		if err == nil { // with mu, because a connection that ends loses its claim
+		if err == nil { // with mu, because a connection that ends loses its allocation
 			err = c.attempt(func() error { return c.store.write(data, offset) })
 		}
 		copies[b] = offset

@@ -139,14 +139,14 @@ func TestShrink_SkipsBlocksThatAreDroppedMeanwhile(t *testing.T) {
 }
 
 // FI-02
-func TestShrink_TheClaimOfADeadProcessEnds(t *testing.T) {
+func TestShrink_TheAllocationOfADeadProcessEnds(t *testing.T) {
 	s := newSparse(t)
 	other, c := s.open()
 	require.NoError(t, s.mover.lockedUntil(t.Context())(s.mover.endJournal))
 	require.NoError(t, s.mover.advanceHeader(s.mover.lockedUntil(t.Context())))
 	blocks := must(s.mover.blocksToMove(0))
 	require.NoError(t, s.mover.lockedUntil(t.Context())(func() error {
-		require.NotEmpty(t, s.mover.claimRoomFor(blocks))
+		require.NotEmpty(t, s.mover.allocateRoomFor(blocks))
 		return nil
 	}))
 	before := sizeOf(s.path)
@@ -168,7 +168,7 @@ func TestShrink_LeavesTheReserveToOthers(t *testing.T) {
 	tooMany := slices.Repeat(must(s.mover.blocksToMove(0)), 100)
 	c := s.mover
 	require.NoError(t, c.lockedUntil(t.Context())(func() error {
-		assert.Greater(t, c.claimRoomFor(tooMany).size(), int64(stayingRecords*stayingSize))
+		assert.Greater(t, c.allocateRoomFor(tooMany).size(), int64(stayingRecords*stayingSize))
 		assert.GreaterOrEqual(t, c.newSaver().free.largest(), c.local.need(&c.tuning, remote.Added).extent)
 		return nil
 	}))

@@ -238,7 +238,7 @@ func (c *client) recover(created bool) error {
 			return err
 		}
 	}
-	if err := c.claimLockFile(); err != nil {
+	if err := c.openUnusedLockFile(); err != nil {
 		return err
 	}
 	c.warn(found, created)

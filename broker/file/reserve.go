@@ -13,11 +13,11 @@ type reserve struct{ extent, usable int64 }
 
 func (r reserve) covers(need reserve) bool { return r.extent >= need.extent && r.usable >= need.usable }
 
-// A knownReserve remembers the reserve that the file had with this checkpoint, this size and this claim.
+// A knownReserve remembers the reserve that the file had with this checkpoint, this size and this allocation.
 type knownReserve struct {
 	reserve
 	start, size int64
-	claim       uint32 // its session
+	allocation  uint32 // its session
 }
 
 // leastExtent returns the size that is enough for every checkpoint with a short journal, until a change adds something.
@@ -66,9 +66,9 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 	}
 	need := c.local.need(&c.tuning, effect)
 	known := &c.reserve
-	claim := c.shared.claim.session.Load()
+	allocation := c.shared.allocation.session.Load()
 	if known.covers(need) && known.start == c.local.epoch.Start && known.size == c.shared.size.Load() &&
-		known.claim == claim {
+		known.allocation == allocation {
 		return nil
 	}
 	s := c.newSaver()
@@ -78,7 +78,7 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 		}
 		err = s.grow(need.usable)
 	}
-	c.reserve = knownReserve{reserveIn(s.free, s.tuning), c.local.epoch.Start, s.size, claim}
+	c.reserve = knownReserve{reserveIn(s.free, s.tuning), c.local.epoch.Start, s.size, allocation}
 	if c.reserve.covers(need) && !endsConnection(err) {
 		return nil
 	}

@@ -38,7 +38,7 @@ type sharedPage struct {
 	queues    [64]waitQueue // the first is for control changes; the others are for listeners without a slot
 
 	interruptions atomic.Uint64 // see [remote.FileClient]
-	claim         claim
+	allocation    allocation
 
 	advanced      atomic.Int64 // when a connection last began to advance the header, in nanoseconds since 1970
 	watchdog      lease        // see watchdog.go

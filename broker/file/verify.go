@@ -123,7 +123,7 @@ func (c *client) endSessions(chosen func(remote.Session) bool) error {
 			return err
 		}
 		if session != remote.Session(c.session) {
-			c.shared.claim.release(uint32(session)) // now, because a probe cannot tell without the session's lock
+			c.shared.allocation.release(uint32(session)) // now, because a probe cannot tell without the session's lock
 			c.shared.freeSlots(uint32(session))
 			c.system.unlock(int64(session), true)
 		}

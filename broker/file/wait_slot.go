@@ -23,7 +23,7 @@ import (
 //   - Any connection may set the bit woken, but only the owner clears it: it arms the slot, and then catches up. So a
 //     slot that has the bit needs no further wake-up.
 //   - A writer records its wake-up time in all slots that wait for it, not only in the slot that it wakes. So if the
-//     woken process hangs, the others see that a record is overdue; see [client.checkSlots].
+//     woken process hangs, the others see that a record has waited too long; see [client.checkSlots].
 //   - A slot decides only when its owner polls. The state machine decides who gets a record, so a stale value can cause
 //     a needless or late wake-up, but no wrong delivery.
 

@@ -28,8 +28,8 @@ func (c *client) nextCheck(now time.Time) (limit time.Duration, isWatchdog bool)
 	return min(slowCheckInterval, slowCheckInterval+checkInterval/2-age), false
 }
 
-// checkSlots wakes this connection's slots whose record is overdue, because the process that was woken for it may hang.
-// It also wakes the slots that no watch needs, so that their listeners free them.
+// checkSlots wakes this connection's slots whose record has waited too long, because the process that was woken for it
+// may hang. It also wakes the slots that no watch needs, so that their listeners free them.
 func (c *client) checkSlots(now time.Time) {
 	for _, l := range c.watchers.listeners {
 		if l.slot != nil && (!l.isNeeded || l.slot.due.Load() < now.Add(-2*wakeUpLatency).UnixMilli()) {

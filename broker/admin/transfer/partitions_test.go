@@ -659,7 +659,7 @@ func TestCopy_RefusesPartitionsThatCannotWork(t *testing.T) {
 }
 
 // MV-01, EX-47, EX-49, EX-50
-func TestCopy_KeepsDueTimesOpenRecordsAndReplays(t *testing.T) {
+func TestCopy_KeepsDueTimesUnsettledRecordsAndReplays(t *testing.T) {
 	const capacity = 4
 	source, b := withTopic(t, file.Options{Capacity: capacity}, 1, map[string]event.Order{"g": event.ByKey})
 	must(b.Retain("t", event.Retention{MaxBytes: 1 << 20}))

@@ -40,8 +40,8 @@ const (
 	Message = "message"
 )
 
-// residue is the CRC-32 of any data that ends with its own CRC-32.
-const residue = 0x2144df1c
+// crcResidue is the CRC-32 of any data that ends with its own CRC-32.
+const crcResidue = 0x2144df1c
 
 // An Archive has the brokers of one instant.
 type Archive struct {
@@ -129,7 +129,7 @@ func Open(file io.ReaderAt, latest codec.Level) (*Archive, error) {
 	if _, err := io.Copy(sum, io.NewSectionReader(file, 0, math.MaxInt64)); err != nil {
 		return nil, err
 	}
-	if sum.Sum32() != residue {
+	if sum.Sum32() != crcResidue {
 		return nil, fmt.Errorf("%w: the backup is cut off or has a wrong checksum", broker.ErrDamaged)
 	}
 	return read(io.NewSectionReader(file, 0, math.MaxInt64), file, latest)
@@ -156,7 +156,7 @@ func read(from io.Reader, file io.ReaderAt, latest codec.Level) (*Archive, error
 		err = a.read(r, level)
 	}
 	rest, _ := io.Copy(io.Discard, r)
-	isIntact := sum.Sum32() == residue
+	isIntact := sum.Sum32() == crcResidue
 	switch {
 	case source.Err != nil:
 		return nil, source.Err

@@ -22,8 +22,8 @@ type Writer struct {
 // NewWriter begins the checkpoint that follows the reader's table.
 func NewWriter(r *Reader, blockSize int64) *Writer {
 	table := &Table{End: r.table.End}
-	for _, s := range r.table.Segments {
-		table.Segments = append(table.Segments, Segment{s.First, s.Sum, make([]byte, len(s.Live))})
+	for _, g := range r.table.Generations {
+		table.Generations = append(table.Generations, Generation{g.First, g.Sum, make([]byte, len(g.Live))})
 	}
 	return &Writer{reader: r, blockSize: min(max(blockSize, MinBlock), MaxBlock), table: table, shared: -1}
 }
@@ -56,7 +56,7 @@ func (w *Writer) offsetOf(index int) int64 { return (w.table.End + int64(index))
 // Keep never moves a block.
 func (w *Writer) Keep(b remote.Block) (remote.Block, error) {
 	for number, last := pagesOf(b); number <= last && number < w.table.End; number++ {
-		w.table.segmentOf(number).add(number)
+		w.table.generationOf(number).add(number)
 	}
 	return b, nil
 }
@@ -66,13 +66,13 @@ func (w *Writer) Keep(b remote.Block) (remote.Block, error) {
 func (w *Writer) Finish(position uint64, state []byte) *Table {
 	t := w.table
 	added := w.seal()
-	t.Segments = slices.DeleteFunc(append(t.Segments, added), func(s Segment) bool {
-		return len(s.Live) == 0 || slices.Max(s.Live) == 0
+	t.Generations = slices.DeleteFunc(append(t.Generations, added), func(g Generation) bool {
+		return len(g.Live) == 0 || slices.Max(g.Live) == 0
 	})
 	t.End += int64(len(w.pages))
 	var summary []byte
-	for _, s := range t.Segments {
-		summary = append(binary.LittleEndian.AppendUint64(summary, s.Sum), s.Live...)
+	for _, g := range t.Generations {
+		summary = append(binary.LittleEndian.AppendUint64(summary, g.Sum), g.Live...)
 	}
 	for _, number := range w.reader.lost {
 		if t.Needs(t.ID(number)) {
@@ -89,18 +89,18 @@ func (w *Writer) Finish(position uint64, state []byte) *Table {
 	return t
 }
 
-// seal ends each new page with its checksum, and returns their segment.
-func (w *Writer) seal() Segment {
-	s := Segment{First: w.table.End, Live: make([]byte, (len(w.pages)+7)/8)}
+// seal ends each new page with its checksum, and returns their generation.
+func (w *Writer) seal() Generation {
+	g := Generation{First: w.table.End, Live: make([]byte, (len(w.pages)+7)/8)}
 	var sums []byte
 	for i, content := range w.pages {
-		number := s.First + int64(i)
+		number := g.First + int64(i)
 		w.pages[i] = binary.LittleEndian.AppendUint32(content, checksum(number, content))
 		sums = append(sums, w.pages[i][len(content):]...)
-		s.add(number)
+		g.add(number)
 	}
-	s.Sum = hash(sums)
-	return s
+	g.Sum = hash(sums)
+	return g
 }
 
 func hash(data []byte) uint64 {

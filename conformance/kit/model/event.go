@@ -344,13 +344,13 @@ func (e *Event) publish(c eventCall) any {
 	if !e.HasRoom(topic, c.partition) {
 		return Full
 	}
-	e.giveWay()
+	e.evictHistory()
 	return e.append(topic, c.partition, c.record())
 }
 
 // append gives the record the next offset, and returns it. The window of its id begins (EX-36).
 func (e *Event) append(t *EventTopic, partition int, record EventRecord) int64 {
-	e.giveWayToReplay(t, partition)
+	e.evictForReplay(t, partition)
 	log := t.Partitions[partition]
 	record.Offset = log.Next
 	log.Retained = append(log.Retained, record)

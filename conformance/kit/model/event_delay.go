@@ -30,8 +30,8 @@ func (e *Event) validateDue(options map[string]any) (int64, error) {
 	return Now + delay, nil
 }
 
-// hasRoomBeside reports whether a partition takes a delayed record (EX-27).
-func (e *Event) hasRoomBeside(topic *EventTopic, partition int) bool {
+// hasRoomForDelayed reports whether a partition takes a delayed record (EX-27).
+func (e *Event) hasRoomForDelayed(topic *EventTopic, partition int) bool {
 	return int64(len(topic.Partitions[partition].Delayed)) < e.Capacity && !e.IsFull()
 }
 

@@ -98,8 +98,8 @@ func (e *Event) trim(topic *EventTopic) {
 	}
 }
 
-// giveWay drops records while the histories and the broker together have at least the option max_bytes (EX-45).
-func (e *Event) giveWay() {
+// evictHistory drops records while the histories and the broker together have at least the option max_bytes (EX-45).
+func (e *Event) evictHistory() {
 	for e.MaxBytes > 0 && e.Rules.Stored(e)+e.HistoryBytes() >= e.MaxBytes {
 		var largest *EventTopic
 		var partition int

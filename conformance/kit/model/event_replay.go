@@ -74,8 +74,8 @@ func (e *Event) occupied(topic *EventTopic, p int) int64 {
 	return min(live, retained)
 }
 
-// giveWayToReplay drops records of the history before a record enters a replayed partition beyond its capacity.
-func (e *Event) giveWayToReplay(topic *EventTopic, p int) {
+// evictForReplay drops records of the history before a record enters a replayed partition beyond its capacity.
+func (e *Event) evictForReplay(topic *EventTopic, p int) {
 	for e.Rules.CrowdsReplay(e, topic, p) {
 		first, can := e.Rules.Droppable(topic, (*EventTopic).CanDrop)
 		if !can {

@@ -93,7 +93,7 @@ func (e *Event) send(c eventCall) (any, error) {
 	}
 	hasRoom := e.HasRoom
 	if c.due > 0 {
-		hasRoom = e.hasRoomBeside
+		hasRoom = e.hasRoomForDelayed
 	}
 	if c.partition == noPartition {
 		c.partition = e.choose(topic, c.key, hasRoom)
@@ -110,7 +110,7 @@ func (e *Event) send(c eventCall) (any, error) {
 
 // store publishes or delays the record of a send that has a partition.
 func (e *Event) store(t *EventTopic, c eventCall) EventReceipt {
-	e.giveWay()
+	e.evictHistory()
 	if c.due > 0 {
 		t.delay(c.partition, c.record())
 		return delayedReceipt(c.partition)

@@ -64,7 +64,7 @@ func (e *Event) roomOf(topic *EventTopic) room {
 		if e.HasRoom(topic, p) {
 			free.log[p] = e.Capacity - e.occupied(topic, p)
 		}
-		if e.hasRoomBeside(topic, p) {
+		if e.hasRoomForDelayed(topic, p) {
 			free.delayed[p] = e.Capacity - int64(len(partition.Delayed))
 		}
 	}

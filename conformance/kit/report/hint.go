@@ -9,7 +9,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
-// Hint names the profile of a failure, and says that the other profiles leave it out. It returns "" for the core.
+// Hint names the profile of a failure, and says that the other profiles leave it out. A profile is a part of the
+// contract: the core or an extension. Hint returns "" for the core.
 func Hint(p profile.Profile, others profile.Selection) string {
 	if p == profile.Core {
 		return ""
@@ -19,7 +20,7 @@ func Hint(p profile.Profile, others profile.Selection) string {
 
 // HintFor is [Hint] for a failure in a report.
 func HintFor(o runner.Outcome, r runner.Report) string {
-	if o.Case.IsRandom() && o.Profile() != profile.Core { // a history is not reduced to the calls that cause its failure
+	if o.Case.IsRandom() && o.Profile() != profile.Core { // a random case is not reduced to the calls that make it fail
 		return fmt.Sprintf("this history has calls of the profile %s; --profile core leaves them out, and shows whether the core fails, too", o.Profile())
 	}
 	return Hint(o.Profile(), withoutFailures(r))

@@ -59,7 +59,8 @@ func (m Model[Rules, Broker]) with(f Fault[Rules, Broker]) func([]any, map[strin
 		if err != nil {
 			return nil, err
 		}
-		broken := &broken{System: b, row: system, hears: f.Hears, perform: func(c Call) (any, error) { return Do(b, c) }}
+		broken := &broken{System: b, spec: system, hears: f.Hears}
+		broken.perform = func(c Call) (any, error) { return Do(b, c) }
 		if f.Around != nil {
 			broken.perform = f.Around(b)
 		}
@@ -73,13 +74,13 @@ func (m Model[Rules, Broker]) with(f Fault[Rules, Broker]) func([]any, map[strin
 // broken is a model whose calls go through the fault.
 type broken struct {
 	model.System
-	row     surface.System
+	spec    surface.System
 	hears   func(*Call)
 	perform Perform
 }
 
 func (b *broken) Call(op string, args []any) (any, error) {
-	c, ok := newCall(b.row, op, args)
+	c, ok := newCall(b.spec, op, args)
 	if !ok { // the model returns the error
 		return b.System.Call(op, args)
 	}

@@ -75,7 +75,7 @@ func lenient(system surface.System, op, param string, wrong any) Broken {
 			if err != nil {
 				return nil, err
 			}
-			return &broken{System: m, row: system, perform: func(c Call) (any, error) {
+			return &broken{System: m, spec: system, perform: func(c Call) (any, error) {
 				result, err := Do(m, c)
 				if isAccepted(c, err) {
 					return nil, nil

@@ -34,7 +34,7 @@ func listFault(system surface.System, op surface.Operation, what string, perform
 		if err != nil {
 			return nil, err
 		}
-		return &broken{System: m, row: system, perform: func(c Call) (any, error) {
+		return &broken{System: m, spec: system, perform: func(c Call) (any, error) {
 			if c.Op == op.Name {
 				return perform(m, c)
 			}

@@ -233,7 +233,7 @@ broker/event/internal/core:
     history.scheduleExpiry: {survivors: 3, why: one more timer finds nothing to drop}
     history.stopTimer: {survivors: 1, why: one more timer finds nothing to drop}
     Replicated.expireHistories: {survivors: 1, why: only saves time}
-    budget.giveWay: {survivors: 2, why: only saves time; no segment has 1 byte}
+    budget.evictHistory: {survivors: 2, why: only saves time; no segment has 1 byte}
     history.isLargerThan: {survivors: 1, why: no two topics have the same name}
     Replicated.ShedHistory: {survivors: 1, why: no segment has 1 byte}
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
@@ -276,7 +276,7 @@ broker/event/internal/core:
     topicState.holdID: {survivors: 2, why: "the hint only saves reading blocks; gap: a state whose dead letter has an id, but without other data of ids"}
     Broker.RejectID: {survivors: 2, why: "no pending record has the id, so any position will do"}
     idState.findHeld: {survivors: 2, why: "equal positions are the same record"}
-    history.giveWayToReplay: {survivors: 1, why: "only a replayed partition gets a record beyond its capacity"}
+    history.evictForReplay: {survivors: 1, why: "only a replayed partition gets a record beyond its capacity"}
     Replicated.setCall: {survivors: 1, why: "only frees memory"}
     topicState.nextSender: {survivors: 7, why: "both ways find the same sender, so the choice only saves time"}
     topicState.whyBehind: {survivors: 2, why: "gap: the text for a full window, and for a replay without max_bytes"}

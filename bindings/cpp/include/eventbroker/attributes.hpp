@@ -23,7 +23,7 @@ namespace eventbroker {
 namespace detail {
 class RecordBuffer;
 
-/// A frame that eb_event_send describes.
+/// The encoded attributes, in the layout that eb_event_send describes.
 struct AttributesFrame {
     std::string_view bytes;
 };

@@ -14,9 +14,9 @@ import (
 //
 //	a segment is older than Duration       dropOldSegments
 //	the history is larger than MaxBytes    trim
-//	the broker has reached its max_bytes   budget.giveWay
+//	the broker has reached its max_bytes   budget.evictHistory
 //	the disk is full                       Replicated.ShedHistory
-//	a replay needs the room                giveWayToReplay
+//	a replay needs the room                evictForReplay
 //
 // For example, partition 0 has segments of the periods 1 and 3, and partition 1 has a segment of period 2. A history
 // that is too large drops them in the order 1, 2, 3. But if a group has gone back to the oldest record of partition 0,
@@ -176,9 +176,9 @@ func (r *Replicated) histories() (all []*history) {
 	return all
 }
 
-// giveWay drops segments while the histories and the other stored bytes together fill the budget. Call it before a new
-// record is published or delayed. b may be nil.
-func (b *budget) giveWay() {
+// evictHistory drops segments while the histories and the other stored bytes together fill the budget. Call it before a
+// new record is published or delayed. b may be nil.
+func (b *budget) evictHistory() {
 	if b != nil && b.historyBytes > 0 { // mostly false, so only this check is inlined
 		b.dropHistories()
 	}

@@ -15,7 +15,8 @@ package core
 //
 // Invariants:
 //
-//   - oldest() <= unsettledStart() <= exemptStart() <= earliest()
+//   - oldest() <= unsettledStart() <= exemptStart() <= earliest(). The history begins at oldest(), and the retained
+//     records begin at earliest().
 //   - unsettledStart() never falls, even if a group seeks back.
 
 // unsettledStart returns the offset of the first unsettled record, or the earliest retained offset.

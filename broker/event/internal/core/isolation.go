@@ -119,7 +119,7 @@ func (t *topicState) takeTimes(m *member) takeTimes {
 	for d := range r.runningSuspects {
 		switch g := d.holder.group; {
 		case d.session != session: // a suspect restricts only its own connection
-		case !r.progressRules && g == m.group:
+		case !r.progressRules && g == m.group: // as in earlier releases; see progress_rules.go
 			holdOthers(d.deadline(1), g)
 		case !r.progressRules:
 			at.suspect = max(at.suspect, d.deadline(1))

@@ -16,7 +16,7 @@ func (t *topicState) missedBy(partitions uint64, added ...*group) base.Missed {
 		if g.keys == nil || partitions&base.Bit(partition) == 0 {
 			return 0
 		}
-		return g.window(partition).countLastCopies(g.committed[partition])
+		return g.window(partition).countWindowOnly(g.committed[partition])
 	})
 	if records == 0 {
 		return base.Missed{}
@@ -28,9 +28,9 @@ func (t *topicState) missedBy(partitions uint64, added ...*group) base.Missed {
 	return base.Missed{Topic: t.name, Groups: strings.Join(names, ","), Other: other.name, Records: records}
 }
 
-// countLastCopies returns the number of the window's records that the partition no longer has. It reads no block,
+// countWindowOnly returns the number of the window's records that the partition no longer has. It reads no block,
 // because damage must not keep a group from being created. So in a file, the result may be too low.
-func (w *window) countLastCopies(committed int64) (n int) {
+func (w *window) countWindowOnly(committed int64) (n int) {
 	oldest := w.source.oldest()
 	inLog := int(committed - oldest) // the partition has at most this many of the window's records
 	if inLog == 0 {

@@ -70,7 +70,7 @@ func (h *history) relieved() uint64 {
 		return replayed
 	}
 	excess := h.bytes + bytes - h.MaxBytes
-	// Segments that every group has passed count as room, because giveWayToReplay would drop them.
+	// Segments that every group has passed count as room, because evictForReplay would drop them.
 	for i := 0; excess >= 0 && i < len(h.partitions); i++ {
 		p := &h.partitions[i]
 		needed := p.firstCommitted()
@@ -93,9 +93,9 @@ func (h *history) replayed() (partitions uint64, bytes int64) {
 	return partitions, bytes
 }
 
-// giveWayToReplay drops segments to make room for a record that exceeds the capacity of a replayed partition. Call it
+// evictForReplay drops segments to make room for a record that exceeds the capacity of a replayed partition. Call it
 // before each record enters a log.
-func (h *history) giveWayToReplay(to *partition) {
+func (h *history) evictForReplay(to *partition) {
 	if to.retained() < h.limits.capacity || h.MaxBytes == 0 {
 		return
 	}

@@ -168,7 +168,7 @@ func (s *Sender) send() bool {
 
 // publishAt publishes a sender's record in a partition that has room. The id may be zero.
 func (t *topicState) publishAt(partition int, record stored.Record, id stored.IDHash) base.Receipt {
-	t.account.budget.giveWay()
+	t.account.budget.evictHistory()
 	receipt := base.Receipt{Partition: partition, Offset: t.partitions[partition].append(record)}
 	if !id.IsZero() {
 		t.ensureIDs()

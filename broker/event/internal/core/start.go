@@ -107,15 +107,15 @@ func (w *window) findStart(c *clock, at, limit int64) int64 {
 // seekTarget returns the offset to which a seek to the start moves the group in the partition. committed is the offset
 // that describeGroup returns.
 //
-// A seek empties the window, and the window may have the last copy of a record. If the start asks for such a record,
-// the seek fails. But if it asks for exactly what the group gets anyway, the group stays where it is.
+// A seek empties the window, and so loses the window-only records, which the log no longer has. If the start asks for
+// such a record, the seek fails. But if it asks for exactly what the group gets anyway, the group stays where it is.
 func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) (offset int64, stays bool, err error) {
 	offset = p.offsetAt(start, 0)
 	oldest := p.oldest()
-	if start == base.End || committed >= oldest { // the seek skips everything, or the window has no last copy
+	if start == base.End || committed >= oldest { // the seek skips everything, or no record is window-only
 		return offset, false, nil
 	}
-	selected := oldest // the first last copy that the start asks for, or oldest if there is none
+	selected := oldest // the first window-only record that the start asks for, or oldest if there is none
 	if start != 0 && t.replicated.hasLevel(replayLevel) {
 		selected = g.window(p.index).findStart(&t.broker.clock, start, oldest)
 	}

@@ -29,7 +29,8 @@ type Dropped struct {
 // A DroppedRange has the offsets from First up to, but not including, End.
 type DroppedRange struct {
 	First, End int64
-	Period     int64 // no id of an offset below End has a later period; see [IDs]
+	// The ids that were published at about the same time form a period, and expire together; see [IDs].
+	Period int64 // no id of an offset below End has a later period
 }
 
 // after returns the index of the first range that ends after the offset.

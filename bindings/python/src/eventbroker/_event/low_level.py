@@ -225,7 +225,7 @@ class EventBroker(Broker[Payload]):
                 is out of range.
         """
         handle = self._handle or raise_closed()
-        if handle >= CONNECTED and needs_executor(handle):
+        if handle >= CONNECTED and needs_executor(handle):  # only with a file or a cluster
             undo = partial(give_back, partial(self.retry, topic, group, member))
             poll = self._get_public_class().poll
             return run(partial(poll, self, topic, group, member, max_records), undo)
