@@ -258,7 +258,7 @@ func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 		require.ErrorAs(t, err, new(*TargetError))
 		assert.Regexp(t, text, err.Error())
 
-		// The refused copy has taken no room, so a smaller one may begin. It races with the replica's reserve and pages.
+		// The refused copy has taken no room, so a smaller one may begin. It races with the reserve and the pages.
 		var log strings.Builder
 		o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
 		_, err = Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o)
