@@ -4,7 +4,10 @@
 // their grammar in the header, their types and readers for each language, and what the kit's adapters for C and C++
 // need. Run it with `go generate ./cabi`.
 //
-// It writes no function that a handwritten file of cabi already defines.
+// A plain operation takes only a handle, strings and numbers, like the Go method of the same name. A result can grow if
+// a later version may add fields to it.
+//
+// The command writes no function that a handwritten file of cabi already defines.
 package main
 
 import (

@@ -7,8 +7,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// TryNext is [Service.Next] with the slice 0, for an event loop. It sets WouldWait in place of waiting for a file or a
-// cluster (FI-13). The worker then still holds last, and repeats the call with Next on a thread that may wait.
+// TryNext is [Service.Next] for an event loop: its slice, the time limit for one call, is 0. It sets WouldWait in place
+// of waiting for a file or a cluster (FI-13). The worker then still holds the delivery last, and repeats the call with
+// Next on a thread that may wait.
 func (s *Service) TryNext(thread Thread, last int64, timeout time.Duration) Step {
 	if s.group.Home == "" {
 		return s.Next(thread, last, timeout, 0)

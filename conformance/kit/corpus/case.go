@@ -17,8 +17,8 @@ type Case struct {
 	Why    string
 	Needs  []string // features that a surface needs to run the case
 
-	Profile profile.Profile // the result of [Case.FindProfile]
-	Aliases []string        // ids of derived cases that are left out, because they only repeat this case
+	Profile profile.Profile // the part of the contract that the case belongs to; see [Case.FindProfile]
+	Aliases []string        // ids of generated cases (see Copy) that are left out, because they only repeat this case
 
 	New       []any          // arguments of the constructor, by position
 	Options   map[string]any // options of the constructor; nil if there are none

@@ -45,8 +45,8 @@ type Failure struct {
 	Again    bool // it failed again on a new adapter
 }
 
-// Run runs traces on all surfaces at the same time. Each surface draws its own traces, because
-// they depend on its features. A surface stops at its first failure.
+// Run runs traces, which are sequences of random calls, on all surfaces at the same time. Each surface draws its own
+// traces, because they depend on its features. A surface stops at its first failure.
 func Run(ctx context.Context, surfaces []runner.Surface, o Options) Result {
 	r := Result{Surfaces: make([]Surface, len(surfaces)), Reached: NewReached()}
 	p := &progress{report: o.Progress, steps: map[*worker]int64{}}

@@ -12,6 +12,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
+// golang writes a case as a Go program. Its page is the template of that program.
 var golang = language{
 	page: newPage("go.tmpl", template.FuncMap{
 		"type":  func(s *surface.Struct) string { return goTypes[s] },

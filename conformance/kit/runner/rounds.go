@@ -13,7 +13,7 @@ const LeastRounds = 10
 func shareRounds(surfaces []Surface, c *corpus.Case) int {
 	sharers := 0
 	for _, s := range surfaces {
-		if s.Own == nil {
+		if s.Own == nil { // a third-party implementation
 			continue
 		}
 		hello := adapter.Hello{Systems: s.Own.Systems, Features: s.Own.AllFeatures(), Serial: s.Own.Serial}

@@ -81,7 +81,9 @@ func UpTo(marks ...int) Keep {
 // OfCase returns the timeline of a case. The threads of a concurrent case take turns. A case that is
 // not modelled has only its steps, without states and tracks.
 func OfCase(c *corpus.Case, keep Keep) Timeline {
-	if long, ok := c.InLongForm(); ok { // otherwise the model would seem to contradict the case
+	// The long form adds the offsets and attempts that a case may omit. Otherwise the model would seem to contradict
+	// the case.
+	if long, ok := c.InLongForm(); ok {
 		c = long
 	}
 	r := newRecorder(c, keep)

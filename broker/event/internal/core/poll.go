@@ -44,7 +44,7 @@ func (t *topicState) poll(dst []base.Record, m *member, limit, room int) (record
 	}
 	g.inFlight |= chosen
 	if g.deliveries != nil {
-		g.deliveries.numbered &^= chosen
+		g.deliveries.numbered &^= chosen // a polled record has no delivery number, unlike a record from Next
 	}
 	return t.appendRecords(dst, g, chosen), need
 }

@@ -7,7 +7,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// validHistory validates all but the segments.
+// validHistory validates all but the segments. Open counts each partition's unsettled records. A period is a time in
+// which each partition gets at most one segment.
 func validHistory(h *stored.History, partitions int) bool {
 	return len(h.Partitions) == partitions &&
 		(len(h.Open) == 0 || len(h.Open) == partitions) &&

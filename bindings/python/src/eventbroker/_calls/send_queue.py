@@ -22,6 +22,9 @@ a library call of its own, which would delay the other partitions. So the queue 
 subqueue for each partition key, and these run in parallel. An entry without a partition key, such
 as send_many, waits until they are empty, and blocks the entries behind it.
 
+A call with only_follows_ids, such as cancel, keeps its order only with calls for the same record
+id, so it may run beside a batch.
+
 After an outage or a FullError, the entries behind the failed call also fail if their time is over.
 Otherwise each would wait for the failures of all before it, and the queue could grow without limit.
 

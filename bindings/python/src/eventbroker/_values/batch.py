@@ -1,4 +1,4 @@
-"""Encodes the arguments that are lists, and where a page begins."""
+"""Encodes the arguments that are lists, and the cursor for listing delayed records."""
 
 from __future__ import annotations
 

@@ -21,7 +21,7 @@ class ResultReader(WordReader):
     """Reads a frame that may have fewer or more fields than this version knows."""
 
     def __init__(self, frame: bytes, binary: bool = False) -> None:
-        """Begin at the first word. binary says whether the payloads of records are bytes."""
+        """Begin at the first 8-byte word. binary says whether record payloads are bytes."""
         super().__init__(frame)
         self._binary = binary
 
