@@ -228,13 +228,15 @@ func TestCopy_NoticesABackupThatChangesMeanwhile(t *testing.T) {
 	assert.Empty(t, filesOf(to))
 }
 
-// copyWithLog copies a file with this many megabytes of records, and returns the warnings.
-func copyWithLog(t *testing.T, target Home) string {
+// copyWithLog copies a file with 1 MB of records, and returns the warnings.
+func copyWithLog(t *testing.T, target Home) (string, error) {
 	var log strings.Builder
 	o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
-	copied := must(Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o))
-	assert.EqualValues(t, 10, copied.Event.Records)
-	return log.String()
+	copied, err := Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o)
+	if err == nil {
+		assert.EqualValues(t, 10, copied.Event.Records)
+	}
+	return log.String(), err
 }
 
 // MV-02
@@ -259,11 +261,9 @@ func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 		assert.Regexp(t, text, err.Error())
 
 		// The refused copy has taken no room, so a smaller one may begin. It races with the reserve and the pages.
-		var log strings.Builder
-		o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
-		_, err = Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o)
-		assert.Regexp(t, "the copy and its snapshots may fill the NATS.*other accounts.* free_at_most=", log.String())
-		saved, readErr := Backup(t.Context(), target, filepath.Join(t.TempDir(), "backup"), o)
+		log, err := copyWithLog(t, target)
+		assert.Regexp(t, "the copy and its snapshots may fill the NATS.*other accounts.* free_at_most=", log)
+		saved, readErr := Backup(t.Context(), target, newFile(t).Path, Options{Timeout: testTimeout})
 		if err != nil {
 			require.ErrorIs(t, err, broker.ErrDiskFull)
 			require.ErrorContains(t, readErr, "no broker")
@@ -282,7 +282,7 @@ func TestCluster_TakesACopyIntoRoomThatAnotherStreamHasOnlyReserved(t *testing.T
 	defer conn.Close()
 	js := must(jetstream.New(conn))
 	must(js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "other", MaxBytes: 99_900_000}))
-	assert.Empty(t, copyWithLog(t, target))
+	assert.Empty(t, must(copyWithLog(t, target)))
 }
 
 func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
@@ -292,7 +292,7 @@ func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
 			subscribe: "eventbroker.orders.answer.>", publish: "eventbroker.orders.call"}}]}`})
 	target, _ := startReplica(t, c, "orders")
 	target.URL = strings.Replace(target.URL, "://", "://client:c@", 1)
-	log := copyWithLog(t, target)
+	log := must(copyWithLog(t, target))
 	assert.Contains(t, log, "the copy goes on unchecked")
 	assert.Contains(t, log, "$JS.API.INFO")
 }
