@@ -23,8 +23,8 @@ func (c *clock) callTime() int64 {
 	return c.now()
 }
 
-// onOwnClock converts a time of the system to one of callTime. The result is never too late, although both clocks
-// round down.
+// onOwnClock converts a time from the system's clock to the clock that callTime reads. Both clocks round down, so it
+// subtracts a millisecond; otherwise the result could be too late.
 func (c *clock) onOwnClock(at int64) int64 {
 	if c.calls == nil {
 		at += c.now() - time.Now().UnixMilli()

@@ -51,7 +51,7 @@ type cachedRead struct {
 	payload int // index at which the payload of the text's [Record] begins, or 0 if the text has no Record
 }
 
-// A readKey says what was read or searched.
+// A readKey identifies one read or search in the cache.
 type readKey struct {
 	kind    readKind
 	a, b, c uint64
