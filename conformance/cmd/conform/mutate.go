@@ -23,7 +23,8 @@ that a case or a Go test detects each of them. A change goes through these
 stages until one detects it, and runs only what reaches its statement:
 
   1  the cases in Go, in memory, and then those of services
-  2  the Go tests of the broker's package and of its internal packages
+  2  the Go tests of the broker's package, of its internal packages and, for
+     the event broker, of the package eventbroker
   3  the cases on the surfaces go-handles, c and file
   4  for code that only services, files or clusters reach: the slow Go tests
 
@@ -73,6 +74,10 @@ type mutateFlags struct {
 var mutated = []struct{ system, folder string }{
 	{"event", "broker/event"}, {"message", "broker/message"}, {"assign", "broker/assign"},
 }
+
+// testsElsewhere has the other packages whose tests count for a system. Those of eventbroker check warnings and advice,
+// which no case can see.
+var testsElsewhere = map[string][]string{"event": {"broker/eventbroker"}}
 
 func mutateCommand() *cobra.Command {
 	var f mutateFlags
@@ -274,7 +279,9 @@ func (f *mutateFlags) judge(root string, s mutatedSource) (*mutation.Judge, erro
 		return nil, err
 	}
 	own := slices.DeleteFunc(all, func(c corpus.Case) bool { return c.System != s.system || len(c.Threads) > 0 })
-	return &mutation.Judge{Root: root, Folder: s.folder, Cases: own, Timeout: f.timeout, Jobs: f.jobs}, nil
+	return &mutation.Judge{
+		Root: root, Folder: s.folder, Tests: testsElsewhere[s.system], Cases: own, Timeout: f.timeout, Jobs: f.jobs,
+	}, nil
 }
 
 // choose returns a random sample if there is the flag --sample.

@@ -21,12 +21,15 @@ var slowTests = regexp.MustCompile(`Agrees|Churn|Linearizable|Random|Storm|IsNot
 var rapidVariables = []string{"RAPID_SEED=1", "RAPID_CHECKS=20", "RAPID_SHRINKTIME=0s", "RAPID_NOFAILFILE=true"}
 
 // testedPackages returns the folders whose tests run. For exempt mutants, these are the folders that their exemptions
-// name. For the others, they are the system's package, its internal packages, and the packages of the mutants.
+// name. For the others, they are the system's package, its internal packages, the packages of the mutants, and
+// [Judge.Tests].
 func (j *Judge) testedPackages(mutants []Mutant) ([]string, error) {
 	var folders []string
 	for _, m := range mutants {
 		if m.IsExempt() {
 			folders = append(folders, m.exemption.Tests...)
+		} else {
+			folders = append(folders, j.Tests...)
 		}
 	}
 	checkout := os.DirFS(j.Root)

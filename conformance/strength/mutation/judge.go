@@ -39,6 +39,7 @@ type Result struct {
 type Judge struct {
 	Root    string        // of the checkout
 	Folder  string        // of the system's public package, below Root
+	Tests   []string      // folders outside Folder whose Go tests also count
 	Cases   []corpus.Case // without threads
 	Timeout time.Duration // for each case
 	Jobs    int           // number of mutants at the same time

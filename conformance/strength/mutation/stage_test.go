@@ -82,14 +82,14 @@ func TestStage_SurveyNeedsCasesThatPass(t *testing.T) {
 
 func TestJudge_ExemptCodeGetsTheCasesAndTheTestsOfItsExemption(t *testing.T) {
 	exempt := Mutant{File: "top/internal/a/x.go", exemption: &exemption{Tests: []string{"elsewhere"}}}
-	j := Judge{Root: t.TempDir(), Folder: "top"}
+	j := Judge{Root: t.TempDir(), Folder: "top", Tests: []string{"user"}}
 	writeFiles(t, j.Root, map[string]string{"top/a_test.go": "", "top/internal/a/a_test.go": "", "top/b/a_test.go": ""})
 	folders, err := j.testedPackages([]Mutant{exempt, exempt})
 	require.NoError(t, err)
 	assert.Equal(t, []string{"elsewhere"}, folders)
 	folders, err = j.testedPackages([]Mutant{{File: "top/x.go"}})
 	require.NoError(t, err)
-	assert.Equal(t, []string{"top", "top/internal/a"}, folders)
+	assert.Equal(t, []string{"top", "top/internal/a", "user"}, folders)
 
 	for folder, want := range map[string]Fate{"": Killed, "elsewhere": Killed, "top": Survived} {
 		s := stageOf(&script{Killed})
