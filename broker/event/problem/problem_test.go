@@ -28,6 +28,9 @@ type stub struct {
 	readErr error
 	disk    remote.Disk
 	diskErr error
+
+	suspects    []remote.Suspects
+	suspectsErr error
 }
 
 func (stub) Home() string { return "file" }
@@ -46,7 +49,7 @@ func (s stub) FailuresAfter(string, string, int64, int) ([]event.Failure, error)
 func (s stub) find(t topic, groups ...group) ([]problem.Found, error) {
 	diskOf, suspectsOf := remote.DiskOf, remote.SuspectsOf
 	defer func() { remote.DiskOf, remote.SuspectsOf = diskOf, suspectsOf }()
-	remote.SuspectsOf = func(any) ([]remote.Suspects, error) { return nil, nil }
+	remote.SuspectsOf = func(any) ([]remote.Suspects, error) { return s.suspects, s.suspectsErr }
 	remote.DiskOf = func(any) (remote.Disk, error) { return s.disk, s.diskErr }
 	t.Capacity = 10
 	t.Groups = groups
@@ -120,10 +123,10 @@ func TestFind_SuspectsOnlyTheRetriesThatItCannotRead(t *testing.T) {
 
 func TestFind_SurvivesOnlyDamageAndADeletedTopic(t *testing.T) {
 	g := group{DeadLetters: 1}
-	assert.Regexp(t, "damaged part.*salvage", stub{readErr: broker.ErrDamaged}.words(topic{}, g))
+	assert.Regexp(t, "damaged part of the file.*salvage", stub{readErr: broker.ErrDamaged}.words(topic{}, g))
 	assert.Equal(t, "dead_letters 1", stub{readErr: broker.ErrInvalidArgument}.kinds(topic{}, g))
-	for _, s := range []stub{{readErr: broker.ErrClosed}, {diskErr: broker.ErrClosed}} {
-		_, err := s.find(topic{}, g)
+	for _, s := range []stub{{readErr: broker.ErrClosed}, {diskErr: broker.ErrClosed}, {suspectsErr: broker.ErrClosed}} {
+		_, err := s.find(topic{}, g, group{Lag: 1})
 		require.ErrorIs(t, err, broker.ErrClosed)
 	}
 }
@@ -138,6 +141,49 @@ func TestFind_ChecksTheDisk(t *testing.T) {
 	assert.Equal(t, "disk_full 0", s.kinds(topic{}))
 	assert.Contains(t, s.words(topic{}), "full, so senders fail")
 	assert.Regexp(t, "histories drop.*retain", s.words(topic{History: event.History{Records: 1}}))
+	s.disk.IsCluster = true
+	assert.Equal(t, "disk_full 0", s.kinds(topic{}))
+	assert.Regexp(t, "servers of the cluster.*max_file_store", s.words(topic{}))
+}
+
+func TestFind_NamesWhatKeepsTheMostRecords(t *testing.T) {
+	s := stub{disk: remote.Disk{IsFull: true}}
+	assert.Contains(t, s.words(topic{Retained: 1, Delayed: 1}), "t has no group, and the most records: 1.")
+	assert.Contains(t, s.words(topic{Retained: 1, Delayed: 2}), "t has the most delayed records: 2.")
+	g := group{Name: "g", Lag: 3, DeadLetters: 2}
+	assert.Contains(t, s.words(topic{Retained: 1}, g), "g of t has the highest lag: 3.")
+	g.Replaying = true
+	assert.Contains(t, s.words(topic{Retained: 1}, g), "g of t has the most dead letters: 2.")
+}
+
+func TestFind_ReportsSuspectsAndThoseWhoWaitForThem(t *testing.T) {
+	s := stub{suspects: []remote.Suspects{
+		{Topic: "t", Group: "crashes", Records: 1},
+		{Topic: "t", Group: "waits", Member: "m", PrimeTopic: "u", PrimeGroup: "other"},
+		{Topic: "u", Group: "other", Records: 1},
+	}}
+	busy := func(name string, lag int) group { return group{Name: name, Members: []string{"m"}, Lag: lag, Oldest: now} }
+	assert.Equal(t, "suspects 1, suspects 3", s.kinds(topic{}, busy("crashes", 3), busy("waits", 3), busy("other", 3)))
+	assert.Empty(t, s.kinds(topic{}, busy("waits", 0)))
+	assert.Regexp(t, "^1 record may have crashed", s.words(topic{}, busy("crashes", 1)))
+	assert.Regexp(t, "^m takes no other records.*group other of u", s.words(topic{}, busy("waits", 1)))
+
+	hung := group{Name: "crashes", Lag: 1, Since: now.Add(-stuckAfter)}
+	assert.Regexp(t, "(?i)restart", stub{}.words(topic{}, hung))
+	assert.NotRegexp(t, "(?i)restart", must(s.find(topic{}, hung))[1].Advice, "it would count as a crash")
+}
+
+func TestFind_NamesTheGroupsThatHaveWorkers(t *testing.T) {
+	waiting := group{Name: "billing", Lag: 1}
+	misspelled := group{Name: "biling", Members: []string{"m"}}
+	assert.NotContains(t, stub{}.words(topic{}, waiting), "Workers run only")
+	assert.Contains(t, stub{}.words(topic{}, waiting, misspelled), "Workers run only: biling.")
+}
+
+// CL-13
+func TestFind_TakesAChangedLimitFromTheStatus(t *testing.T) {
+	assert.Equal(t, "nearly_full 0", stub{}.kinds(topic{UsedBytes: 1000}))
+	assert.Empty(t, stub{}.kinds(topic{UsedBytes: 1000, BrokerMaxBytes: 2000}))
 }
 
 func TestFind_AdvisesOnlyOnWhatFillsTheTopic(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const kib = 1 << 10
@@ -188,6 +189,7 @@ func TestFullError_SaysWhyTheFirstGroupIsBehind(t *testing.T) {
 	assert.Contains(t, reason(), "because it replays the history, and has used up the history's max_bytes")
 	r.call(1, func() { block.Must(r.Broker.SetPaused("t", "g", true)) })
 	assert.Contains(t, reason(), "because it is paused")
+	assert.Contains(t, reason(), "`eventbroker copy --capacity`")
 }
 
 var forASecond = base.Retention{Duration: time.Second, MaxBytes: 1 << 30}
@@ -220,6 +222,24 @@ func TestHistory_AnExpiredSegmentGoesWhenTheGroupHasPassedIt(t *testing.T) {
 		}
 		assert.Empty(t, r.segmentEnds())
 	}
+}
+
+// EX-46. Calls hide an expired segment, so only its bytes show whether a timer has dropped it.
+func TestHistory_FreesItsMemoryWithoutACall(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b, topic := newTopic(t)
+		block.Must(b.CreateGroup("t", "g", base.ByPartition))
+		block.Must(b.Retain("t", forASecond))
+		for range 2 {
+			block.Must(topic.Publish(0, "a"))
+			block.Must(b.SeekTo("t", "g", base.End))
+			time.Sleep(500 * time.Millisecond)
+		}
+		time.Sleep(time.Second)
+		v := block.Must(b.View("t"))
+		defer v.Close()
+		assert.Zero(t, v.topic.history.bytes)
+	})
 }
 
 // EX-46

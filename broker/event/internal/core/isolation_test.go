@@ -82,6 +82,17 @@ func TestIsolation_SuspectsRunInTurnBesideOtherRecords(t *testing.T) {
 	})
 }
 
+func TestIsolation_ARedeliveryIsASuspectUntilItIsSettled(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.sendAndReject(s.m)()
+		s.loseBesideOthers(2)
+		assert.Contains(t, s.Suspects(), remote.Suspects{Topic: "t", Group: "g", Records: 1})
+		s.settle(s.m, s.take(s.m, 1)[0], base.Ack)
+		_, g := s.findGroup("t", "g")
+		assert.Zero(t, g.countSuspects())
+	})
+}
+
 func TestIsolation_APrimeSuspectRunsAlone(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.send(0, "killer")
@@ -166,6 +177,8 @@ func TestIsolation_APrimeSuspectWithoutRoomStaysOne(t *testing.T) {
 		s.takeOther()
 		s.take(s.m, 0)
 		assert.Zero(t, s.bookedUntil("m"), "it backs off")
+		topic, g := s.findGroup("t", "g")
+		assert.Contains(t, topic.describeBacklog(g), "retry_now ends their back-offs")
 		s.now += noRoomBackoff
 		s.take(s.m, 1)
 		assert.Empty(t, s.takeOther())
@@ -341,6 +354,7 @@ func TestOverdue_AHandlerIsAnotherCauseOfALoss(t *testing.T) {
 		s.send(0, "healthy")
 		for range maxLosses {
 			s.call(1, func() { require.NoError(t, s.SetOverdue(s.n, []base.Position{{}})) })
+			s.call(1, func() { s.SetStopping(s.n) }) // its handler runs all the same
 			s.take(s.m, 1)
 			s.lose()
 		}

@@ -40,6 +40,21 @@ func TestLoss_InAStopCostsOnlyOtherMembersAnAttempt(t *testing.T) {
 	})
 }
 
+func TestLoss_InAStopCountsForTheRestOfTheGroup(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		running := s.join(1, "g", "running", *s.m.Rules)
+		s.send(0, "a")
+		s.take(s.m, 1)
+		s.send(1, "b")
+		s.send(2, "c")
+		lost := s.next(running, 1, base.NextOptions{}, base.Batch{}).Records
+		require.Len(t, lost, 1)
+		s.call(1, func() { s.SetStopping(s.m) })
+		s.lose()
+		assert.EqualValues(t, 1, s.failedAttempts("t", "g"))
+	})
+}
+
 func TestLoss_InAStopIsNotFreeForEver(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.send(0, "provokes a stop")
@@ -111,4 +126,9 @@ func TestUnlogged_CountsWhatHasNoRoom(t *testing.T) {
 		leftOut += list.LeftOut
 	}
 	assert.Equal(t, []int{maxUnlogged, 3}, []int{listed, leftOut})
+
+	r.send(0, "a")
+	record := r.take(m, 1)[0]
+	r.call(1, func() { block.Must(r.Broker.Reject("t", "g", 0, record.Offset)) })
+	assert.Zero(t, r.takeUnlogged(m, 0).LeftOut, "the count begins again")
 }

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 )
@@ -119,4 +121,22 @@ func TestWindow_IsNotFullBecauseOfOneBackoff(t *testing.T) {
 	r.settle(m, r.take(m, 1)[0], base.Fail)
 	r.send(0, "b")
 	assert.False(t, r.topic.groups["g"].keys.hasFullWindow(0))
+}
+
+// EX-24, EX-54. The invariants check the counts of the window and of the budget.
+func TestWindow_RejectsARecordThatARedeliveryHasDisplaced(t *testing.T) {
+	r := newEmptyReplica(t, 9, broker.Options{MaxBytes: kib})
+	r.call(1, func() { block.Must(r.Broker.Create("t", 1)) })
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a", "a", "a")
+	first := r.take(m, 1)[0]
+	r.settle(m, first, base.Reject)
+	r.fail(m)
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{first.Delivery})) })
+	redelivery := r.take(m, 1)[0]
+	require.Zero(t, redelivery.Offset)
+
+	r.call(1, func() { assert.True(t, block.Must(r.Broker.Reject("t", "g", 0, 1))) })
+	r.settle(m, redelivery, base.Ack)
+	assert.EqualValues(t, 2, r.take(m, 1)[0].Offset)
 }
