@@ -5,6 +5,7 @@ package main
 import (
 	"os"
 	"os/exec"
+	"os/signal"
 	"strings"
 	"syscall"
 	"testing"
@@ -17,6 +18,7 @@ import (
 func TestOnlyALaterSignalKillsACommand(t *testing.T) {
 	const variable = "EVENTBROKER_TEST_COMMAND" // makes the test program act as this command
 	if name := os.Getenv(variable); name != "" {
+		signal.Reset(syscall.SIGTERM) // Bazel's test programs catch it
 		// The command hangs, because its error does not fit into the pipe.
 		os.Args = []string{"eventbroker", name, "--" + strings.Repeat("x", 1<<17)}
 		main()
