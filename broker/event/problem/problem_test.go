@@ -125,7 +125,8 @@ func TestFind_SurvivesOnlyDamageAndADeletedTopic(t *testing.T) {
 	g := group{DeadLetters: 1}
 	assert.Regexp(t, "damaged part of the file.*salvage", stub{readErr: broker.ErrDamaged}.words(topic{}, g))
 	assert.Equal(t, "dead_letters 1", stub{readErr: broker.ErrInvalidArgument}.kinds(topic{}, g))
-	for _, s := range []stub{{readErr: broker.ErrClosed}, {diskErr: broker.ErrClosed}, {suspectsErr: broker.ErrClosed}} {
+	closed := broker.ErrClosed
+	for _, s := range []stub{{readErr: closed}, {diskErr: closed}, {suspectsErr: closed}} {
 		_, err := s.find(topic{}, g, group{Lag: 1})
 		require.ErrorIs(t, err, broker.ErrClosed)
 	}
@@ -162,7 +163,9 @@ func TestFind_ReportsSuspectsAndThoseWhoWaitForThem(t *testing.T) {
 		{Topic: "t", Group: "waits", Member: "m", PrimeTopic: "u", PrimeGroup: "other"},
 		{Topic: "u", Group: "other", Records: 1},
 	}}
-	busy := func(name string, lag int) group { return group{Name: name, Members: []string{"m"}, Lag: lag, Oldest: now} }
+	busy := func(name string, lag int) group {
+		return group{Name: name, Members: []string{"m"}, Lag: lag, Oldest: now}
+	}
 	assert.Equal(t, "suspects 1, suspects 3", s.kinds(topic{}, busy("crashes", 3), busy("waits", 3), busy("other", 3)))
 	assert.Empty(t, s.kinds(topic{}, busy("waits", 0)))
 	assert.Regexp(t, "^1 record may have crashed", s.words(topic{}, busy("crashes", 1)))

@@ -72,7 +72,7 @@ func TestYield_FollowsARejectedRetryButNoSuccess(t *testing.T) {
 // SV-27
 func TestYield_AFailedBatchDoesNotQueueBehindDueRetries(t *testing.T) {
 	for waited, want := range map[int64]int{999: 0, 1000: 2} {
-		inYieldScenes(t, func(t *testing.T, s yieldScene) {
+		inYieldScenes(t, func(_ *testing.T, s yieldScene) {
 			s.settle(s.m, s.take(s.m, 1)[0], base.Fail)
 			s.send(1, "b")
 			failed := []base.Settlement{s.take(s.m, 1)[0].Settle(base.Fail)}
