@@ -41,7 +41,7 @@ the cluster need NATS_SERVER and EVENTBROKER_REPLICA.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
 adapters. Without --sample, --since and --path, the system event alone takes
-about an hour on two cores.
+up to two hours on two cores.
 
 Exit codes:
 

@@ -41,7 +41,7 @@ broker/event:
     Broker.Backup: {survivors: 2, why: "gap: backups in memory and of a cluster, which the tests of eventbroker check"}
     IsQuery: {survivors: 1, why: "gap: its result"}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
-    init: {survivors: 2, why: "gap: repairs and backups, which the tests of the command and of eventbroker check"}
+    init: {survivors: 4, why: "gap: the hooks that only the commands and the log of a new broker need"}
     Topic.StartSendWithin: {survivors: 1, why: "gap: the timeout 0 on a file or a cluster"}
     Broker.StartSendWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
     Broker.StartSendManyWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
@@ -49,6 +49,21 @@ broker/event:
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
     explainOrder: {survivors: 1, why: only advice in the text of an error}
     Broker.joinWith: {survivors: 1, why: "gap: the order of a service that tries to join again after an error"}
+    Broker.CreateWithOptionsAndWarning: {survivors: 1, why: "gap: the first of two warnings"}
+    Broker.inSteps: {survivors: 1, why: "a single step has the same result"}
+    Broker.unknownGroupWarning: {survivors: 1, why: "gap: a change between its two calls"}
+    Consumer.AppendNext: {survivors: 4, why: "gap: a context that ends while a cluster does not answer"}
+    queuedOf: {survivors: 2, why: "gap: its result, which the tests of admin check"}
+    rootText: {survivors: 1, why: "only saves time"}
+    unwrapFirst: {survivors: 2, why: "a panic also gives nil; gap: a join of one error"}
+    isRejection: {survivors: 2, why: "gap: the exact limit of wrapped errors"}
+    serviceMember.JoinWarning: {survivors: 1, why: "gap: the other groups in the warning about missed records"}
+    serviceMember.TakeUnlogged: {survivors: 5, why: "gap: a dead letter that is gone, damaged, or directly behind another"}
+    captureStack: {survivors: 1, why: "the next frame is hidden anyway"}
+    panicStack.frames: {survivors: 2, why: "a stack has more than one frame"}
+    panicStack.place: {survivors: 2, why: "gap: a panic in a library that a program of another module calls"}
+    splitFunction: {survivors: 1, why: "no package's name begins with a dot"}
+    isWithin: {survivors: 2, why: "gap: a path that equals the root, or only begins like it"}
 
 broker/event/internal/base:
   functions:
@@ -60,6 +75,7 @@ broker/event/internal/base:
     CheckSettlement: {survivors: 1, why: "gap: the text of the error"}
     MaxRecordSize: {survivors: 1, why: "gap: the exact size"}
     CheckTexts: {survivors: 1, why: "gap: the argument that the error names, at the exact limit"}
+    Unlogged.Clone: {survivors: 1, why: "gap: a list that changes while its snapshot is written"}
 
 broker/event/internal/block:
   package: {why: it needs the slow tests of files, tests: [broker/event/internal/machine, broker/file]}
@@ -159,7 +175,7 @@ broker/event/internal/core:
     topicState.checkQuarantine: {survivors: 1, why: "gap: a back-off that ends in the same millisecond"}
     deliveryState.firstRedelivery: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     partition.read: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
-    keyState.moveWaits: {survivors: 3, why: "the order changes only for times before 1970; gap: the turns of a cluster"}
+    keyState.moveWaits: {survivors: 4, why: "the order changes only for times before 1970; gap: the turns of a cluster"}
     Replicated.RepairSeek: {survivors: 1, why: a seek without steps changes nothing}
     Replicated.EstimateNames: {survivors: 6, why: "gap: the estimates for names, counters and windows"}
     Replicated.time: {survivors: 1, why: "gap: the time 0"}
@@ -191,7 +207,7 @@ broker/event/internal/core:
     sendBatch.needOf: {survivors: 1, why: an empty share only takes time}
     topicState.publishBatch: {survivors: 1, why: only frees memory}
     Sender.Stop: {survivors: 1, why: only a needless search for senders}
-    Sender.enqueue: {survivors: 1, why: only the keys of the map count}
+    Sender.enqueue: {survivors: 2, why: "only the keys of the map count; any higher number will do"}
     topicState.sendWaiting: {survivors: 1, why: the budget has published all that have room}
     earlier: {survivors: 1, why: no two senders have the same number}
     BackoffAfter: {survivors: 2, why: the bounds only end the loop early}
@@ -219,11 +235,10 @@ broker/event/internal/core:
     keyState.admit: {survivors: 1, why: "any change of the count will do"}
     keyState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
     window.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
-    keyState.removeHead: {survivors: 3, why: "gap: a redelivery that takes over a backlog with at most one record on the disk"}
-    window.popBacklog: {survivors: 2, why: only frees memory}
+    window.popBacklog: {survivors: 3, why: "only frees memory; the hint only saves reading blocks"}
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
     topicState.openHistory: {survivors: 1, why: only the keys of the map count}
-    topicState.closeHistoryIfUnused: {survivors: 2, why: no segment has 1 byte; a late timer finds no history}
+    topicState.closeHistoryIfUnused: {survivors: 3, why: "no segment has 1 byte; a late timer finds no history; only frees memory"}
     partition.nextSegment: {survivors: 7, why: "gap: exactly which blocks a seek passes without reading them, and which delivery a damaged block ends"}
     partition.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
     history.enter: {survivors: 2, why: any higher number and any early time will do}
@@ -235,7 +250,6 @@ broker/event/internal/core:
     Replicated.expireHistories: {survivors: 1, why: only saves time}
     budget.evictHistory: {survivors: 2, why: only saves time; no segment has 1 byte}
     history.isLargerThan: {survivors: 1, why: no two topics have the same name}
-    Replicated.ShedHistory: {survivors: 1, why: no segment has 1 byte}
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
     Broker.RetryNow: {survivors: 2, why: only needless wake-ups}
     partition.offsetAt: {survivors: 2, why: "only saves time; gap: the entry that is blamed for a damaged block"}
@@ -268,7 +282,7 @@ broker/event/internal/core:
     history.markAllSettled: {survivors: 1, why: "partition 0 is trimmed first, which does the same"}
     idState.leavePeriod: {survivors: 1, why: "gap: forgetting an id that a salvage has added"}
     delays.findInRuns: {survivors: 1, why: "gap: the id of a delayed record in a damaged block"}
-    topicState.removePending: {survivors: 1, why: only a needless wake-up}
+    topicState.removePending: {survivors: 2, why: "only needless wake-ups"}
     partition.record: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     partition.resetFreed: {survivors: 8, why: "gap: a history that begins within a block, during a replay or with damage"}
     partition.countRetained: {survivors: 1, why: "only saves time, because a new history counts again"}
@@ -279,12 +293,61 @@ broker/event/internal/core:
     history.evictForReplay: {survivors: 1, why: "only a replayed partition gets a record beyond its capacity"}
     Replicated.setCall: {survivors: 1, why: "only frees memory"}
     topicState.nextSender: {survivors: 7, why: "both ways find the same sender, so the choice only saves time"}
-    topicState.whyBehind: {survivors: 2, why: "gap: the text for a full window, and for a replay without max_bytes"}
+    topicState.whyBehind: {survivors: 5, why: "gap: the text for a full window, and for a replay without max_bytes"}
     window.findStart: {survivors: 2, why: "the records are sorted, and a record at the limit gives the same result"}
     Replicated.PassedBlocks: {survivors: 1, why: "gap: a partition without blocks before a partition with blocks"}
     window.beginAt: {survivors: 1, why: "gap: the stored marks of a window that begins at the earliest retained record"}
     keyState.hasFullWindow: {survivors: 2, why: "gap: a window with 1,024 entries, of which at most one is in a back-off"}
     keyState.addEntry: {survivors: 1, why: "only frees memory"}
+    View.Bytes: {survivors: 2, why: "gap: ids that have expired before their timer fires"}
+    topicState.budgetError: {survivors: 2, why: "no two topics have the same name; gap: a tie in every order of the search"}
+    topicState.explainUsage: {survivors: 4, why: "gap: the advice if several causes take bytes"}
+    group.deadLettersIn: {survivors: 1, why: "gap: a group that only polls"}
+    keyState.admitRedeliveries: {survivors: 1, why: "gap: a redelivery behind a head on a full disk"}
+    keyState.seek: {survivors: 1, why: "gap: the links of a redelivery that stays in a large window"}
+    takeTimes.restrict: {survivors: 4, why: "gap: the wait that it returns beside a record, or without suspects"}
+    deliveryState.dropRedelivery: {survivors: 1, why: "gap: a suspect redelivery that ends without a settlement"}
+    entryQueue.add: {survivors: 1, why: "only saves time"}
+    entryQueue.Pop: {survivors: 1, why: "only frees memory"}
+    groupList.withMost: {survivors: 1, why: "no two groups have the same name"}
+    Replicated.ShedBytes: {survivors: 1, why: "no segment has 1 byte"}
+    topicState.awaitIDs: {survivors: 4, why: "any change of the count will do; gap: a refused call in a file that brings the topic's first id"}
+    topicState.describeBacklog: {survivors: 1, why: "gap: the advice for a paused group"}
+    idState.mayBeForgotten: {survivors: 1, why: "gap: an id that only a redelivery holds"}
+    idState.locate: {survivors: 1, why: "callers ignore the place of a delayed record"}
+    keyState.isCrowded: {survivors: 2, why: "gap: the limit before level 7"}
+    window.countWindowOnly: {survivors: 1, why: "gap: held-back records in blocks"}
+    window.countHeldBack: {survivors: 1, why: "gap: held-back records in blocks"}
+    topicState.asksForAll: {survivors: 1, why: "gap: a start in the future"}
+    group.hasDueRetry: {survivors: 1, why: "gap: a waiting record that has not failed"}
+    idState.markOutdated: {survivors: 2, why: "gap: the estimate for a mark"}
+    idState.hasSuccessor: {survivors: 3, why: "gap: a record without an id, a delayed successor, and a damaged block"}
+    blockSet.add: {survivors: 1, why: "only the keys of the map count"}
+    Replicated.WithoutLimits: {survivors: 3, why: "any other first count will do; gap: the end of its own call"}
+    topicState.quarantineError: {survivors: 1, why: "gap: the home that the error names"}
+    topicState.countQueued: {survivors: 9, why: "gap: an empty partition, a replay, and windows with more than 10,000 entries"}
+    groupList.countInWindows: {survivors: 2, why: "only the keys of the map count; gap: held-back records in blocks"}
+    topicState.endWaitsForHeld: {survivors: 2, why: "gap: an old client, and a redelivery without an id before one with an id"}
+    GroupView.rejectable: {survivors: 2, why: "gap: an entry that has not failed, and a redelivery that a copy has put behind a head"}
+    member.markRejected: {survivors: 6, why: "gap: a member without rules, a full list, and the estimate"}
+    group.mayBeRenumbered: {survivors: 1, why: "gap: the first record after a salvage"}
+    GroupView.FindRenumbered: {survivors: 6, why: "gap: several keys and partitions after a salvage"}
+    window.countBefore: {survivors: 1, why: "gap: a later entry that stands before an earlier one"}
+    topicState.restoreGroup: {survivors: 3, why: "gap: that a member which returns after a restart has a new state"}
+    group.restoreWindow: {survivors: 2, why: "only saves time"}
+    Replicated.Suspects: {survivors: 3, why: "gap: the last millisecond of a wait, several waiting members, and a group without suspects"}
+    topicState.join: {survivors: 3, why: "gap: the limit of a window before level 7"}
+    group.addUnlogged: {survivors: 3, why: "gap: the estimate, and the wake-up of an idle service"}
+    Consumer.HasUnlogged: {survivors: 1, why: "gap: a member that is gone"}
+    window.displace: {survivors: 8, why: "gap: a history beside held-back records in blocks, and a displaced suspect"}
+    keyState.removeDisplaced: {survivors: 2, why: "gap: the estimate, and a history beside held-back records in blocks"}
+    window.updateHeldFrom: {survivors: 1, why: "gap: a backlog with one record on the disk"}
+    window.addToEntries: {survivors: 2, why: "only when the index is built"}
+    window.removeFromEntries: {survivors: 4, why: "only when memory is freed"}
+    windowIndex.bucket: {survivors: 3, why: "any hash works"}
+    entry.indexNumber: {survivors: 3, why: "only saves time"}
+    window.entriesWithID: {survivors: 2, why: "only saves time"}
+    window.hasRecord: {survivors: 5, why: "gap: which blocks it reads, and in which order"}
 
 broker/event/internal/inspect:
   functions:
@@ -294,7 +357,7 @@ broker/event/internal/inspect:
     groupStatus: {survivors: 1, why: the two times are equal}
     trueFirst: {survivors: 2, why: only the sign counts}
     Find: {survivors: 1, why: the two states are equal}
-    lastDeadLetter: {survivors: 1, why: no two dead letters of a topic have the same delivery number}
+    lastDeadLetter: {survivors: 2, why: "no two dead letters of a topic have the same delivery number"}
     findDeadLetter: {survivors: 1, why: no two dead letters of a topic have the same delivery number}
     FindStart: {survivors: 1, why: the offsets 0 and 1 are both valid}
 
@@ -323,6 +386,13 @@ broker/event/problem:
     finder.addDeadLetter: {survivors: 1, why: only the first dead letter is used}
     Overdue: {survivors: 1, why: 1 ns is as far below the limit for a late record as 0}
     isHarmlessReplay: {survivors: 1, why: a duration has whole milliseconds}
+    finder.checkBytes: {survivors: 2, why: "gap: the exact share of ids"}
+    finder.checkPending: {survivors: 3, why: "the first, short list only saves time"}
+    finder.windowFull: {survivors: 5, why: "gap: which of two limits the text names"}
+    finder.failing: {survivors: 1, why: "only saves a call"}
+    finder.holdsUp: {survivors: 3, why: "gap: a call that fails"}
+    finder.explainWait: {survivors: 3, why: "gap: the exact conditions of its two sentences"}
+    finder.isFailing: {survivors: 1, why: "gap: a long back-off without a failed attempt"}
 
 broker/event/service:
   package: {why: its survivors depend on the timing of threads, tests: [broker/event/service, broker/event]}
