@@ -350,16 +350,20 @@ func TestProgressRules_BeginInAllGroupsWithOneJoin(t *testing.T) {
 }
 
 func TestOverdue_AHandlerIsAnotherCauseOfALoss(t *testing.T) {
-	inCrashScenes(t, func(t *testing.T, s *crashScene) {
-		s.send(0, "healthy")
-		for range maxLosses {
-			s.call(1, func() { require.NoError(t, s.SetOverdue(s.n, []base.Position{{}})) })
-			s.call(1, func() { s.SetStopping(s.n) }) // its handler runs all the same
-			s.take(s.m, 1)
-			s.lose()
-		}
-		assert.Empty(t, s.deadLetters())
-	})
+	for _, isStopping := range []bool{false, true} {
+		inCrashScenes(t, func(t *testing.T, s *crashScene) {
+			s.send(0, "healthy")
+			for range maxLosses {
+				s.call(1, func() { require.NoError(t, s.SetOverdue(s.n, []base.Position{{}})) })
+				if isStopping {
+					s.call(1, func() { s.SetStopping(s.n) }) // its handler runs all the same
+				}
+				s.take(s.m, 1)
+				s.lose()
+			}
+			assert.Empty(t, s.deadLetters())
+		})
+	}
 }
 
 // A worker would otherwise sleep beside a record, or spin. A restart must change no result either.
