@@ -44,7 +44,7 @@ func TestQueuedAndMissed_CountEachRecordOnce(t *testing.T) {
 	}
 }
 
-// countUnsettled counts the offsets that at least one of the groups has not settled.
+// countUnsettled counts the offsets that are unsettled in any group.
 func countUnsettled(groups ...[]bool) (count int) {
 	for offset := range groups[0] {
 		if slices.ContainsFunc(groups, func(isSettled []bool) bool { return !isSettled[offset] }) {

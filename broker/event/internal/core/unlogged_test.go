@@ -115,10 +115,13 @@ func TestUnlogged_StaysUntilOneMemberConfirmsIt(t *testing.T) {
 func TestUnlogged_CountsWhatHasNoRoom(t *testing.T) {
 	r := newReplica(t, 1000, 2)
 	m := r.join(1, "g", "m", base.Rules{})
-	for i := range maxUnlogged + 3 {
-		r.send(i%2, "a")
+	addDeadLetter := func(partition int) {
+		r.send(partition, "a")
 		record := r.take(m, 1)[0]
 		r.call(1, func() { block.Must(r.Broker.Reject("t", "g", record.Partition, record.Offset)) })
+	}
+	for i := range maxUnlogged + 3 {
+		addDeadLetter(i % 2)
 	}
 	var listed, leftOut int
 	for list := r.takeUnlogged(m, 0); len(list.Deliveries) > 0; list = r.takeUnlogged(m, len(list.Deliveries)) {
@@ -127,8 +130,6 @@ func TestUnlogged_CountsWhatHasNoRoom(t *testing.T) {
 	}
 	assert.Equal(t, []int{maxUnlogged, 3}, []int{listed, leftOut})
 
-	r.send(0, "a")
-	record := r.take(m, 1)[0]
-	r.call(1, func() { block.Must(r.Broker.Reject("t", "g", 0, record.Offset)) })
+	addDeadLetter(0)
 	assert.Zero(t, r.takeUnlogged(m, 0).LeftOut, "the count begins again")
 }

@@ -22,8 +22,7 @@ func TestReaders_CountsEachNeededBlockOnce(t *testing.T) {
 	const recordBytes = 1000
 	m := block.Must(machine.New(9, broker.Options{MaxPayload: 2 * recordBytes})).(remote.Paged)
 	apply := func(c protocol.Call) {
-		c.Topic = "t"
-		require.Nil(t, m.Apply(1, time.UnixMilli(1), codec.Latest, codec.Latest.Append(nil, c)).Error, c.Op)
+		require.Nil(t, m.Apply(1, time.UnixMilli(1), codec.Latest, encodeFor(c)).Error, c.Op)
 	}
 	blocks := &mapBlocks{complete: 1, next: map[int64]string{}}
 	blocks.blocks = blocks.next
