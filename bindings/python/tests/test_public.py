@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import doctest
 import inspect
 import pickle
 import re
@@ -62,6 +63,19 @@ def test_a_public_name_is_documented_and_names_its_module(module: Any, name: str
     assert public.__doc__
     for method, function in inspect.getmembers(public, callable):
         assert method.startswith("_") or inspect.getdoc(function), method
+
+
+def test_the_examples_of_methods_hold() -> None:
+    """Doctest skips the methods of a class that names the package as its module."""
+    runner = doctest.DocTestRunner(verbose=False)
+    classes = filter(inspect.isclass, (getattr(module, name) for module, name in PUBLIC))
+    for public in classes:
+        for method in filter(inspect.isfunction, vars(public).values()):
+            for example in doctest.DocTestFinder().find(method):
+                runner.run(example)
+    failed, attempted = runner.summarize()
+    assert attempted
+    assert not failed
 
 
 def test_help_lists_the_everyday_calls_and_marks_the_others() -> None:
