@@ -311,11 +311,10 @@ broker/event/internal/core:
     entryQueue.Pop: {survivors: 1, why: "only frees memory"}
     groupList.withMost: {survivors: 1, why: "no two groups have the same name"}
     Replicated.ShedBytes: {survivors: 1, why: "no segment has 1 byte"}
-    topicState.awaitIDs: {survivors: 4, why: "any change of the count will do; gap: a refused call in a file that brings the topic's first id"}
+    topicState.awaitIDs: {survivors: 1, why: "any change of the count will do"}
     topicState.describeBacklog: {survivors: 1, why: "gap: the advice for a paused group"}
     idState.mayBeForgotten: {survivors: 1, why: "gap: an id that only a redelivery holds"}
     idState.locate: {survivors: 1, why: "callers ignore the place of a delayed record"}
-    keyState.isCrowded: {survivors: 2, why: "gap: the limit before level 7"}
     window.countWindowOnly: {survivors: 1, why: "gap: held-back records in blocks"}
     window.countHeldBack: {survivors: 1, why: "gap: held-back records in blocks"}
     topicState.asksForAll: {survivors: 1, why: "gap: a start in the future"}
@@ -336,10 +335,9 @@ broker/event/internal/core:
     topicState.restoreGroup: {survivors: 3, why: "gap: that a member which returns after a restart has a new state"}
     group.restoreWindow: {survivors: 2, why: "only saves time"}
     Replicated.Suspects: {survivors: 3, why: "gap: the last millisecond of a wait, several waiting members, and a group without suspects"}
-    topicState.join: {survivors: 3, why: "gap: the limit of a window before level 7"}
     group.addUnlogged: {survivors: 3, why: "gap: the estimate, and the wake-up of an idle service"}
     Consumer.HasUnlogged: {survivors: 1, why: "gap: a member that is gone"}
-    window.displace: {survivors: 8, why: "gap: a history beside held-back records in blocks, and a displaced suspect"}
+    window.displace: {survivors: 3, why: "the displaced record has the lowest offset anyway; gap: a displaced suspect"}
     keyState.removeDisplaced: {survivors: 2, why: "gap: the estimate, and a history beside held-back records in blocks"}
     window.updateHeldFrom: {survivors: 1, why: "gap: a backlog with one record on the disk"}
     window.addToEntries: {survivors: 2, why: "only when the index is built"}

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -82,6 +83,12 @@ func TestRetryFor_TheThirdLossMakesADeadLetter(t *testing.T) {
 
 // EX-23
 func TestWindow_CountsBackoffsOnlyUntilAMemberOfTheirLevelJoins(t *testing.T) {
+	for _, level := range []codec.Level{retriesLevel, codec.Latest} {
+		t.Run(fmt.Sprint("level ", level), func(t *testing.T) { testWindowWidens(t, level) })
+	}
+}
+
+func testWindowWidens(t *testing.T, level codec.Level) {
 	r := newEmptyReplica(t, 9999, broker.Options{KafkaLimits: true})
 	r.call(1, func() { block.Must(r.Broker.Create("t", 1)) })
 	rules := base.Rules{Order: base.ByKey, Backoff: time.Hour}
@@ -111,7 +118,7 @@ func TestWindow_CountsBackoffsOnlyUntilAMemberOfTheirLevelJoins(t *testing.T) {
 	assert.Equal(t, base.MaxEntries, takeAll(base.Fail))
 	assert.True(t, isFull())
 
-	r.join(1, "g", "n", rules)
+	r.atLevel(level, func() { r.join(1, "g", "n", rules) })
 	r.restart()
 	assert.Zero(t, r.RecordDue(m))
 	assert.Equal(t, base.MaxEntries, takeAll(base.Keep))

@@ -12,6 +12,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -195,4 +196,27 @@ func TestMoveWaits_To1970AndBack(t *testing.T) {
 	f.call(protocol.Call{Op: "details"}, &details)
 	assert.Equal(t, 1, details.Delayed)
 	assert.Greater(t, details.NextDue.UnixMilli(), f.now)
+}
+
+// The other processes of a file know only the calls that had an effect.
+func TestFileMachine_AgreesWithItsJournalAfterARefusedID(t *testing.T) {
+	sender := block.Must(machine.NewFile(1, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
+	other := block.Must(machine.NewFile(1, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
+	call := func(c protocol.Call) remote.Outcome {
+		c.Topic = "t"
+		e := remote.Entry{Session: 1, Time: time.UnixMilli(1000), Level: codec.Latest}
+		e.Call = e.Level.Append(nil, &c)
+		out := sender.Try(e)
+		if out.Effect != remote.Nothing {
+			e.LeavesOut = out.LeavesOut
+			other.Replay(e)
+		}
+		require.Equal(t, stateOf(sender), stateOf(other))
+		return out
+	}
+	call(protocol.Call{Op: "create", Count: 1})
+	call(protocol.Call{Op: "publish"})
+	send := protocol.Call{Op: "send", Send: &base.SendOptions{ID: "first"}}
+	require.NotNil(t, call(send).Result.Error, "the partition is full")
+	assert.Equal(t, remote.Nothing, call(send).Effect, "only the first refusal needs the journal")
 }

@@ -93,6 +93,24 @@ func TestHistory_KnowsTheFirstRecordBehindARedelivery(t *testing.T) {
 	}
 }
 
+// EX-24, EX-49
+func TestHistory_KnowsTheFirstRecordBehindADisplacedHead(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByKey)
+	f.retain(time.Hour)
+	f.send(2, withKeys(2))
+	f.send(2, withKeys(1))
+	heads := f.take()
+	rejected, otherKey := heads[:1], heads[1:]
+	f.settle(rejected, base.Reject)
+	f.settle(f.take(), base.Release)
+	f.checkpoint() // offset 3 is now held back in a block
+	f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: []int64{rejected[0].Delivery}}, nil)
+	require.Zero(t, f.take()[0].Offset)
+	f.settle(otherKey, base.Ack)
+	f.now += 2 * time.Hour.Milliseconds()
+	assert.Equal(t, []int64{2}, f.history().Oldest, "only the settled records expire")
+}
+
 // The dead letter of a lost process makes room for a due record, which must get its due time (EX-47).
 func TestLoss_HasTheLevelOfItsEntry(t *testing.T) {
 	replica := block.Must(machine.New(1, broker.Options{}))
