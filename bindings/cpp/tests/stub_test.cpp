@@ -362,6 +362,7 @@ TEST_F(Stub, Timeouts) {
     EXPECT_NOTED(broker.send("t", "x"), "send 0");
     EXPECT_NOTED(broker.send("t", "x", patient), "send -1");
     EXPECT_NOTED(broker.send_many("t", {"x"}), "send_many 0");
+    EXPECT_NOTED(broker.send_many("t", {"x"}, 7s), "send_many 7000");
     EXPECT_NOTED(broker.send_many("t", {"x"}, std::nullopt), "send_many -1");
     EXPECT_NOTED(broker.topic("t").send_many({"x"}), "topic send_many 0");
     EXPECT_NOTED(broker.topic("t").consumer("g", "m").next({}, 1), "next -1");

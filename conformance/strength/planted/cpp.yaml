@@ -166,7 +166,8 @@ bindings/cpp/include/eventbroker/send_records.hpp:
   - {what: send_many with an id returns no offset, at: '«receipt.offset»', to: '0', test: Stub.SendManyKeepsEachOption}
   - {what: send_many takes a negative partition for any, at: '«partition < 0»', to: 'false'}
   - {what: send_many takes 1970 for the current time, at: '«EB_EVENT_NOW»', to: '0', test: Stub.StartSendMany}
-  - {what: send_many timeout is too short, at: 'timeout_ms = «check_timeout(timeout)»', to: «» / 1000}
+  - {what: send_many timeout is too short, at: 'limit = «check_timeout(timeout)»', to: «» / 1000}
+  - {what: send_many by handle timeout is too short, at: 'timeout_ms = «check_timeout(timeout)»', to: «» / 1000, on: cpp-handles}
 
 bindings/cpp/include/eventbroker/sender.hpp:
   - {what: Sender timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.SenderWaits}
