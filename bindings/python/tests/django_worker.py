@@ -30,7 +30,8 @@ class Invoice(models.Model):
     order = models.TextField(unique=True)
 """
 CHECKED: dict[str, object] = {"CONN_MAX_AGE": None, "CONN_HEALTH_CHECKS": True}
-OWNER = "nobody" if os.getuid() == 0 else None  # PostgreSQL refuses to run as root
+# PostgreSQL refuses to run as root. On Windows, pytest imports this file only to look for doctests.
+OWNER = "nobody" if sys.platform != "win32" and os.getuid() == 0 else None
 
 
 def control(database: str, *arguments: str) -> None:
