@@ -311,7 +311,7 @@ broker/event/internal/core:
     entryQueue.Pop: {survivors: 1, why: "only frees memory"}
     groupList.withMost: {survivors: 1, why: "no two groups have the same name"}
     Replicated.ShedBytes: {survivors: 1, why: "no segment has 1 byte"}
-    topicState.awaitIDs: {survivors: 1, why: "any change of the count will do"}
+    topicState.awaitIDs: {survivors: 3, why: "any change of the count will do; gap: a refused first id, which the tests of machine check"}
     topicState.describeBacklog: {survivors: 1, why: "gap: the advice for a paused group"}
     idState.mayBeForgotten: {survivors: 1, why: "gap: an id that only a redelivery holds"}
     idState.locate: {survivors: 1, why: "callers ignore the place of a delayed record"}
