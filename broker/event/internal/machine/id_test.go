@@ -203,9 +203,7 @@ func TestFileMachine_AgreesWithItsJournalAfterARefusedID(t *testing.T) {
 	sender := block.Must(machine.NewFile(1, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
 	other := block.Must(machine.NewFile(1, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
 	call := func(c protocol.Call) remote.Outcome {
-		c.Topic = "t"
-		e := remote.Entry{Session: 1, Time: time.UnixMilli(1000), Level: codec.Latest}
-		e.Call = e.Level.Append(nil, &c)
+		e := remote.Entry{Session: 1, Time: time.UnixMilli(1000), Level: codec.Latest, Call: encodeFor(c)}
 		out := sender.Try(e)
 		if out.Effect != remote.Nothing {
 			e.LeavesOut = out.LeavesOut

@@ -117,8 +117,7 @@ func TestLoss_HasTheLevelOfItsEntry(t *testing.T) {
 	file := block.Must(machine.NewFile(1, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
 	e := remote.Entry{Session: 1, Time: time.UnixMilli(1000), Level: codec.Latest}
 	call := func(c protocol.Call) {
-		c.Topic = "t"
-		e.Call = codec.Latest.Append(nil, &c)
+		e.Call = encodeFor(c)
 		require.Nil(t, replica.Apply(e.Session, e.Time, e.Level, e.Call).Error)
 		require.Nil(t, file.Try(e).Result.Error)
 	}
