@@ -7,7 +7,6 @@
 
     <name>EventBroker</name>
     <description>An event broker in memory, in a file or on a cluster: bounded partitioned logs with consumer groups</description>
-    <url>https://github.com/eventbroker/eventbroker</url>
     <licenses>
         <license>
             <name>MIT</name>
@@ -27,14 +26,8 @@
     <developers>
         <developer>
             <name>The EventBroker authors</name>
-            <url>https://github.com/eventbroker</url>
         </developer>
     </developers>
-    <scm>
-        <connection>scm:git:https://github.com/eventbroker/eventbroker.git</connection>
-        <developerConnection>scm:git:ssh://git@github.com/eventbroker/eventbroker.git</developerConnection>
-        <url>https://github.com/eventbroker/eventbroker</url>
-    </scm>
 
     <properties>
         <maven.compiler.release>22</maven.compiler.release>
@@ -119,6 +112,17 @@
                             <version>[22,)</version>
                             <message>This needs JDK 22 or later, but ${java.home} is ${java.version}: set JAVA_HOME.</message>
                         </requireJavaVersion>
+                        <evaluateBeanshell> <!-- From 1.21 on, Go fetches the version in go.mod, or names it. -->
+                            <condition>
+                                try {
+                                    go = Runtime.getRuntime().exec("go version");
+                                    return new Scanner(go.getInputStream()).findInLine("go1[.](1?[0-9]|20)[^0-9]") == null;
+                                } catch (IOException missing) {
+                                    return false;
+                                }
+                            </condition>
+                            <message>Go is missing or too old; install Go 1.26 or later (https://go.dev/doc/install)</message>
+                        </evaluateBeanshell>
                     </rules>
                 </configuration>
                 <executions><execution><goals><goal>enforce</goal></goals></execution></executions>

@@ -26,6 +26,7 @@ function(eventbroker_find_build_command)
   if(NOT EVENTBROKER_GO)
     message(FATAL_ERROR "go is missing; install Go 1.26 or later (https://go.dev/doc/install)")
   endif()
+  eventbroker_refuse_old_go("${EVENTBROKER_GO}")
   if(MINGW)
     set(compiler "CC=\"${CMAKE_C_COMPILER}\"")
   else() # Go cannot use Microsoft's compiler, so it searches the PATH for gcc

@@ -89,7 +89,7 @@ def test_a_wheel_contains_the_library(tmp_path: Path, run_python: RunPython) -> 
 
 
 def check_metadata(folder: Path) -> None:
-    """It names every licence in the wheel, and the links of its description work on PyPI."""
+    """It names every licence in the wheel, and has no link, because no page is published."""
     of_library = (CHECKOUT / "cabi" / "NOTICES").read_text("utf-8")
     assert (folder / "licenses" / "NOTICES").read_text("utf-8") == of_library
     notices = (folder.parent / "eventbroker" / "NOTICES").read_text("utf-8")
@@ -103,9 +103,8 @@ def check_metadata(folder: Path) -> None:
     metadata = (folder / "METADATA").read_text("utf-8")
     licences = " AND ".join(name for name, phrase in phrases.items() if phrase in notices)
     assert f"\nLicense-Expression: {licences}\n" in metadata
-    links = re.findall(r"\](?:\(|: )([^\s)]+)", re.sub(r"(?s)```.*?```", "", metadata))
-    assert links
-    assert [link for link in links if not link.startswith("https://")] == []
+    assert "help(eventbroker)" in metadata
+    assert re.findall(r"\]\(|\]: |://", metadata) == []
 
 
 def test_an_sdist_has_the_sources_of_library_and_program(tmp_path: Path) -> None:
@@ -233,6 +232,14 @@ def test_an_old_python_is_named_before_hatchling_is_needed(tmp_path: Path) -> No
     program = "import sys; sys.version_info = (3, 9, 6); sys.modules['hatchling'] = None\n"
     [line] = build(PROJECT, tmp_path, program).splitlines()
     assert line.startswith("eventbroker needs Python 3.10 or later, but this is ")
+
+
+def test_an_old_go_is_named(tmp_path: Path) -> None:
+    go = tmp_path / "go"
+    go.write_text("#!/bin/sh\necho go version go1.25.3 linux/amd64\n", "utf-8")
+    go.chmod(0o755)
+    output = build(PROJECT, tmp_path, PATH=str(tmp_path))
+    assert output == "Go 1.25 is too old; install Go 1.26 or later (https://go.dev/doc/install)"
 
 
 def test_under_musl(tmp_path: Path) -> None:

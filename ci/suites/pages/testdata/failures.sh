@@ -49,3 +49,10 @@ without() {
         [[ $tool == "$1" ]] || ln -s "$(command -v "$tool")" bin/ 2>/dev/null || true
     done
 }
+
+# old_go: puts a program first on the PATH that has the version of Debian 12's Go.
+old_go() {
+    printf '#!/bin/sh\necho go version go1.19.8 linux/amd64\n' >go
+    chmod +x go
+    PATH=$PWD:$PATH
+}
