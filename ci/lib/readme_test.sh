@@ -1,13 +1,22 @@
 #!/usr/bin/env bash
-# Installs and runs the workers of the README and of the pages for Go and C++, and the command, outside
-# this tree, as a new user does. A copy of the tree stands in for GitHub.
+# Types the pages' commands for installing, as a new user does: with a checkout, and in projects outside it.
+# Needs Maven and JDK 22 or later. Arguments select some of the functions try_NAME.
+# shellcheck disable=SC2016 # the shell that runs a page's command expands its variables
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-# runs COMMAND: runs the command, and stops the worker that it may start.
+install_page=broker/docs/install.md
+
+# runs COMMANDS: runs the lines in one shell until one fails, and stops the worker that they may start.
 runs() {
+    local commands
+    lines commands <<<"${1:?the page has no such commands}"
     echo "$1"
-    "$root/ci/lib/until_billed.sh" bash -euc "$1" | tee -a "$work/out"
+    # Bash's -e would ignore a failure before &&.
+    "$root/ci/lib/until_billed.sh" bash -uc 'for line; do eval "$line" || exit; done' bash "${commands[@]}" | tee "$work/out"
 }
+
+# follows LANGUAGE PAGE: runs the page's first block in this language.
+follows() { runs "$(readme "$1" "$2" | sed 's/^\$ //')"; }
 
 # says PAGE TEXT: fails unless the page contains this code.
 says() { grep -qF "\`$2\`" "$root/$1" || die "$1 does not contain \`$2\`"; }
@@ -18,59 +27,149 @@ tries() {
     runs "$2"
 }
 
-# worked TIMES: fails unless this number of workers has billed the book.
-worked() {
-    [[ $(grep -cx 'billed book' "$work/out") -eq $1 ]] || die "\"billed book\" was not printed $1 times"
-    rm "$work/out"
-}
+# printed LINE: fails unless the latest commands have printed the line.
+printed() { grep -qxF "$1" "$work/out" || die "\"$1\" was not printed"; }
 
-# installs_command COMMAND: runs a command of the page, and then the program that it installs.
-installs_command() {
-    rm -f "$work/bin/eventbroker"
-    GOBIN=$work/bin tries broker/docs/install.md "$1"
-    "$work/bin/eventbroker" --version
-}
-
-from_github() {
-    local page line
-    for page in README.md broker/README.md bindings/cpp/README.md; do
-        while read -r line; do runs "${line#$ }"; done < <(readme console "$page")
-    done
-    tries README.md '.venv/bin/python worker.py'
-    worked 3
-    installs_command 'go install github.com/eventbroker/eventbroker/broker/cmd/eventbroker@latest'
-}
-
-from_a_checkout() {
-    local page=broker/docs/install.md
-    git clone --quiet "$work/github.git" "$work/checkout"
-    cp worker.go "$work/checkout"
+activate_venv() {
+    python3 -m venv .venv
     PATH=$PWD/.venv/bin:$PATH
-    cd "$work/checkout"
-    tries $page 'go run worker.go'
-    installs_command 'go install ./broker/cmd/eventbroker'
-    tries $page 'pip install ./bindings/python'
-    "$work/new/.venv/bin/eventbroker" --version
-    runs 'python ../new/worker.py'
-    says $page "-DFETCHCONTENT_SOURCE_DIR_EVENTBROKER=\"\$PWD\""
-    runs "cmake -S ../new -B build -DFETCHCONTENT_SOURCE_DIR_EVENTBROKER=\$PWD && cmake --build build && build/worker"
-    worked 3
+}
+
+try_readme() {
+    cd "$EVENTBROKER"
+    unset EVENTBROKER
+    follows console README.md
+    cd ../shop
+    readme python >worker.py
+    tries README.md '.venv/bin/python worker.py'
+    printed 'billed book'
+    .venv/bin/eventbroker --version
+}
+
+try_go() {
+    readme go broker/README.md >worker.go
+    follows console broker/README.md
+    printed 'billed book'
+    tries broker/README.md 'go doc github.com/eventbroker/eventbroker/broker/event'
+    tries $install_page 'go install -C "$EVENTBROKER" ./broker/cmd/eventbroker'
+    "$GOPATH/bin/eventbroker" --version
+}
+
+try_tutorial() {
+    follows sh broker/docs/tutorial.md
+    ./shop 1 ann book
+    "$GOPATH/bin/eventbroker" find shop.db orders order-1
+}
+
+try_watermill() {
+    readme go bindings/watermill/README.md | sed 's/"a book"/"book"/' >main.go # the word that stops a worker
+    follows console bindings/watermill/README.md
+    printed 'billed book'
+}
+
+try_c() {
+    readme c cabi/README.md >app.c
+    follows console cabi/README.md
+    ldd app | grep -F "$PWD/lib/libeventbroker.so.1"
+}
+
+try_cpp() {
+    readme cpp bindings/cpp/README.md >worker.cpp
+    readme cmake bindings/cpp/README.md >CMakeLists.txt
+    follows console bindings/cpp/README.md
+    printed 'billed book'
+}
+
+try_prefix() {
+    runs "$(readme console $install_page | sed -e 's/^\$ //' -e '$i HOME=$PWD')" # Go's caches are in the real home
+    ls .local/lib*/libeventbroker.so.1 .local/include/eventbroker/broker.hpp
+}
+
+try_java() {
+    sed -n '/^import io.github/,/^}/p' "$root/bindings/java/README.md" >Main.java
+    follows console bindings/java/README.md
+    printed 'billed a book to Ada'
+}
+
+try_maven_with_old_go() {
+    source "$root/ci/suites/pages/testdata/failures.sh"
+    old_go
+    ! mvn --batch-mode -f "$EVENTBROKER/bindings/java" validate >output || die 'Maven accepts an old Go'
+    grep 'too old; install Go 1.26' output
+}
+
+# The installed package stands in for the user's broker.
+try_python_and_kit() {
+    activate_venv
+    follows console bindings/python/README.md
+    echo 'from eventbroker import EventBroker as Broker' >mybroker.py
+    readme python conformance/ADAPTERS.md | sed s/mybroker.Refused/builtins.ValueError/ >my_adapter.py
+    follows console conformance/README.md
+    "$GOPATH/bin/conform" run --profile core --adapter mine='python3 my_adapter.py' --json main.json
+    rm "$GOPATH/bin/conform" # a job installs its own
+    GITHUB_STEP_SUMMARY=summary.md follows sh conformance/README.md
+    [[ -s summary.md ]] || die 'the job wrote no summary'
+}
+
+try_dramatiq() {
+    activate_venv
+    follows console broker/docs/dramatiq.md
+    readme python broker/docs/dramatiq.md >tasks.py
+    python tasks.py
+}
+
+try_fastapi() {
+    activate_venv
+    runs "$(readme console bindings/python/examples/fastapi/README.md | sed -e 's/^\$ //' -e '/uvicorn/d')" # it never ends
+}
+
+try_packages() {
+    activate_venv
+    tries $install_page 'pip wheel "$EVENTBROKER/bindings/python"'
+    tries $install_page 'pip install build && python -m build --sdist --outdir . "$EVENTBROKER/bindings/python"'
+    ls eventbroker-*.whl eventbroker-*.tar.gz
+}
+
+# with_git_url PATTERN: prints the pieces of code on the page that contain the pattern, with the placeholders filled in.
+with_git_url() {
+    sed -n '/^## From a Git URL/,/^## /p' "$root/$install_page" | grep -o '`[^`]*`' | grep "$1" |
+        sed -e 's/`//g' -e "s|GIT_URL|file://$work/tree.git|" -e s/COMMIT/main/
+}
+
+try_git_url() {
+    activate_venv
+    runs "$(with_git_url 'pip install')"
+    .venv/bin/eventbroker --version
+    with_git_url FetchContent >fetch.cmake
+    readme cmake bindings/cpp/README.md | sed 's/^add_subdirectory.*/include(fetch.cmake)/' >CMakeLists.txt
+    readme cpp bindings/cpp/README.md >worker.cpp
+    follows console bindings/cpp/README.md
+    printed 'billed book'
 }
 
 main() {
+    local name names=("$@")
+    [[ $# -gt 0 ]] || lines names < <(compgen -A function try_ | sed s/try_//)
+    find_jdk || die 'needs JDK 22 or later'
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
-    copy_tree "$work/github.git"
-    export GIT_CONFIG_COUNT=2 GIT_CONFIG_KEY_1=url.$work/github.git.insteadOf \
-        GIT_CONFIG_VALUE_1=https://github.com/eventbroker/eventbroker GOPRIVATE=github.com/eventbroker
-    mkdir "$work/new"
-    cd "$work/new"
-    readme go broker/README.md >worker.go
-    readme python >worker.py
-    readme cpp bindings/cpp/README.md >worker.cpp
-    readme cmake bindings/cpp/README.md >CMakeLists.txt
-    from_github
-    from_a_checkout
+    copy_tree "$work/tree.git"
+    export EVENTBROKER="$work/my checkout" # the space finds missing quotes
+    git clone --quiet "$work/tree.git" "$EVENTBROKER"
+    unset EVENTBROKER_LIBRARY LD_LIBRARY_PATH PYTHONPATH
+
+    # A command that would fetch the project fails before it asks a server.
+    export GONOPROXY=github.com/eventbroker GOVCS=github.com/eventbroker:off GIT_ALLOW_PROTOCOL=file
+    # The commands install nothing into the contributor's home.
+    GOMODCACHE=$(go env GOMODCACHE)
+    export GOMODCACHE MAVEN_OPTS="-Dmaven.repo.local=$work/maven ${MAVEN_OPTS-}"
+    for name in "${names[@]}"; do
+        echo "== $name"
+        export GOPATH=$work/gopath-$name GOBIN=$work/gopath-$name/bin
+        mkdir "$work/$name"
+        cd "$work/$name"
+        ("try_$name")
+    done
 }
 
-main
+main "$@"

@@ -4,7 +4,7 @@
 cmake_minimum_required(VERSION 3.22)
 project(shop CXX)
 set(CMAKE_CXX_STANDARD 20)
-add_subdirectory(../.. eventbroker) # in your own project, use FetchContent as in ../../README.md
+add_subdirectory(../.. eventbroker) # in your own project, name the checkout as in ../../README.md
 find_package(nlohmann_json REQUIRED)
 find_package(GTest REQUIRED)
 link_libraries(eventbroker::eventbroker nlohmann_json::nlohmann_json)

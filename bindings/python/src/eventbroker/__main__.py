@@ -35,8 +35,8 @@ def _main() -> int:
     program = next((path for path in _candidate_paths() if path.is_file()), None)
     if program is None:
         print(
-            f"{_NAME}: this copy of the package has no program. Install the package with pip, or "
-            "run 'go run ./broker/cmd/eventbroker' in a checkout.",
+            f"{_NAME}: this copy of the package has no program. In a checkout, run "
+            "'pip install ./bindings/python' or 'go run ./broker/cmd/eventbroker'.",
             file=sys.stderr,
         )
         return _NOT_FOUND

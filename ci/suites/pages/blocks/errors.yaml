@@ -11,6 +11,12 @@ broker/docs/install.md:
       PATH=$PWD/bin "$ROOT/cabi/build.sh" out
     also:
     - |
+      old_go
+      "$ROOT/cabi/build.sh" out
+    - |
+      old_go
+      cmake -S "$ROOT/bindings/cpp" -B out -DEVENTBROKER_TESTS=OFF
+    - |
       without gcc
       PATH=$PWD/bin "$ROOT/cabi/build.sh" out
     - |
