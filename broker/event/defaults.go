@@ -56,3 +56,12 @@ func explainOrder(given Order, err error) error {
 	}
 	return err
 }
+
+// explainJoin adds a hint to the error of a join without rules, whose caller cannot pass an order.
+func explainJoin(err error) error {
+	if hasOtherOrder(err) {
+		return fmt.Errorf("%w; join needs order by partition, so use serve or consume, "+
+			"or join a new group that create does not name", err)
+	}
+	return err
+}

@@ -64,7 +64,7 @@ func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) 
 		joined, err = c.local.Join(room)
 		missedWarning(joined.Missed).Log()
 	}
-	return joined.Items, joined.Need, err
+	return joined.Items, joined.Need, explainJoin(err)
 }
 
 // Rules say how the deliveries of a member end; see [Broker.JoinWith]. Their times are at most
@@ -154,7 +154,7 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	}
 	added, err := c.joinNew(context.Background(), nil)
 	if err != nil {
-		return nil, err
+		return nil, explainJoin(err)
 	}
 	logTo(t.remote, missedWarning(added.Missed))
 	return c, nil
