@@ -65,6 +65,9 @@ type Message struct {
 // ends when the subscription ends, when the broker closes, or after
 // Options.HandlerTimeout.
 //
+// Failed attempts are logged to [log/slog.Default]: for each subscription, at most 10 retries and 10 dead letters
+// a minute.
+//
 // Calls share goroutines, so undo [runtime.LockOSThread] and profiler labels
 // before the handler returns.
 type Handler func(context.Context, Message) error

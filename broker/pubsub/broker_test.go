@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math"
 	"runtime"
 	"strings"
@@ -19,7 +20,10 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	slog.SetDefault(slog.New(slog.DiscardHandler)) // thousands of handlers fail on purpose
+	goleak.VerifyTestMain(m)
+}
 
 var errNo = errors.New("no")
 

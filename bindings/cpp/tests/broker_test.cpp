@@ -64,6 +64,19 @@ void lose_a_record() {
     broker.send("t", "x");
 }
 
+TEST(Logger, GetsTheFailuresOfPubSub) {
+    std::string lines;
+    {
+        const Logger logger([&](Level, std::string_view line) { lines += line; });
+        eventbroker::PubSub broker;
+        broker.create_topic("t");
+        broker.subscribe("t", "s", [](const eventbroker::Message &) -> bool { throw std::runtime_error("a\nb"); });
+        broker.publish("t", "x");
+        broker.drain();
+    }
+    EXPECT_EQ(lines, "handler failed: topic=t subscription=s offset=0 attempt=1 then=retry error=\"a\\nb\"");
+}
+
 TEST(Logger, GetsEveryKindOfEntry) {
     std::string lines; // needs no lock
     testing::internal::CaptureStderr();

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import re
 import sys
 import threading
 import time
@@ -122,13 +123,19 @@ class Slow:
         return self.leave.wait(HANG)
 
 
+def without_interrupted_attempts(stderr: str) -> str:
+    """Remove the warnings of a PubSub about the attempts that Ctrl-C has failed."""
+    line = r"(?m)^(eventbroker: )?handler failed: .* error=(KeyboardInterrupt|interrupted)\n"
+    return re.sub(line, "", stderr)
+
+
 def fail_first_settle(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
     """Make the library report this status for the first result of a handler."""
-    settle = abi.pubsub_settle
+    settle = abi.pubsub_settle_with_log
     first = threading.Lock()
 
     def fail_once(*arguments: Any) -> int:
         settled: int = settle(*arguments)
         return status if first.acquire(blocking=False) else settled
 
-    monkeypatch.setattr(abi, "pubsub_settle", fail_once)
+    monkeypatch.setattr(abi, "pubsub_settle_with_log", fail_once)

@@ -10,7 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, Slow, eventually
+from handlers import HANG, Slow, eventually, without_interrupted_attempts
 
 from eventbroker import Message, PubSub, TimedOutError
 
@@ -145,7 +145,8 @@ for _ in range(200):
     except KeyboardInterrupt: pass
 """)
     expected = "ended 1\ninterrupted\nended 2\n1\n"
-    assert (done.stdout, done.stderr, done.returncode) == (expected, "", 0)
+    assert (done.stdout, done.returncode) == (expected, 0)
+    assert without_interrupted_attempts(done.stderr) == ""
 
 
 @pytest.mark.parametrize("dispatcher", DISPATCHERS)

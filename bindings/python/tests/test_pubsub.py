@@ -66,6 +66,35 @@ def test_only_true_confirms(broker: PubSub, returned: Any) -> None:
     assert broker.dead_letters("t", "a") == [DeadLetter("t", 0, "x", 3, error)]
 
 
+@pytest.mark.parametrize("dispatcher", ["synchronous", "lanes", "pool"])
+def test_a_handler_that_cannot_be_called_is_logged(
+    dispatcher: Any, caplog: pytest.LogCaptureFixture
+) -> None:
+    handler: Any = lambda _topic, _message: True  # noqa: E731
+    with PubSub(dispatcher=dispatcher, max_attempts=2) as broker:
+        broker.create_topic("t")
+        broker.subscribe("t", "a", handler)
+        publish(broker, "x")
+        broker.drain()
+        broker.drain()
+        broker.wait_idle(HANG)
+    assert [(r.name, r.levelname) for r in caplog.records] == [("eventbroker", "WARNING")] * 2
+    first, last = sorted(caplog.messages)
+    assert 'subscription=a offset=0 attempt=1 then=retry error="TypeError: ' in first
+    assert 'attempt=2 then="dead letter" error="TypeError: ' in last
+
+
+def test_an_error_stays_text_in_the_log(broker: PubSub, caplog: pytest.LogCaptureFixture) -> None:
+    def fail(message: Message) -> bool:
+        raise ValueError(message.payload)
+
+    broker.subscribe("t", "a", fail)
+    publish(broker, '%s\n"\0\x1b')
+    broker.drain()
+    [line] = caplog.messages
+    assert line.endswith(r'error="ValueError: %s\n\"\x00\x1b"')
+
+
 class Mute(Exception):  # noqa: N818
     """An exception without a text."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from handlers import without_interrupted_attempts
 from marks import needs_sigalrm
 
 if TYPE_CHECKING:
@@ -44,7 +45,9 @@ leave.set()
 print(b.drain())
 b.close()
 """)
-    assert (done.stdout, done.stderr, done.returncode) == ("1\n1\n", "", 0)
+    logged = "handler failed: topic=t subscription=a offset=0 attempt=1 then=retry"
+    assert done.stderr == f"{logged} error=KeyboardInterrupt\n"
+    assert (done.stdout, done.returncode) == ("1\n1\n", 0)
 
 
 @needs_sigalrm
@@ -69,7 +72,8 @@ print(interruptions, b.drain(), b.offset("t", "a") == last + 1)
 b.close()
 print(len(b._handlers._subscribers), len(b._handlers.receiving))
 """)
-    assert (done.stdout, done.stderr, done.returncode) == ("5000 1 True\n0 0\n", "", 0)
+    assert (done.stdout, done.returncode) == ("5000 1 True\n0 0\n", 0)
+    assert without_interrupted_attempts(done.stderr) == ""
 
 
 @needs_sigalrm
@@ -101,7 +105,8 @@ for n in range(500):
 else: print("fine")
 b.close()
 """)
-    assert (done.stdout, done.stderr, done.returncode) == ("fine\n", "", 0)
+    assert (done.stdout, done.returncode) == ("fine\n", 0)
+    assert without_interrupted_attempts(done.stderr) == ""
 
 
 def test_ctrl_c_while_subscribe_starts_a_lane(run_python: RunPython) -> None:

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"log/slog"
 	"math/rand/v2"
 	"sync"
 	"testing"
@@ -13,7 +14,10 @@ import (
 	"go.uber.org/goleak"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	slog.SetDefault(slog.New(slog.DiscardHandler)) // thousands of handlers fail on purpose
+	goleak.VerifyTestMain(m)
+}
 
 // Several goroutines make random calls on few names, while another one checks
 // the invariants. At the end the journal must have the state of the engine. With

@@ -33,6 +33,8 @@ type cursor struct {
 	idleIndex  int           // its index in the topic's idle list plus 1; 0 if it is not there
 	backoff    time.Duration // duration of the last back-off; 0 after a confirmation (PS-11)
 	retryTimer *time.Timer   // ends the back-off; nil if there is none
+
+	failures failureLog
 }
 
 // noDeadLetter is the deadLetterID of a delivery that comes from the log.

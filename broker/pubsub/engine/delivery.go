@@ -2,6 +2,8 @@ package engine
 
 import (
 	"time"
+
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // A Delivery is a message for a handler. The host calls the handler and then
@@ -30,32 +32,39 @@ type Delivery struct {
 
 // Settle reports the outcome of the delivery; text is the error if it is
 // [Failed]. It returns false if the calling thread must end, because the pool
-// has replaced it.
+// has replaced it. It logs a failed attempt, unless the subscription has had too many.
 //
 // It fails if the journal cannot save the outcome; then the message is offered
 // again. Any goroutine may call it. Settling twice does nothing.
 func (d *Delivery) Settle(outcome Outcome, text string) (stays bool, err error) {
+	stays, warning, err := d.SettleWithWarning(outcome, text)
+	warning.Log()
+	return stays, err
+}
+
+// SettleWithWarning is for bindings: it is [Delivery.Settle], but returns the warning, or nil, and logs nothing.
+func (d *Delivery) SettleWithWarning(outcome Outcome, text string) (stays bool, warning *notice.Entry, err error) {
 	t := d.cursor.topic
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if d.settled {
-		return true, nil
+		return true, nil, nil
 	}
 	d.settled = true
 	if d.timedOut { // ignore the outcome
 		d.release()
-		return !d.queue.returnThread(), nil
+		return !d.queue.returnThread(), nil, nil
 	}
 	if d.timeout != nil {
 		d.timeout.Stop()
 	}
-	d.turnContinues, err = t.settle(d, outcome, text)
+	d.turnContinues, warning, err = t.settle(d, outcome, text)
 	d.release()
 	if d.queue != nil {
 		d.queue.endCall()
 	}
 	t.engine.calls.end()
-	return true, err
+	return true, warning, err
 }
 
 // Settled reports whether the delivery was settled.
@@ -91,21 +100,22 @@ func (d *Delivery) release() {
 // (PS-11).
 func (d *Delivery) startTimeout(timeout time.Duration) {
 	if timeout > 0 {
-		d.timeout = time.AfterFunc(timeout, func() { d.expire("the handler took longer than " + timeout.String()) })
+		d.timeout = time.AfterFunc(timeout, func() { d.expire("the handler took longer than " + timeout.String()).Log() })
 	}
 }
 
 // expire makes the attempt fail while the handler is still running. The cursor
-// stays busy, and the thread is lost, until the handler returns.
-func (d *Delivery) expire(text string) {
+// stays busy, and the thread is lost, until the handler returns. The warning may be nil.
+func (d *Delivery) expire(text string) (warning *notice.Entry) {
 	t := d.cursor.topic
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if d.settled {
-		return
+		return nil
 	}
 	d.timedOut = true
-	d.turnContinues, _ = t.settle(d, Failed, text) // if the journal fails, the message is offered again anyway
+	d.turnContinues, warning, _ = t.settle(d, Failed, text) // if the journal fails, the message is offered again anyway
 	d.queue.loseThread()
 	t.engine.calls.end()
+	return warning
 }

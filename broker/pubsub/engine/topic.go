@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/offsetlog"
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // A topic has a log, its subscriptions, their cursors, and the lock that guards
@@ -258,20 +259,23 @@ func (t *topic) offer(c *cursor, room int) (*Delivery, error) {
 	return d, nil
 }
 
-// settle applies the outcome of a call and reports whether the turn continues.
-func (t *topic) settle(d *Delivery, outcome Outcome, text string) (continues bool, err error) {
+// settle applies the outcome of a call and reports whether the turn continues. The warning may be nil.
+func (t *topic) settle(d *Delivery, outcome Outcome, text string) (continues bool, warning *notice.Entry, err error) {
 	c := d.cursor
 	c.calling = false
 	defer c.wakeWaiting()
 	c.rotate(d.to)
 	ch, continues := c.changeAfter(d, outcome, text, t.engine.options.MaxAttempts)
 	if err := t.save(c, ch); err != nil {
-		return false, err
+		return false, nil, err
 	}
 	if outcome == Confirmed {
 		c.backoff = 0
 	}
-	return continues, nil
+	if outcome == Failed && !c.removed && d.seeks == c.seeks { // otherwise no attempt was counted
+		warning = c.failures.describe(d, text, len(ch.add) > 0)
+	}
+	return continues, warning, nil
 }
 
 // save saves a change in the journal and then applies it.

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from ctypes import c_char, c_uint64
+from ctypes import byref, c_char, c_uint64
 from typing import TYPE_CHECKING
 
 from eventbroker._calls.result import describe_error
-from eventbroker._native import abi, ffi
+from eventbroker._native import abi, ffi, log
 from eventbroker._native.constants import (
     BUFFER_TOO_SMALL,
     CLOSED,
@@ -18,7 +18,7 @@ from eventbroker._native.constants import (
     PUBSUB_MAX_IDENTIFIER,
     STORAGE,
 )
-from eventbroker._native.structs import PUBSUB_DELIVERY_LAYOUT
+from eventbroker._native.structs import PUBSUB_DELIVERY_LAYOUT, Log
 
 from .handlers import IDLE, Handlers, Message, Result, Subscriber
 
@@ -47,6 +47,7 @@ class Receiver:
         self._receive = receive
         self._allocate(PUBSUB_DELIVERY_LAYOUT.size + PUBSUB_MAX_IDENTIFIER + PUBSUB_DEFAULT_PAYLOAD)
         self._subscriber: Subscriber | None = None
+        self._entry = Log()
 
     def _allocate(self, size: int) -> None:
         self._buffer: Buffer = (c_char * size)()
@@ -94,10 +95,15 @@ class Receiver:
             return Result(PUBSUB_FAILED, describe_error(error), error)
 
     def settle(self, result: Result) -> int:
-        """Report the result to the library. Return 1, or the library's status."""
+        """Report the result to the library, and log its warning. Return 1, or the library's status."""
         outcome, reason, _ = result
-        status: int = abi.pubsub_settle(self.token, outcome, reason, len(reason))
+        entry = self._entry
+        status: int = abi.pubsub_settle_with_log(
+            self.token, outcome, reason, len(reason), byref(entry)
+        )
         self.token.value = 0
+        if entry.level:
+            log.write(entry.level, entry.text)
         return status
 
     def close(self) -> None:

@@ -14,7 +14,7 @@ abstract class Abi {
     abstract boolean needsLargerOutput(long result) throws Throwable;
 
     static final int ABI_MAJOR = 1;
-    static final int ABI_MINOR = 4;
+    static final int ABI_MINOR = 5;
     static final int OK = 0;
     static final int INVALID_ARGUMENT = -2;
     static final int CLOSED = -3;
@@ -1341,6 +1341,14 @@ abstract class Abi {
     final long pubsubSettle(long outcome, String text) throws Throwable {
         long result;
         do result = Libc.call(eb_pubsub_settle, handle(), outcome, copy("text", text), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_pubsub_settle_with_log = Library.function("eb_pubsub_settle_with_log");
+    final long pubsubSettleWithLog(long outcome, String text, long log) throws Throwable {
+        long result;
+        do result = Libc.call(eb_pubsub_settle_with_log, handle(), outcome, copy("text", text), copiedLength(), log, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }

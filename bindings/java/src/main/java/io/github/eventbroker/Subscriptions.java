@@ -288,7 +288,7 @@ final class Subscriptions {
     private static boolean settle(Slot slot) {
         String text = slot.outcome == Abi.PUBSUB_FAILED ? describeFailure(slot) : null;
         try {
-            boolean needed = Call.run(slot.token, c -> c.pubsubSettle(slot.outcome, text) == 1);
+            boolean needed = Call.run(slot.token, c -> c.pubsubSettleWithLog(slot.outcome, text, c.log(null)) == 1);
             slot.token = 0;
             return needed;
         } catch (RuntimeException e) { // the library has answered, so the token is used up

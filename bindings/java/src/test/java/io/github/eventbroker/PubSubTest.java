@@ -116,6 +116,16 @@ class PubSubTest {
     }
 
     @Test
+    void aDeadLetterIsLogged() {
+        open(new PubSubOptions().maxAttempts(1));
+        broker.subscribe("t", "logged", (_, _) -> false);
+        broker.publish("t", "a");
+        broker.drain();
+        String line = "handler failed: topic=t subscription=logged offset=0 attempt=1 then=\"dead letter\"";
+        assertEquals(List.of(line + " error=\"the handler did not return true\""), warnings.with("=logged "));
+    }
+
+    @Test
     void aLaneLogsAnErrorInOneLine() throws Exception {
         open(with("LANES").maxAttempts(1));
         broker.subscribe("t", "s", (_, _) -> {

@@ -1,0 +1,119 @@
+package pubsub
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
+)
+
+// A testLog keeps the lines of the default logger, without their time.
+type testLog struct {
+	broker *Broker
+	lines  chan string
+}
+
+func captureLog(t *testing.T, b *Broker) testLog {
+	l := testLog{b, make(chan string, 1000)}
+	before := slog.Default()
+	t.Cleanup(func() { slog.SetDefault(before) })
+	slog.SetDefault(slog.New(slog.NewTextHandler(l, nil)))
+	return l
+}
+
+// Write calls the broker, as a user's logger may. That would hang if the topic were still locked.
+func (l testLog) Write(line []byte) (int, error) {
+	_, err := l.broker.Offset("t", "a")
+	_, text, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
+	l.lines <- text
+	return len(line), err
+}
+
+func (l testLog) take() (lines []string) {
+	for range len(l.lines) {
+		lines = append(lines, <-l.lines)
+	}
+	return lines
+}
+
+func TestLog_HasFailedAttempts_PS20(t *testing.T) {
+	b := open(t, Options{MaxAttempts: 2})
+	log := captureLog(t, b)
+	record(t, b, "a", failFirst("bad", 2), Where(func(m Message) bool { return m.Payload != "skipped" }))
+	publish(t, b, "good", "skipped", "bad")
+	drain(t, b)
+	drain(t, b)
+	assert.Equal(t, []string{
+		`level=WARN msg="handler failed" topic=t subscription=a offset=2 attempt=1 then=retry error=no`,
+		`level=WARN msg="handler failed" topic=t subscription=a offset=2 attempt=2 then="dead letter" error=no`,
+	}, log.take())
+}
+
+func TestLog_HasALimitForEachSubscription_PS20(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := open(t, Options{MaxAttempts: 20})
+		log := captureLog(t, b)
+		record(t, b, "a", fail)
+		record(t, b, "b", fail)
+		failOften := func() string {
+			publish(t, b, slices.Repeat([]string{"x"}, 11)...)
+			for range 11 * 20 {
+				drain(t, b)
+			}
+			return strings.Join(log.take(), "\n")
+		}
+		for range 2 {
+			text := failOften()
+			assert.Equal(t, 2*10, strings.Count(text, "then=retry"))
+			assert.Equal(t, 2*10, strings.Count(text, `then="dead letter"`))
+			assert.Equal(t, 2*2, strings.Count(text, "left out"))
+			assert.Contains(t, text, "attempt=10 then=retry detail=")
+			time.Sleep(59 * time.Second)
+			assert.Empty(t, failOften())
+			time.Sleep(time.Second)
+		}
+	})
+}
+
+func TestLog_HasATimeoutWhileTheHandlerHangs_PS20(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second, MaxAttempts: 1})
+		log := captureLog(t, b)
+		release := make(chan error)
+		record(t, b, "a", func(context.Context, Message) error { return <-release })
+		publish(t, b, "x")
+		time.Sleep(2 * time.Second)
+		lines := log.take()
+		release <- errNo
+		require.Len(t, lines, 1)
+		assert.Contains(t, lines[0], `then="dead letter" error="the handler took longer than 1s"`)
+		time.Sleep(time.Second)
+		assert.Empty(t, log.take())
+	})
+}
+
+func TestLog_OmitsAFailureThatCountsNoAttempt_PS20(t *testing.T) {
+	b := open(t, Options{MaxAttempts: 1})
+	log := captureLog(t, b)
+	seeks := record(t, b, "a", func(context.Context, Message) error {
+		_, err := b.Seek("t", "a", 1)
+		return errors.Join(errNo, err)
+	})
+	leaves := record(t, b, "b", func(context.Context, Message) error {
+		_, err := b.Unsubscribe("t", "b")
+		return errors.Join(errNo, err)
+	})
+	publish(t, b, "x")
+	drain(t, b)
+	assert.Equal(t, "x1", seeks.String())
+	assert.Equal(t, "x1", leaves.String())
+	assert.Empty(t, log.take())
+}
