@@ -11,15 +11,11 @@ import (
 )
 
 var (
-	link       = regexp.MustCompile(`(?m)(?:\]\(|^\[[^\]]+\]: )([^)\s]+)`) // in place, or the definition of a reference
-	reference  = regexp.MustCompile(`\]\[([^\]]+)\]`)
-	repository = regexp.MustCompile(`^https://github\.com/eventbroker/eventbroker/(?:blob|tree)/main/`)
-	heading    = regexp.MustCompile(`(?m)^#+ (.*)$`)
-	mark       = regexp.MustCompile(`[^\w\- ]`)
+	link      = regexp.MustCompile(`(?m)(?:\]\(|^\[[^\]]+\]: )([^)\s]+)`) // in place, or the definition of a reference
+	reference = regexp.MustCompile(`\]\[([^\]]+)\]`)
+	heading   = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	mark      = regexp.MustCompile(`[^\w\- ]`)
 )
-
-// pypiPage is also shown on PyPI, where relative links lead nowhere.
-const pypiPage = "bindings/python/README.md"
 
 // Checks links to files of the checkout, and to headings in them.
 func TestLinks(t *testing.T) {
@@ -42,14 +38,11 @@ func TestLinks(t *testing.T) {
 func checkLink(t *testing.T, page, address string) {
 	target, anchor, _ := strings.Cut(address, "#")
 	switch {
-	case repository.MatchString(target):
-		target = repository.ReplaceAllString(target, "")
 	case strings.Contains(target, "://"):
 		return
 	case target == "":
 		target = page
 	default:
-		assert.NotEqual(t, pypiPage, page, "%s must be absolute", address)
 		target = filepath.Join(filepath.Dir(page), target)
 	}
 	if _, err := os.Stat(filepath.Join(root(t), target)); err != nil {

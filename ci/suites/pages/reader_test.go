@@ -62,6 +62,9 @@ func readBy(t *testing.T, reader string) (texts []string) {
 }
 
 func TestReaders_KnownFailures(t *testing.T) {
+	if testing.Short() {
+		t.Skip("loads all cases")
+	}
 	all, err := corpus.Load(cases.FS)
 	require.NoError(t, err)
 	for _, text := range readBy(t, "known") {

@@ -47,6 +47,13 @@ var python = sync.OnceValue(func() string {
 
 func inKit(path string) string { return filepath.Join(cmp.Or(builtKit, scratch), path) }
 
+// skipIfShort leaves only the tests that read the pages to go test -short.
+func skipIfShort(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds or runs programs")
+	}
+}
+
 // once builds a part of the kit for all tests of this run. If the build fails, they all fail.
 type once struct {
 	sync.Once
@@ -54,6 +61,7 @@ type once struct {
 }
 
 func (o *once) do(t *testing.T, build func() error) {
+	skipIfShort(t) // before Do, where a skip would count as a failed build
 	if builtKit != "" {
 		return
 	}
@@ -91,8 +99,9 @@ type call struct {
 }
 
 // command returns a command that runs in the root of the checkout, with the bindings
-// and the library of this checkout.
+// and the library of this checkout. With -short, it skips the test.
 func command(t *testing.T, name string, args ...string) call {
+	skipIfShort(t)
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute)
 	t.Cleanup(cancel)
 	c := exec.CommandContext(ctx, name, args...)
