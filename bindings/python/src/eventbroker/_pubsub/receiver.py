@@ -95,7 +95,7 @@ class Receiver:
             return Result(PUBSUB_FAILED, describe_error(error), error)
 
     def settle(self, result: Result) -> int:
-        """Report the result to the library, and log its warning. Return 1, or the library's status."""
+        """Report the result, and log its warning. Return 1, or the library's status."""
         outcome, reason, _ = result
         entry = self._entry
         status: int = abi.pubsub_settle_with_log(
