@@ -34,14 +34,18 @@ func TestReleasedLayout(t *testing.T) {
 		"kinds of full servers": fmt.Sprint(cutPartRequest, cutCallsRequest),
 		"look":                  query{}, "kinds of level 4": fmt.Sprint(queryRequest, importRequest),
 		"upload": uploadedBroker{}, "kinds of an upload": fmt.Sprint(blocksRequest, lastBlocksRequest, commitRequest),
+		"disk": remote.Disk{}, "refusedCall": fmt.Sprintf("%q", refusedCall),
 	})
 }
 
 // Today's replica gives the answers and writes the snapshots of the release that wrote the log,
 // whether it starts from nothing or from any snapshot. Only the wording of errors may change.
 func TestReleasedLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays thousands of entries from each snapshot")
+	}
 	for _, path := range codectest.Samples(t, sampleName) {
-		steps := readSample(t, path)
+		steps := readSample[step](t, path)
 		replayFromEverySnapshot(t, steps)
 		if slices.ContainsFunc(steps, func(s step) bool { return s.Paged != 0 }) {
 			for i, sum := range pagedSums(t, steps) {
@@ -60,7 +64,7 @@ func TestReleasedLog_HasEveryOperation(t *testing.T) {
 	}
 	for _, path := range codectest.Samples(t, sampleName) {
 		var used []string
-		for _, recorded := range readSample(t, path) {
+		for _, recorded := range readSample[step](t, path) {
 			used = append(used, operationsOf(recorded.Entry)...)
 		}
 		for _, operation := range codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt")) {
@@ -115,9 +119,9 @@ func withoutWording(t *testing.T, recorded step) step {
 	return recorded
 }
 
-func readSample(t *testing.T, path string) (steps []step) {
+func readSample[Step any](t *testing.T, path string) (steps []Step) {
 	for lines := json.NewDecoder(must(gzip.NewReader(bytes.NewReader(must(os.ReadFile(path)))))); lines.More(); {
-		var next step
+		var next Step
 		require.NoError(t, lines.Decode(&next))
 		steps = append(steps, next)
 	}

@@ -59,3 +59,39 @@ func stubbornHandler(t *testing.T, w *world) {
 	service.Stop(t.Context())
 	require.NoError(t, b.Close())
 }
+
+// primeSuspects loses the last attempt of a suspect beside another record. The third worker has such a record, too, so
+// it must wait before it can take the prime suspect.
+func primeSuspects(t *testing.T, w *world) {
+	b, _ := connectSample(w, time.Hour)
+	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
+		topic := string(order)
+		must(b.Create(topic, 1))
+		must(b.Publish(topic, 0, "crashes"))
+		for _, want := range []int{1, 1, 0} {
+			worker, link := connectSample(w, 2*time.Second)
+			must(worker.JoinWith(topic, "g", "m", event.Rules{MaxAttempts: 2, Order: order}))
+			must(worker.JoinWith(topic, "h", "m", event.Rules{}))
+			require.NotEmpty(t, must(worker.NextAt(topic, "h", "m", nil, 1, time.Now())).Records)
+			require.Len(t, must(worker.NextAt(topic, "g", "m", nil, 1, time.Now())).Records, want)
+			link.cut.Store(true)
+			time.Sleep(4 * time.Second)
+			_ = worker.Close() // it cannot reach the cluster
+		}
+	}
+	require.NoError(t, b.Close())
+}
+
+// correctedRecord outdates a dead letter by a second record with its id. A late group misses both records.
+func correctedRecord(t *testing.T, w *world) {
+	b, _ := connectSample(w, time.Hour)
+	must(b.JoinWith("t", "g", "m", byKey))
+	must(b.Send(t.Context(), "t", "wrong", event.SendOptions{ID: "a"}))
+	must(nextOf(b, 1))
+	require.True(t, must(b.RejectID("t", "g", "a")))
+	require.True(t, must(b.Forget("t", "a")))
+	must(b.Send(t.Context(), "t", "corrected", event.SendOptions{ID: "a"}))
+	must(nextOf(b, 0, must(nextOf(b, 1))[0].Settle(event.Ack)))
+	must(b.CreateGroup("t", "late"))
+	require.NoError(t, b.Close())
+}

@@ -30,16 +30,19 @@ type step struct {
 
 // With -record, this test writes the sample of a release.
 func TestReleasedLog_OfThisVersion(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays thousands of entries from each snapshot")
+	}
 	var steps []step
 	s := newState()
 	scenes := []func(*testing.T, *world){
-		changedLimits, stubbornHandler,
+		changedLimits, stubbornHandler, primeSuspects, correctedRecord,
 		singleRecords, retriesByTime, lostAttempts, sendsDuringAReplay, everyOperation, waitingSends, longHistory,
 		randomCalls, services, randomWork, randomOperations, randomRepairs, manyDelays, longCalls,
 	}
 	for i, e := range record(t, scenes...) {
 		next := step{Entry: e, Answers: encode(e.level(), s.apply(e, must(decodeBatch(codec.Latest, e.Data)).Requests))}
-		if i < 600 || i%100 == 0 {
+		if i < 750 || i%100 == 0 {
 			next.Snapshot = written(t, s.snapshot())
 		}
 		steps = append(steps, next)
@@ -48,15 +51,21 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 	for i, sum := range pagedSums(t, steps) {
 		steps[i].Paged = sum
 	}
-	if *codectest.Record != "" {
-		var data bytes.Buffer
-		packed := gzip.NewWriter(&data)
-		for _, next := range steps {
-			require.NoError(t, json.NewEncoder(packed).Encode(next))
-		}
-		require.NoError(t, packed.Close())
-		codectest.WriteSample(t, sampleName, data.Bytes())
+	writeSample(t, sampleName, steps)
+}
+
+// writeSample does nothing without -record.
+func writeSample[Step any](t *testing.T, name string, steps []Step) {
+	if *codectest.Record == "" {
+		return
 	}
+	var data bytes.Buffer
+	packed := gzip.NewWriter(&data)
+	for _, next := range steps {
+		require.NoError(t, json.NewEncoder(packed).Encode(next))
+	}
+	require.NoError(t, packed.Close())
+	codectest.WriteSample(t, name, data.Bytes())
 }
 
 // record returns the log of the scenes, with a reset between them.

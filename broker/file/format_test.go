@@ -112,6 +112,9 @@ func levelOfSample(path string) (level codec.Level) {
 
 // The samples of each level open with all their content, and give the answers of the version that wrote them.
 func TestFileFormat_Samples(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reads every record of several files")
+	}
 	for name, answers := range sampleAnswers {
 		for _, path := range codectest.FileSamples(t, name+".db.gz") {
 			folder := filepath.Dir(path)
@@ -187,6 +190,9 @@ func checkJournal(t *testing.T, file []byte, level codec.Level, operations []str
 
 // This test writes the samples. It keeps them only with the flag -record; see [codectest.Record].
 func TestFileFormat_NewSamples(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reads every record of several files")
+	}
 	files := map[string][]byte{}
 	answers := map[string]string{}
 	bubble.Test(t, func(t *testing.T) {

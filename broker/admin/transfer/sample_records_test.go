@@ -12,7 +12,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// From level 6 on, the samples have the topics "tickets" and "replayed".
+// From level 6 on, the samples have the topics "tickets" and "replayed", and from level 7 on "corrected".
 
 // ticketIDs must stay as it is.
 var ticketIDs = []string{"discarded", "redelivered", "dead", "failing", "forgotten", "cancelled", "ended", "delayed"}
@@ -103,4 +103,28 @@ func sendToNewTopics(b *event.Broker) string {
 	}
 	fmt.Fprintln(&text, "replay of", must(b.Inspect("replayed")).Retained, "next", must(b.Publish("replayed", 0, "")))
 	return text.String()
+}
+
+// fillCorrected leaves a dead letter that no service has logged, and whose id a handled record has taken. A late group
+// has missed both records.
+func fillCorrected(t *testing.T, b *event.Broker) {
+	take := func(payload string) event.ConsumerRecord {
+		must(b.Send(t.Context(), "corrected", payload, event.SendOptions{ID: "a"}))
+		return must(b.NextAt("corrected", "work", "m", nil, 1, time.Now())).Records[0]
+	}
+	must(b.Create("corrected", 1))
+	must(b.JoinWith("corrected", "work", "m", event.Rules{Order: event.ByKey}))
+	take("wrong")
+	require.True(t, must(b.RejectID("corrected", "work", "a")))
+	require.True(t, must(b.Forget("corrected", "a")))
+	right := take("right")
+	must(b.SettleWith("corrected", "work", "m", right.Settle(event.Ack), "", time.Now()))
+	must(b.CreateGroup("corrected", "late"))
+}
+
+// findCorrected returns what has become of the records of [fillCorrected].
+func findCorrected(b *event.Broker) string {
+	found := must(b.Find("corrected", "a"))
+	dead := must(b.Failures("corrected", "work"))
+	return fmt.Sprintln("corrected", found.State, found.Offset, "dead letter", describe(dead[0].Record))
 }

@@ -44,6 +44,9 @@ func answersOf(b *event.Broker, level codec.Level) string {
 	if level >= 6 {
 		text += findTickets(b) + sendToNewTopics(b)
 	}
+	if level >= 7 {
+		text += findCorrected(b)
+	}
 	return text
 }
 
@@ -127,6 +130,7 @@ func TestRecordSample(t *testing.T) {
 	must(b.SetIDWindow("t", 2*time.Hour))
 	fillTickets(t, b)
 	fillReplayed(b)
+	fillCorrected(t, b)
 	h, _ := startReplica(t, servers(t, 1), "orders")
 	fillMessages(t, connectMessages(t, copyTo(t, source, h, Changes{})))
 	backup := newFile(t)

@@ -41,6 +41,9 @@ func TestCluster(t *testing.T) {
 		if release.has("broker/admin/transfer") {
 			assert.FileExists(t, fmt.Sprintf("testdata/%s/cluster/level-%d.backup", release.name, levelOf(t, release)), "see codectest.Record")
 		}
+		if release.has("broker/internal/pages") {
+			assert.FileExists(t, filepath.Join("testdata", release.name, "cluster/paged-upload.json.gz"), "see codectest.Record")
+		}
 		if !runsOwnCode(t, release) {
 			continue
 		}
@@ -66,8 +69,9 @@ func TestCluster_NextLevel(t *testing.T) {
 		t.Skip("only with ci/released --all, because it compiles the cluster and its tests again")
 	}
 	overlay := "-overlay=" + nextLevel(t)
-	output := todaysTree(t).run(t, "go", "test", overlay, "-vet=off", "-v", "-run=^TestReleasedLog$", "./broker/cluster")
+	output := todaysTree(t).run(t, "go", "test", overlay, "-vet=off", "-v", "-run=^TestReleased(Log|PagedLogs)$", "./broker/cluster")
 	assert.Contains(t, output, "--- PASS: TestReleasedLog")
+	assert.Contains(t, output, "--- PASS: TestReleasedPagedLogs")
 	next := buildCluster(t, todaysTree(t), overlay)
 	for _, release := range releases {
 		if release.has("broker/cluster") {

@@ -11,6 +11,7 @@
 //   - Its adapters for dramatiq and Watermill keep their names and options, and exchange messages with today's.
 //   - Its case files, Go adapter and JSON report work with today's conform.
 //   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.
+//     From de0ffbc8 on, logs with full servers, uploads and lost pages also give the same pages.
 //   - Its replica and clients hand over under load to this version, and with ci/released --all to a made-up next level.
 //     A backlog of d0a62878 moves into pages meanwhile, and a new replica delivers all of it.
 //   - The samples in testdata equal their first committed version. TestFileLevels lets this version and a made-up next

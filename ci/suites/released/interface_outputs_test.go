@@ -41,6 +41,10 @@ func TestInterface_Outputs(t *testing.T) {
 			l.listRejections()
 			l.listReplicaCommand()
 		}
+		if levelOf(t, tr) >= 7 {
+			l.listSearchAndLimits()
+			l.listClusterSalvage()
+		}
 		if tr != todaysTree(t) {
 			l.checkAllKeysAreListed()
 		}

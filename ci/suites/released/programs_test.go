@@ -37,6 +37,7 @@ func TestPrograms_Found(t *testing.T) {
 		"a94940a": {"go": 6, "python": 26, "c": 4, "cpp": 4, "java": 7},
 		"b75652c": {"go": 6, "python": 30, "c": 3, "cpp": 4, "java": 5},
 		"d0a6287": {"go": 4, "python": 25, "c": 2, "cpp": 2, "java": 4},
+		"de0ffbc": {"go": 4, "python": 26, "c": 2, "cpp": 3, "java": 4},
 	}
 	var found []string
 	for _, release := range releaseTrees(t) {

@@ -18,7 +18,8 @@ import (
 )
 
 // The pub-sub files of each release open with all their content. The text file beside a sample
-// has calls on it, among them several restarts, and the answers of the release.
+// has calls on it, among them several restarts, and the answers of the release. From d0a6287 on,
+// testdata/d0a6287/pubsub/sample.go has written them, built in a checkout of each release.
 func TestPubSubFiles(t *testing.T) {
 	for _, commit := range releaseNames(t) {
 		// These are the options of sample.go. cb97c13 has no Binary and no KafkaLimits.

@@ -53,6 +53,8 @@ func TestReleasedLayout(t *testing.T) {
 		"create_group":  base.AddedGroup{},
 		"set_max_bytes": remote.LimitChange{},
 		"join_new":      protocol.JoinedNew{},
+		"suspects":      remote.Suspects{},
+		"take_unlogged": base.Unlogged{},
 	})
 }
 
