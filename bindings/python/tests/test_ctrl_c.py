@@ -13,6 +13,10 @@ if TYPE_CHECKING:
 
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
+LOGGED = (  # a key in drain fails the attempt
+    "handler failed: topic=t subscription=a offset=0 attempt=1 then=retry error=KeyboardInterrupt\n"
+)
+
 HEAD = """
 import asyncio, signal, threading
 from eventbroker import *
@@ -110,7 +114,7 @@ for call in p.drain, lambda: b.serve("t", "g", print):
 
 def test_a_key_is_not_lost_while_a_thread_starts(run_python: RunPython) -> None:
     done = run_python(BROKEN_START)
-    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n" * 2, "", 0)
+    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n" * 2, LOGGED, 0)
 
 
 EARLY_KEY = """
@@ -135,4 +139,4 @@ except KeyboardInterrupt: print("interrupted")
 
 def test_a_key_before_an_async_handler_begins_leaves_no_warning(run_python: RunPython) -> None:
     done = run_python(EARLY_KEY)
-    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n", "", 0)
+    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n", LOGGED, 0)

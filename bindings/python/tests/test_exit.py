@@ -93,6 +93,12 @@ RACE_OF_PYTHON = re.compile(
     re.DOTALL,
 )
 
+# The handlers of PROGRAM return False, time out, and publish while the exit closes their broker.
+FAILED_ATTEMPT = re.compile(
+    r"(eventbroker: )?handler failed: topic=t .* "
+    r'error="(the handler returned False|the handler took longer|ClosedError).*\n'
+)
+
 
 @pytest.mark.parametrize(("end", "status", "output"), ENDS.values(), ids=ENDS)
 def test_a_process_exits_while_threads_are_in_calls(
@@ -101,5 +107,5 @@ def test_a_process_exits_while_threads_are_in_calls(
     for n in range(ROUNDS):
         done = run_python(f"{PROGRAM}\ntime.sleep({n % 20} / 1000)\n{end}\n")
         assert (done.returncode, done.stdout) == (status, ""), done.stderr
-        errors = RACE_OF_PYTHON.sub("", done.stderr)
+        errors = RACE_OF_PYTHON.sub("", FAILED_ATTEMPT.sub("", done.stderr))
         assert re.fullmatch(output, errors), done.stderr

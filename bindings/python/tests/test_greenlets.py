@@ -84,16 +84,18 @@ def test_waits_let_other_greenlets_run(
     done = run_python(program, PYTHONWARNINGS="ignore")  # eventlet says that it is old
     why = f"but {package} has replaced threads by greenlets: use"
     refused = f'lanes and pools need threads, {why} dispatcher="synchronous" and call drain, or use'
+    error = f"RuntimeError: async handlers need a thread, {why} handlers that are not async"
     assert done.stdout.splitlines() == [
         "x x [[0]] []",
         "[]",
         "True",
         "Position(partition=0, offset=1)",
         "y",
-        f"RuntimeError: async handlers need a thread, {why} handlers that are not async",
+        error,
         *[f"{refused} EventBroker.serve"] * 2,
     ]
-    assert (done.stderr, done.returncode) == ("", 0)
+    logged = 'handler failed: topic=t subscription=async offset=1 attempt=1 then="dead letter"'
+    assert (done.stderr, done.returncode) == (f'{logged} error="{error}"\n', 0)
 
 
 RUN_IN_A_GREENLET = """
