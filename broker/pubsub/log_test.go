@@ -117,3 +117,14 @@ func TestLog_OmitsAFailureThatCountsNoAttempt_PS20(t *testing.T) {
 	assert.Equal(t, "x1", leaves.String())
 	assert.Empty(t, log.take())
 }
+
+func TestLog_HasOnlyDeadLettersAfterClose_PS20(t *testing.T) {
+	for attempts, lines := range map[int]int{1: 1, 2: 0} {
+		b := open(t, Options{MaxAttempts: attempts})
+		log := captureLog(t, b)
+		record(t, b, "a", func(context.Context, Message) error { return errors.Join(errNo, b.Close()) })
+		publish(t, b, "x")
+		drain(t, b)
+		assert.Len(t, log.take(), lines)
+	}
+}

@@ -272,8 +272,10 @@ func (t *topic) settle(d *Delivery, outcome Outcome, text string) (continues boo
 	if outcome == Confirmed {
 		c.backoff = 0
 	}
-	if outcome == Failed && !c.removed && d.seeks == c.seeks { // otherwise no attempt was counted
-		warning = c.failures.describe(d, text, len(ch.add) > 0)
+	isCounted := outcome == Failed && !c.removed && d.seeks == c.seeks
+	isDeadLetter := len(ch.add) > 0
+	if isCounted && (isDeadLetter || !t.closed) { // closing makes handlers fail, and no retry follows
+		warning = c.failures.describe(d, text, isDeadLetter)
 	}
 	return continues, warning, nil
 }
