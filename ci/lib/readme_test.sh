@@ -27,8 +27,8 @@ tries() {
     runs "$2"
 }
 
-# printed LINE: fails unless the latest commands have printed the line.
-printed() { grep -qxF "$1" "$work/out" || die "\"$1\" was not printed"; }
+# printed LINE: fails unless the latest commands have printed the line. Maven may leave a colour code before it.
+printed() { grep -q "$1\$" "$work/out" || die "\"$1\" was not printed"; }
 
 activate_venv() {
     python3 -m venv .venv
