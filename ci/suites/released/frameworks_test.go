@@ -66,7 +66,7 @@ func TestInterface_Watermill(t *testing.T) {
 type frameworkProgram func(path, verb string) string
 
 // exchangeMessages lets today's adapter work on the messages of each compared release that has the source, and the
-// other way round. want is the output of today's adapter, and wantOld the output of a released adapter.
+// other way round. wantOld is the output of the adapter of d0a6287, and want the output of all later adapters.
 func exchangeMessages(t *testing.T, source, want, wantOld string, build func(tree) frameworkProgram) {
 	releases := comparedReleasesWith(t, source)
 	today := build(todaysTree(t))
@@ -78,7 +78,11 @@ func exchangeMessages(t *testing.T, source, want, wantOld string, build func(tre
 	for _, release := range releases {
 		old := build(release)
 		assert.Equal(t, want, exchange(old, today), "%s sends", release.name)
-		assert.Equal(t, wantOld, exchange(today, old), "%s works", release.name)
+		wantOfRelease := want
+		if release.name == "d0a6287" {
+			wantOfRelease = wantOld
+		}
+		assert.Equal(t, wantOfRelease, exchange(today, old), "%s works", release.name)
 	}
 }
 

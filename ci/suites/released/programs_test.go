@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -182,12 +183,25 @@ func (r programRun) checkJoined(t *testing.T, build func(t *testing.T, source st
 	r.check(t, func(t *testing.T, i int) *exec.Cmd { return r.binding.command(t, joined, fmt.Sprint(i)) })
 }
 
+// designatedInitializer marks the programs that need C++20. All others must build as C++17.
+var designatedInitializer = regexp.MustCompile(`\{\.\w+ = `)
+
 func TestPrograms_Cpp(t *testing.T) {
 	forEachRun(t, "cpp", 2, func(t *testing.T, r programRun) {
-		build := func(t *testing.T, source string) string {
-			return compileNative(t, r.binding, "g++", "-std=c++17", temporaryFile(t, "main.cpp", source))
+		byStandard := map[string][]pageProgram{}
+		for _, p := range r.programs {
+			standard := "-std=c++17"
+			if designatedInitializer.MatchString(p.text) {
+				standard = "-std=c++20"
+			}
+			byStandard[standard] = append(byStandard[standard], p)
 		}
-		r.checkJoined(t, build, func() string { return build(t, joinCpp(t, r.programs)) })
+		for standard, programs := range byStandard {
+			build := func(t *testing.T, source string) string {
+				return compileNative(t, r.binding, "g++", standard, temporaryFile(t, "main.cpp", source))
+			}
+			programRun{r.binding, programs}.checkJoined(t, build, func() string { return build(t, joinCpp(t, programs)) })
+		}
 	})
 }
 
