@@ -102,15 +102,25 @@ func readCases(folder string) ([]corpus.Case, error) {
 		folder = filepath.Dir(folder)
 	}
 	all, err := corpus.Load(fsys)
-	for i := range all {
-		// With the folder, an editor can open the file. With slashes, reports are the same on all systems.
-		all[i].File = filepath.ToSlash(filepath.Join(cmp.Or(folder, "cases"), all[i].File))
-	}
+	addFolder(all, folder)
 	return all, err
+}
+
+// addFolder completes the paths of the cases, so that an editor can open them. With slashes, reports are the same on
+// all systems.
+func addFolder(list []corpus.Case, folder string) {
+	for i := range list {
+		list[i].File = filepath.ToSlash(filepath.Join(cmp.Or(folder, "cases"), list[i].File))
+	}
 }
 
 // selectCases returns the cases in a folder that match a pattern.
 func selectCases(folder string, patterns []string) ([]corpus.Case, error) {
+	if folder == "" && len(patterns) > 0 {
+		selected, err := corpus.LoadSelected(cases.FS, patterns)
+		addFolder(selected, folder)
+		return selected, err
+	}
 	all, err := loadCases(folder)
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -31,6 +32,21 @@ func TestList_JSON(t *testing.T) {
 		assert.Equal(t, "core", c["profile"])
 		assert.NotEmpty(t, c["spec"])
 		assert.NotNil(t, c["needs"], "an empty list is a list")
+	}
+}
+
+func TestList_APatternMissesNoFile(t *testing.T) {
+	all, err := loadCases("")
+	require.NoError(t, err)
+	for _, patterns := range [][]string{
+		{"EB-16", "mess?ge/*-ack-*", "wrong-leave-member"},
+		{"ex[ab]mple-*"},
+	} {
+		want, err := corpus.Select(all, patterns)
+		require.NoError(t, err)
+		got, err := selectCases("", patterns)
+		require.NoError(t, err)
+		assert.Equal(t, want, got, patterns)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"syscall"
 	"time"
 
@@ -21,6 +22,9 @@ const version = "0.5.0"
 const exitInterrupted = 130
 
 func main() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(400) // otherwise collecting garbage takes a third of the time for reading the cases
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, stop) }) // a later Ctrl-C ends the program at once
 	code := execute(ctx, os.Args[1:], os.Stdout, os.Stderr)

@@ -18,6 +18,11 @@ import (
 // editors' backups. Any other file with a similar name, such as a.yaml.txt, is an error, because its
 // cases would be missed. So is a corpus without cases. The error joins a [*Problem] for each mistake.
 func Load(fsys fs.FS) ([]Case, error) {
+	return load(fsys, func(string) bool { return true })
+}
+
+// load reads only the files that are needed.
+func load(fsys fs.FS, isNeeded func(name string) bool) ([]Case, error) {
 	var cases []Case
 	var problems []error
 	err := fs.WalkDir(fsys, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -31,6 +36,8 @@ func Load(fsys fs.FS) ([]Case, error) {
 			return nil
 		case !utf8.ValidString(name) && (entry.IsDir() || looksLikeCases(name)): // an fs.FS cannot open it
 			return &Problem{name, 0, "the name is not UTF-8: rename it"}
+		case !isNeeded(name):
+			return nil
 		}
 		found, err := loadEntry(fsys, name, entry)
 		cases = append(cases, found...)

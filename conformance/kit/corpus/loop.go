@@ -9,6 +9,7 @@ import (
 	"math"
 	"regexp"
 	"strconv"
+	"strings"
 
 	"gopkg.in/yaml.v3"
 )
@@ -95,21 +96,16 @@ func (r *reader) loop(n *yaml.Node, outer scope) []*yaml.Node {
 	return nil
 }
 
-// substitute returns a copy of a node in which each $(…) is a number, and each loop is expanded.
+// substitute returns a node in which each $(…) is a number, and each loop is expanded. It does not change n.
 func (r *reader) substitute(n *yaml.Node, s scope) *yaml.Node {
+	value := r.fillIn(n, s)
+	r.looped += max(len(n.Value), len(value)) + len(", ")
+	if value == n.Value && len(n.Content) == 0 {
+		return n
+	}
 	copied := *n
-	copied.Content = nil
-	copied.Value = placeholder.ReplaceAllStringFunc(n.Value, func(text string) string {
-		number, ok := s.evaluate(text)
-		if !ok {
-			r.fail(n.Line, "%.40s is no number: use the variables of loops, integers of 32 bits, and + - * / %%", text)
-		}
-		if text == n.Value {
-			return strconv.FormatInt(number, 10)
-		}
-		return fmt.Sprintf("%0*d", s.digits, number)
-	})
-	r.looped += max(len(n.Value), len(copied.Value)) + len(", ")
+	copied.Value = value
+	copied.Content = make([]*yaml.Node, 0, len(n.Content))
 	for _, child := range n.Content {
 		if n.Kind == yaml.SequenceNode && isLoop(child) {
 			copied.Content = append(copied.Content, r.loop(child, s)...)
@@ -120,14 +116,35 @@ func (r *reader) substitute(n *yaml.Node, s scope) *yaml.Node {
 	return &copied
 }
 
-// evaluate returns the value of $(…).
-func (s scope) evaluate(text string) (int64, bool) {
+// fillIn returns the text of a node with a number for each $(…).
+func (r *reader) fillIn(n *yaml.Node, s scope) string {
+	if !strings.Contains(n.Value, "$(") {
+		return n.Value
+	}
+	return placeholder.ReplaceAllStringFunc(n.Value, func(text string) string {
+		number, ok := s.value(r.expression(text))
+		if !ok {
+			r.fail(n.Line, "%.40s is no number: use the variables of loops, integers of 32 bits, and + - * / %%", text)
+		}
+		if text == n.Value {
+			return strconv.FormatInt(number, 10)
+		}
+		return fmt.Sprintf("%0*d", s.digits, number)
+	})
+}
+
+// expression returns the expression inside $(…), or nil if it is malformed.
+func (r *reader) expression(text string) ast.Expr {
+	if x, ok := r.expressions[text]; ok {
+		return x
+	}
 	parsed, err := parser.ParseExpr(text[len("$"):])
 	inParentheses, ok := parsed.(*ast.ParenExpr)
 	if err != nil || !ok {
-		return 0, false
+		return nil
 	}
-	return s.value(inParentheses.X)
+	r.expressions[text] = inParentheses.X
+	return inParentheses.X
 }
 
 // value returns false for any other kind of expression, a division by 0, or a number outside 32 bits.

@@ -2,8 +2,10 @@ package corpus
 
 import (
 	"errors"
+	"go/ast"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"gopkg.in/yaml.v3"
@@ -19,7 +21,7 @@ func ReadFile(fsys fs.FS, name string) ([]Case, error) {
 }
 
 func parse(name string, data []byte) ([]Case, error) {
-	r := &reader{file: name}
+	r := &reader{file: name, expressions: map[string]ast.Expr{}}
 	document := r.tree(data)
 	if document == nil {
 		return nil, errors.Join(r.problems...)
@@ -51,7 +53,7 @@ func (r *reader) system(n *yaml.Node) (surface.System, bool) {
 	name := r.name(n)
 	i := slices.IndexFunc(surface.Systems, func(s surface.System) bool { return s.Name == name })
 	if i < 0 {
-		r.fail(n.Line, "there is no system %s", describe(n))
+		r.fail(n.Line, "there is no system %s, but %s", describe(n), strings.Join(surface.SystemNames(), ", "))
 		return surface.System{}, false
 	}
 	return surface.Systems[i], true

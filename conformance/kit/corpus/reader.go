@@ -2,6 +2,7 @@ package corpus
 
 import (
 	"fmt"
+	"go/ast"
 	"slices"
 	"strings"
 
@@ -29,6 +30,8 @@ type reader struct {
 	problems []error
 	expanded int // length of all strings with repeat
 	looped   int // length of all items that loops have made
+
+	expressions map[string]ast.Expr // $(…) => its parsed form, which all rounds of a loop share
 
 	needed map[string]bool // the features that the current case uses
 	fails  bool            // the current call must fail

@@ -221,7 +221,7 @@ func TestReadFile_RefusesFiles(t *testing.T) {
 		onlyTheLoader           bool // refuses it
 	}{
 		{event, "system: event\n", "", "1: system is missing", false},
-		{event, "event", "events", "1: there is no system events", false},
+		{event, "event", "events", "1: there is no system events, but event, message, pubsub, assign", false},
 		{event, "cases:", "version: 1\ncases:", `2: unknown key "version"`, false},
 		{event, "    why", "    name: one\n    why", `5: unknown key "name"`, false},
 		{event, "id: one\n    ", "", "3: id is missing", false},
@@ -297,6 +297,8 @@ func TestReadFile_RefusesWhatIsNoFileOfCases(t *testing.T) {
 		"\nsystem: caf\xe9\n":                   " line 2 is not UTF-8: save it as UTF-8",
 		"\xff\xfes\x00y":                        " the text begins as UTF-16, but is damaged",
 		"system: event\ncases:\n\t- id: a\n":    "3: not YAML: a tab indents this line: use spaces",
+		"```yaml\nsystem: event\n```\n":         "1: not YAML: this line is the fence of a Markdown block: remove it",
+		"system: event\ncases: []\n```\n":       "3: not YAML: this line is the fence of a Markdown block: remove it",
 		"cases:\n  - id: a\n\twhy: b\n":         "3: not YAML: a tab indents this line: use spaces",
 		"system:\u00a0event\ncases:\n":          "2: not YAML: mapping values are not allowed in this context; line 1 has a no-break space",
 		"why: a\u2028b\n":                       " a line separator of Unicode",

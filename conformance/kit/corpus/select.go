@@ -1,8 +1,10 @@
 package corpus
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -30,6 +32,32 @@ func Select(cases []Case, patterns []string) ([]Case, error) {
 		}
 	}
 	return selected, nil
+}
+
+// LoadSelected returns the same as [Load] followed by [Select], but parses only the files whose text may match a pattern.
+// It is for the built-in corpus, because it misses the mistakes in the other files, and ids that are written with escapes.
+func LoadSelected(fsys fs.FS, patterns []string) ([]Case, error) {
+	cases, err := load(fsys, func(name string) bool {
+		text, err := fs.ReadFile(fsys, name)
+		// The ids and clauses of derived cases stand in no file.
+		if err != nil || len(patterns) == 0 || bytes.Contains(text, []byte(wrongArguments)) {
+			return true
+		}
+		return slices.ContainsFunc(patterns, func(pattern string) bool { return mayMatch(text, pattern) })
+	})
+	if err != nil {
+		return nil, err
+	}
+	return Select(cases, patterns)
+}
+
+// mayMatch reports whether the text of a file has all literal parts of the pattern.
+func mayMatch(text []byte, pattern string) bool {
+	if strings.ContainsAny(pattern, `[\`) {
+		return true
+	}
+	parts := strings.FieldsFunc(pattern, func(r rune) bool { return strings.ContainsRune("*?/", r) })
+	return !slices.ContainsFunc(parts, func(part string) bool { return !bytes.Contains(text, []byte(part)) })
 }
 
 func choose(cases []Case, pattern string, chosen []bool) error {

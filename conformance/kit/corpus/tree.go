@@ -67,6 +67,7 @@ var (
 	yamlParser = regexp.MustCompile(`^did not find expected (node|'-'|key|<|',' or)`)
 
 	tabIndent = regexp.MustCompile(`^[ -]*\t`)
+	fence     = regexp.MustCompile("^ *```")
 	oddSpace  = regexp.MustCompile(`^[ -]*(\w+:)?\x{a0}`)
 )
 
@@ -85,6 +86,9 @@ func (r *reader) failYAML(err error, data []byte) {
 	// For a tab after a value, yaml.v3 names the line of the value.
 	if i := slices.IndexFunc(lines[first:], tabIndent.Match); i == 0 || i > 0 && strings.Contains(text, "a tab character") {
 		line, text = first+i+1, "a tab indents this line: use spaces"
+	}
+	if fence.Match(lines[first]) {
+		line, text = first+1, "this line is the fence of a Markdown block: remove it"
 	}
 	if i := slices.IndexFunc(lines[:first+1], oddSpace.Match); i >= 0 {
 		text += fmt.Sprintf("; line %d has a no-break space in place of a space", i+1)

@@ -81,13 +81,13 @@ func (r *reader) list(n *yaml.Node, of surface.Type, side side) any {
 
 // tuple reads a list with one element for each field.
 func (r *reader) tuple(n *yaml.Node, t *surface.Tuple, side side) any {
-	form := "[" + strings.Join(names(t.Fields), ", ") + "]"
+	form := func() string { return "[" + strings.Join(names(t.Fields), ", ") + "]" }
 	if n.Kind != yaml.SequenceNode {
-		r.fail(n.Line, "%s expected, %s, not %s", t, form, describe(n))
+		r.fail(n.Line, "%s expected, %s, not %s", t, form(), describe(n))
 		return nil
 	}
 	if len(n.Content) != len(t.Fields) {
-		r.fail(n.Line, "a %s is %s, %d elements are given", t, form, len(n.Content))
+		r.fail(n.Line, "a %s is %s, %d elements are given", t, form(), len(n.Content))
 		return nil
 	}
 	list := make([]any, len(t.Fields))

@@ -36,8 +36,13 @@ func (a *Assign) assignTopic(topic string, n int64, members []AssignMember) map[
 	slices.SortStableFunc(subscribers, a.Rules.Order)
 	assigned := map[string][]any{}
 	for i, member := range subscribers {
-		for _, p := range a.Rules.Share(n, int64(len(subscribers)), int64(i)) {
-			assigned[member.ID] = append(assigned[member.ID], p)
+		share := a.Rules.Share(n, int64(len(subscribers)), int64(i))
+		partitions := slices.Grow(assigned[member.ID], len(share))
+		for _, p := range share {
+			partitions = append(partitions, p)
+		}
+		if len(partitions) > 0 {
+			assigned[member.ID] = partitions
 		}
 	}
 	return assigned

@@ -138,7 +138,7 @@ func consecutive(n, m, i int64) []int64 {
 	if i < n%m {
 		size++
 	}
-	var partitions []int64
+	partitions := slices.Grow([]int64(nil), int(size))
 	for p := start; p < start+size; p++ {
 		partitions = append(partitions, p)
 	}

@@ -44,10 +44,19 @@ func ParsePlain(s string) (any, error) {
 		return s == "true", nil
 	case slices.Contains(words, strings.ToLower(s)):
 		return nil, ErrWord
-	case numeral.MatchString(s):
+	case isNumeral(s):
 		return parseInteger(s)
 	}
 	return s, nil
+}
+
+// isNumeral decides the usual words and numbers without the cost of the pattern. The string must not be empty.
+func isNumeral(s string) bool {
+	const digits = "0123456789"
+	if !strings.Contains(digits+"-+.", s[:1]) {
+		return false
+	}
+	return strings.TrimLeft(s, digits) == "" || numeral.MatchString(s)
 }
 
 // parseInteger returns an int64, or a *big.Int if the integer does not fit.
