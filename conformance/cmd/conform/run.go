@@ -56,7 +56,9 @@ Other failures get one line each, and so does every failure after ten clauses.
 At the end, a table shows the cases that passed and ran, for each surface and
 system. Cases that a surface cannot run are counted as n/a, so an adapter that
 loses a feature still passes. With --require, the run fails if a named system or
-feature is missing. Name threads to require concurrent calls.
+feature is missing. Name threads to require concurrent calls. If only this
+project's surfaces ran, and passed, one line replaces the verdicts and the
+counts of n/a; --verbose and --profile show them.
 
 If an adapter crashes, or does not answer in time, it is started again for the
 next case. After %d timeouts in a row, the surface gets no more cases. At the
@@ -66,8 +68,7 @@ find the step that crashes or hangs.
 Concurrent cases take most of the time. With --share-rounds, this project's
 surfaces divide the rounds of each case, and each makes at least %d. That finds
 most races of the core, which they have in common, but fewer of one binding, of
-the file or of a cluster. ci/conform passes this flag; --all-rounds and --rounds
-override it.
+the file or of a cluster. --all-rounds and --rounds override this flag.
 
 With --fail-fast, a surface gets no more cases after its first failure, but the
 other surfaces continue. Known failures do not count. Cases that did not run are
@@ -177,6 +178,8 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		}
 	}
 	run.Partial = len(patterns) > 0 || f.cases != ""
+	// The kit demands the features of this project's surfaces, so their profiles say nothing that the exit code does not.
+	run.Brief = len(f.targets.adapters) == 0 && !f.verbose && !cmd.Flags().Changed("profile")
 	run.CountRounds = f.share || f.all
 	if f.progress {
 		run.Reports = p.runWithProgress(ctx, cmd.ErrOrStderr())

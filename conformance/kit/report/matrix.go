@@ -13,7 +13,7 @@ import (
 
 // writeMatrix writes passed/run cases, with a row for each surface and a column for
 // each system.
-func writeMatrix(b *strings.Builder, reports []runner.Report) {
+func writeMatrix(b *strings.Builder, reports []runner.Report, cell func(runner.Report, string) string) {
 	systems := systemsOf(reports)
 	rows := []string{"surface\t" + strings.Join(systems, "\t")}
 	for _, r := range reports {

@@ -23,6 +23,7 @@ type Run struct {
 	Seed    *uint64 // of the shuffle; nil if the cases ran in order
 
 	CountRounds bool // the last line also has the rounds of the concurrent cases
+	Brief       bool // after a success, the text leaves out the profiles, and has one line for all cases that do not apply
 	Partial     bool // only some cases of the profiles were selected
 
 	// These functions help after a case has failed on a surface.
@@ -65,11 +66,15 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	if run.Show != "" && slices.ContainsFunc(run.Reports, failed) {
 		fmt.Fprintf(&b, "to see a whole case: %s CASE\n\n", run.Show)
 	}
-	writeProfiles(&b, run)
-	b.WriteByte('\n')
-	writeMatrix(&b, run.Reports)
-	writeAdvice(&b, run)
-	fmt.Fprintf(&b, "\n%s\n", Sum(run))
+	if run.Brief && run.Exit == runner.ExitOK {
+		writeBrief(&b, run)
+	} else {
+		writeProfiles(&b, run)
+		b.WriteByte('\n')
+		writeMatrix(&b, run.Reports, cell)
+		writeAdvice(&b, run)
+		fmt.Fprintf(&b, "\n%s\n", Sum(run))
+	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }

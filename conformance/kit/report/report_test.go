@@ -90,6 +90,25 @@ FAILED: 0 of 1 cases passed on 1 surface, 1 failed
 `, got))
 }
 
+func TestText_Brief(t *testing.T) {
+	r, other := verdicts("ppn"), verdicts("pnn")
+	other.Surface = "other"
+	r.Outcomes[1].Case.System, other.Outcomes[1].Case.System = "pubsub", "pubsub"
+	r.Outcomes[2].Lacks, other.Outcomes[1].Lacks, other.Outcomes[2].Lacks = "null_strings", "pubsub", "raw_bytes"
+	run := runOf(runner.ExitOK, r, other)
+	run.Brief = true
+	assert.Empty(t, cmp.Diff(`surface   event   pubsub
+mine      1/1     1/1
+other     1/1     -
+
+2 of 3 cases ran, each where the surface has what it needs: its system, values such as null
+ok: 3 of 3 cases passed on 2 surfaces
+`, text(t, run, false)))
+
+	run.Reports, run.Exit = []runner.Report{verdicts("pi")}, runner.ExitIncomplete
+	assert.Contains(t, text(t, run, false), "1 without a result")
+}
+
 func TestText_LongListsStandSideBySide(t *testing.T) {
 	record := func(offset int64) any {
 		return map[string]any{"topic": "orders", "partition": int64(0), "offset": offset, "payload": "a"}

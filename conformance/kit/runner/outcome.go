@@ -37,6 +37,7 @@ type Outcome struct {
 	Divergence *Divergence // nil unless the case failed
 	Fatal      *int        // index of the step that crashed or hung, or Constructor; nil if unknown
 	Detail     string      // the reason of other verdicts
+	Lacks      string      // the system or feature because of which the case does not apply, or ""
 	Stderr     string      // the end of the adapter's standard error, if the case ran and did not pass
 	Took       time.Duration
 	Known      *Known // the entry in the list of known failures, even if it is wrong

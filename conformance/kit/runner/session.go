@@ -110,6 +110,7 @@ func (s *Session) Judge(ctx context.Context, c *corpus.Case) Outcome {
 	o := Outcome{Case: c, Verdict: Incomplete, Detail: notReached}
 	if missing := lacks(s.Report.Hello, c); missing != "" {
 		o.Verdict, o.Detail = NotApplicable, "needs "+missing
+		o.Lacks = missing
 		if missing == surface.Threads {
 			o.Detail += `, but the hello has "serial": true`
 		}
@@ -121,6 +122,7 @@ func (s *Session) Judge(ctx context.Context, c *corpus.Case) Outcome {
 	}
 	if own := s.surface.Own; own != nil && own.SerialSends && onlySends(c) {
 		o.Verdict, o.Detail = NotApplicable, "its threads only send, and the sends of this surface do not overlap"
+		o.Lacks = surface.Threads
 		return o
 	}
 	if s.adapter == nil {
