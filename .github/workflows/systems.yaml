@@ -48,7 +48,7 @@ jobs:
         if: matrix.part == 'corpus'
         run: |
           mvn -B -q dependency:copy -Dartifact=com.google.code.gson:gson:2.10 -DoutputDirectory=build/tools
-          ci/conform
+          ci/conform --all
           ci/conform --surface c-file,python-c-file,python-async-file,cpp-file,java-file 'event/file-*'
           ci/conform --surface cluster-r1
 

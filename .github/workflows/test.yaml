@@ -14,7 +14,7 @@ jobs:
           - ci/test bindings
           - ci/test systems
           - ci/test corpus
-          - ci/conform --all-rounds
+          - ci/conform --all --all-rounds
     runs-on: ubuntu-24.04
     # The commands are tested on Debian 12, and adapt its Bazel. This image adds Git to it.
     container:

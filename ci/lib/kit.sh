@@ -2,6 +2,23 @@
 # shellcheck shell=bash disable=SC2154
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
+# The surfaces that build_kit builds, each after a comma. Empty means all.
+only_surfaces=''
+
+# builds LANGUAGES: reports whether a surface is built in one of these languages, which | separates. An adapter of the
+# user may call any of them.
+builds() { [[ ! $only_surfaces || $only_surfaces, =~ ,($1|adapter)[,-] ]]; }
+
+# default_surfaces prints each language, Python's accelerator and the file. It requires build_kit.
+default_surfaces() {
+    local java=,java
+    if [[ ! -e $kit/bin/adapter-java && ! -e $kit/bin/adapter-java.args ]]; then
+        java=''
+        echo 'Java is left out, because it needs JDK 22 or later' >&2
+    fi
+    echo "go,c,python,python-c,cpp$java,file"
+}
+
 library() { for_target "$root/cabi/build.sh" "$kit/lib"; }
 
 # The concurrent cases use a library that counts the calls that overlap.
@@ -19,6 +36,7 @@ kit_programs() {
 
 # native_adapters [TARGET]: builds the adapters for C and C++. The target `objects` needs no library.
 native_adapters() {
+    builds 'c|cpp' || return 0
     [[ -e $kit/native/build.ninja ]] || for_target cmake -S "$root/conformance/adapters" -B "$kit/native" "${cmake_options[@]}"
     cmake --build "$kit/native" --target "${1:-all}"
 }
@@ -88,8 +106,8 @@ together() { "$1" >&2 | "$2"; }
 # bindings compiles all that needs no library.
 bindings() {
     native_adapters objects
-    for_target accelerator
-    java_adapter
+    ! builds python || for_target accelerator
+    ! builds java || java_adapter
 }
 
 # build_kit prints to standard error, because standard output belongs to its caller.
