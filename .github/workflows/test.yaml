@@ -16,7 +16,7 @@ jobs:
           - ci/test corpus
           - ci/conform --all --all-rounds
     runs-on: ubuntu-24.04
-    # The commands are tested on Debian 12, and adapt its Bazel. This image adds Git to it.
+    # The commands are tested on Debian 12. This image adds Git to it.
     container:
       image: buildpack-deps:bookworm-scm
       options: --init # tests wait for the end of processes that have lost their parent
@@ -33,7 +33,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - uses: mamba-org/setup-micromamba@v3 # for the linters, and Windows' Python and JDK
+      - uses: mamba-org/setup-micromamba@v3 # for the linters, Bazel, and Windows' Python and JDK
         with:
           init-shell: none
       # Each run saves a new cache, because GitHub never updates one. ~/.cache has the builds of Go and Bazel.

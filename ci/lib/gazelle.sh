@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-gazelle=$build/tools/gazelle-v0.42.0/gazelle # later versions need rules that do not work with Bazel 4
+gazelle=$build/tools/gazelle-v0.42.0/gazelle
 
 # build_gazelle uses the network only if Gazelle was never downloaded. `go install`
 # would always ask for newer versions.

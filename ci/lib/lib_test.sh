@@ -179,16 +179,21 @@ an_old_jdk_is_passed_over() {
     prints 'jdk 22/bin/javac'
 }
 
-# The command `bazel` of a GitHub runner is Bazelisk.
+# chosen_bazel VERSION: prints the Bazel that ci/bazel takes if the PATH has only this version, and no micromamba.
+chosen_bazel() {
+    install -D /dev/stdin "$work/bazel/bazel" <<<$'#!/bin/sh\n'"echo bazel $1"
+    ln -sf "$(command -v basename)" "$work/bazel"
+    bash -c "source '$work/ci/lib/bazel.sh'; PATH='$work/bazel'; find_bazel; run_bazel version" >"$work/out" 2>&1
+}
+
 another_bazel_is_passed_over() {
-    local lib="source '$work/ci/lib/bazel4.sh'; PATH='$work/bazel'"
-    install -D /dev/stdin "$work/bazel/bazel" <<<$'#!/bin/sh\necho Bazelisk'
-    ln -s "$(command -v grep)" "$work/bazel"
-    bash -c "$lib; missing_packages bazel" >"$work/out" 2>&1
-    prints bazel-bootstrap
-    install /dev/stdin "$work/bazel/bazel-4" <<<$'#!/bin/sh\necho Debian'
-    bash -c "$lib; bazel4 version" >"$work/out" 2>&1
-    prints Debian
+    ! chosen_bazel 9.0.0 || fail 'it takes Bazel 9'
+    prints 'needs Bazel 7, or micromamba to install it; the PATH has bazel 9.0.0'
+    install -D /dev/stdin "$work/build/tools/bazel-7.7.1/bin/bazel-real" <<<$'#!/bin/sh\necho our own'
+    chosen_bazel 4.2.3 || fail 'Bazel 4 hides the installed Bazel'
+    prints 'our own'
+    chosen_bazel 7.4.1 || fail 'it refuses Bazel 7'
+    [[ $(<"$work/out") == 'bazel 7.4.1' ]] || fail "it passes over the user's Bazel 7"
 }
 
 a_release_refuses_an_early_go() {

@@ -1,7 +1,7 @@
 # How to test the blocks of the pages that quote errors. ../entry_test.go explains the keys.
 
 broker/docs/install.md:
-  - starts: load("@com_github
+  - starts: local_repository(
     source: conformance/bazel/testdata/WORKSPACE
   - starts: eventbroker's library could not be built
     source: bindings/python/build_library.py
