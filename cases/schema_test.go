@@ -55,6 +55,9 @@ func writeByLines(t *testing.T, b *bytes.Buffer, fields object, indent string) {
 }
 
 func TestSchema_AcceptsEveryCaseFile(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	compiled := compile(t)
 	names, err := filepath.Glob("*/*.yaml")
 	require.NoError(t, err)

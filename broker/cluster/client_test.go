@@ -21,6 +21,9 @@ import (
 
 // The replicas are restored from a snapshot after every call, so a snapshot must have everything.
 func TestBrokersAgreeWithTheModel(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	inPlainWorld(t, func(t *testing.T, w *world) { compareWithModel(t, w, w.reload, "event", "message") })
 }
 

@@ -35,6 +35,9 @@ type sampleRecovery struct {
 
 // This is [TestReleasedLog] for the logs of [pagedScenes]. Today's replica also writes the same pages.
 func TestReleasedPagedLogs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, path := range codectest.Samples(t, "paged-*.json.gz") {
 		release := filepath.Base(filepath.Dir(filepath.Dir(path)))
 		t.Run(release+"/"+filepath.Base(path), func(t *testing.T) { replayPaged(t, readSample[pagedStep](t, path)) })

@@ -57,6 +57,9 @@ func TestReleasedLog(t *testing.T) {
 
 // Otherwise a change of an operation could go unnoticed, although it changes what a replica makes of a log.
 func TestReleasedLog_HasEveryOperation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	withoutEntry := []string{
 		"delayed", "failures_after", "history", "inspect", "inspect_all", "is_paused", "peek", "pending", "plan_delete",
 		"plan_seek", "find", "find_start", "queued", "holds_up", "suspects", "waiting_sends",

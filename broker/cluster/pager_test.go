@@ -18,6 +18,9 @@ import (
 )
 
 func TestPages_AgreeWithTheModel(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	inWorld(t, func(t *testing.T, w *world) {
 		compareWithModel(t, w, func() error {
 			if rand.N(3) == 0 {

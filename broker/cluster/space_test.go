@@ -370,6 +370,9 @@ func TestSpace_WithALossyLog(t *testing.T) {
 
 // A record that moves to another list is stored anew before its old page is deleted.
 func TestSpace_WorkersMoveRecords(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for name, c := range map[string]struct {
 		options event.SendOptions
 		outcome event.Outcome

@@ -43,6 +43,9 @@ func (s shop) kept() int {
 
 // EX-46
 func TestHistory_KeepsRecordsForItsDuration(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	bubble.Test(t, func(t *testing.T) {
 		const steps = 20_000 // so many that the time ends a segment, and not the size
 		s := newShop(t, Retention{Duration: steps * time.Second, MaxBytes: 1 << 30})

@@ -19,6 +19,9 @@ func (b *Broker) check() error { return b.local.CheckInvariants() }
 // Random calls must have the same results on the broker and on the reference model,
 // and the invariants must hold after every call.
 func TestBrokerAgreesWithTheModel(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	fuzztest.Compare(t, "event", 300, func(args []any) (fuzztest.Broker, error) {
 		made, err := gocall.Prepare(New, args)()
 		if err != nil {
@@ -31,6 +34,9 @@ func TestBrokerAgreesWithTheModel(t *testing.T) {
 
 // Random traces are too short to reach the limits of a window and of one call (EX-23, EX-28).
 func TestBrokerAgreesWithTheModelAtTheLimits(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for name, load := range map[string]struct {
 		records, bytes int
 		key            string

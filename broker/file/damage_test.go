@@ -20,6 +20,9 @@ import (
 // A damaged file is refused, or is whole because the damage is in its free space. Only in the calls since the last
 // sync before a crash may damage lead to an earlier state, and then open warns.
 func TestDamage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, killed := range []bool{false, true} {
 		path := tempPath(t)
 		w := newWorkload(firstSeed + 1)

@@ -198,6 +198,9 @@ func TestFullDisk(t *testing.T) {
 
 // Records need new room when they enter a window or are due. The workers take all that they can get before they settle.
 func TestFullDisk_WithRecordsThatMove(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for name, test := range map[string]struct {
 		order   event.Order
 		keys    int64
@@ -282,6 +285,9 @@ func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 
 // The record of a sender that waits is in every checkpoint, and moves into a block when a worker makes room.
 func TestFullDisk_WithWaitingSenders(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	disk := &fakeDisk{}
 	tuned := small(disk)
 	tuned.delay = time.Hour
@@ -303,6 +309,9 @@ func TestFullDisk_WithWaitingSenders(t *testing.T) {
 
 // After a failed write the call has changed nothing, and after a failed sync its outcome is unknown.
 func TestFailingDisk(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, seed := range seeds(15 * rounds()) {
 		path := tempPath(t)
 		w := newWorkload(seed)

@@ -227,6 +227,9 @@ func TestSync_ADuplicateWaitsForTheFirstRecord(t *testing.T) {
 
 // FI-06. The records are cancelled out of order, so that their runs get gaps.
 func TestFullDisk_WithIDs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	disk := &fakeDisk{limit: 200_000}
 	b, _ := connect(t, tempPath(t), Options{}, small(disk))
 	must(b.Create("t", 2))
@@ -251,6 +254,9 @@ func TestFullDisk_WithIDs(t *testing.T) {
 
 // FI-06. These calls store ids and records anew, but must leave the room that cancelling needs.
 func TestFullDisk_WithCallsThatStoreAnIDAnew(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	b, _ := connect(t, tempPath(t), Options{}, small(&fakeDisk{limit: 200_000}))
 	must(b.Create("t", 2))
 	count := 0

@@ -117,6 +117,9 @@ func (h *history) content(random *rand.Rand, crash int) (file []byte, synced int
 
 // EVENTBROKER_ROUNDS=200 opens 20,000 files.
 func TestLossOfPower(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	path := tempPath(t)
 	mixes := [][]string{{"sync"}, {"no sync"}, {"sends"}, {"no sync", "sends", "sync"}}
 	earlier := map[string]int{} // by mix: the files that lack a step that had returned

@@ -135,6 +135,9 @@ func (l *ledger) drainCopy(t *testing.T, content []byte) map[string]handout {
 
 // MV-06. Each round damages a file in 25 ways.
 func TestSalvage_AfterRandomDamage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	outcomes := map[string]int{}
 	for _, seed := range seeds(rounds()) {
 		bubble.Test(t, func(t *testing.T) {
@@ -208,6 +211,9 @@ func (l *ledger) salvage(t *testing.T, name string, damaged []byte, isOneBit boo
 
 // The files below level 5 have no second copy of the checkpoint, and no labels.
 func TestSalvage_CorrectsABitInTheCheckpointOfARelease(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, sample := range codectest.FileSamples(t, "closed.db.gz") {
 		content := unpack(sample)
 		_, found := storeWith(t, content)

@@ -87,6 +87,9 @@ func TestSendMany_ADeadProcessReservesNothing(t *testing.T) {
 
 // The batch is in every checkpoint while it waits, and its positions are there afterwards.
 func TestFullDisk_WithAWaitingBatch(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	const records = 300
 	disk := &fakeDisk{}
 	tuned := small(disk)

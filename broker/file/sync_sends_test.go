@@ -122,6 +122,9 @@ func contentOf(b *event.Broker) string {
 
 // FI-03. The power fails as soon as the call has returned, and no maintenance has synced by chance.
 func TestLossOfPower_KeepsEachDurableChange(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for name, change := range durableChanges {
 		for _, modes := range [][2]string{{"sends", "no sync"}, {"sends", "sends"}, {"sync", "sends"}} {
 			t.Run(fmt.Sprint(name, " with ", modes[0], " beside ", modes[1]), func(t *testing.T) {

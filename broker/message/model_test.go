@@ -10,6 +10,9 @@ import (
 // Random calls must have the same results on the broker and on the reference model,
 // and the invariants must hold after every call.
 func TestBrokerAgreesWithTheModel(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	fuzztest.Compare(t, "message", 300, func(args []any) (fuzztest.Broker, error) {
 		made, err := gocall.Prepare(New, args)()
 		if err != nil {

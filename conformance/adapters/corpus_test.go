@@ -31,6 +31,9 @@ const ample = 10 * time.Minute
 
 // judge runs the corpus on a surface, and on the same one with handles.
 func judge(t *testing.T, name string) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	t.Run("calls", func(t *testing.T) { judgeSurface(t, name) })
 	t.Run("handles", func(t *testing.T) { judgeSurface(t, name+"-handles") })
 }

@@ -235,6 +235,7 @@ def test_wrong_batches(broker: EventBroker) -> None:
         assert str(raised.value) == "invalid argument: " + said.format("position", "offset", "int")
 
 
+@pytest.mark.long
 def test_an_endless_iterable_is_not_read_to_its_end(broker: EventBroker) -> None:
     with pytest.raises(ValueError, match="positions: has 1025 or more elements"):
         broker.ack_many("t", "g", "m", endless((0, 0), 1024))

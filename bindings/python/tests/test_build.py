@@ -42,7 +42,10 @@ BUILD = (
 
 for needed in ("hatchling", "auditwheel"):
     pytest.importorskip(needed)
-pytestmark = pytest.mark.skipif(shutil.which("go") is None, reason="Go is not installed")
+pytestmark = [
+    pytest.mark.skipif(shutil.which("go") is None, reason="Go is not installed"),
+    pytest.mark.long,
+]
 
 
 def build(project: Path, wheels: Path, program: str = "", **environment: str) -> str:

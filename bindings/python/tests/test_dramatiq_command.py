@@ -124,6 +124,7 @@ class Shop:
 
 
 @needs_fork
+@pytest.mark.long
 def test_kills_lose_no_message(tmp_path: Path) -> None:
     with closing(Broker(tmp_path / "tasks.db")) as broker:
         shop = Shop(broker, tmp_path)

@@ -101,6 +101,7 @@ FAILED_ATTEMPT = re.compile(
 
 
 @pytest.mark.parametrize(("end", "status", "output"), ENDS.values(), ids=ENDS)
+@pytest.mark.long
 def test_a_process_exits_while_threads_are_in_calls(
     run_python: RunPython, end: str, status: int, output: str
 ) -> None:

@@ -120,6 +120,7 @@ def at_work(work: Callable[[int], object]) -> Iterator[None]:
 )
 @pytest.mark.parametrize("kind", [EventBroker, Topic, Consumer, MessageBroker, *DISPATCHERS])
 @needs_fork
+@pytest.mark.long
 def test_a_child_that_is_forked_while_threads_are_in_calls_is_refused(kind: Any) -> None:
     with make_pubsub(kind) if kind in DISPATCHERS else make(kind) as made:
         with at_work(lambda _: use(made)):
@@ -243,6 +244,7 @@ elif early:
         ("spawn", "later"),
     ],
 )
+@pytest.mark.long
 def test_a_child_of_multiprocessing_creates_a_broker_and_closes_it_at_its_exit(
     run_python: RunPython, tmp_path: Path, method: str, when: str
 ) -> None:

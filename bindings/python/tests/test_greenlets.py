@@ -76,6 +76,7 @@ PATCHES = {
 
 @pytest.mark.parametrize("package", PATCHES)
 @pytest.mark.parametrize("patch_first", [True, False])
+@pytest.mark.long
 def test_waits_let_other_greenlets_run(
     run_python: RunPython, package: str, *, patch_first: bool
 ) -> None:
@@ -115,6 +116,7 @@ other.start(); other.join()
 
 
 @pytest.mark.parametrize("package", PATCHES)
+@pytest.mark.long
 def test_run_warns_outside_the_main_greenlet(run_python: RunPython, package: str) -> None:
     done = run_python(PATCHES[package] + RUN_IN_A_GREENLET, PYTHONWARNINGS="ignore")
     assert (done.stderr.count("run gets no signals"), done.returncode) == (1, 0)

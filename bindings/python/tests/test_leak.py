@@ -16,7 +16,7 @@ from eventbroker.assign import Member, Subscription, TopicPartitions, range_assi
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-pytestmark = pytest.mark.alone
+pytestmark = [pytest.mark.alone, pytest.mark.long]
 
 CALLS = 100_000
 TIMES = 10  # rounds; in the first ones, the heap of Go grows to its usual size

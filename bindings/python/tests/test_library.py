@@ -141,6 +141,7 @@ def before_loading(action):
 
 
 @pytest.mark.parametrize("call", FIRST_CALLS.values(), ids=FIRST_CALLS)
+@pytest.mark.long
 def test_the_first_call_loads_the_library(
     run_python: RunPython, monkeypatch: pytest.MonkeyPatch, call: str
 ) -> None:

@@ -72,6 +72,7 @@ def interrupt_at(line: int) -> Callable[..., Any]:
 
 @pytest.mark.alone
 @pytest.mark.parametrize("kind", [EventBroker, MessageBroker])  # for PubSub see test_pubsub_exit.py
+@pytest.mark.long
 def test_an_interrupted_close_can_be_repeated(kind: Any) -> None:
     [good] = [good for k, method, good in CALLS if k is kind and method == "publish"]
     line = 0
@@ -104,6 +105,7 @@ def test_an_interrupted_close_can_be_repeated(kind: Any) -> None:
         (PubSub, "pubsub_new", {}),
     ],
 )
+@pytest.mark.long
 def test_an_interrupted_constructor_closes_the_broker(
     monkeypatch: pytest.MonkeyPatch, kind: Any, new: str, options: dict[str, Any]
 ) -> None:

@@ -279,6 +279,7 @@ IN_EVERY_HOME = [
 
 
 @pytest.mark.parametrize("check", IN_EVERY_HOME)
+@pytest.mark.long
 def test_order(open_broker: Open, check: Callable[[Open], None]) -> None:
     check(open_broker)
 

@@ -219,6 +219,7 @@ HANDLERS = {
 
 @pytest.mark.parametrize("dispatcher", ["synchronous", "lanes", "pool"])
 @pytest.mark.parametrize("handler", HANDLERS.values(), ids=HANDLERS)
+@pytest.mark.long
 def test_the_interpreter_exits_with_a_broker_open(
     run_python: RunPython, dispatcher: str, handler: str
 ) -> None:

@@ -104,6 +104,7 @@ print(b.publish("t", "y") == count)
 
 @pytest.mark.alone
 @needs_sigalrm
+@pytest.mark.long
 def test_ctrl_c_while_a_file_is_opened(path: Path) -> None:
     """The file is free afterwards."""
     with PubSub(path=path) as broker:

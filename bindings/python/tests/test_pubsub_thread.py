@@ -105,6 +105,7 @@ class Watched:
             self.running.release()
 
 
+@pytest.mark.long
 def test_one_call_at_a_time_and_in_order(dispatcher: Dispatcher) -> None:
     """Eight publishers and ten subscribers, some of which fail."""
     publishers = 8

@@ -52,6 +52,7 @@ def test_an_import_of_all_names_keeps_the_programs_own_run() -> None:
     assert (names["EventBroker"], names["run"], names["arun"]) == (EventBroker, print, print)
 
 
+@pytest.mark.long
 def test_signals(run_python: RunPython) -> None:
     assert start(run_python, "main()") == ("", "", 0)
 

@@ -338,6 +338,7 @@ def test_handlers_do_not_drain_another_service(broker: EventBroker, kind: str) -
 
 @pytest.mark.alone
 @pytest.mark.parametrize("method", ["wait", "wait_idle", "drain", "stop"])
+@pytest.mark.long
 def test_ctrl_c_ends_a_wait_and_takes_no_record_away(broker: EventBroker, method: str) -> None:
     gate = Gate()
     main = threading.get_ident()
@@ -435,6 +436,7 @@ HANDLERS = {
 
 
 @pytest.mark.parametrize("handler", HANDLERS.values(), ids=HANDLERS)
+@pytest.mark.long
 def test_the_interpreter_exits_while_a_service_runs(run_python: RunPython, handler: str) -> None:
     done = run_python(f"""{HEAD}
 import logging

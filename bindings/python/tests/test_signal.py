@@ -76,6 +76,7 @@ print([numbers <= {{signal.SIGCHLD, signal.SIGPROF}} for numbers in unblocked])
 @pytest.mark.parametrize("name", ["SIGINT", "SIGTERM", "SIGALRM", "SIGUSR1"])
 @pytest.mark.parametrize("disposition", ["default", "ignored"])
 @needs_linux("tgkill")
+@pytest.mark.long
 def test_a_signal_does_what_the_program_wants(
     run_python: RunPython, name: str, disposition: str
 ) -> None:

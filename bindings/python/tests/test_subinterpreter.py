@@ -74,6 +74,7 @@ for b in pushed:
 """
 
 
+@pytest.mark.long
 def test_interpreters_on_several_threads(run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 def work():
@@ -88,6 +89,7 @@ print("fine")
     assert (done.stdout, done.stderr, done.returncode) == ("fine\n", "", 0)
 
 
+@pytest.mark.long
 def test_an_interpreter_ends_with_brokers_and_their_threads_alive(run_python: RunPython) -> None:
     """The end of an interpreter closes its own brokers and no others."""
     done = run_python(f"""{HEAD}
@@ -132,6 +134,7 @@ print(own.create("t", 1), threading.active_count())
         ),
     ],
 )
+@pytest.mark.long
 def test_interpreters_share_a_broker_by_its_handle(run_python: RunPython, kind: str) -> None:
     done = run_python(f"""{HEAD}
 from eventbroker import *

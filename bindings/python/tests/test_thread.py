@@ -26,6 +26,7 @@ THREADS = 8
 EACH = 500
 
 
+@pytest.mark.long
 def test_every_record_is_delivered_once_in_each_group() -> None:
     """Eight threads publish while eight poll and ack in two groups (EB-15)."""
     broker = EventBroker(20)

@@ -41,6 +41,7 @@ EventBroker.at("orders.db").close()
         ("logging.disable(logging.INFO)", None),
     ],
 )
+@pytest.mark.long
 def test_the_start_shows_unless_it_is_switched_off(
     setup: str, prefix: str | None, run_python: Callable[..., Any], tmp_path: Path
 ) -> None:

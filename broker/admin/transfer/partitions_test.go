@@ -253,6 +253,9 @@ func (s *scene) finish(h Home, partitions int) outcome {
 
 // MV-03
 func TestCopy_ToOtherPartitionsKeepsKeysAndProgress(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
 	var copied, refused int
 	for seed := firstSeed; seed < firstSeed+25+100*rounds; seed++ {

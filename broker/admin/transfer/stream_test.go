@@ -62,6 +62,9 @@ func heapGrowth(t *testing.T, run func(Options) (Summary, error)) int {
 }
 
 func TestCopy_HoldsFewRecordsInMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	const megabytes = 40
 	source := fileOfSize(t, megabytes)
 	for _, from := range []Home{source, asArchive(t, source)} {
@@ -190,6 +193,9 @@ func TestCheck_DoesNotFollowADamagedLength(t *testing.T) {
 
 // A replica reads an archive whole, and Copy streams it. Both must accept the same archives (MV-04).
 func TestCopy_RefusesTheMalformedBackupsThatAReplicaRefuses(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	from := asArchive(t, usedFile(t))
 	intact := must(os.ReadFile(from.Path))
 	intact = intact[:len(intact)-crc32.Size]

@@ -49,6 +49,9 @@ func copyError(t *testing.T, from, to Home) error {
 
 // The source loses its members, too, so all calls after that must have the same results (MV-01).
 func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
 	for seed := firstSeed; seed < firstSeed+2+100*rounds; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -363,6 +366,9 @@ func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
 
 // MV-04
 func TestCopy_RefusesADamagedBackup(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	source := usedFile(t)
 	backup := newFile(t)
 	must(Backup(t.Context(), source, backup.Path, Options{}))

@@ -42,6 +42,9 @@ func TestBackup(t *testing.T) {
 
 // The longest payloads fill pages that are as long as a page can be.
 func TestBackup_LongPayloads(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	path := newPath(t)
 	copied := newPath(t)
 	payload := strings.Repeat("x", broker.MaxMaxPayload)

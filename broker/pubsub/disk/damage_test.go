@@ -106,6 +106,9 @@ func TestDamage_CutOff(t *testing.T) {
 
 // A file with a flipped bit is refused, or has lost only its last call (PS-15).
 func TestDamage_BitFlips(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
 	path := newPath(t)
 	flip := func(v sample, at int) {

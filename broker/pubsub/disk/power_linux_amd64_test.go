@@ -241,6 +241,9 @@ func nth(k kind, n int) func(event) bool {
 
 // If a write fails, the call changes nothing, and the next call succeeds.
 func TestFailedWrite(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for n := 40; n < 46; n++ { // each write of a call
 		told, kept := traceAppender(t, nth(write, n))
 		failed := slices.DeleteFunc(slices.Clone(told), func(line string) bool { return line == "<nil>" })

@@ -20,6 +20,9 @@ const exitRefused = 77
 // isolate runs the test again in a user namespace and a mount namespace of its own, so that its mounts disappear with
 // the process. Only the user 0 has privileges there. The body gets an empty folder.
 func isolate(t *testing.T, user int, body func(folder string)) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	if folder := os.Getenv("CRASH_FOLDER"); folder != "" {
 		body(folder)
 		return

@@ -91,6 +91,9 @@ func newRig(t *testing.T, folder string, capacity int, groups ...string) *rig {
 
 // newEmptyRig is like newRig, but creates no broker.
 func newEmptyRig(t *testing.T, path string) *rig {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	runtime.LockOSThread() // Linux kills a child when the thread that started it ends
 	lines, output, err := pipe()
 	require.NoError(t, err)

@@ -10,6 +10,9 @@ import (
 // Random calls return the same through the adapter and on the reference model.
 // `conform fuzz` makes many more.
 func TestSystemsAgreeWithTheModel(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, o := range []offer{plain, byHandles} {
 		self, _ := surface.Find(o.surface)
 		for _, name := range self.Systems {

@@ -22,6 +22,9 @@ func TestCheck(t *testing.T) {
 }
 
 func TestCheck_Cases(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	code, out, _ := conform(t, "check", stub("threads"), "--histories=2", "event/concurrent-create-*")
 	assert.Equal(t, runner.ExitOK, code, out)
 	assert.Regexp(t, `threads +event/concurrent-create-is-true-once +2 +18 .* +linearizable\n`, out)

@@ -23,6 +23,9 @@ func callsOf(t *testing.T, result string) string {
 }
 
 func TestRun_FormsOfCallsOf(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	const ok, failed = runner.ExitOK, runner.ExitFailed
 	for result, codes := range map[string][2]int{
 		"[[0, x, 1]]": {ok, ok},

@@ -33,6 +33,9 @@ cases:
 `
 
 func TestLint_BuiltIn(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	code, stdout, stderr := conform(t, "lint")
 	assert.Zero(t, code, stderr)
 	assert.Regexp(t, `(?m)^EB-01 +\d+  [a-z0-9-]+,`, stdout)
@@ -75,6 +78,9 @@ func (full) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
 
 // A command fails if its output cannot be written.
 func TestOutputThatIsLost(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, args := range [][]string{{"lint"}, {"list"}, {"list", "--json"}, {"run", pass, stub("faithful")}, {"doctor", stub("faithful")}} {
 		assert.Equal(t, runner.ExitUsage, execute(t.Context(), args, full{}, io.Discard), args[0])
 	}

@@ -36,6 +36,9 @@ func TestList_JSON(t *testing.T) {
 }
 
 func TestList_APatternMissesNoFile(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	all, err := loadCases("")
 	require.NoError(t, err)
 	for _, patterns := range [][]string{
@@ -97,6 +100,9 @@ func TestList_FileThatIsNotRead(t *testing.T) {
 }
 
 func TestList_Refused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for problem, args := range map[string][]string{
 		`pattern "no-such" matches no case`: {"list", "no-such"},
 		`pattern "x["`:                      {"list", "x["},

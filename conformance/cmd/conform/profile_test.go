@@ -11,6 +11,9 @@ import (
 )
 
 func TestProfile_ABrokerWithOnlyTheCorePassesIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, command := range [][]string{
 		{"doctor"},
 		{"run", "--rounds=1", "--fail-fast"},

@@ -35,6 +35,9 @@ func TestRun_Green(t *testing.T) {
 }
 
 func TestRun_WholeCorpusOnTheModel(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	code, out, _ := conform(t, "run", stub("faithful"))
 	assert.Equal(t, runner.ExitOK, code, out)
 	assert.Regexp(t, `(?m)^core .* pass without threads\n(.*\n)*storage +0/0 +not applicable$`, out)
@@ -78,6 +81,9 @@ func TestRun_ExitCodes(t *testing.T) {
 
 // These adapters would pass without having proved anything.
 func TestRun_NoFalseGreen(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, tc := range []struct {
 		why  string
 		args []string
@@ -111,6 +117,9 @@ func TestRun_WhatAdapterReadsAndNeverAnswers(t *testing.T) {
 }
 
 func TestRun_Timeout(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	t.Parallel() // it waits most of the time
 	for limit := 2 * time.Second; ; limit *= 2 {
 		code, out, _ := conform(t, "run", pass, stub("mute"), "--timeout="+limit.String())

@@ -40,6 +40,9 @@ func TestExamine_WithoutHelloThereIsNothingElse(t *testing.T) {
 }
 
 func TestExamine_Faults(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	found := map[string]map[string]adapter.Finding{} // stub => its faults
 	for _, tc := range []struct{ stub, about, fault, fix string }{
 		{"misspelt", "hello", `has the unknown system "events"; the kit knows event, message, pubsub, assign`, "the hello that the protocol describes"},

@@ -266,6 +266,9 @@ cases:
 
 // The limits of a file also limit the time and the memory for reading it.
 func TestReadFile_Bounds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	const size = 1<<20 - 1
 	fill := func(s string) string { return strings.Repeat(s, size/len(s)) }
 	for name, content := range map[string]string{

@@ -26,6 +26,9 @@ var everySystem = []string{"event", "message", "pubsub", "assign"}
 
 // A run with the model as its own surface finds no failure, and reaches every kind of result.
 func TestRun_ReachesEverything(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	said := int64(0)
 	r := fuzz.Run(t.Context(), []runner.Surface{inProcess("model", model.New, surface.Features...)}, fuzz.Options{
 		Seed: 1, Systems: everySystem, Steps: 160_000, Progress: func(steps int64) { said = steps },

@@ -2,6 +2,7 @@ package fuzz_test
 
 import (
 	"maps"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -45,6 +46,9 @@ func every(n int, faults []faults.Broken) []faults.Broken {
 // Random calls find most of the faults, usually in less than ten steps. The others need a
 // hundred groups, a certain character or a dispatcher with threads.
 func TestShrink_FaultsAreFoundAndSmall(t *testing.T) {
+	if os.Getenv("EVENTBROKER_ROUNDS") == "" {
+		t.Skip("very slow: ci/prove 'Go: slow tests' runs it")
+	}
 	const inEach = 5
 	sample := slices.Concat(every(len(event.All)/inEach, event.All), every(len(message.All)/inEach, message.All),
 		every(len(pubsub.All)/inEach, pubsub.All), every(len(assign.All)/inEach, assign.All))
@@ -70,6 +74,9 @@ func TestShrink_FaultsAreFoundAndSmall(t *testing.T) {
 
 // Shrink reduces the trace for each of these faults to the smallest possible number of steps.
 func TestShrink_ToTheSmallest(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for name, want := range map[string]int{
 		"event/ack compares members without regard to case.":           5, // create, publish, join, poll, ack
 		"message/ack accepts earlier attempts.":                        7,

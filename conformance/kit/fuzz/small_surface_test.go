@@ -50,6 +50,9 @@ var rebalancingFaults = map[string]func(before model.EventCursor, after *model.E
 }
 
 func TestRun_FindsFaultsOfRebalancingOnASmallSurface(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for name, fault := range rebalancingFaults {
 		rules := model.CorrectEventRules()
 		handOver := rules.HandOver

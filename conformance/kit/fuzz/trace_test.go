@@ -48,6 +48,9 @@ func TestTrace_IsWrongNowAndThen(t *testing.T) {
 
 // Every trace can be written as a case, and the loader reads the same case.
 func TestTrace_ReadsBackAsACase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	eachTrace(100, func(system string, n uint64, c corpus.Case) {
 		c, is := fuzz.Retell(c, surface.Features)
 		if !is { // no step succeeds

@@ -82,6 +82,9 @@ func TestJudge_AcceptsWhatTheModelDoes(t *testing.T) {
 
 // Each thread has all its calls, whichever features the surface lacks.
 func TestGenerateFor_DrawsOnlyWhatTheSurfaceHas(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	all := [][]string{nil, {"send"}, {surface.Next, "send", "create_group"}}
 	for i := range surface.OperationFeatures {
 		all = append(all, slices.Delete(slices.Clone(surface.OperationFeatures), i, i+1))
@@ -144,6 +147,9 @@ func TestScript_ForASurfaceWithoutIDs(t *testing.T) {
 
 // The results of some histories depend on each of these rules, so a broker that breaks it is found.
 func TestGenerate_ReachesRareRules(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	var histories []history.History
 	reached := map[string]bool{}
 	for seed := range uint64(400) {

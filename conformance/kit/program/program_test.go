@@ -1,6 +1,7 @@
 package program
 
 import (
+	"os"
 	"os/exec"
 	"sync"
 	"testing"
@@ -16,6 +17,9 @@ import (
 // Every language can express every case, unless the case needs a feature that the
 // language lacks.
 func TestWrite_WholeCorpus(t *testing.T) {
+	if os.Getenv("EVENTBROKER_ROUNDS") == "" {
+		t.Skip("very slow: ci/prove 'Go: slow tests' runs it")
+	}
 	for _, c := range load(t) {
 		for _, name := range Languages() {
 			s, _ := surface.Find(name)

@@ -22,6 +22,9 @@ import (
 // Programs print the expected results. If the last step of a case is wrong, they show
 // the difference.
 func TestPrograms(t *testing.T) {
+	if os.Getenv("EVENTBROKER_ROUNDS") == "" {
+		t.Skip("very slow: ci/prove 'Go: slow tests' runs it")
+	}
 	root, library := checkout(t)
 	for name, every := range map[string]int{"python": 6, "go": 40, "c": 30, "cpp": 60} {
 		t.Run(name, func(t *testing.T) {

@@ -1,6 +1,7 @@
 package runner_test
 
 import (
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -16,6 +17,9 @@ import (
 // These adapters have no broker. A case that one of them passes proves little, so
 // nearly all must fail.
 func TestNullAdapters(t *testing.T) {
+	if os.Getenv("EVENTBROKER_ROUNDS") == "" {
+		t.Skip("very slow: ci/prove 'Go: slow tests' runs it")
+	}
 	all, err := corpus.Load(cases.FS)
 	require.NoError(t, err)
 	modelled := slices.DeleteFunc(slices.Clone(all), func(c corpus.Case) bool { return !c.IsModelled() }) // the stubs lack the others

@@ -26,6 +26,9 @@ func tracks(t timeline.Timeline) string {
 }
 
 func TestOfCase_TracksOfEverySystem(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	all, err := corpus.Load(cases.FS)
 	require.NoError(t, err)
 	for id, expected := range map[string]string{

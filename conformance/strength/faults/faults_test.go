@@ -37,6 +37,9 @@ func correct(c corpus.Case) maker {
 }
 
 func TestModelPassesTheCorpus(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, c := range sequentialCases(t) {
 		if divergence := judge(&c, correct(c)); divergence != nil {
 			t.Errorf("%s:%d: %s: %s", c.File, c.Line, c.ID, describe(&c, divergence))
@@ -45,6 +48,9 @@ func TestModelPassesTheCorpus(t *testing.T) {
 }
 
 func TestEveryFaultIsCaught(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	cases := sequentialCases(t)
 	sortByCost(cases)
 	for _, fault := range all {
@@ -58,6 +64,9 @@ func TestEveryFaultIsCaught(t *testing.T) {
 
 // A fault outside the specifications must pass the core, because such a broker is correct by them.
 func TestTheCoreCatchesExactlyItsFaults(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	cases := slices.DeleteFunc(sequentialCases(t), func(c corpus.Case) bool { return c.Profile != profile.Core })
 	for _, fault := range all {
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
@@ -90,6 +99,9 @@ func sortByCost(cases []corpus.Case) {
 
 // A case that needs more features than the operation does not count, because some surfaces skip it.
 func TestEveryFaultInAListIsCaught(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	cases := sequentialCases(t)
 	for _, fault := range slices.Concat(faults.ShortLists(256), faults.WrongItems()) {
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {

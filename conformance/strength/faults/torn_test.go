@@ -19,6 +19,9 @@ import (
 // Concurrent cases with batches must detect a broker that performs the items of a batch one
 // by one, with calls of other threads between them.
 func TestConcurrentCasesShowTornBatches(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	loaded, err := loadCorpus()
 	require.NoError(t, err)
 	found := 0

@@ -49,6 +49,9 @@ var unnoticeable = map[string]string{
 }
 
 func TestEveryBentValueIsNoticed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	t.Parallel()
 	cases := casesByOperation(t)
 	patterns := map[string]*regexp.Regexp{}

@@ -58,13 +58,15 @@ func (j *Judge) testStages(ctx context.Context, dir string, folders []string) ([
 		if err != nil {
 			return nil, fmt.Errorf("the tests of %s: %w", folder, err)
 		}
+		source := filepath.Join(j.Root, folder)
+		short := runShort(ctx, program, source)
 		for name := range strings.FieldsSeq(string(names)) {
 			s := quick
 			if slowTests.MatchString(name) {
 				s = slow
 			}
 			s.checks = append(s.checks, &check{name: folder + " " + name, folder: folder, index: len(tests)})
-			tests = append(tests, goTest{program, filepath.Join(j.Root, folder), name})
+			tests = append(tests, goTest{program, source, name, strings.Contains(short, "--- PASS: "+name+" ")})
 		}
 	}
 	stages := slices.DeleteFunc([]*stage{quick, slow}, func(s *stage) bool { return len(s.checks) == 0 })
@@ -78,7 +80,19 @@ func (j *Judge) testStages(ctx context.Context, dir string, folders []string) ([
 }
 
 // A goTest is one test function.
-type goTest struct{ program, dir, name string }
+type goTest struct {
+	program, dir, name string
+	hasShortForm       bool // false if the test skips itself under -short, although it may kill mutants
+}
+
+// runShort returns the verbose output of a package's short tests. A later stage reports the tests that fail.
+func runShort(ctx context.Context, program, dir string) string {
+	cmd := exec.CommandContext(ctx, program, "-test.short", "-test.v", "-test.timeout=10m")
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), rapidVariables...)
+	output, _ := cmd.Output()
+	return string(output)
+}
 
 // A testSession runs each test in a process of its own.
 type testSession struct {
@@ -89,7 +103,7 @@ type testSession struct {
 func (s testSession) run(ctx context.Context, index int) (Fate, error) {
 	t := s.tests[index]
 	cmd := exec.CommandContext(ctx, "sh", "-c", limits+`exec "$@"`, "sh",
-		t.program, "-test.short", "-test.failfast", "-test.timeout=10m", "-test.run", "^"+t.name+"$")
+		t.program, fmt.Sprint("-test.short=", t.hasShortForm), "-test.failfast", "-test.timeout=10m", "-test.run", "^"+t.name+"$")
 	cmd.Dir = t.dir
 	cmd.Env = slices.Concat(s.env, rapidVariables)
 	err := cmd.Run()

@@ -105,7 +105,7 @@ import "testing"
 
 func TestNegative(t *testing.T) { if sign(-5) != -1 { t.Fail() } }
 
-func TestZero(t *testing.T) { if sign(0) != 0 { t.Fail() } }
+func TestZero(t *testing.T) { if testing.Short() { t.Skip() }; if sign(0) != 0 { t.Fail() } }
 
 func TestBroken(t *testing.T) { sign(5); t.Fail() }
 `

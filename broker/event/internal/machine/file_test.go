@@ -159,6 +159,9 @@ var mayLackReadCache = []string{"poll", "seek_to", "repair_seek"}
 // fourth keeps everything in memory. The kit's traces are too short for queues over many blocks. No replay
 // may read a block (FI-10).
 func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for seed := range uint64(12) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		now := time.UnixMilli(1e12)

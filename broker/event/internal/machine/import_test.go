@@ -138,6 +138,9 @@ func useUp(t *testing.T, b *event.Broker, m remote.Machine) {
 
 // A backup with a right checksum can have any content, and every replica would crash at the same entry (MV-04).
 func TestImport_RefusesAMalformedSnapshotOrKeepsTheInvariants(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	var rich stored.State
 	require.NoError(t, codec.Latest.Decode(richSnapshot(t), &rich))
 	var accepted, refused int

@@ -20,6 +20,9 @@ import (
 
 // A backup, a copy and a salvage keep the level of their file, and Save fails for a field of a higher level (FI-08).
 func TestFileMachine_SavesAtTheLevelOfItsCalls(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	settings := remote.Settings{Limit: 1000, Limits: broker.Limits{MaxPayload: 200}}
 	for _, level := range []codec.Level{4, 5} {
 		r := rand.New(rand.NewPCG(1, 0))

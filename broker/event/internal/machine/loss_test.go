@@ -77,6 +77,9 @@ type flight struct {
 }
 
 func TestMachine_RandomLossesAndOutages(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	seen := map[string]int{}
 	for seed := range uint64(10) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

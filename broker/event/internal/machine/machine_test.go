@@ -106,6 +106,9 @@ func (*directClient) Close(context.Context) {}
 // Otherwise a handler on a cluster would go on with a record that was taken away. Random calls
 // include every operation of the kit's table.
 func TestMachine_EveryOperationTellsWhatItRevokes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	fuzztest.Compare(t, "event", 60, func(args []any) (fuzztest.Broker, error) {
 		var direct *directClient
 		made, err := gocall.Prepare(func(capacity int, options broker.Options) (b *event.Broker, err error) {

@@ -79,6 +79,9 @@ func useBlindly(t *testing.T, b *event.Broker) {
 
 // MV-04
 func TestImportBlocks_RefusesAMalformedUploadOrSurvivesIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	state, blocks := richUpload(t)
 	var file stored.File
 	require.NoError(t, codec.Latest.Decode(state, &file))

@@ -66,6 +66,9 @@ func restoreBackup(backup []byte, s remote.Settings, scans bool) (_ remote.FileM
 
 // MV-04
 func TestScan_RefusesWhatTheWholeSnapshotIsRefusedFor(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	rich := decodeState(richSnapshot(t))
 	eachFault(reflect.ValueOf(rich).Elem(), "snapshot", func(path string) {
 		defer func() { require.Nil(t, recover(), path) }()
@@ -78,6 +81,9 @@ func TestScan_RefusesWhatTheWholeSnapshotIsRefusedFor(t *testing.T) {
 
 // In each round, a file is backed up and restored in both ways. Then all three get the same calls.
 func TestScan_RestoresTheSameBrokerAsTheWholeSnapshot(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for seed := range uint64(4) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		now := time.UnixMilli(1e12)

@@ -161,6 +161,9 @@ func drawCallOfTopic(r *rand.Rand, state *stored.State, topic string, session re
 // A process sleeps until a wake-up time, so a missing or late time delays a record. An early time wakes a process in
 // vain.
 func TestFileMachine_WakeUpTimesTellWhenMembersHaveRecords(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	seen := map[string]int{}
 	for seed := range uint64(6) {
 		r := rand.New(rand.NewPCG(seed, 1))

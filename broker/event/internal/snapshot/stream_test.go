@@ -92,6 +92,9 @@ func topicsWithLongLists() map[string]stored.Topic {
 
 // The test is not parallel, because it measures the heap of this process.
 func TestStreamed_KeepsEachListOutOfMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	const limit = 1 << 20
 	topics := topicsWithLongLists()
 	for name, topic := range topics {

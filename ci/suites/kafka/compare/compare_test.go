@@ -22,6 +22,9 @@ func TestJudgeFindsNoDifferenceWhereThereIsNone(t *testing.T) {
 
 // Changes one field of a correct answer. The comparison must notice each.
 func TestJudgeFindsEveryDifference(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	answers := answersOfOurs(t)
 	busy := slices.IndexFunc(answers, func(line string) bool { return strings.Contains(line, ":1") })
 	for field := 2; field < 6; field++ {
