@@ -133,6 +133,30 @@ END
     [[ $(sort -u "$work/seeds" | wc -l) -eq 3 ]] || fail 'two rounds have the same seed'
 }
 
+# conform_runs ARGUMENTS EXPECTED: ci/conform must build and run this.
+conform_runs() {
+    # shellcheck disable=SC2086 # they are several words
+    copied conform $1 || fail "ci/conform $1 fails"
+    [[ $(tail -n 1 "$work/out") == "$2" ]] || fail "ci/conform $1 does not end with: $2"
+}
+
+conform_builds_and_runs_the_chosen_surfaces() {
+    local usual='--surface go,c,python,python-c,cpp,file'
+    cat >>"$work/ci/lib/kit.sh" <<'END'
+build_kit() { for language in c python; do ! builds $language || built+="$language "; done; }
+run_kit() { echo "${built-}| ${*:3}"; }
+END
+    conform_runs '' "c python | $usual --rounds 1"
+    prints 'Java is left out'
+    conform_runs --all-rounds "c python | $usual --all-rounds"
+    conform_runs --all 'c python | --share-rounds'
+    conform_runs '--surface go,python-c' 'python | --share-rounds --surface go,python-c'
+    conform_runs --surface=c-file 'c | --share-rounds --surface=c-file'
+    conform_runs '--adapter a=b' 'c python | --share-rounds --adapter a=b'
+    ! copied conform --all --surface go || fail 'ci/conform ignores --all'
+    prints 'cannot go with --surface'
+}
+
 the_workflow_runs_every_job() {
     local job
     copied test --list
@@ -234,6 +258,7 @@ main() {
     jobs_run_at_the_same_time
     steps_ignore_no_more_signals_than_their_caller
     soak_counts_rounds_and_prints_seeds
+    conform_builds_and_runs_the_chosen_surfaces
 }
 
 main "$@"

@@ -35,6 +35,13 @@ workflow_lint() {
         xargs -d '\n' "$actionlint" -shellcheck "$build/venv/bin/shellcheck" -pyflakes ''
 }
 
+# go_format is the quick part of go_lint. The pages' test data has fragments of programs.
+go_format() {
+    local changes
+    changes=$(sources -name '*.go' ! -path '*/testdata/*' | xargs -d '\n' "$(go env GOROOT)/bin/gofmt" -d 2>&1) || true
+    [[ ! $changes ]] || die "$changes"
+}
+
 golangci_lint() { go_tool github.com/golangci/golangci-lint/v2/cmd/golangci-lint v2.12.2; }
 
 go_lint() { # MODULE [PACKAGE]...
@@ -107,7 +114,6 @@ python_lint() {
     mapfile -t files < <(python_files | grep -vxFf <(printf '%s\n' "${exempt_from_ruff[@]}"))
     "$build/venv/bin/ruff" check --cache-dir "$build/ruff" "${files[@]}"
     "$build/venv/bin/ruff" format --cache-dir "$build/ruff" --check "${files[@]}"
-    python_types
 }
 
 # python_types checks the binding with its tests, and all other Python except tests and their data.
