@@ -14,6 +14,7 @@ jobs:
           - ci/test bindings
           - ci/test systems
           - ci/test corpus
+          - ci/conform && ci/test
           - ci/conform --all --all-rounds
     runs-on: ubuntu-24.04
     # The commands are tested on Debian 12. This image adds Git to it.

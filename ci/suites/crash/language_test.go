@@ -29,6 +29,9 @@ var (
 // useKit lets the processes find the library that ci/lib/kit.sh has built. It returns the folders of the source and of
 // the kit.
 func useKit(t *testing.T) (root, build string) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	build = os.Getenv("EVENTBROKER_BUILD")
 	if build == "" {
 		t.Skip("it needs the built kit: ci/test 'Event file: kills'")
