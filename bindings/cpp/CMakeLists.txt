@@ -14,15 +14,6 @@ else()
 endif()
 include(cmake/eventbrokerSystem.cmake)
 
-# Asks Go in the module, where an older Go may switch to the version that go.mod names.
-function(eventbroker_refuse_old_go go)
-  execute_process(COMMAND "${CMAKE_COMMAND}" -E env GOWORK=off "${go}" version
-                  WORKING_DIRECTORY "${repository}" OUTPUT_VARIABLE answer ERROR_QUIET)
-  if(answer MATCHES "go(1\\.[0-9]+)" AND CMAKE_MATCH_1 VERSION_LESS 1.26)
-    message(FATAL_ERROR "Go ${CMAKE_MATCH_1} is too old; install Go 1.26 or later (https://go.dev/doc/install)")
-  endif()
-endfunction()
-
 set(EVENTBROKER_LIBRARY_DIR "" CACHE PATH "folder of a built ${library_name}; without it, Go builds the library")
 
 eventbroker_locate("${EVENTBROKER_LIBRARY_DIR}")
