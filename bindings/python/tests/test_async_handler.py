@@ -216,5 +216,7 @@ if {end == "exception"}:
 """,
         PYTHONWARNINGS="error",
     )
-    assert re.fullmatch(r"records were not handled: records=[23] groups=t/a\n", done.stderr)
+    retry = r'(?m)^handler failed: .* then=retry error="the handler returned False, not True"\n'
+    logged = re.sub(retry, "", done.stderr)  # the pool may have begun before the end
+    assert re.fullmatch(r"records were not handled: records=[23] groups=t/a\n", logged)
     assert done.returncode == 0

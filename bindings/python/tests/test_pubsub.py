@@ -84,6 +84,26 @@ def test_a_handler_that_cannot_be_called_is_logged(
     assert 'attempt=2 then="dead letter" error="TypeError: ' in last
 
 
+def test_close_leaves_a_stuck_logger(monkeypatch: pytest.MonkeyPatch) -> None:
+    logging, closed = threading.Event(), threading.Event()
+
+    def write(_level: int, text: bytes) -> None:
+        if text.startswith(b"handler failed"):
+            logging.set()
+            closed.wait(HANG)
+            logging.clear()
+
+    monkeypatch.setattr("eventbroker._native.log.write", write)
+    monkeypatch.setattr("eventbroker._pubsub.pubsub_thread._LOGGER_WAIT", 0)
+    with PubSub(dispatcher="lanes", max_attempts=1) as broker:
+        broker.create_topic("t")
+        broker.subscribe("t", "a", lambda _: False)
+        publish(broker, "x")
+        assert logging.wait(HANG)
+    assert logging.is_set()
+    closed.set()
+
+
 def test_an_error_stays_text_in_the_log(broker: PubSub, caplog: pytest.LogCaptureFixture) -> None:
     def fail(message: Message) -> bool:
         raise ValueError(message.payload)

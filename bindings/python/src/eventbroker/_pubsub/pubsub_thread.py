@@ -8,6 +8,7 @@ are daemons, so that a handler that hangs does not keep the process alive.
 from __future__ import annotations
 
 import threading
+import time
 from functools import partial
 from queue import SimpleQueue
 from typing import TYPE_CHECKING
@@ -31,6 +32,7 @@ if TYPE_CHECKING:
     from .handlers import Handlers
 
 _LANE_WAIT = 3_600_000  # ms: the library wakes a lane when there is something to do
+_LOGGER_WAIT = 10  # seconds; a thread that logs a failure may need a lock of the caller of close
 _POOL_WAIT = 1_000  # ms: how soon an idle pool frees the handlers of ended subscriptions
 
 open_pubsubs: set[int] = set()  # handles that the interpreter's exit closes
@@ -214,7 +216,10 @@ def close_and_wait(broker: int) -> Exception | None:
         status = abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
     error = None if status in (0, TIMED_OUT) else ffi.error_of(status)
     if not is_in_handler():
+        deadline = time.monotonic() + _LOGGER_WAIT
         while ending := [thread for thread in find_ending() if thread.broker == broker]:
+            if time.monotonic() > deadline:
+                break
             ending[0].join(SLICE / 1000)
     return error
 
