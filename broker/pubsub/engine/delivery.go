@@ -100,7 +100,9 @@ func (d *Delivery) release() {
 // (PS-11).
 func (d *Delivery) startTimeout(timeout time.Duration) {
 	if timeout > 0 {
-		d.timeout = time.AfterFunc(timeout, func() { d.expire("the handler took longer than " + timeout.String()).Log() })
+		d.timeout = time.AfterFunc(timeout, func() {
+			d.expire("the handler took longer than " + timeout.String()).Log()
+		})
 	}
 }
 

@@ -53,7 +53,7 @@ func ParsePlain(s string) (any, error) {
 // isNumeral decides the usual words and numbers without the cost of the pattern. The string must not be empty.
 func isNumeral(s string) bool {
 	const digits = "0123456789"
-	if !strings.Contains(digits+"-+.", s[:1]) {
+	if !strings.ContainsAny(s[:1], digits+"-+.") {
 		return false
 	}
 	return strings.TrimLeft(s, digits) == "" || numeral.MatchString(s)
