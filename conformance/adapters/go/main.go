@@ -45,6 +45,9 @@ func serve(in io.Reader, out io.Writer, answer func(request object) (object, err
 		if err != nil {
 			return err
 		}
+		if err := checkRequest(request); err != nil {
+			return err
+		}
 		if alwaysPrefetch {
 			addPrefetch(request)
 		}
@@ -56,6 +59,20 @@ func serve(in io.Reader, out io.Writer, answer func(request object) (object, err
 			return err
 		}
 	}
+}
+
+// checkRequest returns an error unless the request is a hello, a case, or a phase of a child process.
+func checkRequest(request object) error {
+	_, isHello := request["hello"]
+	_, isPhase := request["phase"]
+	_, hasSystem := request["system"].(string)
+	_, hasNew := request["new"].([]any)
+	_, hasThreads := request["threads"].([]any)
+	isCase := hasSystem && hasNew && hasThreads
+	if !isHello && !isPhase && !isCase {
+		return errors.New(`a request needs "hello", or "system", "new" and "threads"`)
+	}
+	return nil
 }
 
 func readLine(lines *bufio.Reader) (object, error) {

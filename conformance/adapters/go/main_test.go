@@ -95,6 +95,7 @@ func TestServe_RecordedThreadsRunAtOnce(t *testing.T) {
 
 func TestServe_RefusesWhatIsNoRequest(t *testing.T) {
 	assert.Error(t, serve(strings.NewReader("lorem ipsum\n"), &bytes.Buffer{}, plain.answer))
+	assert.ErrorContains(t, serve(strings.NewReader(`{"op":"hello"}`+"\n"), &bytes.Buffer{}, plain.answer), `needs "hello"`)
 }
 
 // oks returns the results of the only thread.

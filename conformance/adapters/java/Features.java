@@ -78,7 +78,8 @@ final class Features {
             "retry_for",
             "run",
             "problems",
-            "worker_log");
+            "worker_log",
+            "pubsub_log");
 
     private Features() {}
 }

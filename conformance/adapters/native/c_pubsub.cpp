@@ -119,7 +119,9 @@ bool deliver(Output &output) {
     const std::int64_t outcome = handle(delivery, output, error);
     output.resize(0);
     const String why(error.empty() ? json() : json(error));
-    return eb_pubsub_settle(delivery.token, outcome, why.data(), why.size()) >= 0 && outcome == EB_PUBSUB_CONFIRMED;
+    const std::int64_t status =
+        eb_pubsub_settle_with_log(delivery.token, outcome, why.data(), why.size(), Logged().entry());
+    return status >= 0 && outcome == EB_PUBSUB_CONFIRMED;
 }
 
 void Running::work(std::uint64_t worker) {
@@ -144,8 +146,15 @@ json drain(PubSubTarget &broker, const json &call, Span &span) {
     invoke(eb_pubsub_drain, broker.handle, call, 1, walk, span);
     const std::uint64_t handle_of_walk = *walk.read<std::uint64_t>();
     std::int64_t confirmed = 0;
-    while (handle_of_walk != 0 && invoke(eb_pubsub_next, handle_of_walk, call, 1, output, span) == 1) {
-        confirmed += deliver(output);
+    try {
+        while (handle_of_walk != 0 && invoke(eb_pubsub_next, handle_of_walk, call, 1, output, span) == 1) {
+            confirmed += deliver(output);
+        }
+    } catch (const NamedError &error) {
+        eb_pubsub_end(handle_of_walk);
+        if (error.name != "EB_CLOSED") { // otherwise a handler has closed the broker, which only ends the drain
+            throw;
+        }
     }
     return confirmed;
 }

@@ -79,6 +79,7 @@ inline const char *const features[] = {
     "run",
     "problems",
     "worker_log",
+    "pubsub_log",
 };
 // clang-format on
 

@@ -75,4 +75,5 @@ FEATURES = (
     "run",
     "problems",
     "worker_log",
+    "pubsub_log",
 )

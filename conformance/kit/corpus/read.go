@@ -62,6 +62,7 @@ func (r *reader) system(n *yaml.Node) (surface.System, bool) {
 var keysOfCase = []string{"id", "spec", "why", "needs", "new", "new_raises", "steps", "before", "threads", "rounds", "check"}
 
 func (r *reader) readCase(n *yaml.Node, system surface.System) Case {
+	r.systemName = system.Name
 	r.needed, r.binary = map[string]bool{}, false
 	fields := r.fields(n, keysOfCase...)
 	c := Case{System: system.Name, File: r.file, Line: n.Line}

@@ -33,9 +33,10 @@ type reader struct {
 
 	expressions map[string]ast.Expr // $(…) => its parsed form, which all rounds of a loop share
 
-	needed map[string]bool // the features that the current case uses
-	fails  bool            // the current call must fail
-	binary bool            // the current case has the option binary
+	systemName string          // of the current case
+	needed     map[string]bool // the features that the current case uses
+	fails      bool            // the current call must fail
+	binary     bool            // the current case has the option binary
 }
 
 // maxProblems is the maximum number of problems for one file.

@@ -41,8 +41,8 @@ func (r *reader) entry(n *yaml.Node) any {
 	if text, _ := entry.(string); strings.HasPrefix(text, surface.Unhandled) {
 		r.need(surface.CloseWarning)
 	}
-	if surface.IsWorkerEntry(entry) {
-		r.need(surface.WorkerLog)
+	if messages, feature := surface.OptionalEntries(r.systemName); surface.IsEntryOf(messages, entry) {
+		r.need(feature)
 	}
 	return entry
 }

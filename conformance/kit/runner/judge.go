@@ -46,7 +46,7 @@ func JudgeIn(profiles profile.Selection, c *corpus.Case, r adapter.Response, err
 			got.Value = corpus.ShortForm(step.Call.Op, got.Value)
 		}
 		if op, _ := system.FindAny(step.Call.Op); got.Error == "" {
-			got.Value = inFormOfCase(op, got.Value, want.Value, errors)
+			got.Value = inFormOfCase(c.System, op, got.Value, want.Value, errors)
 			want.Value, got.Value = profiles.Comparable(op.Name, want.Value), profiles.Comparable(op.Name, got.Value)
 		}
 		if !same(want, got) {

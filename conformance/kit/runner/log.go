@@ -10,11 +10,13 @@ import (
 )
 
 // comparedEntries returns the entries that a step with this expected result judges.
-func comparedEntries(entries []any, want any) []any {
+func comparedEntries(system string, entries []any, want any) []any {
+	optional, _ := surface.OptionalEntries(system)
+	isOptional := func(entry any) bool { return surface.IsEntryOf(optional, entry) }
 	wanted, _ := want.([]any)
-	judgesWorkers := slices.ContainsFunc(wanted, surface.IsWorkerEntry)
+	expectsOptional := slices.ContainsFunc(wanted, isOptional)
 	return slices.DeleteFunc(slices.Clone(entries), func(entry any) bool {
-		return surface.IsEntryOf(surface.UnjudgedEntries, entry) || !judgesWorkers && surface.IsWorkerEntry(entry)
+		return surface.IsEntryOf(surface.UnjudgedEntries, entry) || (isOptional(entry) && !expectsOptional)
 	})
 }
 
@@ -36,21 +38,21 @@ func (s *Session) askSteps(ctx context.Context, c *corpus.Case) (adapter.Respons
 		if wrong == nil || wrong.Step == Constructor {
 			return response, nil
 		}
-		if !extendWait(&request.Threads[0][wrong.Step], c.Steps[wrong.Step], response.Results[0][wrong.Step].Value) {
+		if !extendWait(c.System, &request.Threads[0][wrong.Step], c.Steps[wrong.Step], response.Results[0][wrong.Step].Value) {
 			return response, nil
 		}
 	}
 }
 
 // extendWait raises the count of a call of log that has returned too early, and reports whether it has.
-func extendWait(sent *corpus.Call, step corpus.Step, got any) bool {
+func extendWait(system string, sent *corpus.Call, step corpus.Step, got any) bool {
 	if sent.Op != "log" {
 		return false
 	}
 	entries, _ := got.([]any)
 	wanted, _ := step.Call.Args[0].(int64)
 	awaited, _ := sent.Args[0].(int64)
-	missing := wanted - int64(len(comparedEntries(entries, step.Returns)))
+	missing := wanted - int64(len(comparedEntries(system, entries, step.Returns)))
 	if missing <= 0 || int64(len(entries)) < awaited {
 		return false
 	}

@@ -14,13 +14,13 @@ import (
 
 // inFormOfCase converts a result to the form in which cases have it, so that adapters need not.
 // It keeps a malformed result, which then differs from want.
-func inFormOfCase(op surface.Operation, got, want any, errors map[string]string) any {
+func inFormOfCase(system string, op surface.Operation, got, want any, errors map[string]string) any {
 	switch op.Returns {
 	case surface.Drained:
 		return drained(got, want)
 	case surface.List{Of: surface.Entry}:
 		if entries, ok := got.([]any); ok {
-			got = comparedEntries(entries, want)
+			got = comparedEntries(system, entries, want)
 		}
 		return eachItem(got, want, func(got, want any) any { return withIdentity(entry(got), got, want) })
 	case surface.List{Of: surface.LetterError}:
@@ -97,7 +97,7 @@ func note(got, want any, errors map[string]string) any {
 	if value, ok := result["ok"]; ok {
 		system, _ := surface.FindSystem("event")
 		op, _ := system.FindAny(name)
-		return []any{name, inFormOfCase(op, value, item(want, 1), errors)}
+		return []any{name, inFormOfCase(system.Name, op, value, item(want, 1), errors)}
 	}
 	for _, kind := range surface.AllKinds {
 		if result["error"] == native(kind, errors) {
@@ -130,18 +130,21 @@ func entry(got any) any {
 	return message
 }
 
-// withIdentity appends the key and the id of an entry to its reduced form, if want has one of them.
+// withIdentity appends attributes of an entry to its reduced form, if want has any: the key, the id, and the other
+// attributes that want names.
 func withIdentity(reduced, got, want any) any {
 	text, isText := reduced.(string)
-	if wanted, _ := want.(string); !isText || !strings.Contains(wanted, "=") {
+	wanted, _ := want.(string)
+	if !isText || !strings.Contains(wanted, "=") {
 		return reduced
 	}
 	for _, match := range attribute.FindAllStringSubmatch(got.(string), -1) {
-		switch match[1] {
-		case "error":
-			return text
-		case "key", "id":
-			text += " " + match[1] + "=" + strings.Trim(match[2], `"`)
+		name := match[1]
+		if name == "error" {
+			break
+		}
+		if name == "key" || name == "id" || strings.Contains(wanted, " "+name+"=") {
+			text += " " + name + "=" + strings.Trim(match[2], `"`)
 		}
 	}
 	return text

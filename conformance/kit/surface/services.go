@@ -23,6 +23,7 @@ const (
 	Run          = "run"           // the operation run exists
 	Problems     = "problems"      // the operation problems exists
 	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
+	PubSubLog    = "pubsub_log"    // pubsub logs [HandlerFailed]
 )
 
 // FirstFile is the name of the file in which a case begins.
@@ -31,7 +32,7 @@ const FirstFile = "first"
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit,
-	At, CreateWith, RetryFor, Run, Problems, WorkerLog,
+	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -48,7 +49,8 @@ const (
 	// Note is [operation, result]. In a case, the result of a step that fails is {raises: kind}.
 	Note Scalar = "note"
 	// Entry is an entry of the log. A case has its message, and after a colon the value of its key
-	// then, records, callback, existing or lag. It may go on with the entry's key=… and id=….
+	// then, records, callback, existing or lag. It may go on with the entry's key=… and id=…, and with other attributes,
+	// such as offset=…, in the order of the entry.
 	Entry Scalar = "log entry"
 	// Thrown is the text of the adapter's own exception: PAYLOAD#ATTEMPT, or the name of a callback.
 	Thrown Scalar = "thrown text"
@@ -67,6 +69,10 @@ var WorkerEntries = []string{
 	"serving", "run waits for a handler", "created a group beside others", "new dead letter", "lines were left out",
 	"record comes again after a lost process",
 }
+
+// HandlerFailed is the message of the log entry that needs [PubSubLog] in the system pubsub. There, the kit compares it
+// like the [WorkerEntries].
+const HandlerFailed = "handler failed"
 
 // UnjudgedEntries are the beginnings of the log entries that depend on the home or on the adapter's threads.
 var UnjudgedEntries = []string{"created a new file", "run gets no signals"}
@@ -222,10 +228,15 @@ func (s System) FindAny(name string) (Operation, bool) {
 	return System{Operations: s.Unmodelled}.Find(name)
 }
 
-// IsWorkerEntry reports whether an [Entry], in the form of a case or of an adapter, is among the [WorkerEntries].
-func IsWorkerEntry(entry any) bool { return IsEntryOf(WorkerEntries, entry) }
+// OptionalEntries returns the messages that a system logs only with a feature, and that feature.
+func OptionalEntries(system string) (messages []string, feature string) {
+	if system == "pubsub" {
+		return []string{HandlerFailed}, PubSubLog
+	}
+	return WorkerEntries, WorkerLog
+}
 
-// IsEntryOf reports whether an [Entry] begins with one of the messages.
+// IsEntryOf reports whether an [Entry], in the form of a case or of an adapter, begins with one of the messages.
 func IsEntryOf(messages []string, entry any) bool {
 	text, _ := entry.(string)
 	return slices.ContainsFunc(messages, func(message string) bool { return strings.HasPrefix(text, message) })

@@ -294,6 +294,7 @@ public final class PubSub implements AutoCloseable {
                 // The library would not wait on a carrier on which another virtual thread has taken a delivery.
                 return Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice)));
             });
+            subscriptions.awaitLog();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (StorageException e) {

@@ -47,6 +47,7 @@ final class Subscriptions {
     }
 
     private static final long WAIT = 10_000; // milliseconds after which an idle thread lets go of ended subscriptions
+    private static final long LOGGER_WAIT = 10_000; // milliseconds; the logger may need a lock of the caller of close
 
     // Whether the thread is in a handler. The library cannot tell that for a virtual thread.
     private static final ThreadLocal<Boolean> INSIDE_HANDLER = ThreadLocal.withInitial(() -> false);
@@ -55,6 +56,7 @@ final class Subscriptions {
     private final boolean lanes;
     private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
     private final AtomicInteger missingThreads = new AtomicInteger(); // threads of the pool that could not be started
+    private final AtomicInteger settling = new AtomicInteger(); // threads of the broker that settle a failed attempt
 
     // Unstarted threads for the pool. A thread inherits thread-locals from its creator, so each thread of the pool
     // creates a standby before its first handler can change them.
@@ -175,6 +177,14 @@ final class Subscriptions {
         }
     }
 
+    /** Waits until the threads of the closed broker have logged their failed attempts. */
+    void awaitLog() throws InterruptedException {
+        Deadline deadline = Deadline.after(LOGGER_WAIT);
+        while (settling.get() > 0 && !deadline.isOver()) {
+            Thread.sleep(1);
+        }
+    }
+
     /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
     private void work(long worker) {
         var slot = new Slot();
@@ -182,7 +192,7 @@ final class Subscriptions {
             try {
                 if (slot.token == 0) {
                     serve(worker, slot);
-                } else if (!settleOrLog(slot) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
+                } else if (!settleOnWorker(slot) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
                     return;
                 }
             } catch (OutOfMemoryError _) {
@@ -294,6 +304,18 @@ final class Subscriptions {
         } catch (RuntimeException e) { // the library has answered, so the token is used up
             slot.token = 0;
             throw e;
+        }
+    }
+
+    private boolean settleOnWorker(Slot slot) {
+        if (slot.outcome != Abi.PUBSUB_FAILED) {
+            return settleOrLog(slot);
+        }
+        settling.incrementAndGet(); // the library lets close return before this thread has logged
+        try {
+            return settleOrLog(slot);
+        } finally {
+            settling.decrementAndGet();
         }
     }
 
