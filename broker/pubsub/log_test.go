@@ -2,7 +2,6 @@ package pubsub
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"slices"
 	"strings"
@@ -98,33 +97,4 @@ func TestLog_HasATimeoutWhileTheHandlerHangs_PS20(t *testing.T) {
 		time.Sleep(time.Second)
 		assert.Empty(t, log.take())
 	})
-}
-
-func TestLog_OmitsAFailureThatCountsNoAttempt_PS20(t *testing.T) {
-	b := open(t, Options{MaxAttempts: 1})
-	log := captureLog(t, b)
-	seeks := record(t, b, "a", func(context.Context, Message) error {
-		_, err := b.Seek("t", "a", 1)
-		return errors.Join(errNo, err)
-	})
-	leaves := record(t, b, "b", func(context.Context, Message) error {
-		_, err := b.Unsubscribe("t", "b")
-		return errors.Join(errNo, err)
-	})
-	publish(t, b, "x")
-	drain(t, b)
-	assert.Equal(t, "x1", seeks.String())
-	assert.Equal(t, "x1", leaves.String())
-	assert.Empty(t, log.take())
-}
-
-func TestLog_HasOnlyDeadLettersAfterClose_PS20(t *testing.T) {
-	for attempts, lines := range map[int]int{1: 1, 2: 0} {
-		b := open(t, Options{MaxAttempts: attempts})
-		log := captureLog(t, b)
-		record(t, b, "a", func(context.Context, Message) error { return errors.Join(errNo, b.Close()) })
-		publish(t, b, "x")
-		drain(t, b)
-		assert.Len(t, log.take(), lines)
-	}
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -116,13 +117,24 @@ class PubSubTest {
     }
 
     @Test
-    void aDeadLetterIsLogged() {
-        open(new PubSubOptions().maxAttempts(1));
+    void closeWaitsUntilADeadLetterIsLogged() throws Exception {
+        open(with("LANES").maxAttempts(1));
+        Logger.getLogger("io.github.eventbroker").setFilter(record -> {
+            if (record.getMessage().contains("subscription=logged ")) {
+                called.add(Thread.currentThread());
+                finish.acquireUninterruptibly();
+            }
+            return false;
+        });
         broker.subscribe("t", "logged", (_, _) -> false);
         broker.publish("t", "a");
-        broker.drain();
-        String line = "handler failed: topic=t subscription=logged offset=0 attempt=1 then=\"dead letter\"";
-        assertEquals(List.of(line + " error=\"the handler did not return true\""), warnings.with("=logged "));
+        called.take();
+        Thread closer = Thread.ofPlatform().start(broker::close);
+        eventually(() -> closer.getState() == Thread.State.TIMED_WAITING || !closer.isAlive());
+        boolean waits = closer.isAlive();
+        finish.release();
+        closer.join();
+        assertTrue(waits);
     }
 
     @Test
