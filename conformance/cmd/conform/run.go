@@ -24,8 +24,9 @@ implementation with its adapter.
 
 By default, the cases run on the surfaces that 'conform adapters' lists: the
 brokers in memory in each language, and with the surface file, the event broker
-in a file. Surfaces such as python-file and python-cluster run only if --surface
-names them. With --adapter alone, the cases run only on that adapter.
+in a file. Such a surface is left out if no selected case applies to it.
+Surfaces such as python-file and python-cluster run only if --surface names
+them. With --adapter alone, the cases run only on that adapter.
 
 A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in a shell, or a
 clause such as EB-05. Without a pattern, all cases run.
@@ -192,12 +193,27 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	known, retired := runner.SplitRetired(p.options.Known, p.all)
 	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids(), f.targets.names()), retired
 	runner.MarkAliases(p.options.Known, run.Reports)
+	if f.targets.areDefault() {
+		run.Reports = withoutUnused(run.Reports)
+	}
 	run.Exit = runner.Exit(run.Reports, run.Stale)
 	// The files come first, because a closed pipe on standard output ends the program.
 	if err := errors.Join(f.files.writeRun(run, f.cases), report.Text(stdout, run, f.verbose)); err != nil {
 		return err
 	}
 	return exitWith(run.Exit)
+}
+
+// withoutUnused removes the surfaces to which no case applies, unless none would be left.
+func withoutUnused(reports []runner.Report) []runner.Report {
+	applies := func(o runner.Outcome) bool { return o.Verdict != runner.NotApplicable }
+	used := slices.DeleteFunc(slices.Clone(reports), func(r runner.Report) bool {
+		return r.Broken == nil && r.Count(applies) == 0
+	})
+	if len(used) == 0 {
+		return reports
+	}
+	return used
 }
 
 func (p plan) runWithProgress(ctx context.Context, stderr io.Writer) []runner.Report {

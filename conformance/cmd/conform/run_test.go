@@ -34,6 +34,15 @@ func TestRun_Green(t *testing.T) {
 	assert.Regexp(t, `^profile +passed +verdict\n(.* partial\n){3}\nsurface    event   message   pubsub   assign\nfaithful   2/2     1/1       1/1      1/1\n\nok: 5 of 5 cases passed on 1 surface\n$`, out)
 }
 
+func TestRun_LeavesOutOnlyASurfaceThatWorksAndHasNoCase(t *testing.T) {
+	used := runner.Report{Surface: "go", Outcomes: []runner.Outcome{{Verdict: runner.Pass}}}
+	unused := runner.Report{Surface: "file", Outcomes: []runner.Outcome{{Verdict: runner.NotApplicable}}}
+	broken := unused
+	broken.Broken = assert.AnError
+	assert.Equal(t, []runner.Report{used, broken}, withoutUnused([]runner.Report{used, unused, broken}))
+	assert.Equal(t, []runner.Report{unused}, withoutUnused([]runner.Report{unused}))
+}
+
 func TestRun_WholeCorpusOnTheModel(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")

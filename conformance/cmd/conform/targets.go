@@ -61,7 +61,7 @@ func (t *targets) list() ([]target, error) {
 	if t.cluster {
 		chosen = slices.Concat(chosen, namesOf(surface.Clusters))
 	}
-	if len(chosen)+len(t.adapters) == 0 {
+	if t.areDefault() {
 		if !isCheckout(root) {
 			return nil, errors.New("--adapter NAME='PROGRAM' is missing: without it, conform tests this project, and needs a checkout in which ci/conform built it")
 		}
@@ -85,14 +85,23 @@ func (t *targets) list() ([]target, error) {
 	return list, nil
 }
 
+// areDefault reports whether the flags name no surface.
+func (t *targets) areDefault() bool { return len(t.own)+len(t.adapters) == 0 && !t.cluster }
+
 // ownAdapter returns the command of a surface, with the library in this folder of [surface.Build].
 func ownAdapter(s surface.Surface, root, folder string) adapter.Command {
 	return adapter.Command{Args: s.Command, Dir: root, Env: append(surface.Environment(root, folder), s.Env...)}
 }
 
+// builtVariable lets ci/conform shorten the default to the surfaces that it has built. Commas separate the names.
+const builtVariable = "CONFORM_BUILT_SURFACES"
+
 // defaultSurfaces returns the names of the surfaces that run without flags. It leaves out a
 // surface that needs a tool and has not been built, and writes a notice for it.
 func defaultSurfaces(root string, notices io.Writer) (names []string) {
+	if built := os.Getenv(builtVariable); built != "" {
+		return strings.Split(built, ",")
+	}
 	for _, s := range surface.Surfaces {
 		if _, err := os.Stat(filepath.Join(root, s.Files()[0])); s.Tool != "" && err != nil {
 			_, _ = fmt.Fprintf(notices, "%s is left out: ci/conform builds it only if it finds %s\n", s.Name, s.Tool)

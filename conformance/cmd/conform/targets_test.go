@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -54,6 +55,11 @@ func TestDefaultSurfaces_LeaveOutJavaUntilItIsBuilt(t *testing.T) {
 	notices.Reset()
 	assert.Equal(t, namesOf(surface.Surfaces), defaultSurfaces(root, &notices))
 	assert.Empty(t, notices.String())
+}
+
+func TestDefaultSurfaces_AreThoseThatTheScriptHasBuilt(t *testing.T) {
+	t.Setenv(builtVariable, "go,file")
+	assert.Equal(t, []string{"go", "file"}, defaultSurfaces(t.TempDir(), io.Discard))
 }
 
 // Other adapters get the environment of the caller.
