@@ -112,6 +112,15 @@ std::int64_t handle(const eb_pubsub_delivery &delivery, Output &output, std::str
     }
 }
 
+/// A thread holds it while it settles and logs a failed attempt, because wait_idle and close may return in between.
+std::mutex settling;
+
+json read_whole_log(PubSubTarget &, const json &call, Span &) {
+    settling.lock();
+    settling.unlock();
+    return read_log(call);
+}
+
 /// Calls the handler for the delivery in the output. Returns whether this has confirmed the message.
 bool deliver(Output &output) {
     const auto delivery = *output.read<eb_pubsub_delivery>();
@@ -119,6 +128,10 @@ bool deliver(Output &output) {
     const std::int64_t outcome = handle(delivery, output, error);
     output.resize(0);
     const String why(error.empty() ? json() : json(error));
+    std::unique_lock guard(settling, std::defer_lock);
+    if (outcome == EB_PUBSUB_FAILED) {
+        guard.lock();
+    }
     const std::int64_t status =
         eb_pubsub_settle_with_log(delivery.token, outcome, why.data(), why.size(), Logged().entry());
     return status >= 0 && outcome == EB_PUBSUB_CONFIRMED;
@@ -210,7 +223,7 @@ const Operations<PubSubTarget> pubsub_operations = {
     {"redeliver", function(eb_pubsub_redeliver, number)},
     {"status", function(eb_pubsub_status, read_status)},
     {"close", [](PubSubTarget &broker, const json &, Span &) { return check(broker.close()), json(); }},
-    {"log", [](PubSubTarget &, const json &call, Span &) { return read_log(call); }},
+    {"log", read_whole_log},
 };
 
 json subscribe(PubSubTarget &broker, const json &call, Span &) {
