@@ -275,9 +275,10 @@ public final class PubSub implements AutoCloseable {
     }
 
     /**
-     * Closes the broker, and waits for the running handlers, unless they have exceeded their timeout. An interrupt ends
-     * the wait, and remains set. Waiting messages are not handled, so call {@link #waitIdle} first. Lanes and pools
-     * without a file log a warning if they are not idle. Closing twice is allowed.
+     * Closes the broker, and waits for the running handlers, unless they have exceeded their timeout. It then waits up
+     * to 10 seconds until their failures are logged. An interrupt ends the wait, and remains set. Waiting messages are
+     * not handled, so call {@link #waitIdle} first. Lanes and pools without a file log a warning if they are not idle.
+     * Closing twice is allowed.
      *
      * @throws StorageException from the first call, if the broker's file may lack changes
      */

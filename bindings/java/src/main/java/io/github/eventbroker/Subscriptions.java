@@ -311,11 +311,13 @@ final class Subscriptions {
         if (slot.outcome != Abi.PUBSUB_FAILED) {
             return settleOrLog(slot);
         }
+        INSIDE_HANDLER.set(true); // otherwise a logger that calls close would wait for itself
         settling.incrementAndGet(); // the library lets close return before this thread has logged
         try {
             return settleOrLog(slot);
         } finally {
             settling.decrementAndGet();
+            INSIDE_HANDLER.set(false);
         }
     }
 

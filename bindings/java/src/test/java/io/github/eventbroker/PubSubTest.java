@@ -119,22 +119,24 @@ class PubSubTest {
     @Test
     void closeWaitsUntilADeadLetterIsLogged() throws Exception {
         open(with("LANES").maxAttempts(1));
+        var lines = new LinkedBlockingQueue<String>();
         Logger.getLogger("io.github.eventbroker").setFilter(record -> {
             if (record.getMessage().contains("subscription=logged ")) {
-                called.add(Thread.currentThread());
+                lines.add(record.getMessage());
                 finish.acquireUninterruptibly();
             }
             return false;
         });
         broker.subscribe("t", "logged", (_, _) -> false);
         broker.publish("t", "a");
-        called.take();
+        String line = lines.take();
         Thread closer = Thread.ofPlatform().start(broker::close);
         eventually(() -> closer.getState() == Thread.State.TIMED_WAITING || !closer.isAlive());
         boolean waits = closer.isAlive();
         finish.release();
         closer.join();
         assertTrue(waits);
+        assertTrue(line.endsWith("then=\"dead letter\" error=\"the handler did not return true\""), line);
     }
 
     @Test
