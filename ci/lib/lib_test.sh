@@ -144,7 +144,7 @@ conform_builds_and_runs_the_chosen_surfaces() {
     local usual='go,c,python,python-c,cpp,file'
     cat >>"$work/ci/lib/kit.sh" <<'END'
 build_kit() { for language in c python; do ! builds $language || built+="$language "; done; }
-run_kit() { echo "${built-}| ${CONFORM_BUILT_SURFACES:+$CONFORM_BUILT_SURFACES }${*:3}"; }
+run_kit() { echo "${built-}| ${CONFORM_DEFAULT_SURFACES:+$CONFORM_DEFAULT_SURFACES }${*:3}"; }
 END
     conform_runs '' "c python | $usual --rounds 1"
     prints 'Java is left out'

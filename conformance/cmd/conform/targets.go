@@ -66,6 +66,9 @@ func (t *targets) list() ([]target, error) {
 			return nil, errors.New("--adapter NAME='PROGRAM' is missing: without it, conform tests this project, and needs a checkout in which ci/conform built it")
 		}
 		chosen = defaultSurfaces(root, os.Stderr)
+		if err := noneOf(defaultsVariable, chosen, namesOf(ownSurfaces)); err != nil {
+			return nil, err
+		}
 	}
 	for _, s := range ownSurfaces {
 		if slices.Contains(chosen, s.Name) {
@@ -93,14 +96,14 @@ func ownAdapter(s surface.Surface, root, folder string) adapter.Command {
 	return adapter.Command{Args: s.Command, Dir: root, Env: append(surface.Environment(root, folder), s.Env...)}
 }
 
-// builtVariable lets ci/conform shorten the default to the surfaces that it has built. Commas separate the names.
-const builtVariable = "CONFORM_BUILT_SURFACES"
+// defaultsVariable lets ci/conform replace the default surfaces. Commas separate the names.
+const defaultsVariable = "CONFORM_DEFAULT_SURFACES"
 
 // defaultSurfaces returns the names of the surfaces that run without flags. It leaves out a
 // surface that needs a tool and has not been built, and writes a notice for it.
 func defaultSurfaces(root string, notices io.Writer) (names []string) {
-	if built := os.Getenv(builtVariable); built != "" {
-		return strings.Split(built, ",")
+	if given := os.Getenv(defaultsVariable); given != "" {
+		return strings.Split(given, ",")
 	}
 	for _, s := range surface.Surfaces {
 		if _, err := os.Stat(filepath.Join(root, s.Files()[0])); s.Tool != "" && err != nil {

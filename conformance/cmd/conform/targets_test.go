@@ -57,8 +57,8 @@ func TestDefaultSurfaces_LeaveOutJavaUntilItIsBuilt(t *testing.T) {
 	assert.Empty(t, notices.String())
 }
 
-func TestDefaultSurfaces_AreThoseThatTheScriptHasBuilt(t *testing.T) {
-	t.Setenv(builtVariable, "go,file")
+func TestDefaultSurfaces_CanBeReplaced(t *testing.T) {
+	t.Setenv(defaultsVariable, "go,file")
 	assert.Equal(t, []string{"go", "file"}, defaultSurfaces(t.TempDir(), io.Discard))
 }
 
