@@ -21,6 +21,14 @@ func TestReadFile_DerivesTheFeaturesOfServices(t *testing.T) {
 	}
 }
 
+// Released adapters lack these features, so they must skip such cases.
+func TestReadFile_DerivesTheFeatureOfALogEntry(t *testing.T) {
+	const failed = `{call: [log, 1], returns: ["handler failed: retry"]}`
+	assert.Contains(t, read(t, withStep("pubsub", failed)).Needs, "pubsub_log")
+	assert.Equal(t, []string{"services"}, read(t, withStep("event", failed)).Needs)
+	assert.Contains(t, read(t, withStep("event", `{call: [log, 1], returns: ["serving: 0"]}`)).Needs, "worker_log")
+}
+
 func TestLoad_RefusesMistakesAboutServices(t *testing.T) {
 	for rest, problem := range map[string]string{
 		`steps: [{call: [notes, a, 1], returns: [[stop, true]]}]`:                "list expected",
