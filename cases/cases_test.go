@@ -21,18 +21,16 @@ func TestCorpusIsSoundAndCoversTheContract(t *testing.T) {
 	require.NoError(t, err)
 	core, err := fs.ReadFile(cases.FS, corpus.ContractFile)
 	require.NoError(t, err)
-	inCore := map[string]bool{} // by clause; the core's clauses come first
 	for _, proof := range proofs {
 		id := proof.Clause.ID
-		inCore[id] = proof.Clause.Page == corpus.ContractFile
-		assert.Equal(t, inCore[id], strings.Contains(string(core), id), "the core must not name %s", id)
-		if inCore[id] {
+		owner, _ := profile.Find(strings.TrimSuffix(proof.Clause.Page, ".md")) // the core's page has another name
+		assert.Equal(t, owner == profile.Core, strings.Contains(string(core), id), "the core must not name %s", id)
+		if owner == profile.Core {
 			assert.True(t, slices.ContainsFunc(proof.Cases, func(c corpus.Case) bool { return c.Profile == profile.Core }), "%s has no case in the core", id)
 		}
 		for _, c := range proof.Cases {
-			if c.Profile == profile.Core {
-				assert.True(t, slices.ContainsFunc(c.Spec, func(id string) bool { return inCore[id] }), "%s must name a clause of the core", c.ID)
-			}
+			// Otherwise a report would show the clause as passed for a broker without its extension.
+			assert.LessOrEqual(t, owner, c.Profile, "%s belongs to the profile %s, so it must not name %s", c.ID, c.Profile, id)
 			if c.System == "event" && c.File != "event/wrong-arguments.yaml" {
 				assert.Equal(t, "event/"+c.Profile.String(), path.Dir(c.File), "move %s to the folder of its profile", c.ID)
 			}

@@ -104,7 +104,7 @@ cases:
       - {call: [range_assign, {"é": 1, "e\u0301": 2}, [{id: a, topics: ["é"]}, {id: b, topics: ["e\u0301"]}]], returns: {a: {"é": [0]}, b: {"e\u0301": [0, 1]}}}
 
   - id: range-ids-that-differ-in-form-only
-    spec: [RA-06, RA-04]
+    spec: [RA-04]
     why: é as one character and as two are different ids, and so are a and A
     new: []
     steps:

@@ -2,7 +2,7 @@
 system: pubsub
 cases:
   - id: pubsub-new-without-options
-    spec: [PS-05, PS-11, PS-07]
+    spec: [PS-05]
     why: the default dispatcher is synchronous
     new: []
     steps:

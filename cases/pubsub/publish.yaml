@@ -24,7 +24,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, a, 1]]}
 
   - id: pubsub-publish-to-an-absent-topic-is-minus-1
-    spec: [PS-01, PS-16]
+    spec: [PS-01]
     why: an unknown topic is no error, and publish must not create it
     new: []
     steps:
@@ -34,7 +34,7 @@ cases:
       - {call: [publish, t, c], returns: 0}
 
   - id: pubsub-publish-to-an-absent-topic-beside-one-that-exists
-    spec: [PS-01, PS-16]
+    spec: [PS-01]
     why: publish must not use another topic
     new: []
     steps:
@@ -43,7 +43,7 @@ cases:
       - {call: [publish, t, b], returns: 0}
 
   - id: pubsub-publish-calls-no-handler
-    spec: [PS-01, PS-11]
+    spec: [PS-01]
     why: only drain calls handlers
     new: []
     steps:

@@ -91,7 +91,7 @@ cases:
       - {call: [publish, t, a], returns: 0}
 
   - id: pubsub-topic-is-found-by-its-exact-name
-    spec: [PS-01, PS-16]
+    spec: [PS-01]
     why: topics are found by their whole name, and case matters
     new: []
     steps:

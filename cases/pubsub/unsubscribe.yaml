@@ -12,7 +12,7 @@ cases:
       - {call: [unsubscribe, t, A], returns: false}
 
   - id: pubsub-unsubscribe-of-what-is-absent-is-false
-    spec: [PS-08, PS-16]
+    spec: [PS-08]
     why: an unknown topic or subscription is no error
     new: []
     steps:

@@ -3,7 +3,7 @@
 system: event
 cases:
   - id: handle-serves-a-member-that-joins-later
-    spec: [EB-18, EB-06]
+    spec: [EB-06]
     why: a consumer handle must not remember that its member did not exist
     new: [4]
     steps:
@@ -18,7 +18,7 @@ cases:
       - {call: [ack, t, g, m, 0, 0], returns: true}
 
   - id: handle-serves-a-member-that-joins-a-group-later
-    spec: [EB-18, EB-06]
+    spec: [EB-06]
     why: a consumer handle must not remember that its member was missing in the group
     new: [4]
     steps:
@@ -31,7 +31,7 @@ cases:
       - {call: [poll, t, g, b, 64], returns: [{topic: t, partition: 1, offset: 0, payload: a}]}
 
   - id: handle-does-not-join
-    spec: [EB-18, EB-06]
+    spec: [EB-06]
     why: making a handle must not add a member or create a group
     new: [1]
     steps:
@@ -50,7 +50,7 @@ cases:
       - {call: [publish, t, 0, v], returns: 1}
 
   - id: handle-of-a-member-that-left
-    spec: [EB-18, EB-10]
+    spec: [EB-10]
     why: after leave, the handle must not use the old membership
     new: [4]
     steps:
@@ -70,7 +70,7 @@ cases:
       - {call: [poll, t, g, other, 64], returns: [{topic: t, partition: 0, offset: 0, payload: a}, {topic: t, partition: 1, offset: 0, payload: b}]}
 
   - id: handle-of-a-member-that-left-and-joined-again
-    spec: [EB-18, EB-10]
+    spec: [EB-10]
     why: after leave and join, the handle uses the new membership, without the old delivery
     new: [4]
     steps:
@@ -90,7 +90,7 @@ cases:
       - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
 
   - id: handle-of-a-member-that-left-and-joined-beside-another
-    spec: [EB-18, EB-08]
+    spec: [EB-08]
     why: after leave and join, the handle uses the new partitions
     new: [4]
     steps:
@@ -109,7 +109,7 @@ cases:
       - {call: [poll, t, g, k, 64], returns: [{topic: t, partition: 0, offset: 0, payload: a}, {topic: t, partition: 2, offset: 0, payload: c}]}
 
   - id: handle-of-a-member-whose-partitions-moved
-    spec: [EB-18, EB-10]
+    spec: [EB-10]
     why: the handle must notice that partitions have moved
     new: [4]
     steps:
@@ -126,7 +126,7 @@ cases:
       - {call: [ack, t, g, m, 1, 0], returns: true}
 
   - id: handle-of-a-topic-that-comes-later
-    spec: [EB-18, EB-03]
+    spec: [EB-03]
     why: a handle must not remember that its topic did not exist
     new: [4]
     steps:
@@ -139,7 +139,7 @@ cases:
       - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
 
   - id: handle-names-are-told-apart
-    spec: [EB-18, EB-06]
+    spec: [EB-06]
     why: handles must not be mixed up, although g + mk and gm + k are the same text
     new: [4]
     steps:

@@ -27,17 +27,35 @@ const proofsFile = "proofs.txt"
 // A clause with a dagger needs tests outside the corpus. Their files and names are in proofsFile,
 // or in the line "Proved by:".
 //
-// The page of an extension changes an earlier clause with a row of a table, which is added to the text:
+// The page of an extension changes an earlier clause with a row of a table:
 //
 //	| EB-01 | A `max_payload` outside its range is an invalid argument. |
 type Clause struct {
 	ID      string
 	Section string // the heading above the clause
 	Text    string // in Markdown, up to the next clause, definition, heading or list of tests
+	Changes []Change
 	Dagger  bool
 	Tests   []Test
 	Page    string
 	Line    int
+}
+
+// A Change is what an extension adds to a clause.
+type Change struct {
+	Profile profile.Profile
+	Text    string
+}
+
+// TextIn returns the text of the clause with the changes of these profiles.
+func (c Clause) TextIn(profiles profile.Selection) string {
+	text := c.Text
+	for _, change := range c.Changes {
+		if profiles.Has(change.Profile) {
+			text += fmt.Sprintf("\n\nWith the profile `%s`: %s", change.Profile, change.Text)
+		}
+	}
+	return text
 }
 
 // A Test proves a clause with a dagger.
@@ -62,7 +80,7 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &contractReader{seen: map[string]int{}, changes: map[int][]string{}}
+	r := &contractReader{seen: map[string]int{}}
 	r.readLines(ContractFile, data, r.read)
 	readLinked := func(page string, read func(int, string)) {
 		if bytes.Contains(data, []byte("]("+page+")")) {
@@ -78,7 +96,7 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 	}
 	readLinked(proofsFile, r.readProof)
 	for i, lines := range r.texts {
-		r.clauses[i].Text = strings.TrimSpace(strings.Join(lines, "\n")) + strings.Join(r.changes[i], "")
+		r.clauses[i].Text = strings.TrimSpace(strings.Join(lines, "\n"))
 	}
 	if len(r.clauses) == 0 {
 		r.fail(0, "there is no clause: a line that begins with a number like EB-07")
@@ -88,9 +106,8 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 
 type contractReader struct {
 	clauses  []Clause
-	texts    [][]string       // the lines of each clause
-	seen     map[string]int   // id => index in clauses
-	changes  map[int][]string // index in clauses => the paragraphs of extensions
+	texts    [][]string     // the lines of each clause
+	seen     map[string]int // id => index in clauses
 	problems []error
 	page     string // the current file
 	section  string // the last heading
@@ -122,7 +139,8 @@ func (r *contractReader) read(line int, text string) {
 	case r.page != ContractFile && changeLine.MatchString(text):
 		row := changeLine.FindStringSubmatch(text)
 		if i, found := r.find(line, row[1]); found {
-			r.changes[i] = append(r.changes[i], fmt.Sprintf("\n\nWith the profile `%s`: %s", strings.TrimSuffix(r.page, ".md"), row[2]))
+			extension, _ := profile.Find(strings.TrimSuffix(r.page, ".md"))
+			r.clauses[i].Changes = append(r.clauses[i].Changes, Change{extension, row[2]})
 		}
 	case strings.HasPrefix(text, "#"):
 		r.section = strings.Trim(text, "# ")

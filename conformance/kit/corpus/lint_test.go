@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/google/go-cmp/cmp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -100,7 +101,7 @@ func TestReadContract_WithExtensions(t *testing.T) {
 	clauses, err := read("| EB-01 | b |\r\n\r\nOP-01† c\r\n", "# tests\nOP-01 a_test.go TestA\n")
 	require.NoError(t, err)
 	assert.Empty(t, cmp.Diff([]corpus.Clause{
-		{ID: "EB-01", Text: "a\n\nWith the profile `strict`: b", Page: "CONTRACT.md", Line: 2},
+		{ID: "EB-01", Text: "a", Changes: []corpus.Change{{Profile: profile.Strict, Text: "b"}}, Page: "CONTRACT.md", Line: 2},
 		{ID: "OP-01", Text: "c", Page: "strict.md", Line: 3, Dagger: true, Tests: []corpus.Test{{File: "a_test.go", Name: "TestA", Page: "proofs.txt", Line: 2}}},
 	}, clauses))
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/timeline"
 )
@@ -90,17 +91,22 @@ func caseOf(c *corpus.Case, keep timeline.Keep) Case {
 	return out
 }
 
-// clausesOf returns the clauses that the cases test. Clauses outside the contract come last.
+// clausesOf returns the clauses that the cases test, with the changes of the cases' profiles. Clauses outside the
+// contract come last.
 func clausesOf(cases []Case, contract []corpus.Clause) (clauses []Clause) {
 	tested := map[string]bool{}
+	var profiles profile.Selection
 	for _, c := range cases {
+		if p, _ := profile.Find(c.Profile); !slices.Contains(profiles, p) {
+			profiles = append(profiles, p)
+		}
 		for _, id := range c.Spec {
 			tested[id] = true
 		}
 	}
 	for _, c := range contract {
 		if tested[c.ID] {
-			clauses = append(clauses, Clause{c.ID, c.Section, c.Text})
+			clauses = append(clauses, Clause{c.ID, c.Section, c.TextIn(profiles)})
 			delete(tested, c.ID)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
@@ -252,6 +253,17 @@ func TestDocument_SimplestFailureComesFirst(t *testing.T) {
 		complicate(&r.Outcomes[0])
 		assert.Equal(t, "case-1", document(r).Groups[0].Cases[0].ID, why)
 	}
+}
+
+func TestDocument_ClausesLackTheChangesOfOtherProfiles(t *testing.T) {
+	contract := []corpus.Clause{{ID: "EB-13", Text: "A rule.", Changes: []corpus.Change{{Profile: profile.Strict, Text: "More."}}}}
+	r := failing(adapter.Result{})
+	text := func() string {
+		return report.NewDocument(runOf(runner.ExitFailed, r), report.Origin{}, contract).Clauses[0].Text
+	}
+	assert.Equal(t, "A rule.", text())
+	r.Outcomes[0].Case.Profile = profile.Strict
+	assert.Equal(t, "A rule.\n\nWith the profile `strict`: More.", text())
 }
 
 func TestDocument_LongCase(t *testing.T) {
