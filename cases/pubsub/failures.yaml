@@ -162,3 +162,36 @@ cases:
       - {call: [create_topic, t], returns: true}
       - {call: [subscribe, t, a, [{for: i, from: 0, to: 5, each: [{match: m$(i), times: 1, ret: false}]}]], returns: null}
       - {for: i, from: 0, to: 5, each: [{call: [publish, t, m$(i)], returns: $(i)}, {call: [drain], returns: 0}, {call: [drain], returns: 1}]}
+
+  # A broker may give up a message after three failures, after more, or never. So these handlers fail always, and one
+  # call leaves a message in the topic u. It does not matter which message that call gets.
+  - id: pubsub-third-failure-keeps-the-subscription-and-its-backlog
+    spec: [PS-06]
+    why: two messages get at least six calls, whether or not the broker gives up the first
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, t, A, [{times: 5, ret: false}, {times: 1, do: [[publish, u, sixth]], ret: false}, {ret: false}]], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [publish, t, b], returns: 1}
+      - {for: i, from: 1, to: 6, each: [{call: [drain], returns: 0}]}
+      - {call: [publish, u, x], returns: 1}
+      - {call: [unsubscribe, t, A], returns: true}
+
+  - id: pubsub-many-failures-keep-the-subscription-and-its-backlog
+    spec: [PS-06]
+    why: each drain calls a handler that throws, as long as messages are left, and other subscriptions lose nothing
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, t, A, [{times: 23, ret: throw}, {times: 1, do: [[publish, u, last]], ret: throw}, {ret: throw}]], returns: null}
+      - {call: [subscribe, t, B, []], returns: null}
+      - {for: i, from: 0, to: 7, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [drain], returns: 8}
+      - {for: i, from: 2, to: 24, each: [{call: [drain], returns: 0}]}
+      - {call: [publish, u, x], returns: 1}
+      - {call: [unsubscribe, t, A], returns: true}
+      - {call: [seek, t, B, 0], returns: true}
+      - {call: [drain], returns: 8}

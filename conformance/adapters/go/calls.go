@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"runtime"
+	"slices"
 	"sync"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -24,10 +25,17 @@ func inTurn(s system, threads []any) []any {
 func (s system) perform(calls []any) []any {
 	results := make([]any, len(calls))
 	for i, call := range s.prepareAll(calls) {
-		results[i] = result(call())
+		value, err := call()
+		results[i] = result(value, err)
+		if value.Kind() == reflect.Slice && slices.Contains(ownedLists, calls[i].([]any)[0]) {
+			value.Clear()
+		}
 	}
 	return results
 }
+
+// ownedLists are the operations of the cores whose results belong to the caller (EB-16, MB-10).
+var ownedLists = []any{"join", "poll", "dead_letters"}
 
 // atOnce makes the calls of each thread in a goroutine, and counts calls that overlap.
 func atOnce(s system, threads []any) (results []any, met int64, _ error) {

@@ -17,6 +17,7 @@ import (
 type stage struct {
 	broker   func() *event.Broker // returns the connection for a step
 	plain    map[string]any       // the other operations of the system
+	gates    map[string]any       // the operations of gates
 	threads  sync.WaitGroup
 	handlers atomic.Int64    // how many are running; Stop does not wait for overdue ones
 	over     context.Context // ends with the case
@@ -26,14 +27,7 @@ type stage struct {
 	services map[string]*event.Service
 	loops    map[string]context.CancelFunc
 	handled  map[string][]*event.HeldRecord
-	gates    map[string]*gate
 	notes    map[string][]any
-}
-
-type gate struct {
-	arrivals int
-	opened   context.Context
-	open     context.CancelFunc
 }
 
 // A scope says where a step runs: in a handler, in a callback, or outside.
@@ -49,8 +43,9 @@ type scope struct {
 // withServices returns the system event with the given operations and the operations of services.
 func withServices(b func() *event.Broker, operations map[string]any) system {
 	s := &stage{broker: b, plain: operations, services: map[string]*event.Service{}, loops: map[string]context.CancelFunc{},
-		handled: map[string][]*event.HeldRecord{}, gates: map[string]*gate{}, notes: map[string][]any{}}
+		handled: map[string][]*event.HeldRecord{}, notes: map[string][]any{}}
 	s.over, s.end = context.WithCancel(context.Background())
+	s.gates = gateOperations(s.over)
 	return system{operations: s.operations(scope{ctx: context.Background()}), close: s.close}
 }
 
@@ -70,21 +65,12 @@ func (s *stage) close() error {
 func (s *stage) operations(in scope) map[string]any {
 	operations := s.serviceOperations(in)
 	maps.Copy(operations, s.plain)
+	maps.Copy(operations, s.gates)
 	maps.Copy(operations, map[string]any{
 		"argument": func() (any, error) { return in.argument, nil },
 		"progress": s.progress,
 		"causes":   s.causes,
 		"handled":  s.handledBy,
-		"gate":     s.pass,
-		"reached": func(name string, count int) error {
-			return eventually(&s.mu, func() bool { return s.gate(name).arrivals >= count })
-		},
-		"open": func(name string) error {
-			s.mu.Lock()
-			defer s.mu.Unlock()
-			s.gate(name).open()
-			return nil
-		},
 		"until": func(step []any, value *bool) error {
 			return eventually(new(sync.Mutex), func() bool {
 				got, ok := s.perform(in, step)["ok"]
@@ -114,25 +100,6 @@ func (s *stage) operations(in scope) map[string]any {
 // perform makes a step, and returns its result for the response.
 func (s *stage) perform(in scope, step []any) map[string]any {
 	return result(gocall.Prepare(s.operations(in)[step[0].(string)], step[1:])())
-}
-
-// gate requires the lock.
-func (s *stage) gate(name string) *gate {
-	if s.gates[name] == nil {
-		g := &gate{}
-		g.opened, g.open = context.WithCancel(s.over)
-		s.gates[name] = g
-	}
-	return s.gates[name]
-}
-
-func (s *stage) pass(name string) error {
-	s.mu.Lock()
-	g := s.gate(name)
-	g.arrivals++
-	s.mu.Unlock()
-	<-g.opened.Done()
-	return nil
 }
 
 func (s *stage) handledBy(name string) (calls [][]any, _ error) {

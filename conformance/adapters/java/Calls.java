@@ -38,6 +38,9 @@ final class Calls {
     private static final MethodHandle COUNTER =
             Linker.nativeLinker().downcallHandle(FunctionDescriptor.of(ValueLayout.JAVA_LONG));
 
+    /** The operations of the cores whose results belong to the caller (EB-16, MB-10). */
+    private static final List<String> OWNED_LISTS = List.of("join", "poll", "dead_letters");
+
     private Calls() {}
 
     static List<?> inTurn(Target target, JsonElement calls) {
@@ -47,7 +50,17 @@ final class Calls {
     }
 
     static Map<String, Object> one(Target target, JsonElement call) {
-        return attempt(target, call).toResult(false);
+        Outcome outcome = attempt(target, call);
+        Map<String, Object> result = outcome.toResult(false);
+        if (outcome.value instanceof List<?> list
+                && OWNED_LISTS.contains(call.getAsJsonArray().get(0).getAsString())) {
+            try {
+                list.clear();
+            } catch (UnsupportedOperationException _) {
+                // The caller cannot change this list.
+            }
+        }
+        return result;
     }
 
     /** Makes the calls of each list on a thread of its own. */

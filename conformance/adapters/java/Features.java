@@ -79,7 +79,8 @@ final class Features {
             "run",
             "problems",
             "worker_log",
-            "pubsub_log");
+            "pubsub_log",
+            "pubsub_threads");
 
     private Features() {}
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The system pubsub. A case has rules for what the handlers do. */
-final class PubSubTarget extends Target {
+final class PubSubTarget extends GateTarget {
     record Letter(long offset, String payload, int attempts) {}
 
     record Status(boolean subscribed, long offset, int attempts, long lost, boolean disconnected) {}

@@ -16,16 +16,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The operations of the system event for services and loops. Rules say what their handlers and listeners do. */
-abstract class ServiceTarget extends Target {
+abstract class ServiceTarget extends GateTarget {
     /** What a rule throws. */
     private static final class Failure extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -34,8 +32,6 @@ abstract class ServiceTarget extends Target {
             super(text);
         }
     }
-
-    private record Gate(AtomicInteger arrivals, CompletableFuture<Void> opened) {}
 
     /** The arguments of the handler or listener that follows a rule. In a loop over batches, argument is the batch. */
     private record Scope(HeldRecord record, Object argument) {}
@@ -48,9 +44,7 @@ abstract class ServiceTarget extends Target {
     private final Map<String, Records> loops = new ConcurrentHashMap<>();
     private final Map<String, List<HeldRecord>> handled = new ConcurrentHashMap<>();
     private final Map<String, List<List<?>>> notes = new ConcurrentHashMap<>();
-    private final Map<String, Gate> gates = new ConcurrentHashMap<>();
     private final List<Thread> started = new CopyOnWriteArrayList<>();
-    private final CompletableFuture<Void> ended = new CompletableFuture<>(); // opens all gates
 
     ServiceTarget(EventBroker broker, boolean virtual) {
         super(broker);
@@ -235,19 +229,6 @@ abstract class ServiceTarget extends Target {
                 .toList();
     }
 
-    public void gate(String name) {
-        gateOf(name).arrivals.incrementAndGet();
-        CompletableFuture.anyOf(gateOf(name).opened, ended).join();
-    }
-
-    public void reached(String name, int arrivals) {
-        Waits.require("the gate " + name, () -> gateOf(name).arrivals.get() >= arrivals);
-    }
-
-    public void open(String name) {
-        gateOf(name).opened.complete(null);
-    }
-
     public void until(JsonArray step, Boolean value) {
         Waits.require(step.toString(), () -> Calls.one(this, step).equals(Collections.singletonMap("ok", value)));
     }
@@ -358,10 +339,6 @@ abstract class ServiceTarget extends Target {
         if (Rules.ends(rule, "throw")) {
             throw new Failure(failure);
         }
-    }
-
-    private Gate gateOf(String name) {
-        return gates.computeIfAbsent(name, _ -> new Gate(new AtomicInteger(), new CompletableFuture<>()));
     }
 
     private static String text(Throwable error) {

@@ -19,6 +19,7 @@ class Running : public Received {
     Running(const Running &) = delete;
     Running &operator=(const Running &) = delete;
     ~Running() {
+        gates.open_all();
         close();
         for (std::thread &thread : threads_) {
             thread.join();
@@ -222,6 +223,9 @@ const Operations<PubSubTarget> pubsub_operations = {
     {"filter_calls", filter_calls},
     {"redeliver", function(eb_pubsub_redeliver, number)},
     {"status", function(eb_pubsub_status, read_status)},
+    {"gate", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.gate(call); }},
+    {"reached", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.reached(call); }},
+    {"open", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.open(call); }},
     {"close", [](PubSubTarget &broker, const json &, Span &) { return check(broker.close()), json(); }},
     {"log", read_whole_log},
 };

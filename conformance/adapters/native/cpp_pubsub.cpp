@@ -81,6 +81,9 @@ struct PubSubTarget : Received, FailureLog, PubSub {
     explicit PubSubTarget(const json &arguments) : PubSubTarget(broker_options(arguments)) {}
     explicit PubSubTarget(const PubSubOptions &options)
         : PubSub(options), idle_timeout(options.dispatcher == Dispatcher::synchronous ? 0 : 60000) {}
+    PubSubTarget(const PubSubTarget &) = delete;
+    PubSubTarget &operator=(const PubSubTarget &) = delete;
+    ~PubSubTarget() { gates.open_all(); }
 
     std::chrono::milliseconds idle_timeout; // of wait_idle; 0 if nobody else drains
 };
@@ -138,6 +141,9 @@ const Operations<PubSubTarget> pubsub_operations = {
     {"filter_calls", filter_calls},
     {"redeliver", method(&PubSub::redeliver)},
     {"status", method(&PubSub::status)},
+    {"gate", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.gate(call); }},
+    {"reached", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.reached(call); }},
+    {"open", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.open(call); }},
     {"close", [](PubSubTarget &broker, const json &, Span &) { return broker.close(), json(); }},
     {"log", [](PubSubTarget &broker, const json &call, Span &) { return broker.read_whole_log(call); }},
 };

@@ -80,6 +80,7 @@ inline const char *const features[] = {
     "problems",
     "worker_log",
     "pubsub_log",
+    "pubsub_threads",
 };
 // clang-format on
 

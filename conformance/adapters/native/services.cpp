@@ -1,11 +1,11 @@
 // services.cpp - the operations of services and loops that are the same in C and C++.
 #include "services.hpp"
+#include "gates.hpp"
 #include "values.hpp"
 
 #include <algorithm>
 #include <condition_variable>
 #include <mutex>
-#include <set>
 #include <thread>
 #include <utility>
 
@@ -32,6 +32,7 @@ class Services {
     /// Ends the case. It repeats its work, because handlers and threads may still start others.
     ~Services() {
         change([&] { ending_ = true; });
+        gates_.open_all();
         for (std::size_t closed = 0;;) {
             std::unique_lock guard(mutex_);
             std::vector<std::thread> threads = std::exchange(threads_, {});
@@ -272,18 +273,6 @@ class Services {
         return calls;
     }
 
-    json gate(const json &call) {
-        change([&] { ++arrivals_[call.at(1)]; });
-        std::unique_lock guard(mutex_);
-        changed_.wait(guard, [&] { return ending_ || open_.count(call[1]) == 1; });
-        return nullptr;
-    }
-
-    json reached(const json &call) {
-        await(call, [&] { return arrivals_[call.at(1)] >= integer(call.at(2)); });
-        return nullptr;
-    }
-
     json until(const json &call) {
         const auto end = std::chrono::steady_clock::now() + wait_timeout;
         while (attempt(call.at(1)) != json{{"ok", call.at(2)}}) {
@@ -314,6 +303,7 @@ class Services {
 
     const System system_;
     const std::uint64_t broker_;
+    Gates gates_;
 
     std::mutex mutex_; // guards everything below, and the rules of handlers
     std::condition_variable changed_;
@@ -322,8 +312,6 @@ class Services {
     std::map<json, std::shared_ptr<Started>> services_;
     std::map<json, std::function<void()>> loops_;
     std::map<json, std::vector<json>> handled_, notes_;
-    std::map<json, std::int64_t> arrivals_; // by gate
-    std::set<json> open_;                   // gates
     std::vector<std::thread> threads_;
 };
 
@@ -341,9 +329,9 @@ const std::map<std::string, Services::Operation> Services::operations = {
     {"close_service", [](Services &s, const json &call) { return s.service(call)->close(), json(); }},
     {"progress", [](Services &s, const json &call) { return s.progress(call); }},
     {"handled", [](Services &s, const json &call) { return s.handled(call); }},
-    {"gate", [](Services &s, const json &call) { return s.gate(call); }},
-    {"reached", [](Services &s, const json &call) { return s.reached(call); }},
-    {"open", [](Services &s, const json &call) { return s.change([&] { s.open_.insert(call.at(1)); }); }},
+    {"gate", [](Services &s, const json &call) { return s.gates_.gate(call); }},
+    {"reached", [](Services &s, const json &call) { return s.gates_.reached(call); }},
+    {"open", [](Services &s, const json &call) { return s.gates_.open(call); }},
     {"until", [](Services &s, const json &call) { return s.until(call); }},
     {"start", [](Services &s, const json &call) { return s.start(call); }},
     {"note", [](Services &s, const json &call) { return s.note(call); }},

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "adapter.hpp"
+#include "gates.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -33,9 +34,10 @@ class Calls {
     std::map<std::pair<json, json>, json> calls_;
 };
 
-/// What the handlers and the filters of a broker have got.
+/// What the handlers and the filters of a broker have got, and the gates at which they wait.
 struct Received {
     Calls by_handlers, by_filters;
+    Gates gates;
 };
 
 /// The handler and the filter of a subscription.

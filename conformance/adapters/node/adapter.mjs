@@ -38,6 +38,17 @@ function encodeError(error) {
     return error instanceof Error ? { error: error.name, message: error.message } : { error: typeof error };
 }
 
+/** @type {(value: unknown) => void} */
+function overwrite(value) {
+    // A result belongs to the caller, so this must not change the broker. Reflect.set ignores a frozen object.
+    if (value instanceof Object) {
+        for (const [key, field] of Object.entries(value)) {
+            overwrite(field);
+            Reflect.set(value, key, null);
+        }
+    }
+}
+
 /** @type {(broker: EventBroker, call: Call) => object} */
 function call(broker, [name, ...args]) {
     try {
@@ -50,7 +61,10 @@ function call(broker, [name, ...args]) {
             // The broker takes even a small offset as a bigint.
             args[4] = BigInt(args[4]);
         }
-        return { ok: Reflect.apply(broker[operation], broker, args) };
+        const result = Reflect.apply(broker[operation], broker, args);
+        const ok = structuredClone(result);
+        overwrite(result);
+        return { ok };
     } catch (error) {
         return encodeError(error);
     }

@@ -76,4 +76,5 @@ FEATURES = (
     "problems",
     "worker_log",
     "pubsub_log",
+    "pubsub_threads",
 )

@@ -17,6 +17,7 @@ from typing import Any, NoReturn
 from forms import sleep
 
 WAIT_TIMEOUT = 8  # seconds after which a wait of the adapter gives up
+IN_VAIN = "the adapter has waited in vain"
 
 entries: list[str] = []
 
@@ -29,6 +30,12 @@ async def wait_for(holds: Callable[[], object]) -> bool:
             return False
         await sleep(0.001)
     return True
+
+
+async def require(holds: Callable[[], object]) -> None:
+    """Wait until the condition holds, or fail."""
+    if not await wait_for(holds):
+        raise AssertionError(IN_VAIN)
 
 
 async def wait_for_items(items: list[Any], count: int) -> list[Any]:

@@ -13,6 +13,8 @@ import forms
 import log
 import payload
 from forms import ASYNC, AsyncFunction, result_of
+from gates import Gates
+from log import IN_VAIN, require
 from threads import attempt
 
 import eventbroker
@@ -20,8 +22,6 @@ from eventbroker import Batch, EventBroker, HeldRecord, Records
 
 Step = list[Any]
 Rule = dict[str, Any]
-
-IN_VAIN = "the adapter has waited in vain"
 
 
 class RuleError(Exception):
@@ -40,9 +40,8 @@ class Case:
         self.started: list[Callable[[], bool]] = []  # whether each thread or task has ended
         self.calls: dict[str, list[Any]] = defaultdict(list)  # by service or loop
         self.notes: dict[str, list[Any]] = defaultdict(list)
-        self.lock = threading.Lock()  # guards what follows, and the counters of rules
-        self.arrivals: dict[str, int] = defaultdict(int)  # by gate
-        self.gates = defaultdict[str, Any](forms.new_event)
+        self.lock = threading.Lock()  # guards the counters of rules
+        self.gates = Gates()
         self.ending = False
 
     async def __aenter__(self) -> "Case":  # noqa: PYI034 - Python 3.10 has no Self
@@ -51,10 +50,8 @@ class Case:
     async def __aexit__(self, *_: object) -> None:
         """End whatever the case has started."""
         async with forms.adapt(self.broker):
-            with self.lock:
-                self.ending = True
-                for gate in self.gates.values():
-                    gate.set()
+            self.ending = True
+            self.gates.open_all()
             for loop in [*self.loops.values()]:
                 loop.stop()
             for service in [*self.services.values()]:
@@ -171,19 +168,14 @@ class Steps:
         return sorted(self._case.calls[name][:], key=lambda call: call[0])
 
     async def gate(self, gate: str) -> None:
-        with self._case.lock:
-            self._case.arrivals[gate] += 1
-            if self._case.ending:
-                return
-            opened = self._case.gates[gate]
+        opened = self._case.gates.arrive(gate)
         await self._insist(lambda: result_of(opened.wait()))  # so that it arrives only once
 
     async def reached(self, gate: str, count: int) -> None:
-        await require(lambda: self._case.arrivals.get(gate, 0) >= count)
+        await self._case.gates.reached(gate, count)
 
     async def open(self, gate: str) -> None:
-        with self._case.lock:
-            self._case.gates[gate].set()
+        await self._case.gates.open(gate)
 
     async def until(self, step: Step, value: Any) -> None:
         end = time.monotonic() + log.WAIT_TIMEOUT
@@ -305,12 +297,6 @@ def has_workers() -> bool:
     if ASYNC and len(asyncio.all_tasks()) > 1:
         return True
     return any(thread.name == "eventbroker-service" for thread in threading.enumerate())
-
-
-async def require(holds: Callable[[], object]) -> None:
-    """Wait until the condition holds, or fail."""
-    if not await log.wait_for(holds):
-        raise AssertionError(IN_VAIN)
 
 
 def to_options(given: Any) -> dict[str, Any]:

@@ -145,8 +145,10 @@ func (r Result) text() string {
 // made once.
 func (a *Adapter) compareThreads(ctx context.Context) error {
 	system := a.hello.Systems[0]
-	if a.hello.Has("event") { // only its core has threads
+	if a.hello.Has("event") { // its core has threads
 		system = "event"
+	} else if a.hello.Has("pubsub") && a.hello.Has(surface.PubSubThreads) {
+		system = "pubsub"
 	}
 	r := requestOf(200, system, first[system])
 	call := r.Threads[0][0]

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // A Finding is the result of one check of an adapter.
@@ -84,7 +85,8 @@ func (x *examination) checks(ctx context.Context, hello Hello) []Finding {
 		"return the full name of the type of each error, not always the same name",
 		func() error { return x.adapter.probeErrors(ctx) }))
 	findings = append(findings, x.reportShortForm(ctx)...)
-	if !hello.Serial && slices.ContainsFunc(hello.Systems, func(system string) bool { return profile.OfThreads(system) <= x.profiles.Last(system) }) {
+	hasThreads := func(system string) bool { return profile.OfThreads(system) <= x.profiles.Last(system) }
+	if !hello.Serial && (slices.ContainsFunc(hello.Systems, hasThreads) || hello.Has(surface.PubSubThreads)) {
 		findings = append(findings, x.check(ctx, "threads make calls at the same time",
 			`make the calls in "before", then those of all threads at the same time, and add "at": [time of the call, time of its return] `+
 				`to each result, from one clock that counts nanoseconds; or add "serial": true to the hello`,

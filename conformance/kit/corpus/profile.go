@@ -1,9 +1,11 @@
 package corpus
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // FindProfile returns the profile that the features and the calls of the case belong to.
@@ -12,10 +14,13 @@ func (c *Case) FindProfile() profile.Profile {
 	if p > profile.Strict { // no call can belong to a later profile than these features
 		return p
 	}
-	if len(c.Threads) > 0 {
+	tracker := profile.NewTracker(c.System, c.New, c.Options, nil)
+	switch hasThreads := slices.Contains(c.Needs, surface.PubSubThreads); {
+	case hasThreads && maps.Equal(c.Options, profile.Lanes):
+		tracker = profile.NewLanesTracker()
+	case hasThreads || len(c.Threads) > 0:
 		p = max(p, profile.OfThreads(c.System))
 	}
-	tracker := profile.NewTracker(c.System, c.New, c.Options, nil)
 	for _, step := range c.Sequence() {
 		tracker.Add(step.Call.Op, step.Call.Args)
 	}

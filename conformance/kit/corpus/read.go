@@ -77,14 +77,17 @@ func (r *reader) readCase(n *yaml.Node, system surface.System) Case {
 	case fields["threads"] != nil:
 		r.absent(fields, "a case with threads", "steps")
 		r.concurrent(&c, n, fields, system)
+		if slices.ContainsFunc(surface.UnmodelledFeatures, func(feature string) bool { return r.needed[feature] }) {
+			r.fail(n.Line, "a case with threads may only call operations of the reference model")
+		}
+		if system.Name == "pubsub" { // a hello without "serial" may speak only for the event broker
+			r.need(surface.PubSubThreads)
+		}
 	default:
 		r.absent(fields, "a case without threads", "before", "rounds", "check")
 		r.sequential(&c, n, fields, system)
 	}
 	r.deriveNeeds(&c, fields["needs"])
-	if len(c.Threads) > 0 && !c.IsModelled() {
-		r.fail(n.Line, "a case with threads may only call operations of the reference model")
-	}
 	return c
 }
 

@@ -1,6 +1,6 @@
 // Package history decides whether a history of concurrent calls is linearizable: there
 // must be an order of the calls in which the reference model returns the same results,
-// and a call that returned before another began must come first (EB-15, MB-11).
+// and a call that returned before another began must come first (EB-15, MB-11, PS-21).
 //
 // [Generate] makes scripts. [Script.Request] asks an adapter to run one, and
 // [Script.History] reads the answer. [Judge] searches for an order. [Encode] and
@@ -27,7 +27,7 @@ const (
 	MaxCalls   = 200 // of all threads together
 )
 
-// Systems lists the systems that have histories. The others have none, because calls of
+// Systems lists the systems that have random histories. The others have none, because calls of
 // assign share no state, and handlers of pubsub run between the recorded calls.
 var Systems = []string{"event", "message"}
 
@@ -62,6 +62,33 @@ type Op struct {
 
 // ErrUntimed says that the adapter did not record the times of calls.
 var ErrUntimed = errors.New(`the adapter returns no times of calls: it must record them, or declare "serial": true`)
+
+// Check returns an error unless [Judge] can judge the histories of the script. In pubsub, no result may depend on
+// when the handlers run.
+func (s Script) Check() error {
+	if slices.Contains(Systems, s.System) {
+		return nil
+	}
+	if s.System != "pubsub" {
+		return errors.New("there are no histories of " + s.System)
+	}
+	if slices.ContainsFunc(slices.Concat(s.lists()...), dependsOnHandlers) {
+		return errors.New("a history of pubsub may only have create_topic, publish, subscribe and unsubscribe, without options and rules")
+	}
+	return nil
+}
+
+func dependsOnHandlers(c corpus.Call) bool {
+	switch c.Op {
+	case "publish", "unsubscribe":
+		return false
+	case "create_topic":
+		return len(c.Args) > 1
+	case "subscribe":
+		return !wire.Equal(c.Args[2:], []any{[]any{}})
+	}
+	return true
+}
 
 // Request returns the request that runs the script.
 func (s Script) Request(id int64) adapter.Request {

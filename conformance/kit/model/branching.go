@@ -98,3 +98,27 @@ func sameMessageGroup(a, b *MessageGroup) bool {
 	return a.Offset == b.Offset && a.Attempts == b.Attempts && a.InFlight == b.InFlight &&
 		slices.Equal(a.DeadLetters, b.DeadLetters)
 }
+
+// Copy returns a copy of a broker without rules, filters and groups.
+func (p *PubSub) Copy() Branching {
+	to := *p
+	to.Self, to.Topics = &to, nil
+	for _, t := range p.Topics {
+		topic := &PubSubTopic{Name: t.Name, Log: slices.Clone(t.Log), Calls: map[string][]any{}}
+		for _, s := range t.Subscriptions {
+			cursor := &PubSubCursor{Policy: s.Cursor.Policy, Next: s.Cursor.Next}
+			cursor.Members = []*PubSubSubscription{{Name: s.Name, Cursor: cursor}}
+			topic.Subscriptions = append(topic.Subscriptions, cursor.Members[0])
+		}
+		to.Topics = append(to.Topics, topic)
+	}
+	return &to
+}
+
+// Same compares what the results of a history depend on: the names, and the ends of the logs.
+func (p *PubSub) Same(other Branching) bool {
+	sameName := func(a, b *PubSubSubscription) bool { return a.Name == b.Name }
+	return slices.EqualFunc(p.Topics, other.(*PubSub).Topics, func(a, b *PubSubTopic) bool {
+		return a.Name == b.Name && a.End() == b.End() && slices.EqualFunc(a.Subscriptions, b.Subscriptions, sameName)
+	})
+}

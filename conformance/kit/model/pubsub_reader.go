@@ -70,7 +70,7 @@ func (r *PubSubRule) readCalls(value any) error {
 			return fmt.Errorf("do: %v is no call", value)
 		}
 		op, is := call[0].(string)
-		if _, known := pubsubSystem.Find(op); !is || !known {
+		if _, known := pubsubSystem.FindAny(op); !is || !known {
 			return fmt.Errorf("do: %v is no operation", call[0])
 		}
 		r.Do = append(r.Do, HandlerCall{op, call[1:]})

@@ -31,7 +31,7 @@ var table = [...]struct {
 	features    []string
 }{
 	Core: {"core", "what the specifications of the four systems demand", []string{
-		surface.NullStrings, surface.LongIntegers, surface.WideIntegers, surface.RawBytes,
+		surface.NullStrings, surface.LongIntegers, surface.WideIntegers, surface.RawBytes, surface.PubSubThreads,
 	}},
 	Strict: {"strict", "limits, their options, and results that the core leaves open", []string{
 		surface.Binary, surface.KafkaLimits, surface.MaxBytes,

@@ -68,8 +68,9 @@ func TestTracker_FindsTheEndOfTheCore(t *testing.T) {
 		{"pubsub", handler(``), `["offset","t","b"]`, Strict},
 		{"pubsub", handler(`{"do":[["create_topic",""]]}`), `["drain"]`, Strict},
 		{"pubsub", handler(``) + `, ["drain"], ["seek","t","a",0]`, `["seek","t","a",0]`, Subscriptions},
-		{"pubsub", handler(`{"ret":false}`) + `, ["drain"], ["drain"]`, `["drain"]`, Subscriptions},
-		{"pubsub", handler(`{"match":"y","ret":false}`) + `, ["publish","t","y"], ["drain"], ["drain"], ["seek","t","a",0]`, `["drain"]`, Subscriptions},
+		{"pubsub", handler(`{"ret":false}`) + `, ["drain"], ["drain"], ["drain"]`, `["offset","t","a"]`, Subscriptions},
+		{"pubsub", handler(`{"times":3,"ret":false}`) + `, ["drain"], ["drain"], ["drain"]`, `["drain"]`, Subscriptions},
+		{"pubsub", handler(`{"match":"y","ret":false}`) + `, ["publish","t","y"], ["drain"], ["drain"], ["seek","t","a",0], ["drain"]`, `["offset","t","a"]`, Subscriptions},
 		{"pubsub", handler(`{"do":[["publish","t","x"]]}`), `["drain"]`, Subscriptions}, // it would never end
 		{"pubsub", handler(``), `["subscribe","t","b",[{"do":[["drain"]]}]]`, Subscriptions},
 		{"pubsub", ``, `["wait_idle"]`, Subscriptions},

@@ -1,8 +1,11 @@
 package profile
 
 import (
+	"slices"
+
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
 var pubsubSystem, _ = surface.FindSystem("pubsub")
@@ -14,10 +17,23 @@ const maxHandlerCalls = 10_000
 type pubsub struct {
 	*model.PubSub // nil if the constructor has failed
 	options       map[string]any
+	givesUp       bool    // the model gives up a message at its third failure, instead of never
 	calls         []call  // that the model has made, without the handlers' calls
 	handlerCalls  int     // since the model was made
 	reached       Profile // the last profile since the model was made
+	failedThrice  bool    // a message has, since the model was made
 }
+
+// NewLanesTracker begins with a pub-sub broker that has the dispatcher lanes and no other option. That belongs to the
+// core only in a case with the feature [surface.PubSubThreads]. Other cases may rely on what the extension adds to lanes.
+func NewLanesTracker() *Tracker {
+	s := &pubsub{options: Lanes}
+	s.restart()
+	return &Tracker{system: pubsubSystem, last: Subscriptions, state: s}
+}
+
+// Lanes has the options of the constructor in the core's cases with threads.
+var Lanes = map[string]any{"dispatcher": "lanes"}
 
 func newPubSub(options map[string]any) (state, Profile) {
 	s := &pubsub{options: options}
@@ -30,20 +46,21 @@ func newPubSub(options map[string]any) (state, Profile) {
 	return s, s.reached
 }
 
-// restart makes a new model, and repeats the calls.
-func (s *pubsub) restart() {
-	s.reached, s.handlerCalls = Core, 0
+// restart makes a new model, repeats the calls, and returns the result of the last call.
+func (s *pubsub) restart() (result any) {
+	s.reached, s.handlerCalls, s.failedThrice = Core, 0, false
 	s.PubSub, _ = model.NewPubSubWith(s.rules(), nil, s.options)
 	if s.PubSub == nil {
-		return
+		return nil
 	}
 	s.CallThrough(s)
 	for _, c := range s.calls {
-		_, _ = s.PubSub.Call(c.Name, c.args)
+		result, _ = s.PubSub.Call(c.Name, c.args)
 	}
+	return result
 }
 
-// rules leave the core at the third failure, after which a broker may give up. A broker may count the failures of a
+// rules notice the third failure, after which a broker may give up. A broker may count the failures of a
 // message or those in a row, and a seek need not reset its count.
 func (s *pubsub) rules() model.PubSubRules {
 	type message struct {
@@ -56,10 +73,9 @@ func (s *pubsub) rules() model.PubSubRules {
 	rules.GivesUp = func(d *model.PubSubDelivery, limit int64) bool {
 		failed := message{d.Cursor, d.Offset}
 		failures[failed]++
-		if max(d.Attempt, failures[failed]) >= limit {
-			s.reached = Subscriptions
-		}
-		return false
+		isThird := max(d.Attempt, failures[failed]) >= limit
+		s.failedThrice = s.failedThrice || isThird
+		return isThird && s.givesUp
 	}
 	return rules
 }
@@ -73,7 +89,11 @@ func (s *pubsub) try(c call, last Profile) Profile {
 		return p
 	}
 	s.reached = max(s.reached, p)
-	_, _ = s.PubSub.Call(c.Name, c.args)
+	result, _ := s.PubSub.Call(c.Name, c.args)
+	// Random calls of the core stop before a third failure, because only two of all limits are compared.
+	if s.failedThrice && (last < Subscriptions || s.dependsOnLimit(c, result)) {
+		s.reached = Subscriptions
+	}
 	if p = s.reached; p <= last {
 		s.calls = append(s.calls, c)
 	} else {
@@ -82,9 +102,18 @@ func (s *pubsub) try(c call, last Profile) Profile {
 	return p
 }
 
+// dependsOnLimit reports whether the call has another result in a broker that gives up as early as it may.
+func (s *pubsub) dependsOnLimit(c call, result any) bool {
+	other := &pubsub{options: s.options, givesUp: true, calls: append(slices.Clone(s.calls), c)}
+	return !wire.Equal(other.restart(), result) || other.reached > s.reached
+}
+
 // Call makes a call of a handler.
 func (s *pubsub) Call(op string, args []any) (any, error) {
-	operation, _ := pubsubSystem.Find(op)
+	operation, _ := pubsubSystem.FindAny(op)
+	if operation.Feature == surface.PubSubThreads { // a gate changes only when things happen
+		return nil, nil
+	}
 	s.reached = max(s.reached, s.profileOf(call{operation, args}))
 	s.handlerCalls++
 	if s.reached == Subscriptions || s.handlerCalls > maxHandlerCalls {
@@ -115,7 +144,7 @@ func (s *pubsub) profileOf(c call) Profile {
 
 // extendsPubSub reports whether a call or its handler has an operation or an option that the specification lacks.
 func extendsPubSub(c call) bool {
-	if c.Feature != "" || c.Name == "dead_letters" || len(c.args) > len(c.Params) {
+	if OfFeatures("pubsub", c.Feature) > Core || c.Name == "dead_letters" || len(c.args) > len(c.Params) {
 		return true
 	}
 	rules, _ := c.arg("rules").([]any)

@@ -82,7 +82,7 @@ func (t *Tracker) Add(op string, args []any) bool {
 	return true
 }
 
-// OfThreads returns the profile that demands linearizable calls of a system.
+// OfThreads returns the profile that demands linearizable calls of a system, whatever its options.
 func OfThreads(system string) Profile {
 	if system == "event" {
 		return Core

@@ -8,6 +8,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // A ProfileVerdict says whether a surface has a profile.
@@ -18,7 +19,7 @@ const (
 	ProfileFailed     ProfileVerdict = "fail"                 // a case has failed, even if the failure is known
 	ProfileIncomplete ProfileVerdict = "incomplete"           // a case has no result, or the adapter is broken
 	ProfilePartial    ProfileVerdict = "partial"              // no case has failed, but a feature is missing, or only some cases were selected
-	ProfileSerial     ProfileVerdict = "pass without threads" // the adapter cannot run the concurrent cases
+	ProfileSerial     ProfileVerdict = "pass without threads" // the adapter cannot run the concurrent cases, or pub-sub's threads
 	ProfilePassed     ProfileVerdict = "pass"
 	ProfileAbsent     ProfileVerdict = "not applicable"
 )
@@ -36,10 +37,14 @@ type Profile struct {
 
 // profilesOf returns the result of each profile that has a case in the report.
 func (run Run) profilesOf(r runner.Report) (profiles []Profile) {
-	// The features of languages do not count, because a broker is complete without them.
+	// The features of the core do not count: a broker is complete without those of languages, and threads have a verdict.
 	lacksFeature := func(o runner.Outcome) bool {
 		missing := slices.DeleteFunc(slices.Clone(o.Case.Needs), r.Hello.Has)
 		return profile.OfFeatures(o.Case.System, missing...) != profile.Core
+	}
+	lacksThreads := func(o runner.Outcome) bool {
+		needsLanes := slices.Contains(o.Case.Needs, surface.PubSubThreads)
+		return (r.Hello.Serial && len(o.Case.Threads) > 0) || (needsLanes && !r.Hello.Has(surface.PubSubThreads))
 	}
 	for _, p := range profile.All() {
 		part := runner.Report{Outcomes: only(r.Outcomes, func(o runner.Outcome) bool { return o.Profile() == p })}
@@ -59,7 +64,7 @@ func (run Run) profilesOf(r runner.Report) (profiles []Profile) {
 			result.Verdict = ProfileAbsent
 		case run.Partial || part.Count(lacksFeature) > 0:
 			result.Verdict = ProfilePartial
-		case r.Hello.Serial && part.Count(func(o runner.Outcome) bool { return len(o.Case.Threads) > 0 }) > 0:
+		case part.Count(lacksThreads) > 0:
 			result.Verdict = ProfileSerial
 		}
 		profiles = append(profiles, result)

@@ -3,7 +3,6 @@ package runner
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -49,8 +48,8 @@ func ScriptOf(c *corpus.Case) history.Script {
 // makes more rounds; see [Persistence].
 func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 	o.Histories = &Tally{}
-	if !slices.Contains(history.Systems, o.Case.System) {
-		o.Detail = "there are no histories of " + o.Case.System
+	if err := ScriptOf(o.Case).Check(); err != nil {
+		o.Detail = err.Error()
 		return
 	}
 	rounds := o.Case.Rounds

@@ -24,6 +24,10 @@ const (
 	Problems     = "problems"      // the operation problems exists
 	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
 	PubSubLog    = "pubsub_log"    // pubsub logs [HandlerFailed]
+
+	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. It is the only
+	// one of these features that belongs to the core.
+	PubSubThreads = "pubsub_threads"
 )
 
 // FirstFile is the name of the file in which a case begins.
@@ -32,7 +36,7 @@ const FirstFile = "first"
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit,
-	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog,
+	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, PubSubThreads,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -115,7 +119,6 @@ var (
 func serviceOperations() []Operation {
 	var (
 		label   = Param{"name", Identifier}
-		gate    = Param{"gate", Identifier}
 		list    = Param{"list", Identifier}
 		limit   = Param{"limit", Optional{Time}}
 		count   = Param{"count", Int32}
@@ -152,15 +155,13 @@ func serviceOperations() []Operation {
 		{Name: "progress", Params: []Param{topic, group}, Returns: Progress},
 		{Name: "causes", Params: []Param{topic, group}, Returns: List{Cause}},
 		{Name: "handled", Params: []Param{label}, Returns: List{Handled}},
-		{Name: "gate", Params: []Param{gate}, Returns: Null},
-		{Name: "reached", Params: []Param{gate, count}, Returns: Null},
-		{Name: "open", Params: []Param{gate}, Returns: Null},
 		{Name: "until", Params: []Param{step, {"value", Optional{Bool}}}, Returns: Null},
 		{Name: "start", Params: []Param{step}, Returns: Null},
 		{Name: "note", Params: []Param{list, step}, Returns: Null},
 		{Name: "notes", Params: []Param{list, count}, Returns: List{Note}},
 		{Name: "log", Params: []Param{count}, Returns: List{Entry}},
 	})
+	operations = append(operations, gateOperations(Services)...)
 	return append(operations,
 		Operation{Name: "cancelled", Returns: Bool, Feature: Cancellation},
 		Operation{Name: "batch", Returns: List{Text}, Feature: Batches},
@@ -171,6 +172,16 @@ func serviceOperations() []Operation {
 		Operation{Name: "late_records", Params: []Param{label, {"limit", Time}}, Returns: List{HeldRecord}, Feature: WholeRecords},
 		Operation{Name: Run, Params: []Param{{"names", List{Identifier}}}, Returns: Null, Feature: Run},
 	)
+}
+
+// gateOperations returns the adapter's steps with which a case holds up a handler, and waits for it.
+func gateOperations(feature string) []Operation {
+	gate := Param{"gate", Identifier}
+	return withFeature(feature, []Operation{
+		{Name: "gate", Params: []Param{gate}, Returns: Null},
+		{Name: "reached", Params: []Param{gate, {"count", Int32}}, Returns: Null},
+		{Name: "open", Params: []Param{gate}, Returns: Null},
+	})
 }
 
 // createWith is unmodelled because its groups get the default order of the connection, which the model lacks.

@@ -474,7 +474,7 @@ var Systems = []System{
 			{Name: "redeliver", Clause: "PS-17", Weight: 2, Params: []Param{topic, name}, Returns: Int32, Feature: Redeliver},
 			{Name: "status", Clause: "PS-17", Weight: 3, Params: []Param{topic, name}, Returns: SubscriptionStatus, Feature: Status},
 		},
-		Unmodelled: slices.Concat(closeOperations(), wholeMessageOperations()),
+		Unmodelled: slices.Concat(closeOperations(), wholeMessageOperations(), gateOperations(PubSubThreads)),
 	},
 	{
 		Name:   "assign",

@@ -1,0 +1,287 @@
+# yaml-language-server: $schema=../case.schema.json
+# These cases hold for any dispatcher with threads, also for a pool of two, and for one that delivers only after a drain.
+# A gate that is open from the beginning counts calls. No case waits more than three times, so that a wrong broker fails
+# at a step, and not at the timeout of the case.
+system: pubsub
+cases:
+  - id: pubsub-threads-stuck-handler-holds-up-no-publisher
+    spec: [PS-21, PS-01]
+    why: publish, drain and create_topic return while a handler is stuck, and the handler later gets every message
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {for: i, from: 1, to: 19, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [drain], returns: 0}
+      - {call: [create_topic, u], returns: true}
+      - {call: [publish, u, m0], returns: 0}
+      - {call: [open, a], returns: null}
+      - {call: [reached, a, 20], returns: null}
+      - {call: [calls_of, t, A], returns: [{for: i, from: 0, to: 19, each: [[$(i), m$(i), 1]]}]}
+
+  - id: pubsub-threads-stuck-handler-holds-up-no-other-subscription
+    spec: [PS-21]
+    why: no other subscription of the topic shares the thread of a stuck handler, or waits for its position
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [open, b], returns: null}
+      - {call: [subscribe, t, B0, [{do: [[gate, b]]}]], returns: null}
+      - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
+      - {for: i, from: 1, to: 39, each: [{call: [subscribe, t, B$(i), [{do: [[gate, b]]}]], returns: null}]}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [reached, b, 40], returns: null}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 80], returns: null}
+      - {call: [calls_of, t, B0], returns: [[0, m0, 1], [1, m1, 1]]}
+      - {call: [calls_of, t, B39], returns: [[0, m0, 1], [1, m1, 1]]}
+
+  - id: pubsub-threads-stuck-handler-holds-up-no-other-topic
+    spec: [PS-21]
+    why: earlier and later topics are served while a handler is stuck
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, s], returns: true}
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [open, b], returns: null}
+      - {call: [subscribe, s, B, [{do: [[gate, b]]}]], returns: null}
+      - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
+      - {call: [subscribe, u, C, [{do: [[gate, b]]}]], returns: null}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [publish, s, w], returns: 0}
+      - {call: [publish, u, z], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 2], returns: null}
+      - {call: [calls_of, s, B], returns: [[0, w, 1]]}
+      - {call: [calls_of, u, C], returns: [[0, z, 1]]}
+
+  - id: pubsub-threads-others-come-and-go-beside-a-stuck-handler
+    spec: [PS-21, PS-02, PS-08]
+    why: subscribe and unsubscribe return while a handler is stuck, and the new subscription begins at the end
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [subscribe, t, C, []], returns: null}
+      - {call: [unsubscribe, t, C], returns: true}
+      - {call: [subscribe, t, B, [{do: [[gate, b]]}]], returns: null}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 1], returns: null}
+      - {call: [calls_of, t, B], returns: [[1, m1, 1]]}
+      - {call: [calls_of, t, C], returns: []}
+
+  # B's call comes after all those drains. So a second call of A has had its chance by then.
+  - id: pubsub-threads-one-call-at-a-time
+    spec: [PS-10, PS-21]
+    why: further drains neither call a stuck handler again, nor use up the threads of a pool
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {for: i, from: 1, to: 19, each: [{call: [publish, t, m$(i)], returns: $(i)}, {call: [drain], returns: 0}]}
+      - {call: [subscribe, t, B, [{do: [[gate, b]]}]], returns: null}
+      - {call: [publish, t, m20], returns: 20}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1]]}
+      - {call: [open, a], returns: null}
+      - {call: [reached, a, 21], returns: null}
+      - {call: [calls_of, t, A], returns: [{for: i, from: 0, to: 20, each: [[$(i), m$(i), 1]]}]}
+
+  - id: pubsub-threads-offset-moves-after-the-handler
+    spec: [PS-04, PS-21]
+    why: the position stays at a message while its handler runs; the adapter reads it without waiting for the handler
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{match: m0, do: [[gate, first]]}, {do: [[gate, second]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, first, 1], returns: null}
+      - {call: [offset, t, A], returns: 0}
+      - {call: [open, first], returns: null}
+      - {call: [reached, second, 1], returns: null}
+      - {call: [offset, t, A], returns: 1}
+
+  # B's call comes after A's handler has ended. So the next call of A has had its chance by then.
+  - id: pubsub-threads-unsubscribe-during-a-call
+    spec: [PS-08, PS-21]
+    why: unsubscribe does not wait for a stuck handler, and the messages that were waiting are not delivered
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [open, ended], returns: null}
+      - {call: [subscribe, t, A, [{match: m1, do: [[gate, a], [gate, ended]]}]], returns: null}
+      - {for: i, from: 0, to: 3, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [drain], returns: 0}
+      - {call: [unsubscribe, t, A], returns: true}
+      - {call: [open, a], returns: null}
+      - {call: [reached, ended, 1], returns: null}
+      - {call: [subscribe, t, B, [{match: m23, do: [[gate, b]]}]], returns: null}
+      - {for: i, from: 4, to: 23, each: [{call: [publish, t, m$(i)], returns: $(i)}, {call: [drain], returns: 0}]}
+      - {call: [reached, b, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1], [1, m1, 1]]}
+
+  - id: pubsub-threads-handler-unsubscribes-itself
+    spec: [PS-08, PS-03, PS-21]
+    why: a handler that ends its own subscription does not wait for itself, and gets no further message
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [open, ended], returns: null}
+      - {call: [subscribe, t, A, [{do: [[gate, a], [unsubscribe, t, A], [gate, ended]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [open, a], returns: null}
+      - {call: [reached, ended, 1], returns: null}
+      - {call: [subscribe, t, B, [{match: m21, do: [[gate, b]]}]], returns: null}
+      - {for: i, from: 2, to: 21, each: [{call: [publish, t, m$(i)], returns: $(i)}, {call: [drain], returns: 0}]}
+      - {call: [reached, b, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1]]}
+      - {call: [unsubscribe, t, A], returns: false}
+
+  - id: pubsub-threads-failed-message-is-offered-again
+    spec: [PS-21, PS-03, PS-04]
+    why: neither false nor an exception loses a message, lets the next one overtake, or ends the thread
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - call: [subscribe, t, A, [{match: m0, times: 1, ret: false}, {match: m1, times: 1, ret: throw}, {match: m2, do: [[gate, a]]}]]
+        returns: null
+      - {for: i, from: 0, to: 2, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1], [0, m0, 2], [1, m1, 1], [1, m1, 2], [2, m2, 1]]}
+
+  - id: pubsub-threads-failing-handlers-hold-up-no-other
+    spec: [PS-21]
+    why: handlers that fail for ever keep no thread of a pool, and the other subscription gets each message once
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {for: i, from: 0, to: 3, each: [{call: [subscribe, t, A$(i), [{ret: false}]], returns: null}]}
+      - {for: i, from: 4, to: 7, each: [{call: [subscribe, t, A$(i), [{ret: throw}]], returns: null}]}
+      - {call: [subscribe, t, B, [{do: [[gate, b]]}]], returns: null}
+      - {call: [open, b], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 1], returns: null}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 2], returns: null}
+      - {call: [calls_of, t, B], returns: [[0, m0, 1], [1, m1, 1]]}
+
+  - id: pubsub-threads-seek-replays
+    spec: [PS-09, PS-21]
+    why: a subscription with a thread gets older messages after a seek, too
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {for: i, from: 0, to: 2, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [subscribe, t, A, [{match: m2, do: [[gate, a]]}]], returns: null}
+      - {call: [seek, t, A, 1], returns: true}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[1, m1, 1], [2, m2, 1]]}
+
+  - id: pubsub-threads-name-is-free-after-unsubscribe
+    spec: [PS-02, PS-21]
+    why: a new subscription with an old name gets a thread, too, and its own handler is called
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [open, old], returns: null}
+      - {call: [subscribe, t, A, [{do: [[gate, old]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, old, 1], returns: null}
+      - {call: [unsubscribe, t, A], returns: true}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [subscribe, t, A, [{do: [[gate, new]]}]], returns: null}
+      - {call: [publish, t, m2], returns: 2}
+      - {call: [drain], returns: 0}
+      - {call: [reached, new, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1], [2, m2, 1]]}
+
+  - id: pubsub-threads-handlers-publish-at-the-same-time
+    spec: [PS-21, PS-01, PS-03]
+    why: the messages of several threads are all kept, and arrive in the order of their offsets
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [open, c], returns: null}
+      - {call: [subscribe, u, C, [{do: [[gate, c]]}]], returns: null}
+      - for: i
+        from: 0
+        to: 3
+        each:
+          - call: [subscribe, t, A$(i), [{do: [[gate, start], {for: k, from: 1, to: 50, each: [[publish, u, x]]}]}]]
+            returns: null
+      - {call: [publish, t, go], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, start, 2], returns: null}
+      - {call: [open, start], returns: null}
+      - {call: [reached, c, 200], returns: null}
+      - {call: [calls_of, u, C], returns: [{for: i, from: 0, to: 199, each: [[$(i), x, 1]]}]}
+      - {call: [publish, u, x], returns: 200}
+
+  - id: concurrent-pubsub-offsets-are-distinct-and-consecutive
+    spec: [PS-21, PS-01]
+    why: publishers must get different offsets without gaps
+    new: [{dispatcher: lanes}]
+    before:
+      - {call: [create_topic, t], returns: true}
+    threads:
+      - [[publish, t, a], [publish, t, a], [publish, t, a], [publish, t, a], [publish, t, a], [publish, t, a]]
+      - [[publish, t, b], [publish, t, b], [publish, t, b], [publish, t, b], [publish, t, b], [publish, t, b]]
+      - [[publish, t, c], [publish, t, c], [publish, t, c], [publish, t, c], [publish, t, c], [publish, t, c]]
+      - [[publish, t, d], [publish, t, d], [publish, t, d], [publish, t, d], [publish, t, d], [publish, t, d]]
+    rounds: 200
+    check: linearizable
+
+  - id: concurrent-pubsub-topic-is-made-once
+    spec: [PS-21, PS-01]
+    why: only one of several threads creates the topic, and no message is lost
+    new: [{dispatcher: lanes}]
+    threads:
+      - [[create_topic, t], [publish, t, a], [create_topic, u], [publish, u, a]]
+      - [[create_topic, t], [publish, t, b], [create_topic, u], [publish, u, b]]
+      - [[create_topic, t], [publish, t, c], [create_topic, u], [publish, u, c]]
+    rounds: 200
+    check: linearizable
+
+  - id: concurrent-pubsub-subscriptions-begin-and-end-once
+    spec: [PS-21, PS-02, PS-08]
+    why: only one of several threads ends a subscription, and no new subscription is lost
+    new: [{dispatcher: lanes}]
+    before:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, []], returns: null}
+    threads:
+      - [[unsubscribe, t, A], [subscribe, t, B, []], [publish, t, b], [unsubscribe, t, B]]
+      - [[unsubscribe, t, A], [subscribe, t, C, []], [publish, t, c], [unsubscribe, t, C]]
+      - [[unsubscribe, t, A], [subscribe, t, D, []], [publish, t, d], [unsubscribe, t, D]]
+    rounds: 100
+    check: linearizable
