@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestReadFile_DerivesTheFeaturesOfServices(t *testing.T) {
@@ -27,6 +29,27 @@ func TestReadFile_DerivesTheFeatureOfALogEntry(t *testing.T) {
 	assert.Contains(t, read(t, withStep("pubsub", failed)).Needs, "pubsub_log")
 	assert.Equal(t, []string{"services"}, read(t, withStep("event", failed)).Needs)
 	assert.Contains(t, read(t, withStep("event", `{call: [log, 1], returns: ["serving: 0"]}`)).Needs, "worker_log")
+}
+
+// Released adapters must skip these cases, too. Only plain lanes belong to the core.
+func TestLoad_ThreadsOfPubSub(t *testing.T) {
+	const (
+		gate       = `steps: [{call: [open, a], returns: null}]`
+		concurrent = `threads: [[[create_topic, t]], [[create_topic, t]]], rounds: 1, check: linearizable`
+	)
+	for rest, want := range map[string]profile.Profile{
+		`new: [{dispatcher: lanes}], ` + gate:                  profile.Core,
+		`new: [{dispatcher: lanes}], ` + concurrent:            profile.Core,
+		`new: [{dispatcher: lanes, max_attempts: 5}], ` + gate: profile.Subscriptions,
+		`new: [{dispatcher: pool}], ` + gate:                   profile.Subscriptions,
+		gate:                                                   profile.Strict,
+		concurrent:                                             profile.Strict,
+	} {
+		loaded, err := corpus.Load(files("a.yaml", `{system: pubsub, cases: [{id: a, spec: [PS-21], why: b, `+rest+`}]}`))
+		require.NoError(t, err, rest)
+		assert.Equal(t, []string{"pubsub_threads"}, loaded[0].Needs, rest)
+		assert.Equal(t, want, loaded[0].Profile, rest)
+	}
 }
 
 func TestLoad_RefusesMistakesAboutServices(t *testing.T) {

@@ -18,6 +18,7 @@ func TestProfiles_Verdicts(t *testing.T) {
 		{"pn", "event", "null_strings", report.ProfilePassed},
 		{"pn", "message", "binary", report.ProfilePassed},
 		{"pn", "event", "binary", report.ProfilePartial},
+		{"pn", "pubsub", "pubsub_threads", report.ProfileSerial},
 		{"n", "event", "binary", report.ProfileAbsent},
 		{"pk", "event", "", report.ProfileFailed},
 		{"ic", "event", "", report.ProfileFailed},
@@ -25,7 +26,7 @@ func TestProfiles_Verdicts(t *testing.T) {
 		{"p!", "event", "", report.ProfileIncomplete},
 	} {
 		r := verdicts(tc.letters)
-		r.Hello.Systems = []string{"event"}
+		r.Hello.Systems = []string{"event", "pubsub"}
 		last := r.Outcomes[len(r.Outcomes)-1].Case
 		last.System, last.Needs = tc.system, []string{tc.needs}
 		assert.Equal(t, tc.want, document(r).Surfaces[0].Profiles[0].Verdict, tc)

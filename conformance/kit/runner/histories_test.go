@@ -120,11 +120,12 @@ func TestRun_ConcurrentCasesThatNobodyCanJudge(t *testing.T) {
 
 	handlers := concurrent()
 	handlers.System = "pubsub"
+	handlers.Before, handlers.Threads = nil, [][]corpus.Call{{{Op: "drain"}}, {{Op: "drain"}}}
 	f := truthful()
 	f.hello.Systems = append(slices.Clone(f.hello.Systems), "pubsub")
 	report, exit := run(t, surfaceOf(f), []corpus.Case{handlers})
 	assert.Equal(t, runner.Incomplete, report.Outcomes[0].Verdict)
-	assert.Equal(t, "there are no histories of pubsub", report.Outcomes[0].Detail)
+	assert.Contains(t, report.Outcomes[0].Detail, "a history of pubsub may only have")
 	assert.Equal(t, runner.ExitIncomplete, exit)
 }
 

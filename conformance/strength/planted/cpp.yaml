@@ -372,6 +372,9 @@ bindings/cpp/include/eventbroker/host.hpp:
   - {what: pubsub close drops its warning, at: 'close_and_print(«broker_»,', to: '0'}
 
 bindings/cpp/include/eventbroker/delivery.hpp:
+  - what: pubsub handlers share a lock, so a stuck handler holds up other threads
+    at: «subscriber->handler(message)»
+    to: '[&] { static std::recursive_mutex all; const std::lock_guard guard(all); return «»; }()'
   - {what: drain confirms what a filter skips, at: '«EB_PUBSUB_FILTERED»', to: EB_PUBSUB_CONFIRMED}
   - {what: drain confirms if a handler returns false, at: ': «EB_PUBSUB_FAILED»', to: EB_PUBSUB_CONFIRMED}
   - {what: drain confirms if a handler throws, at: '«EB_PUBSUB_FAILED», error', to: EB_PUBSUB_CONFIRMED}

@@ -365,6 +365,9 @@ bindings/java/src/main/java/io/github/eventbroker/Subscriptions.java:
   - {what: subscribe drops filter, at: '«options.filter»', to: 'null'}
   - {what: filter counts as confirmed in drain, at: '«Abi.PUBSUB_FILTERED»', to: Abi.PUBSUB_CONFIRMED}
   - {what: calls_of trims payload, at: '«texts.text(in.int64())», attempt', to: «».trim()}
+  - what: pubsub handlers share a lock, so a stuck handler holds up other threads
+    at: «subscription.handler.onMessage(delivery.topic, delivery.message)»
+    to: 'switch (0) { default -> { synchronized (Subscriptions.class) { yield «»; } } }'
   - {what: subscribe takes ret false for true, at: '«subscription.handler.onMessage(delivery.topic, delivery.message)»', to: «» || true}
 
 # Range assignment

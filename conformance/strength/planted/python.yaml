@@ -546,6 +546,9 @@ bindings/python/src/eventbroker/_pubsub/receiver.py:
   - {what: drain counts failures, at: '«result.outcome == PUBSUB_CONFIRMED»', to: 'True'}
 
 bindings/python/src/eventbroker/_pubsub/handlers.py:
+  - what: pubsub handlers share a lock, so a stuck handler holds up other threads
+    at: «self.handler(message)»
+    to: '((lock := vars(inspect).setdefault("lock", __import__("threading").RLock())).acquire(), «», lock.release())[1]'
   - {what: a filter confirms what it rejects, at: 'Result(«PUBSUB_FILTERED»)', to: PUBSUB_CONFIRMED}
   - {what: a pubsub handler confirms with throw, at: 'Result(«PUBSUB_FAILED», describe', to: PUBSUB_CONFIRMED}
   - {what: a pubsub handler confirms with false, at: 'Result(«PUBSUB_FAILED», f"', to: PUBSUB_CONFIRMED}

@@ -9,6 +9,16 @@ import (
 
 // Dead letters, and their redelivery.
 var deadLetters = []fault{
+	{What: "A message is given up at its fifth failure.", Rules: givingUpAt(5, nil)},
+	{
+		What: "After a message has been given up, the next message waits for the next drain.",
+		Rules: func(r *rules) {
+			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool { return correct.GoesOn(d, end) && end != model.ByParking }
+		},
+	},
+	{What: "The third failure ends the subscription.", Core: true, Rules: givingUpAt(3, func(d *delivery) { correct.Disconnect(d.Topic, d.Cursor) })},
+	{What: "The third failure also drops the next message.", Core: true, Rules: givingUpAt(3, func(d *delivery) { d.Cursor.Next = min(d.Cursor.Next+1, d.Topic.End()) })},
+	{What: "The tenth failure drops the whole backlog.", Core: true, Rules: givingUpAt(10, func(d *delivery) { d.Cursor.Next = d.Topic.End() })},
 	{
 		What:  "A subscription has at most 10 dead letters.",
 		Rules: parkingIf(func(d *delivery) bool { return len(d.Cursor.Parked) < 10 }),
@@ -139,6 +149,24 @@ var deadLetters = []fault{
 			}
 		},
 	},
+}
+
+// givingUpAt replaces the default limit of attempts. The function, which may be nil, runs after each new dead letter.
+func givingUpAt(attempt int64, then func(*delivery)) func(*rules) {
+	return func(r *rules) {
+		r.GivesUp = func(d *delivery, limit int64) bool {
+			if limit == model.DefaultMaxAttempts {
+				limit = attempt
+			}
+			return correct.GivesUp(d, limit)
+		}
+		r.Park = func(d *delivery) {
+			correct.Park(d)
+			if then != nil {
+				then(d)
+			}
+		}
+	}
 }
 
 func parkingIf(may func(*delivery) bool) func(*rules) {
