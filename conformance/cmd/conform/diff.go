@@ -13,15 +13,20 @@ const diffLong = `Compare two reports that run or check wrote with --json. Resul
 if they have the same case and the same surface name.
 
   newly failing   fails now, and did not fail before or is new; or returned a
-                  wrong result before, and crashes or times out now
+                  wrong result before, and crashes or times out now; or failed
+                  only an extension before, and fails the core now
   mended          failed before, and passes now
   gone            was judged before, but now it is missing, does not apply or
                   has no result
+  worse           a profile's verdict has dropped, because a case is newly
+                  failing, is gone or has no result. New cases that do not apply
+                  to the broker do not count, so a newer conform raises no alarm
 
 Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 
   0  nothing is worse than before, although cases may still fail
-  1  a case is newly failing, and not in the new run's list of known failures
+  1  a case is newly failing, and not in the new run's list of known failures;
+     or a profile is worse, because a case no longer applies to the broker
   2  wrong usage, a file that is not a report, or no surface in common
   3  a result is gone, a case has no result, or no case ran on a surface
   4  an adapter of the new run is broken`

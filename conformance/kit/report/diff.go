@@ -9,14 +9,16 @@ import (
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
 // A Diff says what changed since an older report.
 type Diff struct {
-	Old     Origin   `json:"old"`
-	Title   string   `json:"title" jsonschema:"The title of the new report alone."`
-	Changes []Change `json:"changes,omitempty"`
+	Old     Origin         `json:"old"`
+	Title   string         `json:"title" jsonschema:"The title of the new report alone."`
+	Changes []Change       `json:"changes,omitempty"`
+	Worse   []WorseProfile `json:"worse_profiles,omitempty" jsonschema:"The profiles whose verdict is worse, because a case is newly failing, is gone or has no result."`
 }
 
 // A Change is a result that differs between two reports.
@@ -32,7 +34,7 @@ type Kind string
 
 // Kinds of changes.
 const (
-	NewlyFailing Kind = "newly failing" // also a new case, and a failure that became a crash or a timeout
+	NewlyFailing Kind = "newly failing" // also a new case, and a failure that became a crash or a timeout, or reached the core
 	Gone         Kind = "gone"          // the case was judged, and is not any more
 	Mended       Kind = "mended"
 )
@@ -52,10 +54,10 @@ func (d *Document) Compare(old *Document) error {
 	}
 	before, after := old.resultsByKey(), d.resultsByKey()
 	cases := d.casesByName()
-	for k, now := range d.results() { // an older version may have run the aliases as cases
+	for k := range d.results() { // an older version may have run the aliases as cases
 		for _, id := range cases[k.name].Aliases {
 			alias := key{k.surface, Name{k.name.System, id}}
-			after[alias] = *now
+			after[alias] = after[k]
 			if before[k].Verdict == "" {
 				before[k] = before[alias]
 			}
@@ -63,22 +65,32 @@ func (d *Document) Compare(old *Document) error {
 	}
 	isWorse := func(k key) bool {
 		was, now := before[k], after[k]
-		return now.Verdict.Failed() && !was.Verdict.Failed() || now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
+		endsAdapter := now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
+		return (now.Verdict.Failed() && !was.Verdict.Failed()) || endsAdapter || failsEarlierProfile(was, now)
 	}
 	add := func(k key, kind Kind, sentence string) {
 		d.Diff.Changes = append(d.Diff.Changes, Change{k.name, k.surface, kind, sentence})
 	}
+	causes := causes{}
 	for k, was := range old.results() {
 		switch now := after[k]; {
 		case was.Verdict.Judged() && !now.Verdict.Judged():
 			add(k, Gone, cmp.Or(now.Sentence, "Not in the new report."))
+			causes.add(k.surface, cmp.Or(now.countsFor, before[k].countsFor), now.Verdict == runner.NotApplicable)
 			d.Exit = runner.ExitIncomplete
 		case was.Verdict.Failed() && now.Verdict == runner.Pass:
 			add(k, Mended, "Before: "+was.Sentence)
 		}
 	}
 	newlyKnown := 0
-	for k, now := range d.results() {
+	for k := range d.results() {
+		was, now := before[k], after[k]
+		if isWorse(k) || now.Verdict == runner.Incomplete {
+			causes.add(k.surface, now.countsFor, now.red())
+		}
+		if failsEarlierProfile(was, now) {
+			now.Sentence = fmt.Sprintf("Fails the profile %s, and before only %s. %s", now.countsFor, was.countsFor, now.Sentence)
+		}
 		switch {
 		case isWorse(k) && now.red():
 			add(k, NewlyFailing, now.Sentence)
@@ -88,6 +100,7 @@ func (d *Document) Compare(old *Document) error {
 			newlyKnown++
 		}
 	}
+	d.compareProfiles(old, causes)
 	if slices.ContainsFunc(d.Surfaces, Surface.isBroken) {
 		d.Exit = runner.ExitBroken
 	}
@@ -99,8 +112,14 @@ func (d *Document) Compare(old *Document) error {
 	if newlyKnown > 0 {
 		d.Title += "; " + plural(newlyKnown, "new failure is known", "new failures are known")
 	}
+	if n := len(d.Diff.Worse); n > 0 {
+		d.Title += "; " + plural(n, "profile is worse", "profiles are worse")
+	}
 	d.Summary = exitWord(d.Exit) + ": " + d.Title + ". Now: " + d.Diff.Title
-	if d.Exit == runner.ExitIncomplete || d.Exit == runner.ExitOK && d.Tone == Bad {
+	switch {
+	case d.Exit == runner.ExitFailed:
+		d.Tone = Bad
+	case d.Exit == runner.ExitIncomplete, d.Exit == runner.ExitOK && d.Tone == Bad:
 		d.Tone = Warning
 	}
 	return nil
@@ -116,12 +135,29 @@ func (d *Document) hasSurface(name string) bool {
 	return slices.ContainsFunc(d.Surfaces, func(s Surface) bool { return s.Name == name })
 }
 
-func (d *Document) resultsByKey() map[key]Result {
-	results := map[key]Result{}
+// A profiledResult is a result with the name of its profile, which is "" in a report from before the profiles.
+type profiledResult struct {
+	Result
+	countsFor string
+}
+
+func (d *Document) resultsByKey() map[key]profiledResult {
+	results, cases := map[key]profiledResult{}, d.casesByName()
 	for k, r := range d.results() {
-		results[k] = *r
+		results[k] = profiledResult{*r, cmp.Or(r.Profile, cases[r.Name].Profile)}
 	}
 	return results
+}
+
+// failsEarlierProfile reports whether a case failed only an extension, and now fails the core or its own profile.
+// A case that the kit has moved from one extension to another is the same failure as before.
+func failsEarlierProfile(was, now profiledResult) bool {
+	from, _ := profile.Find(was.countsFor) // without a name it is the core, so no profile is earlier
+	to, found := profile.Find(now.countsFor)
+	if !found || to >= from || !was.Verdict.Failed() || !now.Verdict.Failed() {
+		return false
+	}
+	return to == profile.Core || (was.Profile != "" && now.Profile == "")
 }
 
 func (d *Diff) of(kind Kind) []Change {
@@ -135,6 +171,9 @@ func (d *Document) WriteChanges(w io.Writer) error {
 		for _, c := range d.Diff.of(kind) {
 			fmt.Fprintf(&b, "%s  %s\n  %s\n", strings.ToUpper(string(kind)), key{c.Surface, c.Name}, textfile.Printable(c.Sentence))
 		}
+	}
+	for _, p := range d.Diff.Worse {
+		fmt.Fprintf(&b, "WORSE  profile %s\n", textfile.Printable(p.String()))
 	}
 	for _, s := range only(d.Surfaces, Surface.isBroken) {
 		fmt.Fprintf(&b, "BROKEN adapter of %s\n", textfile.Printable(s.Name+": "+s.Broken))

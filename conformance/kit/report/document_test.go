@@ -192,10 +192,10 @@ func TestCompare(t *testing.T) {
 		{"p", "p!", "0 newly failing, 0 mended, 0 gone", runner.ExitBroken, report.Bad},
 		{"kf", "ct", "2 newly failing, 0 mended, 0 gone", runner.ExitFailed, report.Bad},
 		{"fkc", "ppf", "0 newly failing, 2 mended, 0 gone", runner.ExitOK, report.Warning},
-		{"pn p", "fct ", "3 newly failing, 0 mended, 1 gone", runner.ExitFailed, report.Bad},
-		{"p", "k", "1 newly failing, 0 mended, 0 gone; 1 new failure is known", runner.ExitOK, report.Warning},
+		{"pn p", "fct ", "3 newly failing, 0 mended, 1 gone; 1 profile is worse", runner.ExitFailed, report.Bad},
+		{"p", "k", "1 newly failing, 0 mended, 0 gone; 1 new failure is known; 1 profile is worse", runner.ExitOK, report.Warning},
 		{"n", "n", "0 newly failing, 0 mended, 0 gone", runner.ExitIncomplete, report.Warning},
-		{"p", "pi", "0 newly failing, 0 mended, 0 gone", runner.ExitIncomplete, report.Warning},
+		{"p", "pi", "0 newly failing, 0 mended, 0 gone; 1 profile is worse", runner.ExitIncomplete, report.Warning},
 		{"ppfn", "pn  ", "0 newly failing, 0 mended, 2 gone", runner.ExitIncomplete, report.Warning},
 	} {
 		d := document(verdicts(tc.now))
@@ -343,6 +343,14 @@ func TestHTML_LeavesOutTheLastDetailsToStaySmall(t *testing.T) {
 	assert.Less(t, len(page), 2_000_000)
 	assert.NotEmpty(t, d.Surfaces[0].Cases[399].Stderr, "the document keeps everything")
 
+	shown := unpacked(t, page)
+	assert.Equal(t, r.Outcomes[0].Stderr, shown.Surfaces[0].Cases[0].Stderr)
+	assert.Equal(t, report.Evidence{Abridged: true}, shown.Surfaces[0].Cases[399].Evidence)
+}
+
+// unpacked returns the document in a page.
+func unpacked(t *testing.T, page string) *report.Document {
+	t.Helper()
 	_, data, _ := strings.Cut(page, `type="application/gzip">`)
 	packed, err := base64.StdEncoding.DecodeString(data[:strings.IndexByte(data, '<')])
 	require.NoError(t, err)
@@ -350,6 +358,5 @@ func TestHTML_LeavesOutTheLastDetailsToStaySmall(t *testing.T) {
 	require.NoError(t, err)
 	var shown report.Document
 	require.NoError(t, json.NewDecoder(z).Decode(&shown))
-	assert.Equal(t, r.Outcomes[0].Stderr, shown.Surfaces[0].Cases[0].Stderr)
-	assert.Equal(t, report.Evidence{Abridged: true}, shown.Surfaces[0].Cases[399].Evidence)
+	return &shown
 }

@@ -59,7 +59,7 @@ func (d *Document) abridge(detailed int) *Document {
 		}
 	}
 	if d.Diff != nil {
-		out.Diff = &Diff{Old: d.Diff.Old, Title: d.Diff.Title}
+		out.Diff = &Diff{Old: d.Diff.Old, Title: d.Diff.Title, Worse: d.Diff.Worse}
 		for _, c := range d.Diff.Changes {
 			if c.Kind == NewlyFailing {
 				c.Sentence = "" // the result has it

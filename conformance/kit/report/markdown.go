@@ -52,6 +52,11 @@ func (d *Document) Markdown(w io.Writer) error {
 	if d.Diff == nil {
 		writeList(&b, "Failed", d.items(d.failures()))
 	} else {
+		var worse []string
+		for _, p := range d.Diff.Worse {
+			worse = append(worse, code(p.String()))
+		}
+		writeList(&b, "Worse profiles", worse)
 		for _, kind := range Kinds {
 			writeList(&b, capital(string(kind)), d.items(d.Diff.of(kind)))
 		}

@@ -82,6 +82,9 @@ function header(report) {
           stderrFold(s.stderr, true),
         ),
     ),
+    (report.diff?.worse_profiles ?? []).map((p) =>
+      notice("fail", `The profile ${p.name} on ${p.surface} is worse: it was "${p.old}", and is now "${p.new}".`),
+    ),
     report.stale.map((entry) => notice("known", `Stale entry in the list of known failures: ${entry}`)),
   ];
 }

@@ -216,6 +216,9 @@ def test_diff(page: Page, show: Show, tmp_path: Path) -> None:
         ["Newly failing: 1 case", "Gone: 2 cases", "Mended: 1 case"]
     )
     expect(page.locator(".card strong")).to_have_text([SENTENCE, f"Before: {SENTENCE}"])
+    expect(page.locator("header .card")).to_have_text(
+        'The profile core on a is worse: it was "partial", and is now "fail".'
+    )
     page.get_by_label("Search cases").fill("two-groups")
     expect(page.locator(".part > summary")).to_have_text(["Gone: 1 case"])
 
