@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -19,12 +20,15 @@ type scorePage struct {
 }
 
 func (p *scorePage) addFlag(flags *pflag.FlagSet) {
-	flags.StringVar(&p.file, "score", "", "write the numbers and the undetected changes as Markdown to this `FILE`, if the exit code is 0")
+	addReportFlag(flags, &p.file, "score", "write the numbers and the undetected changes as Markdown to this `FILE`, if the exit code is 0")
 }
 
 func (p *scorePage) check(f *mutateFlags) error {
 	if p.file != "" && (f.sample > 0 || len(f.systems) > 0 || len(f.paths) > 0) {
 		return errors.New("--score: the page is about all changes of all systems, so --sample, --system and --path are not allowed")
+	}
+	if info, err := os.Stat(p.file); err == nil && isAmong(info, mutateInputs()) {
+		return fmt.Errorf("--score: %s is an input of the command", p.file)
 	}
 	return nil
 }

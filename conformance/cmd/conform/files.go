@@ -47,23 +47,32 @@ type reportFiles struct {
 	stdout io.Writer // for the report that goes to standard output; nil if there is no such report
 }
 
+// reportAnnotation marks the flags that name the file of a report.
+const reportAnnotation = "report"
+
+// addReportFlag adds a flag for a file that [emptyOldReports] empties.
+func addReportFlag(flags *pflag.FlagSet, file *string, name, usage string) {
+	flags.StringVar(file, name, "", usage)
+	flags.Lookup(name).Annotations = map[string][]string{reportAnnotation: nil}
+}
+
 // addPageFlags adds the flags that need no results.
 func (f *reportFiles) addPageFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&f.html, "html", "", "write a page that opens without a server to this `FILE`")
-	flags.StringVar(&f.json, "json", "", "write the data of the page as JSON to this `FILE`")
+	addReportFlag(flags, &f.html, "html", "write a page that opens without a server to this `FILE`")
+	addReportFlag(flags, &f.json, "json", "write the data of the page as JSON to this `FILE`")
 }
 
 // addDocumentFlags adds the flags of all reports that are made from a document.
 func (f *reportFiles) addDocumentFlags(flags *pflag.FlagSet) {
 	f.addPageFlags(flags)
-	flags.StringVar(&f.markdown, "markdown", "", "write a summary for a pull request to this `FILE`")
-	flags.StringVar(&f.badge, "badge", "", "write a badge as SVG to this `FILE`")
+	addReportFlag(flags, &f.markdown, "markdown", "write a summary for a pull request to this `FILE`")
+	addReportFlag(flags, &f.badge, "badge", "write a badge as SVG to this `FILE`")
 }
 
 // addRunFlags adds the flags of a command that runs cases.
 func (f *reportFiles) addRunFlags(flags *pflag.FlagSet) {
 	f.addDocumentFlags(flags)
-	flags.StringVar(&f.junit, "junit", "", "write a report as JUnit XML to this `FILE`")
+	addReportFlag(flags, &f.junit, "junit", "write a report as JUnit XML to this `FILE`")
 	flags.StringVar(&f.commit, "commit", "", "`NAME` of the tested commit in reports; by default from Git in the current folder")
 }
 
@@ -77,12 +86,7 @@ func isStdout(name string) bool { return name == "-" || name == "/dev/stdout" }
 // of the inputs. So a wrong path fails before the run. It leaves all files as they are. If a report
 // goes to standard output, it sends the command's other output to standard error.
 func (f *reportFiles) prepare(cmd *cobra.Command, inputs ...string) error {
-	var taken []os.FileInfo
-	for _, name := range inputs {
-		if info, err := os.Stat(name); err == nil {
-			taken = append(taken, info)
-		}
-	}
+	taken := slices.Clone(inputs)
 	for _, file := range []struct{ flag, name string }{{"html", f.html}, {"json", f.json}, {"markdown", f.markdown}, {"badge", f.badge}, {"junit", f.junit}} {
 		switch {
 		case file.name == "":
@@ -103,10 +107,10 @@ func (f *reportFiles) prepare(cmd *cobra.Command, inputs ...string) error {
 		if err != nil {
 			return fmt.Errorf("--%s: %w", file.flag, err)
 		}
-		if slices.ContainsFunc(taken, func(other os.FileInfo) bool { return os.SameFile(info, other) }) {
+		if isAmong(info, taken) {
 			return fmt.Errorf("--%s: another argument names the file %s, too", file.flag, file.name)
 		}
-		taken = append(taken, info)
+		taken = append(taken, file.name)
 	}
 	return nil
 }
@@ -159,8 +163,8 @@ func (f *reportFiles) writeFile(name string, write func(io.Writer) error) error 
 	return replaceFile(name, b.Bytes())
 }
 
-// replaceFile writes a new file and renames it, so that a kill or a full disk leaves the old report
-// whole. It writes in place to a link, a pipe or a device, and if the folder does not allow the new file.
+// replaceFile writes a new file and renames it, so that a kill or a full disk leaves no half report.
+// It writes in place to a link, a pipe or a device, and if the folder does not allow the new file.
 func replaceFile(name string, data []byte) error {
 	const mode = 0o666
 	old, _ := os.Lstat(name) // nil for a new file

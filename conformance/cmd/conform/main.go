@@ -48,6 +48,8 @@ func exitWith(code int) error {
 // execute runs the command line and returns the exit code.
 func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	root := rootCommand()
+	emptied := emptyOldReports(root, args)
+	defer removeEmpty(emptied)
 	root.SetArgs(args)
 	root.SetOut(stdout)
 	root.SetErr(stderr)

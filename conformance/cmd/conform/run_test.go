@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,7 +18,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestMain(m *testing.M) { adaptertest.Main(m) }
+// asConform is the first argument that makes the test's executable behave like the program.
+const asConform = "--as-conform"
+
+func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && os.Args[1] == asConform {
+		os.Args = slices.Delete(os.Args, 1, 2)
+		main()
+	}
+	adaptertest.Main(m)
+}
 
 // stub returns a flag that adds a stub as an adapter.
 func stub(name string) string { return "--adapter=" + name + "=" + adaptertest.Line(name) }

@@ -1,0 +1,116 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// emptyOldReports empties the files that the command is to write, so that no end of the program leaves an earlier
+// run's results there, not even a kill. Emptying keeps their links and modes for the new reports. It returns the files.
+func emptyOldReports(root *cobra.Command, args []string) (emptied []string) {
+	cmd, args := cutCommand(root, args)
+	if cmd == nil || slices.ContainsFunc(args, helpFlag.MatchString) {
+		return nil
+	}
+	reports, inputs := filesNamed(cmd, args)
+	for _, name := range reports {
+		info, err := os.Stat(name)
+		if err != nil || !info.Mode().IsRegular() || streamName.MatchString(name) || isAmong(info, inputs) {
+			continue
+		}
+		if cmd.Name() == "diff" && mayBeReportOfRun(name) { // it is an input if the flag before it lacks its value
+			continue
+		}
+		// A file that must not be written stays. For that file, prepare reports the error.
+		if _, err := touch(name); err == nil && replaceFile(name, nil) == nil {
+			emptied = append(emptied, name)
+		}
+	}
+	return emptied
+}
+
+// removeEmpty removes the files that have got no report. It keeps links.
+func removeEmpty(names []string) {
+	for _, name := range names {
+		if info, err := os.Lstat(name); err == nil && info.Mode().IsRegular() && info.Size() == 0 {
+			_ = os.Remove(name) // an empty file is no report
+		}
+	}
+}
+
+var helpFlag = regexp.MustCompile(`^(--help(=.*)?|-v?hv?)$`)
+
+// cutCommand returns the first command that an argument names, or nil, and the other arguments.
+func cutCommand(root *cobra.Command, args []string) (*cobra.Command, []string) {
+	root.InitDefaultHelpCmd() // because "help run" is no run
+	for i, word := range args {
+		for _, cmd := range root.Commands() {
+			if cmd.Name() == word {
+				return cmd, slices.Concat(args[:i], args[i+1:])
+			}
+		}
+	}
+	return nil, args
+}
+
+// filesNamed returns the file of each flag that asks for a report, and all that may be an input. It does not use the
+// parser of flags, because that stops at the first mistake.
+func filesNamed(cmd *cobra.Command, args []string) (reports map[string]string, inputs []string) {
+	reports = map[string]string{}
+	if cmd.Name() == "mutate" {
+		inputs = mutateInputs()
+	}
+	flag, hasFlags := "", true
+	for _, word := range args {
+		hasFlags = hasFlags && word != "--"
+		if name, isFlag := strings.CutPrefix(word, "--"); isFlag && hasFlags {
+			var hasValue bool
+			if flag, word, hasValue = strings.Cut(name, "="); !hasValue {
+				continue
+			}
+		}
+		switch {
+		case hasFlags && writesReport(cmd, flag):
+			reports[flag] = word
+		case flag == "cases":
+			inputs = append(inputs, corpusInputs(word)...)
+		case flag == "adapter":
+			inputs = append(inputs, adapterInputs(word)...)
+		default:
+			inputs = append(inputs, word)
+		}
+		flag = ""
+	}
+	return reports, inputs
+}
+
+func writesReport(cmd *cobra.Command, name string) bool {
+	flag := cmd.Flags().Lookup(name)
+	if flag == nil {
+		return false
+	}
+	_, found := flag.Annotations[reportAnnotation]
+	return found
+}
+
+// streamName matches the names of open files, such as a log to which standard error is redirected. It also matches a
+// flag in place of a name.
+var streamName = regexp.MustCompile(`^(-|/dev/std|/dev/fd/|/proc/)`)
+
+// mayBeReportOfRun reports whether a file has JSON that diff has not written. The JSON may be damaged.
+func mayBeReportOfRun(name string) bool {
+	data, err := readInput(name, io.Discard)
+	if err != nil {
+		return true
+	}
+	var head struct{ Diff any }
+	_ = json.Unmarshal(data, &head) // after an error, Diff is nil
+	return head.Diff == nil && bytes.HasPrefix(bytes.TrimSpace(data), []byte("{"))
+}

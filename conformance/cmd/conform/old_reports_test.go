@@ -1,0 +1,131 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/broker/textfile/textfiletest"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter/adaptertest"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// inFolderWith changes into a new folder with these files.
+func inFolderWith(t *testing.T, files map[string]string) {
+	t.Chdir(t.TempDir())
+	for name, content := range files {
+		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
+		require.NoError(t, os.WriteFile(name, []byte(content), 0o600))
+	}
+}
+
+func TestOldReports_AreGoneAfterAnEarlyEnd(t *testing.T) {
+	for _, line := range []string{
+		"run --json old --no-such-flag",
+		"run --no-such-flag --junit old",
+		"run --timeout=soon --html=old",
+		"run --known-failing --json old", // the shell has dropped an empty variable
+		"run --known-failing missing --badge old",
+		"run --cases . --markdown old",
+		"run --json other --json old",
+		"--verbose run --json old",
+		"check --threads=9 --json old",
+		"check --history missing --html old",
+		"diff missing missing --json old",
+		"diff missing --html old",
+		"explain --html old",
+		"mutate --score old",
+	} {
+		inFolderWith(t, map[string]string{"old": `{"diff": {}}`, "broken.yaml": "["})
+		code, _, _ := conform(t, strings.Fields(line)...)
+		assert.Equal(t, runner.ExitUsage, code, line)
+		assert.NoFileExists(t, "old", line)
+	}
+}
+
+func TestOldReports_OtherFilesStay(t *testing.T) {
+	const damaged = "{\n<<<<<<< HEAD"
+	for _, line := range []string{
+		"run --json kept --help",
+		"run -h --json kept",
+		"help run --json kept",
+		"list --json kept",
+		"run -- --json kept",
+		"run --json kept --json other",
+		"run --json -",
+		"run --misspelt-failing kept --json kept",
+		"diff --html kept other",
+	} {
+		inFolderWith(t, map[string]string{"kept": damaged, "-": damaged})
+		conform(t, strings.Fields(line)...)
+		assert.Equal(t, []string{damaged, damaged}, []string{contents(t, "kept"), contents(t, "-")}, line)
+	}
+}
+
+// A kill gives the program no time, so the file must be empty before the run.
+func TestOldReports_AreEmptyDuringTheRun(t *testing.T) {
+	inFolderWith(t, map[string]string{"old": "green", "cases/a.yaml": failingCase})
+	before, err := os.Stat("old")
+	require.NoError(t, err)
+	code, _, _ := interrupted(t, "old", 1, "run", "--cases=cases", "--junit=old", "--timeout=1h",
+		`--adapter=mine=echo started>>o"l"d && `+adaptertest.Line("hangs"))
+	assert.Equal(t, exitInterrupted, code)
+	assert.Regexp(t, `^started\s+$`, contents(t, "old"))
+	after, err := os.Stat("old")
+	require.NoError(t, err)
+	assert.Equal(t, before.Mode(), after.Mode(), "a report may have secrets")
+}
+
+func TestOldReports_Links(t *testing.T) {
+	inFolderWith(t, map[string]string{"linked": "green", "copy": "green"})
+	textfiletest.Symlink(t, "linked", "soft")
+	require.NoError(t, os.Link("copy", "hard"))
+	conform(t, "run", "--json=soft", "--html=hard", "--no-such-flag")
+	assert.Empty(t, contents(t, "soft"))
+	assert.NoFileExists(t, "hard")
+	assert.Equal(t, "green", contents(t, "copy"))
+}
+
+func TestInputs_AreNeverOverwritten(t *testing.T) {
+	const comment = "# kept\n"
+	files := map[string]string{
+		"known": comment, "history": comment, "my adapter": comment,
+		"cases/below/a.yaml": failingCase, "cases/CONTRACT.md": comment, "cases/strict.md": comment,
+	}
+	adapter := `--adapter=mine=sh "my adapter"`
+	for _, tc := range []struct {
+		input string
+		args  []string
+	}{
+		{"known", []string{"run", "--cases=cases", "--known-failing", "known", adapter}},
+		{"my adapter", []string{"run", "--cases=cases", adapter}},
+		{"my adapter", []string{"check", adapter}},
+		{"history", []string{"check", "--history=history"}},
+		{"cases/below/a.yaml", []string{"run", "--cases=cases", adapter}},
+		{"cases/below/a.yaml", []string{"check", "--cases=cases", adapter, "*"}},
+		{"cases/below/a.yaml", []string{"explain", "--cases=cases/below/a.yaml", "*"}},
+		{"cases/CONTRACT.md", []string{"explain", "--cases=cases", "*"}},
+		{"cases/strict.md", []string{"explain", "--cases=cases", "*"}},
+		{"known", []string{"diff", "history", "known"}},
+	} {
+		inFolderWith(t, files)
+		require.NoError(t, os.Link(tc.input, "hard"))
+		textfiletest.Symlink(t, tc.input, "soft")
+		for _, name := range []string{tc.input, "hard", "soft"} {
+			code, _, stderr := conform(t, append(tc.args, "--json", name)...)
+			assert.Equal(t, runner.ExitUsage, code, tc)
+			assert.Contains(t, stderr, "--json: another argument names the file "+name, tc)
+			assert.Equal(t, files[tc.input], contents(t, name), tc)
+		}
+	}
+}
+
+func TestInputs_AReportMayLieAmongTheCases(t *testing.T) {
+	inFolderWith(t, map[string]string{"a.yaml": failingCase, "strict.md": "old"})
+	_, _, stderr := conform(t, "run", "--cases=.", stub("faithful"), "--markdown=strict.md")
+	assert.Empty(t, stderr)
+	assert.Contains(t, contents(t, "strict.md"), "judged case")
+}
