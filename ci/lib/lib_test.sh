@@ -157,6 +157,26 @@ END
     prints 'cannot go with --surface'
 }
 
+a_failed_build_leaves_no_old_report() (
+    local file
+    echo 'build_kit() { false; }' >>"$work/ci/lib/kit.sh"
+    mkdir -p "$work/project/cases"
+    cd "$work/project"
+    for file in cases/old.json old.xml linked known.txt cases/a.yaml 'my adapter.py'; do
+        echo old >"$file"
+    done
+    ln -s linked link
+    ln known.txt hard
+    copied conform --junit old.xml --help
+    ! copied conform --cases cases --known-failing=known.txt --adapter "a=python3 'my adapter.py'" \
+        --json hard --html cases/a.yaml --badge 'my adapter.py' --markdown /dev/fd/3 3>>linked || fail 'the build passes'
+    for file in old.xml hard cases/a.yaml 'my adapter.py' linked; do
+        [[ -s $file ]] || fail "ci/conform destroys $file"
+    done
+    ! copied conform --cases cases --json cases/old.json --junit=old.xml --html link || fail 'the build passes'
+    [[ ! -e cases/old.json && ! -e old.xml && -L link && ! -s linked ]] || fail 'ci/conform leaves an old report'
+)
+
 the_workflow_runs_every_job() {
     local job
     copied test --list
@@ -259,6 +279,7 @@ main() {
     steps_ignore_no_more_signals_than_their_caller
     soak_counts_rounds_and_prints_seeds
     conform_builds_and_runs_the_chosen_surfaces
+    a_failed_build_leaves_no_old_report
 }
 
 main "$@"
