@@ -57,9 +57,10 @@ Other failures get one line each, and so does every failure after ten clauses.
 At the end, a table shows the cases that passed and ran, for each surface and
 system. Cases that a surface cannot run are counted as n/a, so an adapter that
 loses a feature still passes. With --require, the run fails if a named system or
-feature is missing. Name threads to require concurrent calls. If only this
-project's surfaces ran, and passed, one line replaces the verdicts and the
-counts of n/a; --verbose and --profile show them.
+feature is missing, or if each of its cases needs something else that is
+missing. Name threads to require concurrent calls. If only this project's
+surfaces ran, and passed, one line replaces the verdicts and the counts of n/a;
+--verbose and --profile show them.
 
 If an adapter crashes, or does not answer in time, it is started again for the
 next case. After %d timeouts in a row, the surface gets no more cases. At the
@@ -190,6 +191,9 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()
+	}
+	for i, s := range p.surfaces {
+		s.CheckRequired(&run.Reports[i], p.all)
 	}
 	known, retired := runner.SplitRetired(p.options.Known, p.all)
 	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids(), f.targets.names()), retired

@@ -123,6 +123,27 @@ func TestRun_NoFalseGreen(t *testing.T) {
 	}
 }
 
+func TestRun_RequiredFeatureWhoseCasesCannotRun(t *testing.T) {
+	const (
+		create   = "steps: [{call: [create_topic, t], returns: true}"
+		withNull = create + ", {call: [create_topic, null], raises: invalid_argument}]}\n"
+		head     = "system: pubsub\ncases:\n- {id: plain, spec: [PS-01], why: b, " + create + "]}\n"
+		skipped  = "- {id: skipped, spec: [PS-01], why: b, new: [{block_timeout: 0}], " + withNull
+		runnable = "- {id: runnable, spec: [PS-01], why: b, " + withNull
+	)
+	run := func(cases string, patterns ...string) (int, string) {
+		code, out, stderr := conform(t, append([]string{"run", stub("short-form"), "--require=null_strings", "--cases=" + folderWith(t, cases)}, patterns...)...)
+		return code, out + stderr
+	}
+	code, out := run(head + skipped)
+	assert.Equal(t, runner.ExitBroken, code)
+	assert.Contains(t, out, "null_strings is required, but none of its cases can run: for example, skipped also needs block_timeout\n")
+	code, out = run(head+skipped, "plain")
+	assert.Equal(t, runner.ExitOK, code, out)
+	code, out = run(head+skipped+runnable, "plain", "skipped")
+	assert.Equal(t, runner.ExitOK, code, out)
+}
+
 func TestRun_EmptyCorpusIsNotGreen(t *testing.T) {
 	code, _, stderr := conform(t, "run", "--cases="+t.TempDir(), stub("faithful"))
 	assert.Equal(t, runner.ExitUsage, code)

@@ -79,6 +79,20 @@ func (s Surface) check(hello adapter.Hello) error {
 	return nil
 }
 
+// CheckRequired marks the adapter as broken if the report has cases of a required feature, but the adapter lacks
+// something else for each of them. It looks at the whole corpus, so that a narrow selection of cases is no error.
+func (s Surface) CheckRequired(r *Report, all []corpus.Case) {
+	for _, name := range s.Require {
+		uses := func(c corpus.Case) bool { return slices.Contains(needsOf(&c), name) }
+		canRun := func(c corpus.Case) bool { return uses(c) && lacks(r.Hello, &c) == "" }
+		i := slices.IndexFunc(r.Outcomes, func(o Outcome) bool { return uses(*o.Case) })
+		if r.Broken == nil && i >= 0 && !slices.ContainsFunc(all, canRun) {
+			skipped := r.Outcomes[i].Case
+			r.Broken = fmt.Errorf("%s is required, but none of its cases can run: for example, %s also needs %s", name, skipped.ID, lacks(r.Hello, skipped))
+		}
+	}
+}
+
 // errors maps a kind of error to the native type.
 func (s Surface) errors(hello adapter.Hello) map[string]string {
 	if s.Own != nil {
@@ -89,12 +103,18 @@ func (s Surface) errors(hello adapter.Hello) map[string]string {
 
 // lacks returns the first system or feature that the surface needs for the case, or "".
 func lacks(hello adapter.Hello, c *corpus.Case) string {
-	needs := append([]string{c.System}, c.Needs...)
-	if isConcurrent(c) {
-		needs = append(needs, surface.Threads)
-	}
+	needs := needsOf(c)
 	if i := slices.IndexFunc(needs, func(name string) bool { return !hello.Has(name) }); i >= 0 {
 		return needs[i]
 	}
 	return ""
+}
+
+// needsOf returns the system and the features of a case, perhaps also [surface.Threads].
+func needsOf(c *corpus.Case) []string {
+	needs := append([]string{c.System}, c.Needs...)
+	if isConcurrent(c) {
+		needs = append(needs, surface.Threads)
+	}
+	return needs
 }
