@@ -52,3 +52,19 @@ cases:
       - [[retry, t, g, b, 1, 0], [retry, t, g, a, 0, 0]]
     rounds: 200
     check: linearizable
+
+  - id: concurrent-first-joins-make-one-group
+    spec: [EB-06, EB-07, EB-14, EB-15]
+    why: two first members share one group, which either holds the record back or starts behind it
+    new: [1]
+    before:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, a], returns: [0, 1]}
+      - {call: [publish, t, 0, first], returns: 0}
+      - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 0, offset: 0, payload: first}]}
+    threads:
+      - [[join, t, h, a], [poll, t, h, a, 64], [join, t, h, a]]
+      - [[join, t, h, b], [join, t, h, b]]
+      - [[ack, t, g, a, 0, 0], [publish, t, 0, second]]
+    rounds: 200
+    check: linearizable
