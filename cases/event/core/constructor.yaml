@@ -57,3 +57,25 @@ cases:
       - {call: [join, t, g, m], returns: [0, 1]}
       - {call: [poll, t, g, m, 64], returns: []}
       - {call: [publish, t, 0, x], returns: 0}
+
+  - id: capacity-1000-retains-1000-records
+    spec: [EB-01, EB-05, EB-13, EB-14]
+    why: the log keeps its order while it grows to its capacity, and offsets above 256 work like small offsets
+    new: [1000]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, r0], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: r0}]}
+      - {call: [ack, t, g, m, 0, 0], returns: true}
+      - {for: i, from: 1, to: 1000, each: [{call: [publish, t, 0, r$(i)], returns: $(i)}]}
+      - {call: [publish, t, 0, x], returns: -1}
+      - for: i
+        from: 1
+        to: 257
+        each:
+          - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: $(i), payload: r$(i)}]}
+          - {call: [ack, t, g, m, 0, $(i)], returns: true}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 258, payload: r258}]}
+      - {call: [retry, t, g, m, 0, 258], returns: true}
+      - {for: i, from: 1001, to: 1025, each: [{call: [publish, t, 0, x], returns: $(i)}]}

@@ -121,3 +121,12 @@ cases:
       - {call: [create, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, 2], returns: true}
       - {call: [join, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-], returns: [0, 1]}
       - {call: [publish, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, 1, x], returns: 0}
+
+  - id: identifier-that-folds-to-ascii-is-invalid
+    spec: [EB-02, EB-04]
+    why: a pattern that ignores case takes the Kelvin sign for k, and the long s for s
+    new: [1]
+    steps:
+      - {call: [create, "\u212a", 1], raises: invalid_argument}
+      - {call: [create, "\u017f", 1], raises: invalid_argument}
+      - {call: [create, k, 1], returns: true}

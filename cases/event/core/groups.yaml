@@ -300,3 +300,43 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
       - {call: [publish, t, 0, b], returns: 1}
+
+  - id: group-of-another-case-is-another-group
+    spec: [EB-06]
+    why: g and G each have their own members
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [join, t, G, b], returns: [0]}
+      - {call: [leave, t, G, a], returns: false}
+
+  - id: group-and-topic-names-are-not-joined
+    spec: [EB-06]
+    why: the groups differ, although their names give the same text together with the names of their topics
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, t-, 1], returns: true}
+      - {call: [create, t_, 1], returns: true}
+      - {call: [join, t, -g, a], returns: [0]}
+      - {call: [join, t, _g, a], returns: [0]}
+      - {call: [join, t-, g, b], returns: [0]}
+      - {call: [join, t_, g, b], returns: [0]}
+
+  - id: group-or-delivery-that-is-absent-hides-no-invalid-argument
+    spec: [EB-04, EB-12, EB-13]
+    why: arguments are validated before the group, the member and the delivery are looked up
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [poll, t, g, "", 1], raises: invalid_argument}
+      - {call: [ack, t, g, "", 0, 0], raises: invalid_argument}
+      - {call: [retry, t, g, "", 0, 0], raises: invalid_argument}
+      - {call: [retry, t, g, m, 0, -1], raises: invalid_argument}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [poll, t, g, m, 0], raises: invalid_argument}
+      - {call: [retry, t, g, m, 1, 0], raises: invalid_argument}
+      - {call: [retry, t, g, m, 0, -1], raises: invalid_argument}
+      - {call: [ack, t, g, a, 0, -1], raises: invalid_argument}
+      - {call: [retry, t, g, a, 0, -1], raises: invalid_argument}

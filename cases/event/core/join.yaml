@@ -260,3 +260,15 @@ cases:
       - {call: [leave, t, g, m], returns: true}
       - {call: [join, t, h, m], returns: [0, 1]}
       - {call: [leave, t, g, m], returns: false}
+
+  - id: join-that-is-refused-moves-no-partition
+    spec: [EB-04]
+    why: an invalid name does not become a member, so the delivery goes on
+    new: [1]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, a], returns: [0, 1]}
+      - {call: [publish, t, 1, x], returns: 0}
+      - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 1, offset: 0, payload: x}]}
+      - {call: [join, t, g, "b!"], raises: invalid_argument}
+      - {call: [ack, t, g, a, 1, 0], returns: true}

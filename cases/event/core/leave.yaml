@@ -251,3 +251,31 @@ cases:
       - {call: [leave, t, h, m], returns: false}
       - {call: [ack, t, g, m, 0, 0], returns: true}
       - {call: [leave, t, g, m], returns: true}
+
+  - id: leave-cancels-a-delivery-that-moves-between-others
+    spec: [EB-08, EB-10]
+    why: a leave also moves partitions between the members that stay
+    new: [1]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, a], returns: [0, 1]}
+      - {call: [join, t, g, b], returns: [1]}
+      - {call: [join, t, g, c], returns: []}
+      - {call: [publish, t, 1, x], returns: 0}
+      - {call: [poll, t, g, b, 1], returns: [{topic: t, partition: 1, offset: 0, payload: x}]}
+      - {call: [leave, t, g, a], returns: true}
+      - {call: [ack, t, g, b, 1, 0], returns: false}
+      - {call: [poll, t, g, c, 1], returns: [{topic: t, partition: 1, offset: 0, payload: x}]}
+
+  - id: leave-frees-the-place-of-a-member
+    spec: [EB-06, EB-11]
+    why: a name that joins 65 times is still one of at most 64 members
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - for: i
+        from: 1
+        to: 65
+        each:
+          - {call: [join, t, g, m], returns: [0]}
+          - {call: [leave, t, g, m], returns: true}

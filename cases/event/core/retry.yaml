@@ -167,3 +167,31 @@ cases:
       - {call: [join, t, g, b], returns: [1]}
       - {call: [poll, t, g, a, 1], returns: []}
       - {call: [poll, t, g, b, 1], returns: [{topic: t, partition: 1, offset: 0, payload: x}]}
+
+  - id: retry-of-the-next-offset-is-false
+    spec: [EB-13]
+    why: the record behind the delivery is not in flight
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [retry, t, g, m, 0, 1], returns: false}
+      - {call: [ack, t, g, m, 0, 0], returns: true}
+
+  - id: retry-has-no-limit-of-100-attempts
+    spec: [EB-13]
+    why: the broker never gives up a record
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - for: i
+        from: 1
+        to: 101
+        each:
+          - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+          - {call: [retry, t, g, m, 0, 0], returns: true}

@@ -266,3 +266,47 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {for: i, from: 1, to: 128, each: [{call: [join, t, g$(i), m], returns: [0]}]}
+
+  - id: wide-retention-waits-for-128-groups
+    spec: [EB-06, EB-14]
+    why: the last of 128 acks frees the record, and the groups leave room for members and for the groups of other topics
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {for: i, from: 1, to: 128, each: [{call: [join, t, g$(i), m], returns: [0]}]}
+      - {call: [join, t, g1, z], returns: []}
+      - {call: [create, u, 1], returns: true}
+      - {call: [join, u, g, m], returns: [0]}
+      - for: i
+        from: 1
+        to: 128
+        each:
+          - {call: [publish, t, 0, b], returns: -1}
+          - {call: [poll, t, g$(i), m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+          - {call: [ack, t, g$(i), m, 0, 0], returns: true}
+      - {call: [publish, t, 0, b], returns: 1}
+
+  - id: wide-duplicate-of-32-topics-is-false
+    spec: [EB-02]
+    why: a duplicate is no further topic
+    new: [1]
+    steps:
+      - {for: i, from: 1, to: 32, each: [{call: [create, t$(i), 1], returns: true}]}
+      - {call: [create, t1, 1], returns: false}
+
+  - id: wide-delivery-of-partition-63-ends-in-every-way
+    spec: [EB-10, EB-13]
+    why: retry, a new owner and ack each end the delivery of the last partition
+    new: [1]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [publish, t, 63, x], returns: 0}
+      - {call: [join, t, g, a], returns: [{for: i, from: 0, to: 63, each: [$(i)]}]}
+      - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 63, offset: 0, payload: x}]}
+      - {call: [retry, t, g, a, 63, 0], returns: true}
+      - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 63, offset: 0, payload: x}]}
+      - {call: [join, t, g, b], returns: [{for: i, from: 0, to: 31, each: [$(2*i+1)]}]}
+      - {call: [poll, t, g, b, 1], returns: [{topic: t, partition: 63, offset: 0, payload: x}]}
+      - {call: [ack, t, g, b, 63, 0], returns: true}
+      - {call: [publish, t, 63, z], returns: 1}

@@ -1,6 +1,7 @@
 package event
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -62,6 +63,19 @@ var arguments = []fault{
 				return faults.Do(e, c)
 			}
 		},
+	},
+	{What: "The constructor accepts a capacity of 1,001.", Core: true, Rules: func(r *rules) { r.Capacity.Max++ }},
+	{What: "Groups are found without regard to case.", Core: true, Hears: func(c *call) { c.ChangeText(strings.ToLower, "group") }},
+	{
+		What:  "The pattern for names ignores case, so it accepts the Kelvin sign.",
+		Core:  true,
+		Rules: func(r *rules) { r.Identifier = regexp.MustCompile(`(?i)^[a-z0-9_-]{1,64}$`).MatchString },
+	}, {
+		What: "retry returns false for an unknown member before it validates the numbers.",
+		Core: true,
+		Around: faults.InsteadOfError(false, func(e *model.Event, c call) bool {
+			return isAbsentMember(e, c) && correct.Identifier(c.Text("member"))
+		}, "retry"),
 	},
 }
 

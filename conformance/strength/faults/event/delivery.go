@@ -137,18 +137,64 @@ var deliveries = []fault{
 			return result
 		}, "retry"),
 	}, {
-		What: "The third retry skips the record.",
+		What: "The 100th retry skips the record.",
 		Core: true,
 		Around: func(e *model.Event) perform {
 			retries := map[*cursor]int{}
 			return faults.After(func(e *model.Event, c call, result any) any {
 				if cursor := placeOf(e, c).cursor; result == true {
-					if retries[cursor]++; retries[cursor]%3 == 0 {
+					if retries[cursor]++; retries[cursor]%100 == 0 {
 						cursor.Committed++
 					}
 				}
 				return result
 			}, "retry")(e)
+		},
+	}, {
+		What: "retry also accepts the offset after the delivery.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.MayRetry = func(c cursor, member string, offset int64) bool {
+				return correct.MayRetry(c, member, offset) || (offset > 0 && correct.MayRetry(c, member, offset-1))
+			}
+		},
+	}, {
+		What: "retry finds no delivery above partition 31: the set has 32 bits.",
+		Core: true,
+		Around: faults.After(func(_ *model.Event, c call, result any) any {
+			return result == true && c.Number("partition") < 32
+		}, "retry"),
+	}, {
+		What: "Each member of the group can retry a delivery.",
+		Core: true,
+		Around: faults.Before(func(e *model.Event, c call) {
+			if cursor := placeOf(e, c).cursor; cursor != nil && isMember(e, c) && cursor.InFlight == c.Number("offset") {
+				c.Args["member"] = cursor.Owner
+			}
+		}, "retry"),
+	}, {
+		What: "An ack by another member of the group ends the delivery.",
+		Core: true,
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			if cursor := placeOf(e, c).cursor; cursor != nil && isMember(e, c) && cursor.Owner != c.Text("member") {
+				cursor.InFlight = model.NoDelivery
+			}
+			return result
+		}, "ack"),
+	}, {
+		What: "poll also takes records from the partitions of other members.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
+				all := *g
+				all.Cursors = slices.Clone(g.Cursors)
+				for p := range all.Cursors {
+					if slices.Contains(g.Members, member) {
+						all.Cursors[p].Owner = member
+					}
+				}
+				return correct.Reserve(t, &all, member, limit)
+			}
 		},
 	},
 }

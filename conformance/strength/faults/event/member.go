@@ -84,6 +84,42 @@ var members = []fault{
 			}
 			return result
 		}, "leave"),
+	}, {
+		What: "A leave cancels only the deliveries of the member that leaves.",
+		Core: true,
+		Around: func(e *model.Event) perform {
+			return func(c call) (any, error) {
+				e.Rules.HandOver = func(before cursor, owner string, l *log) cursor {
+					if c.Op == "leave" && before.Owner != c.Text("member") {
+						before.Owner = owner
+					}
+					return correct.HandOver(before, owner, l)
+				}
+				return faults.Do(e, c)
+			}
+		},
+	}, {
+		What: "A join with a wrong member still adds a member.",
+		Core: true,
+		Around: faults.AfterError(func(e *model.Event, c call) {
+			if placeOf(e, c).group != nil {
+				_, _ = faults.Do(e, c.With("member", "zz"))
+			}
+		}, "join"),
+	}, {
+		What: "A member that leaves still counts towards the limit of 64.",
+		Core: true,
+		Around: func(e *model.Event) perform {
+			joins := map[*group]int{} // after the join that created the group
+			return faults.Refuses(func(e *model.Event, c call) bool {
+				if !isAbsentMember(e, c) {
+					return false
+				}
+				g := placeOf(e, c).group
+				joins[g]++
+				return joins[g] >= 64
+			}, "join")(e)
+		},
 	},
 }
 

@@ -89,6 +89,16 @@ var topics = []fault{
 				})
 			}
 		},
+	}, {
+		What:   "A partition retains at most 999 records.",
+		Core:   true,
+		Around: faults.Before(func(e *model.Event, _ call) { e.Capacity = min(e.Capacity, 999) }, "publish"),
+	}, {
+		What: "A broker with 32 topics refuses a second create.",
+		Core: true,
+		Around: faults.Refuses(func(e *model.Event, c call) bool {
+			return len(e.Topics) == 32 && placeOf(e, c).topic != nil
+		}, "create"),
 	},
 }
 
