@@ -264,3 +264,32 @@ cases:
       - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: 1}}
       - {call: [ack, t, g, 4294967296, 1], returns: false}
       - {call: [ack, t, g, 0, 1], returns: true}
+
+  - id: message-ack-and-nack-of-a-later-attempt-are-false
+    spec: [MB-06, MB-07]
+    why: an attempt that has not begun is not the delivery in flight
+    new: [3]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: 1}}
+      - {call: [ack, t, g, 0, 2], returns: false}
+      - {call: [nack, t, g, 0, 2], returns: false}
+      - {call: [ack, t, g, 0, 1], returns: true}
+
+  - id: message-ack-and-nack-of-offsets-above-256
+    spec: [MB-06, MB-07]
+    why: offsets are compared by value; Java and Python share the objects of small integers only
+    new: [2]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - for: i
+        from: 0
+        to: 257
+        each:
+          - {call: [publish, t, x], returns: $(i)}
+          - {call: [poll, t, g], returns: {topic: t, offset: $(i), payload: x, attempt: 1}}
+          - {call: [ack, t, g, $(i), 1], returns: true}
+      - {call: [publish, t, x], returns: 258}
+      - {call: [poll, t, g], returns: {topic: t, offset: 258, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 258, 1], returns: true}

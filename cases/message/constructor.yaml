@@ -132,3 +132,18 @@ cases:
       - {call: [create_topic, ..], raises: invalid_argument}
       - {call: [publish, orders.created, a], returns: 0}
       - {call: [poll, orders.created, {repeat: g, times: 249}], returns: {topic: orders.created, offset: 0, payload: a, attempt: 1}}
+
+  - id: max-attempts-10-allows-nine-retries
+    spec: [MB-01, MB-07, MB-08]
+    why: the limit is the constructor's, also above the usual 3 or 5
+    new: [10]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, a], returns: 0}
+      - for: i
+        from: 1
+        to: 10
+        each:
+          - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: $(i)}}
+          - {call: [nack, t, g, 0, $(i)], returns: true}
+      - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: a, attempts: 10}]}

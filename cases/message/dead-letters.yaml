@@ -313,3 +313,17 @@ cases:
       - {call: [nack, t, g, 0, 1], returns: true}
       - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: " a\n", attempts: 1}]}
       - {call: [ack, t, g, 1, 1], returns: false}
+
+  - id: dead-letter-of-two-groups-is-in-both-lists
+    spec: [MB-08, MB-09]
+    why: a message is a dead letter once in each group, not once in the broker
+    new: [1]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: 1}}
+      - {call: [poll, t, h], returns: {topic: t, offset: 0, payload: a, attempt: 1}}
+      - {call: [nack, t, g, 0, 1], returns: true}
+      - {call: [nack, t, h, 0, 1], returns: true}
+      - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: a, attempts: 1}]}
+      - {call: [dead_letters, t, h], returns: [{topic: t, offset: 0, payload: a, attempts: 1}]}

@@ -253,3 +253,12 @@ cases:
       - {call: [publish, t, {repeat: a, times: 1024}], returns: 0}
       - {for: i, from: 1, to: 1025, each: [{call: [publish, t, b], returns: $(i)}]}
       - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: {repeat: a, times: 1024}, attempt: 1}}
+
+  - id: message-payload-keeps-nul-and-emoji
+    spec: [MB-03, MB-04]
+    why: a payload is neither a string of C nor limited to characters of 16 bits
+    new: [1]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, "a\0\U0001F600"], returns: 0}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: "a\0\U0001F600", attempt: 1}}

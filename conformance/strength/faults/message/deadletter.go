@@ -18,19 +18,6 @@ var deadLetters = []fault{
 			return result
 		}, "nack"),
 	}, {
-		What: "All groups of a topic have the same dead letters.",
-		Core: true,
-		Around: after(func(m *model.Message, mine *group, c call, result any) any {
-			letters := result.([]any)
-			for name, other := range m.Topics[c.Text("topic")].Groups {
-				if other != mine {
-					more, _ := faults.Do(m, c.With("group", name))
-					letters = append(letters, more.([]any)...)
-				}
-			}
-			return letters
-		}, "dead_letters"),
-	}, {
 		What: "dead_letters returns the newest first.",
 		Core: true,
 		Around: faults.After(func(_ *model.Message, _ call, result any) any {
@@ -67,5 +54,13 @@ var deadLetters = []fault{
 			_, _ = m.Call("poll", []any{c.Args["topic"], c.Args["group"]})
 			return result
 		}, "dead_letters"),
+	}, {
+		What: "A message is a dead letter only in the first group that gives it up.",
+		Core: true,
+		Around: inOtherGroups("nack", func(mine, other *group) {
+			if n := len(mine.DeadLetters); n > 0 && slices.Contains(other.DeadLetters, mine.DeadLetters[n-1]) {
+				mine.DeadLetters = mine.DeadLetters[:n-1]
+			}
+		}),
 	},
 }

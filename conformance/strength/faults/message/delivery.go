@@ -103,6 +103,16 @@ var deliveries = []fault{
 				other.Attempts = mine.Attempts
 			}
 		}),
+	}, {
+		What: "ack accepts later attempts.",
+		Core: true,
+		Rules: acking(func(g group, offset, attempt int64) bool {
+			return g.InFlight && g.Offset == offset && attempt >= g.Attempts
+		}),
+	}, {
+		What:  "ack compares offsets by identity, which works up to 256 in Python.",
+		Core:  true,
+		Rules: acking(func(g group, offset, attempt int64) bool { return correct.MayAck(g, offset, attempt) && offset <= 256 }),
 	},
 }
 

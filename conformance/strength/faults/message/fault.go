@@ -87,14 +87,6 @@ var topics = []fault{
 			}
 		}, "poll"),
 	}, {
-		What: "A topic has at most 100 messages.",
-		Core: true,
-		Around: faults.Before(func(m *model.Message, c call) {
-			if topic := m.Topics[c.Text("topic")]; topic != nil && len(topic.Log) >= 100 {
-				topic.Log = topic.Log[:99]
-			}
-		}, "publish"),
-	}, {
 		What: "A new group starts where the group with this name is in another topic.",
 		Around: faults.Before(func(m *model.Message, c call) {
 			for _, topic := range m.Topics {
@@ -104,5 +96,11 @@ var topics = []fault{
 				}
 			}
 		}, "poll"),
+	}, {
+		What: "Payloads lose their NULs.",
+		Core: true,
+		Hears: func(c *call) {
+			c.ChangeText(func(s string) string { return strings.ReplaceAll(s, "\x00", "") }, "payload")
+		},
 	},
 }
