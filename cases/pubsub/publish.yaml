@@ -130,3 +130,15 @@ cases:
       - {call: [publish, t, " é€\n"], returns: 1}
       - {call: [drain], returns: 2}
       - {call: [calls_of, t, {repeat: a, times: 64}], returns: [[0, "", 1], [1, " é€\n", 1]]}
+
+  - id: pubsub-payload-keeps-nul-emoji-and-its-length
+    spec: [PS-01, PS-03]
+    why: a payload may have any character, and 1,024 bytes
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [publish, t, "a\0\U0001F600"], returns: 0}
+      - {call: [publish, t, {repeat: x, times: 1024}], returns: 1}
+      - {call: [drain], returns: 2}
+      - {call: [calls_of, t, a], returns: [[0, "a\0\U0001F600", 1], [1, {repeat: x, times: 1024}, 1]]}

@@ -460,3 +460,18 @@ cases:
       - {call: [drain], returns: 0}
       - {call: [seek, t, a, 0], returns: true}
       - {call: [drain], returns: 2}
+
+  - id: pubsub-seek-twice-and-fail-in-the-replay
+    spec: [PS-09, PS-06]
+    why: a message that was confirmed once is still offered again after a failure, and after each seek
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, [{times: 1, ret: true}, {times: 1, ret: false}]], returns: null}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [seek, t, a, 0], returns: true}
+      - {call: [drain], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [seek, t, a, 0], returns: true}
+      - {call: [drain], returns: 1}

@@ -244,3 +244,15 @@ cases:
       - {call: [dead_letters, t, A], returns: []}
       - {call: [drain], returns: 0}
       - {call: [dead_letters, t, A], returns: [{offset: 1, payload: b, attempts: 2}]}
+
+  - id: pubsub-subscribe-again-has-the-new-handler
+    spec: [PS-02, PS-10]
+    why: the handler of the old subscription would fail
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, [{ret: false}]], returns: null}
+      - {call: [unsubscribe, t, a], returns: true}
+      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [drain], returns: 1}

@@ -349,3 +349,16 @@ cases:
       - {call: [publish, t, z], returns: 1}
       - {call: [drain], returns: 1}
       - {call: [offset, t, a], returns: 2}
+
+  - id: pubsub-unsubscribe-keeps-the-order-of-the-others
+    spec: [PS-05, PS-08]
+    why: b still comes before c, so b can end the subscription c before its turn
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [subscribe, t, b, [{do: [[unsubscribe, t, c]]}]], returns: null}
+      - {call: [subscribe, t, c, []], returns: null}
+      - {call: [unsubscribe, t, a], returns: true}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [drain], returns: 1}

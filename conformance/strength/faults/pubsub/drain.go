@@ -169,6 +169,20 @@ var drains = []fault{
 				}
 			}
 		},
+	}, {
+		What: "A turn has at most 256 messages.",
+		Core: true,
+		Rules: func(r *rules) {
+			calls := 0
+			r.MayServe = func(c *cursor) bool {
+				calls = 0
+				return correct.MayServe(c)
+			}
+			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool {
+				calls++
+				return calls < 256 && correct.GoesOn(d, end)
+			}
+		},
 	},
 }
 

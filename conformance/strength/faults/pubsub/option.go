@@ -55,6 +55,12 @@ var options = []fault{
 		Around: faults.InsteadOfError(model.Absent, func(p *model.PubSub, c call) bool {
 			return topicOf(p, c) == nil && correct.Identifier(c.Text("topic"))
 		}, "publish"),
+	}, {
+		What: "Payloads lose their NULs.",
+		Core: true,
+		Hears: func(c *call) {
+			c.ChangeText(func(s string) string { return strings.ReplaceAll(s, "\x00", "") }, "payload")
+		},
 	},
 }
 

@@ -141,6 +141,12 @@ var seeks = []fault{
 			_, is64 := c.Args["offset"].(int64)
 			return !is64 && isAbsent(p, c)
 		}, "seek"),
+	}, {
+		What: "A failure after a seek loses the message.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.GivesUp = func(d *delivery, limit int64) bool { return d.Seeks > 0 || correct.GivesUp(d, limit) }
+		},
 	},
 }
 

@@ -25,6 +25,13 @@ var topics = []fault{
 			}
 			return result
 		}, "create_topic"),
+	}, {
+		What: "A publish to an unknown topic creates it.",
+		Core: true,
+		Around: faults.After(func(p *model.PubSub, c call, result any) any {
+			_, _ = faults.Do(p, c.As("create_topic"))
+			return result
+		}, "publish"),
 	},
 }
 
@@ -97,6 +104,20 @@ var subscriptions = []fault{
 				return correct.Filter(f, payload)
 			}
 		},
+	}, {
+		What:   "unsubscribe refuses an unknown topic.",
+		Core:   true,
+		Around: faults.Refuses(func(p *model.PubSub, c call) bool { return topicOf(p, c) == nil }, "unsubscribe"),
+	}, {
+		What: "unsubscribe moves the last subscription into the free place.",
+		Core: true,
+		Around: faults.Before(func(p *model.PubSub, c call) {
+			if s := subscriptionOf(p, c); s != nil {
+				list := topicOf(p, c).Subscriptions
+				i, last := slices.Index(list, s), len(list)-1
+				list[i], list[last] = list[last], list[i]
+			}
+		}, "unsubscribe"),
 	},
 }
 
