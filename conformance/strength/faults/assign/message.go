@@ -79,6 +79,17 @@ var decoders = []fault{
 				return result, err
 			}
 		},
+	}, {
+		What: "A length of 128 is negative, because its last byte has a sign.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.Join = func(bytes []byte) int64 {
+				if n := correct.Join(bytes); n != 128 {
+					return n
+				}
+				return -128
+			}
+		},
 	},
 }
 

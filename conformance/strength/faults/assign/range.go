@@ -1,9 +1,11 @@
 package assign
 
 import (
+	"cmp"
 	"math"
 	"math/big"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf16"
 
@@ -139,6 +141,27 @@ var assignments = []fault{
 	}, {
 		What:   "The number of partitions can be outside 64 bits.",
 		Around: accepting("range_assign", hasCount(func(n any) bool { _, wide := n.(*big.Int); return wide })),
+	}, {
+		What: "Members are sorted by the number that ends their ids.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.Order = func(a, b member) int { return cmp.Or(cmp.Compare(lastNumber(a), lastNumber(b)), correct.Order(a, b)) }
+		},
+	}, {
+		What: "Members beyond the number of partitions share the partitions of others.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.Share = func(n, m, i int64) []int64 {
+				if n > 0 && i >= n {
+					return []int64{i % n}
+				}
+				return correct.Share(n, m, i)
+			}
+		},
+	}, {
+		What:   "There is one assignment for all topics: each topic goes on with the next member.",
+		Core:   true,
+		Around: acrossTopics,
 	},
 }
 
@@ -187,5 +210,29 @@ func hasCount(is func(any) bool) func(call) bool {
 			}
 		}
 		return false
+	}
+}
+
+// lastNumber returns the number after the last hyphen of the id, or 0.
+func lastNumber(m member) int {
+	n, _ := strconv.Atoi(m.ID[strings.LastIndex(m.ID, "-")+1:])
+	return n
+}
+
+// acrossTopics shifts the members of a topic by the number of partitions in the topics before it.
+func acrossTopics(a *model.Assign) perform {
+	return func(c call) (any, error) {
+		counts, _ := c.Args["partitions_by_topic"].(fields)
+		a.Rules.Subscribers = func(topic string, members []member) []member {
+			before := int64(0)
+			for other, n := range counts {
+				if other < topic {
+					before += n.(int64)
+				}
+			}
+			a.Rules.Share = func(n, m, i int64) []int64 { return correct.Share(n, m, (i+m-before%m)%m) }
+			return correct.Subscribers(topic, members)
+		}
+		return faults.Do(a, c)
 	}
 }
