@@ -80,6 +80,10 @@ var decoders = []fault{
 			}
 		},
 	}, {
+		What:   "decode_subscription refuses versions above 3.",
+		Core:   true,
+		Around: refusing("decode_subscription", func(s fields) bool { return s["version"].(int64) > 3 }),
+	}, {
 		What: "A length of 128 is negative, because its last byte has a sign.",
 		Core: true,
 		Rules: func(r *rules) {
@@ -90,6 +94,14 @@ var decoders = []fault{
 				return -128
 			}
 		},
+	}, {
+		What:   "decode_subscription returns null for empty user data.",
+		Core:   true,
+		Around: changingUserData(func(data string) any { return emptyToNull(wire.Bytes(data)) }),
+	}, {
+		What:   "decode_subscription reads the user data as text.",
+		Core:   true,
+		Around: changingUserData(func(data string) any { return wire.Bytes(strings.ToValidUTF8(data, "\ufffd")) }),
 	},
 }
 
@@ -186,4 +198,14 @@ func emptyToNull(value any) any {
 		return nil
 	}
 	return value
+}
+
+// changingUserData changes the user data of a decoded subscription, unless it is null.
+func changingUserData(change func(string) any) func(*model.Assign) perform {
+	return faults.After(func(_ *model.Assign, _ call, result any) any {
+		if data, ok := result.(fields)["user_data"].(wire.Bytes); ok {
+			result.(fields)["user_data"] = change(string(data))
+		}
+		return result
+	}, "decode_subscription")
 }

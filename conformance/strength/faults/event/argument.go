@@ -1,6 +1,7 @@
 package event
 
 import (
+	"math"
 	"regexp"
 	"strings"
 
@@ -65,11 +66,16 @@ var arguments = []fault{
 		},
 	},
 	{What: "The constructor accepts a capacity of 1,001.", Core: true, Rules: func(r *rules) { r.Capacity.Max++ }},
+	{What: "Offsets have only 32 bits.", Core: true, Rules: func(r *rules) { r.Offset.Max = math.MaxInt32 }},
 	{What: "Groups are found without regard to case.", Core: true, Hears: func(c *call) { c.ChangeText(strings.ToLower, "group") }},
 	{
 		What:  "The pattern for names ignores case, so it accepts the Kelvin sign.",
 		Core:  true,
 		Rules: func(r *rules) { r.Identifier = regexp.MustCompile(`(?i)^[a-z0-9_-]{1,64}$`).MatchString },
+	}, {
+		What:   "A payload of 1,024 bytes is refused.",
+		Core:   true,
+		Around: faults.Refuses(func(_ *model.Event, c call) bool { return len(c.Text("payload")) == 1024 }, "publish"),
 	}, {
 		What: "retry returns false for an unknown member before it validates the numbers.",
 		Core: true,

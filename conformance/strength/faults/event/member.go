@@ -85,6 +85,15 @@ var members = []fault{
 			return result
 		}, "leave"),
 	}, {
+		What: "A change of the members cancels all deliveries of the group.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.HandOver = func(before cursor, owner string, l *log) cursor {
+				before.Owner = ""
+				return correct.HandOver(before, owner, l)
+			}
+		},
+	}, {
 		What: "A leave cancels only the deliveries of the member that leaves.",
 		Core: true,
 		Around: func(e *model.Event) perform {

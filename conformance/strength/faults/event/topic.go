@@ -90,6 +90,14 @@ var topics = []fault{
 			}
 		},
 	}, {
+		What: "A publish that fails uses an offset.",
+		Core: true,
+		Around: faults.AfterError(func(e *model.Event, c call) {
+			if l := placeOf(e, c).log; l != nil {
+				l.Next++
+			}
+		}, "publish"),
+	}, {
 		What:   "A partition retains at most 999 records.",
 		Core:   true,
 		Around: faults.Before(func(e *model.Event, _ call) { e.Capacity = min(e.Capacity, 999) }, "publish"),
@@ -99,6 +107,44 @@ var topics = []fault{
 		Around: faults.Refuses(func(e *model.Event, c call) bool {
 			return len(e.Topics) == 32 && placeOf(e, c).topic != nil
 		}, "create"),
+	}, {
+		What: "The limit of 128 groups is for all topics together.",
+		Core: true,
+		Around: faults.Refuses(func(e *model.Event, c call) bool {
+			groups := 0
+			for _, t := range e.Topics {
+				groups += len(t.Groups)
+			}
+			return isAbsentGroup(e, c) && groups >= 128
+		}, "join"),
+	}, {
+		What: "Groups without members hold back no record.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.Removable = func(t *topic, p int, offset int64) bool {
+				for _, g := range t.Groups {
+					if len(g.Members) > 0 && offset >= g.Cursors[p].Committed {
+						return false
+					}
+				}
+				return len(t.Groups) > 0
+			}
+		},
+	}, {
+		What: "Groups are the same if topic, hyphen and group give the same text.",
+		Core: true,
+		Around: func(e *model.Event) perform {
+			groups := map[string]*group{}
+			return func(c call) (any, error) {
+				key := c.Text("topic") + "-" + c.Text("group")
+				if isAbsentGroup(e, c) && groups[key] != nil {
+					placeOf(e, c).topic.Groups[c.Text("group")] = groups[key]
+				}
+				result, err := faults.Do(e, c)
+				groups[key] = placeOf(e, c).group
+				return result, err
+			}
+		},
 	},
 }
 

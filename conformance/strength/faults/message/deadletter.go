@@ -55,6 +55,12 @@ var deadLetters = []fault{
 			return result
 		}, "dead_letters"),
 	}, {
+		What: "A message has at most 5 attempts.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.GivesUp = func(g group, limit int64) bool { return correct.GivesUp(g, min(5, limit)) }
+		},
+	}, {
 		What: "A message is a dead letter only in the first group that gives it up.",
 		Core: true,
 		Around: inOtherGroups("nack", func(mine, other *group) {

@@ -170,6 +170,14 @@ var drains = []fault{
 			}
 		},
 	}, {
+		What:  "A drain still serves a subscription that a handler has ended before its turn.",
+		Core:  true,
+		Rules: stayingIf(func(c *cursor) bool { return !c.Busy }),
+	}, {
+		What:  "A turn goes on after the handler has unsubscribed itself.",
+		Core:  true,
+		Rules: stayingIf(func(c *cursor) bool { return c.Busy }),
+	}, {
 		What: "A turn has at most 256 messages.",
 		Core: true,
 		Rules: func(r *rules) {
@@ -203,5 +211,16 @@ func noneWith(dispatcher string) func(*model.PubSub) iter.Seq[*topic] {
 			return slices.Values([]*topic{})
 		}
 		return correct.Topics(p)
+	}
+}
+
+// stayingIf leaves the last member in its cursor, so a running drain does not notice the unsubscribe.
+func stayingIf(stays func(*cursor) bool) func(*rules) {
+	return func(r *rules) {
+		r.Leave = func(c *cursor, s *subscription) {
+			if len(c.Members) > 1 || !stays(c) {
+				correct.Leave(c, s)
+			}
+		}
 	}
 }

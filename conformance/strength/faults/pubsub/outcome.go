@@ -65,6 +65,39 @@ var outcomes = []fault{
 				}
 			}
 		},
+	}, {
+		What: "A message is given up at its second failure.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.GivesUp = func(d *delivery, limit int64) bool { return correct.GivesUp(d, min(2, limit)) }
+		},
+	}, {
+		What: "After a failure, the other subscriptions get the message again, too.",
+		Core: true,
+		Rules: func(r *rules) {
+			r.Miss = func(d *delivery) {
+				correct.Miss(d)
+				for _, s := range d.Topic.Subscriptions {
+					s.Cursor.Next = min(s.Cursor.Next, d.Offset)
+				}
+			}
+		},
+	}, {
+		What: "An exception of a handler ends its subscription.",
+		Core: true,
+		Rules: func(r *rules) {
+			thrown := false
+			r.Outcome = func(ret any) model.PubSubOutcome {
+				thrown = ret == "throw"
+				return correct.Outcome(ret)
+			}
+			r.Miss = func(d *delivery) {
+				correct.Miss(d)
+				if thrown {
+					d.Cursor.Members = nil
+				}
+			}
+		},
 	},
 }
 
@@ -142,10 +175,29 @@ var seeks = []fault{
 			return !is64 && isAbsent(p, c)
 		}, "seek"),
 	}, {
+		What:  "seek always moves to the first message.",
+		Core:  true,
+		Rules: seeking(func(c *cursor, _ int64) { correct.Seek(c, 0) }),
+	}, {
 		What: "A failure after a seek loses the message.",
 		Core: true,
 		Rules: func(r *rules) {
 			r.GivesUp = func(d *delivery, limit int64) bool { return d.Seeks > 0 || correct.GivesUp(d, limit) }
+		},
+	}, {
+		What: "seek stops at the offset where the subscription began.",
+		Core: true,
+		Around: func(p *model.PubSub) perform {
+			starts := map[*cursor]int64{}
+			return faults.After(func(p *model.PubSub, c call, result any) any {
+				if s := subscriptionOf(p, c); s != nil {
+					if c.Op == "subscribe" {
+						starts[s.Cursor] = s.Cursor.Next
+					}
+					s.Cursor.Next = max(s.Cursor.Next, starts[s.Cursor])
+				}
+				return result
+			}, "subscribe", "seek")(p)
 		},
 	},
 }

@@ -105,6 +105,10 @@ var subscriptions = []fault{
 			}
 		},
 	}, {
+		What:   "A new subscription has the handler of the old one with this name.",
+		Core:   true,
+		Around: inheriting(func(s, old *subscription) { s.Handler = old.Handler }),
+	}, {
 		What:   "unsubscribe refuses an unknown topic.",
 		Core:   true,
 		Around: faults.Refuses(func(p *model.PubSub, c call) bool { return topicOf(p, c) == nil }, "unsubscribe"),
