@@ -68,7 +68,7 @@ func TestTheCoreCatchesExactlyItsFaults(t *testing.T) {
 		t.Skip("slow")
 	}
 	cases := slices.DeleteFunc(sequentialCases(t), func(c corpus.Case) bool { return c.Profile != profile.Core })
-	for _, fault := range all {
+	for _, fault := range slices.Concat(all, pubsub.AtTheEdge) {
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
 			t.Parallel()
 			i := slices.IndexFunc(cases, func(c corpus.Case) bool {
@@ -137,7 +137,9 @@ func TestImpliedFaults(t *testing.T) {
 	for i := len(faults.Lenient()); i < len(all); i++ { // those before come from a table
 		for j := range all {
 			isEqual := len(caught[i]) == len(caught[j])
-			if all[i].System == all[j].System && contains(caught[i], caught[j]) && (!isEqual || j < i) {
+			// A fault outside the core does not show that the core catches another fault.
+			isComparable := all[i].System == all[j].System && (all[j].Core || !all[i].Core)
+			if isComparable && contains(caught[i], caught[j]) && (!isEqual || j < i) {
 				t.Errorf("%s: remove this fault: %s\nBecause this one implies it: %s", all[i].System, all[i].What, all[j].What)
 				break
 			}

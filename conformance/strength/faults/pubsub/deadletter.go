@@ -9,14 +9,6 @@ import (
 
 // Dead letters, and their redelivery.
 var deadLetters = []fault{
-	{What: "A message is given up at its fifth failure.", Rules: givingUpAt(5, nil)},
-	{
-		What: "After a message has been given up, the next message waits for the next drain.",
-		Rules: func(r *rules) {
-			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool { return correct.GoesOn(d, end) && end != model.ByParking }
-		},
-	},
-	{What: "The third failure ends the subscription.", Core: true, Rules: givingUpAt(3, func(d *delivery) { correct.Disconnect(d.Topic, d.Cursor) })},
 	{What: "The third failure also drops the next message.", Core: true, Rules: givingUpAt(3, func(d *delivery) { d.Cursor.Next = min(d.Cursor.Next+1, d.Topic.End()) })},
 	{What: "The tenth failure drops the whole backlog.", Core: true, Rules: givingUpAt(10, func(d *delivery) { d.Cursor.Next = d.Topic.End() })},
 	{
@@ -151,7 +143,7 @@ var deadLetters = []fault{
 	},
 }
 
-// givingUpAt replaces the default limit of attempts. The function, which may be nil, runs after each new dead letter.
+// givingUpAt replaces the default limit of attempts. The function runs after each new dead letter.
 func givingUpAt(attempt int64, then func(*delivery)) func(*rules) {
 	return func(r *rules) {
 		r.GivesUp = func(d *delivery, limit int64) bool {
@@ -162,9 +154,7 @@ func givingUpAt(attempt int64, then func(*delivery)) func(*rules) {
 		}
 		r.Park = func(d *delivery) {
 			correct.Park(d)
-			if then != nil {
-				then(d)
-			}
+			then(d)
 		}
 	}
 }

@@ -10,11 +10,38 @@ import (
 )
 
 // All has every fault.
-var All = faults.Model[rules, *model.PubSub]{
-	System: "pubsub", Correct: model.CorrectPubSubRules, New: newPubSub,
-}.Break(slices.Concat(options, topics, subscriptions, drains, outcomes, seeks, policies, groups, deadLetters))
+var All = breakable.Break(slices.Concat(options, topics, subscriptions, drains, outcomes, seeks, policies, groups, deadLetters))
 
-var correct = model.CorrectPubSubRules()
+// AtTheEdge has brokers that mark the edge of the core, although other faults imply them.
+var AtTheEdge = breakable.Break([]fault{
+	{
+		What: "After a message has been given up, the next message waits for the next drain.",
+		Rules: func(r *rules) {
+			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool { return correct.GoesOn(d, end) && end != model.ByParking }
+		},
+	}, {
+		What:  "The third failure ends the subscription.",
+		Core:  true,
+		Rules: givingUpAt(3, func(d *delivery) { correct.Disconnect(d.Topic, d.Cursor) }),
+	}, {
+		What: "Every handler gets the name of the first topic.",
+		Core: true,
+		Around: faults.After(func(p *model.PubSub, _ call, result any) any {
+			for _, t := range p.Topics[min(1, len(p.Topics)):] {
+				for name, calls := range t.Calls {
+					p.Topics[0].Calls[name] = append(p.Topics[0].Calls[name], calls...)
+				}
+				clear(t.Calls)
+			}
+			return result
+		}, "drain"),
+	},
+})
+
+var (
+	breakable = faults.Model[rules, *model.PubSub]{System: "pubsub", Correct: model.CorrectPubSubRules, New: newPubSub}
+	correct   = model.CorrectPubSubRules()
+)
 
 type (
 	fault        = faults.Fault[rules, *model.PubSub]
