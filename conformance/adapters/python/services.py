@@ -5,9 +5,8 @@ import re
 import threading
 import time
 from collections import defaultdict
-from collections.abc import Callable
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import forms
 import log
@@ -19,6 +18,9 @@ from threads import attempt
 
 import eventbroker
 from eventbroker import Batch, EventBroker, HeldRecord, Records
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
 
 Step = list[Any]
 Rule = dict[str, Any]

@@ -36,7 +36,7 @@ specifications demand, without this project's extensions. Each profile gets a
 verdict, for the systems that the surface has:
 
   pass        all its cases passed, except those with values that the language
-              lacks; "pass without threads" if its cases with threads did not run
+              lacks; "pass without threads" if those with threads did not run
   partial     no case failed, but the broker lacks a feature of the profile, or
               a PATTERN or --cases has selected the cases
   fail        a case failed, even if the failure is known
