@@ -451,7 +451,7 @@ func constructorOf(s surface.System) object {
 
 func caseOf(s surface.System) object {
 	steps := array(orLoop(ref(s.Name+"_step")), object{"minItems": 1})
-	calls := array(ref(s.Name+"_call"), object{"minItems": 1})
+	calls := array(orLoop(ref(s.Name+"_call")), object{"minItems": 1})
 	required := []string{"id", "spec", "why"}
 	if len(s.New) > 0 {
 		required = append(required, "new")

@@ -116,3 +116,10 @@ cases:
     new: []
     steps:
       - {call: [range_assign, {t: 1, t1: 1}, [{id: a, topics: [t]}, {id: b, topics: [t1]}]], returns: {a: {t: [0]}, b: {t1: [0]}}}
+
+  - id: range-unknown-topic-before-a-known-one
+    spec: [RA-05]
+    why: an unknown topic is skipped, and the topics after it are still assigned
+    new: []
+    steps:
+      - {call: [range_assign, {t: 1}, [{id: a, topics: [gone, t]}]], returns: {a: {t: [0]}}}

@@ -167,7 +167,7 @@ cases:
   # call leaves a message in the topic u. It does not matter which message that call gets.
   - id: pubsub-third-failure-keeps-the-subscription-and-its-backlog
     spec: [PS-06]
-    why: two messages get at least six calls, whether or not the broker gives up the first
+    why: two messages get a sixth call, whether or not the broker gives up the first; that call publishes to u
     new: []
     steps:
       - {call: [create_topic, t], returns: true}
@@ -181,7 +181,7 @@ cases:
 
   - id: pubsub-many-failures-keep-the-subscription-and-its-backlog
     spec: [PS-06]
-    why: each drain calls a handler that throws, as long as messages are left, and other subscriptions lose nothing
+    why: each drain calls a handler that throws, as long as messages are left; its 24th call publishes to u
     new: []
     steps:
       - {call: [create_topic, t], returns: true}

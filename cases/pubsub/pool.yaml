@@ -54,7 +54,7 @@ cases:
 
   - id: pubsub-lanes-are-no-pool
     spec: [PS-11, PS-10]
-    why: every subscription has its own worker, even a new one whose name has a call running
+    why: every subscription has its own worker, even if its name has a call running on this topic or on another
     new: [{dispatcher: lanes}]
     steps:
       - {call: [create_topic, t], returns: true}
@@ -64,7 +64,10 @@ cases:
       - {call: [unsubscribe, t, A1], returns: true}
       - {call: [subscribe, t, A1, [{do: [[gate, a]]}]], returns: null}
       - {call: [publish, t, m1], returns: 1}
-      - {call: [reached, a, 21], returns: null}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, u, A2, [{do: [[gate, a]]}]], returns: null}
+      - {call: [publish, u, m0], returns: 0}
+      - {call: [reached, a, 22], returns: null}
       - {call: [open, a], returns: null}
       - {call: [wait_idle], returns: null}
       - {call: [calls_of, t, A1], returns: [[0, m0, 1], [1, m1, 1]]}

@@ -475,3 +475,21 @@ cases:
       - {call: [drain], returns: 1}
       - {call: [seek, t, a, 0], returns: true}
       - {call: [drain], returns: 1}
+
+  - id: pubsub-seek-to-the-start-of-a-long-confirmed-log
+    spec: [PS-09]
+    why: the log keeps messages that every subscription has confirmed
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, []], returns: null}
+      - for: i
+        from: 0
+        to: 11
+        each:
+          - {for: k, from: 0, to: 99, each: [{call: [publish, t, x], returns: $(i*100+k)}]}
+          - {call: [drain], returns: 100}
+      - {call: [subscribe, t, B, [{ret: false}]], returns: null}
+      - {call: [seek, t, B, 0], returns: true}
+      - {call: [drain], returns: 0}
+      - {call: [calls_of, t, B], returns: [[0, x, 1]]}

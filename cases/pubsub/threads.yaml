@@ -22,6 +22,51 @@ cases:
       - {call: [reached, a, 20], returns: null}
       - {call: [calls_of, t, A], returns: [{for: i, from: 0, to: 19, each: [[$(i), m$(i), 1]]}]}
 
+  - id: pubsub-threads-stuck-handler-holds-up-no-drain
+    spec: [PS-21]
+    why: drain does not wait for room in the queue of a stuck lane
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [publish, t, m1], returns: 1}
+      - {for: i, from: 1, to: 300, each: [{call: [drain], returns: 0}]}
+
+  # These two cases wait at a gate themselves, because reached makes further drains.
+  - id: pubsub-threads-one-drain-delivers-the-backlog
+    spec: [PS-21]
+    why: a drain during a call is enough for all messages that wait then
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{match: first, do: [[gate, a]]}, {match: last, do: [[open, done]]}]], returns: null}
+      - {call: [publish, t, first], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {for: i, from: 1, to: 299, each: [{call: [publish, t, x], returns: $(i)}]}
+      - {call: [publish, t, last], returns: 300}
+      - {call: [drain], returns: 0}
+      - {call: [open, a], returns: null}
+      - {call: [gate, done], returns: null}
+
+  - id: pubsub-threads-no-drain-is-lost
+    spec: [PS-21]
+    why: a drain that comes while a lane is ending its turn still starts the next delivery
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{for: i, from: 0, to: 299, each: [{match: m$(i), do: [[open, g$(i)]]}]}]], returns: null}
+      - for: i
+        from: 0
+        to: 299
+        each:
+          - {call: [publish, t, m$(i)], returns: $(i)}
+          - {call: [drain], returns: 0}
+          - {call: [gate, g$(i)], returns: null}
+
   - id: pubsub-threads-stuck-handler-holds-up-no-other-subscription
     spec: [PS-21]
     why: no other subscription of the topic shares the thread of a stuck handler, or waits for its position
@@ -92,7 +137,7 @@ cases:
       - {call: [create_topic, t], returns: true}
       - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
       - {call: [publish, t, m0], returns: 0}
-      - {call: [drain], returns: 0}
+      - {for: i, from: 1, to: 4, each: [{call: [drain], returns: 0}]}
       - {call: [reached, a, 1], returns: null}
       - {for: i, from: 1, to: 19, each: [{call: [publish, t, m$(i)], returns: $(i)}, {call: [drain], returns: 0}]}
       - {call: [subscribe, t, B, [{do: [[gate, b]]}]], returns: null}
@@ -174,6 +219,30 @@ cases:
       - {call: [reached, a, 1], returns: null}
       - {call: [calls_of, t, A], returns: [[0, m0, 1], [0, m0, 2], [1, m1, 1], [1, m1, 2], [2, m2, 1]]}
 
+  - id: pubsub-threads-third-failure-keeps-the-subscription-and-its-backlog
+    spec: [PS-21, PS-06]
+    why: the next message arrives, whether or not the broker has given up the first
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{match: m0, times: 3, ret: false}, {match: m1, do: [[gate, a]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+
+  - id: pubsub-threads-exceptions-use-up-no-pool
+    spec: [PS-21, PS-03]
+    why: an exception costs the pool no thread and no permit
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [open, a], returns: null}
+      - {for: i, from: 1, to: 70, each: [{call: [subscribe, t, A$(i), [{times: 1, ret: throw}, {do: [[gate, a]]}]], returns: null}]}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 70], returns: null}
+
   - id: pubsub-threads-failing-handlers-hold-up-no-other
     spec: [PS-21]
     why: handlers that fail for ever keep no thread of a pool, and the other subscription gets each message once
@@ -194,16 +263,38 @@ cases:
 
   - id: pubsub-threads-seek-replays
     spec: [PS-09, PS-21]
-    why: a subscription with a thread gets older messages after a seek, too
+    why: a subscription that a drain has found at the end gets older messages after a seek, without a new publish
     new: [{dispatcher: lanes}]
     steps:
       - {call: [create_topic, t], returns: true}
       - {for: i, from: 0, to: 2, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
       - {call: [subscribe, t, A, [{match: m2, do: [[gate, a]]}]], returns: null}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, u, B, [{do: [[gate, b]]}]], returns: null}
+      - {call: [open, b], returns: null}
+      - {call: [publish, u, x], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 1], returns: null}
       - {call: [seek, t, A, 1], returns: true}
       - {call: [drain], returns: 0}
       - {call: [reached, a, 1], returns: null}
       - {call: [calls_of, t, A], returns: [[1, m1, 1], [2, m2, 1]]}
+
+  - id: pubsub-threads-seek-is-not-lost-to-a-confirmation
+    spec: [PS-09, PS-21]
+    why: the gate opens first, so seek may wait for the call; either way, the older message comes next
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [subscribe, t, A, [{match: m0, do: [[gate, b]]}, {do: [[gate, a]]}]], returns: null}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [open, a], returns: null}
+      - {call: [seek, t, A, 0], returns: true}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 1], returns: null}
 
   - id: pubsub-threads-name-is-free-after-unsubscribe
     spec: [PS-02, PS-21]
@@ -254,21 +345,21 @@ cases:
     before:
       - {call: [create_topic, t], returns: true}
     threads:
-      - [[publish, t, a], [publish, t, a], [publish, t, a], [publish, t, a], [publish, t, a], [publish, t, a]]
-      - [[publish, t, b], [publish, t, b], [publish, t, b], [publish, t, b], [publish, t, b], [publish, t, b]]
-      - [[publish, t, c], [publish, t, c], [publish, t, c], [publish, t, c], [publish, t, c], [publish, t, c]]
-      - [[publish, t, d], [publish, t, d], [publish, t, d], [publish, t, d], [publish, t, d], [publish, t, d]]
+      - [{for: i, from: 1, to: 50, each: [[publish, t, a]]}]
+      - [{for: i, from: 1, to: 50, each: [[publish, t, b]]}]
+      - [{for: i, from: 1, to: 50, each: [[publish, t, c]]}]
+      - [{for: i, from: 1, to: 50, each: [[publish, t, d]]}]
     rounds: 200
     check: linearizable
 
   - id: concurrent-pubsub-topic-is-made-once
     spec: [PS-21, PS-01]
-    why: only one of several threads creates the topic, and no message is lost
+    why: only one of several threads creates a topic, and no message is lost
     new: [{dispatcher: lanes}]
     threads:
-      - [[create_topic, t], [publish, t, a], [create_topic, u], [publish, u, a]]
-      - [[create_topic, t], [publish, t, b], [create_topic, u], [publish, u, b]]
-      - [[create_topic, t], [publish, t, c], [create_topic, u], [publish, u, c]]
+      - [{for: i, from: 1, to: 30, each: [[create_topic, t$(i)], [publish, t$(i), a]]}]
+      - [{for: i, from: 1, to: 30, each: [[create_topic, t$(i)], [publish, t$(i), b]]}]
+      - [{for: i, from: 1, to: 30, each: [[create_topic, t$(i)], [publish, t$(i), c]]}]
     rounds: 200
     check: linearizable
 
@@ -280,8 +371,8 @@ cases:
       - {call: [create_topic, t], returns: true}
       - {call: [subscribe, t, A, []], returns: null}
     threads:
-      - [[unsubscribe, t, A], [subscribe, t, B, []], [publish, t, b], [unsubscribe, t, B]]
-      - [[unsubscribe, t, A], [subscribe, t, C, []], [publish, t, c], [unsubscribe, t, C]]
-      - [[unsubscribe, t, A], [subscribe, t, D, []], [publish, t, d], [unsubscribe, t, D]]
-    rounds: 100
+      - [[unsubscribe, t, A], {for: i, from: 1, to: 12, each: [[subscribe, t, B$(i), []], [unsubscribe, t, B$(i)]]}]
+      - [[unsubscribe, t, A], {for: i, from: 1, to: 12, each: [[subscribe, t, C$(i), []], [unsubscribe, t, C$(i)]]}]
+      - [[unsubscribe, t, A], {for: i, from: 1, to: 12, each: [[subscribe, t, D$(i), []], [unsubscribe, t, D$(i)]]}]
+    rounds: 200
     check: linearizable

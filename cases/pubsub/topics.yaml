@@ -155,3 +155,15 @@ cases:
       - {call: [create_topic, t], returns: true}
       - {call: [create_topic, t, {retain: -1}], raises: invalid_argument}
       - {call: [create_topic, t], returns: false}
+
+  - id: pubsub-handler-gets-the-name-of-its-topic
+    spec: [PS-03]
+    why: calls_of finds a call only if the handler has got the right topic
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, u, A, []], returns: null}
+      - {call: [publish, u, x], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [calls_of, u, A], returns: [[0, x, 1]]}

@@ -28,7 +28,7 @@ and --adapter, conform checks all surfaces of this project that can make calls
 at the same time. On the surface file, each thread is a process.
 
 --profile limits the random calls as for fuzz, and the cases as for run. In the
-core, only the event broker must be safe for threads.
+core, only the event broker has random calls; run tests the threads of pubsub.
 
 Calls that do not overlap prove nothing, so the library counts those that do,
 and conform compares the number with the times of the calls. If too few calls

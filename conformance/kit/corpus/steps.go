@@ -165,7 +165,7 @@ func (r *reader) threads(n *yaml.Node, system surface.System) [][]Call {
 	total := 0
 	for _, thread := range r.items(n, "threads") {
 		var calls []Call
-		for _, node := range r.items(thread, "thread") {
+		for _, node := range r.expand(r.items(thread, "thread")) {
 			r.fails = false
 			call, _ := r.call(node, system)
 			calls = append(calls, call)

@@ -213,6 +213,9 @@ func (d *Document) title() (string, Tone) {
 	if n := t.verdicts[runner.NotApplicable]; n > 0 && t.failed == 0 {
 		title += "; " + plural(n, "does not apply", "do not apply")
 	}
+	if t.failed == 0 && lackThreads(d.Surfaces) {
+		title += "; " + withoutThreads
+	}
 	idle := only(d.Surfaces, func(s Surface) bool { return t.judged > 0 && !s.isBroken() && tallyOf(s).judged == 0 })
 	broken := only(d.Surfaces, Surface.isBroken)
 	for _, remark := range []struct {

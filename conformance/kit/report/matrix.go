@@ -89,6 +89,9 @@ func Sum(run Run) string {
 	if made, asked := countRounds(run.Reports); run.CountRounds && asked > 0 {
 		parts = append(parts, fmt.Sprintf("%d of %d concurrent rounds", made, max(made, asked)))
 	}
+	if run.Exit == runner.ExitOK && lackThreads(run.profilesBySurface()) {
+		parts = append(parts, withoutThreads)
+	}
 	return fmt.Sprintf("%s: %s", exitWord(run.Exit), strings.Join(parts, ", "))
 }
 

@@ -72,16 +72,31 @@ func (run Run) profilesOf(r runner.Report) (profiles []Profile) {
 	return profiles
 }
 
-// writeProfiles writes a line for each profile. It counts the cases of all surfaces, and names the surfaces if their
-// verdicts differ.
-func writeProfiles(b *strings.Builder, run Run) {
-	var surfaces []Surface
+// withoutThreads ends the headline of a run for which [lackThreads] holds.
+const withoutThreads = "threads were not tested in full"
+
+// lackThreads reports whether each surface has a profile that has passed without threads.
+func lackThreads(surfaces []Surface) bool {
+	lacking := only(surfaces, func(s Surface) bool {
+		return slices.ContainsFunc(s.Profiles, func(p Profile) bool { return p.Verdict == ProfileSerial })
+	})
+	return len(lacking) > 0 && len(lacking) == len(surfaces)
+}
+
+// profilesBySurface returns the surfaces with only their names and profiles.
+func (run Run) profilesBySurface() (surfaces []Surface) {
 	for _, r := range run.Reports {
 		surfaces = append(surfaces, Surface{Name: r.Surface, Profiles: run.profilesOf(r)})
 	}
+	return surfaces
+}
+
+// writeProfiles writes a line for each profile. It counts the cases of all surfaces, and names the surfaces if their
+// verdicts differ.
+func writeProfiles(b *strings.Builder, run Run) {
 	t := tabwriter.NewWriter(b, 0, 0, 3, ' ', 0)
 	fmt.Fprintln(t, "profile\tpassed\tverdict")
-	for _, sum := range sumProfiles(surfaces) {
+	for _, sum := range sumProfiles(run.profilesBySurface()) {
 		fmt.Fprintf(t, "%s\t%d/%d\t%s\n", sum.Name, sum.Passed, sum.Judged, sum.verdicts())
 	}
 	_ = t.Flush() // a Builder does not fail

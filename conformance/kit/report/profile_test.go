@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
@@ -29,7 +30,10 @@ func TestProfiles_Verdicts(t *testing.T) {
 		r.Hello.Systems = []string{"event", "pubsub"}
 		last := r.Outcomes[len(r.Outcomes)-1].Case
 		last.System, last.Needs = tc.system, []string{tc.needs}
-		assert.Equal(t, tc.want, document(r).Surfaces[0].Profiles[0].Verdict, tc)
+		d := document(r)
+		assert.Equal(t, tc.want, d.Surfaces[0].Profiles[0].Verdict, tc)
+		assert.Equal(t, tc.want == report.ProfileSerial, strings.Contains(d.Title, "threads"), d.Title)
+		assert.Equal(t, tc.want == report.ProfileSerial, strings.Contains(report.Sum(runOf(runner.ExitOK, r)), "threads"), tc)
 	}
 }
 

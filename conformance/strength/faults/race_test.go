@@ -37,6 +37,9 @@ var races = map[string]race{
 	"concurrent-ack-frees-the-place-in-the-same-instant":  {"publish", decideEarly},
 	"concurrent-acks-of-all-groups-free-the-place-once":   {"publish", decideEarly},
 	"concurrent-poll-of-the-next-record-finds-room":       {"ack", removeLate},
+	"concurrent-last-place-of-many-partitions":            {"publish", decideEarly},
+	"concurrent-ack-and-retry-of-many-deliveries":         {"ack", removeLate},
+	"concurrent-many-rebalances":                          {"join", decideEarly},
 }
 
 func TestConcurrentCasesOfTheCoreShowRaces(t *testing.T) {

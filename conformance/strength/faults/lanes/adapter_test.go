@@ -77,6 +77,7 @@ func (s *stage) answer(r adapter.Request) (response adapter.Response) {
 
 func (s *stage) performAll(calls []corpus.Call) (results []adapter.Result) {
 	for _, c := range calls {
+		time.Sleep(time.Nanosecond) // otherwise the call would overlap the previous call of its thread
 		at := &adapter.Span{Call: int64(time.Since(s.began))}
 		time.Sleep(instant) // so that the calls of threads overlap
 		value := s.perform(c.Op, c.Args)
