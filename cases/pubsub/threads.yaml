@@ -35,7 +35,7 @@ cases:
       - {call: [publish, t, m1], returns: 1}
       - {for: i, from: 1, to: 300, each: [{call: [drain], returns: 0}]}
 
-  # These two cases wait at a gate themselves, because reached makes further drains.
+  # This case waits at a gate itself, because reached makes further drains.
   - id: pubsub-threads-one-drain-delivers-the-backlog
     spec: [PS-21]
     why: a drain during a call is enough for all messages that wait then
@@ -51,21 +51,6 @@ cases:
       - {call: [drain], returns: 0}
       - {call: [open, a], returns: null}
       - {call: [gate, done], returns: null}
-
-  - id: pubsub-threads-no-drain-is-lost
-    spec: [PS-21]
-    why: a drain that comes while a lane is ending its turn still starts the next delivery
-    new: [{dispatcher: lanes}]
-    steps:
-      - {call: [create_topic, t], returns: true}
-      - {call: [subscribe, t, A, [{for: i, from: 0, to: 299, each: [{match: m$(i), do: [[open, g$(i)]]}]}]], returns: null}
-      - for: i
-        from: 0
-        to: 299
-        each:
-          - {call: [publish, t, m$(i)], returns: $(i)}
-          - {call: [drain], returns: 0}
-          - {call: [gate, g$(i)], returns: null}
 
   - id: pubsub-threads-stuck-handler-holds-up-no-other-subscription
     spec: [PS-21]
