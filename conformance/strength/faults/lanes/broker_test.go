@@ -118,9 +118,9 @@ func (b *broker) subscribe(topicName, name string, handler func(int64, string) e
 	if shared := len(t.subscriptions) - 16; b.fault == sixteenLanes && shared >= 0 {
 		s.lane = t.subscriptions[shared].lane
 	}
-	before := slices.Clone(t.subscriptions)
+	extended := append(slices.Clone(t.subscriptions), s)
 	b.yieldIf(subscribeRaces)
-	t.subscriptions = append(before, s)
+	t.subscriptions = extended
 }
 
 // find requires the lock.
