@@ -192,6 +192,21 @@ cases:
       - {call: [drain], returns: 1}
       - {call: [calls_of, t, A], returns: [[0, x, 1]]}
 
+  - id: pubsub-drain-goes-on-after-a-handler-creates-a-topic
+    spec: [PS-05]
+    why: a new topic does not break the drain's loop over the topics
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, t, A, [{do: [[create_topic, v]]}]], returns: null}
+      - {call: [subscribe, u, B, []], returns: null}
+      - {call: [publish, t, m], returns: 0}
+      - {call: [publish, u, x], returns: 0}
+      - {call: [drain], returns: 2}
+      - {call: [calls_of, u, B], returns: [[0, x, 1]]}
+      - {call: [create_topic, v], returns: false}
+
   - id: pubsub-drain-leaves-a-topic-created-by-a-handler
     spec: [PS-05]
     why: a drain only goes through topics that existed at its start

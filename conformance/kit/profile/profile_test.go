@@ -67,6 +67,7 @@ func TestTracker_FindsTheEndOfTheCore(t *testing.T) {
 		{"pubsub", handler(``), `["subscribe","t","a",[]]`, Strict},
 		{"pubsub", handler(``), `["offset","t","b"]`, Strict},
 		{"pubsub", handler(`{"do":[["create_topic",""]]}`), `["drain"]`, Strict},
+		{"pubsub", handler(`{"do":[["create_topic","u"],["subscribe","u","b",[]]]}`), `["drain"]`, Strict},
 		{"pubsub", handler(``) + `, ["drain"], ["seek","t","a",0]`, `["seek","t","a",0]`, Subscriptions},
 		{"pubsub", handler(`{"ret":false}`) + `, ["drain"], ["drain"], ["drain"]`, `["offset","t","a"]`, Subscriptions},
 		{"pubsub", handler(`{"times":3,"ret":false}`) + `, ["drain"], ["drain"], ["drain"]`, `["drain"]`, Subscriptions},

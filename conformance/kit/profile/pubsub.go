@@ -1,6 +1,7 @@
 package profile
 
 import (
+	"iter"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -22,6 +23,7 @@ type pubsub struct {
 	handlerCalls  int     // since the model was made
 	reached       Profile // the last profile since the model was made
 	failedThrice  bool    // a message has, since the model was made
+	draining      int     // the index of the topic that the last drain has reached
 }
 
 // NewLanesTracker begins with a pub-sub broker that has the dispatcher lanes and no other option. That belongs to the
@@ -60,8 +62,8 @@ func (s *pubsub) restart() (result any) {
 	return result
 }
 
-// rules notice the third failure, after which a broker may give up. A broker may count the failures of a
-// message or those in a row, and a seek need not reset its count.
+// rules notice where a drain is, and the third failure, after which a broker may give up. A broker may count the
+// failures of a message or those in a row, and a seek need not reset its count.
 func (s *pubsub) rules() model.PubSubRules {
 	type message struct {
 		cursor *model.PubSubCursor
@@ -69,6 +71,11 @@ func (s *pubsub) rules() model.PubSubRules {
 	}
 	failures := map[message]int64{}
 	rules := model.CorrectPubSubRules()
+	cursors := rules.Cursors
+	rules.Cursors = func(t *model.PubSubTopic) iter.Seq[*model.PubSubCursor] {
+		s.draining = slices.Index(s.Topics, t)
+		return cursors(t)
+	}
 	rules.Seek = func(c *model.PubSubCursor, offset int64) { c.Next = offset }
 	rules.GivesUp = func(d *model.PubSubDelivery, limit int64) bool {
 		failed := message{d.Cursor, d.Offset}
@@ -114,7 +121,11 @@ func (s *pubsub) Call(op string, args []any) (any, error) {
 	if operation.Feature == surface.PubSubThreads { // a gate changes only when things happen
 		return nil, nil
 	}
-	s.reached = max(s.reached, s.profileOf(call{operation, args}))
+	c := call{operation, args}
+	s.reached = max(s.reached, s.profileOf(c))
+	if op == "subscribe" && slices.Index(s.Topics, s.Topic(c.text("topic"))) > s.draining {
+		s.reached = max(s.reached, Strict) // the core leaves open whether this drain serves it
+	}
 	s.handlerCalls++
 	if s.reached == Subscriptions || s.handlerCalls > maxHandlerCalls {
 		s.reached = Subscriptions

@@ -22,8 +22,18 @@ var drains = []fault{
 			}
 		},
 	}, {
-		What: "A drain also goes through topics that were created during the drain.",
+		What: "A drain ends when a handler has created a topic.",
 		Core: true,
+		Rules: func(r *rules) {
+			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
+				return func(yield func(*topic) bool) {
+					before := len(p.Topics)
+					correct.Topics(p)(func(t *topic) bool { return len(p.Topics) == before && yield(t) })
+				}
+			}
+		},
+	}, {
+		What: "A drain also goes through topics that were created during the drain.",
 		Rules: func(r *rules) {
 			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
 				return func(yield func(*topic) bool) {
@@ -64,7 +74,6 @@ var drains = []fault{
 		},
 	}, {
 		What: "A drain skips subscriptions that were made since it started.",
-		Core: true,
 		Rules: func(r *rules) {
 			known := map[*cursor]bool{}
 			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
