@@ -26,6 +26,7 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 
   0  nothing is worse than before, although cases may still fail
   1  a case is newly failing, and not in the new run's list of known failures;
+     or a known failure of an extension has spread to the core;
      or a profile is worse, because a case no longer applies to the broker
   2  wrong usage, a file that is not a report, or no surface in common
   3  a result is gone, a case has no result, or no case ran on a surface

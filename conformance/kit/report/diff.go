@@ -85,14 +85,16 @@ func (d *Document) Compare(old *Document) error {
 	newlyKnown := 0
 	for k := range d.results() {
 		was, now := before[k], after[k]
-		if isWorse(k) || now.Verdict == runner.Incomplete {
-			causes.add(k.surface, now.countsFor, now.red())
-		}
+		isRed := now.red()
 		if failsEarlierProfile(was, now) {
+			isRed = isRed || was.Known != "" // that entry was written for the extension's failure
 			now.Sentence = fmt.Sprintf("Fails the profile %s, and before only %s. %s", now.countsFor, was.countsFor, now.Sentence)
 		}
+		if isWorse(k) || now.Verdict == runner.Incomplete {
+			causes.add(k.surface, now.countsFor, isRed)
+		}
 		switch {
-		case isWorse(k) && now.red():
+		case isWorse(k) && isRed:
 			add(k, NewlyFailing, now.Sentence)
 			d.Exit = runner.ExitFailed
 		case isWorse(k):

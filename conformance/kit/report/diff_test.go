@@ -84,6 +84,10 @@ func TestCompare_AFailureReachesAnEarlierProfile(t *testing.T) {
 
 	d := failed("fk", "core")
 	require.NoError(t, d.Compare(failed("fk", "core,subscriptions")))
+	assert.Equal(t, runner.ExitFailed, d.Exit, "only the extension's failure is known")
+
+	d = failed("fk", "core")
+	require.NoError(t, d.Compare(failed("ff", "core,subscriptions")))
 	assert.Equal(t, runner.ExitOK, d.Exit)
 	assert.Contains(t, written(t, d.WriteChanges), "  Fails the profile core, and before only subscriptions. Detail. Known: being mended\n")
 }
