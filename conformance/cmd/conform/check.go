@@ -173,7 +173,7 @@ func historyCase(id, system string, rounds int) corpus.Case {
 func (f *checkFlags) validate() error {
 	for _, system := range f.systems {
 		if !slices.Contains(history.Systems, system) {
-			return fmt.Errorf("--system: %q has no histories, only %s have", system, strings.Join(history.Systems, " and "))
+			return fmt.Errorf("--system: %q has no random histories, only %s have", system, strings.Join(history.Systems, " and "))
 		}
 	}
 	switch {

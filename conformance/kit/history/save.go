@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
@@ -61,7 +60,7 @@ func Decode(data []byte) (History, error) {
 		return History{}, fmt.Errorf("not a saved history: %w", err)
 	}
 	h := History{System: s.System}
-	if !slices.Contains(Systems, s.System) {
+	if (Script{System: s.System}).Check() != nil {
 		return h, fmt.Errorf("system: %q has no histories", s.System)
 	}
 	if err := h.readNew(s.New); err != nil {
@@ -133,6 +132,9 @@ func (h *History) readCall(v any) (corpus.Call, error) {
 	call := corpus.Call{Op: name, Args: list[1:]}
 	if len(call.Args) < surface.Required(operation.Params) || len(call.Args) > len(operation.Params) {
 		return call, fmt.Errorf("call: %s takes %d arguments, %d are given", name, len(operation.Params), len(call.Args))
+	}
+	if err := (Script{System: h.System, Before: []corpus.Call{call}}).Check(); err != nil {
+		return call, fmt.Errorf("call: %w", err)
 	}
 	m, err := h.begin()
 	if err != nil {

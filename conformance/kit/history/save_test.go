@@ -22,6 +22,14 @@ func TestEncode_DecodeGivesItBack(t *testing.T) {
 	assert.Equal(t, h, back)
 }
 
+func TestDecode_PubSub(t *testing.T) {
+	const head = `{"system":"pubsub","new":[{"dispatcher":"lanes"}],"calls":[{"thread":1,"at":[1,2],"ok":true,"call":`
+	_, err := history.Decode([]byte(head + `["create_topic","t"]}]}`))
+	require.NoError(t, err)
+	_, err = history.Decode([]byte(head + `["drain"]}]}`))
+	assert.ErrorContains(t, err, "a history of pubsub may only have")
+}
+
 func TestDecode_Refuses(t *testing.T) {
 	for text, reason := range map[string]string{
 		``:                                        "not a saved history",
