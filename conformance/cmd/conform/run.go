@@ -192,8 +192,12 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
+	ofProfiles, err := inProfiles(p.all, f.targets.profiles)
+	if err != nil {
+		return err
+	}
 	for i, s := range p.surfaces {
-		s.CheckRequired(&run.Reports[i], p.all)
+		s.CheckRequired(&run.Reports[i], ofProfiles)
 	}
 	known, retired := runner.SplitRetired(p.options.Known, p.all)
 	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids(), f.targets.names()), retired

@@ -142,6 +142,8 @@ func TestRun_RequiredFeatureWhoseCasesCannotRun(t *testing.T) {
 	assert.Equal(t, runner.ExitOK, code, out)
 	code, out = run(head+skipped+runnable, "plain", "skipped")
 	assert.Equal(t, runner.ExitOK, code, out)
+	code, out = run(head+skipped+runnable, "--profile=core,subscriptions")
+	assert.Equal(t, runner.ExitBroken, code, out)
 }
 
 func TestRun_EmptyCorpusIsNotGreen(t *testing.T) {

@@ -80,7 +80,7 @@ func (s Surface) check(hello adapter.Hello) error {
 }
 
 // CheckRequired marks the adapter as broken if the report has cases of a required feature, but the adapter lacks
-// something else for each of them. It looks at the whole corpus, so that a narrow selection of cases is no error.
+// something else for each of them. It looks at all cases of the selected profiles, so that a narrow pattern is no error.
 func (s Surface) CheckRequired(r *Report, all []corpus.Case) {
 	for _, name := range s.Require {
 		uses := func(c corpus.Case) bool { return slices.Contains(needsOf(&c), name) }
