@@ -170,6 +170,7 @@ a_failed_build_leaves_no_old_report() (
     copied conform --junit old.xml --help
     ! copied conform --cases cases --known-failing=known.txt --adapter "a=python3 'my adapter.py'" \
         --json hard --html cases/a.yaml --badge 'my adapter.py' --markdown /dev/fd/3 3>>linked || fail 'the build passes'
+    ! copied conform --cases --json cases/a.yaml || fail 'the build passes'
     for file in old.xml hard cases/a.yaml 'my adapter.py' linked; do
         [[ -s $file ]] || fail "ci/conform destroys $file"
     done

@@ -20,7 +20,7 @@ type scorePage struct {
 }
 
 func (p *scorePage) addFlag(flags *pflag.FlagSet) {
-	addReportFlag(flags, &p.file, "score", "write the numbers and the undetected changes as Markdown to this `FILE`, if the exit code is 0")
+	addReportFlag(flags, &p.file, "score", "write the numbers and the undetected changes as Markdown to this `FILE`, or remove it unless the exit code is 0")
 }
 
 func (p *scorePage) check(f *mutateFlags) error {

@@ -5,10 +5,12 @@ import (
 	"encoding/json"
 	"io"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/spf13/cobra"
 )
 
@@ -25,7 +27,8 @@ func emptyOldReports(root *cobra.Command, args []string) (emptied []string) {
 		if err != nil || !info.Mode().IsRegular() || streamName.MatchString(name) || isAmong(info, inputs) {
 			continue
 		}
-		if cmd.Name() == "diff" && mayBeReportOfRun(name) { // it is an input if the flag before it lacks its value
+		// If the flag lacks its value, it has taken an input.
+		if corpus.IsCaseFile(filepath.Base(name)) || (cmd.Name() == "diff" && mayBeInputOfDiff(name, len(inputs))) {
 			continue
 		}
 		// A file that must not be written stays. For that file, prepare reports the error.
@@ -104,13 +107,14 @@ func writesReport(cmd *cobra.Command, name string) bool {
 // flag in place of a name.
 var streamName = regexp.MustCompile(`^(-|/dev/std|/dev/fd/|/proc/)`)
 
-// mayBeReportOfRun reports whether a file has JSON that diff has not written. The JSON may be damaged.
-func mayBeReportOfRun(name string) bool {
+// mayBeInputOfDiff reports whether a file has JSON, which may be damaged. What diff has written itself counts only if
+// the command lacks one of its two inputs.
+func mayBeInputOfDiff(name string, inputs int) bool {
 	data, err := readInput(name, io.Discard)
 	if err != nil {
 		return true
 	}
 	var head struct{ Diff any }
 	_ = json.Unmarshal(data, &head) // after an error, Diff is nil
-	return head.Diff == nil && bytes.HasPrefix(bytes.TrimSpace(data), []byte("{"))
+	return (head.Diff == nil || inputs < 2) && bytes.HasPrefix(bytes.TrimSpace(data), []byte("{"))
 }

@@ -35,7 +35,6 @@ func TestOldReports_AreGoneAfterAnEarlyEnd(t *testing.T) {
 		"check --threads=9 --json old",
 		"check --history missing --html old",
 		"diff missing missing --json old",
-		"diff missing --html old",
 		"explain --html old",
 		"mutate --score old",
 	} {
@@ -44,6 +43,10 @@ func TestOldReports_AreGoneAfterAnEarlyEnd(t *testing.T) {
 		assert.Equal(t, runner.ExitUsage, code, line)
 		assert.NoFileExists(t, "old", line)
 	}
+
+	inFolderWith(t, map[string]string{"old": "<!doctype html>"})
+	conform(t, "diff", "missing", "--html", "old")
+	assert.NoFileExists(t, "old")
 }
 
 func TestOldReports_OtherFilesStay(t *testing.T) {
@@ -58,10 +61,16 @@ func TestOldReports_OtherFilesStay(t *testing.T) {
 		"run --json -",
 		"run --misspelt-failing kept --json kept",
 		"diff --html kept other",
+		"explain --json a.yaml",
+		"run --cases --json a.yaml",
+		"diff --html changes other",
 	} {
-		inFolderWith(t, map[string]string{"kept": damaged, "-": damaged})
+		files := map[string]string{"kept": damaged, "-": damaged, "a.yaml": damaged, "changes": `{"diff": {}}`}
+		inFolderWith(t, files)
 		conform(t, strings.Fields(line)...)
-		assert.Equal(t, []string{damaged, damaged}, []string{contents(t, "kept"), contents(t, "-")}, line)
+		for name, content := range files {
+			assert.Equal(t, content, contents(t, name), line)
+		}
 	}
 }
 
