@@ -168,7 +168,7 @@ cases:
       - {call: [poll, t, g, a, 1], returns: []}
       - {call: [poll, t, g, b, 1], returns: [{topic: t, partition: 1, offset: 0, payload: x}]}
 
-  - id: retry-of-the-next-offset-is-false
+  - id: retry-of-the-record-behind-the-delivery-is-false
     spec: [EB-13]
     why: the record behind the delivery is not in flight
     new: [2]
