@@ -63,16 +63,19 @@ type Op struct {
 // ErrUntimed says that the adapter did not record the times of calls.
 var ErrUntimed = errors.New(`the adapter returns no times of calls: it must record them, or declare "serial": true`)
 
-// Check returns an error unless [Judge] can judge the histories of the script. In pubsub, no result may depend on
-// when the handlers run.
-func (s Script) Check() error {
-	if slices.Contains(Systems, s.System) {
+// Check returns an error unless [Judge] can judge the histories of the script.
+func (s Script) Check() error { return checkCalls(s.System, slices.Concat(s.lists()...)...) }
+
+// checkCalls returns an error unless the system has histories that allow these calls. In pubsub, no result may
+// depend on when the handlers run.
+func checkCalls(system string, calls ...corpus.Call) error {
+	if slices.Contains(Systems, system) {
 		return nil
 	}
-	if s.System != "pubsub" {
-		return errors.New("there are no histories of " + s.System)
+	if system != "pubsub" {
+		return errors.New("there are no histories of " + system)
 	}
-	if slices.ContainsFunc(slices.Concat(s.lists()...), dependsOnHandlers) {
+	if slices.ContainsFunc(calls, dependsOnHandlers) {
 		return errors.New("a history of pubsub may only have create_topic, publish, subscribe and unsubscribe, without options and rules")
 	}
 	return nil

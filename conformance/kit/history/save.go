@@ -60,7 +60,7 @@ func Decode(data []byte) (History, error) {
 		return History{}, fmt.Errorf("not a saved history: %w", err)
 	}
 	h := History{System: s.System}
-	if (Script{System: s.System}).Check() != nil {
+	if checkCalls(s.System) != nil {
 		return h, fmt.Errorf("system: %q has no histories", s.System)
 	}
 	if err := h.readNew(s.New); err != nil {
@@ -133,7 +133,7 @@ func (h *History) readCall(v any) (corpus.Call, error) {
 	if len(call.Args) < surface.Required(operation.Params) || len(call.Args) > len(operation.Params) {
 		return call, fmt.Errorf("call: %s takes %d arguments, %d are given", name, len(operation.Params), len(call.Args))
 	}
-	if err := (Script{System: h.System, Before: []corpus.Call{call}}).Check(); err != nil {
+	if err := checkCalls(h.System, call); err != nil {
 		return call, fmt.Errorf("call: %w", err)
 	}
 	m, err := h.begin()
