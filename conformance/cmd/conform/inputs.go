@@ -34,7 +34,7 @@ func corpusInputs(folder string) []string {
 	for _, extension := range profile.All()[1:] {
 		names = append(names, filepath.Join(folder, extension.String()+".md"))
 	}
-	return append(names, contract, filepath.Join(folder, "proofs.txt"))
+	return append(names, contract, filepath.Join(folder, corpus.ProofsFile))
 }
 
 // mutateInputs returns the files that mutate reads.

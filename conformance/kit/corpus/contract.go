@@ -12,11 +12,11 @@ import (
 )
 
 // ContractFile is in the top folder of a corpus and has the clauses. If it links to the page of an extension, such
-// as strict.md, or to proofsFile, these are part of the contract.
+// as strict.md, or to ProofsFile, these are part of the contract.
 const ContractFile = "CONTRACT.md"
 
-// proofsFile has lines with a clause, a file and a test.
-const proofsFile = "proofs.txt"
+// ProofsFile has lines with a clause, a file and a test.
+const ProofsFile = "proofs.txt"
 
 // A Clause is a numbered paragraph of the contract. Its first line begins with the
 // number:
@@ -24,7 +24,7 @@ const proofsFile = "proofs.txt"
 //	**EB-15†** Every call is linearizable.
 //	Proved by: broker/event/linearizable_test.go TestConcurrentCallsAreLinearizable
 //
-// A clause with a dagger needs tests outside the corpus. Their files and names are in proofsFile,
+// A clause with a dagger needs tests outside the corpus. Their files and names are in ProofsFile,
 // or in the line "Proved by:".
 //
 // The page of an extension changes an earlier clause with a row of a table:
@@ -94,7 +94,7 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 	for _, p := range profile.All()[1:] {
 		readLinked(p.String()+".md", r.read)
 	}
-	readLinked(proofsFile, r.readProof)
+	readLinked(ProofsFile, r.readProof)
 	for i, lines := range r.texts {
 		r.clauses[i].Text = strings.TrimSpace(strings.Join(lines, "\n"))
 	}
@@ -172,7 +172,7 @@ func (r *contractReader) tests(line int, names string) {
 	}
 }
 
-// readProof reads a line of proofsFile.
+// readProof reads a line of ProofsFile.
 func (r *contractReader) readProof(line int, text string) {
 	switch words := strings.Fields(text); {
 	case len(words) == 0 || words[0][0] == '#':

@@ -69,7 +69,7 @@ func checkProofs(proofs []Proof, tree fs.FS) error {
 	for _, p := range proofs {
 		switch {
 		case p.Clause.Dagger && len(p.Clause.Tests) == 0:
-			problems = append(problems, p.problem(p.Clause.Page, p.Clause.Line, "no test is named, in %s or in a line %s", proofsFile, provedBy))
+			problems = append(problems, p.problem(p.Clause.Page, p.Clause.Line, "no test is named, in %s or in a line %s", ProofsFile, provedBy))
 		case !p.Clause.Dagger && len(p.Cases) == 0:
 			problems = append(problems, p.problem(p.Clause.Page, p.Clause.Line, "no case proves it"))
 		}
