@@ -13,7 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/strength/mutation"
 )
 
-// isAmong reports whether one of the names leads to the file, also through a link.
+// isAmong reports whether any name is a path or a link to the file.
 func isAmong(file os.FileInfo, names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
 		other, err := os.Stat(name)

@@ -107,8 +107,8 @@ func writesReport(cmd *cobra.Command, name string) bool {
 // flag in place of a name.
 var streamName = regexp.MustCompile(`^(-|/dev/std|/dev/fd/|/proc/)`)
 
-// mayBeInputOfDiff reports whether a file has JSON, which may be damaged. What diff has written itself counts only if
-// the command lacks one of its two inputs.
+// mayBeInputOfDiff reports whether a file has JSON, even damaged JSON. A report of diff counts only if the command
+// has fewer than two inputs.
 func mayBeInputOfDiff(name string, inputs int) bool {
 	data, err := readInput(name, io.Discard)
 	if err != nil {

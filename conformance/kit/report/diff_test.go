@@ -57,7 +57,7 @@ func TestCompare_SaysWhichProfileIsWorse(t *testing.T) {
 
 // The core has another failure in both reports, so its verdict stays the same.
 func TestCompare_AFailureReachesAnEarlierProfile(t *testing.T) {
-	// failed takes the profile of the second case, and after a comma that of its result.
+	// In profiles, the second case's profile comes first. Its result's profile may follow after a comma.
 	failed := func(letters, profiles string) *report.Document {
 		d := document(verdicts(letters))
 		d.Cases[1].Profile, d.Surfaces[0].Cases[1].Profile, _ = strings.Cut(profiles, ",")

@@ -37,7 +37,8 @@ type Profile struct {
 
 // profilesOf returns the result of each profile that has a case in the report.
 func (run Run) profilesOf(r runner.Report) (profiles []Profile) {
-	// The features of the core do not count: a broker is complete without those of languages, and threads have a verdict.
+	// The core's features do not count. A broker is complete without the values that its language lacks, and missing
+	// threads have their own verdict.
 	lacksFeature := func(o runner.Outcome) bool {
 		missing := slices.DeleteFunc(slices.Clone(o.Case.Needs), r.Hello.Has)
 		return profile.OfFeatures(o.Case.System, missing...) != profile.Core

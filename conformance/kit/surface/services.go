@@ -25,8 +25,8 @@ const (
 	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
 	PubSubLog    = "pubsub_log"    // pubsub logs [HandlerFailed]
 
-	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. It is the only
-	// one of these features that belongs to the core.
+	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. Unlike the
+	// features above, it belongs to the core.
 	PubSubThreads = "pubsub_threads"
 )
 

@@ -128,7 +128,7 @@ func (b *racingBroker) do(call corpus.Call) adapter.Result {
 	return result(b.Call(call.Op, call.Args))
 }
 
-// showsRace reports whether one of 200 histories is illegal.
+// showsRace makes up to 200 histories, and reports whether any is illegal.
 func showsRace(t *testing.T, c *corpus.Case, r race) bool {
 	for seed := range uint64(200) {
 		j, err := history.Judge(r.run(newRacingBroker(t, c), rand.New(rand.NewPCG(seed, 0))), searchLimit)
