@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -78,7 +79,7 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 }
 
 func (c *check) readState(ctx context.Context) (s *state, err error) {
-	err = c.readAnswer(ctx, query{ID: c.id, Paged: true}, func(from io.Reader) (err error) {
+	err = c.readAnswer(ctx, protocol.Query{ID: c.id, Paged: true}, func(from io.Reader) (err error) {
 		s, err = readState(codec.Latest, from)
 		return err
 	})
@@ -86,7 +87,7 @@ func (c *check) readState(ctx context.Context) (s *state, err error) {
 }
 
 func (c *check) getPage(ctx context.Context, name string) ([]byte, error) {
-	a, err := c.sender.fetch(ctx, query{ID: c.id, Page: name}, c.timeout)
+	a, err := c.sender.fetch(ctx, protocol.Query{ID: c.id, Page: name}, c.timeout)
 	if err != nil {
 		return nil, err
 	}

@@ -12,8 +12,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-const pagesLevel codec.Level = 7
-
 // paged returns the event broker, or nil.
 func (s *state) paged() remote.Paged {
 	m, _ := s.machines["event"].(remote.Paged)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -24,13 +25,13 @@ func pagedSums(t *testing.T, steps []step) []uint64 {
 	running, started := newState(), newState()
 	sums := make([]uint64, len(steps))
 	for i, next := range steps {
-		requests := must(decodeBatch(codec.Latest, next.Data)).Requests
-		require.Equal(t, running.apply(next.Entry, requests), started.apply(next.Entry, requests), "entry %d", i+1)
+		e := decoded(next.Entry)
+		require.Equal(t, running.apply(e), started.apply(e), "entry %d", i+1)
 		if m := started.paged(); m != nil {
 			limits := started.Settings["event"].Limits
 			must(event.NewRemote(machineQuerier{machine: m, now: next.Time}, limits).InspectAll())
 		}
-		isDue := i%17 == 0 && running.level >= pagesLevel
+		isDue := i%17 == 0 && running.level >= protocol.PagesLevel
 		if isDue {
 			running.checkpoint(64 << (i % 7))
 			started.checkpoint(64 << (i % 7))
@@ -68,10 +69,10 @@ func BenchmarkCheckpoint(b *testing.B) {
 
 func stateWithBlocks(b *testing.B, blocks int) *state {
 	s := newState()
-	s.level = pagesLevel
+	s.level = protocol.PagesLevel
 	s.reader.Cache = pages.NewCache(0, nil)
 	limits := broker.Limits{MaxPayload: 100, KafkaLimits: true}
-	require.NoError(b, s.ensureMachine("event", settings{blocks, limits}))
+	require.NoError(b, s.ensureMachine("event", protocol.Settings{blocks, limits}))
 	client := event.NewRemote(machineCaller{machineQuerier{machine: s.paged()}}, limits)
 	must(client.Create("t", 1))
 	for range blocks / 1000 {

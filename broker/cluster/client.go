@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
@@ -234,7 +235,7 @@ func (c *client) run(ctx context.Context) {
 	for calls := c.take(); len(calls) > 0; calls = c.take() {
 		c.finish(calls, nil, broker.ErrClosed)
 	}
-	_ = c.sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+	_ = c.sender.end(ctx, protocol.CloseRequest) // if it fails, the end of the lease does the same
 }
 
 // wait returns true when it is time for a request, and false if the client is closed and has
@@ -298,7 +299,7 @@ func (c *client) take() []*call {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := 0
-	for size := 0; n < len(c.queue) && size < maxPart && (n == 0 || c.sendAlone == 0); n++ {
+	for size := 0; n < len(c.queue) && size < protocol.MaxPart && (n == 0 || c.sendAlone == 0); n++ {
 		size += len(c.queue[n].data)
 	}
 	c.sendAlone = max(c.sendAlone-1, 0)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/message"
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
@@ -175,21 +176,21 @@ func TestLease_StandsStillWhileReplicasStart(t *testing.T) {
 
 func TestLease_TheShortestOutlastsFailures(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		b, c := w.connect(Options{Options: broker.Options{MaxPayload: maxPart}, Lease: 2 * time.Second})
+		b, c := w.connect(Options{Options: broker.Options{MaxPayload: protocol.MaxPart}, Lease: 2 * time.Second})
 		must(b.Publish("t", 0, ""))
 		must(join(b, "m").Poll(1))
 		before := group(b)
 
 		c.dropsAnswers.Store(true)
 		time.AfterFunc(retryPause, func() { c.dropsAnswers.Store(false) })
-		must(b.Publish("t", 1, strings.Repeat("x", maxPart)))
+		must(b.Publish("t", 1, strings.Repeat("x", protocol.MaxPart)))
 		assert.Equal(t, before.Partitions[0], group(b).Partitions[0], "after a lost attempt of a long call")
 
 		c.cut.Store(true)
 		w.down.Store(true)
 		time.Sleep(time.Minute)
 		w.down.Store(false)
-		w.connect(Options{Options: broker.Options{MaxPayload: maxPart}})
+		w.connect(Options{Options: broker.Options{MaxPayload: protocol.MaxPart}})
 		time.Sleep(1600 * time.Millisecond)
 		c.cut.Store(false)
 		assert.True(t, must(b.Ack("t", "g", "m", 0, 0)), "after an outage")

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"hash/crc64"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -20,7 +21,7 @@ type LogDigest struct {
 
 // extendDigest adds an entry to the digest. The digest covers entries and not results, because
 // versions may differ in the wording of errors.
-func (s *state) extendDigest(e Entry) {
+func (s *state) extendDigest(e protocol.Entry) {
 	if s.level < digestLevel {
 		return
 	}
@@ -46,9 +47,9 @@ func (s *state) forget(id remote.Session) {
 // mismatch says how the log differs from the log that the client knows, or returns "". A client
 // sends a request only after the answer to the one before, so no delay explains a missing request. A late
 // copy of a request also gets a mismatch if its session was closed, but then no client waits for it.
-func (s *state) mismatch(r *request) string {
+func (s *state) mismatch(r *protocol.Request) string {
 	switch c := s.find(r); {
-	case r.Log == 0 || r.Kind == closeRequest:
+	case r.Log == 0 || r.Kind == protocol.CloseRequest:
 		return ""
 	case r.Log != s.Log:
 		return "the cluster has another log than before: the old one was deleted or lost, or is on other servers"

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/stretchr/testify/assert"
@@ -104,8 +105,8 @@ func TestIdentity_ResultsAreLostWhileTheyAreFetched(t *testing.T) {
 	s := newState()
 	s.Log = 1
 	s.Sessions[1] = &session{ID: 1, Number: 4}
-	assert.Empty(t, s.mismatch(&request{Log: 1, Client: 1, Session: 1, Number: 4, Skip: smallPart}))
-	assert.Contains(t, s.mismatch(&request{Log: 1, Client: 1, Session: 1, Number: 5, Skip: smallPart}), "lost its end")
+	assert.Empty(t, s.mismatch(&protocol.Request{Log: 1, Client: 1, Session: 1, Number: 4, Skip: protocol.SmallPart}))
+	assert.Contains(t, s.mismatch(&protocol.Request{Log: 1, Client: 1, Session: 1, Number: 5, Skip: protocol.SmallPart}), "lost its end")
 }
 
 func TestIdentity_AClientOutlastsAStrayReplica(t *testing.T) {
@@ -193,7 +194,7 @@ func TestCompare_OfTwoLogsOneGoesOn(t *testing.T) {
 func TestCompare_FindsALostEnd(t *testing.T) {
 	inPlainWorld(t, func(t *testing.T, w *world) {
 		for range 10 {
-			require.NoError(t, w.Append(encode(codec.First, batch{})))
+			require.NoError(t, w.Append(protocol.Encode(codec.First, protocol.Batch{})))
 		}
 		synctest.Wait()
 		_, short := w.fork(2)
@@ -212,8 +213,8 @@ func TestForeignEntries(t *testing.T) {
 	inPlainWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		opening := func(level codec.Level) []byte {
-			r := request{Kind: openRequest, Client: uint64(level), Data: level.Append(nil, hello{Lease: time.Hour})}
-			return encode(level, batch{Requests: []request{r}})
+			r := protocol.Request{Kind: protocol.OpenRequest, Client: uint64(level), Data: level.Append(nil, protocol.Hello{Lease: time.Hour})}
+			return protocol.Encode(level, protocol.Batch{Requests: []protocol.Request{r}})
 		}
 		for _, data := range []string{"hello", "", "\x00\x00", "\x01", string(opening(codec.Latest))} {
 			w.store(Entry{Data: []byte(data), Unmarked: true})

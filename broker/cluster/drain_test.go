@@ -57,7 +57,7 @@ func TestDrain_FreesWholeSnapshots(t *testing.T) {
 			_ = b.Close()
 			assert.Less(t, w.settledSize(), 4000, "%+v", c)
 			for _, e := range w.entries {
-				require.LessOrEqual(t, e.level(), c.level, "older replicas must go on")
+				require.LessOrEqual(t, levelOf(e), c.level, "older replicas must go on")
 			}
 		})
 	}

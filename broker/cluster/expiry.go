@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -64,7 +65,7 @@ func (r *Replica) dueExpiries() (due []expiry) {
 
 // sendExpiry makes the call in a session of its own. If it fails, the next check repeats it.
 func (r *Replica) sendExpiry(ctx context.Context, e expiry) {
-	h := hello{System: e.system, Lease: expiryLease, Existing: true}
+	h := protocol.Hello{System: e.system, Lease: expiryLease, Existing: true}
 	sender := &requestSender{transport: ownTransport{r}, level: e.level, hello: h}
 	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
 	defer cancel()
@@ -72,7 +73,7 @@ func (r *Replica) sendExpiry(ctx context.Context, e expiry) {
 		return
 	}
 	if _, err := sender.send(ctx, [][]byte{e.call}); err == nil {
-		_ = sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+		_ = sender.end(ctx, protocol.CloseRequest) // if it fails, the end of the lease does the same
 	}
 }
 

@@ -121,7 +121,7 @@ func TestSendMany_AWaitBehindABatchMakesFewCalls(t *testing.T) {
 		defer w.mu.Unlock()
 		var calls []string
 		for _, e := range w.entries[before:] {
-			if e.Data[0] != probe {
+			if !new(decoded(e)).IsProbe() {
 				calls = append(calls, operationsOf(e)...)
 			}
 		}

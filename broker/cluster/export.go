@@ -9,6 +9,7 @@ import (
 	"io"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
@@ -23,7 +24,7 @@ func (m *Move) Download(ctx context.Context, begin func() (io.Writer, error)) (c
 		if err != nil {
 			return 0, err
 		}
-		err = m.readAnswer(ctx, query{}, func(from io.Reader) (err error) {
+		err = m.readAnswer(ctx, protocol.Query{}, func(from io.Reader) (err error) {
 			clients, err = snapshotToArchive(from, destination)
 			return err
 		})
@@ -34,7 +35,7 @@ func (m *Move) Download(ctx context.Context, begin func() (io.Writer, error)) (c
 }
 
 // readAnswer calls read with the answer to a query while it arrives. The reader fails with the query's error.
-func (m *Move) readAnswer(ctx context.Context, q query, read func(io.Reader) error) error {
+func (m *Move) readAnswer(ctx context.Context, q protocol.Query, read func(io.Reader) error) error {
 	from, to := io.Pipe()
 	ended := make(chan struct{})
 	go func() {
@@ -68,7 +69,7 @@ func snapshotToArchive(from io.Reader, to io.Writer) (clients int, err error) {
 		return 0, damaged()
 	}
 	level := codec.Level(first) // at least the level of the session
-	if err := checkLevel(codec.Latest, level); err != nil {
+	if err := protocol.CheckLevel(codec.Latest, level); err != nil {
 		return 0, err
 	}
 	var meta metadata

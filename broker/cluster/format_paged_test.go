@@ -8,11 +8,11 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/stretchr/testify/require"
-
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/stretchr/testify/require"
 )
 
 // A pagedStep is a step in the log of a cluster with pages. It has one entry, or all entries of a recovery.
@@ -53,7 +53,7 @@ func replayPaged(t *testing.T, steps []pagedStep) {
 		want := withoutWording(t, step{Entry: last, Answers: recorded.Answers, Snapshot: recorded.Snapshot})
 		for _, p := range []*pagedReplay{running, restarted} {
 			answers, added := p.apply(recorded)
-			require.Equal(t, want.Answers, answersWithoutWording(last.level(), answers), "entry %d", last.Position)
+			require.Equal(t, want.Answers, answersWithoutWording(levelOf(last), answers), "entry %d", last.Position)
 			require.True(t, maps.EqualFunc(recorded.Pages, added, bytes.Equal), "pages of entry %d", last.Position)
 			if want.Snapshot != nil {
 				require.Equal(t, want.Snapshot, stateWithoutWording(t, p.replica.state), "snapshot %d", last.Position)
@@ -95,12 +95,15 @@ func isAmong(page string, numbers []int64) bool {
 }
 
 // apply returns the answers and the new pages of a step. It reads none of the step's recorded results.
-func (p *pagedReplay) apply(next pagedStep) (answers []*answer, added map[string][]byte) {
-	first := next.Entries[0]
-	batches := batchesOf(next.Entries)
-	require.Equal(p.t, next.Recovery != nil, p.replica.state.isReport(batches[len(batches)-1]), first.Position)
+func (p *pagedReplay) apply(next pagedStep) (answers []*protocol.Answer, added map[string][]byte) {
+	var entries []protocol.Entry
+	for _, e := range next.Entries {
+		entries = append(entries, decoded(e))
+	}
+	first := entries[0]
+	require.Equal(p.t, next.Recovery != nil, p.replica.state.isReport(entries[len(entries)-1].Batch), first.Position)
 	if next.Recovery == nil {
-		answers = must(p.replica.applyEntry(first, batches[0]))
+		answers = must(p.replica.applyEntry(first))
 		return answers, p.storePages()
 	}
 
@@ -110,13 +113,13 @@ func (p *pagedReplay) apply(next pagedStep) (answers []*answer, added map[string
 	if isStuck {
 		p.load(before, inputs.Missing)
 		var failure *pages.ReadError
-		require.ErrorAs(p.t, errorOf(p.replica.applyEntry(first, batches[0])), &failure)
+		require.ErrorAs(p.t, errorOf(p.replica.applyEntry(first)), &failure)
 		require.Equal(p.t, needed, failure.Page)
 	}
 	p.load(before, inputs.Missing)
 	v := recovery{
 		Replica: p.replica, s: p.replica.state, page: needed, blockSize: inputs.BlockSize,
-		entries: next.Entries, batches: batches,
+		entries: entries,
 	}
 	isMissing := func(name string) bool { return isAmong(name, inputs.Missing) }
 	listed := slices.DeleteFunc(slices.Collect(maps.Keys(p.stored)), isMissing)
@@ -142,9 +145,9 @@ func (p *pagedReplay) storePages() map[string][]byte {
 	return added
 }
 
-func batchesOf(entries []Entry) (batches []batch) {
+func batchesOf(entries []Entry) (batches []protocol.Batch) {
 	for _, e := range entries {
-		batches = append(batches, must(decodeBatch(codec.Latest, e.Data)))
+		batches = append(batches, must(protocol.DecodeBatch(codec.Latest, e.Data)))
 	}
 	return batches
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
@@ -26,14 +27,14 @@ import (
 // The constants decide what an entry does.
 func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "cluster", map[string]any{
-		"batch": batch{}, "answer": answer{}, "hello": hello{}, "condition": condition{}, "result": remote.Result{},
+		"batch": protocol.Batch{}, "answer": protocol.Answer{}, "hello": protocol.Hello{}, "condition": protocol.Condition{}, "result": remote.Result{},
 		"ledger":  metadata{},
-		"kinds":   fmt.Sprint(openRequest, partRequest, callsRequest, closeRequest, resetRequest, watchRequest),
+		"kinds":   fmt.Sprint(protocol.OpenRequest, protocol.PartRequest, protocol.CallsRequest, protocol.CloseRequest, protocol.ResetRequest, protocol.WatchRequest),
 		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention,
-		"longResults": longResults, "maxPart": maxPart,
-		"kinds of full servers": fmt.Sprint(cutPartRequest, cutCallsRequest),
-		"look":                  query{}, "kinds of level 4": fmt.Sprint(queryRequest, importRequest),
-		"upload": uploadedBroker{}, "kinds of an upload": fmt.Sprint(blocksRequest, lastBlocksRequest, commitRequest),
+		"longResults": longResults, "maxPart": protocol.MaxPart,
+		"kinds of full servers": fmt.Sprint(protocol.CutPartRequest, protocol.CutCallsRequest),
+		"look":                  protocol.Query{}, "kinds of level 4": fmt.Sprint(protocol.QueryRequest, protocol.ImportRequest),
+		"upload": protocol.UploadedBroker{}, "kinds of an upload": fmt.Sprint(protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest),
 		"disk": remote.Disk{}, "refusedCall": fmt.Sprintf("%q", refusedCall),
 	})
 }
@@ -79,9 +80,9 @@ func TestReleasedLog_HasEveryOperation(t *testing.T) {
 
 // operationsOf returns the operations of the calls in an entry. Each call begins with its operation.
 func operationsOf(e Entry) (operations []string) {
-	for _, r := range must(decodeBatch(codec.Latest, e.Data)).Requests {
+	for _, r := range must(protocol.DecodeBatch(codec.Latest, e.Data)).Requests {
 		var calls [][]byte
-		if r.Kind != callsRequest || e.level().Decode(r.Data, &calls) != nil {
+		if r.Kind != protocol.CallsRequest || levelOf(e).Decode(r.Data, &calls) != nil {
 			continue
 		}
 		for _, call := range calls {
@@ -109,8 +110,8 @@ func replayFromEverySnapshot(t *testing.T, steps []step) {
 // withoutWording returns the step without the texts of its errors. It fails unless the snapshot, read and written, has
 // the same bytes.
 func withoutWording(t *testing.T, recorded step) step {
-	var answers []*answer
-	level := must(decode(codec.Latest, recorded.Answers, &answers))
+	var answers []*protocol.Answer
+	level := must(protocol.Decode(codec.Latest, recorded.Answers, &answers))
 	recorded.Answers = answersWithoutWording(level, answers)
 	if recorded.Snapshot != nil {
 		stored, err := readState(codec.Latest, bytes.NewReader(recorded.Snapshot))
@@ -135,9 +136,7 @@ func readSample[Step any](t *testing.T, path string) (steps []Step) {
 // replay takes steps from [withoutWording].
 func replay(t *testing.T, s *state, steps []step) {
 	for _, want := range steps {
-		b, err := decodeBatch(codec.Latest, want.Data)
-		require.NoError(t, err, "entry %d", want.Position)
-		got := answersWithoutWording(want.level(), s.apply(want.Entry, b.Requests))
+		got := answersWithoutWording(levelOf(want.Entry), s.apply(decoded(want.Entry)))
 		require.Equal(t, want.Answers, got, "entry %d: %.200q", want.Position, want.Data)
 		if want.Snapshot != nil {
 			require.Equal(t, want.Snapshot, stateWithoutWording(t, s), "snapshot %d", want.Position)
@@ -159,14 +158,14 @@ func stateWithoutWording(t *testing.T, s *state) []byte {
 	return written(t, copied)
 }
 
-func answersWithoutWording(level codec.Level, answers []*answer) []byte {
+func answersWithoutWording(level codec.Level, answers []*protocol.Answer) []byte {
 	for _, a := range answers {
 		if a != nil {
 			a.Data = resultsWithoutWording(level, a.Data)
 			dropWording(a.Error)
 		}
 	}
-	return encode(level, answers)
+	return protocol.Encode(level, answers)
 }
 
 // resultsWithoutWording returns the data unchanged if it is only a part of a list.
@@ -250,7 +249,7 @@ func TestLevels_AnOlderReplicaStopsAtTheFirstNewerClient(t *testing.T) {
 func TestLevels_ASnapshotKeepsTheHighestLevel(t *testing.T) {
 	s := newState()
 	for _, level := range []codec.Level{codec.Latest + 1, codec.First} {
-		s.apply(Entry{Data: encode(level, batch{})}, nil)
+		s.apply(protocol.Entry{Data: protocol.Encode(level, protocol.Batch{})})
 		s = must(readState(codec.Latest+1, bytes.NewReader(written(t, s.snapshot()))))
 	}
 	_, err := readState(codec.Latest, bytes.NewReader(written(t, s.snapshot())))
@@ -262,11 +261,11 @@ func TestLevels_TheOldestRequestChoosesTheLevel(t *testing.T) {
 	r := NewReplica(nil, ReplicaOptions{})
 	r.latest = 3
 	for client, level := range []codec.Level{2, 3, 1, 2, 1} {
-		r.Handle(encode(level, request{Client: uint64(client)}), nil)
+		r.Handle(protocol.Encode(level, protocol.Request{Client: uint64(client)}), nil)
 	}
-	for _, want := range [][]request{{{Client: 0}, {Client: 3}}, {{Client: 1}}, {{Client: 2}, {Client: 4}}} {
+	for _, want := range [][]protocol.Request{{{Client: 0}, {Client: 3}}, {{Client: 1}}, {{Client: 2}, {Client: 4}}} {
 		data, _ := r.nextBatch(1)
-		assert.Equal(t, want, must(decodeBatch(r.latest, data)).Requests)
+		assert.Equal(t, want, must(protocol.DecodeBatch(r.latest, data)).Requests)
 	}
 }
 
@@ -313,13 +312,20 @@ func TestLevels_ClientsOfTwoLevelsShareABroker(t *testing.T) {
 		assert.Equal(t, w.replicas[0].Load().Status(), w.replicas[1].Load().Status())
 		levels := map[uint64]codec.Level{} // by client
 		for _, e := range w.entries {
-			for _, r := range must(decodeBatch(codec.Latest+1, e.Data)).Requests {
-				if r.Kind == openRequest {
-					levels[r.Client] = e.level()
+			for _, r := range must(protocol.DecodeBatch(codec.Latest+1, e.Data)).Requests {
+				if r.Kind == protocol.OpenRequest {
+					levels[r.Client] = levelOf(e)
 				}
-				require.Equal(t, levels[r.Client], e.level(), "entry %d", e.Position)
+				require.Equal(t, levels[r.Client], levelOf(e), "entry %d", e.Position)
 			}
 		}
 		require.ErrorIs(t, w.start().wait(), ErrFormat, "an older replica reads no snapshot")
 	})
 }
+
+func decoded(e Entry) protocol.Entry {
+	b := must(protocol.DecodeBatch(codec.Latest, e.Data))
+	return protocol.Entry{Position: e.Position, Time: e.Time, Data: e.Data, Batch: b}
+}
+
+func levelOf(e Entry) codec.Level { return (&protocol.Entry{Data: e.Data}).Level() }

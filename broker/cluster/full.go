@@ -11,6 +11,7 @@ import (
 	"errors"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -18,15 +19,8 @@ import (
 // refusedCall is the mark. No client makes this call, because its operation is empty.
 const refusedCall = "\x00full"
 
-// A spaceChange says whether the servers are full.
-type spaceChange struct {
-	After  uint64 // FullAt in the author's state; so a late copy of the entry does not count
-	IsFull bool
-	Shed   int64 // the bytes that the histories drop
-}
-
 // changeSpace reports whether the change counts.
-func (s *state) changeSpace(c *spaceChange) bool {
+func (s *state) changeSpace(c *protocol.SpaceChange) bool {
 	if c == nil || c.After != s.FullAt {
 		return false
 	}
@@ -40,27 +34,17 @@ func (s *state) changeSpace(c *spaceChange) bool {
 	return true
 }
 
-// diskFull returns the error of a refused call. Clients of earlier levels get it as [broker.ErrFull].
-func diskFull(level codec.Level) *remote.Error {
-	return &remote.Error{
-		Text: broker.ErrDiskFull.Error() + ": the cluster's servers have no room for more records; " +
-			"work off the backlog, or raise their max_file or max_file_store",
-		Full:     level < pagesLevel,
-		DiskFull: level >= pagesLevel,
-	}
-}
-
 // isImportPart reports whether the request has data of an import. It can fail without an entry, because only the last
 // request of an import has an effect, and that has no data.
-func (s *state) isImportPart(r *request) bool {
+func (s *state) isImportPart(r *protocol.Request) bool {
 	c := s.find(r)
-	return c != nil && c.System == "" && r.Kind != openRequest && len(r.Data) > 0
+	return c != nil && c.System == "" && r.Kind != protocol.OpenRequest && len(r.Data) > 0
 }
 
 // withoutSends returns the form that a request has in the log of full servers.
-func (s *state) withoutSends(level codec.Level, r request) request {
+func (s *state) withoutSends(level codec.Level, r protocol.Request) protocol.Request {
 	c := s.find(&r)
-	if c == nil || r.Number > c.Number+1 || r.Kind != partRequest && r.Kind != callsRequest {
+	if c == nil || r.Number > c.Number+1 || r.Kind != protocol.PartRequest && r.Kind != protocol.CallsRequest {
 		return r
 	}
 	if r.Number <= c.Number { // it counts if a recovery drops its first entry; the client then repeats the calls
@@ -72,7 +56,7 @@ func (s *state) withoutSends(level codec.Level, r request) request {
 	}
 	head := r.Data
 	if len(c.Parts) > 0 {
-		head = c.Parts[:min(len(c.Parts), maxPart)]
+		head = c.Parts[:min(len(c.Parts), protocol.MaxPart)]
 	}
 	if calls := markSends(s.machines[c.System], head); len(calls) > 0 {
 		return cutRequest(level, r, calls)
@@ -81,12 +65,12 @@ func (s *state) withoutSends(level codec.Level, r request) request {
 }
 
 // cutRequest returns a request that replaces the whole list of calls.
-func cutRequest(level codec.Level, r request, calls [][]byte) request {
+func cutRequest(level codec.Level, r protocol.Request, calls [][]byte) protocol.Request {
 	r.Data = level.Append(nil, calls)
-	if r.Kind == partRequest {
-		r.Kind = cutPartRequest
+	if r.Kind == protocol.PartRequest {
+		r.Kind = protocol.CutPartRequest
 	} else {
-		r.Kind = cutCallsRequest
+		r.Kind = protocol.CutCallsRequest
 	}
 	return r
 }
@@ -128,7 +112,7 @@ func cutString(data []byte) (first, rest []byte, isWhole bool) {
 // Disk implements [remote.DiskUser].
 func (c *client) Disk() (disk remote.Disk, err error) {
 	var data bytes.Buffer
-	err = c.sender.query(c.open, query{Disk: true}, c.timeout, &data)
+	err = c.sender.query(c.open, protocol.Query{Disk: true}, c.timeout, &data)
 	if errors.Is(err, context.Canceled) {
 		err = broker.ErrClosed
 	}

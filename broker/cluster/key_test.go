@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
@@ -172,7 +173,7 @@ func entriesPerRecord(t *testing.T, order event.Order, delay time.Duration) (ent
 		}
 		w.mu.Lock()
 		for _, e := range w.entries[first:] {
-			if len(must(decodeBatch(codec.Latest, e.Data)).Requests) > 0 {
+			if len(must(protocol.DecodeBatch(codec.Latest, e.Data)).Requests) > 0 {
 				entries++
 			}
 		}

@@ -6,13 +6,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func withMaxBytes(limit int64) Options { return Options{Options: broker.Options{MaxBytes: limit}} }
@@ -54,8 +54,8 @@ func TestMaxBytes_AHigherLimitWakesSendersAndLasts(t *testing.T) {
 func TestMaxBytes_ClientsMayNameEachLimitThatTheBrokerHasHad(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		open := func(level codec.Level, capacity int, limit int64) error {
-			wanted := settings{capacity, must(broker.NewLimits(broker.Options{MaxBytes: limit}))}
-			h := hello{System: "event", Settings: wanted, Lease: defaultLease}
+			wanted := protocol.Settings{capacity, must(broker.NewLimits(broker.Options{MaxBytes: limit}))}
+			h := protocol.Hello{System: "event", Settings: wanted, Lease: defaultLease}
 			return (&requestSender{transport: &fakeTransport{world: w}, level: level, hello: h}).open(t.Context())
 		}
 		b, _ := w.connect(withMaxBytes(1000))

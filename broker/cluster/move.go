@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
@@ -39,7 +40,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 	if err := remote.CheckTimeout(timeout); err != nil {
 		return err
 	}
-	sender := &requestSender{transport: t, level: clientLevel, hello: hello{Lease: copyLease}}
+	sender := &requestSender{transport: t, level: clientLevel, hello: protocol.Hello{Lease: copyLease}}
 	opening, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := sender.open(opening); err != nil {
@@ -48,7 +49,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), remote.Grace)
 		defer cancel()
-		_ = sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+		_ = sender.end(ctx, protocol.CloseRequest) // if it fails, the end of the lease does the same
 	}()
 	return use(&Move{sender, timeout})
 }
@@ -56,7 +57,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 // Occupants returns the brokers that the cluster has already, by name.
 func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.ExistingBroker, err error) {
 	var data bytes.Buffer
-	if err := m.sender.query(ctx, query{Occupants: true}, m.timeout, &data); err != nil {
+	if err := m.sender.query(ctx, protocol.Query{Occupants: true}, m.timeout, &data); err != nil {
 		return nil, ctxerr.Add(ctx, err)
 	}
 	return found, m.sender.level.Decode(data.Bytes(), &found)
@@ -116,7 +117,7 @@ type partSender struct {
 }
 
 // sendImport sends all but the last request, and returns the kind of that request.
-func (p *partSender) sendImport(a *archive.Archive, written remote.Meter) (last kind, err error) {
+func (p *partSender) sendImport(a *archive.Archive, written remote.Meter) (last protocol.Kind, err error) {
 	u, err := newUploadSender(p, a)
 	if err != nil {
 		return 0, err
@@ -127,9 +128,9 @@ func (p *partSender) sendImport(a *archive.Archive, written remote.Meter) (last 
 		}
 	}
 	if u != nil {
-		return commitRequest, u.sendAll(a, written)
+		return protocol.CommitRequest, u.sendAll(a, written)
 	}
-	return importRequest, p.sendArchive(a, written)
+	return protocol.ImportRequest, p.sendArchive(a, written)
 }
 
 // peakOf estimates the most bytes that an import takes on a server, if the replicas have the default options.
@@ -144,7 +145,7 @@ func peakOf(a *archive.Archive, isUpload bool) int64 {
 }
 
 func (p *partSender) sendArchive(a *archive.Archive, written remote.Meter) error {
-	parts := bufio.NewWriterSize(written.Writer(p), maxPart)
+	parts := bufio.NewWriterSize(written.Writer(p), protocol.MaxPart)
 	if err := a.Write(parts, p.sender.level); err != nil {
 		return err
 	}
@@ -153,8 +154,8 @@ func (p *partSender) sendArchive(a *archive.Archive, written remote.Meter) error
 
 func (p *partSender) Write(data []byte) (n int, err error) {
 	for n < len(data) {
-		part := data[n:min(n+maxPart, len(data))]
-		if err := p.send(partRequest, part); err != nil {
+		part := data[n:min(n+protocol.MaxPart, len(data))]
+		if err := p.send(protocol.PartRequest, part); err != nil {
 			return n, err
 		}
 		n += len(part)
@@ -163,7 +164,7 @@ func (p *partSender) Write(data []byte) (n int, err error) {
 	return n, nil
 }
 
-func (p *partSender) send(k kind, part []byte) error {
+func (p *partSender) send(k protocol.Kind, part []byte) error {
 	ctx, cancel := context.WithTimeout(p.ctx, p.timeout)
 	defer cancel()
 	sender := p.sender
@@ -214,7 +215,7 @@ func (s *state) checkArchive(level codec.Level, from io.Reader) (*archive.Archiv
 // addBrokers takes a result of checkArchive.
 func (s *state) addBrokers(a *archive.Archive) {
 	for _, name := range a.Names() { // Check has done the same with state machines of its own
-		_ = s.ensureMachine(name, settings(a.Settings[name]))
+		_ = s.ensureMachine(name, protocol.Settings(a.Settings[name]))
 		_ = s.machines[name].Import(a.Snapshots[name])
 	}
 }

@@ -10,13 +10,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 var largePayloads = Options{Options: broker.Options{MaxPayload: 1 << 20}, Timeout: time.Hour}
@@ -42,7 +42,7 @@ func (w *world) importArchive(a *archive.Archive, written remote.Meter) error {
 // emptied returns an archive of several parts with both brokers, and leaves the cluster without brokers.
 func (w *world) emptied() *archive.Archive {
 	events, _ := w.connect(largePayloads)
-	must(events.Publish("t", 0, strings.Repeat("x", 3*maxPart)))
+	must(events.Publish("t", 0, strings.Repeat("x", 3*protocol.MaxPart)))
 	messages := must(ConnectMessage(w.t.Context(), &fakeTransport{world: w}, 3, largePayloads))
 	must(messages.CreateTopic("m"))
 	must(messages.Publish("m", "message"))
@@ -119,7 +119,7 @@ func TestImport_ServesAClientThatWasConnected(t *testing.T) {
 		must(b.DeleteTopic("t"))
 		require.NoError(t, w.importArchive(a, unmetered))
 		r := must(join(b, "m").NextAt(nil, 1, time.Now())).Records[0]
-		assert.Len(t, r.Payload, 3*maxPart)
+		assert.Len(t, r.Payload, 3*protocol.MaxPart)
 		assert.Greater(t, r.Delivery, old.Delivery)
 	})
 }
@@ -149,7 +149,7 @@ func TestImport_OfADeadClientLeavesNothing(t *testing.T) {
 			defer r.mu.Unlock()
 			return len(written(t, r.state.snapshot()))
 		}
-		require.Greater(t, held(), maxPart)
+		require.Greater(t, held(), protocol.MaxPart)
 		time.Sleep(2 * copyLease)
 		assert.Less(t, held(), 1000)
 		assert.Empty(t, w.export().Names())
@@ -175,7 +175,7 @@ func TestImport_ReplicasRefuseABadArchive(t *testing.T) {
 			assert.ErrorContains(t, w.importArchive(data, unmetered), text)
 		}
 		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
-			answered, err := m.sender.repeat(t.Context(), m.sender.next(importRequest, intact.Bytes()[:100]), false)
+			answered, err := m.sender.repeat(t.Context(), m.sender.next(protocol.ImportRequest, intact.Bytes()[:100]), false)
 			assert.Contains(t, string(answered.Data), "the backup is cut off")
 			return err
 		}))

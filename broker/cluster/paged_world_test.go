@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing/synctest"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
@@ -122,7 +123,7 @@ func (s *pageStore) all() map[pages.ID][]byte {
 
 // checkpoint orders a checkpoint, which the serving replica stores.
 func (w *world) checkpoint(blockSize int64) {
-	w.store(Entry{Data: encode(pagesLevel, batch{BlockSize: blockSize})})
+	w.store(Entry{Data: protocol.Encode(protocol.PagesLevel, protocol.Batch{BlockSize: blockSize})})
 	synctest.Wait()
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
@@ -96,7 +97,7 @@ func (r *Replica) stall() {
 	r.stalled.Store(new(r.vitals()))
 }
 
-func (r *Replica) usesPages() bool { return r.store != nil && r.state.level >= pagesLevel }
+func (r *Replica) usesPages() bool { return r.store != nil && r.state.level >= protocol.PagesLevel }
 
 // setState replaces the state by a loaded or an empty one.
 func (r *Replica) setState(s *state) {
@@ -120,14 +121,14 @@ func (r *Replica) dropState() {
 }
 
 // applyEntry applies an entry, and the checkpoint that it orders. If it fails, the state is half changed.
-func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
+func (r *Replica) applyEntry(e protocol.Entry) (answers []*protocol.Answer, err error) {
 	defer pages.Catch(&err)
-	s := r.state
-	answers = s.apply(e, b.Requests)
+	s, b := r.state, e.Batch
+	answers = s.apply(e)
 	if slices.ContainsFunc(b.Requests, s.isOfClient) {
 		r.appendedLastClientRequest = b.Replica == r.id
 	}
-	r.trackSpace(e, b)
+	r.trackSpace(e)
 	if b.BlockSize != 0 {
 		r.makeCheckpoint(b)
 	} else if s.reader.Fetched-r.sizedAt > r.leastCache()/4 {
@@ -137,7 +138,7 @@ func (r *Replica) applyEntry(e Entry, b batch) (answers []*answer, err error) {
 }
 
 // makeCheckpoint makes the checkpoint that the batch orders.
-func (r *Replica) makeCheckpoint(b batch) {
+func (r *Replica) makeCheckpoint(b protocol.Batch) {
 	s := r.state
 	isFirst := s.Pages == nil
 	if isFirst && r.snapshotSize > defaultSnapshotBytes {
@@ -175,7 +176,7 @@ func (r *Replica) sizeCache() {
 
 // blockSize returns the size of the next blocks.
 func (r *Replica) blockSize() int64 {
-	var e extent
+	var e protocol.Extent
 	if m := r.state.paged(); m != nil {
 		e.Places, _ = m.Readers()
 		e.Bytes = m.Stored() + int64(r.snapshotSize)
@@ -186,7 +187,7 @@ func (r *Replica) blockSize() int64 {
 
 // blockSizeFor weighs two costs. Short blocks keep the cache small if there are many readers, and long blocks keep the
 // snapshots small if there are many records.
-func (r *Replica) blockSizeFor(e extent) int64 {
+func (r *Replica) blockSizeFor(e protocol.Extent) int64 {
 	const short = pages.MaxBlock / 8
 	size := int64(r.options.SnapshotBytes) * pages.MaxBlock / defaultSnapshotBytes
 	size = min(size, max(r.leastCache()/max(int64(e.Places)+1, 1), short))

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
@@ -99,7 +100,7 @@ func (s *state) mayBeExported() bool {
 }
 
 // isOfClient reports whether the request has an open session that is not a replica's own.
-func (s *state) isOfClient(r request) bool {
+func (s *state) isOfClient(r protocol.Request) bool {
 	c := s.Sessions[r.Client]
 	return c != nil && c.Lease != expiryLease
 }

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
@@ -110,7 +111,7 @@ func (r *Replica) startCheck(p pending, id uint64) {
 
 // sendPage answers with a page, or without data if the page is lost. A check also goes on without its long answer, as
 // long as the servers have its pages.
-func (r *Replica) sendPage(p pending, q query) {
+func (r *Replica) sendPage(p pending, q protocol.Query) {
 	var source *pageSource
 	switch long := r.answers[q.ID]; {
 	case r.store == nil:
@@ -127,7 +128,7 @@ func (r *Replica) sendPage(p pending, q query) {
 		ctx, cancel := context.WithTimeout(context.Background(), longestAttempt)
 		defer cancel()
 		if data, err := source.get(ctx, q.Page); ctx.Err() == nil {
-			p.answer(&answer{Data: data, Forgotten: errors.Is(err, errAnswerLost)})
+			p.answer(&protocol.Answer{Data: data, Forgotten: errors.Is(err, errAnswerLost)})
 		}
 	}()
 }

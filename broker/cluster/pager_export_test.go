@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 const exportedRecords = 20
@@ -30,9 +30,9 @@ func (w *world) fillForExport() (*event.Broker, *fakeTransport) {
 	must(b.Create("t", 1))
 	must(b.CreateGroup("t", "g"))
 	for i := range exportedRecords {
-		must(b.Publish("t", 0, fmt.Sprint(i, strings.Repeat(".", smallPart))))
+		must(b.Publish("t", 0, fmt.Sprint(i, strings.Repeat(".", protocol.SmallPart))))
 	}
-	w.checkpoint(smallPart)
+	w.checkpoint(protocol.SmallPart)
 	time.Sleep(time.Minute)
 	return b, c
 }
@@ -137,7 +137,7 @@ func TestExport_StoresALostPageFromTheCache(t *testing.T) {
 
 func TestExport_ForAnOlderClientLosesNothingOrNamesTheClient(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		const older = pagesLevel - 1
+		const older = protocol.PagesLevel - 1
 		b, _ := w.fillForExport()
 		var data bytes.Buffer
 		download := func() error {
@@ -165,7 +165,7 @@ func TestCheck_ListsAPageThatIsLostMeanwhile(t *testing.T) {
 		for range exportCache>>20 + 1 { // pushes that page out of the check's cache
 			must(b.Publish("u", 0, strings.Repeat(".", 1<<20)))
 		}
-		w.checkpoint(smallPart)
+		w.checkpoint(protocol.SmallPart)
 		var losses []int
 		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
 			return m.Check(t.Context(), func(int64) remote.Meter { return unmetered }, func(i *Intact) error {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
@@ -134,16 +135,16 @@ func (r *Replica) compareIndex(index pages.Index) bool {
 // waitForStore slows senders down while the pages are stored more slowly than the log grows. Otherwise the next
 // checkpoint would outgrow the reserve. last is the size of the entry before; short entries of workers cause no wait.
 func (r *Replica) waitForStore(ctx context.Context, last int) {
-	if last < smallPart/16 {
+	if last < protocol.SmallPart/16 {
 		return
 	}
 	r.mu.Lock()
-	isBehind := r.state.unstored != nil && r.unsaved >= max(r.options.SnapshotBytes, 4*r.state.pagedSize, maxPart)
+	isBehind := r.state.unstored != nil && r.unsaved >= max(r.options.SnapshotBytes, 4*r.state.pagedSize, protocol.MaxPart)
 	r.mu.Unlock()
 	if isBehind {
 		select {
 		case <-r.stored:
-		case <-time.After(attemptTime / 2 * time.Duration(min(last, maxPart)) / maxPart):
+		case <-time.After(attemptTime / 2 * time.Duration(min(last, protocol.MaxPart)) / protocol.MaxPart):
 		case <-ctx.Done():
 		}
 	}

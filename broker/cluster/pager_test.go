@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/stretchr/testify/assert"
@@ -173,14 +174,14 @@ func TestPages_AReplicaThatDiffersLoadsTheStoredState(t *testing.T) {
 
 func TestPages_ConvertAnEarlierLevel(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		old := w.connectAt(pagesLevel-1, &fakeTransport{world: w}, 100)
+		old := w.connectAt(protocol.PagesLevel-1, &fakeTransport{world: w}, 100)
 		must(old.Create("t", 1))
 		for i := range 100 {
 			must(old.Publish("t", 0, numbered(i)))
 			synctest.Wait()
 		}
 		require.Empty(t, w.pages.all(), "replicas of the earlier version may still run")
-		must(w.connectAt(pagesLevel, &fakeTransport{world: w}, 100).Join("t", "g", "m"))
+		must(w.connectAt(protocol.PagesLevel, &fakeTransport{world: w}, 100).Join("t", "g", "m"))
 		time.Sleep(10 * time.Second)
 		assert.NotZero(t, must(w.pages.Snapshots(t.Context())).Older.Sum, "no whole snapshot is left")
 		w.restartAll()
@@ -224,7 +225,7 @@ func TestPages_TheCacheGrowsForManyReaders(t *testing.T) {
 
 func TestPages_AreShorterForManyReadersUnlessTheyAreMany(t *testing.T) {
 	r := NewReplica(nil, ReplicaOptions{})
-	assert.EqualValues(t, 256<<10, r.blockSizeFor(extent{Places: 64, Bytes: 1e9}))
-	assert.EqualValues(t, 32<<10, r.blockSizeFor(extent{Places: 20 * 64, Bytes: 1e9}))
-	assert.EqualValues(t, 256<<10, r.blockSizeFor(extent{Places: 20 * 64, Bytes: 1e11}))
+	assert.EqualValues(t, 256<<10, r.blockSizeFor(protocol.Extent{Places: 64, Bytes: 1e9}))
+	assert.EqualValues(t, 32<<10, r.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e9}))
+	assert.EqualValues(t, 256<<10, r.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e11}))
 }

@@ -10,36 +10,18 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/random"
 )
 
 // longestAttempt is the time in which the slowest link carries a request and an answer of maxPart bytes.
-const longestAttempt = attemptTime + attemptTime*maxPart/smallPart
+const longestAttempt = attemptTime + attemptTime*protocol.MaxPart/protocol.SmallPart
 
 var (
 	errAnswerLost = fmt.Errorf("%w: the replica that was answering has stopped, "+
 		"or has dropped the rest of its answer", broker.ErrTimedOut)
 	errBusy = fmt.Errorf("%w: the replica is sending too many long answers", broker.ErrTimedOut)
 )
-
-// A query reads the state of one replica, without an entry. The replica answers only if it is healthy,
-// and has applied all calls for which the client has got an answer.
-type query struct {
-	ID        uint64 // random; the same in all requests of one query
-	Position  uint64 // the position that the replica must have reached
-	System    string // the broker that gets Call; empty for a snapshot of the whole state
-	Call      []byte // the argument of [remote.Machine.Query]
-	Occupants bool   // asks only which brokers exist
-
-	Source uint64 // identifies a long answer; copied from its first part
-	Skip   int64  // bytes of the answer that the client already has
-
-	Upload *extent `level:"7"` // asks only for the size of its blocks, or 0 for no upload
-
-	Paged bool   `level:"7"` // asks for a snapshot that refers to pages
-	Page  string `level:"7"` // asks for the page with this name; it has the same ID as the Paged query
-	Disk  bool   `level:"7"` // asks only for a [remote.Disk]
-}
 
 // Query implements [remote.Querier]. It starts again if the replica is lost between two parts of its answer.
 func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
@@ -48,7 +30,7 @@ func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 	defer context.AfterFunc(c.open, cancel)()
 	for c.open.Err() == nil {
 		var value bytes.Buffer
-		err := c.sender.query(limited, query{System: c.system, Call: call}, c.timeout, &value)
+		err := c.sender.query(limited, protocol.Query{System: c.system, Call: call}, c.timeout, &value)
 		if err == nil {
 			return value.Bytes(), nil
 		}
@@ -61,7 +43,7 @@ func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 
 // query writes the answer, which may have any length. The timeout applies to each part. After
 // errAnswerLost, the caller may discard what was written and call query again.
-func (s *requestSender) query(ctx context.Context, q query, timeout time.Duration, to io.Writer) error {
+func (s *requestSender) query(ctx context.Context, q protocol.Query, timeout time.Duration, to io.Writer) error {
 	for q.ID = cmp.Or(q.ID, random.System.Uint64()); ; {
 		a, err := s.fetch(ctx, q, timeout)
 		if err == nil {
@@ -78,7 +60,7 @@ func (s *requestSender) query(ctx context.Context, q query, timeout time.Duratio
 
 // fetch asks for one part until it comes. Replicas with another log are silent; the renewal of
 // the lease finds them, and ends the connection.
-func (s *requestSender) fetch(ctx context.Context, q query, timeout time.Duration) (answer, error) {
+func (s *requestSender) fetch(ctx context.Context, q protocol.Query, timeout time.Duration) (protocol.Answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	limit := attemptTime
@@ -90,11 +72,11 @@ func (s *requestSender) fetch(ctx context.Context, q query, timeout time.Duratio
 		r, broken := s.encodeQuery(q)
 		switch {
 		case broken != nil:
-			return answer{}, broken
+			return protocol.Answer{}, broken
 		case ctx.Err() != nil && busy:
-			return answer{}, withCancel(ctx, errBusy)
+			return protocol.Answer{}, withCancel(ctx, errBusy)
 		case ctx.Err() != nil:
-			return answer{}, withCancel(ctx, s.explainTimeout(lastError))
+			return protocol.Answer{}, withCancel(ctx, s.explainTimeout(lastError))
 		}
 		a, err := s.attempt(ctx, r, limit)
 		switch {
@@ -117,9 +99,9 @@ func (s *requestSender) fetch(ctx context.Context, q query, timeout time.Duratio
 }
 
 // encodeQuery returns the request, or the reason why the connection has ended.
-func (s *requestSender) encodeQuery(q query) ([]byte, error) {
+func (s *requestSender) encodeQuery(q protocol.Query) ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	q.Position = s.position
-	return encode(s.level, s.next(queryRequest, s.level.Append(nil, q))), s.broken
+	return protocol.Encode(s.level, s.next(protocol.QueryRequest, s.level.Append(nil, q))), s.broken
 }

@@ -64,7 +64,7 @@ func TestQuiet_AReplicaDropsWhatHasExpired(t *testing.T) {
 					assert.False(t, w.replicas[i].Load().hasSecret(t))
 				}
 				for _, e := range w.entries[before:] {
-					assert.Equal(t, level, e.level())
+					assert.Equal(t, level, levelOf(e))
 				}
 
 				require.NoError(t, w.reload())

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -73,7 +74,7 @@ func TestASlowLogStillEndsLeases(t *testing.T) {
 	s := newState()
 	s.Sessions[1] = &session{Lease: 2 * time.Second}
 	for i := range int64(4) {
-		s.apply(Entry{Time: time.Unix(2*i, 0), Data: []byte{byte(codec.First)}}, nil)
+		s.apply(protocol.Entry{Time: time.Unix(2*i, 0), Data: []byte{byte(codec.First)}})
 	}
 	assert.Zero(t, s.clients())
 }
@@ -95,8 +96,8 @@ func FuzzEntry(f *testing.F) {
 				e.Data = bytes.Clone(e.Data)
 				copy(e.Data[int(at)%len(e.Data):], patch)
 			}
-			if b, err := decodeBatch(codec.Latest, e.Data); err == nil {
-				s.apply(e, b.Requests)
+			if b, err := protocol.DecodeBatch(codec.Latest, e.Data); err == nil {
+				s.apply(protocol.Entry{Position: e.Position, Time: e.Time, Data: e.Data, Batch: b})
 			}
 		}
 		for _, m := range s.machines {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
@@ -67,22 +68,22 @@ func (r *Replica) waitForWork(ctx context.Context) bool {
 func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	b := batch{Replica: r.id, Serial: serial}
+	b := protocol.Batch{Replica: r.id, Serial: serial}
 	appended := &pendingBatch{applied: make(chan struct{}), ahead: r.peerAhead()}
 	r.pendingBatches[serial] = appended
 	delete(r.pendingBatches, serial-keptBatches)
 	if r.state.Position < r.missing.position { // another replica could take requests for answered ones
-		return encodeProbe(b), appended.applied
+		return protocol.EncodeProbe(b), appended.applied
 	}
 	if holds := r.mustHoldMoves(); (holds || r.nextChange != nil) && r.Healthy() {
 		b.Space = r.nextChange
 		b.HoldsMoves = holds
-		return encode(pagesLevel, b), appended.applied
+		return protocol.Encode(protocol.PagesLevel, b), appended.applied
 	}
 	if r.wantsCheckpoint && r.Healthy() { // in an entry of its own, because the requests may have a lower level
 		r.wantsCheckpoint = false
 		b.BlockSize = r.blockSize()
-		return encode(pagesLevel, b), appended.applied
+		return protocol.Encode(protocol.PagesLevel, b), appended.applied
 	}
 	size := overhead
 	level := codec.First
@@ -108,8 +109,8 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	clear(r.queue[len(left):])
 	r.queue = left
 	if len(b.Requests) == 0 && !r.Healthy() {
-		return encodeProbe(b), appended.applied
+		return protocol.EncodeProbe(b), appended.applied
 	}
 	r.checkpointImports(&b, level)
-	return encode(level, b), appended.applied
+	return protocol.Encode(level, b), appended.applied
 }

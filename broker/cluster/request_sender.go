@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
@@ -42,7 +44,7 @@ var clientLevel = codec.Latest
 type requestSender struct {
 	transport Transport
 	level     codec.Level
-	hello     hello
+	hello     protocol.Hello
 
 	mu        sync.Mutex // guards the rest; the goroutine that sends may read them without it
 	client    uint64
@@ -58,7 +60,7 @@ type requestSender struct {
 // open opens a session.
 func (s *requestSender) open(ctx context.Context) error {
 	client := newID()
-	r := request{Kind: openRequest, Client: client, Data: s.level.Append(nil, s.hello), Log: s.log}
+	r := protocol.Request{Kind: protocol.OpenRequest, Client: client, Data: s.level.Append(nil, s.hello), Log: s.log}
 	a, err := s.repeat(ctx, r, false)
 	if err != nil && ctx.Err() != nil {
 		return withCancel(ctx, s.timeoutError())
@@ -96,12 +98,12 @@ func (s *requestSender) countAnswer() {
 	s.number++
 }
 
-func (s *requestSender) next(k kind, data []byte) request {
-	return request{Kind: k, Client: s.client, Session: s.session, Number: s.number + 1, Data: data, Log: s.log}
+func (s *requestSender) next(k protocol.Kind, data []byte) protocol.Request {
+	return protocol.Request{Kind: k, Client: s.client, Session: s.session, Number: s.number + 1, Data: data, Log: s.log}
 }
 
 // end sends a request that ends the session.
-func (s *requestSender) end(ctx context.Context, k kind) error {
+func (s *requestSender) end(ctx context.Context, k protocol.Kind) error {
 	if _, err := s.repeat(ctx, s.next(k, nil), false); !errors.Is(err, errForgotten) {
 		return err
 	}
@@ -124,15 +126,15 @@ func (s *requestSender) send(ctx context.Context, calls [][]byte) (results []rem
 // exchange sends the data in parts, and fetches the results in parts.
 func (s *requestSender) exchange(ctx context.Context, data []byte) (results []byte, err error) {
 	first := true
-	for len(data) > maxPart {
-		if _, err := s.repeat(ctx, s.next(partRequest, data[:maxPart]), first); err != nil {
+	for len(data) > protocol.MaxPart {
+		if _, err := s.repeat(ctx, s.next(protocol.PartRequest, data[:protocol.MaxPart]), first); err != nil {
 			return nil, err
 		}
 		s.countAnswer()
-		data = data[maxPart:]
+		data = data[protocol.MaxPart:]
 		first = false
 	}
-	r := s.next(callsRequest, data)
+	r := s.next(protocol.CallsRequest, data)
 	for {
 		a, err := s.repeat(ctx, r, first)
 		if err != nil {
@@ -151,19 +153,19 @@ func (s *requestSender) exchange(ctx context.Context, data []byte) (results []by
 
 // repeat sends the request until it is answered or ctx ends. With mayWithdraw, it returns
 // errNotSent or a tooLongError if the first attempt reaches no replica.
-func (s *requestSender) repeat(ctx context.Context, r request, mayWithdraw bool) (answer, error) {
+func (s *requestSender) repeat(ctx context.Context, r protocol.Request, mayWithdraw bool) (protocol.Answer, error) {
 	if s.broken != nil {
-		return answer{}, s.broken
+		return protocol.Answer{}, s.broken
 	}
 	var mismatch error // the first mismatch, or nil
 	var giveUp time.Time
 	size := len(r.Data)
 	if r.Skip > 0 {
-		size = maxPart
+		size = protocol.MaxPart
 	}
-	enough := attemptTime + attemptTime*time.Duration(size)/smallPart
+	enough := attemptTime + attemptTime*time.Duration(size)/protocol.SmallPart
 	limit := min(enough, s.hello.Lease/2) // so that the lease outlasts one lost attempt
-	data := encode(s.level, r)
+	data := protocol.Encode(s.level, r)
 	for ctx.Err() == nil {
 		a, err := s.attempt(ctx, data, limit)
 		if a.Busy {
@@ -177,7 +179,7 @@ func (s *requestSender) repeat(ctx context.Context, r request, mayWithdraw bool)
 			return a, tooLongError{err}
 		case errors.Is(err, broker.ErrInvalidArgument):
 			return a, fmt.Errorf("%w: the call cannot be repeated (%s)", broker.ErrUnknownOutcome, err.Error())
-		case errors.Is(err, ErrFormat) && r.Kind == openRequest:
+		case errors.Is(err, ErrFormat) && r.Kind == protocol.OpenRequest:
 			return a, &broker.UnreachableError{Cause: broker.OldReplica, Err: err}
 		case a.Mismatch != "" && mismatch == nil:
 			mismatch = err
@@ -196,7 +198,7 @@ func (s *requestSender) repeat(ctx context.Context, r request, mayWithdraw bool)
 		mayWithdraw = false
 		limit = enough
 	}
-	return answer{}, fmt.Errorf("%w: the connection ended before the cluster answered", broker.ErrUnknownOutcome)
+	return protocol.Answer{}, fmt.Errorf("%w: the connection ended before the cluster answered", broker.ErrUnknownOutcome)
 }
 
 // endPermanently ends the connection permanently, and returns the error of the request under way.
@@ -209,7 +211,7 @@ func (s *requestSender) endPermanently(mismatch error) error {
 
 // attempt passes on the end of ctx as a cancellation, because for the transport a deadline
 // means that the replica is silent.
-func (s *requestSender) attempt(ctx context.Context, request []byte, limit time.Duration) (a answer, err error) {
+func (s *requestSender) attempt(ctx context.Context, request []byte, limit time.Duration) (a protocol.Answer, err error) {
 	limited, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
 	defer context.AfterFunc(ctx, cancel)()
@@ -217,7 +219,7 @@ func (s *requestSender) attempt(ctx context.Context, request []byte, limit time.
 	if err != nil {
 		return a, err
 	}
-	level, err := decode(s.level, data, &a)
+	level, err := protocol.Decode(s.level, data, &a)
 	if err == nil && level < s.level {
 		err = fmt.Errorf("%w: this client needs level %d, but the replica knows only up to level %d; "+
 			"upgrade every eventbroker-replica before the clients", ErrFormat, s.level, level)
@@ -228,7 +230,7 @@ func (s *requestSender) attempt(ctx context.Context, request []byte, limit time.
 }
 
 // recordAttempt records the position and the error of an attempt.
-func (s *requestSender) recordAttempt(ctx context.Context, a answer, err error) {
+func (s *requestSender) recordAttempt(ctx context.Context, a protocol.Answer, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err == nil {
@@ -275,14 +277,14 @@ func (s *requestSender) watch(ctx context.Context, data []byte) bool {
 			wait = min(wait, time.Until(deadline))
 		}
 		s.mu.Lock()
-		until := condition{Position: s.position, Wait: wait, Data: data}
-		r := request{Kind: watchRequest, Client: s.client, Session: s.session, Data: s.level.Append(nil, until)}
+		until := protocol.Condition{Position: s.position, Wait: wait, Data: data}
+		r := protocol.Request{Kind: protocol.WatchRequest, Client: s.client, Session: s.session, Data: s.level.Append(nil, until)}
 		broken := s.broken != nil
 		s.mu.Unlock()
 		if broken {
 			return true
 		}
-		if a, err := s.attempt(ctx, encode(s.level, r), wait+attemptTime); err != nil {
+		if a, err := s.attempt(ctx, protocol.Encode(s.level, r), wait+attemptTime); err != nil {
 			sleep(ctx, retryPause)
 		} else if !a.More {
 			return true
@@ -297,3 +299,6 @@ func sleep(ctx context.Context, d time.Duration) {
 	case <-ctx.Done():
 	}
 }
+
+// newID returns the ID of a client or a replica. Tests replace it.
+var newID = random.System.Uint64

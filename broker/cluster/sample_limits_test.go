@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/stretchr/testify/require"
 )
 
 // The scenes in this file give the sample of a release what level 7 has added to the calls.
@@ -23,7 +23,7 @@ func changedLimits(t *testing.T, w *world) {
 	must(b.Create("t", 1))
 	must(b.Publish("t", 0, of1000Bytes))
 	must(remote.SetMaxBytes(b, 1<<21))
-	for _, size := range []int{1, maxPart + 1} {
+	for _, size := range []int{1, protocol.MaxPart + 1} {
 		link.chosenRequests.Store(1)
 		require.ErrorIs(t, errorOf(b.Publish("t", 0, strings.Repeat("x", size))), broker.ErrDiskFull)
 	}

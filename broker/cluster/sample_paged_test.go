@@ -12,12 +12,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/stretchr/testify/require"
 )
 
 // pagedScenes has the scenes that need pages, by the name of their sample.
@@ -84,7 +84,7 @@ func (run *pagedRun) steps(t *testing.T) (steps []pagedStep) {
 		next := run.nextStep(s)
 		answers, added := p.apply(next)
 		s = p.replica.state
-		next.Answers = encode(next.Entries[len(next.Entries)-1].level(), answers)
+		next.Answers = protocol.Encode(levelOf(next.Entries[len(next.Entries)-1]), answers)
 		next.Pages = added
 		stored := run.snapshots[s.Position]
 		b := batchesOf(next.Entries)[0]
@@ -128,7 +128,7 @@ func (run *pagedRun) nextStep(s *state) pagedStep {
 var loggedLoss = regexp.MustCompile(`have lost a page" page=(\S+) position=(\d+)`)
 
 // requireEntry returns the first entry whose batch matches.
-func (w *world) requireEntry(matches func(batch) bool) Entry {
+func (w *world) requireEntry(matches func(protocol.Batch) bool) Entry {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	i := slices.IndexFunc(batchesOf(w.entries), matches)
@@ -136,9 +136,9 @@ func (w *world) requireEntry(matches func(batch) bool) Entry {
 	return w.entries[i]
 }
 
-func hasRequest(k kind) func(batch) bool {
-	return func(b batch) bool {
-		return slices.ContainsFunc(b.Requests, func(r request) bool { return r.Kind == k })
+func hasRequest(k protocol.Kind) func(protocol.Batch) bool {
+	return func(b protocol.Batch) bool {
+		return slices.ContainsFunc(b.Requests, func(r protocol.Request) bool { return r.Kind == k })
 	}
 }
 
@@ -149,8 +149,8 @@ func fullServers(_ *testing.T, q *quota) {
 	must(b.Retain("t", event.Retention{MaxBytes: 1 << 30}))
 	b.cycle()
 	b.drain()
-	q.requireEntry(hasRequest(cutCallsRequest))
-	q.store(q.requireEntry(func(b batch) bool { return b.Space != nil && b.Space.Shed > 0 }))
+	q.requireEntry(hasRequest(protocol.CutCallsRequest))
+	q.store(q.requireEntry(func(b protocol.Batch) bool { return b.Space != nil && b.Space.Shed > 0 }))
 	b.awaitSpace()
 }
 
@@ -169,7 +169,7 @@ func heldMoves(t *testing.T, q *quota) {
 		synctest.Wait()
 	}
 	time.Sleep(time.Minute)
-	q.store(Entry{Data: encode(pagesLevel, batch{HoldsMoves: true})}) // a replica does that only for faster workers
+	q.store(Entry{Data: protocol.Encode(protocol.PagesLevel, protocol.Batch{HoldsMoves: true})}) // a replica does that only for faster workers
 	require.Empty(t, must(nextOf(b.Broker, 3)))
 	for began := time.Now(); b.acked < b.sent; time.Sleep(300 * time.Millisecond) {
 		require.Less(t, time.Since(began), time.Hour)
@@ -200,13 +200,13 @@ func uploads(t *testing.T, q *quota) {
 
 	require.NoError(t, q.move(&fakeTransport{world: q.world}, func(m *Move) error {
 		to := &partSender{Move: m, ctx: t.Context()}
-		err := to.send(lastBlocksRequest, codec.Latest.Append(nil, [][]byte{[]byte("given up")}))
+		err := to.send(protocol.LastBlocksRequest, codec.Latest.Append(nil, [][]byte{[]byte("given up")}))
 		q.checkpoint(64) // it must keep the session's page
 		return err
 	}))
 	require.NoError(t, q.importArchive(exported, unmetered))
-	q.requireEntry(hasRequest(blocksRequest))
-	q.requireEntry(hasRequest(commitRequest))
+	q.requireEntry(hasRequest(protocol.BlocksRequest))
+	q.requireEntry(hasRequest(protocol.CommitRequest))
 	copied := must(ConnectExisting(t.Context(), &fakeTransport{world: q.world}, Options{}))
 	require.ElementsMatch(t, sent, useEveryList(t, copied, func(err error) { require.NoError(t, err) }))
 	require.NoError(t, copied.Close())
@@ -231,8 +231,8 @@ func lostPage(t *testing.T, q *quota) {
 	restore := q.losePageWith(numbered(2))
 	drainNumbered(t, b, 0, 2)
 	require.ErrorIs(t, errorOf(b.Poll("t", "g", "m", 1)), broker.ErrDamaged)
-	q.requireEntry(func(b batch) bool { return len(b.Unanswered) > 0 })
-	q.store(q.requireEntry(func(b batch) bool { return b.Report != nil }))
+	q.requireEntry(func(b protocol.Batch) bool { return len(b.Unanswered) > 0 })
+	q.store(q.requireEntry(func(b protocol.Batch) bool { return b.Report != nil }))
 	must(b.Publish("t", 0, numbered(5)))
 	q.checkpoint(64)
 	restore()
@@ -270,7 +270,7 @@ func lostPageBeforeAnUpload(t *testing.T, q *quota) {
 	drainNumbered(t, b, 0, 1)
 	must(b.DeleteTopic("t"))
 	require.NoError(t, q.importArchive(exported, unmetered))
-	q.requireEntry(hasRequest(commitRequest))
+	q.requireEntry(hasRequest(protocol.CommitRequest))
 	must(b.Publish("t", 0, numbered(5)))
 	q.restartAll()
 	q.pages.before.Store(nil)

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/stretchr/testify/require"
 )
@@ -41,7 +41,7 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 		randomCalls, services, randomWork, randomOperations, randomRepairs, manyDelays, longCalls,
 	}
 	for i, e := range record(t, scenes...) {
-		next := step{Entry: e, Answers: encode(e.level(), s.apply(e, must(decodeBatch(codec.Latest, e.Data)).Requests))}
+		next := step{Entry: e, Answers: protocol.Encode(levelOf(e), s.apply(decoded(e)))}
 		if i < 750 || i%100 == 0 {
 			next.Snapshot = written(t, s.snapshot())
 		}
@@ -224,7 +224,7 @@ func randomCalls(t *testing.T, w *world) {
 func longCalls(t *testing.T, w *world) {
 	o := Options{Options: broker.Options{MaxPayload: 1 << 20, Binary: true, KafkaLimits: true}}
 	b, _ := w.connect(o)
-	must(b.Publish("t", 0, strings.Repeat("\xff\x00", maxPart/2+1)))
+	must(b.Publish("t", 0, strings.Repeat("\xff\x00", protocol.MaxPart/2+1)))
 	must(join(b, "a.b").Poll(1))
 	require.NoError(t, b.Close())
 	m := must(ConnectMessage(t.Context(), &fakeTransport{world: w}, 1, o))

@@ -7,11 +7,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/event"
 )
 
 func (w *world) entryCount() int {
@@ -47,9 +47,9 @@ func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
 
 func TestSendMany_PartsOfALostClientPublishNothing(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		o := Options{Options: broker.Options{MaxPayload: maxPart}}
+		o := Options{Options: broker.Options{MaxPayload: protocol.MaxPart}}
 		b, _ := w.connect(o)
-		large := event.ProducerRecord{Payload: strings.Repeat("x", maxPart*3/4)}
+		large := event.ProducerRecord{Payload: strings.Repeat("x", protocol.MaxPart*3/4)}
 		lost := must(Connect(t.Context(), cutAfterOne{&fakeTransport{world: w}}, 2, o))
 		defer func() { _ = lost.Close() }()
 		before := w.entryCount()
@@ -117,7 +117,7 @@ type cutAfterOne struct{ *fakeTransport }
 
 func (c cutAfterOne) Request(ctx context.Context, request []byte) ([]byte, error) {
 	answer, err := c.fakeTransport.Request(ctx, request)
-	if len(request) >= maxPart {
+	if len(request) >= protocol.MaxPart {
 		c.cut.Store(true)
 	}
 	return answer, err

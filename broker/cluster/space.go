@@ -30,6 +30,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
@@ -64,12 +65,12 @@ type spaceManager struct {
 	shortage shortage  // zero unless the last attempt to resume has failed
 
 	// The replica's mu guards the fields below.
-	mustList   bool         // another replica may have changed the reserve, so its pages must be listed again
-	wasRefused bool         // the servers have refused a write since the reserve was last halved
-	isTooLarge bool         // the unstored checkpoint has not fitted
-	callBytes  int64        // the size of the calls since the last checkpoint
-	heldAt     time.Time    // when an entry last held the moves
-	nextChange *spaceChange // goes into this replica's entries until some change is applied; may be nil
+	mustList   bool                  // another replica may have changed the reserve, so its pages must be listed again
+	wasRefused bool                  // the servers have refused a write since the reserve was last halved
+	isTooLarge bool                  // the unstored checkpoint has not fitted
+	callBytes  int64                 // the size of the calls since the last checkpoint
+	heldAt     time.Time             // when an entry last held the moves
+	nextChange *protocol.SpaceChange // goes into this replica's entries until some change is applied; may be nil
 
 	// ownsReserve is true if this replica has appended the last probe or entry with requests. Only that replica keeps
 	// the reserve at its wanted size. Probes count, so the reserve has an owner before the first client comes.
@@ -215,7 +216,7 @@ func (r *Replica) tryToResume(ctx context.Context, fullAt uint64, wanted int64) 
 		r.shortage = shortage{since, until, r.index.Older.Bytes - min(lacking, r.index.Older.Bytes/2)}
 	}
 	if err == nil && r.state.FullAt == fullAt && (lacking == 0 || mayShed) {
-		r.nextChange = &spaceChange{After: fullAt, IsFull: lacking > 0, Shed: lacking}
+		r.nextChange = &protocol.SpaceChange{After: fullAt, IsFull: lacking > 0, Shed: lacking}
 		r.queued.raise()
 	}
 	return err
@@ -304,14 +305,15 @@ func (r *Replica) refusesSends() bool { return r.state.FullAt != 0 || r.nextChan
 
 func (r *Replica) refuseSends() {
 	if r.usesPages() && !r.refusesSends() {
-		r.nextChange = &spaceChange{IsFull: true}
+		r.nextChange = &protocol.SpaceChange{IsFull: true}
 		r.queued.raise()
 	}
 }
 
 // trackSpace updates the spaceManager after an entry, and applies the entry's HoldsMoves and Space to the state.
-func (r *Replica) trackSpace(e Entry, b batch) {
-	if len(b.Requests) > 0 || e.Data[0] == probe && b.Replica != 0 {
+func (r *Replica) trackSpace(e protocol.Entry) {
+	b := e.Batch
+	if len(b.Requests) > 0 || e.IsProbe() && b.Replica != 0 {
 		r.ownsReserve = b.Replica == r.id
 		r.mustList = r.mustList || !r.ownsReserve
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -283,7 +284,7 @@ func TestSpace_RefusesEachKindOfSend(t *testing.T) {
 		must(messages.CreateTopic("m"))
 		b := q.newWorkload()
 		b.fill()
-		for _, size := range []int{1, 3 * maxPart} {
+		for _, size := range []int{1, 3 * protocol.MaxPart} {
 			payload := strings.Repeat("x", size)
 			records := []event.ProducerRecord{{Payload: payload}}
 			var calls sync.WaitGroup // they share requests
@@ -311,14 +312,14 @@ type cuttingTransport struct {
 
 func (c *cuttingTransport) Request(ctx context.Context, data []byte) ([]byte, error) {
 	if c.chosenRequests.Swap(c.chosenRequests.Load()/2)%2 == 1 {
-		var q request
-		level := must(decode(clientLevel, data, &q))
+		var q protocol.Request
+		level := must(protocol.Decode(clientLevel, data, &q))
 		r := c.replicas[0].Load()
 		r.mu.Lock()
 		q = r.state.withoutSends(level, q)
 		r.mu.Unlock()
 		assert.Less(c.t, len(q.Data), 10)
-		c.store(Entry{Data: encode(level, batch{Requests: []request{q}})})
+		c.store(Entry{Data: protocol.Encode(level, protocol.Batch{Requests: []protocol.Request{q}})})
 	}
 	return c.fakeTransport.Request(ctx, data)
 }
@@ -326,7 +327,7 @@ func (c *cuttingTransport) Request(ctx context.Context, data []byte) ([]byte, er
 func TestSpace_TheRefusalBeginsAndEndsBetweenParts(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		link := &cuttingTransport{fakeTransport: fakeTransport{world: w}}
-		b := &workload{Broker: must(Connect(t.Context(), link, 9, largePayloads)), t: t, size: 2*maxPart + 1000}
+		b := &workload{Broker: must(Connect(t.Context(), link, 9, largePayloads)), t: t, size: 2*protocol.MaxPart + 1000}
 		defer func() { _ = b.Close() }()
 		publishNumbered(b.Broker, 0)
 		for parts := int64(7); parts >= 0; parts-- {
@@ -437,7 +438,7 @@ func TestSpace_HistoriesGiveWay(t *testing.T) {
 
 func TestSpace_AConversionThatDoesNotFit(t *testing.T) {
 	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		old := q.connectAt(pagesLevel-1, &fakeTransport{world: q.world}, 1000)
+		old := q.connectAt(protocol.PagesLevel-1, &fakeTransport{world: q.world}, 1000)
 		must(old.Create("t", 1))
 		b := &workload{Broker: old, t: t, size: 1000}
 		for range 600 {
@@ -491,13 +492,13 @@ func TestSpace_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
 		b := &workload{Broker: q.connectRoomy(), t: t, size: 1000} // a member would need the latest level
 		must(b.Create("t", 1))
 		b.fill()
-		h := hello{System: "event", Lease: defaultLease, Existing: true}
+		h := protocol.Hello{System: "event", Lease: defaultLease, Existing: true}
 		sender := &requestSender{transport: &fakeTransport{world: q.world}, level: codec.Latest, hello: h}
 		require.NoError(t, sender.open(t.Context()))
 		calls := codec.Latest.Append(nil, [][]byte{codec.Latest.Append(nil, "publish")})
-		must(sender.repeat(t.Context(), sender.next(partRequest, calls), false))
-		old := &requestSender{transport: sender.transport, level: pagesLevel - 1}
-		require.NoError(t, old.query(t.Context(), query{}, time.Minute, io.Discard))
+		must(sender.repeat(t.Context(), sender.next(protocol.PartRequest, calls), false))
+		old := &requestSender{transport: sender.transport, level: protocol.PagesLevel - 1}
+		require.NoError(t, old.query(t.Context(), protocol.Query{}, time.Minute, io.Discard))
 	})
 }
 
@@ -505,13 +506,13 @@ func TestSpace_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
 func TestSpace_ARepetitionMayCountAsTheFirstRequest(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.connectRoomy()
-		h := hello{System: "event", Lease: defaultLease, Existing: true}
+		h := protocol.Hello{System: "event", Lease: defaultLease, Existing: true}
 		sender := &requestSender{transport: &fakeTransport{world: w}, level: codec.Latest, hello: h}
 		require.NoError(t, sender.open(t.Context()))
-		q := sender.next(callsRequest, nil)
+		q := sender.next(protocol.CallsRequest, nil)
 		ahead := newState()
 		ahead.Sessions[q.Client] = &session{ID: q.Session, Number: q.Number}
-		w.store(Entry{Data: encode(codec.Latest, batch{Requests: []request{ahead.withoutSends(codec.Latest, q)}})})
+		w.store(Entry{Data: protocol.Encode(codec.Latest, protocol.Batch{Requests: []protocol.Request{ahead.withoutSends(codec.Latest, q)}})})
 		results, err := sender.send(t.Context(), [][]byte{{1}})
 		require.NoError(t, err)
 		assert.Empty(t, results, "so the client makes its calls again")

@@ -4,6 +4,8 @@ import (
 	"log/slog"
 	"sync"
 	"time"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 )
 
 const (
@@ -48,7 +50,7 @@ func (l *throttledLog) isDue(message string) bool {
 }
 
 // logMismatch logs a client that keeps repeating a request. A few requests may be late copies from a closed connection.
-func (l *throttledLog) logMismatch(r *request, reason string) {
+func (l *throttledLog) logMismatch(r *protocol.Request, reason string) {
 	l.mu.Lock()
 	if len(l.mismatches) >= maxKeys {
 		clear(l.mismatches)

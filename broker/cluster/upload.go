@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -24,25 +25,13 @@ type upload struct {
 	Unpaged [][]byte // those since the last checkpoint
 }
 
-// An uploadedBroker is the event broker of an upload.
-type uploadedBroker struct {
-	Settings remote.Settings
-	State    []byte // the result of [remote.Uploadable.Upload]
-}
-
-// An extent has the facts about a broker from which the size of its blocks follows.
-type extent struct {
-	Places int // see [remote.Paged.Readers]
-	Bytes  int64
-}
-
 var errUploadLost = errors.New("the servers have lost a page of the copy; check them, and copy again")
 
 func (u *upload) isEmpty() bool { return len(u.Paged) == 0 && len(u.Unpaged) == 0 }
 
 // applyUpload applies a request of an upload. The data may be malformed.
-func (s *state) applyUpload(c *session, level codec.Level, k kind, data []byte) error {
-	if k == commitRequest {
+func (s *state) applyUpload(c *session, level codec.Level, k protocol.Kind, data []byte) error {
+	if k == protocol.CommitRequest {
 		defer func() { c.Upload = upload{} }()
 		return s.commitUpload(&c.Upload, level, data)
 	}
@@ -56,7 +45,7 @@ func (s *state) applyUpload(c *session, level codec.Level, k kind, data []byte) 
 
 // commitUpload is importArchive for an upload. It reads no page.
 func (s *state) commitUpload(u *upload, level codec.Level, data []byte) error {
-	var b uploadedBroker
+	var b protocol.UploadedBroker
 	rest := bytes.NewReader(data)
 	if level.Read(rest, &b) != nil || b.Settings.Limits.MaxPayload == 0 || s.Pages == nil || len(u.Unpaged) > 0 {
 		return refusal(remote.ErrMalformed)
@@ -81,9 +70,9 @@ func (s *state) commitUpload(u *upload, level codec.Level, data []byte) error {
 }
 
 // importBlocks changes nothing if it fails.
-func (s *state) importBlocks(level codec.Level, b uploadedBroker, blocks []remote.UploadedBlock) error {
+func (s *state) importBlocks(level codec.Level, b protocol.UploadedBroker, blocks []remote.UploadedBlock) error {
 	isNew := s.paged() == nil
-	err := s.ensureMachine(archive.Event, settings(b.Settings))
+	err := s.ensureMachine(archive.Event, protocol.Settings(b.Settings))
 	if err == nil {
 		err = s.paged().(remote.BlockImporter).ImportBlocks(level, b.State, blocks)
 	}
@@ -130,7 +119,7 @@ func (s *state) storedBytes() (size int64) {
 // The caller of these methods holds r.mu.
 
 // uploadBlockSize returns 0 if the broker should come as an archive. A small one then takes space only in the log.
-func (r *Replica) uploadBlockSize(e extent) int64 {
+func (r *Replica) uploadBlockSize(e protocol.Extent) int64 {
 	if !r.usesPages() || e.Bytes < int64(r.options.SnapshotBytes)/4 {
 		return 0
 	}
@@ -139,23 +128,23 @@ func (r *Replica) uploadBlockSize(e extent) int64 {
 
 // delaysUpload reports whether the request has blocks that must wait until the last checkpoint is stored. Otherwise the
 // memory would grow as long as the log is faster than the pages.
-func (r *Replica) delaysUpload(q *request) bool {
-	return q.Kind == blocksRequest && r.Healthy() && r.state.unstored != nil &&
+func (r *Replica) delaysUpload(q *protocol.Request) bool {
+	return q.Kind == protocol.BlocksRequest && r.Healthy() && r.state.unstored != nil &&
 		r.unsaved >= max(r.options.SnapshotBytes, 2*uploadBatch)
 }
 
 // checkpointImports orders a checkpoint for the last blocks of an upload, and after a large import of either form.
-func (r *Replica) checkpointImports(b *batch, level codec.Level) {
-	needsOne := slices.ContainsFunc(b.Requests, func(q request) bool {
-		if q.Kind == importRequest {
+func (r *Replica) checkpointImports(b *protocol.Batch, level codec.Level) {
+	needsOne := slices.ContainsFunc(b.Requests, func(q protocol.Request) bool {
+		if q.Kind == protocol.ImportRequest {
 			c := r.state.find(&q)
 			return c != nil && len(c.Parts) >= r.options.SnapshotBytes
 		}
-		return q.Kind == lastBlocksRequest || q.Kind == commitRequest
+		return q.Kind == protocol.LastBlocksRequest || q.Kind == protocol.CommitRequest
 	})
 	switch {
 	case !needsOne || r.store == nil:
-	case level >= pagesLevel: // in the same entry, because the commit relies on it
+	case level >= protocol.PagesLevel: // in the same entry, because the commit relies on it
 		b.BlockSize = r.blockSize()
 	case r.usesPages():
 		r.wantsCheckpoint = true

@@ -4,13 +4,14 @@ import (
 	"bytes"
 	"maps"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // uploadBatch is the size at which a list of blocks is sent. It has several parts, so that most of them are full.
-const uploadBatch = 4 * maxPart
+const uploadBatch = 4 * protocol.MaxPart
 
 // An uploadSender sends an archive whose event broker goes into pages.
 type uploadSender struct {
@@ -25,11 +26,11 @@ type uploadSender struct {
 // newUploadSender returns nil if the archive must be sent whole.
 func newUploadSender(to *partSender, a *archive.Archive) (*uploadSender, error) {
 	source, ok := a.Snapshots[archive.Event].(remote.Uploadable)
-	if !ok || to.sender.level < pagesLevel {
+	if !ok || to.sender.level < protocol.PagesLevel {
 		return nil, nil //nolint:nilnil // see above
 	}
 	var answer bytes.Buffer
-	q := query{Upload: &extent{source.Places(), a.Size}}
+	q := protocol.Query{Upload: &protocol.Extent{source.Places(), a.Size}}
 	if err := to.sender.query(to.ctx, q, to.timeout, &answer); err != nil {
 		return nil, ctxerr.Add(to.ctx, err)
 	}
@@ -49,16 +50,16 @@ func (u *uploadSender) sendAll(a *archive.Archive, written remote.Meter) error {
 		if err := written(int64(len(data))); err != nil || u.size < uploadBatch {
 			return err
 		}
-		return u.flush(blocksRequest)
+		return u.flush(protocol.BlocksRequest)
 	})
 	if err != nil {
 		return err
 	}
-	if err := u.flush(lastBlocksRequest); err != nil {
+	if err := u.flush(protocol.LastBlocksRequest); err != nil {
 		return err
 	}
 	u.sent = 0 // the blocks cost the commit no time
-	if _, err := u.Write(level.Append(nil, uploadedBroker{a.Settings[archive.Event], state})); err != nil {
+	if _, err := u.Write(level.Append(nil, protocol.UploadedBroker{a.Settings[archive.Event], state})); err != nil {
 		return err
 	}
 	others := *a
@@ -67,11 +68,11 @@ func (u *uploadSender) sendAll(a *archive.Archive, written remote.Meter) error {
 	return u.sendArchive(&others, written)
 }
 
-func (u *uploadSender) flush(k kind) error {
+func (u *uploadSender) flush(k protocol.Kind) error {
 	data := u.sender.level.Append(make([]byte, 0, u.size+u.size/16), u.blocks)
 	u.blocks = nil
 	u.size = 0
-	last := (len(data) - 1) / maxPart * maxPart
+	last := (len(data) - 1) / protocol.MaxPart * protocol.MaxPart
 	if _, err := u.Write(data[:last]); err != nil {
 		return err
 	}

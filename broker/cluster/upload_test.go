@@ -11,15 +11,15 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // uploadOf returns the archive in the form that package transfer imports.
@@ -126,7 +126,7 @@ func TestImport_OfAnOldClientMovesIntoPages(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		a := w.emptied()
 		w.requireEmpty()
-		clientLevel = pagesLevel - 1
+		clientLevel = protocol.PagesLevel - 1
 		err := w.importArchive(uploadOf(a), unmetered)
 		clientLevel = codec.Latest
 		require.NoError(t, err)
@@ -240,10 +240,10 @@ func TestUpload_ReplicasRefuseMalformedData(t *testing.T) {
 		require.ErrorContains(t, w.importArchive(a, unmetered), "it has a wrong block")
 		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
 			to := &partSender{Move: m, ctx: t.Context()}
-			for _, k := range []kind{blocksRequest, lastBlocksRequest, commitRequest} {
+			for _, k := range []protocol.Kind{protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest} {
 				require.ErrorContains(t, to.send(k, []byte("nonsense")), "malformed")
 			}
-			return to.send(lastBlocksRequest, codec.Latest.Append(nil, [][]byte{nil, {1}}))
+			return to.send(protocol.LastBlocksRequest, codec.Latest.Append(nil, [][]byte{nil, {1}}))
 		}))
 		assert.Empty(t, w.export().Names())
 	})

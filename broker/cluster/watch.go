@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
@@ -15,7 +16,7 @@ const longestWatch = time.Second
 // nothing is lost if its client or its replica dies.
 type watch struct {
 	pending
-	condition condition
+	condition protocol.Condition
 	timer     *time.Timer
 
 	state *state // the state that due reads
@@ -33,7 +34,7 @@ func (r *Replica) addWatch(p pending) {
 	w.timer = time.AfterFunc(min(w.condition.Wait, cmp.Or(simulated.WatchInterval, longestWatch)), func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		r.endWatch(w, answer{More: true})
+		r.endWatch(w, protocol.Answer{More: true})
 	})
 	r.checkWatch(w)
 }
@@ -46,7 +47,7 @@ func (r *Replica) checkWatch(w *watch) {
 	}
 	c := r.state.find(&w.request)
 	if c == nil || c.System == "" {
-		r.endWatch(w, answer{Forgotten: true})
+		r.endWatch(w, protocol.Answer{Forgotten: true})
 		return
 	}
 	if w.state != r.state {
@@ -56,13 +57,13 @@ func (r *Replica) checkWatch(w *watch) {
 	var due int64
 	_ = r.state.query(func() { due = w.due() }) // the client's next call finds a missing page
 	if left := due - max(r.state.Time.UnixMilli(), 0); left <= 0 {
-		r.endWatch(w, answer{})
+		r.endWatch(w, protocol.Answer{})
 	} else if left < r.tickAfter.Milliseconds() {
 		r.setTick(time.Duration(left) * time.Millisecond)
 	}
 }
 
-func (r *Replica) endWatch(w *watch, a answer) {
+func (r *Replica) endWatch(w *watch, a protocol.Answer) {
 	if r.watches[w] {
 		delete(r.watches, w)
 		w.timer.Stop()
