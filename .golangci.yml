@@ -30,6 +30,9 @@ linters:
         homes:
           files: ["**/broker/file/**", "**/broker/cluster/**", "**/broker/pubsub/disk/**", "!$test"]
           deny: [{pkg: math/rand, desc: forked processes draw the same numbers; use broker/internal/random}]
+        cluster-state: # it is the same in all replicas, so it has no log and no chance
+          files: ["**/broker/cluster/internal/**", "!$test"]
+          deny: [{pkg: log}, {pkg: os}, {pkg: github.com/eventbroker/eventbroker/broker/internal/random}]
         # The packages of the event broker, from the bottom up.
         base:
           files: ["**/broker/event/internal/base/*.go", "!$test"]
@@ -175,6 +178,8 @@ linters:
       forbid:
         - pattern: ^synctest\.Test$
           msg: call Test of conformance/kit/bubble, or the race detector may crash
+        - pattern: ^time\.(Now|Since|Until|Sleep|After|AfterFunc|NewTimer|NewTicker|Tick)$
+          msg: the state of a cluster has only the time of its log
     gocritic:
       disabled-checks:
         - mapKey # tests of a decoder have blanks in their keys
@@ -187,6 +192,9 @@ linters:
         - require-error # a table reports all of its rows, not only the first that is wrong
   exclusions:
     rules:
+      - path-except: ^broker/cluster/internal/
+        linters: [forbidigo]
+        text: the time of its log
       - path-except: ^(broker|cabi)/
         linters: [lll]
       - path: example_test\.go

@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -54,18 +55,18 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 	if err != nil {
 		return err
 	}
-	s.reader.Mode = pages.Marking
-	s.reader.Cache = pages.NewCache(exportCache, func(name string) ([]byte, error) { return c.getPage(ctx, name) })
-	intact := &Intact{Head: s.head(), Clients: s.users(), Blocks: checkReader{s.reader}}
-	if m := s.paged(); m != nil {
+	s.Reader.Mode = pages.Marking
+	s.Reader.Cache = pages.NewCache(exportCache, func(name string) ([]byte, error) { return c.getPage(ctx, name) })
+	intact := &Intact{Head: s.Head(), Clients: s.Users(), Blocks: checkReader{s.Reader}}
+	if m := s.Paged(); m != nil {
 		c.read = begin(m.Stored())
 		if s.Pages != nil {
 			m.ExpectDamage()
 		}
 	}
-	s.endSessions()
-	intact.Message = s.machines[archive.Message]
-	if m := s.paged(); m != nil {
+	s.EndSessions()
+	intact.Message = s.Machines[archive.Message]
+	if m := s.Paged(); m != nil {
 		has := s.Settings[archive.Event]
 		options := broker.Options(has.Limits)
 		intact.Event, err = event.NewFileMachine(has.Limit, options, intact.Blocks, codec.Latest, m.State(codec.Latest))
@@ -78,9 +79,9 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 	return use(intact)
 }
 
-func (c *check) readState(ctx context.Context) (s *state, err error) {
+func (c *check) readState(ctx context.Context) (s *state.State, err error) {
 	err = c.readAnswer(ctx, protocol.Query{ID: c.id, Paged: true}, func(from io.Reader) (err error) {
-		s, err = readState(codec.Latest, from)
+		s, err = state.Read(codec.Latest, from)
 		return err
 	})
 	return s, err

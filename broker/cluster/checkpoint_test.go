@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -22,28 +23,28 @@ import (
 func pagedSums(t *testing.T, steps []step) []uint64 {
 	stored := map[string][]byte{}
 	cache := pages.NewCache(0, func(name string) ([]byte, error) { return stored[name], nil })
-	running, started := newState(), newState()
+	running, started := state.New(), state.New()
 	sums := make([]uint64, len(steps))
 	for i, next := range steps {
 		e := decoded(next.Entry)
-		require.Equal(t, running.apply(e), started.apply(e), "entry %d", i+1)
-		if m := started.paged(); m != nil {
+		isDue := i%17 == 0 && max(running.Level, e.Level()) >= protocol.PagesLevel
+		if isDue {
+			e.BlockSize = 64 << (i % 7)
+		}
+		applied := must(started.Apply(e))
+		require.Equal(t, must(running.Apply(e)).Answers, applied.Answers, "entry %d", i+1)
+		if m := started.Paged(); m != nil {
 			limits := started.Settings["event"].Limits
 			must(event.NewRemote(machineQuerier{machine: m, now: next.Time}, limits).InspectAll())
 		}
-		isDue := i%17 == 0 && running.level >= protocol.PagesLevel
-		if isDue {
-			running.checkpoint(64 << (i % 7))
-			started.checkpoint(64 << (i % 7))
-		}
-		require.True(t, bytes.Equal(written(t, running.snapshot()), written(t, started.snapshot())), "entry %d", i+1)
+		require.True(t, bytes.Equal(written(t, running.Snapshot()), written(t, started.Snapshot())), "entry %d", i+1)
 		if isDue {
 			sums[i] = running.Pages.Sum
-			for id, data := range started.reader.Pinned() {
+			for id, data := range started.Reader.Pinned() {
 				stored[id.String()] = data
 			}
-			started = must(readState(codec.Latest, bytes.NewReader(written(t, *started.unstored))))
-			started.reader.Cache = cache
+			started = must(state.Read(codec.Latest, bytes.NewReader(written(t, *applied.Checkpoint))))
+			started.Reader.Cache = cache
 		}
 	}
 	return sums
@@ -55,9 +56,9 @@ func BenchmarkCheckpoint(b *testing.B) {
 		b.Run(fmt.Sprint(gigabytes, "GB"), func(b *testing.B) {
 			s := stateWithBlocks(b, 4000*gigabytes)
 			for b.Loop() {
-				s.checkpoint(pages.MinBlock)
+				applyBatch(s, protocol.Batch{BlockSize: pages.MinBlock})
 			}
-			b.ReportMetric(float64(s.pagedSize), "snapshot-bytes")
+			b.ReportMetric(float64(s.PagedSize), "snapshot-bytes")
 			runtime.GC()
 			var memory runtime.MemStats
 			runtime.ReadMemStats(&memory)
@@ -67,20 +68,26 @@ func BenchmarkCheckpoint(b *testing.B) {
 	}
 }
 
-func stateWithBlocks(b *testing.B, blocks int) *state {
-	s := newState()
-	s.level = protocol.PagesLevel
-	s.reader.Cache = pages.NewCache(0, nil)
+func stateWithBlocks(b *testing.B, blocks int) *state.State {
+	s := state.New()
+	s.Reader.Cache = pages.NewCache(0, nil)
 	limits := broker.Limits{MaxPayload: 100, KafkaLimits: true}
-	require.NoError(b, s.ensureMachine("event", protocol.Settings{blocks, limits}))
-	client := event.NewRemote(machineCaller{machineQuerier{machine: s.paged()}}, limits)
+	hello := protocol.Hello{System: "event", Settings: protocol.Settings{Limit: blocks, Limits: limits}}
+	opened := applyBatch(s, protocol.Batch{Requests: []protocol.Request{{Data: codec.Latest.Append(nil, hello)}}})
+	require.Nil(b, opened.Answers[0].Error)
+	client := event.NewRemote(machineCaller{machineQuerier{machine: s.Paged()}}, limits)
 	must(client.Create("t", 1))
 	for range blocks / 1000 {
 		must(client.PublishMany("t", slices.Repeat([]event.Message{{Payload: numbered(0)}}, 1000)))
 	}
-	s.checkpoint(pages.MinBlock)
-	s.reader.Unpin(s.Pages)
+	applyBatch(s, protocol.Batch{BlockSize: pages.MinBlock})
+	s.Reader.Unpin(s.Pages)
 	return s
+}
+
+// applyBatch applies the batch as the next entry.
+func applyBatch(s *state.State, b protocol.Batch) state.Applied {
+	return must(s.Apply(protocol.Entry{Position: s.Position + 1, Data: protocol.Encode(codec.Latest, b), Batch: b}))
 }
 
 // A machineCaller is a client without a log.

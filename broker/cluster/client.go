@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -343,4 +344,14 @@ func (c *client) finish(calls []*call, results []remote.Result, err error) {
 		}
 		close(made.done)
 	}
+}
+
+// Disk implements [remote.DiskUser].
+func (c *client) Disk() (disk remote.Disk, err error) {
+	var data bytes.Buffer
+	err = c.sender.query(c.open, protocol.Query{Disk: true}, c.timeout, &data)
+	if errors.Is(err, context.Canceled) {
+		err = broker.ErrClosed
+	}
+	return remote.Decode[remote.Disk](data.Bytes(), err)
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/message"
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
@@ -122,8 +123,8 @@ func TestLargeCallsTravelInParts(t *testing.T) {
 
 func TestLongResultsComeInTurns(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		b, c := w.connect(Options{Options: broker.Options{MaxPayload: longResults / 8}})
-		must(b.Publish("t", 0, strings.Repeat("x", longResults/8)))
+		b, c := w.connect(Options{Options: broker.Options{MaxPayload: state.LongResults / 8}})
+		must(b.Publish("t", 0, strings.Repeat("x", state.LongResults/8)))
 		groups := strings.Split("abcdefghij", "")
 		for _, g := range groups {
 			must(b.Join("t", g, "m"))
@@ -142,7 +143,7 @@ func TestLongResultsComeInTurns(t *testing.T) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		for _, s := range r.state.Sessions {
-			assert.Less(t, len(s.Results), longResults)
+			assert.Less(t, len(s.Results), state.LongResults)
 		}
 	})
 }
@@ -346,7 +347,7 @@ func TestLease(t *testing.T) {
 		require.NoError(t, w.reload())
 		began := time.Now()
 		records := must(heir.Next(t.Context(), nil, 2)).Records
-		assert.WithinRange(t, time.Now(), began.Add(defaultLease), began.Add(defaultLease+maxStep))
+		assert.WithinRange(t, time.Now(), began.Add(defaultLease), began.Add(defaultLease+state.MaxStep))
 		require.Len(t, records, 2)
 		assert.Equal(t, 1, records[0].Attempt)
 		assert.Equal(t, []string{"a"}, group(living).Members)
@@ -368,7 +369,7 @@ func TestLease_ALongAbsenceEndsTheSession(t *testing.T) {
 		join(gone, "gone")
 		sender := must(must(gone.Topic("t")).StartSend("", event.SendOptions{Partition: new(int)}))
 		c.cut.Store(true)
-		time.Sleep(retention + 2*defaultLease)
+		time.Sleep(state.Retention + 2*defaultLease)
 		join(b, "m")
 		must(b.Seek("t", "g", 0, 2))
 		assert.Zero(t, group(b).Partitions[0].Lag)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/stretchr/testify/assert"
@@ -90,7 +91,7 @@ func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
 			require.ErrorIs(t, service.Wait(t.Context()), broker.ErrDamaged, kept)
 			assert.Contains(t, w.logged.String(), reason, kept)
 
-			time.Sleep(2 * retention)
+			time.Sleep(2 * state.Retention)
 			assert.Len(t, waited, 1, kept)
 			err := errorOf(b.Publish("t", 0, "later"))
 			require.ErrorIs(t, err, broker.ErrDamaged, kept)
@@ -102,11 +103,12 @@ func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
 }
 
 func TestIdentity_ResultsAreLostWhileTheyAreFetched(t *testing.T) {
-	s := newState()
+	s := state.New()
 	s.Log = 1
-	s.Sessions[1] = &session{ID: 1, Number: 4}
-	assert.Empty(t, s.mismatch(&protocol.Request{Log: 1, Client: 1, Session: 1, Number: 4, Skip: protocol.SmallPart}))
-	assert.Contains(t, s.mismatch(&protocol.Request{Log: 1, Client: 1, Session: 1, Number: 5, Skip: protocol.SmallPart}), "lost its end")
+	s.Sessions[1] = &state.Session{ID: 1, Number: 4}
+	assert.Empty(t, s.Mismatch(&protocol.Request{Log: 1, Client: 1, Session: 1, Number: 4, Skip: protocol.SmallPart}))
+	later := &protocol.Request{Log: 1, Client: 1, Session: 1, Number: 5, Skip: protocol.SmallPart}
+	assert.Contains(t, s.Mismatch(later), "lost its end")
 }
 
 func TestIdentity_AClientOutlastsAStrayReplica(t *testing.T) {
@@ -213,7 +215,8 @@ func TestForeignEntries(t *testing.T) {
 	inPlainWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		opening := func(level codec.Level) []byte {
-			r := protocol.Request{Kind: protocol.OpenRequest, Client: uint64(level), Data: level.Append(nil, protocol.Hello{Lease: time.Hour})}
+			hello := level.Append(nil, protocol.Hello{Lease: time.Hour})
+			r := protocol.Request{Kind: protocol.OpenRequest, Client: uint64(level), Data: hello}
 			return protocol.Encode(level, protocol.Batch{Requests: []protocol.Request{r}})
 		}
 		for _, data := range []string{"hello", "", "\x00\x00", "\x01", string(opening(codec.Latest))} {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -19,8 +20,6 @@ const (
 	expiryCheck = time.Second
 	// expiryDelay is how long expired data waits for the call of a client.
 	expiryDelay = 500 * time.Millisecond
-	// expiryLease is shorter than the lease of any client, so a copy can tell a replica's session from a client's.
-	expiryLease = 3 * maxStep / 2
 	// expiryLevel is the level from which data expires.
 	expiryLevel codec.Level = 5
 )
@@ -31,10 +30,6 @@ type expiry struct {
 	level  codec.Level
 	call   []byte
 }
-
-// now returns the log's current time, as long as the replica is healthy. It is early by the time that the last entry
-// took to arrive. The local clock only measures, because it may differ from the log's clock. The caller holds r.mu.
-func (r *Replica) now() time.Time { return r.state.Time.Add(time.Since(r.applied)) }
 
 // expire makes the calls that are due, and checks for a drain, until ctx ends.
 func (r *Replica) expire(ctx context.Context) {
@@ -50,12 +45,12 @@ func (r *Replica) expire(ctx context.Context) {
 func (r *Replica) dueExpiries() (due []expiry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	level := r.state.level // a higher level would stop the replicas of an earlier version
+	level := r.state.Level // a higher level would stop the replicas of an earlier version
 	if !r.Healthy() || level < expiryLevel {
 		return nil
 	}
 	overdue := r.now().Add(-expiryDelay).UnixMilli()
-	for system, m := range r.state.machines {
+	for system, m := range r.state.Machines {
 		if expirer, ok := m.(remote.Expirer); ok && expirer.ExpiryDue() <= overdue {
 			due = append(due, expiry{system, level, expirer.ExpiryCall(level)})
 		}
@@ -65,7 +60,7 @@ func (r *Replica) dueExpiries() (due []expiry) {
 
 // sendExpiry makes the call in a session of its own. If it fails, the next check repeats it.
 func (r *Replica) sendExpiry(ctx context.Context, e expiry) {
-	h := protocol.Hello{System: e.system, Lease: expiryLease, Existing: true}
+	h := protocol.Hello{System: e.system, Lease: state.ExpiryLease, Existing: true}
 	sender := &requestSender{transport: ownTransport{r}, level: e.level, hello: h}
 	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
 	defer cancel()

@@ -2,13 +2,13 @@ package cluster
 
 import (
 	"bytes"
-	"log/slog"
 	"maps"
 	"path/filepath"
 	"slices"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -56,7 +56,7 @@ func replayPaged(t *testing.T, steps []pagedStep) {
 			require.Equal(t, want.Answers, answersWithoutWording(levelOf(last), answers), "entry %d", last.Position)
 			require.True(t, maps.EqualFunc(recorded.Pages, added, bytes.Equal), "pages of entry %d", last.Position)
 			if want.Snapshot != nil {
-				require.Equal(t, want.Snapshot, stateWithoutWording(t, p.replica.state), "snapshot %d", last.Position)
+				require.Equal(t, want.Snapshot, stateWithoutWording(t, p.state), "snapshot %d", last.Position)
 			}
 		}
 		if recorded.Snapshot != nil {
@@ -65,28 +65,28 @@ func replayPaged(t *testing.T, steps []pagedStep) {
 	}
 }
 
-// A pagedReplay gives entries to a replica that does not run, and stores its pages.
+// A pagedReplay gives entries to a state, and stores its pages.
 type pagedReplay struct {
-	t       *testing.T
-	replica *Replica
-	stored  map[string][]byte // by name
+	t      *testing.T
+	state  *state.State
+	stored map[string][]byte // by name
 }
 
 func newPagedReplay(t *testing.T) *pagedReplay {
-	p := &pagedReplay{t, NewReplica(nil, ReplicaOptions{Logger: slog.New(slog.DiscardHandler)}), map[string][]byte{}}
-	p.load(written(t, newState().snapshot()), nil)
+	p := &pagedReplay{t: t, stored: map[string][]byte{}}
+	p.load(written(t, state.New().Snapshot()), nil)
 	return p
 }
 
 // load replaces the state and empties the cache. Until the next load, the store lacks the missing pages.
 func (p *pagedReplay) load(snapshot []byte, missing []int64) {
-	p.replica.cache = pages.NewCache(0, func(name string) ([]byte, error) {
+	p.state = must(state.Read(codec.Latest, bytes.NewReader(snapshot)))
+	p.state.Reader.Cache = pages.NewCache(0, func(name string) ([]byte, error) {
 		if isAmong(name, missing) {
 			return nil, pages.ErrMissing
 		}
 		return p.stored[name], nil
 	})
-	p.replica.setState(must(readState(codec.Latest, bytes.NewReader(snapshot))))
 }
 
 func isAmong(page string, numbers []int64) bool {
@@ -101,46 +101,44 @@ func (p *pagedReplay) apply(next pagedStep) (answers []*protocol.Answer, added m
 		entries = append(entries, decoded(e))
 	}
 	first := entries[0]
-	require.Equal(p.t, next.Recovery != nil, p.replica.state.isReport(entries[len(entries)-1].Batch), first.Position)
+	require.Equal(p.t, next.Recovery != nil, p.state.IsReport(entries[len(entries)-1].Batch), first.Position)
 	if next.Recovery == nil {
-		answers = must(p.replica.applyEntry(first))
+		answers = must(p.state.Apply(first)).Answers
 		return answers, p.storePages()
 	}
 
 	inputs := next.Recovery
-	before := written(p.t, p.replica.state.snapshot())
+	before := written(p.t, p.state.Snapshot())
 	needed, isStuck := pages.ParseName(inputs.Needed)
 	if isStuck {
 		p.load(before, inputs.Missing)
 		var failure *pages.ReadError
-		require.ErrorAs(p.t, errorOf(p.replica.applyEntry(first)), &failure)
+		require.ErrorAs(p.t, errorOf(p.state.Apply(first)), &failure)
 		require.Equal(p.t, needed, failure.Page)
 	}
 	p.load(before, inputs.Missing)
-	v := recovery{
-		Replica: p.replica, s: p.replica.state, page: needed, blockSize: inputs.BlockSize,
-		entries: entries,
-	}
 	isMissing := func(name string) bool { return isAmong(name, inputs.Missing) }
 	listed := slices.DeleteFunc(slices.Collect(maps.Keys(p.stored)), isMissing)
-	require.NoError(p.t, v.applyEntries(listed, inputs.Salvages))
+	checkpoint := must(p.state.Recover(state.Recovery{
+		Entries: entries, Listed: listed, Page: needed.Number, BlockSize: inputs.BlockSize, Salvages: inputs.Salvages,
+	}))
 	added = p.storePages()
-	p.load(written(p.t, *v.s.unstored), nil) // as every replica does after a report
+	p.load(written(p.t, *checkpoint), nil) // as every replica does after a report
 	return nil, added
 }
 
 // storePages stores the pinned pages, and returns the pages that were new.
 func (p *pagedReplay) storePages() map[string][]byte {
-	s := p.replica.state
+	s := p.state
 	added := map[string][]byte{}
-	for id, data := range s.reader.Pinned() {
+	for id, data := range s.Reader.Pinned() {
 		if !bytes.Equal(p.stored[id.String()], data) {
 			added[id.String()] = data
 		}
 	}
 	maps.Copy(p.stored, added)
 	if s.Pages != nil {
-		s.reader.Unpin(s.Pages)
+		s.Reader.Unpin(s.Pages)
 	}
 	return added
 }

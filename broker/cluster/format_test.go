@@ -16,6 +16,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
@@ -27,15 +28,19 @@ import (
 // The constants decide what an entry does.
 func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "cluster", map[string]any{
-		"batch": protocol.Batch{}, "answer": protocol.Answer{}, "hello": protocol.Hello{}, "condition": protocol.Condition{}, "result": remote.Result{},
-		"ledger":  metadata{},
-		"kinds":   fmt.Sprint(protocol.OpenRequest, protocol.PartRequest, protocol.CallsRequest, protocol.CloseRequest, protocol.ResetRequest, protocol.WatchRequest),
-		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention,
-		"longResults": longResults, "maxPart": protocol.MaxPart,
+		"batch": protocol.Batch{}, "answer": protocol.Answer{}, "hello": protocol.Hello{},
+		"condition": protocol.Condition{}, "look": protocol.Query{}, "upload": protocol.UploadedBroker{},
+		"result": remote.Result{}, "disk": remote.Disk{}, "ledger": state.Metadata{},
+
+		"kinds": fmt.Sprint(protocol.OpenRequest, protocol.PartRequest, protocol.CallsRequest, protocol.CloseRequest,
+			protocol.ResetRequest, protocol.WatchRequest),
+		"kinds of level 4":      fmt.Sprint(protocol.QueryRequest, protocol.ImportRequest),
+		"kinds of an upload":    fmt.Sprint(protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest),
 		"kinds of full servers": fmt.Sprint(protocol.CutPartRequest, protocol.CutCallsRequest),
-		"look":                  protocol.Query{}, "kinds of level 4": fmt.Sprint(protocol.QueryRequest, protocol.ImportRequest),
-		"upload": protocol.UploadedBroker{}, "kinds of an upload": fmt.Sprint(protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest),
-		"disk": remote.Disk{}, "refusedCall": fmt.Sprintf("%q", refusedCall),
+
+		"maxStep": state.MaxStep, "leaseCheck": state.LeaseCheck, "retention": state.Retention,
+		"longResults": state.LongResults, "maxPart": protocol.MaxPart,
+		"refusedCall": fmt.Sprintf("%q", state.RefusedCall),
 	})
 }
 
@@ -99,10 +104,10 @@ func replayFromEverySnapshot(t *testing.T, steps []step) {
 		recorded.Paged = 0
 		wanted[i] = withoutWording(t, recorded)
 	}
-	replay(t, newState(), wanted)
+	replay(t, state.New(), wanted)
 	for i, s := range steps {
 		if s.Snapshot != nil {
-			replay(t, must(readState(codec.Latest, bytes.NewReader(s.Snapshot))), wanted[i+1:min(i+101, len(steps))])
+			replay(t, must(state.Read(codec.Latest, bytes.NewReader(s.Snapshot))), wanted[i+1:min(i+101, len(steps))])
 		}
 	}
 }
@@ -114,9 +119,9 @@ func withoutWording(t *testing.T, recorded step) step {
 	level := must(protocol.Decode(codec.Latest, recorded.Answers, &answers))
 	recorded.Answers = answersWithoutWording(level, answers)
 	if recorded.Snapshot != nil {
-		stored, err := readState(codec.Latest, bytes.NewReader(recorded.Snapshot))
+		stored, err := state.Read(codec.Latest, bytes.NewReader(recorded.Snapshot))
 		require.NoError(t, err, "snapshot %d", recorded.Position)
-		require.Equal(t, recorded.Snapshot, written(t, stored.snapshot()),
+		require.Equal(t, recorded.Snapshot, written(t, stored.Snapshot()),
 			"snapshot %d, read and written", recorded.Position)
 		recorded.Snapshot = stateWithoutWording(t, stored)
 	}
@@ -134,9 +139,9 @@ func readSample[Step any](t *testing.T, path string) (steps []Step) {
 }
 
 // replay takes steps from [withoutWording].
-func replay(t *testing.T, s *state, steps []step) {
+func replay(t *testing.T, s *state.State, steps []step) {
 	for _, want := range steps {
-		got := answersWithoutWording(levelOf(want.Entry), s.apply(decoded(want.Entry)))
+		got := answersWithoutWording(levelOf(want.Entry), must(s.Apply(decoded(want.Entry))).Answers)
 		require.Equal(t, want.Answers, got, "entry %d: %.200q", want.Position, want.Data)
 		if want.Snapshot != nil {
 			require.Equal(t, want.Snapshot, stateWithoutWording(t, s), "snapshot %d", want.Position)
@@ -144,16 +149,16 @@ func replay(t *testing.T, s *state, steps []step) {
 	}
 }
 
-func written(t *testing.T, s snapshot) []byte {
+func written(t *testing.T, s state.Snapshot) []byte {
 	var data bytes.Buffer
-	require.NoError(t, s.write(&data))
+	require.NoError(t, s.Write(&data))
 	return data.Bytes()
 }
 
-func stateWithoutWording(t *testing.T, s *state) []byte {
-	copied := s.snapshot()
-	for _, c := range copied.meta.Sessions {
-		c.Results = resultsWithoutWording(s.level, c.Results)
+func stateWithoutWording(t *testing.T, s *state.State) []byte {
+	copied := s.Snapshot()
+	for _, c := range copied.Meta.Sessions {
+		c.Results = resultsWithoutWording(s.Level, c.Results)
 	}
 	return written(t, copied)
 }
@@ -247,12 +252,12 @@ func TestLevels_AnOlderReplicaStopsAtTheFirstNewerClient(t *testing.T) {
 }
 
 func TestLevels_ASnapshotKeepsTheHighestLevel(t *testing.T) {
-	s := newState()
+	s := state.New()
 	for _, level := range []codec.Level{codec.Latest + 1, codec.First} {
-		s.apply(protocol.Entry{Data: protocol.Encode(level, protocol.Batch{})})
-		s = must(readState(codec.Latest+1, bytes.NewReader(written(t, s.snapshot()))))
+		must(s.Apply(protocol.Entry{Data: protocol.Encode(level, protocol.Batch{})}))
+		s = must(state.Read(codec.Latest+1, bytes.NewReader(written(t, s.Snapshot()))))
 	}
-	_, err := readState(codec.Latest, bytes.NewReader(written(t, s.snapshot())))
+	_, err := state.Read(codec.Latest, bytes.NewReader(written(t, s.Snapshot())))
 	require.ErrorIs(t, err, ErrFormat)
 }
 

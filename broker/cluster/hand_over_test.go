@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -152,7 +153,7 @@ func TestOutage_IsNotAHandlersTime(t *testing.T) {
 
 			failures := must(b.Failures("t", "g"))
 			if assert.Equal(t, test.overdue, len(failures) > 0, name) && test.overdue {
-				assert.WithinRange(t, failures[0].Time, began.Add(outage+limit-maxStep),
+				assert.WithinRange(t, failures[0].Time, began.Add(outage+limit-state.MaxStep),
 					began.Add(outage+limit+2*attemptTime))
 			}
 		})
@@ -187,7 +188,8 @@ func TestOutage_IsNotTheTimeOfAHandOver(t *testing.T) {
 		must(b.Topics())
 		require.NoError(t, w.reload())
 		w.await(b, "t", "a")
-		assert.WithinRange(t, time.Now(), began.Add(outage+handOver-maxStep), began.Add(outage+handOver+2*attemptTime))
+		due := began.Add(outage + handOver)
+		assert.WithinRange(t, time.Now(), due.Add(-state.MaxStep), due.Add(2*attemptTime))
 
 		began = time.Now()
 		must(b.JoinWith("t", "g", "0", event.Rules{}))

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -15,7 +16,7 @@ import (
 // lose cuts the transport, and waits for the end of its lease.
 func lose(c *fakeTransport) {
 	c.cut.Store(true)
-	time.Sleep(defaultLease + 2*maxStep)
+	time.Sleep(defaultLease + 2*state.MaxStep)
 }
 
 // crash lets a new client take all records of the topics for the member m, and then loses the client.
@@ -244,7 +245,7 @@ func TestLoss_ADeadLetterMakesRoomInEveryReplica(t *testing.T) {
 		require.NoError(t, w.replicas[1].Load().reload())
 
 		lost := <-sent
-		assert.WithinRange(t, lost, began.Add(defaultLease), began.Add(defaultLease+maxStep))
+		assert.WithinRange(t, lost, began.Add(defaultLease), began.Add(defaultLease+state.MaxStep))
 		assert.Equal(t, []event.Failure{{
 			Record: killer,
 			Reason: "the process was lost",

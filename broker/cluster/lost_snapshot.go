@@ -15,7 +15,8 @@ var errSameLog = errors.New("the log has the entry of the snapshot")
 // reportLostSnapshots returns true and appends a report if the index has gone back. The replicas then store their
 // state and their cached pages, and agree on the lost pages. The caller holds r.mu.
 func (r *Replica) reportLostSnapshots(index pages.Index) bool {
-	isLost := r.lastStored != nil && index.Newest.Through < r.lastStored.meta.Position
+	last := r.pager.lastStored
+	isLost := last != nil && index.Newest.Through < last.Meta.Position
 	if isLost && r.Healthy() {
 		r.faults.error("the servers have lost the snapshots; storing what this replica has")
 		r.appendReport(0, r.state.Recovered)
@@ -27,20 +28,20 @@ func (r *Replica) reportLostSnapshots(index pages.Index) bool {
 // if the servers have lost it, but still have the log.
 func (r *Replica) restoreSnapshot(ctx context.Context) error {
 	r.mu.Lock()
-	last := r.lastStored
+	last := r.pager.lastStored
 	isDropped := r.state.Position == 0
 	r.mu.Unlock()
 	if last == nil || !isDropped {
 		return nil
 	}
-	index, err := r.store.Snapshots(ctx)
-	if err != nil || index.Newest.Through >= last.meta.Position {
+	index, err := r.pager.store.Snapshots(ctx)
+	if err != nil || index.Newest.Through >= last.Meta.Position {
 		return err
 	}
 	limited, cancel := context.WithTimeout(ctx, longestAttempt)
 	defer cancel()
-	err = r.log.Tail(limited, last.meta.Position, func(e Entry) error {
-		if e.Position == last.meta.Position && e.Time.Equal(last.meta.Time) {
+	err = r.log.Tail(limited, last.Meta.Position, func(e Entry) error {
+		if e.Position == last.Meta.Position && e.Time.Equal(last.Meta.Time) {
 			return errSameLog
 		}
 		return errGap
@@ -48,5 +49,5 @@ func (r *Replica) restoreSnapshot(ctx context.Context) error {
 	if !errors.Is(err, errSameLog) {
 		return nil // following the log shows what is wrong with it
 	}
-	return r.storeSnapshot(ctx, index.Newest, last, nil)
+	return r.pager.storeSnapshot(ctx, index.Newest, last, nil)
 }

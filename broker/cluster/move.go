@@ -6,13 +6,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -61,14 +59,6 @@ func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.Existing
 		return nil, ctxerr.Add(ctx, err)
 	}
 	return found, m.sender.level.Decode(data.Bytes(), &found)
-}
-
-func (s *state) existingBrokers() map[string]*remote.ExistingBroker {
-	found := map[string]*remote.ExistingBroker{}
-	for name, m := range s.machines {
-		found[name] = &remote.ExistingBroker{Settings: remote.Settings(s.Settings[name]), HasTopics: m.HasTopics()}
-	}
-	return found
 }
 
 // A spaceChecker is a [Transport] that can ask whether the log has space for an import.
@@ -183,44 +173,4 @@ func (p *partSender) send(k protocol.Kind, part []byte) error {
 	default: // only the text, because without the last part the outcome is known
 		return fmt.Errorf("the cluster has dropped the copy (%s)", err.Error())
 	}
-}
-
-// importArchive gives the state all brokers of an archive, or none. The data may be malformed.
-func (s *state) importArchive(level codec.Level, data []byte) error {
-	a, err := s.checkArchive(level, bytes.NewReader(data))
-	if err == nil {
-		s.addBrokers(a)
-	}
-	return err
-}
-
-// checkArchive reads an archive, and fails unless the state can take all its brokers.
-func (s *state) checkArchive(level codec.Level, from io.Reader) (*archive.Archive, error) {
-	a, err := archive.Read(from, level)
-	if err != nil {
-		return nil, refusal(err)
-	}
-	found := s.existingBrokers()
-	for _, name := range a.Names() {
-		if err := found[name].CheckReplace(name, a.Settings[name]); err != nil {
-			return nil, err
-		}
-		if _, err := a.Check(name); err != nil {
-			return nil, refusal(err)
-		}
-	}
-	return a, nil
-}
-
-// addBrokers takes a result of checkArchive.
-func (s *state) addBrokers(a *archive.Archive) {
-	for _, name := range a.Names() { // Check has done the same with state machines of its own
-		_ = s.ensureMachine(name, protocol.Settings(a.Settings[name]))
-		_ = s.machines[name].Import(a.Snapshots[name])
-	}
-}
-
-// refusal returns an error that tells the client that nothing has happened.
-func refusal(err error) error {
-	return &broker.ArgumentError{Argument: "backup", Reason: "was refused by the cluster: " + err.Error()}
 }

@@ -147,7 +147,7 @@ func TestImport_OfADeadClientLeavesNothing(t *testing.T) {
 			r := w.replicas[0].Load()
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			return len(written(t, r.state.snapshot()))
+			return len(written(t, r.state.Snapshot()))
 		}
 		require.Greater(t, held(), protocol.MaxPart)
 		time.Sleep(2 * copyLease)
@@ -175,7 +175,8 @@ func TestImport_ReplicasRefuseABadArchive(t *testing.T) {
 			assert.ErrorContains(t, w.importArchive(data, unmetered), text)
 		}
 		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
-			answered, err := m.sender.repeat(t.Context(), m.sender.next(protocol.ImportRequest, intact.Bytes()[:100]), false)
+			last := m.sender.next(protocol.ImportRequest, intact.Bytes()[:100])
+			answered, err := m.sender.repeat(t.Context(), last, false)
 			assert.Contains(t, string(answered.Data), "the backup is cut off")
 			return err
 		}))

@@ -3,234 +3,268 @@ package cluster
 import (
 	"context"
 	"errors"
-	"runtime"
+	"io"
 	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
-const (
-	// garbageDelay is the least time between two checkpoints that only free space.
-	garbageDelay = 3 * time.Second
-	// maxCache bounds the growth of the cache for many readers.
-	maxCache = 512 << 20
-	// maxBlocks is the number of blocks from which a broker gets the longest blocks, whatever its readers need.
-	maxBlocks = 200_000
-)
+// maxCache bounds the growth of the cache for many readers.
+const maxCache = 512 << 20
 
-// A pager is the part of a replica that decides when checkpoints are due, stores them, and deletes pages. None of this
-// changes the result of a call. The replica's mu guards the fields from index on.
+// A pager is the part of a replica that knows the checkpoints. It decides when the next one is due, and reads and
+// stores pages. Its decisions reach the state only through entries of the log, so all replicas make the same pages.
 type pager struct {
-	store           pages.Store // nil if the log keeps only whole snapshots
-	cache           *pages.Cache
-	changed, stored signal // a checkpoint was made or loaded; it was stored
-	collectable     signal
+	*shared
+	store  pages.Store // nil if the log keeps only whole snapshots
+	cache  *pages.Cache
+	stored signal // the last checkpoint was stored
 
-	index           pages.Index // as it was last read; zero after the state was replaced
-	lastStored      *snapshot   // the last checkpoint that is known to be stored, or nil
-	wantsCheckpoint bool
-	checkpointAt    time.Time // when the last checkpoint was made or loaded
-	sizedAt         int64     // the reader's Fetched when the cache last got its size
-
-	// orderedLastCheckpoint is true if this replica has appended the entry that caused the last checkpoint. It then
-	// stores the checkpoint without the delay of a standby; see hasWaited.
-	orderedLastCheckpoint bool
-	// appendedLastClientRequest is true if the last request of a client came through this replica. Unlike
-	// answeredLastBatch, it ignores the requests that replicas make themselves to expire data; see collects.
-	appendedLastClientRequest bool
-
-	garbage map[pages.ID]bool    // the pages that this replica will delete
-	sweptAt time.Time            // when it has last listed all pages, or zero if garbage may lack some
-	exports map[*pages.Table]int // the number of backups that read each table
+	// mu guards the rest.
+	tables       tableList
+	index        pages.Index     // as it was last read; zero after the state was replaced
+	unstored     *state.Snapshot // the last checkpoint, until it is known to be stored
+	lastStored   *state.Snapshot // the last checkpoint that is known to be stored, or nil
+	isOrdered    bool            // this replica's next entry orders a checkpoint
+	checkpointAt time.Time       // when the last checkpoint was made or loaded
+	sizedAt      int64           // the reader's Fetched when the cache last got its size
 }
 
-func newPager(log Log) pager {
-	store, _ := log.(pages.Store)
-	return pager{
-		store: store, changed: newSignal(), stored: newSignal(), collectable: newSignal(),
-		garbage: map[pages.ID]bool{}, exports: map[*pages.Table]int{},
-	}
+// A tableList has the tables of a state's checkpoints in their order. It begins with the older stored snapshot, or with
+// the snapshot from which the state was loaded.
+type tableList []*pages.Table
+
+// find returns the index of a stored snapshot's table, or -1.
+func (l tableList) find(stored pages.Snapshot) int {
+	return slices.IndexFunc(l, func(t *pages.Table) bool { return t.Snapshot == stored })
 }
 
-func (r *Replica) startPager(ctx context.Context) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.cache = pages.NewCache(r.leastCache(), func(name string) ([]byte, error) {
-		defer r.stalled.Store(nil)
-		return r.fetch(ctx, name, r.stall)
-	})
-	r.state.reader.Cache = r.cache
-	if r.store != nil {
-		r.tasks.Go(func() { r.storeCheckpoints(ctx) })
-		r.tasks.Go(func() { r.collect(ctx) })
-	}
+// mayFollow reports whether the last checkpoint may become the snapshot after this one. That also holds if the servers
+// have lost later snapshots, because the replica then has the best state that is left.
+func (l tableList) mayFollow(newest pages.Snapshot) bool {
+	return newest.Through < l[0].Through || l.find(newest) >= 0
 }
 
 // fetch waits while the servers do not answer, because a call in the log must have one result. It calls failed after
 // each such attempt.
-func (r *Replica) fetch(ctx context.Context, name string, failed func()) ([]byte, error) {
+func (p *pager) fetch(ctx context.Context, name string, failed func()) ([]byte, error) {
 	for limit := attemptTime; ctx.Err() == nil; limit = min(2*limit, longestAttempt) {
 		attempt, cancel := context.WithTimeout(ctx, limit)
-		data, err := r.store.GetPage(attempt, name)
+		data, err := p.store.GetPage(attempt, name)
 		cancel()
 		if err == nil || errors.Is(err, pages.ErrMissing) || ctx.Err() != nil {
 			return data, err
 		}
-		r.faults.outage("cannot read a page; trying again", err)
+		p.faults.outage("cannot read a page; trying again", err)
 		failed()
 		sleep(ctx, retryPause)
 	}
 	return nil, ctx.Err()
 }
 
-// leastCache returns a size that holds the pages which the entries since a checkpoint have read.
-func (r *Replica) leastCache() int64 { return 2 * int64(max(r.options.SnapshotBytes, 0)) }
-
-// The caller of these methods holds r.mu.
-
-// stall lets another replica take over, and lets [Replica.Vitals] do without the lock.
-func (r *Replica) stall() {
-	r.healthy.Store(false)
-	r.queued.raise()
-	r.stalled.Store(new(r.vitals()))
+// fetchIntact returns nil if the servers lack the page or have damaged it, or if ctx ends.
+func (p *pager) fetchIntact(ctx context.Context, id pages.ID) []byte {
+	data, err := p.fetch(ctx, id.String(), func() {})
+	if err != nil || !id.IsIntact(data) {
+		return nil
+	}
+	return data
 }
 
-func (r *Replica) usesPages() bool { return r.store != nil && r.state.level >= protocol.PagesLevel }
+// storeSnapshot stores the pinned pages, and then the snapshot. All other pages must belong to the newest snapshot.
+func (p *pager) storeSnapshot(
+	ctx context.Context, newest pages.Snapshot, s *state.Snapshot, pinned map[pages.ID][]byte,
+) error {
+	err := pages.Each(pages.Sorted(pinned), func(id pages.ID) error {
+		return p.store.PutPage(ctx, id.String(), pinned[id])
+	})
+	if err != nil {
+		return err
+	}
+	return p.store.SaveAfter(ctx, newest, s.Meta.Pages.Snapshot, func(w io.Writer) error {
+		var size byteCount
+		err := s.Write(io.MultiWriter(w, &size))
+		if err == nil {
+			p.mu.Lock()
+			defer p.mu.Unlock()
+			p.growth.snapshotSize = int(size)
+		}
+		return err
+	})
+}
 
-// setState replaces the state by a loaded or an empty one.
-func (r *Replica) setState(s *state) {
-	s.reader.Cache = r.cache
-	r.state = s
+// waitForStore slows senders down while the pages are stored more slowly than the log grows. Otherwise the next
+// checkpoint would outgrow the reserve. last is the size of the entry before; short entries of workers cause no wait.
+func (p *pager) waitForStore(ctx context.Context, last int) {
+	if last < protocol.SmallPart/16 {
+		return
+	}
+	p.mu.Lock()
+	isBehind := p.isBehind(max((1+blockListWeight)*p.state.PagedSize, protocol.MaxPart))
+	p.mu.Unlock()
+	if isBehind {
+		select {
+		case <-p.stored:
+		case <-time.After(attemptTime / 2 * time.Duration(min(last, protocol.MaxPart)) / protocol.MaxPart):
+		case <-ctx.Done():
+		}
+	}
+}
+
+// The caller of these methods holds p.mu.
+
+// openCache creates the cache. The state calls fetch under p.mu.
+func (p *pager) openCache(fetch func(name string) ([]byte, error)) {
+	p.cache = pages.NewCache(p.options.leastCache(), fetch)
+	p.state.Reader.Cache = p.cache
+}
+
+func (p *pager) usesPages() bool { return p.store != nil && p.state.Level >= protocol.PagesLevel }
+
+// isBehind reports whether the last checkpoint is not stored, although the log has grown by enough for the next one,
+// and by at least this many bytes.
+func (p *pager) isBehind(least int) bool {
+	return p.unstored != nil && p.growth.entryBytes >= max(p.options.SnapshotBytes, least)
+}
+
+// reset follows the replacement of the state by a loaded or an empty one.
+func (p *pager) reset() {
+	s := p.state
+	s.Reader.Cache = p.cache
+	p.tables = nil
+	p.index = pages.Index{}
+	p.unstored = nil
 	if s.Pages != nil {
-		r.lastStored = new(s.snapshot())
+		p.tables = tableList{s.Pages}
+		p.lastStored = new(s.Snapshot())
 	}
-	r.index = pages.Index{}
-	r.nextChange = nil
-	r.mustList = true
-	r.sweptAt = time.Time{}
-	r.afterCheckpoint(false)
+	p.afterCheckpoint()
 }
 
-// dropState makes the replica load a snapshot before it answers again.
-func (r *Replica) dropState() {
-	r.setState(newState())
-	r.healthy.Store(false)
-	r.queued.raise()
+// track follows an entry.
+func (p *pager) track(applied state.Applied) {
+	if applied.Checkpoint != nil {
+		p.growth.addCheckpoint(p.state, len(p.tables) == 0)
+		p.tables = append(p.tables, p.state.Pages)
+		p.unstored = applied.Checkpoint
+		p.afterCheckpoint()
+	} else if p.state.Reader.Fetched-p.sizedAt > p.options.leastCache()/4 {
+		p.sizeCache()
+	}
 }
 
-// applyEntry applies an entry, and the checkpoint that it orders. If it fails, the state is half changed.
-func (r *Replica) applyEntry(e protocol.Entry) (answers []*protocol.Answer, err error) {
-	defer pages.Catch(&err)
-	s, b := r.state, e.Batch
-	answers = s.apply(e)
-	if slices.ContainsFunc(b.Requests, s.isOfClient) {
-		r.appendedLastClientRequest = b.Replica == r.id
-	}
-	r.trackSpace(e)
-	if b.BlockSize != 0 {
-		r.makeCheckpoint(b)
-	} else if s.reader.Fetched-r.sizedAt > r.leastCache()/4 {
-		r.sizeCache()
-	}
-	return answers, nil
-}
-
-// makeCheckpoint makes the checkpoint that the batch orders.
-func (r *Replica) makeCheckpoint(b protocol.Batch) {
-	s := r.state
-	isFirst := s.Pages == nil
-	if isFirst && r.snapshotSize > defaultSnapshotBytes {
-		runtime.GC() // the pages of a whole broker then fit into the memory of the garbage
-	}
-	s.checkpoint(b.BlockSize)
-	// The snapshot's true size is known only when it is stored.
-	r.trackSnapshot(r.snapshotSize+r.unsaved, s.records())
-	if isFirst { // the size of the whole snapshot would delay the next checkpoint
-		r.snapshotSize = 0
-	}
-	r.snapshotSize = max(r.snapshotSize, s.pagedSize)
-	r.afterCheckpoint(b.Replica == r.id)
-}
-
-func (r *Replica) afterCheckpoint(isOwn bool) {
-	r.unsaved = 0
-	r.callBytes = 0
-	r.wantsCheckpoint = false
-	r.orderedLastCheckpoint = isOwn
-	r.checkpointAt = time.Now()
-	r.sizeCache()
-	r.changed.raise()
+func (p *pager) afterCheckpoint() {
+	p.isOrdered = false
+	p.checkpointAt = time.Now()
+	p.sizeCache()
+	p.changed.raise()
 }
 
 // sizeCache makes the cache large enough for a block of each reader. Otherwise readers that take turns would push each
 // other's blocks out, and each record would cost a page.
-func (r *Replica) sizeCache() {
-	r.sizedAt = r.state.reader.Fetched
-	if m := r.state.paged(); m != nil && r.state.Pages != nil {
+func (p *pager) sizeCache() {
+	p.sizedAt = p.state.Reader.Fetched
+	if m := p.state.Paged(); m != nil && p.state.Pages != nil {
 		_, bytes := m.Readers()
-		r.cache.SetLimit(max(r.leastCache(), min(r.leastCache()/2+bytes+bytes/2, maxCache)))
+		least := p.options.leastCache()
+		p.cache.SetLimit(max(least, min(least/2+bytes+bytes/2, maxCache)))
 	}
+}
+
+func (p *pager) usage() usage {
+	s := p.state
+	u := usage{
+		options: p.options,
+		age:     time.Since(p.checkpointAt),
+		entries: int64(p.growth.entryBytes),
+		calls:   p.growth.callBytes,
+		fetched: s.Reader.Fetched,
+
+		table:      s.Pages,
+		snapshot:   int64(p.growth.snapshotSize),
+		blockList:  int64(s.PagedSize),
+		isUnstored: p.unstored != nil,
+		index:      p.index,
+	}
+	if m := s.Paged(); m != nil {
+		u.moved = m.Unsaved()
+	}
+	return u
+}
+
+// order makes this replica's next entry order a checkpoint.
+func (p *pager) order() {
+	p.isOrdered = true
+	p.queued.raise()
+}
+
+// takeOrder returns the block size for an entry that orders a checkpoint, or 0 if no checkpoint is wanted.
+func (p *pager) takeOrder() int64 {
+	if !p.isOrdered {
+		return 0
+	}
+	p.isOrdered = false
+	return p.blockSize()
 }
 
 // blockSize returns the size of the next blocks.
-func (r *Replica) blockSize() int64 {
+func (p *pager) blockSize() int64 {
 	var e protocol.Extent
-	if m := r.state.paged(); m != nil {
+	if m := p.state.Paged(); m != nil {
 		e.Places, _ = m.Readers()
-		e.Bytes = m.Stored() + int64(r.snapshotSize)
+		e.Bytes = m.Stored() + int64(p.growth.snapshotSize)
 	}
 	// With a small SnapshotBytes, the pages of each checkpoint would otherwise take longer to store than the last ones.
-	return max(r.blockSizeFor(e), min(int64(r.unsaved)/64, pages.MaxBlock/8))
-}
-
-// blockSizeFor weighs two costs. Short blocks keep the cache small if there are many readers, and long blocks keep the
-// snapshots small if there are many records.
-func (r *Replica) blockSizeFor(e protocol.Extent) int64 {
-	const short = pages.MaxBlock / 8
-	size := int64(r.options.SnapshotBytes) * pages.MaxBlock / defaultSnapshotBytes
-	size = min(size, max(r.leastCache()/max(int64(e.Places)+1, 1), short))
-	size = max(size, min(e.Bytes/1024, short), e.Bytes/maxBlocks)
-	return min(max(size, pages.MinBlock), pages.MaxBlock)
-}
-
-// isCheckpointDue reports whether the changes since the last checkpoint take much memory, or would take a new replica
-// long to repeat.
-func (r *Replica) isCheckpointDue() bool {
-	s := r.state
-	size := int64(r.unsaved) + r.movedBytes()
-	if s.Pages == nil {
-		return size+int64(r.snapshotSize) >= int64(r.options.SnapshotBytes)
-	}
-	// Each checkpoint encodes and decodes the list of all blocks, so that list weighs more than the rest.
-	return max(size, s.reader.Fetched) >= int64(max(r.options.SnapshotBytes, r.snapshotSize+3*s.pagedSize))
+	const mostPages = 64
+	return max(p.options.blockSizeFor(e), min(int64(p.growth.entryBytes)/mostPages, shortBlock))
 }
 
 // hasGarbage reports whether further checkpoints may free much space on the servers. The size of the log does not
 // tell, because a short entry can delete a topic.
-func (r *Replica) hasGarbage() bool {
-	s := r.state
+func (p *pager) hasGarbage() bool {
+	s := p.state
 	if s.Pages == nil {
 		return false
 	}
 	kept := s.Pages.Bytes
-	if s.unstored == nil { // otherwise only a smaller checkpoint helps, because it may fit a full server
-		// An unknown snapshot may be whole, or may precede a report. And a sweep needs a known one.
-		if older := r.index.Older; older.Through != 0 && s.tableOf(older) < 0 {
+	if p.unstored == nil { // otherwise only a smaller checkpoint helps, because it may fit a full server
+		// An unknown snapshot may be whole, or may precede a report. And pages are deleted only by a known one.
+		if older := p.index.Older; older.Through != 0 && p.tables.find(older) < 0 {
 			return true
 		}
-		kept = max(kept, r.index.Older.Bytes)
+		kept = max(kept, p.index.Older.Bytes)
 	}
-	needed := s.storedBytes()
-	return kept-needed > max(int64(r.options.SnapshotBytes), needed/16)
+	needed := s.StoredBytes()
+	return kept-needed > max(int64(p.options.SnapshotBytes), needed/16)
 }
 
 // hasWaited reports whether the last checkpoint is this old. A replica that stands by waits longer, so that it acts
 // only if the other one has died.
-func (r *Replica) hasWaited(d time.Duration) bool {
-	if !r.answeredLastBatch && !r.orderedLastCheckpoint {
+func (p *pager) hasWaited(d time.Duration) bool {
+	if !p.role.storesFirst(p.state) {
 		d += 2 * garbageDelay
 	}
-	return time.Since(r.checkpointAt) >= d
+	return time.Since(p.checkpointAt) >= d
+}
+
+// setIndex unpins the pages that the index shows as stored. It returns the tables through the older snapshot's table,
+// and forgets those before it. isStored is true if the index has the checkpoint that was unstored so far.
+func (p *pager) setIndex(index pages.Index) (passed tableList, isStored bool) {
+	p.index = index
+	older := p.tables.find(index.Older)
+	if i := max(p.tables.find(index.Newest), older); i >= 0 {
+		p.state.Reader.Unpin(p.tables[i])
+		isStored = p.tables[i] == p.state.Pages && p.unstored != nil
+	}
+	if isStored {
+		p.lastStored = p.unstored
+		p.unstored = nil
+		p.stored.raise()
+	}
+	passed = slices.Clone(p.tables[:older+1])
+	p.tables = slices.Delete(p.tables, 0, max(older, 0))
+	return passed, isStored
 }

@@ -91,8 +91,8 @@ func TestPages_LeaveTheReplicasAndThenTheStore(t *testing.T) {
 		for i := range w.replicas {
 			r := w.replicas[i].Load()
 			r.mu.Lock()
-			assert.Empty(t, r.state.reader.Pinned())
-			assert.Less(t, len(written(t, r.state.snapshot())), 50_000)
+			assert.Empty(t, r.state.Reader.Pinned())
+			assert.Less(t, len(written(t, r.state.Snapshot())), 50_000)
 			r.mu.Unlock()
 		}
 		w.pages.before.Store(new(func(request string) error {
@@ -160,9 +160,9 @@ func TestPages_AReplicaThatDiffersLoadsTheStoredState(t *testing.T) {
 		publishNumbered(b, 3)
 		wrong := w.replicas[1].Load()
 		wrong.mu.Lock()
-		m := wrong.state.paged()
+		m := wrong.state.Paged()
 		spoiled := strings.Replace(string(m.State(codec.Latest)), numbered(1), numbered(7), 1)
-		require.NoError(t, m.Resume(codec.Latest, wrong.state.reader, []byte(spoiled)))
+		require.NoError(t, m.Resume(codec.Latest, wrong.state.Reader, []byte(spoiled)))
 		wrong.mu.Unlock()
 		w.checkpoint(64)
 		time.Sleep(5 * time.Second)
@@ -224,8 +224,8 @@ func TestPages_TheCacheGrowsForManyReaders(t *testing.T) {
 }
 
 func TestPages_AreShorterForManyReadersUnlessTheyAreMany(t *testing.T) {
-	r := NewReplica(nil, ReplicaOptions{})
-	assert.EqualValues(t, 256<<10, r.blockSizeFor(protocol.Extent{Places: 64, Bytes: 1e9}))
-	assert.EqualValues(t, 32<<10, r.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e9}))
-	assert.EqualValues(t, 256<<10, r.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e11}))
+	o := ReplicaOptions{SnapshotBytes: defaultSnapshotBytes}
+	assert.EqualValues(t, 256<<10, o.blockSizeFor(protocol.Extent{Places: 64, Bytes: 1e9}))
+	assert.EqualValues(t, 32<<10, o.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e9}))
+	assert.EqualValues(t, 256<<10, o.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e11}))
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 )
 
 // keptDigests is the number of entries for which a replica can still compare a peer that is behind.
@@ -13,6 +14,12 @@ const keptDigests = 4096
 
 const sameLogAdvice = "check that all replicas use the same servers (in NATS: one JetStream domain), " +
 	"and that no server has lost data"
+
+// A LogDigest stands for the entries of a log through a position.
+type LogDigest struct {
+	Log           uint64 // identifies the log; 0 until a client of version 0.2.0 or later has connected
+	Position, Sum uint64
+}
 
 // A Peer is what another replica of the cluster has announced.
 type Peer struct {
@@ -110,3 +117,5 @@ func (r *Replica) differ(p Peer, what string) {
 		r.faults.error("another replica has other entries", "replica", p.Name, "difference", what)
 	}
 }
+
+func digestOf(s *state.State) LogDigest { return LogDigest{s.Log, s.Position, s.Sum()} }

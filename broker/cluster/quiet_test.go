@@ -33,7 +33,7 @@ func keepSecret(t *testing.T, b *event.Broker) {
 func (p *process) hasSecret(t *testing.T) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return bytes.Contains(written(t, p.state.snapshot()), []byte(secret))
+	return bytes.Contains(written(t, p.state.Snapshot()), []byte(secret))
 }
 
 // EX-46.

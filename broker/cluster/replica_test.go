@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -71,12 +72,12 @@ func TestOldEntriesDoNotReviveASession(t *testing.T) {
 }
 
 func TestASlowLogStillEndsLeases(t *testing.T) {
-	s := newState()
-	s.Sessions[1] = &session{Lease: 2 * time.Second}
+	s := state.New()
+	s.Sessions[1] = &state.Session{Lease: 2 * time.Second}
 	for i := range int64(4) {
-		s.apply(protocol.Entry{Time: time.Unix(2*i, 0), Data: []byte{byte(codec.First)}})
+		must(s.Apply(protocol.Entry{Time: time.Unix(2*i, 0), Data: []byte{byte(codec.First)}}))
 	}
-	assert.Zero(t, s.clients())
+	assert.Zero(t, s.Clients())
 }
 
 // A request that made a replica panic would do so again after every restart. The fuzzer replaces
@@ -90,21 +91,21 @@ func FuzzEntry(f *testing.F) {
 		if entries == nil {
 			entries = record(t, everyOperation)
 		}
-		s := newState()
+		s := state.New()
 		for i, e := range entries {
 			if i == int(which)%len(entries) {
 				e.Data = bytes.Clone(e.Data)
 				copy(e.Data[int(at)%len(e.Data):], patch)
 			}
 			if b, err := protocol.DecodeBatch(codec.Latest, e.Data); err == nil {
-				s.apply(protocol.Entry{Position: e.Position, Time: e.Time, Data: e.Data, Batch: b})
+				must(s.Apply(protocol.Entry{Position: e.Position, Time: e.Time, Data: e.Data, Batch: b}))
 			}
 		}
-		for _, m := range s.machines {
+		for _, m := range s.Machines {
 			m.Watch(codec.Latest, patch)()
 		}
-		first := written(t, s.snapshot())
-		assert.Equal(t, first, written(t, must(readState(codec.Latest, bytes.NewReader(first))).snapshot()))
-		_ = codec.Latest.Decode(patch, new(metadata))
+		first := written(t, s.Snapshot())
+		assert.Equal(t, first, written(t, must(state.Read(codec.Latest, bytes.NewReader(first))).Snapshot()))
+		_ = codec.Latest.Decode(patch, new(state.Metadata))
 	})
 }

@@ -2,11 +2,16 @@ package cluster
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
+
+// maxRefusals is the number of entries in a row that full servers refuse before the replica turns unhealthy.
+const maxRefusals = 10
 
 // write appends one batch at a time. It repeats no lost batch, because clients repeat their requests.
 func (r *Replica) write(ctx context.Context) {
@@ -30,7 +35,7 @@ func (r *Replica) write(ctx context.Context) {
 			lostSize = 0
 			refusals = 0
 			r.faults.stored(len(data), r.position())
-			r.waitForStore(ctx, len(data))
+			r.pager.waitForStore(ctx, len(data))
 		case <-ctx.Done():
 		case <-timeout:
 			lostSize = max(lostSize, len(data))
@@ -48,8 +53,9 @@ func (r *Replica) write(ctx context.Context) {
 func (r *Replica) waitForWork(ctx context.Context) bool {
 	for ticked := false; ctx.Err() == nil; {
 		r.mu.Lock()
-		due := len(r.queue) > 0 || r.wantsCheckpoint || r.isDrained || r.nextChange != nil || !r.Healthy() ||
-			ticked && r.state.clients() > 0
+		hasOrder := r.pager.isOrdered || r.isDrained || r.space.nextChange != nil
+		mustAdvanceTime := ticked && r.state.Clients() > 0
+		due := len(r.queue) > 0 || hasOrder || mustAdvanceTime || !r.Healthy()
 		r.mu.Unlock()
 		if due {
 			return true
@@ -75,14 +81,15 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	if r.state.Position < r.missing.position { // another replica could take requests for answered ones
 		return protocol.EncodeProbe(b), appended.applied
 	}
-	if holds := r.mustHoldMoves(); (holds || r.nextChange != nil) && r.Healthy() {
-		b.Space = r.nextChange
+	if holds := r.space.mustHoldMoves(); (holds || r.space.nextChange != nil) && r.Healthy() {
+		b.Space = r.space.nextChange
 		b.HoldsMoves = holds
 		return protocol.Encode(protocol.PagesLevel, b), appended.applied
 	}
-	if r.wantsCheckpoint && r.Healthy() { // in an entry of its own, because the requests may have a lower level
-		r.wantsCheckpoint = false
-		b.BlockSize = r.blockSize()
+	if r.Healthy() {
+		b.BlockSize = r.pager.takeOrder()
+	}
+	if b.BlockSize != 0 { // in an entry of its own, because the requests may have a lower level
 		return protocol.Encode(protocol.PagesLevel, b), appended.applied
 	}
 	size := overhead
@@ -94,8 +101,8 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	for _, p := range r.queue {
 		logged := p.request
 		if p.level == level {
-			if r.refusesSends() {
-				logged = r.state.withoutSends(level, logged)
+			if r.space.refusesSends() {
+				logged = r.state.WithoutSends(level, logged)
 			}
 			size += overhead + len(logged.Data)
 		}
@@ -111,6 +118,47 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	if len(b.Requests) == 0 && !r.Healthy() {
 		return protocol.EncodeProbe(b), appended.applied
 	}
-	r.checkpointImports(&b, level)
+	r.pager.checkpointImports(&b, level)
 	return protocol.Encode(level, b), appended.applied
+}
+
+// A refuser is a [Log] that signals when its servers have refused an entry because they are full.
+type refuser interface{ Refusals() <-chan struct{} }
+
+// isRefused waits for an appended entry, and reports whether full servers have refused it. If so, it calls
+// handleRefusal. Without a sign of a refusal, it gives up after attemptTime.
+func (r *Replica) isRefused(ctx context.Context, applied <-chan struct{}) bool {
+	wasSignaled := false
+	for limit := attemptTime; ; limit = retryPause {
+		select {
+		case <-applied:
+			return false
+		case <-ctx.Done():
+			return false
+		case <-r.refusals: // it may concern an earlier entry, or another stream with the same subjects
+			wasSignaled = true
+		case <-time.After(limit):
+			if wasSignaled {
+				r.space.handleRefusal(broker.ErrDiskFull)
+				sleep(ctx, retryPause)
+			}
+			return wasSignaled
+		}
+	}
+}
+
+// requeue queues the requests of a refused batch again, so that their clients need not notice the loss. It returns
+// false if the batch has come after all, or if the replica has no reserve.
+func (r *Replica) requeue(serial uint64) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	refused := r.pendingBatches[serial]
+	if refused == nil || !r.pager.usesPages() {
+		return false
+	}
+	delete(r.pendingBatches, serial)
+	r.queue = append(slices.DeleteFunc(refused.requests, func(old pending) bool {
+		return slices.ContainsFunc(r.queue, func(p pending) bool { return p.request.Client == old.request.Client })
+	}), r.queue...)
+	return true
 }

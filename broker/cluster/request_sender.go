@@ -27,6 +27,7 @@ const (
 var (
 	errNotSent     = errors.New("no replica got the request")
 	errStoreBehind = errors.New("the replica cannot store its pages in time; its log may say why")
+	errEnded       = fmt.Errorf("%w: the connection ended before the cluster answered", broker.ErrUnknownOutcome)
 	errForgotten   = fmt.Errorf("%w: the cluster has forgotten this connection, "+
 		"because it was reset, has lost a page, or did not hear from it for an hour", broker.ErrUnknownOutcome)
 )
@@ -198,7 +199,7 @@ func (s *requestSender) repeat(ctx context.Context, r protocol.Request, mayWithd
 		mayWithdraw = false
 		limit = enough
 	}
-	return protocol.Answer{}, fmt.Errorf("%w: the connection ended before the cluster answered", broker.ErrUnknownOutcome)
+	return protocol.Answer{}, errEnded
 }
 
 // endPermanently ends the connection permanently, and returns the error of the request under way.
@@ -211,7 +212,9 @@ func (s *requestSender) endPermanently(mismatch error) error {
 
 // attempt passes on the end of ctx as a cancellation, because for the transport a deadline
 // means that the replica is silent.
-func (s *requestSender) attempt(ctx context.Context, request []byte, limit time.Duration) (a protocol.Answer, err error) {
+func (s *requestSender) attempt(
+	ctx context.Context, request []byte, limit time.Duration,
+) (a protocol.Answer, err error) {
 	limited, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
 	defer context.AfterFunc(ctx, cancel)()
@@ -278,7 +281,8 @@ func (s *requestSender) watch(ctx context.Context, data []byte) bool {
 		}
 		s.mu.Lock()
 		until := protocol.Condition{Position: s.position, Wait: wait, Data: data}
-		r := protocol.Request{Kind: protocol.WatchRequest, Client: s.client, Session: s.session, Data: s.level.Append(nil, until)}
+		r := protocol.Request{Kind: protocol.WatchRequest, Client: s.client, Session: s.session}
+		r.Data = s.level.Append(nil, until)
 		broken := s.broken != nil
 		s.mu.Unlock()
 		if broken {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -69,8 +70,8 @@ func recordPaged(t *testing.T, scene func(*testing.T, *quota)) *pagedRun {
 		r := q.replicas[0].Load()
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		run.snapshots[r.state.Position] = written(t, r.state.snapshot())
-		run.blockSize = r.blockSize()
+		run.snapshots[r.state.Position] = written(t, r.state.Snapshot())
+		run.blockSize = r.pager.blockSize()
 		run.logged = q.logged.String()
 	})
 	return run
@@ -80,17 +81,17 @@ func recordPaged(t *testing.T, scene func(*testing.T, *quota)) *pagedRun {
 func (run *pagedRun) steps(t *testing.T) (steps []pagedStep) {
 	p := newPagedReplay(t)
 	compared := 0
-	for s := p.replica.state; s.Position < uint64(len(run.entries)); {
+	for s := p.state; s.Position < uint64(len(run.entries)); {
 		next := run.nextStep(s)
 		answers, added := p.apply(next)
-		s = p.replica.state
+		s = p.state
 		next.Answers = protocol.Encode(levelOf(next.Entries[len(next.Entries)-1]), answers)
 		next.Pages = added
 		stored := run.snapshots[s.Position]
 		b := batchesOf(next.Entries)[0]
 		changesSpace := b.BlockSize != 0 || b.Space != nil || b.HoldsMoves
 		if stored != nil || changesSpace {
-			next.Snapshot = written(t, s.snapshot())
+			next.Snapshot = written(t, s.Snapshot())
 		}
 		if stored != nil {
 			require.Equal(t, stored, next.Snapshot, "snapshot %d", s.Position)
@@ -103,7 +104,7 @@ func (run *pagedRun) steps(t *testing.T) (steps []pagedStep) {
 }
 
 // nextStep returns the step that follows the state, without its results.
-func (run *pagedRun) nextStep(s *state) pagedStep {
+func (run *pagedRun) nextStep(s *state.State) pagedStep {
 	entries := run.entries[s.Position:]
 	inputs := &sampleRecovery{BlockSize: run.blockSize}
 	for _, found := range loggedLoss.FindAllStringSubmatch(run.logged, -1) {
@@ -111,12 +112,12 @@ func (run *pagedRun) nextStep(s *state) pagedStep {
 			inputs.Needed = found[1]
 		}
 	}
-	if inputs.Needed == "" && !s.isReport(batchesOf(entries[:1])[0]) {
+	if inputs.Needed == "" && !s.IsReport(batchesOf(entries[:1])[0]) {
 		return pagedStep{Entries: entries[:1]}
 	}
-	entries = entries[:slices.IndexFunc(batchesOf(entries), s.isReport)+1]
+	entries = entries[:slices.IndexFunc(batchesOf(entries), s.IsReport)+1]
 	offered := run.snapshots[entries[len(entries)-1].Position]
-	after := must(readState(codec.Latest, bytes.NewReader(offered)))
+	after := must(state.Read(codec.Latest, bytes.NewReader(offered)))
 	inputs.Missing = after.Pages.Lost
 	if id, ok := pages.ParseName(inputs.Needed); ok && !slices.Contains(inputs.Missing, id.Number) {
 		inputs.Missing = append(inputs.Missing, id.Number) // the entries have deleted its records
@@ -169,7 +170,8 @@ func heldMoves(t *testing.T, q *quota) {
 		synctest.Wait()
 	}
 	time.Sleep(time.Minute)
-	q.store(Entry{Data: protocol.Encode(protocol.PagesLevel, protocol.Batch{HoldsMoves: true})}) // a replica does that only for faster workers
+	// A replica does this only for faster workers.
+	q.store(Entry{Data: protocol.Encode(protocol.PagesLevel, protocol.Batch{HoldsMoves: true})})
 	require.Empty(t, must(nextOf(b.Broker, 3)))
 	for began := time.Now(); b.acked < b.sent; time.Sleep(300 * time.Millisecond) {
 		require.Less(t, time.Since(began), time.Hour)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/stretchr/testify/require"
@@ -34,16 +35,16 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 		t.Skip("replays thousands of entries from each snapshot")
 	}
 	var steps []step
-	s := newState()
+	s := state.New()
 	scenes := []func(*testing.T, *world){
 		changedLimits, stubbornHandler, primeSuspects, correctedRecord,
 		singleRecords, retriesByTime, lostAttempts, sendsDuringAReplay, everyOperation, waitingSends, longHistory,
 		randomCalls, services, randomWork, randomOperations, randomRepairs, manyDelays, longCalls,
 	}
 	for i, e := range record(t, scenes...) {
-		next := step{Entry: e, Answers: protocol.Encode(levelOf(e), s.apply(decoded(e)))}
+		next := step{Entry: e, Answers: protocol.Encode(levelOf(e), must(s.Apply(decoded(e))).Answers)}
 		if i < 750 || i%100 == 0 {
-			next.Snapshot = written(t, s.snapshot())
+			next.Snapshot = written(t, s.Snapshot())
 		}
 		steps = append(steps, next)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -56,7 +57,7 @@ func TestSendMany_PartsOfALostClientPublishNothing(t *testing.T) {
 		_, err := lost.SendMany(t.Context(), "t", []event.ProducerRecord{large, large}, event.SendManyOptions{})
 		require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 		require.Greater(t, w.entryCount(), before)
-		time.Sleep(retention + 2*defaultLease)
+		time.Sleep(state.Retention + 2*defaultLease)
 		assert.Zero(t, must(b.Inspect("t")).Sent)
 	})
 }
@@ -88,7 +89,7 @@ func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
 		"closed": func(b *event.Broker, _ *fakeTransport) { _ = b.Close() },
 		"lost": func(_ *event.Broker, c *fakeTransport) {
 			c.cut.Store(true)
-			time.Sleep(retention + 2*defaultLease)
+			time.Sleep(state.Retention + 2*defaultLease)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -99,13 +100,13 @@ func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
 				startBatch(gone)
 				behind := later(func() event.Position {
 					return must(b.Send(t.Context(), "t", "",
-						event.SendOptions{Partition: new(0), Timeout: 2 * retention}))
+						event.SendOptions{Partition: new(0), Timeout: 2 * state.Retention}))
 				})
 				require.Empty(t, behind)
 				began := time.Now()
 				end(gone, c)
 				assert.Equal(t, event.Position{Offset: 1}, <-behind)
-				assert.Less(t, time.Since(began), 2*retention)
+				assert.Less(t, time.Since(began), 2*state.Retention)
 				assert.EqualValues(t, 2, must(b.Inspect("t")).Sent)
 			})
 		})

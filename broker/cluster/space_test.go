@@ -16,6 +16,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -316,7 +317,7 @@ func (c *cuttingTransport) Request(ctx context.Context, data []byte) ([]byte, er
 		level := must(protocol.Decode(clientLevel, data, &q))
 		r := c.replicas[0].Load()
 		r.mu.Lock()
-		q = r.state.withoutSends(level, q)
+		q = r.state.WithoutSends(level, q)
 		r.mu.Unlock()
 		assert.Less(c.t, len(q.Data), 10)
 		c.store(Entry{Data: protocol.Encode(level, protocol.Batch{Requests: []protocol.Request{q}})})
@@ -327,7 +328,8 @@ func (c *cuttingTransport) Request(ctx context.Context, data []byte) ([]byte, er
 func TestSpace_TheRefusalBeginsAndEndsBetweenParts(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		link := &cuttingTransport{fakeTransport: fakeTransport{world: w}}
-		b := &workload{Broker: must(Connect(t.Context(), link, 9, largePayloads)), t: t, size: 2*protocol.MaxPart + 1000}
+		b := &workload{Broker: must(Connect(t.Context(), link, 9, largePayloads)), t: t}
+		b.size = 2*protocol.MaxPart + 1000
 		defer func() { _ = b.Close() }()
 		publishNumbered(b.Broker, 0)
 		for parts := int64(7); parts >= 0; parts-- {
@@ -510,9 +512,10 @@ func TestSpace_ARepetitionMayCountAsTheFirstRequest(t *testing.T) {
 		sender := &requestSender{transport: &fakeTransport{world: w}, level: codec.Latest, hello: h}
 		require.NoError(t, sender.open(t.Context()))
 		q := sender.next(protocol.CallsRequest, nil)
-		ahead := newState()
-		ahead.Sessions[q.Client] = &session{ID: q.Session, Number: q.Number}
-		w.store(Entry{Data: protocol.Encode(codec.Latest, protocol.Batch{Requests: []protocol.Request{ahead.withoutSends(codec.Latest, q)}})})
+		ahead := state.New()
+		ahead.Sessions[q.Client] = &state.Session{ID: q.Session, Number: q.Number}
+		cut := protocol.Batch{Requests: []protocol.Request{ahead.WithoutSends(codec.Latest, q)}}
+		w.store(Entry{Data: protocol.Encode(codec.Latest, cut)})
 		results, err := sender.send(t.Context(), [][]byte{{1}})
 		require.NoError(t, err)
 		assert.Empty(t, results, "so the client makes its calls again")

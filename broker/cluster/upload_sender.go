@@ -30,7 +30,7 @@ func newUploadSender(to *partSender, a *archive.Archive) (*uploadSender, error) 
 		return nil, nil //nolint:nilnil // see above
 	}
 	var answer bytes.Buffer
-	q := protocol.Query{Upload: &protocol.Extent{source.Places(), a.Size}}
+	q := protocol.Query{Upload: &protocol.Extent{Places: source.Places(), Bytes: a.Size}}
 	if err := to.sender.query(to.ctx, q, to.timeout, &answer); err != nil {
 		return nil, ctxerr.Add(to.ctx, err)
 	}
@@ -59,7 +59,8 @@ func (u *uploadSender) sendAll(a *archive.Archive, written remote.Meter) error {
 		return err
 	}
 	u.sent = 0 // the blocks cost the commit no time
-	if _, err := u.Write(level.Append(nil, protocol.UploadedBroker{a.Settings[archive.Event], state})); err != nil {
+	uploaded := protocol.UploadedBroker{Settings: a.Settings[archive.Event], State: state}
+	if _, err := u.Write(level.Append(nil, uploaded)); err != nil {
 		return err
 	}
 	others := *a

@@ -66,8 +66,8 @@ func (w *world) held() (most int) {
 	for i := range w.replicas {
 		r := w.replicas[i].Load()
 		r.mu.Lock()
-		size := len(written(w.t, r.state.snapshot()))
-		for _, page := range r.state.reader.Pinned() {
+		size := len(written(w.t, r.state.Snapshot()))
+		for _, page := range r.state.Reader.Pinned() {
 			size += len(page)
 		}
 		r.mu.Unlock()
@@ -240,7 +240,8 @@ func TestUpload_ReplicasRefuseMalformedData(t *testing.T) {
 		require.ErrorContains(t, w.importArchive(a, unmetered), "it has a wrong block")
 		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
 			to := &partSender{Move: m, ctx: t.Context()}
-			for _, k := range []protocol.Kind{protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest} {
+			kinds := []protocol.Kind{protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest}
+			for _, k := range kinds {
 				require.ErrorContains(t, to.send(k, []byte("nonsense")), "malformed")
 			}
 			return to.send(protocol.LastBlocksRequest, codec.Latest.Append(nil, [][]byte{nil, {1}}))

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
@@ -19,53 +20,64 @@ type watch struct {
 	condition protocol.Condition
 	timer     *time.Timer
 
-	state *state // the state that due reads
+	state *state.State // the state that due reads
 	due   func() int64
 }
 
-// The caller of these methods holds r.mu.
+// A watchList is the part of a replica that keeps the watches. The caller of its methods holds mu.
+type watchList struct {
+	*shared
+	all map[*watch]bool
+}
 
-func (r *Replica) addWatch(p pending) {
+// checkAll follows an entry.
+func (l *watchList) checkAll() {
+	for w := range l.all {
+		l.check(w)
+	}
+}
+
+func (l *watchList) add(p pending) {
 	w := &watch{pending: p}
 	if p.level.Decode(p.request.Data, &w.condition) != nil {
 		return
 	}
-	r.watches[w] = true
+	l.all[w] = true
 	w.timer = time.AfterFunc(min(w.condition.Wait, cmp.Or(simulated.WatchInterval, longestWatch)), func() {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.endWatch(w, protocol.Answer{More: true})
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.end(w, protocol.Answer{More: true})
 	})
-	r.checkWatch(w)
+	l.check(w)
 }
 
-// checkWatch answers if the condition holds. If the condition waits for the end of a back-off,
-// checkWatch orders an entry for that time, because only entries tell the log's time.
-func (r *Replica) checkWatch(w *watch) {
-	if r.state.Position < w.condition.Position {
+// check answers if the condition holds. If the condition waits for the end of a back-off,
+// check orders an entry for that time, because only entries tell the log's time.
+func (l *watchList) check(w *watch) {
+	if l.state.Position < w.condition.Position {
 		return
 	}
-	c := r.state.find(&w.request)
+	c := l.state.Find(&w.request)
 	if c == nil || c.System == "" {
-		r.endWatch(w, protocol.Answer{Forgotten: true})
+		l.end(w, protocol.Answer{Forgotten: true})
 		return
 	}
-	if w.state != r.state {
-		w.state = r.state
-		w.due = r.state.machines[c.System].Watch(w.level, w.condition.Data)
+	if w.state != l.state {
+		w.state = l.state
+		w.due = l.state.Machines[c.System].Watch(w.level, w.condition.Data)
 	}
 	var due int64
-	_ = r.state.query(func() { due = w.due() }) // the client's next call finds a missing page
-	if left := due - max(r.state.Time.UnixMilli(), 0); left <= 0 {
-		r.endWatch(w, protocol.Answer{})
-	} else if left < r.tickAfter.Milliseconds() {
-		r.setTick(time.Duration(left) * time.Millisecond)
+	_ = l.state.Query(func() { due = w.due() }) // the client's next call finds a missing page
+	if left := due - max(l.state.Time.UnixMilli(), 0); left <= 0 {
+		l.end(w, protocol.Answer{})
+	} else if left < l.tickAfter.Milliseconds() {
+		l.setTick(time.Duration(left) * time.Millisecond)
 	}
 }
 
-func (r *Replica) endWatch(w *watch, a protocol.Answer) {
-	if r.watches[w] {
-		delete(r.watches, w)
+func (l *watchList) end(w *watch, a protocol.Answer) {
+	if l.all[w] {
+		delete(l.all, w)
 		w.timer.Stop()
 		w.answer(&a)
 	}

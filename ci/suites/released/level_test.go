@@ -49,22 +49,23 @@ func nextLevel(t *testing.T) string {
 	today := todaysTree(t)
 	level := levelOf(t, today)
 	field := fmt.Sprintf("\nProbe string `level:\"%d\"`", level+1)
+	const cluster = "broker/cluster/internal/"
 	replaced := map[string]string{}
 	for name, edits := range map[string][][2]string{
 		levelFile: {{fmt.Sprint("Latest Level = ", level), fmt.Sprint("Latest Level = ", level+1)}},
-		"broker/cluster/protocol.go": {
-			{"type request struct {", "type request struct {" + field},
-			{"type answer struct {", "type answer struct {" + field},
-			{"type hello struct {", "type hello struct {" + field},
-			{"type condition struct {", "type condition struct {" + field},
+		cluster + "protocol/request.go": {
+			{"type Request struct {", "type Request struct {" + field},
+			{"type Answer struct {", "type Answer struct {" + field},
+			{"type Hello struct {", "type Hello struct {" + field},
 		},
+		cluster + "protocol/query.go":      {{"type Condition struct {", "type Condition struct {" + field}},
 		"broker/internal/remote/remote.go": {{"type Result struct {", "type Result struct {" + field}},
 		"broker/message/remote.go": {
 			{"type call struct {", "type call struct {" + field},
 			{"type polled struct {", "type polled struct {" + field},
 		},
-		"broker/cluster/state.go": {
-			{"type metadata struct {", "type metadata struct {" + field},
+		cluster + "state/state.go": {{"type Metadata struct {", "type Metadata struct {" + field}},
+		cluster + "state/session.go": {
 			{"s.Opened++", fmt.Sprintf("s.Opened++\nif level > %d { s.Probe += \"opened\" }", level)},
 		},
 		internal + "base/send.go":     {{"type Sent struct {", "type Sent struct {" + field}},

@@ -1,4 +1,4 @@
-package cluster
+package state
 
 import (
 	"encoding/binary"
@@ -13,47 +13,44 @@ import (
 // stream, so it survives a backup and needs no permission.
 const digestLevel codec.Level = 3
 
-// A LogDigest stands for the entries of a log through a position.
-type LogDigest struct {
-	Log           uint64 // identifies the log; 0 until a client of version 0.2.0 or later has connected
-	Position, Sum uint64
-}
-
 // extendDigest adds an entry to the digest. The digest covers entries and not results, because
 // versions may differ in the wording of errors.
-func (s *state) extendDigest(e protocol.Entry) {
-	if s.level < digestLevel {
+func (s *State) extendDigest(e *protocol.Entry) {
+	if s.Level < digestLevel {
 		return
 	}
-	s.Digest = crc64.Update(s.logDigest().Sum, crc64.MakeTable(crc64.ISO), e.Data)
+	s.Digest = crc64.Update(s.Sum(), crc64.MakeTable(crc64.ISO), e.Data)
 	if s.Log == 0 {
 		s.Log = s.Digest
 	}
 }
 
-// logDigest includes the time of the last entry, which also tells logs of lower levels apart.
-func (s *state) logDigest() LogDigest {
+// Sum returns the digest of all entries. It includes the time of the last one, which also tells logs of lower levels
+// apart.
+func (s *State) Sum() uint64 {
 	stored := binary.LittleEndian.AppendUint64(make([]byte, 0, 8), uint64(s.Time.UnixNano()))
-	return LogDigest{s.Log, s.Position, crc64.Update(s.Digest, crc64.MakeTable(crc64.ISO), stored)}
+	return crc64.Update(s.Digest, crc64.MakeTable(crc64.ISO), stored)
 }
 
 // forget records that a session has ended without its client knowing.
-func (s *state) forget(id remote.Session) {
-	if s.level >= digestLevel {
+func (s *State) forget(id remote.Session) {
+	if s.Level >= digestLevel {
 		s.Forgotten = max(s.Forgotten, id)
 	}
 }
 
-// mismatch says how the log differs from the log that the client knows, or returns "". A client
+// Mismatch says how the log differs from the log that the client knows, or returns "". A client
 // sends a request only after the answer to the one before, so no delay explains a missing request. A late
 // copy of a request also gets a mismatch if its session was closed, but then no client waits for it.
-func (s *state) mismatch(r *protocol.Request) string {
-	switch c := s.find(r); {
+func (s *State) Mismatch(r *protocol.Request) string {
+	switch c := s.Find(r); {
 	case r.Log == 0 || r.Kind == protocol.CloseRequest:
 		return ""
 	case r.Log != s.Log:
 		return "the cluster has another log than before: the old one was deleted or lost, or is on other servers"
-	case c == nil && r.Session > s.Forgotten, c != nil && (r.Number > c.Number+1 || r.Number > c.Number && r.Skip > 0):
+	case c == nil && r.Session > s.Forgotten,
+		c != nil && r.Number > c.Number+1,
+		c != nil && r.Number > c.Number && r.Skip > 0:
 		return "the cluster's log has lost its end, with calls that were answered: " +
 			"a server has lost power, or a backup was restored"
 	}

@@ -1,26 +1,22 @@
-package cluster
+package state
 
 // While the servers are full, a replica replaces each send by a short mark before it appends the request, so payloads
 // take no space. The state fails every mark, and accepts every send that has reached the log. If the log gets a request
 // in both forms, only the first counts, as for any repeated request.
 
 import (
-	"bytes"
-	"context"
 	"encoding/binary"
-	"errors"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// refusedCall is the mark. No client makes this call, because its operation is empty.
-const refusedCall = "\x00full"
+// RefusedCall is the mark. No client makes this call, because its operation is empty.
+const RefusedCall = "\x00full"
 
 // changeSpace reports whether the change counts.
-func (s *state) changeSpace(c *protocol.SpaceChange) bool {
+func (s *State) changeSpace(c *protocol.SpaceChange) bool {
 	if c == nil || c.After != s.FullAt {
 		return false
 	}
@@ -28,23 +24,24 @@ func (s *state) changeSpace(c *protocol.SpaceChange) bool {
 	if c.IsFull {
 		s.FullAt = s.Position
 	}
-	if m := s.paged(); m != nil && c.Shed > 0 {
-		m.Shed(c.Shed, s.Time, s.level)
+	if m := s.Paged(); m != nil && c.Shed > 0 {
+		m.Shed(c.Shed, s.Time, s.Level)
 	}
 	return true
 }
 
-// isImportPart reports whether the request has data of an import. It can fail without an entry, because only the last
+// IsImportPart reports whether the request has data of an import. It can fail without an entry, because only the last
 // request of an import has an effect, and that has no data.
-func (s *state) isImportPart(r *protocol.Request) bool {
-	c := s.find(r)
+func (s *State) IsImportPart(r *protocol.Request) bool {
+	c := s.Find(r)
 	return c != nil && c.System == "" && r.Kind != protocol.OpenRequest && len(r.Data) > 0
 }
 
-// withoutSends returns the form that a request has in the log of full servers.
-func (s *state) withoutSends(level codec.Level, r protocol.Request) protocol.Request {
-	c := s.find(&r)
-	if c == nil || r.Number > c.Number+1 || r.Kind != protocol.PartRequest && r.Kind != protocol.CallsRequest {
+// WithoutSends returns the form that a request has in the log of full servers.
+func (s *State) WithoutSends(level codec.Level, r protocol.Request) protocol.Request {
+	c := s.Find(&r)
+	hasCalls := r.Kind == protocol.PartRequest || r.Kind == protocol.CallsRequest
+	if c == nil || r.Number > c.Number+1 || !hasCalls {
 		return r
 	}
 	if r.Number <= c.Number { // it counts if a recovery drops its first entry; the client then repeats the calls
@@ -58,7 +55,7 @@ func (s *state) withoutSends(level codec.Level, r protocol.Request) protocol.Req
 	if len(c.Parts) > 0 {
 		head = c.Parts[:min(len(c.Parts), protocol.MaxPart)]
 	}
-	if calls := markSends(s.machines[c.System], head); len(calls) > 0 {
+	if calls := markSends(s.Machines[c.System], head); len(calls) > 0 {
 		return cutRequest(level, r, calls)
 	}
 	return r
@@ -86,7 +83,7 @@ func markSends(m remote.Machine, list []byte) (calls [][]byte) {
 	for list = list[width:]; count > 0; count-- {
 		call, rest, isWhole := cutString(list)
 		if op, _, hasOp := cutString(call); hasOp && finder.IsSend(string(op)) {
-			call = []byte(refusedCall)
+			call = []byte(RefusedCall)
 		} else if !isWhole {
 			break
 		}
@@ -107,14 +104,4 @@ func cutString(data []byte) (first, rest []byte, isWhole bool) {
 		return data, nil, false
 	}
 	return data[:length], data[length:], true
-}
-
-// Disk implements [remote.DiskUser].
-func (c *client) Disk() (disk remote.Disk, err error) {
-	var data bytes.Buffer
-	err = c.sender.query(c.open, protocol.Query{Disk: true}, c.timeout, &data)
-	if errors.Is(err, context.Canceled) {
-		err = broker.ErrClosed
-	}
-	return remote.Decode[remote.Disk](data.Bytes(), err)
 }

@@ -1,4 +1,4 @@
-package cluster
+package state
 
 import (
 	"cmp"
@@ -22,13 +22,13 @@ var systems = map[string]struct {
 }
 
 // admit returns an error unless the client can use the broker that it asks for.
-func (s *state) admit(h protocol.Hello) error {
+func (s *State) admit(h protocol.Hello) error {
 	has, exists := s.Settings[h.System]
 	switch wanted := h.Settings.Limits; {
 	case !h.Existing:
 		return s.ensureMachine(h.System, h.Settings)
 	case exists:
-		return s.ensureMachine(h.System, protocol.Settings{has.Limit, broker.Limits{
+		return s.ensureMachine(h.System, protocol.Settings{Limit: has.Limit, Limits: broker.Limits{
 			MaxPayload:  cmp.Or(wanted.MaxPayload, has.Limits.MaxPayload),
 			Binary:      wanted.Binary || has.Limits.Binary,
 			KafkaLimits: wanted.KafkaLimits || has.Limits.KafkaLimits,
@@ -40,12 +40,12 @@ func (s *state) admit(h protocol.Hello) error {
 }
 
 // ensureMachine creates the broker, or checks that it has the wanted settings.
-func (s *state) ensureMachine(name string, wanted protocol.Settings) error {
+func (s *State) ensureMachine(name string, wanted protocol.Settings) error {
 	system, known := systems[name]
 	if !known {
 		return remote.ErrMalformed
 	}
-	if s.machines[name] != nil {
+	if s.Machines[name] != nil {
 		return s.checkSettings(name, wanted)
 	}
 	m, err := system.newMachine(wanted.Limit, broker.Options(wanted.Limits))
@@ -53,7 +53,7 @@ func (s *state) ensureMachine(name string, wanted protocol.Settings) error {
 		err = s.resume(paged, nil)
 	}
 	if err == nil {
-		s.machines[name] = m
+		s.Machines[name] = m
 		s.Settings[name] = wanted
 	}
 	return err
@@ -61,7 +61,7 @@ func (s *state) ensureMachine(name string, wanted protocol.Settings) error {
 
 // checkSettings returns an error unless the broker has the wanted settings. It accepts each max_bytes that the broker
 // has had, because programs pass the first limit, and a client reconnects with the limit in its last welcome (CL-13).
-func (s *state) checkSettings(name string, wanted protocol.Settings) error {
+func (s *State) checkSettings(name string, wanted protocol.Settings) error {
 	has := s.Settings[name]
 	if name != "event" || len(s.FormerMaxBytes) == 0 {
 		return compareSettings(wanted, has, systems[name].limit)
@@ -80,10 +80,10 @@ func (s *state) checkSettings(name string, wanted protocol.Settings) error {
 }
 
 // updateMaxBytes updates the settings if a call has changed the broker's limit.
-func (s *state) updateMaxBytes(name string) {
+func (s *State) updateMaxBytes(name string) {
 	has := s.Settings[name]
-	m, isResizable := s.machines[name].(remote.Resizable)
-	if !isResizable || m.MaxBytes() == has.Limits.MaxBytes && len(m.PossibleMaxBytes()) == 0 {
+	m, isResizable := s.Machines[name].(remote.Resizable)
+	if !isResizable || (m.MaxBytes() == has.Limits.MaxBytes && len(m.PossibleMaxBytes()) == 0) {
 		return
 	}
 	for _, limit := range append([]int64{has.Limits.MaxBytes}, m.PossibleMaxBytes()...) {
@@ -96,16 +96,16 @@ func (s *state) updateMaxBytes(name string) {
 }
 
 // compareSettings returns an error for the first difference.
-func compareSettings(s, has protocol.Settings, limit string) error {
+func compareSettings(wanted, has protocol.Settings, limit string) error {
 	for _, a := range []struct {
 		name        string
 		wanted, has any
 	}{
-		{limit, s.Limit, has.Limit},
-		{"max_payload", s.Limits.MaxPayload, has.Limits.MaxPayload},
-		{"binary", s.Limits.Binary, has.Limits.Binary},
-		{"kafka_limits", s.Limits.KafkaLimits, has.Limits.KafkaLimits},
-		{"max_bytes", s.Limits.MaxBytes, has.Limits.MaxBytes},
+		{limit, wanted.Limit, has.Limit},
+		{"max_payload", wanted.Limits.MaxPayload, has.Limits.MaxPayload},
+		{"binary", wanted.Limits.Binary, has.Limits.Binary},
+		{"kafka_limits", wanted.Limits.KafkaLimits, has.Limits.KafkaLimits},
+		{"max_bytes", wanted.Limits.MaxBytes, has.Limits.MaxBytes},
 	} {
 		if a.wanted != a.has {
 			return &broker.ArgumentError{
@@ -115,4 +115,10 @@ func compareSettings(s, has protocol.Settings, limit string) error {
 		}
 	}
 	return nil
+}
+
+// CheckArguments returns an error unless a broker can be created with these arguments.
+func CheckArguments(system string, limit int, o broker.Options) error {
+	_, err := systems[system].newMachine(limit, o)
+	return err
 }

@@ -1,4 +1,4 @@
-package cluster
+package state
 
 // A client may only make requests, so an import into pages goes through the log, too. The client sends the event
 // broker's blocks. Its session holds them until the next checkpoint puts them into pages, and keeps these pages alive.
@@ -19,20 +19,20 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// An upload has the blocks that a session has sent, in their order. The lists are only appended to, or replaced.
-type upload struct {
+// An Upload has the blocks that a session has sent, in their order. The lists are only appended to, or replaced.
+type Upload struct {
 	Paged   []remote.UploadedBlock
 	Unpaged [][]byte // those since the last checkpoint
 }
 
 var errUploadLost = errors.New("the servers have lost a page of the copy; check them, and copy again")
 
-func (u *upload) isEmpty() bool { return len(u.Paged) == 0 && len(u.Unpaged) == 0 }
+func (u *Upload) isEmpty() bool { return len(u.Paged) == 0 && len(u.Unpaged) == 0 }
 
 // applyUpload applies a request of an upload. The data may be malformed.
-func (s *state) applyUpload(c *session, level codec.Level, k protocol.Kind, data []byte) error {
+func (s *State) applyUpload(c *Session, level codec.Level, k protocol.Kind, data []byte) error {
 	if k == protocol.CommitRequest {
-		defer func() { c.Upload = upload{} }()
+		defer func() { c.Upload = Upload{} }()
 		return s.commitUpload(&c.Upload, level, data)
 	}
 	var blocks [][]byte
@@ -44,13 +44,13 @@ func (s *state) applyUpload(c *session, level codec.Level, k protocol.Kind, data
 }
 
 // commitUpload is importArchive for an upload. It reads no page.
-func (s *state) commitUpload(u *upload, level codec.Level, data []byte) error {
+func (s *State) commitUpload(u *Upload, level codec.Level, data []byte) error {
 	var b protocol.UploadedBroker
 	rest := bytes.NewReader(data)
 	if level.Read(rest, &b) != nil || b.Settings.Limits.MaxPayload == 0 || s.Pages == nil || len(u.Unpaged) > 0 {
 		return refusal(remote.ErrMalformed)
 	}
-	if err := s.existingBrokers()[archive.Event].CheckReplace(archive.Event, b.Settings); err != nil {
+	if err := s.ExistingBrokers()[archive.Event].CheckReplace(archive.Event, b.Settings); err != nil {
 		return err
 	}
 	others, err := s.checkArchive(level, rest)
@@ -59,7 +59,7 @@ func (s *state) commitUpload(u *upload, level codec.Level, data []byte) error {
 		return err
 	case others.Snapshots[archive.Event] != nil:
 		return refusal(remote.ErrMalformed)
-	case slices.ContainsFunc(u.Paged, func(b remote.UploadedBlock) bool { return s.reader.HasLost(b.Block) }):
+	case slices.ContainsFunc(u.Paged, func(b remote.UploadedBlock) bool { return s.Reader.HasLost(b.Block) }):
 		return refusal(errUploadLost)
 	}
 	if err := s.importBlocks(level, b, u.Paged); err != nil {
@@ -70,21 +70,21 @@ func (s *state) commitUpload(u *upload, level codec.Level, data []byte) error {
 }
 
 // importBlocks changes nothing if it fails.
-func (s *state) importBlocks(level codec.Level, b protocol.UploadedBroker, blocks []remote.UploadedBlock) error {
-	isNew := s.paged() == nil
+func (s *State) importBlocks(level codec.Level, b protocol.UploadedBroker, blocks []remote.UploadedBlock) error {
+	isNew := s.Paged() == nil
 	err := s.ensureMachine(archive.Event, protocol.Settings(b.Settings))
 	if err == nil {
-		err = s.paged().(remote.BlockImporter).ImportBlocks(level, b.State, blocks)
+		err = s.Paged().(remote.BlockImporter).ImportBlocks(level, b.State, blocks)
 	}
 	if err != nil && isNew {
-		delete(s.machines, archive.Event)
+		delete(s.Machines, archive.Event)
 		delete(s.Settings, archive.Event)
 	}
 	return err
 }
 
 // writeUploads is the part of a checkpoint that keeps the blocks of the sessions. The writer never fails.
-func (s *state) writeUploads(w *pages.Writer) {
+func (s *State) writeUploads(w *pages.Writer) {
 	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
 		u := &s.Sessions[client].Upload
 		if u.isEmpty() {
@@ -96,16 +96,16 @@ func (s *state) writeUploads(w *pages.Writer) {
 		m, _ := event.NewMachine(1, broker.Options{}) // the cluster may have no event broker yet
 		for _, content := range u.Unpaged {
 			b, _ := w.Put(content)
-			form := m.(remote.BlockImporter).FormOf(s.level, content)
+			form := m.(remote.BlockImporter).FormOf(s.Level, content)
 			u.Paged = append(u.Paged, remote.UploadedBlock{Block: b, Form: form})
 		}
 		u.Unpaged = nil
 	}
 }
 
-// storedBytes returns the size of the blocks that the event broker and the sessions need.
-func (s *state) storedBytes() (size int64) {
-	if m := s.paged(); m != nil {
+// StoredBytes returns the size of the blocks that the event broker and the sessions need.
+func (s *State) StoredBytes() (size int64) {
+	if m := s.Paged(); m != nil {
 		size = m.Stored()
 	}
 	for _, c := range s.Sessions {
@@ -114,39 +114,4 @@ func (s *state) storedBytes() (size int64) {
 		}
 	}
 	return size
-}
-
-// The caller of these methods holds r.mu.
-
-// uploadBlockSize returns 0 if the broker should come as an archive. A small one then takes space only in the log.
-func (r *Replica) uploadBlockSize(e protocol.Extent) int64 {
-	if !r.usesPages() || e.Bytes < int64(r.options.SnapshotBytes)/4 {
-		return 0
-	}
-	return r.blockSizeFor(e)
-}
-
-// delaysUpload reports whether the request has blocks that must wait until the last checkpoint is stored. Otherwise the
-// memory would grow as long as the log is faster than the pages.
-func (r *Replica) delaysUpload(q *protocol.Request) bool {
-	return q.Kind == protocol.BlocksRequest && r.Healthy() && r.state.unstored != nil &&
-		r.unsaved >= max(r.options.SnapshotBytes, 2*uploadBatch)
-}
-
-// checkpointImports orders a checkpoint for the last blocks of an upload, and after a large import of either form.
-func (r *Replica) checkpointImports(b *protocol.Batch, level codec.Level) {
-	needsOne := slices.ContainsFunc(b.Requests, func(q protocol.Request) bool {
-		if q.Kind == protocol.ImportRequest {
-			c := r.state.find(&q)
-			return c != nil && len(c.Parts) >= r.options.SnapshotBytes
-		}
-		return q.Kind == protocol.LastBlocksRequest || q.Kind == protocol.CommitRequest
-	})
-	switch {
-	case !needsOne || r.store == nil:
-	case level >= protocol.PagesLevel: // in the same entry, because the commit relies on it
-		b.BlockSize = r.blockSize()
-	case r.usesPages():
-		r.wantsCheckpoint = true
-	}
 }

@@ -1,4 +1,4 @@
-package cluster
+package state
 
 import (
 	"bufio"
@@ -13,16 +13,15 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A snapshot is a copy of the state: the metadata, and the snapshots of the state machines in the order of their
+// A Snapshot is a copy of the state: the metadata, and the snapshots of the state machines in the order of their
 // names. It shares the payloads with the state, so making it takes little time. Stored, it begins with its level and
 // ends with a CRC-32.
-type snapshot struct {
+type Snapshot struct {
 	level codec.Level
-	meta  metadata
+	Meta  Metadata
 	parts []any
 }
 
@@ -34,37 +33,39 @@ const crcResidue = 0x2144df1c
 
 var errBrokenSnapshot = fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
 
-func (s *state) snapshot() snapshot {
-	return s.snapshotWith(func(m remote.Paged) any { return m.State(s.level) })
+// Snapshot returns a copy of the state.
+func (s *State) Snapshot() Snapshot {
+	return s.snapshotWith(func(m remote.Paged) any { return m.State(s.Level) })
 }
 
 // snapshotWith calls pagedPart for the part of a state machine that has pages.
-func (s *state) snapshotWith(pagedPart func(remote.Paged) any) snapshot {
-	meta := s.metadata
+func (s *State) snapshotWith(pagedPart func(remote.Paged) any) Snapshot {
+	meta := s.Metadata
 	meta.Settings = maps.Clone(meta.Settings)
-	meta.Sessions = map[uint64]*session{}
+	meta.Sessions = map[uint64]*Session{}
 	for client, c := range s.Sessions {
 		copied := *c
 		meta.Sessions[client] = &copied
 	}
 	var parts []any
-	for _, name := range slices.Sorted(maps.Keys(s.machines)) {
-		if m, ok := s.machines[name].(remote.Paged); ok && s.Pages != nil {
+	for _, name := range slices.Sorted(maps.Keys(s.Machines)) {
+		if m, ok := s.Machines[name].(remote.Paged); ok && s.Pages != nil {
 			parts = append(parts, pagedPart(m))
 		} else {
-			parts = append(parts, s.machines[name].Snapshot())
+			parts = append(parts, s.Machines[name].Snapshot())
 		}
 	}
-	return snapshot{s.level, meta, parts}
+	return Snapshot{s.Level, meta, parts}
 }
 
-func (s snapshot) write(w io.Writer) error {
+// Write writes the snapshot in its stored form.
+func (s Snapshot) Write(w io.Writer) error {
 	sum := crc32.NewIEEE()
 	w = io.MultiWriter(w, sum)
 	if _, err := w.Write([]byte{byte(s.level)}); err != nil {
 		return err
 	}
-	for _, part := range append([]any{s.meta}, s.parts...) {
+	for _, part := range append([]any{s.Meta}, s.parts...) {
 		var err error
 		if stream, ok := part.(streamedPart); ok {
 			err = stream(w)
@@ -78,17 +79,17 @@ func (s snapshot) write(w io.Writer) error {
 	return binary.Write(w, binary.LittleEndian, sum.Sum32())
 }
 
-// readState reads a snapshot. It fails with the reader's error, [ErrFormat] or
+// Read reads a snapshot. It fails with the reader's error, [ErrFormat] or
 // [broker.ErrDamaged].
-func readState(latest codec.Level, from io.Reader) (*state, error) {
+func Read(latest codec.Level, from io.Reader) (*State, error) {
 	sum := crc32.NewIEEE()
 	watched := &archive.Source{Reader: from}
 	r := bufio.NewReader(io.TeeReader(watched, sum))
-	s := newState()
+	s := New()
 	if found, err := r.ReadByte(); err == nil {
-		s.level = codec.Level(found)
+		s.Level = codec.Level(found)
 	}
-	if err := protocol.CheckLevel(latest, s.level); err != nil {
+	if err := protocol.CheckLevel(latest, s.Level); err != nil {
 		return nil, err
 	}
 	snapshots, err := s.readParts(r)
@@ -100,13 +101,12 @@ func readState(latest codec.Level, from io.Reader) (*state, error) {
 		return nil, errBrokenSnapshot
 	}
 	if s.Pages != nil {
-		s.reader.SetTable(s.Pages)
-		s.tables = []*pages.Table{s.Pages}
+		s.Reader.SetTable(s.Pages)
 	}
 	for name, saved := range snapshots { // only now, because state machines trust their snapshots
 		if encoded, isPaged := saved.(*[]byte); !isPaged {
-			s.machines[name].Restore(saved)
-		} else if s.resume(s.paged(), *encoded) != nil {
+			s.Machines[name].Restore(saved)
+		} else if s.resume(s.Paged(), *encoded) != nil {
 			return nil, errBrokenSnapshot
 		}
 	}
@@ -114,8 +114,8 @@ func readState(latest codec.Level, from io.Reader) (*state, error) {
 }
 
 // readParts reads the metadata, creates empty state machines, and returns their snapshots.
-func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
-	if err := s.level.Read(r, &s.metadata); err != nil {
+func (s *State) readParts(r *bufio.Reader) (map[string]any, error) {
+	if err := s.Level.Read(r, &s.Metadata); err != nil {
 		return nil, err
 	}
 	snapshots := map[string]any{}
@@ -123,21 +123,24 @@ func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
 		if err := s.ensureMachine(name, s.Settings[name]); err != nil {
 			return nil, err
 		}
-		snapshots[name] = s.machines[name].Snapshot()
-		if _, ok := s.machines[name].(remote.Paged); ok && s.Pages != nil {
+		snapshots[name] = s.Machines[name].Snapshot()
+		if _, ok := s.Machines[name].(remote.Paged); ok && s.Pages != nil {
 			snapshots[name] = new([]byte)
 		}
-		if err := s.level.Read(r, snapshots[name]); err != nil {
+		if err := s.Level.Read(r, snapshots[name]); err != nil {
 			return nil, err
 		}
 	}
 	return snapshots, nil
 }
 
-// A byteCount counts the bytes that are written to it.
-type byteCount int
-
-func (c *byteCount) Write(p []byte) (int, error) {
-	*c += byteCount(len(p))
-	return len(p), nil
+// Records returns about how many records the next snapshot would contain.
+func (s *State) Records() (n int) {
+	for _, m := range s.Machines {
+		_, isPaged := m.(remote.Paged)
+		if counter, ok := m.(remote.Counter); ok && (!isPaged || s.Pages == nil) {
+			n += counter.Records()
+		}
+	}
+	return n
 }

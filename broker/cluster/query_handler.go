@@ -1,0 +1,148 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A queryHandler is the part of a replica that answers queries.
+type queryHandler struct {
+	*shared
+	pager     *pager
+	collector *collector
+	space     *spaceManager
+
+	answers map[uint64]*longAnswer // by the ID of their query; guarded by mu
+}
+
+// The caller of these methods holds h.mu.
+
+// handle answers a query. It is silent if this replica cannot answer, because another replica may.
+func (h *queryHandler) handle(p pending) {
+	var q protocol.Query
+	if p.level.Decode(p.request.Data, &q) != nil {
+		p.answer(&protocol.Answer{Error: remote.NewError(remote.ErrMalformed)})
+		return
+	}
+	switch long := h.answers[q.ID]; {
+	case q.Page != "":
+		h.sendPage(p, q)
+	case long != nil && (q.Skip == 0 || q.Source == long.source):
+		long.ask(partWanted{p, q.Skip})
+	case q.Skip != 0: // late, so that the replica that has the answer comes first
+		time.AfterFunc(attemptTime/2, func() { p.answer(&protocol.Answer{Forgotten: true}) })
+	case h.mayAnswer(p, q):
+		h.startQuery(p, q)
+	}
+}
+
+func (h *queryHandler) mayAnswer(p pending, q protocol.Query) bool {
+	return h.healthy.Load() && h.state.Position >= q.Position && h.state.Mismatch(&p.request) == ""
+}
+
+func (h *queryHandler) startQuery(p pending, q protocol.Query) {
+	if q.Disk {
+		disk := remote.Disk{IsCluster: true, IsFull: h.space.refusesSends()}
+		p.answer(&protocol.Answer{Data: p.level.Append(nil, disk)})
+		return
+	}
+	if q.Occupants {
+		p.answer(&protocol.Answer{Data: p.level.Append(nil, h.state.ExistingBrokers())})
+		return
+	}
+	if q.Upload != nil {
+		p.answer(&protocol.Answer{Data: p.level.Append(nil, h.pager.uploadBlockSize(*q.Upload))})
+		return
+	}
+	if q.Paged {
+		h.startCheck(p, q.ID)
+		return
+	}
+	if q.System == "" {
+		h.startAnswer(p, q.ID, streamWeight, func(ctx context.Context) func(io.Writer) error {
+			return h.export(ctx, p.level)
+		})
+		return
+	}
+	m := h.state.Machines[q.System]
+	if m == nil { // after a reset, until the client has opened its next session
+		return
+	}
+	var result remote.Result
+	if err := h.state.Query(func() { result = m.Query(h.now(), p.level, q.Call) }); errors.Is(err, context.Canceled) {
+		return // the replica stops
+	} else if err != nil {
+		result.Error = remote.NewError(err)
+	}
+	if len(result.Value) <= protocol.SmallPart {
+		p.answer(&protocol.Answer{Error: result.Error, Data: result.Value})
+		return
+	}
+	h.startAnswer(p, q.ID, leastWeight+len(result.Value), func(context.Context) func(io.Writer) error {
+		return func(w io.Writer) error {
+			_, err := w.Write(result.Value)
+			return err
+		}
+	})
+}
+
+// export returns a function that writes the current state with all its records, for a client of this level.
+func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Writer) error {
+	ctx, end := context.WithCancel(ctx)
+	h.collector.keepPages(ctx)
+	source := newPageSource(h.pager)
+	cache := pages.NewCache(exportCache, func(name string) ([]byte, error) { return source.get(ctx, name) })
+	copied := h.state.Export(level, cache)
+	return func(w io.Writer) error {
+		defer end()
+		err := copied.Write(w)
+		if errors.Is(err, codec.ErrLevel) {
+			const format = "is too old to back up or copy this cluster, because newer clients have stored data that " +
+				"level %d lacks; upgrade this command or library"
+			return &broker.ArgumentError{Argument: "client", Reason: fmt.Sprintf(format, level)}
+		}
+		return err
+	}
+}
+
+// startCheck answers with a snapshot that refers to pages, and keeps these pages as long as the answer.
+func (h *queryHandler) startCheck(p pending, id uint64) {
+	h.startAnswer(p, id, streamWeight, func(ctx context.Context) func(io.Writer) error {
+		h.collector.keepPages(ctx)
+		h.answers[id].pages = newPageSource(h.pager)
+		return h.state.Snapshot().Write
+	})
+}
+
+// sendPage answers with a page, or without data if the page is lost. A check also goes on without its long answer, as
+// long as the servers have its pages.
+func (h *queryHandler) sendPage(p pending, q protocol.Query) {
+	var source *pageSource
+	switch long := h.answers[q.ID]; {
+	case h.pager.store == nil:
+		return
+	case long != nil && long.pages != nil:
+		source = long.pages
+		long.ask(partWanted{skip: -1}) // only keeps the answer alive
+	case h.mayAnswer(p, q):
+		source = newPageSource(h.pager)
+	default:
+		return
+	}
+	go func() {
+		ctx, cancel := context.WithTimeout(context.Background(), longestAttempt)
+		defer cancel()
+		if data, err := source.get(ctx, q.Page); ctx.Err() == nil {
+			p.answer(&protocol.Answer{Data: data, Forgotten: errors.Is(err, errAnswerLost)})
+		}
+	}()
+}

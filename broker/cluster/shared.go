@@ -1,0 +1,50 @@
+package cluster
+
+import (
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
+)
+
+// A shared has what all parts of a replica use. Its mu also guards the fields of these parts.
+type shared struct {
+	options ReplicaOptions
+	faults  throttledLog
+	healthy atomic.Bool
+	queued  signal // wakes the goroutine that appends entries
+	changed signal // wakes the goroutine that stores checkpoints and keeps the reserve
+
+	mu     sync.Mutex // guards the rest
+	state  *state.State
+	role   role
+	growth growth
+
+	applied   time.Time     // when the last entry came, by the local clock
+	tickAfter time.Duration // the time from applied until tick fires
+	tick      *time.Timer   // asks for an entry without requests
+}
+
+// turnUnhealthy lets another replica take over, and makes this one test the log with a probe.
+func (s *shared) turnUnhealthy() {
+	s.healthy.Store(false)
+	s.queued.raise()
+}
+
+func (s *shared) position() uint64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.state.Position
+}
+
+// The caller of these methods holds s.mu.
+
+// now returns the log's current time, as long as the replica is healthy. It is early by the time that the last entry
+// took to arrive. The local clock only measures, because it may differ from the log's clock.
+func (s *shared) now() time.Time { return s.state.Time.Add(time.Since(s.applied)) }
+
+func (s *shared) setTick(afterLastEntry time.Duration) {
+	s.tickAfter = afterLastEntry
+	s.tick.Reset(afterLastEntry - time.Since(s.applied))
+}
