@@ -5,9 +5,16 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/nats-io/nats.go/jetstream"
+)
+
+var (
+	errUnreadable = errors.New("the server cannot read a message that it has")
+	errNoLeader   = errors.New("the stream has no leader")
 )
 
 // A messageQuery selects a message: the last one of a subject, or its first one from a sequence number on.
@@ -25,16 +32,41 @@ type storedMessage struct {
 
 // getMessage reads a long message from the stream of snapshots. GetMsg of nats.go would give its Base64 to package
 // json, which takes longer than all else that a replica does with it.
+//
+// [jetstream.ErrMsgNotFound] proves no absence, because a server also says that if a read fails or while it stops. With
+// NextOf, a server skips the messages that it cannot read. So compare the result with countOf.
 func (l *streamLog) getMessage(ctx context.Context, q messageQuery) (storedMessage, error) {
-	reply, err := l.ask(ctx, "MSG.GET", q)
+	reply, err := l.ask(ctx, "MSG.GET.EBS_", q)
 	if err != nil {
 		return storedMessage{}, err
 	}
-	m, err := parseMessage(reply)
-	if err == nil {
-		l.progressed.Store(true)
+	return parseMessage(reply)
+}
+
+// lastMessage fails with [jetstream.ErrMsgNotFound] only if the subject has no message, and with errUnreadable if the
+// stream's leader has a message that it cannot read.
+func (l *streamLog) lastMessage(ctx context.Context, subject string) (storedMessage, error) {
+	q := messageQuery{LastOf: subject}
+	m, err := l.getMessage(ctx, q)
+	if !errors.Is(err, jetstream.ErrMsgNotFound) {
+		return m, err
+	}
+	switch count, err := l.countOf(ctx, subject); {
+	case err != nil:
+		return m, err
+	case count == 0:
+		return m, jetstream.ErrMsgNotFound
+	}
+	m, err = l.getMessage(ctx, q) // the message may be new, or another server may lead now
+	if errors.Is(err, jetstream.ErrMsgNotFound) {
+		return m, l.unreadable()
 	}
 	return m, err
+}
+
+func (l *streamLog) unreadable() error {
+	return fmt.Errorf("%w; to use the copy of another server, run `nats stream cluster step-down EBS_%s`; "+
+		"if no server can read it, restore a backup", errUnreadable, l.name)
 }
 
 func parseMessage(reply []byte) (m storedMessage, err error) {
@@ -65,32 +97,44 @@ func parseMessage(reply []byte) (m storedMessage, err error) {
 	return m, answer.Error
 }
 
-// isListed reports whether the stream of snapshots has a message on the subject. It takes a fraction of the time of
+// countOf returns the number of messages on a subject of the stream of snapshots. It takes a fraction of the time of
 // countMessages, which makes two requests, and decodes the stream's configuration in each.
-func (l *streamLog) isListed(ctx context.Context, subject string) (bool, error) {
-	reply, err := l.ask(ctx, "INFO", map[string]string{"subjects_filter": subject})
-	if err != nil {
-		return false, err
-	}
-	var answer struct {
-		Error *jetstream.APIError
-		State struct{ Subjects map[string]uint64 }
-	}
-	if err := json.Unmarshal(reply, &answer); err != nil {
-		return false, err
-	}
-	if answer.Error != nil {
-		return false, answer.Error
-	}
-	return answer.State.Subjects[subject] > 0, nil
+func (l *streamLog) countOf(ctx context.Context, subject string) (uint64, error) {
+	info, err := l.info(ctx, "EBS_", subject)
+	return info.State.Subjects[subject], err
 }
 
-// ask makes a request of JetStream's API about the stream of snapshots.
+// A streamInfo is the part of [jetstream.StreamInfo] that a running replica needs.
+type streamInfo struct {
+	Error   *jetstream.APIError
+	State   jetstream.StreamState
+	Cluster *struct{ Leader string } // nil on a server that runs alone
+}
+
+// info describes the stream with this prefix, and counts the messages of the subject unless that is empty. It fails
+// while the stream has no leader, because then a server that is behind may answer.
+func (l *streamLog) info(ctx context.Context, prefix, subject string) (info streamInfo, err error) {
+	reply, err := l.ask(ctx, "INFO."+prefix, map[string]string{"subjects_filter": subject})
+	if err == nil {
+		err = json.Unmarshal(reply, &info)
+	}
+	switch {
+	case err != nil:
+		return info, err
+	case info.Error != nil:
+		return info, info.Error
+	case info.Cluster != nil && info.Cluster.Leader == "":
+		return info, errNoLeader
+	}
+	return info, nil
+}
+
+// ask makes a request of JetStream's API about a stream. The operation ends with the prefix of the stream's name.
 func (l *streamLog) ask(ctx context.Context, operation string, request any) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, storeTime)
 	defer cancel()
 	data, _ := json.Marshal(request) // numbers and strings never fail
-	reply, err := l.conn.RequestWithContext(ctx, jetstream.DefaultAPIPrefix+"STREAM."+operation+".EBS_"+l.name, data)
+	reply, err := l.conn.RequestWithContext(ctx, jetstream.DefaultAPIPrefix+"STREAM."+operation+l.name, data)
 	if err != nil {
 		return nil, err
 	}

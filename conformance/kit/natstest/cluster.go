@@ -258,6 +258,26 @@ func (s *Server) Reconfigure(from, to string) error {
 	}
 }
 
+// FlipBit damages the files of a stream where they have the text, and returns the number of these places. The server
+// must be off, because it would read from its cache.
+func (s *Server) FlipBit(t testing.TB, stream, text string) (places int) {
+	t.Helper()
+	paths, _ := filepath.Glob(filepath.Join(s.Dir, "jetstream", "*", "streams", stream, "msgs", "*.blk"))
+	for _, path := range paths {
+		data, err := os.ReadFile(path)
+		if err == nil && bytes.Contains(data, []byte(text)) {
+			places += bytes.Count(data, []byte(text))
+			flipped := []byte(text)
+			flipped[0] ^= 1
+			err = os.WriteFile(path, bytes.ReplaceAll(data, []byte(text), flipped), 0o600)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return places
+}
+
 // Stop kills the servers and removes their files.
 func (c *Cluster) Stop() {
 	for _, s := range c.Servers {
