@@ -13,6 +13,8 @@ import (
 const (
 	announceInterval = 100 * time.Millisecond
 	takeOverAfter    = 6 // intervals in which no older replica has announced itself
+	// longPause is the time without an announcement after which a replica doubts that the streams are still its own.
+	longPause = time.Second
 
 	digestKey    = "Digest"
 	digestFormat = "%x %d %x"
@@ -21,8 +23,8 @@ const (
 
 // announce starts or stops taking calls, and tells the other replicas if this one is healthy. It
 // ignores errors, because it soon runs again.
-func (r *Replica) announce() {
-	healthy := r.core.Healthy()
+func (r *Replica) announce(ctx context.Context) {
+	healthy := r.core.Healthy() && r.renewTrust(ctx)
 	serve := r.standBy.Add(-1) < 0 && healthy
 	if calls := r.calls.Load(); serve && calls == nil {
 		// Without a queue group, because a paused replica would keep its share of the calls.
@@ -37,6 +39,28 @@ func (r *Replica) announce() {
 	if healthy {
 		_ = r.log.conn.PublishMsg(r.announcement())
 	}
+}
+
+// A trust says when a replica was last sure of its log.
+type trust struct {
+	at         time.Time
+	reconnects uint64 // they reveal the pause of a virtual machine whose clocks have stood still
+}
+
+func (t *trust) isRecent() bool { return t != nil && since(t.at) < longPause }
+
+// renewTrust reports whether the replica is sure of its log, and asks the servers after a pause. The health of a
+// replica that wakes up is stale. If it announced a deleted log, its older ID would stop the replicas of the new log.
+func (r *Replica) renewTrust(ctx context.Context) bool {
+	now := &trust{time.Now(), r.log.conn.Stats().Reconnects}
+	if last := r.trust.Load(); !last.isRecent() || last.reconnects != now.reconnects {
+		if r.log.checkLog(ctx) != nil {
+			return false
+		}
+		now.at = time.Now()
+	}
+	r.trust.Store(now)
+	return true
 }
 
 // announcement has the replica's ID as its data. The digest is a header, which replicas of 0.1.0 ignore.

@@ -38,6 +38,7 @@ type streamLog struct {
 	*dialer
 	entries, snapshots jetstream.Stream
 	missing            int // answers in a row that a stream does not exist
+	read               sharedBookmark
 
 	full       chan struct{}                      // see Refusals
 	receipts   atomic.Value                       // subject for the receipts of appends
@@ -200,12 +201,21 @@ func (t *tail) deliver(m *nats.Msg) error {
 	if t.delivered > 1 { // the replica reads the first entry for the second time
 		t.log.progressed.Store(true)
 	}
-	return t.each(cluster.Entry{
+	e := cluster.Entry{
 		Position: meta.Sequence.Stream,
 		Time:     meta.Timestamp,
 		Data:     m.Data,
 		Unmarked: m.Header.Get(entryHeaderKey) == "",
-	})
+	}
+	if t.log.read.get().isLater(e.Position, e.Time) { // a replica that has dropped its state would not notice
+		return fmt.Errorf("%w: stream EB_%s was replaced or has lost its end: it has another entry %d",
+			broker.ErrDamaged, t.log.name, e.Position)
+	}
+	err = t.each(e)
+	if err == nil {
+		t.log.read.advance(e)
+	}
+	return err
 }
 
 // control handles flow control, heartbeats and the end of the consumer.

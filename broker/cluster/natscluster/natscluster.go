@@ -23,6 +23,9 @@ package natscluster
 //	stream.go      creates and checks the streams
 //	log.go         appends and tails
 //	snapshot.go    saves and loads
+//	pages.go       stores, lists and deletes pages
+//	message.go     reads a message, and tells an unreadable one from an absent one
+//	bookmark.go    keeps a replica away from the streams of another broker
 //	quota.go       asks whether a copy fits the servers
 
 import (

@@ -10,6 +10,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
 )
 
 // An opener opens the log of a starting replica, in as many attempts as it takes.
@@ -101,6 +102,8 @@ func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) 
 		l.entries, err = o.openStream(ctx, l.js, "EB_"+o.name, logSubject.of(o.name), copies, &o.creating)
 	}
 	if err == nil {
+		// The replica may begin with a snapshot, and so never read the first entry.
+		l.read.advance(cluster.Entry{Time: l.entries.CachedInfo().State.FirstTime})
 		if o.creating {
 			o.creating = false
 			o.logger.Warn("created a new, empty log; if this broker had records, check the servers before you use it",

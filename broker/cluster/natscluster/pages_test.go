@@ -47,7 +47,7 @@ func TestPages_OutlastSnapshotsAndLeaveNoGarbage(t *testing.T) {
 	_, err = l.GetPage(ctx, "1-a")
 	require.ErrorIs(t, err, pages.ErrMissing)
 	requirePage("2-a", "second")
-	assert.EqualValues(t, 5, stateOf(t, l.snapshots).Msgs, "a page, the stray message, two snapshots and the index")
+	assert.EqualValues(t, 7, stateOf(t, l.snapshots).Msgs, "a page, the stray message, two snapshots and three indexes")
 
 	l.js = outrun{l.js}
 	require.ErrorContains(t, l.PutPage(ctx, "3-a", []byte("lost")), "another stream")

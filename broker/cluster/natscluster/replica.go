@@ -44,6 +44,7 @@ type Replica struct {
 
 	standBy atomic.Int64                      // intervals until this replica takes over
 	calls   atomic.Pointer[nats.Subscription] // nil while it stands by
+	trust   atomic.Pointer[trust]             // nil until its first announcement
 
 	stop context.CancelCauseFunc
 	done chan struct{}
@@ -133,10 +134,10 @@ func (r *Replica) run(ctx context.Context, ready chan<- struct{}) error {
 	tasks.Go(func() {
 		select {
 		case <-r.core.Ready():
-			r.announce()
+			r.announce(ctx)
 			_ = conn.FlushTimeout(answerTime) // only saves the first client a retry
 			close(ready)
-			every(ctx, announceInterval, r.announce)
+			every(ctx, announceInterval, func() { r.announce(ctx) })
 		case <-ctx.Done():
 		}
 	})
@@ -157,6 +158,9 @@ func (r *Replica) watchProgress() func() {
 }
 
 func (r *Replica) handleCall(m *nats.Msg) {
+	if !r.trust.Load().isRecent() { // the client may belong to another broker; otherwise it asks again
+		return
+	}
 	r.core.Handle(m.Data, func(answer []byte) { r.reply(m, answer) })
 }
 

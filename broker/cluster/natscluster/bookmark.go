@@ -1,0 +1,92 @@
+package natscluster
+
+// While a replica is frozen, an operator may delete its streams and restore another broker under the same name. The
+// replica must then leave the new streams alone. Requests of NATS address a stream only by its name, so:
+//
+//   - Chunks are purged by their random subject, and old indexes and the copies of a page by how many to keep. These
+//     purges are harmless in any stream.
+//   - checkLog comes immediately before each request that could do harm: replacing the index, purging the log, and
+//     replacing or deleting a page. Two brokers from the same backup may have pages with the same names.
+//
+// Two gaps remain. A replica that freezes between checkLog and the request still makes that request. And a restored
+// backup of the streams passes for the same log, once it has grown to the replica's position and until it is first cut.
+//
+// The entries identify the log, and the log identifies both streams, because the replicas must refill a new stream of
+// snapshots. A stream's time of creation would not do: nats-server 2.12.0 changes it at a restart.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/eventbroker/eventbroker/broker/cluster"
+)
+
+// maxLogChecks allows for a leader that has not applied the entry yet, and for a replica that is reading on.
+const maxLogChecks = 5
+
+var errNotOwnLog = errors.New("the log lacks the last entry that this replica has read")
+
+// A bookmark says how far a replica has read its log. All entries of a later log are younger.
+type bookmark struct {
+	position uint64    // 0 if the replica has read nothing
+	time     time.Time // the highest time so far, because the servers' clocks may differ or go back
+}
+
+// isLater reports whether an entry is too young for its position.
+func (b bookmark) isLater(position uint64, stored time.Time) bool {
+	return position <= b.position && stored.After(b.time)
+}
+
+func (b bookmark) isIn(log jetstream.StreamState) bool {
+	return log.FirstSeq <= b.position && b.position <= log.LastSeq && !b.isLater(log.FirstSeq, log.FirstTime)
+}
+
+// A sharedBookmark is a bookmark for any number of goroutines.
+type sharedBookmark struct {
+	mu   sync.Mutex
+	last bookmark
+}
+
+func (s *sharedBookmark) get() bookmark {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.last
+}
+
+func (s *sharedBookmark) advance(e cluster.Entry) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.last.position = max(s.last.position, e.Position)
+	if e.Time.After(s.last.time) {
+		s.last.time = e.Time
+	}
+}
+
+// checkLog fails unless the log has the last entry that the replica has read. It also fails for a replica that is far
+// behind, so only Tail can tell that the log was replaced.
+func (l *streamLog) checkLog(ctx context.Context) error {
+	for range maxLogChecks {
+		read := l.read.get()
+		if read.position == 0 {
+			return nil
+		}
+		began := time.Now()
+		info, err := l.info(ctx, "EB_", "")
+		if err != nil {
+			return fmt.Errorf("stream EB_%s: %w", l.name, err)
+		}
+		if read.isIn(info.State) && since(began) < storeTime { // the answer may have waited for a frozen process
+			return nil
+		}
+		time.Sleep(retryPause)
+	}
+	return errNotOwnLog
+}
+
+// since is [time.Since], but includes the time in which the machine was suspended.
+func since(t time.Time) time.Duration { return max(time.Since(t), time.Since(t.Round(0))) }
