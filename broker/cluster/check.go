@@ -22,6 +22,7 @@ type Intact struct {
 	archive.Head
 	Clients int
 	Damage  remote.Damage
+	Server  string // whose copy of the pages was read; empty if that is unknown, or if there is only one copy
 
 	Event   remote.FileMachine // nil if there is no event broker; its methods fetch pages
 	Blocks  remote.BlockReader // of Event
@@ -51,6 +52,7 @@ type check struct {
 
 func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use func(*Intact) error) (err error) {
 	defer pages.Catch(&err)
+	server := c.pageServer(ctx)
 	s, err := c.readState(ctx)
 	if err != nil {
 		return err
@@ -75,8 +77,19 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 		}
 		intact.Event.DropDamaged(&intact.Damage)
 	}
+	if server != "" && server == c.pageServer(ctx) {
+		intact.Server = server
+	}
 	c.hasListed = true
 	return use(intact)
+}
+
+// pageServer returns the name of the server from which the replicas now read pages, or "".
+func (c *check) pageServer(ctx context.Context) string {
+	if t, ok := c.sender.transport.(interface{ PageServer(context.Context) string }); ok {
+		return t.PageServer(ctx)
+	}
+	return ""
 }
 
 func (c *check) readState(ctx context.Context) (s *state.State, err error) {
