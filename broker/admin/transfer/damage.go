@@ -48,6 +48,9 @@ type Report struct {
 	Message *Contents `json:"message"`
 	// Clients counts the connections that were using the cluster of a salvage. The target lacks their later calls.
 	Clients int `json:"clients,omitempty"`
+	// Server is the NATS server whose copy of the pages Check has read. It is empty if there is only one copy, if another
+	// server has become the leader meanwhile, or if the replica is older than 0.5.0.
+	Server string `json:"server,omitempty"`
 }
 
 // Check reads the whole file of a broker, or a backup, and changes nothing. The file may be in use; otherwise Check
@@ -80,7 +83,7 @@ func Check(ctx context.Context, path string, o Options) (Report, error) {
 	case err != nil:
 		return Report{}, err
 	}
-	return Report{Damage: *j.damage, Event: j.summary.Event, Message: j.summary.Message}, nil
+	return Report{Damage: *j.damage, Event: j.summary.Event, Message: j.summary.Message, Server: j.server}, nil
 }
 
 func (j *job) checkAll(s *source) error {

@@ -32,6 +32,7 @@ func (j *job) readIntact(use func(*source) error) error {
 		}
 		return m.Check(ctx, begin, func(i *cluster.Intact) error {
 			*j.damage = i.Damage
+			j.server = i.Server
 			j.summary = Summary{Clients: i.Clients}
 			s := &source{time: i.Time, settings: i.Settings, machines: map[string]remote.Copyable{}}
 			if i.Event != nil {

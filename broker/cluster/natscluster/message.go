@@ -108,7 +108,7 @@ func (l *streamLog) countOf(ctx context.Context, subject string) (uint64, error)
 type streamInfo struct {
 	Error   *jetstream.APIError
 	State   jetstream.StreamState
-	Cluster *struct{ Leader string } // nil on a server that runs alone
+	Cluster *jetstream.ClusterInfo // nil on a server that runs alone
 }
 
 // info describes the stream with this prefix, and counts the messages of the subject unless that is empty. It fails

@@ -161,6 +161,10 @@ func (r *Replica) handleCall(m *nats.Msg) {
 	if !r.trust.Load().isRecent() { // the client may belong to another broker; otherwise it asks again
 		return
 	}
+	if string(m.Data) == pageServerQuestion {
+		go r.tellPageServer(m)
+		return
+	}
 	r.core.Handle(m.Data, func(answer []byte) { r.reply(m, answer) })
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
@@ -20,7 +21,8 @@ the damaged parts, and the records that salvage could not keep. The file may be
 in use; then it grows meanwhile, as during a backup.
 
 For a cluster, check reads all pages through a replica, while the clients go on. The
-replica stores a lost page again if its cache has a copy.
+replica stores a lost page again if its cache has a copy. Of several servers, it reads
+only the leader of the stream EBS_NAME, and check names that server.
 
 It exits with 0 if the broker is sound, and with 3 if it is damaged. Pages that the disk
 cannot read count as damaged. --json has the field damaged, and the complete lists.`,
@@ -40,7 +42,7 @@ cannot read count as damaged. --json has the field damaged, and the complete lis
 			if err != nil {
 				return err
 			}
-			a.report(newDamageReport(r), "%s", a.describeCheck(h, r))
+			a.report(newDamageReport(r), "%s%s", describeServer(r), a.describeCheck(h, r))
 			if len(r.Faults) > 0 {
 				return exit(exitProblem)
 			}
@@ -56,6 +58,14 @@ func parseDamaged(argument string) (home, error) {
 		err = refuseCompressed(h.path, "> NEW")
 	}
 	return h, err
+}
+
+// describeServer returns a line with a line feed, or "".
+func describeServer(r transfer.Report) string {
+	if r.Server == "" {
+		return ""
+	}
+	return fmt.Sprintf("Checked the copy on server %s.\n", admin.Printable(r.Server))
 }
 
 func (a *app) describeCheck(h home, r transfer.Report) string {
