@@ -31,7 +31,7 @@ func usedCluster(t *testing.T, c *natstest.Cluster, seed, snapshotBytes int) (Ho
 	return h, h.URL + "/" + h.Name
 }
 
-func TestSalvage_OfASoundClusterIsACopy(t *testing.T) {
+func TestCluster_ASoundSalvageIsACopy(t *testing.T) {
 	c := servers(t, 1)
 	o := Options{Timeout: testTimeout}
 	for seed := firstSeed; seed < firstSeed+1+rounds; seed++ {
@@ -48,7 +48,7 @@ func TestSalvage_OfASoundClusterIsACopy(t *testing.T) {
 	}
 }
 
-func TestSalvage_OfAClusterWithLostPages(t *testing.T) {
+func TestCluster_SalvageWithLostPages(t *testing.T) {
 	c := servers(t, 1)
 	o := Options{Timeout: testTimeout}
 	conn := must(nats.Connect(c.URL()))

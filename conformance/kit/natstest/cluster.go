@@ -55,6 +55,7 @@ type Server struct {
 func New(t testing.TB, n int, o Options) *Cluster {
 	t.Helper()
 	if os.Getenv("NATS_SERVER") == "" {
+		requireSelected(t)
 		t.Skip("NATS_SERVER is not set: ci/test 'Cluster*' builds the server and runs this test")
 	}
 	c, err := Start(n, o)
