@@ -65,8 +65,11 @@ func isDenial(err error) bool {
 // temporaryCodes are the errors of JetStream for servers that start or elect a leader.
 var temporaryCodes = []jetstream.ErrorCode{10005, 10008, 10009, 10118, jetstream.JSErrCodeStreamNotFound}
 
-// fullCodes are the errors of JetStream for a message beyond an account's max_file, and a server's max_file_store.
-var fullCodes = []jetstream.ErrorCode{10002, 10023}
+// errCodeOverQuota is JetStream's error for a message beyond an account's max_file.
+const errCodeOverQuota jetstream.ErrorCode = 10002
+
+// fullCodes also has the error for a message beyond a server's max_file_store.
+var fullCodes = []jetstream.ErrorCode{errCodeOverQuota, 10023}
 
 func isFull(err error) bool {
 	refusal, ok := errors.AsType[*jetstream.APIError](err)
@@ -90,7 +93,12 @@ func publishRefusal(conn *nats.Conn, name string, cause broker.Cause, reason str
 }
 
 func describe(refusal *jetstream.APIError) string {
-	return fmt.Sprintf("%s (NATS error %d)", refusal.Description, refusal.ErrorCode)
+	text := fmt.Sprintf("%s (NATS error %d)", refusal.Description, refusal.ErrorCode)
+	if refusal.ErrorCode == errCodeOverQuota {
+		text += "; the account is at or above its quota, for example because a server has come back with its copy; " +
+			"raise max_file"
+	}
+	return text
 }
 
 // readRefusal returns what [publishRefusal] has published, or nil for another message.

@@ -3,10 +3,13 @@
 package outage
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -37,7 +40,7 @@ func (s site) fillAndDrain(flags ...string) {
 	var sent [2][]string
 	count := 0
 	send := func() error {
-		payload := fmt.Sprintf("%-*d", largeRecord, count)
+		payload := padded(count, largeRecord)
 		_, err := b.Publish("t", count%2, payload)
 		if !errors.Is(err, broker.ErrDiskFull) {
 			require.NoError(s.t, err)
@@ -59,4 +62,57 @@ func (s site) fillAndDrain(flags ...string) {
 	s.replica(flags...)
 	require.Equal(s.t, sent, s.payloads())
 	s.await(send)
+}
+
+// CL-14. NATS counts only the copies of running servers, and does not check the quota while a server catches up.
+func TestFull_AServerReturnsWithItsCopy(t *testing.T) {
+	skipInShortForm(t)
+	t.Parallel()
+	const (
+		maxBytes      = 24_000_000
+		snapshotBytes = 1 << 20
+		rest          = 6 * snapshotBytes // the manual's 100 MB, for these smaller snapshots
+	)
+	// fill sends until the broker is full while a server is away, and lets that server return.
+	fill := func(t *testing.T, quota int) (s site, sent int) {
+		s = newSite(t, 3, account(fmt.Sprintf("jetstream: {max_file: %d}", quota)))
+		s.replica("--snapshot-bytes", fmt.Sprint(snapshotBytes))
+		s.maxBytes = maxBytes
+		b := s.client()
+		s.Servers[2].Kill()
+		for ; ; sent++ {
+			offset, err := b.Publish("t", 0, padded(sent, largeRecord))
+			require.NoError(t, err)
+			if offset < 0 {
+				break
+			}
+		}
+		require.NoError(t, b.Close())
+		require.NoError(t, s.Servers[2].Start())
+		js := s.operator()
+		s.await(func() error {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			info, err := js.AccountInfo(ctx)
+			return errors.Join(err, expect(err == nil && info.Store >= 3*maxBytes, "the third copy does not count"))
+		})
+		return s, sent
+	}
+	together(t, map[string]func(*testing.T){
+		"the manual's quota": func(t *testing.T) {
+			s, sent := fill(t, 3*(2*maxBytes+rest))
+			s.requireNumbers(sent)
+		},
+		"a quota for two copies": func(t *testing.T) {
+			const quota = 64_000_000
+			s, sent := fill(t, quota)
+			s.await(func() error {
+				_, err := s.dial(time.Second)
+				hint := "a server has come back with its copy; raise max_file"
+				return expect(strings.Contains(fmt.Sprint(err), hint), "no error has the hint")
+			})
+			s.reconfigure(fmt.Sprint(quota), fmt.Sprint(3*quota))
+			s.requireNumbers(sent)
+		},
+	})
 }

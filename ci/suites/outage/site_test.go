@@ -28,10 +28,13 @@ const (
 
 // A site has the servers on which an operator makes a mistake. The cluster's name is orders, and
 // its topic t has two partitions.
-type site struct{ *rig }
+type site struct {
+	*rig
+	maxBytes int64 // of its clients
+}
 
 func newSite(t *testing.T, n int, o natstest.Options) site {
-	s := site{&rig{Cluster: natstest.New(t, n, o), t: t}}
+	s := site{rig: &rig{Cluster: natstest.New(t, n, o), t: t}}
 	for _, server := range s.Servers {
 		s.cleanUp(&server.Process)
 	}
@@ -144,7 +147,7 @@ func (s site) awaitEqualReplicas(n int) {
 // dial connects and creates the topic. The lease is so long that the connection sends only the
 // calls of the test.
 func (s site) dial(timeout time.Duration) (*event.Broker, error) {
-	o := natscluster.Options{MaxPayload: largeRecord, Timeout: timeout, Lease: time.Hour}
+	o := natscluster.Options{MaxPayload: largeRecord, MaxBytes: s.maxBytes, Timeout: timeout, Lease: time.Hour}
 	b, err := natscluster.Connect(s.t.Context(), s.as("client"), "orders", siteCapacity, o)
 	if err == nil {
 		s.t.Cleanup(func() { _ = b.Close() })

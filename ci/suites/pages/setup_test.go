@@ -11,9 +11,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker/admin/transfer"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
@@ -62,7 +65,29 @@ func checkSetup(t *testing.T) {
 	url := s.run(s.local.Replace(`echo nats://client:$CLIENT_PASSWORD@10.0.0.{1,2,3}:4222`))
 	b, err := natscluster.Connect(t.Context(), url, "orders", 1, natscluster.Options{Timeout: 2 * time.Minute})
 	require.NoError(t, err)
+	_, err = b.Create("t", 1)
+	require.NoError(t, err)
+	_, err = b.Publish("t", 0, "a record")
+	require.NoError(t, err)
 	assert.NoError(t, b.Close())
+	report, err := transfer.Check(t.Context(), url+"/orders", transfer.Options{Timeout: 2 * time.Minute})
+	require.NoError(t, err)
+	assert.Regexp(t, "^n[123]$", report.Server)
+	s.checkQuota()
+}
+
+// checkQuota compares the account's quota with the rule in "Room".
+func (s *setup) checkQuota() {
+	const defaultMaxBytes = 256 << 20
+	conn, err := nats.Connect(s.run(s.local.Replace(`echo nats://admin:$ADMIN_PASSWORD@10.0.0.1:4222`)),
+		nats.Timeout(2*time.Minute))
+	require.NoError(s.t, err)
+	defer conn.Close()
+	js, err := jetstream.New(conn, jetstream.WithDefaultTimeout(2*time.Minute))
+	require.NoError(s.t, err)
+	account, err := js.AccountInfo(s.t.Context())
+	require.NoError(s.t, err)
+	assert.GreaterOrEqual(s.t, account.Limits.MaxStore, int64(3*(2*defaultMaxBytes+100e6)))
 }
 
 // reservePort returns a port as ":1234". It stays in use on 127.0.0.1, so no other test gets it.
