@@ -68,6 +68,7 @@ type app struct {
 	interactive bool      // whether a person can answer a question
 	redirected  bool      // whether in is a file or a pipe
 	inspects    bool      // whether the command changes nothing by itself
+	hasTimeout  bool      // whether the user has given --timeout
 
 	json, yes bool
 	timeout   time.Duration
@@ -93,6 +94,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	started := false
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		started = true
+		a.hasTimeout = cmd.Flags().Changed("timeout")
 		a.inspects = cmd.GroupID == groupInspect
 		return cmp.Or(a.checkWords(cmd, args), a.checkGlobalFlags())
 	}

@@ -77,7 +77,8 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	flags := root.PersistentFlags()
 	flags.BoolVar(&a.json, "json", false, "print JSON")
 	flags.BoolVarP(&a.yes, "yes", "y", false, "do not ask before destroying something")
-	flags.DurationVar(&a.timeout, "timeout", 10*time.Second, "wait at most this `TIME` for each answer")
+	flags.DurationVar(&a.timeout, "timeout", 10*time.Second,
+		"wait at most this `TIME` for each answer; 30s to check, back up or copy a cluster")
 	flags.StringVar(&a.security.Credentials, "credentials", "", "NATS credentials `FILE`")
 	flags.StringVar(&a.security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
 	flags.StringVar(&a.security.Certificate, "certificate", "", "PEM `FILE` with your TLS certificate")

@@ -210,7 +210,11 @@ func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes)
 // runTransfer shows the progress of the work, and tells which broker an error is about.
 func runTransfer[Result any](a *app, from, to home, work func(transfer.Options) (Result, error)) (Result, error) {
 	line := startProgress(a.err, a.interactive)
-	s, err := work(transfer.Options{Timeout: a.timeout, Security: a.security, Logger: a.logger(), Progress: line.set})
+	o := transfer.Options{Timeout: a.timeout, Security: a.security, Logger: a.logger(), Progress: line.set}
+	if !a.hasTimeout && (from.isCluster() || to.isCluster()) {
+		o.Timeout = 0 // the library's default outlasts an election, which would otherwise waste all the work
+	}
+	s, err := work(o)
 	line.stop()
 	if !errors.As(err, new(*transfer.TargetError)) {
 		return s, from.explain(err)

@@ -1,0 +1,82 @@
+package main
+
+import (
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+func TestTransfer_HasTheLibrarysTimeoutForACluster(t *testing.T) {
+	timeoutOf := func(hasTimeout bool, from, to home) time.Duration {
+		a := &app{err: io.Discard, timeout: time.Second, hasTimeout: hasTimeout}
+		timeout, err := runTransfer(a, from, to, func(o transfer.Options) (time.Duration, error) { return o.Timeout, nil })
+		require.NoError(t, err)
+		return timeout
+	}
+	cluster, err := parseHome("nats://127.0.0.1:1/shop")
+	require.NoError(t, err)
+	file := home{path: "orders.db"}
+	assert.Zero(t, timeoutOf(false, cluster, file))
+	assert.Zero(t, timeoutOf(false, file, cluster))
+	assert.Equal(t, time.Second, timeoutOf(true, cluster, file))
+	assert.Equal(t, time.Second, timeoutOf(false, file, file))
+}
+
+// threeServers returns servers with a replica, and the address of their broker.
+func threeServers(t *testing.T) (*natstest.Cluster, string) {
+	c := natstest.New(t, 3, natstest.Options{})
+	replica, err := natscluster.StartReplica(t.Context(), c.URL(), "shop",
+		natscluster.ReplicaOptions{Logger: slog.New(slog.DiscardHandler)})
+	require.NoError(t, err)
+	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
+	address := c.URL() + "/shop"
+	ok(t, "create", address, "orders", "billing", "--new-broker", "--partitions", "1", "--capacity", "10",
+		"--timeout", "2m")
+	return c, address
+}
+
+func TestCluster_CheckNamesItsServer(t *testing.T) {
+	t.Parallel()
+	_, address := threeServers(t)
+	assert.Regexp(t, `^Checked the copy on server server[012]\.\n.* is sound`, ok(t, "check", address))
+	assert.Regexp(t, `"server": ?"server[012]"`, ok(t, "check", address, "--json"))
+}
+
+func TestCluster_TransfersOutlastAnElection(t *testing.T) {
+	if os.Getenv("EVENTBROKER_ROUNDS") == "" {
+		t.Skip("it runs only with EVENTBROKER_ROUNDS")
+	}
+	const outage = 12 * time.Second // longer than the other commands wait
+	c, address := threeServers(t)
+	for _, s := range c.Servers[1:] {
+		s.Kill()
+	}
+	folder := t.TempDir()
+	var commands sync.WaitGroup
+	defer commands.Wait()
+	for _, args := range [][]string{
+		{"check", address},
+		{"backup", address, filepath.Join(folder, "backup")},
+		{"copy", address, filepath.Join(folder, "copy")},
+	} {
+		commands.Go(func() {
+			r := run(t, args...)
+			assert.Zero(t, r.code, r.err)
+		})
+	}
+	assert.Equal(t, exitFailed, run(t, "check", address, "--timeout", outage.String()).code)
+	for _, s := range c.Servers[1:] {
+		require.NoError(t, s.Start())
+	}
+}
