@@ -114,6 +114,10 @@ func (w *window) recordsFrom(from int64) iter.Seq[stored.Numbered] {
 				continue
 			}
 			isWanted := func(i int) bool { return w.heldBackAt(e, i).Number >= from }
+			if e.backlog.len() > 0 && isWanted(0) { // the search would read blocks from the middle of the backlog
+				addHeldBack(e, 0)
+				continue
+			}
 			addHeldBack(e, sort.Search(e.backlog.len(), isWanted))
 		}
 		for len(cursors) > 0 {
@@ -157,6 +161,20 @@ func (p *Pending) ComparePosition(other *Pending) int {
 		return -1
 	}
 	return 1
+}
+
+// Location returns the place of a window's record in a block. It returns nil for all other records.
+func (p *Pending) Location() *stored.Location {
+	if p.entry == nil {
+		return nil
+	}
+	return p.entry.Stored
+}
+
+// MayHaveID reports whether a record with a [Pending.Location] may have the id. It reads no block.
+func (p *Pending) MayHaveID(id string) bool {
+	hint := p.entry.idHint()
+	return hint == stored.HintOfID(id) || hint == stored.UnknownID
 }
 
 // Pending yields the pending records of the group, in no order. It reuses the value that it yields, so copy it to
@@ -251,4 +269,16 @@ func (v GroupView) Read(p *Pending) base.ConsumerRecord {
 	v.topic.partitions[p.Partition].readNext(&r, v.group, p.IsRedelivery)
 	r.Delivery = p.Delivery
 	return r
+}
+
+// Outline is Read, but a record with a [Pending.Location] gets no payload and no attributes. size includes them.
+func (v GroupView) Outline(p *Pending) (r base.ConsumerRecord, size int) {
+	if p.Location() == nil {
+		r = v.Read(p)
+		return r, base.BudgetSize(&r)
+	}
+	r = v.topic.partitions[p.Partition].consumerRecord(p.Offset, stored.Record{})
+	r.Attempt = p.Failures + 1
+	r.Delivery = p.Delivery
+	return r, p.entry.Size
 }

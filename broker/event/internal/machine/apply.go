@@ -159,6 +159,9 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.InspectAll:
 		return inspect.StatusOfAll(b)
 	case protocol.Pending:
+		if len(c.Positions) > 0 { // this needs no level, because no log has a query, and the whole list will also do
+			return inspect.OutlinePending(b, c.Topic, c.Group, c.Count, c.Positions[0], c.ID)
+		}
 		return inspect.Pending(b, c.Topic, c.Group, c.Count)
 	case protocol.Peek:
 		return inspect.Peek(b, c.Topic, c.Group, c.Partition, c.Offset, c.Count)
