@@ -12,6 +12,9 @@ import (
 // chunk is the number of dead letters that one call reads or changes. It is small, so that workers wait only briefly.
 const chunk = event.MaxPage
 
+// firstChunk is the number of dead letters that [Letters] reads first. Most callers show no more.
+const firstChunk = 32
+
 // HasReason reports whether the reason of the dead letter contains the text. A text with a backslash may also be a part
 // of the reason as [Printable] shows it.
 func HasReason(f event.Failure, text string) bool {
@@ -25,8 +28,8 @@ func Letters(
 	ctx context.Context, b *event.Broker, topic, group, reason string, after int64,
 ) iter.Seq2[event.Failure, error] {
 	return func(yield func(event.Failure, error) bool) {
-		for last := after; ctx.Err() == nil; {
-			page, err := b.FailuresAfter(topic, group, last, chunk)
+		for last, size := after, firstChunk; ctx.Err() == nil; size = min(4*size, chunk) {
+			page, err := b.FailuresAfter(topic, group, last, size)
 			if err != nil {
 				yield(event.Failure{}, err)
 			}

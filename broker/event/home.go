@@ -73,6 +73,7 @@ func init() {
 	remote.SuspectsOf = func(b any) ([]remote.Suspects, error) { return b.(*Broker).remote.Suspects() }
 	remote.QueuedOf = queuedOf
 	remote.HoldsUp = holdsUp
+	remote.OutlinePending = outlinePending
 	remote.SetMaxBytes = func(b any, limit int64) (remote.LimitChange, error) {
 		return b.(*Broker).remote.SetMaxBytes(limit)
 	}

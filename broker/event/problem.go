@@ -6,6 +6,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/problem"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // Problems returns what an operator should look at, the worst first: the list of the command status. It is empty if all
@@ -46,4 +47,18 @@ func holdsUp(eventBroker any, topic, group string, partition int, offset int64) 
 		return client.Ask[bool](b.remote, protocol.HoldsUp, call)
 	}
 	return b.local.HoldsUp(topic, group, partition, offset)
+}
+
+// outlinePending is for remote.OutlinePending.
+func outlinePending(eventBroker any, topic, group string, shown remote.RecordName) (any, error) {
+	b := eventBroker.(*Broker)
+	if b.remote == nil {
+		return b.Pending(topic, group, MaxPage)
+	}
+	at := Position{Partition: shown.Partition, Offset: shown.Offset}
+	if shown.ID != "" {
+		at.Offset = remote.NoRecord.Offset
+	}
+	call := protocol.Call{Topic: topic, Group: group, Count: MaxPage, Positions: []Position{at}, ID: shown.ID}
+	return client.Ask[[]PendingRecord](b.remote, protocol.Pending, call)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -104,4 +105,82 @@ func TestChooseNumbers_ReadsFewDeadLetters(t *testing.T) {
 		_, err := found.chooseNumbers(t.Context(), []string{"2", wrong, "62"}, "timed", "")
 		assert.ErrorContains(t, err, "no dead letter with the number "+strconv.Quote(wrong))
 	}
+}
+
+// countedBlocks has a block for each record, and counts the reads.
+type countedBlocks struct {
+	contents []string // by offset
+	reads    int
+}
+
+func (c *countedBlocks) Get(b remote.Block) (string, error) {
+	c.reads++
+	return c.contents[b.Offset], nil
+}
+
+func (c *countedBlocks) Put(data []byte) (remote.Block, error) {
+	c.contents = append(c.contents, string(data))
+	return remote.Block{Offset: int64(len(c.contents) - 1), Size: int64(len(data))}, nil
+}
+
+func (*countedBlocks) Keep(b remote.Block) (remote.Block, error) { return b, nil }
+
+func (*countedBlocks) Sizes() (complete, small int64) { return 1, 0 }
+
+func (c *countedBlocks) checkpoint(t *testing.T, m *meter) {
+	paged := m.stateMachine.(remote.Paged)
+	require.NoError(t, paged.Resume(codec.Latest, c, paged.WriteBlocks(codec.Latest, c, c)))
+}
+
+func TestCommands_ReadOnlyTheRecordsThatTheyShow(t *testing.T) {
+	const deadLetters, failing = 600, 300
+	f, m := newMetered(t)
+	f.then = time.Now()
+	_, err := f.DeleteGroup("orders", "billing")
+	require.NoError(t, err)
+	_, err = f.CreateGroup("orders", "billing", event.ByKey)
+	require.NoError(t, err)
+	for i := range deadLetters + failing {
+		f.sendJobs("job-" + strconv.Itoa(i))
+	}
+	blocks := &countedBlocks{}
+	blocks.checkpoint(t, m)
+	for range deadLetters {
+		f.settle("billing", event.Reject, "declined")
+	}
+	for i := range failing {
+		record := f.take("billing")
+		settlement := record.Settle(event.Retry)
+		settlement.Rest = time.Millisecond // is no problem, and never ends, because the deliveries have one time
+		if i >= 200 {
+			settlement.Rest = time.Hour
+		}
+		_, err := f.SettleWith("orders", "billing", "billing-1", settlement, "timeout", f.then)
+		require.NoError(t, err)
+	}
+	blocks.checkpoint(t, m)
+	found, err := findTarget(f.Broker, home{}, []string{"orders", "billing"})
+	require.NoError(t, err)
+
+	var out strings.Builder
+	a := &app{out: &out, err: &out, yes: true}
+	check := func(mostReads int, want string, command func() error) {
+		t.Helper()
+		out.Reset()
+		blocks.reads = 0
+		require.NoError(t, command())
+		assert.Contains(t, out.String(), want)
+		assert.LessOrEqual(t, blocks.reads, mostReads, want)
+	}
+	check(0, "To end the back-offs", func() error { return a.resume(found) })
+	check(5, "job-604", func() error { return a.peekPending(found, &listing{app: a, limit: 5}) })
+	check(32, "job-19", func() error { return a.listDeadLetters(t.Context(), found, &listing{app: a, limit: 20}, "", 0) })
+	check(10, "job-800", func() error {
+		problems, err := f.Problems()
+		require.NotEmpty(t, problems)
+		out.WriteString(problems[0].Record.Record.Payload)
+		return err
+	})
+	check(32, "job-750", func() error { return a.reject(t.Context(), found, recordName{Offset: 750}) })
+	check(32, "job-850", func() error { return a.reject(t.Context(), found, recordName{ID: "job-850"}) })
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A pauseResult has the state of a group after pause or resume.
@@ -94,7 +95,7 @@ func (t *target) hasBackoff() bool {
 	if t.groupStatus.Retrying == 0 {
 		return false
 	}
-	records, _ := t.Pending(t.topic, t.group, event.MaxPage) // an error costs only a hint
+	records, _ := t.outlinePending(remote.NoRecord) // an error costs only a hint
 	return slices.ContainsFunc(records, func(r event.PendingRecord) bool { return r.RestsUntil.After(time.Now()) })
 }
 

@@ -13,27 +13,24 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A recordName names a record by its id, or by its position if the id is empty.
-type recordName struct {
-	id        string
-	partition int
-	offset    int64
-}
+// A recordName is the argument of reject.
+type recordName remote.RecordName
 
 func (n recordName) matches(r event.ConsumerRecord) bool {
-	if n.id != "" {
-		return r.ID() == n.id
+	if n.ID != "" {
+		return r.ID() == n.ID
 	}
-	return r.Partition == n.partition && r.Offset == n.offset
+	return r.Partition == n.Partition && r.Offset == n.Offset
 }
 
 func (n recordName) String() string {
-	if n.id != "" {
-		return fmt.Sprintf("with the id %q", n.id)
+	if n.ID != "" {
+		return fmt.Sprintf("with the id %q", n.ID)
 	}
-	return fmt.Sprintf("at partition %d, offset %d", n.partition, n.offset)
+	return fmt.Sprintf("at partition %d, offset %d", n.Partition, n.Offset)
 }
 
 // A rejectResult says whether reject has made a dead letter.
@@ -61,25 +58,25 @@ retrying nor running the record, reject says why, and exits with 1.`,
 		ValidArgsFunction: a.complete,
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&name.id, "id", "", "the `ID` of the record")
-	flags.IntVar(&name.partition, "partition", 0, "the partition `P` of the record")
-	flags.Int64Var(&name.offset, "offset", 0, "the `OFFSET` of the record")
+	flags.StringVar(&name.ID, "id", "", "the `ID` of the record")
+	flags.IntVar(&name.Partition, "partition", 0, "the partition `P` of the record")
+	flags.Int64Var(&name.Offset, "offset", 0, "the `OFFSET` of the record")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		given := flags.Changed
 		switch {
 		case given("id") && (given("partition") || given("offset")):
 			return usagef("--id excludes --partition and --offset")
 		case given("id"):
-			if err := checkID(name.id); err != nil {
+			if err := checkID(name.ID); err != nil {
 				return err
 			}
 		case !given("offset"):
 			return usagef("name the record with --id or --offset; status and peek --pending show both")
-		case name.offset < 0:
+		case name.Offset < 0:
 			return usagef("--offset must be at least 0")
 		}
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
-			if err := t.checkPositionFlags(flags, name.partition); err != nil {
+			if err := t.checkPositionFlags(flags, name.Partition); err != nil {
 				return err
 			}
 			return a.reject(cmd.Context(), t, name)
@@ -89,7 +86,7 @@ retrying nor running the record, reject says why, and exits with 1.`,
 }
 
 func (a *app) reject(ctx context.Context, t *target, name recordName) error {
-	pending, err := t.Pending(t.topic, t.group, event.MaxPage)
+	pending, err := t.outlinePending(remote.RecordName(name))
 	if err != nil {
 		return err
 	}
@@ -98,7 +95,7 @@ func (a *app) reject(ctx context.Context, t *target, name recordName) error {
 		r := admin.NewPending(pending[i], shownBytes)
 		shown = pendingTitle(pending[i]) + position(&r, time.Now()) + "\n" + details(&r, time.Now())
 		// By the time of the answer, the id may belong to a later record.
-		name = recordName{partition: r.Partition, offset: r.Offset}
+		name = recordName{Partition: r.Partition, Offset: r.Offset}
 	} else if t.hasOnly(pending) {
 		return a.notPending(ctx, t, name)
 	}
@@ -108,6 +105,7 @@ func (a *app) reject(ctx context.Context, t *target, name recordName) error {
 	if err != nil {
 		return err
 	}
+	before := t.nearLastLetter()
 	found, err := t.rejectRecord(name)
 	switch {
 	case errors.Is(err, broker.ErrUnknownOutcome):
@@ -120,7 +118,7 @@ func (a *app) reject(ctx context.Context, t *target, name recordName) error {
 	case !found:
 		return a.notPending(ctx, t, name)
 	}
-	a.reportRejected(ctx, t, name)
+	a.reportRejected(ctx, t, name, before)
 	return nil
 }
 
@@ -140,15 +138,39 @@ func (t *target) hasOnly(pending []event.PendingRecord) bool {
 }
 
 func (t *target) rejectRecord(name recordName) (bool, error) {
-	if name.id != "" {
-		return t.RejectID(t.topic, t.group, name.id)
+	if name.ID != "" {
+		return t.RejectID(t.topic, t.group, name.ID)
 	}
-	return t.Reject(t.topic, t.group, name.partition, name.offset)
+	return t.Reject(t.topic, t.group, name.Partition, name.Offset)
 }
 
-// lastLetter returns the group's latest dead letter with this name, or nil if it finds none.
-func (t *target) lastLetter(ctx context.Context, name recordName, limit int) (last *admin.Record) {
-	for letter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, "", 0) {
+// nearLastLetter returns a delivery number that few of the group's dead letters exceed, but every future one does. It
+// bisects, because the calls list dead letters only from the first one on, and a group may have gigabytes of them.
+func (t *target) nearLastLetter() (number int64) {
+	const few = 16
+	if t.groupStatus.DeadLetters <= few {
+		return 0
+	}
+	advance := func(step int64) bool {
+		next, _ := t.FailuresAfter(t.topic, t.group, number+step, 1) // an error costs only time
+		if len(next) > 0 {
+			number = next[0].Record.Delivery
+		}
+		return len(next) > 0
+	}
+	step := int64(few)
+	for advance(step) {
+		step *= 2
+	}
+	for step /= 2; step >= few; step /= 2 {
+		advance(step)
+	}
+	return number
+}
+
+// lastLetter returns the group's latest dead letter with this name and a number above after, or nil if it finds none.
+func (t *target) lastLetter(ctx context.Context, name recordName, after int64, limit int) (last *admin.Record) {
+	for letter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, "", after) {
 		if err != nil { // it costs only a hint, and an earlier dead letter would be the wrong one
 			return nil
 		}
@@ -159,12 +181,13 @@ func (t *target) lastLetter(ctx context.Context, name recordName, limit int) (la
 	return last
 }
 
-func (a *app) reportRejected(ctx context.Context, t *target, name recordName) {
+// reportRejected shows the new dead letter, whose number is above after.
+func (a *app) reportRejected(ctx context.Context, t *target, name recordName, after int64) {
 	limit := shownBytes
 	if a.json {
 		limit = 0
 	}
-	letter := t.lastLetter(ctx, name, limit)
+	letter := t.lastLetter(ctx, name, after, limit)
 	text := fmt.Sprintf("Rejected the record %s.", name)
 	if letter == nil { // without a number, redeliver and discard would take all dead letters
 		text += "\n" + field("see more", a.commandLine("dead-letters", t.home, t.names()))
@@ -197,21 +220,21 @@ func (a *app) notPending(ctx context.Context, t *target, name recordName) error 
 
 // whereIs returns lines that say what has become of a record that is not pending, or nothing if a query fails.
 func (a *app) whereIs(ctx context.Context, t *target, name recordName) string {
-	if name.id != "" {
-		found, err := admin.Find(t.Broker, t.topic, name.id)
+	if name.ID != "" {
+		found, err := admin.Find(t.Broker, t.topic, name.ID)
 		if err != nil {
 			return ""
 		}
 		return a.describeFound(t, found) + "\n"
 	}
-	next, err := t.Peek(t.topic, t.group, name.partition, name.offset, 1)
+	next, err := t.Peek(t.topic, t.group, name.Partition, name.Offset, 1)
 	if err != nil {
 		return ""
 	}
 	if len(next) == 1 && name.matches(next[0]) {
 		return "That record waits for its first attempt.\n"
 	}
-	if letter := t.lastLetter(ctx, name, shownBytes); letter != nil {
+	if letter := t.lastLetter(ctx, name, 0, shownBytes); letter != nil {
 		return fmt.Sprintf("That record is a dead letter already.\n%s\n", a.letterCommands(t, letter))
 	}
 	return "The group has settled that record, or the record does not exist.\n"

@@ -229,7 +229,7 @@ func TestReject_ExplainsAFailure(t *testing.T) {
 	} {
 		failing := failingTarget(m, 1, cause)
 		failing.group = "billing"
-		err := (&app{yes: true}).reject(t.Context(), failing, recordName{id: "a"})
+		err := (&app{yes: true}).reject(t.Context(), failing, recordName{ID: "a"})
 		assert.ErrorIs(t, err, cause)
 		assert.ErrorContains(t, err, message)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A target is the open broker of a command, with the topic and the group that the arguments name.
@@ -111,6 +112,12 @@ func (t *target) records(
 			}
 		}
 	}
+}
+
+// outlinePending returns the group's pending records. Only the shown record surely has its payload and attributes.
+func (t *target) outlinePending(shown remote.RecordName) ([]event.PendingRecord, error) {
+	outline, err := remote.OutlinePending(t.Broker, t.topic, t.group, shown)
+	return outline.([]event.PendingRecord), err
 }
 
 func topicNames(topics map[string]event.TopicStatus) []string {

@@ -62,27 +62,61 @@ func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 // checkPending returns the problems of the records that the group is working on.
 func (f *finder) checkPending(t *topic, g *base.GroupStatus, hasSuspects bool) (found []base.Problem) {
 	stuck := !g.Since.IsZero() && f.now.Sub(g.Since) >= stuckAfter
-	var pending []base.PendingRecord
+	var pending, failing []base.PendingRecord
 	if stuck || g.Retrying > 0 {
 		pending = read(f, func() ([]base.PendingRecord, error) {
 			first, err := f.broker.Pending(t.name, g.Name, pendingRecords)
-			if err != nil || g.Retrying <= pendingRecords || slices.ContainsFunc(first, f.isFailing) {
-				return first, err
+			failing = f.onlyFailing(first)
+			if err == nil && len(failing) == 0 && g.Retrying > pendingRecords {
+				// The list is not sorted by back-off, so a later record may have a long one.
+				failing, err = f.searchFailing(t, g)
 			}
-			// The list is not sorted by back-off, so a later record may have a long one.
-			return f.broker.Pending(t.name, g.Name, base.MaxPage)
+			return first, err
 		})
 	}
 	if stuck {
 		found = append(found, f.stuck(g, pending, !f.inMemory() && !hasSuspects))
 	}
-	if p, fails := f.failing(t, g, pending); fails {
+	if p, fails := f.failing(t, g, failing); fails {
 		found = append(found, p)
 	}
 	if g.FullWindows > 0 && (stuck || g.Retrying > 0) { // otherwise a busy key has filled it, and it drains by itself
 		found = append(found, f.windowFull(t, g))
 	}
 	return found
+}
+
+// searchFailing returns [finder.onlyFailing] of the longest list of pending records. Only the first record, which the
+// problem shows, surely has its content. It returns nil if that record is settled meanwhile.
+func (f *finder) searchFailing(t *topic, g *base.GroupStatus) ([]base.PendingRecord, error) {
+	outline, err := remote.OutlinePending(f.broker, t.name, g.Name, remote.NoRecord)
+	if err != nil {
+		return nil, err
+	}
+	failing := f.onlyFailing(outline.([]base.PendingRecord))
+	if len(failing) == 0 {
+		return nil, nil
+	}
+	worst := &failing[0].Record
+	shown := remote.RecordName{Partition: worst.Partition, Offset: worst.Offset}
+	if outline, err = remote.OutlinePending(f.broker, t.name, g.Name, shown); err != nil {
+		return nil, err
+	}
+	for _, r := range outline.([]base.PendingRecord) {
+		if r.Record.Partition == worst.Partition && r.Record.Offset == worst.Offset {
+			worst.Payload = r.Record.Payload
+			worst.Attributes = r.Record.Attributes
+			return failing, nil
+		}
+	}
+	return nil, nil
+}
+
+// onlyFailing returns the failing records, those with the most failed attempts first.
+func (f *finder) onlyFailing(pending []base.PendingRecord) []base.PendingRecord {
+	failing := slices.DeleteFunc(slices.Clone(pending), func(r base.PendingRecord) bool { return !f.isFailing(r) })
+	slices.SortStableFunc(failing, func(a, b base.PendingRecord) int { return cmp.Compare(failures(b), failures(a)) })
+	return failing
 }
 
 func (f *finder) windowFull(t *topic, g *base.GroupStatus) base.Problem {
@@ -185,10 +219,8 @@ func (f *finder) stuck(g *base.GroupStatus, pending []base.PendingRecord, mayRes
 	return p
 }
 
-// failing returns the problem of the record that has failed most often, and whether there is one.
-func (f *finder) failing(t *topic, g *base.GroupStatus, pending []base.PendingRecord) (base.Problem, bool) {
-	failing := slices.DeleteFunc(slices.Clone(pending), func(r base.PendingRecord) bool { return !f.isFailing(r) })
-	slices.SortStableFunc(failing, func(a, b base.PendingRecord) int { return cmp.Compare(failures(b), failures(a)) })
+// failing returns the problem of the first failing record, and whether there is a problem.
+func (f *finder) failing(t *topic, g *base.GroupStatus, failing []base.PendingRecord) (base.Problem, bool) {
 	p := base.Problem{
 		Kind:    base.ProblemFailing,
 		Records: g.Retrying,

@@ -47,8 +47,9 @@ func (s stub) FailuresAfter(string, string, int64, int) ([]event.Failure, error)
 
 // find returns the problems of a topic with the capacity 10.
 func (s stub) find(t topic, groups ...group) ([]problem.Found, error) {
-	diskOf, suspectsOf := remote.DiskOf, remote.SuspectsOf
-	defer func() { remote.DiskOf, remote.SuspectsOf = diskOf, suspectsOf }()
+	diskOf, suspectsOf, outline := remote.DiskOf, remote.SuspectsOf, remote.OutlinePending
+	defer func() { remote.DiskOf, remote.SuspectsOf, remote.OutlinePending = diskOf, suspectsOf, outline }()
+	remote.OutlinePending = func(any, string, string, remote.RecordName) (any, error) { return s.pending, s.readErr }
 	remote.SuspectsOf = func(any) ([]remote.Suspects, error) { return s.suspects, s.suspectsErr }
 	remote.DiskOf = func(any) (remote.Disk, error) { return s.disk, s.diskErr }
 	t.Capacity = 10
