@@ -25,7 +25,7 @@ func TestDamage(t *testing.T) {
 	}
 	for _, killed := range []bool{false, true} {
 		path := tempPath(t)
-		w := newWorkload(firstSeed + 1)
+		w := newWorkload(seedAt(t, 1))
 		tuned := small(&fakeDisk{})
 		tuned.delay = time.Hour
 		tuned.retired = 1 << 30

@@ -14,7 +14,8 @@ import (
 // Each connection sends records with random times, takes those that are due, and is killed. So delayed records are in
 // the journal, and in runs of all sizes.
 func TestDelayed_ComeOnTimeAfterKills(t *testing.T) {
-	for seed := range rounds() {
+	for round := range rounds() {
+		seed := seedAt(t, round)
 		random := rand.New(rand.NewPCG(uint64(seed), 0))
 		order := []event.Order{event.ByPartition, event.ByKey}[seed%2]
 		path := tempPath(t)

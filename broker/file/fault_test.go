@@ -312,7 +312,8 @@ func TestFailingDisk(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	for _, seed := range seeds(15 * rounds()) {
+	for round := range 15 * rounds() {
+		seed := seedAt(t, round)
 		path := tempPath(t)
 		w := newWorkload(seed)
 		disk := &fakeDisk{}

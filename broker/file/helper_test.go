@@ -27,13 +27,12 @@ func rounds() int {
 // firstSeed is 0 unless ci/soak sets it, so that each of its rounds makes other files.
 var firstSeed, _ = strconv.Atoi(os.Getenv("EVENTBROKER_SEED"))
 
-// seeds returns n seeds in a row.
-func seeds(n int) []int {
-	all := make([]int, n)
-	for i := range all {
-		all[i] = firstSeed + i
-	}
-	return all
+// seedAt returns the seed with this index. It logs the seed at once, because a cleanup cannot tell a panic from
+// success. So the last seed in the output of a failed test is the seed that has failed.
+func seedAt(t *testing.T, index int) int {
+	t.Helper()
+	t.Logf("seed %d, with EVENTBROKER_SEED=%d", firstSeed+index, firstSeed)
+	return firstSeed + index
 }
 
 // A fakeDisk is between the connections and a real file. Its syncs take no time.

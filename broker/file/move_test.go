@@ -188,7 +188,7 @@ func TestShrink_SurvivesALossOfPower(t *testing.T) {
 	firstCopy := slices.IndexFunc(h.ops[1:], isCopy) + 1
 	require.Equal(t, "sync", h.ops[firstCopy+stayingRecords].kind, "a recovery does not check the copies")
 	h.returned = make([]int, len(h.ops))
-	random := rand.New(rand.NewPCG(uint64(firstSeed), 0))
+	random := rand.New(rand.NewPCG(uint64(seedAt(t, 0)), 0))
 	for crash := 2; crash <= len(h.ops); crash++ {
 		if crash < len(h.ops) && h.ops[crash].kind != "sync" { // directly before a sync, the most is uncertain
 			continue

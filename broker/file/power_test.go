@@ -123,7 +123,8 @@ func TestLossOfPower(t *testing.T) {
 	path := tempPath(t)
 	mixes := [][]string{{"sync"}, {"no sync"}, {"sends"}, {"no sync", "sends", "sync"}}
 	earlier := map[string]int{} // by mix: the files that lack a step that had returned
-	for _, seed := range seeds(rounds()) {
+	for round := range rounds() {
+		seed := seedAt(t, round)
 		w := newWorkload(seed)
 		modes := mixes[seed%len(mixes)]
 		h := record(t, w, modes)

@@ -139,7 +139,8 @@ func TestSalvage_AfterRandomDamage(t *testing.T) {
 		t.Skip("slow")
 	}
 	outcomes := map[string]int{}
-	for _, seed := range seeds(rounds()) {
+	for round := range rounds() {
+		seed := seedAt(t, round)
 		bubble.Test(t, func(t *testing.T) {
 			l, whole := writeLedgerFile(t, seed)
 			want := l.drainCopy(t, whole)

@@ -20,6 +20,7 @@ import (
 type crowd struct {
 	t       *testing.T
 	order   event.Order
+	random  *rand.Rand // only for the goroutine of the test
 	handled chan struct{}
 	round   atomic.Pointer[context.Context] // ends with the round
 	cancels []*atomic.Pointer[context.CancelFunc]
@@ -38,7 +39,8 @@ func TestWakeUps_NoneIsLost(t *testing.T) {
 				tuned.room = 8 << 10
 				tuned.maxRoom = 8 << 10
 				tuned.portable = tuned.portable || test.portable
-				c := &crowd{t: t, order: order, handled: make(chan struct{}, 100)}
+				random := rand.New(rand.NewPCG(uint64(seedAt(t, 0)), uint64(test.freeSlots)))
+				c := &crowd{t: t, order: order, random: random, handled: make(chan struct{}, 100)}
 				c.run(tuned, test.freeSlots)
 			})
 		}
@@ -77,7 +79,7 @@ func (c *crowd) run(tuned tuning, freeSlots int) {
 		plays = 5 * rounds()
 	}
 	for range plays {
-		c.play(senders[rand.N(len(senders))])
+		c.play(senders[c.random.IntN(len(senders))])
 	}
 }
 
@@ -87,15 +89,15 @@ func (c *crowd) play(sender *event.Broker) {
 	defer end()
 	c.round.Store(&round)
 	for _, cancel := range c.cancels {
-		if rand.N(4) == 0 {
-			time.AfterFunc(rand.N(300*time.Microsecond), func() { (*cancel.Load())() })
+		if c.random.IntN(4) == 0 {
+			time.AfterFunc(time.Duration(c.random.IntN(300))*time.Microsecond, func() { (*cancel.Load())() })
 		}
 	}
-	records := 1 + rand.N(3)
+	records := 1 + c.random.IntN(3)
 	for range records {
-		o := event.SendOptions{Key: fmt.Sprint(rand.N(8))}
-		if rand.N(5) == 0 {
-			o.Delay = time.Duration(1+rand.N(3)) * time.Millisecond
+		o := event.SendOptions{Key: fmt.Sprint(c.random.IntN(8))}
+		if c.random.IntN(5) == 0 {
+			o.Delay = time.Duration(1+c.random.IntN(3)) * time.Millisecond
 		}
 		must(sender.Send(round, "t", "x", o))
 	}
@@ -112,12 +114,13 @@ func (c *crowd) startWorker(b *event.Broker, group, name string, stays bool) {
 	current := &atomic.Pointer[context.CancelFunc]{}
 	current.Store(new(context.CancelFunc(func() {})))
 	c.cancels = append(c.cancels, current)
+	random := rand.New(rand.NewPCG(c.random.Uint64(), 0))
 	c.workers.Go(func() {
 		for c.t.Context().Err() == nil {
 			ctx, cancel := context.WithCancel(c.t.Context())
 			current.Store(&cancel)
-			o := event.NextOptions{Timeout: event.Forever, BlockThread: rand.N(2) == 0}
-			if rand.N(3) == 0 {
+			o := event.NextOptions{Timeout: event.Forever, BlockThread: random.IntN(2) == 0}
+			if random.IntN(3) == 0 {
 				o.Timeout = time.Millisecond
 			}
 			taken, err := consumer.AppendNext(ctx, event.Taken{}, nil, 1, &o)
