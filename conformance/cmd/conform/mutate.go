@@ -10,6 +10,7 @@ import (
 	"path"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -39,6 +40,9 @@ and the Go tests that the list names. It prints all survivors, but fails only
 if their share is above a quarter by more than chance explains. The tests of
 the cluster need NATS_SERVER and EVENTBROKER_REPLICA.
 
+--exempt also changes the homes cluster and file, if --system or --path names
+them. Only the Go tests of the home and of the changed package judge these.
+
 The command needs Go, gcc and a checkout in which ci/conform has built the
 adapters. Without --sample, --since and --path, the system event alone takes
 up to two hours on two cores.
@@ -54,7 +58,8 @@ const mutateExample = `  conform mutate --since main
   conform mutate --system event
   conform mutate --path broker/assign/range.go
   conform mutate --sample 20
-  conform mutate --exempt --sample 50 --path broker/event/service`
+  conform mutate --exempt --sample 50 --path broker/event/service
+  conform mutate --exempt --sample 20 --system cluster,file`
 
 type mutateFlags struct {
 	systems []string
@@ -69,11 +74,17 @@ type mutateFlags struct {
 	page    scorePage
 }
 
+// A sourceFolder has the source of a system or a home, with its subfolders.
+type sourceFolder struct{ system, folder string }
+
 // mutated has the folder of each system. The pub-sub broker is missing, because most of it
 // is about time and threads, which the sequential cases cannot test.
-var mutated = []struct{ system, folder string }{
+var mutated = []sourceFolder{
 	{"event", "broker/event"}, {"message", "broker/message"}, {"assign", "broker/assign"},
 }
+
+// homes have no cases of their own, and all their source is exempt.
+var homes = []sourceFolder{{"cluster", "broker/cluster"}, {"file", "broker/file"}}
 
 // testsElsewhere has the other packages whose tests count for a system. Those of eventbroker check warnings and advice,
 // which no case can see.
@@ -105,9 +116,21 @@ func mutateCommand() *cobra.Command {
 	return cmd
 }
 
+// folders returns mutated, and with --exempt the homes that a flag names. Their tests are too slow for a default.
+func (f *mutateFlags) folders() []sourceFolder {
+	folders := slices.Clone(mutated)
+	for _, home := range homes {
+		isInHome := func(p string) bool { return strings.HasPrefix(path.Clean(p)+"/", home.folder+"/") }
+		if f.exempt && (slices.Contains(f.systems, home.system) || slices.ContainsFunc(f.paths, isInHome)) {
+			folders = append(folders, home)
+		}
+	}
+	return folders
+}
+
 func (f *mutateFlags) check() error {
 	known := func(name string) bool {
-		return slices.ContainsFunc(mutated, func(m struct{ system, folder string }) bool { return m.system == name })
+		return slices.ContainsFunc(f.folders(), func(m sourceFolder) bool { return m.system == name })
 	}
 	for _, name := range f.systems {
 		if !known(name) {
@@ -191,7 +214,7 @@ func (f *mutateFlags) sources(root string) ([]mutatedSource, error) {
 		}
 		return leftOut
 	}
-	for _, m := range mutated {
+	for _, m := range f.folders() {
 		if len(f.systems) > 0 && !slices.Contains(f.systems, m.system) {
 			continue
 		}
@@ -200,6 +223,9 @@ func (f *mutateFlags) sources(root string) ([]mutatedSource, error) {
 			return nil, err
 		}
 		mutants, missing := list.Apply(m.folder, found)
+		if slices.Contains(homes, m) {
+			mutation.ExemptAll(os.DirFS(root), m.folder, mutants)
+		}
 		if mutants = slices.DeleteFunc(mutants, isLeftOut); len(mutants) > 0 {
 			sources = append(sources, mutatedSource{m.system, m.folder, mutants, missing})
 		}

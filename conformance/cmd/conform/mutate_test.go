@@ -17,6 +17,8 @@ func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
 		mutation.ListFile:                 {Data: []byte("broker/assign: {files: {exempt.go: {why: a, tests: [broker/assign]}}}")},
 		"broker/assign/exempt.go":         source,
 		"broker/assign/exempt_test.go":    {},
+		"broker/cluster/internal/f/f.go":  source,
+		"broker/file/g.go":                source,
 		"broker/event/a.go":               source,
 		"broker/event/internal/core/b.go": source,
 		"broker/message/c.go":             source,
@@ -46,6 +48,16 @@ func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
 	assert.Equal(t, []string{"broker/assign/exempt.go"}, files())
 	_, err = (&mutateFlags{paths: []string{"broker/event"}, exempt: true}).sources(root)
 	assert.ErrorContains(t, err, `exempts no source in "broker/event"`)
+
+	assert.Equal(t, []string{"broker/file/g.go"}, files("broker/file"))
+	cluster := &mutateFlags{systems: []string{"cluster"}, exempt: true, jobs: 1, timeout: 1}
+	require.NoError(t, cluster.check())
+	sources, err := cluster.sources(root)
+	require.NoError(t, err)
+	require.Len(t, sources, 1)
+	assert.Equal(t, "broker/cluster/internal/f/f.go", sources[0].mutants[0].File)
+	cluster.exempt = false
+	assert.ErrorContains(t, cluster.check(), `no source to change for "cluster"`)
 }
 
 func TestMutate_ScoreNeedsAllChanges(t *testing.T) {

@@ -57,16 +57,20 @@ func (j *Judge) Control(ctx context.Context, _ []Mutant, folder string) error {
 
 // All builds the mutants in a temporary folder, and tests them. It calls done for each result, one at a time.
 func (j *Judge) All(ctx context.Context, mutants []Mutant, done func(Result)) error {
-	panics, err := j.panicking()
-	if err != nil {
-		return err
+	built := slices.Clone(mutants)
+	if len(j.Cases) > 0 { // only cases have a control
+		panics, err := j.panicking()
+		if err != nil {
+			return err
+		}
+		built = append(built, panics)
 	}
 	dir, err := os.MkdirTemp("", "conform-mutate-")
 	if err != nil {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	p := newProgram(j.Root, append(slices.Clone(mutants), panics))
+	p := newProgram(j.Root, built)
 	stages, err := j.prepare(ctx, p, mutants, dir)
 	if err != nil {
 		return fmt.Errorf("the unchanged %s %w", j.Folder, err)
@@ -77,7 +81,7 @@ func (j *Judge) All(ctx context.Context, mutants []Mutant, done func(Result)) er
 		}
 		r, err := judge(ctx, p, len(mutants), []*stage{s})
 		if err := r.due(Killed, err); err != nil {
-			return fmt.Errorf("%s with a panic in %s, on %s, %w", j.Folder, panics.Function, s.name, err)
+			return fmt.Errorf("%s with a panic in %s, on %s, %w", j.Folder, built[len(mutants)].Function, s.name, err)
 		}
 	}
 	return j.each(ctx, len(mutants), func(n int) (Result, error) { return judge(ctx, p, n, stages) }, done)
@@ -151,7 +155,7 @@ func judge(ctx context.Context, p *program, n int, stages []*stage) (Result, err
 	if p.stillborn[n] {
 		return r, nil
 	}
-	inMemory := len(stages[0].reaching(p.sites[n])) > 0
+	inMemory := !stages[0].isTests && len(stages[0].reaching(p.sites[n])) > 0
 	r.Unreached = true
 	for _, s := range stages {
 		checks := slices.DeleteFunc(s.reaching(p.sites[n]), func(c *check) bool { return !c.judges(r.Mutant) })

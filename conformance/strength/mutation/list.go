@@ -124,6 +124,18 @@ func (l List) Apply(folder string, all []Mutant) (mutants []Mutant, missing []st
 	return mutants, slices.DeleteFunc(l.entries(folder), func(name string) bool { return used[name] })
 }
 
+// ExemptAll exempts the mutants of a folder and its subfolders. The tests of that folder cover each mutant, and so do
+// the tests of the mutant's package.
+func ExemptAll(checkout fs.FS, folder string, mutants []Mutant) {
+	for i := range mutants {
+		tests := []string{folder}
+		if own := mutants[i].Package(); own != folder && hasTests(checkout, own) {
+			tests = append(tests, own)
+		}
+		mutants[i].exemption = &exemption{Tests: tests}
+	}
+}
+
 // entries returns the sorted names of the entries for a folder and its subfolders.
 func (l List) entries(top string) []string {
 	var names []string

@@ -64,6 +64,14 @@ topic: {package: {why: a, tests: [tested]}}
 	assert.Contains(t, textOf(s), "could shrink to nothing: top gone has no mutants")
 }
 
+func TestExemptAll_ChoosesTheTestsOfTheFolderAndThePackage(t *testing.T) {
+	mutants := []Mutant{{File: "top/a.go"}, {File: "top/tested/a.go"}, {File: "top/untested/a.go"}}
+	ExemptAll(fstest.MapFS{"top/a_test.go": {}, "top/tested/a_test.go": {}}, "top", mutants)
+	for i, want := range [][]string{{"top"}, {"top", "top/tested"}, {"top"}} {
+		assert.Equal(t, want, mutants[i].exemption.Tests)
+	}
+}
+
 func textOf(s Score) string {
 	var text strings.Builder
 	s.Text(&text)

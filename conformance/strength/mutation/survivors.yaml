@@ -6,6 +6,8 @@
 #              them, and limits the share of their survivors.
 #   package    The same for a whole package. Neither is allowed in broker/event/internal/core.
 #
+# broker/cluster and broker/file are exempt with all their subfolders, and need no entries.
+#
 # Test code gets no mutants. That includes broker/event/internal/core/invariants.go, which only tests call.
 #
 # `conform mutate --path FOLDER` prints the entries that are missing, and names those that could shrink.
