@@ -174,7 +174,9 @@ func TestCommands_ReadOnlyTheRecordsThatTheyShow(t *testing.T) {
 	}
 	check(0, "To end the back-offs", func() error { return a.resume(found) })
 	check(5, "job-604", func() error { return a.peekPending(found, &listing{app: a, limit: 5}) })
-	check(32, "job-19", func() error { return a.listDeadLetters(t.Context(), found, &listing{app: a, limit: 20}, "", 0) })
+	check(32, "job-19", func() error {
+		return a.listDeadLetters(t.Context(), found, &listing{app: a, limit: 20}, "", 0)
+	})
 	check(10, "job-800", func() error {
 		problems, err := f.Problems()
 		require.NotEmpty(t, problems)

@@ -189,7 +189,8 @@ func TestDeadLetters_AreReadOnce(t *testing.T) {
 	q := newQueried(t, 500)
 	q.send(200, 100, withKey)
 	for _, r := range q.take() {
-		q.apply(protocol.Call{Op: "next", Group: "g", Member: "m", Settlements: []base.Settlement{r.Settle(base.Reject)}})
+		rejection := []base.Settlement{r.Settle(base.Reject)}
+		q.apply(protocol.Call{Op: "next", Group: "g", Member: "m", Settlements: rejection})
 	}
 	q.checkpoint()
 	call := protocol.Call{Op: "failures_after", Group: "g", Count: base.MaxPage}
