@@ -151,7 +151,10 @@ func TestReplica_DoubtsItsLogAfterAPause(t *testing.T) {
 	require.True(t, r.renewTrust(t.Context()))
 	o.replace()
 	reconnects := o.frozen.conn.Stats().Reconnects
-	for _, stale := range []*trust{{time.Now().Add(time.Hour), reconnects + 1}, {time.Now().Add(-longPause), reconnects}} {
+	for _, stale := range []*trust{
+		{time.Now().Add(time.Hour), reconnects + 1},
+		{time.Now().Add(-longPause), reconnects},
+	} {
 		r.trust.Store(stale)
 		assert.False(t, r.renewTrust(t.Context()))
 	}

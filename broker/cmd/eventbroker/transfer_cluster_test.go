@@ -20,7 +20,8 @@ import (
 func TestTransfer_HasTheLibrarysTimeoutForACluster(t *testing.T) {
 	timeoutOf := func(hasTimeout bool, from, to home) time.Duration {
 		a := &app{err: io.Discard, timeout: time.Second, hasTimeout: hasTimeout}
-		timeout, err := runTransfer(a, from, to, func(o transfer.Options) (time.Duration, error) { return o.Timeout, nil })
+		work := func(o transfer.Options) (time.Duration, error) { return o.Timeout, nil }
+		timeout, err := runTransfer(a, from, to, work)
 		require.NoError(t, err)
 		return timeout
 	}
