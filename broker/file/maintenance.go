@@ -23,6 +23,7 @@ const (
 // the system. It tries again after the next change if it fails. Between changes, it is the file's [janitor].
 func (c *client) maintain() {
 	var l janitor
+	var r rewriter
 	nextPoll := time.NewTimer(cmp.Or(c.tuning.janitorInterval, math.MaxInt64))
 	for {
 		select {
@@ -50,6 +51,7 @@ func (c *client) maintain() {
 				return
 			}
 		}
+		c.runMaintenance(func() error { return r.rewrite(c) })
 		c.runMaintenance(func() error { return c.shrink(c.closing, c.tuning.slack) })
 		if len(c.written) == 0 && c.pause(c.tuning.delay/4) && c.isIdle() {
 			c.runMaintenance(func() error { return c.tidy(c.closing) })

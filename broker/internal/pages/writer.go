@@ -53,7 +53,7 @@ func (w *Writer) Put(data []byte) (remote.Block, error) {
 
 func (w *Writer) offsetOf(index int) int64 { return (w.table.End + int64(index)) * maxContent }
 
-// Keep never moves a block.
+// Keep never moves a block; only a [remote.Rewrite] does.
 func (w *Writer) Keep(b remote.Block) (remote.Block, error) {
 	for number, last := pagesOf(b); number <= last && number < w.table.End; number++ {
 		w.table.generationOf(number).add(number)

@@ -69,8 +69,10 @@ type FileMachine interface {
 	// Growth returns at most by how many bytes the rest of the state can exceed the loaded state, if no call
 	// with the effect Joined or a later one follows.
 	Growth() int64
+	// SparsePages is [Paged.SparsePages].
+	SparsePages(level codec.Level, blockSize int64) []SparsePage
 	// Save puts the records and dead letters that are in memory into blocks, and returns the rest of the
-	// state. The state machine is unchanged.
+	// state. Unless the disk is full, it also rewrites some sparse blocks. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
 
 	// BeginAdditions prepares for ReplayAdditions. It lifts the limits, because the room that was free is unknown. It

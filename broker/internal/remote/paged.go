@@ -12,7 +12,10 @@ type Paged interface {
 	Machine
 	// WriteBlocks moves the lists into blocks, and returns the rest of the state. Equal states give equal results. It
 	// empties the state machine, so that no record is in memory twice; call Resume next.
-	WriteBlocks(level codec.Level, from BlockReader, to BlockWriter) []byte
+	WriteBlocks(level codec.Level, from BlockReader, to BlockWriter, rewrite Rewrite) []byte
+	// SparsePages returns the pages that a checkpoint with blocks of this size could rewrite, the sparsest first. It
+	// returns nil if they waste little, and below [RewriteLevel]. It reads no block.
+	SparsePages(level codec.Level, blockSize int64) []SparsePage
 	// State returns the state with the records that are in memory, and changes nothing.
 	State(level codec.Level) []byte
 	// Resume replaces the state by a result of WriteBlocks or State. An empty state has no topics.

@@ -21,7 +21,7 @@ func (s *State) checkpoint(blockSize int64) *Snapshot {
 	m := s.Paged()
 	var rest []byte
 	if m != nil {
-		rest = m.WriteBlocks(s.Level, s.Reader, w)
+		rest = m.WriteBlocks(s.Level, s.Reader, w, remote.Rewrite{})
 	}
 	s.writeUploads(w)
 	s.Pages = w.Finish(s.Position, rest)

@@ -78,6 +78,10 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 	if len(kept) > 0 {
 		extended.Freed = q.Freed
 	}
+	if len(kept) > 0 && w.Plan.Thins(kept[0].Block) {
+		extended.Blocks = append(extended.Blocks, q.thinFirst(w)...)
+		kept = kept[1:]
+	}
 	for _, s := range kept {
 		s.Block = w.Keep(s.Block)
 		extended.Blocks = append(extended.Blocks, s)
@@ -102,4 +106,18 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 		span = Span{First: span.End()}
 	})
 	return extended
+}
+
+// thinFirst writes the queue's items of the first block into new blocks, and returns these. It is not for a log.
+func (q *Queue) thinFirst(w *Writer) (spans []Span) {
+	next := q.First
+	w.Write(int(q.Blocks[0].End()-q.First), func(dst []byte, i int) []byte {
+		item := Must(q.At(w.Plan, q.First+int64(i)))
+		w.Plan.Spend(len(item))
+		return append(dst, item...)
+	}, func(b remote.Block, items int) {
+		spans = append(spans, Span{Block: b, First: next, Count: items})
+		next += int64(items)
+	})
+	return spans
 }

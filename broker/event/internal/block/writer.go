@@ -11,6 +11,7 @@ import (
 type Writer struct {
 	From remote.BlockReader // reads the blocks of the old state
 	To   remote.BlockWriter
+	Plan *Plan // may be nil
 
 	// Describe stores facts about a new item in the span of its block, so that calls can pass the block without reading
 	// it. It may be nil.
@@ -25,7 +26,13 @@ func (w *Writer) Keep(old remote.Block) remote.Block {
 	if now, found := w.kept[old]; found {
 		return now
 	}
-	now := Must(w.To.Keep(old))
+	var now remote.Block
+	if w.Plan.begin(old, false) { // it shares a sparse page
+		now = Must(w.To.Put([]byte(Must(w.Plan.Get(old)))))
+		w.Plan.Spend(int(old.Size))
+	} else {
+		now = Must(w.To.Keep(old))
+	}
 	if now != old {
 		if w.kept == nil {
 			w.kept = map[remote.Block]remote.Block{}

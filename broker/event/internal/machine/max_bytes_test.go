@@ -29,7 +29,7 @@ func TestSetMaxBytes_SurvivesALostBlock(t *testing.T) {
 	apply(protocol.Call{Op: "publish", Payload: "lost"})
 	f := &failingFile{mapBlocks: mapBlocks{complete: 1, next: map[int64]string{}}, damaged: "lost"}
 	f.blocks = f.next
-	require.NoError(t, m.Resume(codec.Latest, f, m.WriteBlocks(codec.Latest, f, f)))
+	require.NoError(t, m.Resume(codec.Latest, f, m.WriteBlocks(codec.Latest, f, f, remote.Rewrite{})))
 
 	m.ExpectDamage()
 	apply(protocol.Call{Op: "publish", Payload: "refused"})

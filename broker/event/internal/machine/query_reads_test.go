@@ -53,7 +53,7 @@ func (q *queried) apply(c protocol.Call) []byte {
 }
 
 func (q *queried) checkpoint() {
-	require.NoError(q.t, q.machine.Resume(codec.Latest, q, q.machine.WriteBlocks(codec.Latest, q, q)))
+	require.NoError(q.t, q.machine.Resume(codec.Latest, q, q.machine.WriteBlocks(codec.Latest, q, q, remote.Rewrite{})))
 }
 
 // send adds records to the partitions in turn. Record i has the id i, and a payload that begins with "<i>".

@@ -24,8 +24,9 @@ const mergedBlocks = 32
 // lists of blocks that file shares with a running broker.
 func WriteBlocks(file *stored.File, w *block.Writer, level codec.Level) {
 	state := file.Image
+	delayedReads := maxDelayedReads
 	for _, name := range slices.Sorted(maps.Keys(state.Topics)) { // so that the blocks of a topic stay together
-		file.Shelved[name] = writeTopic(state.Topics[name], file.Shelved[name], w, level)
+		file.Shelved[name] = writeTopic(state.Topics[name], file.Shelved[name], w, level, &delayedReads)
 	}
 	for number, s := range state.Senders {
 		if !s.Waiting { // its record is in a block now, or not needed
@@ -36,7 +37,9 @@ func WriteBlocks(file *stored.File, w *block.Writer, level codec.Level) {
 }
 
 // writeTopic empties the lists of the topic, and returns its new blocks.
-func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level codec.Level) stored.TopicBlocks {
+func writeTopic(
+	t stored.Topic, old stored.TopicBlocks, w *block.Writer, level codec.Level, delayedReads *int,
+) stored.TopicBlocks {
 	written := old
 	written.Records = writeLogs(t.Partitions, &old, w, level)
 	written.Letters = map[string]*stored.DeadLetterBlocks{}
@@ -48,13 +51,18 @@ func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level c
 		t.History.Open = nil
 	}
 	delayed := delayedIDs(t)
+	reader := &topicReader{topic: t, blocks: written, from: w.From}
+	var thinner *idThinner
+	if t.IDs != nil && level >= remote.RewriteLevel {
+		thinner = newIDThinner(reader, delayedReads)
+	}
 	if t.Delays != nil {
 		for i := range t.Delays.Partitions {
 			writeDelayed(&t.Delays.Partitions[i], w, level)
 		}
 	}
 	if t.IDs != nil {
-		writeIDs(&topicReader{topic: t, blocks: written}, delayed, w)
+		writeIDs(reader, delayed, thinner, w)
 	}
 	for _, name := range groups {
 		g := t.Groups[name]
@@ -130,11 +138,16 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 		switch offset := e.State.Offset; {
 		case log.First <= offset && offset < log.End:
 			relocate(e, log, offset)
-		case e.State.Stored != nil:
+		case e.State.Stored != nil && !w.Plan.Thins(e.State.Stored.Block):
 			location := *e.State.Stored
 			location.Block = w.Keep(location.Block)
 			e.State.Stored = &location
 		default:
+			if e.State.Stored != nil {
+				e.Record = e.State.Stored.Read(w.Plan)
+				e.State.Stored = nil
+				w.Plan.Spend(len(e.Record.Text))
+			}
 			if _, found := index[offset]; !found {
 				index[offset] = int64(len(records))
 				records = append(records, e.Record)

@@ -68,12 +68,28 @@ func writeDead(
 	}
 	var blocks []stored.DeadLetterBlock
 	for _, b := range old {
+		if w.Plan.Thins(b.Block) { // each block on its own, because a search for an id ends at the border of a block
+			var left []stored.EncodedDeadLetter
+			for _, item := range b.Items(w.Plan) {
+				left = append(left, item)
+				w.Plan.Spend(len(item))
+			}
+			blocks = append(blocks, newDeadBlocks(left, &stored.Group{}, w, level)...)
+			continue
+		}
 		b.Block = w.Keep(b.Block)
 		if b.Filter != nil && b.Filter.Size > 0 {
 			b.Filter = new(w.Keep(*b.Filter))
 		}
 		blocks = append(blocks, b)
 	}
+	return append(blocks, newDeadBlocks(rewritten, g, w, level)...)
+}
+
+// newDeadBlocks writes the items of old blocks, and then the group's list of dead letters.
+func newDeadBlocks(
+	rewritten []stored.EncodedDeadLetter, g *stored.Group, w *block.Writer, level codec.Level,
+) (blocks []stored.DeadLetterBlock) {
 	var deliveries []int64 // of the block that is being filled
 	var ids []stored.ID    // likewise
 	addID := func(id string) {

@@ -7,6 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // writeDelayed moves the records into runs. Relative records have their own, because only they move with the clock.
@@ -22,7 +23,7 @@ func writeDelayed(q *stored.DelayQueue, w *block.Writer, level codec.Level) {
 }
 
 // writeRun moves the records into a new run, and returns all runs. It merges the old runs that are not much longer into
-// the new run, so a record is written again only when its run doubles, or when half of its run is cancelled.
+// the new run, so a record is written again only when its run doubles, or when much of its run is cancelled.
 func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer, level codec.Level) (runs []stored.Run) {
 	complete, small := w.To.Sizes()
 	var size int64
@@ -31,11 +32,16 @@ func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer, level
 	}
 	slices.SortStableFunc(old, func(a, b stored.Run) int { return cmp.Compare(a.Records.Size(), b.Records.Size()) })
 	for _, r := range old {
-		runSize := r.Records.Size() * int64(r.Len()) / int64(r.Records.Len())
-		isWorthIt := size > 0 && runSize <= max(size+size/2, small) || r.Gaps >= r.Len()
+		runSize := r.Records.Size()
+		isHalfCancelled := r.Gaps >= r.Len()
+		if level < remote.RewriteLevel {
+			runSize = runSize * int64(r.Len()) / int64(r.Records.Len())
+		} else { // the plan thins longer runs, because that bounds the reads
+			isHalfCancelled = isHalfCancelled && len(r.Records.Blocks) == 1
+		}
+		isWorthIt := (size > 0 && runSize <= max(size+size/2, small)) || isHalfCancelled
 		if small == 0 || !isWorthIt || size+runSize > mergedBlocks*complete || !isReadable(&r.Records, w.From) {
-			r.Records = r.Records.Extend(w, 0, nil)
-			runs = append(runs, r)
+			runs = append(runs, keepRun(&r, w))
 			continue
 		}
 		records = slices.AppendSeq(records, runRecords(&r, w.From))
@@ -60,4 +66,40 @@ func newRun(records []stored.Delayed, w *block.Writer, level codec.Level) stored
 		run.AddFirst(records[run.Records.Blocks[i].First].Time)
 	}
 	return run
+}
+
+// keepRun returns an old run for the new state. If the plan thins some of its blocks, the records get new numbers.
+func keepRun(old *stored.Run, w *block.Writer) stored.Run {
+	if !slices.ContainsFunc(old.Records.Blocks, func(s block.Span) bool { return w.Plan.Thins(s.Block) }) {
+		run := *old
+		run.Records = old.Records.Extend(w, 0, nil)
+		return run
+	}
+	b := stored.NewRunBuilder(old)
+	var items []string // of the thinned blocks since the last kept block
+	flush := func() {
+		first := 0
+		appendItem := func(dst []byte, i int) []byte { return append(dst, items[i]...) }
+		w.Write(len(items), appendItem, func(written remote.Block, count int) {
+			b.AddNew(written, count, items[first])
+			first += count
+		})
+		items = nil
+	}
+	for i, s := range old.Records.Blocks {
+		if !w.Plan.Thins(s.Block) {
+			flush()
+			b.AddOld(i, w.Keep(s.Block))
+			continue
+		}
+		for n := max(s.First, old.Records.First); n < s.End(); n++ {
+			if !old.IsCancelled(n) {
+				item := block.Must(old.Records.At(w.Plan, n))
+				items = append(items, item)
+				w.Plan.Spend(len(item))
+			}
+		}
+	}
+	flush()
+	return b.Run()
 }

@@ -25,15 +25,18 @@ func delayedIDs(t stored.Topic) (ids []stored.ID) {
 }
 
 // writeIDs moves the recent ids and the ids of the new delayed records into the tree of runs; see [stored.RootNode].
-// The topic's records must be in blocks already.
-func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
+// The topic's records must be in blocks already. thinner is nil below [remote.RewriteLevel].
+func writeIDs(t *topicReader, delayed []stored.ID, thinner *idThinner, w *block.Writer) {
 	ids := t.topic.IDs
 	complete, small := w.To.Sizes()
+	mayBeRemembered := t.mayBeRemembered(t.firstKept())
+	mayBeNeeded := func(p stored.IDPlace) bool { return mayBeRemembered(p) && (thinner == nil || !thinner.isSettled(p)) }
 	tree := idTree{
 		w:            w,
+		thinner:      thinner,
 		ended:        ids.Ended,
 		lastPeriod:   ids.LastPeriod(),
-		mayBeNeeded:  t.mayBeRemembered(t.firstKept()),
+		mayBeNeeded:  mayBeNeeded,
 		runs:         maps.Clone(ids.Runs),
 		unsaved:      map[int64][]stored.ID{},
 		isDone:       map[int64]bool{},
@@ -60,6 +63,7 @@ func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
 // An idTree plans the new runs of a topic's ids, and then writes them.
 type idTree struct {
 	w            *block.Writer
+	thinner      *idThinner
 	ended        int64                     // as in [stored.IDs]
 	lastPeriod   int64                     // the number of the newest period
 	mayBeNeeded  func(stored.IDPlace) bool // false only for a forgotten id
@@ -217,7 +221,9 @@ func (t *idTree) write() (runs map[int64][]stored.IDRun, depth int) {
 	runs = map[int64][]stored.IDRun{}
 	for _, node := range slices.Sorted(maps.Keys(t.runs)) {
 		for _, run := range t.runs[node] {
-			runs[node] = append(runs[node], t.keep(run))
+			if kept := t.keep(run); len(kept) > 0 {
+				runs[node] = append(runs[node], kept...)
+			}
 		}
 	}
 	for _, node := range slices.Sorted(maps.Keys(t.unsaved)) {
@@ -231,13 +237,33 @@ func (t *idTree) write() (runs map[int64][]stored.IDRun, depth int) {
 	return runs, depth
 }
 
-func (t *idTree) keep(old stored.IDRun) stored.IDRun {
-	run := stored.IDRun{Blocks: make([]byte, 0, len(old.Blocks)), Filter: t.w.Keep(old.Filter), Newest: old.Newest}
+// keep returns the runs that replace an old run: the blocks that stay, and the needed ids of the thinned blocks. These
+// two have no id in common, so their order does not matter.
+func (t *idTree) keep(old stored.IDRun) (runs []stored.IDRun) {
+	var staying []stored.IDBlock
+	var needed []stored.ID
 	for b := range old.AllBlocks {
-		b.Block = t.w.Keep(b.Block)
-		run.AddBlock(b)
+		if t.w.Plan.Thins(b.Block) {
+			needed = t.thinner.appendNeeded(needed, b, t.w.Plan, t.mayBeNeeded)
+		} else {
+			staying = append(staying, b)
+		}
 	}
-	return run
+	if len(staying) > 0 {
+		run := stored.IDRun{Filter: t.w.Keep(old.Filter), Newest: old.Newest, ThinnedAt: old.ThinnedAt}
+		run.Blocks = make([]byte, 0, len(old.Blocks))
+		for _, b := range staying {
+			b.Block = t.w.Keep(b.Block)
+			run.AddBlock(b)
+		}
+		runs = append(runs, run)
+	}
+	if len(needed) > 0 {
+		run := t.newRun(needed)
+		run.ThinnedAt = t.thinner.records + 1
+		runs = append(runs, run)
+	}
+	return runs
 }
 
 func (t *idTree) newRun(ids []stored.ID) stored.IDRun {

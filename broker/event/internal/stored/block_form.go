@@ -1,6 +1,8 @@
 package stored
 
 import (
+	"math/bits"
+
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -99,7 +101,12 @@ func (b *DeadLetterBlock) IsValid() bool {
 
 func countBits(set []byte, first, end int64) (count int) {
 	for i := first; i < end; i++ {
-		count += int(set[i/8] >> (i % 8) & 1)
+		if i%8 == 0 && i+8 <= end {
+			count += bits.OnesCount8(set[i/8])
+			i += 7
+		} else {
+			count += int(set[i/8] >> (i % 8) & 1)
+		}
 	}
 	return count
 }

@@ -44,6 +44,10 @@ type IDRun struct {
 	Blocks []byte       // its [IDBlock] values as five numbers of 64 bits each; a list would make opening a file slow
 	Filter remote.Block // tells of almost every other id that the run lacks it
 	Newest int64        // the last period of the ids that it has or hides; 0 if all their windows were over
+
+	// ThinnedAt is 0 unless a rewrite has removed the forgotten ids. It is then 1 plus the number of records that the
+	// topic kept. Another rewrite waits until that number has fallen, because some forgotten ids must stay.
+	ThinnedAt int64 `level:"8"`
 }
 
 // An IDBlock is a block of an [IDRun]. It has only items of [IDItemBytes]: the two halves of the hash, the offset and

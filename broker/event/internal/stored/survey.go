@@ -1,0 +1,77 @@
+package stored
+
+import (
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+)
+
+// The methods in this file tell a [block.Survey] how much of their blocks the lists need.
+
+// Survey adds the block of the entry's record. The estimate is never too low for a [RecordItem], because a block that a
+// rewrite has made must not count as sparse.
+func (e *EntryState) Survey(s *block.Survey, mayThin bool) {
+	s.Add(e.Stored.Block, int64(e.Size-broker.RecordBytes+RecordItemOverhead+DueBytes), mayThin)
+}
+
+// Survey adds the dead letters and the redeliveries.
+func (d *DeadLetterBlocks) Survey(s *block.Survey) {
+	if d == nil {
+		return
+	}
+	for i := range d.Dead {
+		b := &d.Dead[i]
+		if b.Left == b.Count {
+			s.AddWhole(b.Block)
+		} else {
+			s.AddShare(b.Block, int64(b.Left), int64(b.Count), true)
+		}
+		if b.Filter != nil {
+			s.AddWhole(*b.Filter)
+		}
+	}
+	for _, q := range d.Offered {
+		s.AddQueue(q, false)
+	}
+}
+
+// Survey adds the delayed records.
+func (r *Run) Survey(s *block.Survey) {
+	if r.Gaps == 0 {
+		s.AddQueue(&r.Records, true)
+		return
+	}
+	for _, span := range r.Records.Blocks {
+		first := max(span.First, r.Records.First)
+		left := span.End() - first - int64(countBits(r.Cancelled, first, span.End()))
+		s.AddShare(span.Block, left, int64(span.Count), true)
+	}
+}
+
+// Survey adds the ids of a topic that keeps this many records, including cancelled ones that runs still have.
+//
+// After its window, an id is needed only while its record is kept. Which ids these are shows only in the blocks, but
+// they cannot be more than the records.
+func (ids *IDs) Survey(s *block.Survey, records int64) {
+	var count int64 // of the ids in the runs whose windows are all over
+	for _, runs := range ids.Runs {
+		for i := range runs {
+			if runs[i].Newest <= ids.Ended {
+				count += int64(runs[i].Len)
+			}
+		}
+	}
+	for _, runs := range ids.Runs {
+		for i := range runs {
+			run := &runs[i]
+			mayShrink := run.Newest <= ids.Ended && (run.ThinnedAt == 0 || block.IsSparse(records+1, run.ThinnedAt))
+			for b := range run.AllBlocks {
+				if mayShrink && records < count {
+					s.AddShare(b.Block, records, count, true)
+				} else {
+					s.AddWhole(b.Block)
+				}
+			}
+			s.AddWhole(run.Filter)
+		}
+	}
+}
