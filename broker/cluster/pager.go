@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // maxCache bounds the growth of the cache for many readers.
@@ -30,6 +31,7 @@ type pager struct {
 	lastStored   *state.Snapshot // the last checkpoint that is known to be stored, or nil
 	isOrdered    bool            // this replica's next entry orders a checkpoint
 	checkpointAt time.Time       // when the last checkpoint was made or loaded
+	surveyedAt   time.Time       // when hasGarbage last looked for sparse pages
 	sizedAt      int64           // the reader's Fetched when the cache last got its size
 }
 
@@ -201,13 +203,24 @@ func (p *pager) order() {
 	p.queued.raise()
 }
 
-// takeOrder returns the block size for an entry that orders a checkpoint, or 0 if no checkpoint is wanted.
-func (p *pager) takeOrder() int64 {
+// takeOrder returns the fields of an entry that orders a checkpoint. The block size is 0 if no checkpoint is wanted.
+func (p *pager) takeOrder() (blockSize int64, rewrite remote.Rewrite) {
 	if !p.isOrdered {
-		return 0
+		return 0, remote.Rewrite{}
 	}
 	p.isOrdered = false
-	return p.blockSize()
+	// The old pages stay for two more checkpoints, so on full servers the copies must fit into the reserve.
+	maxBytes := p.usage().wantedReserve() / 8
+	return p.blockSize(), p.state.Reader.ChooseRewrite(p.sparsePages(), maxBytes)
+}
+
+// sparsePages returns the pages that the next checkpoint may rewrite. It returns nil while the last checkpoint is not
+// stored, because the copies would add up, and might never fit full servers.
+func (p *pager) sparsePages() []remote.SparsePage {
+	if m := p.state.Paged(); m != nil && p.unstored == nil {
+		return m.SparsePages(p.state.Level, p.blockSize())
+	}
+	return nil
 }
 
 // blockSize returns the size of the next blocks.
@@ -238,6 +251,11 @@ func (p *pager) hasGarbage() bool {
 		kept = max(kept, p.index.Older.Bytes)
 	}
 	needed := s.StoredBytes()
+	// The search for sparse pages takes long in a large state, so it is rare there.
+	if time.Since(p.surveyedAt) >= garbageDelay+time.Duration(s.PagedSize)*time.Microsecond {
+		p.surveyedAt = time.Now()
+		needed -= remote.Waste(p.sparsePages())
+	}
 	return kept-needed > max(int64(p.options.SnapshotBytes), needed/16)
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // maxRefusals is the number of entries in a row that full servers refuse before the replica turns unhealthy.
@@ -87,7 +88,10 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 		return protocol.Encode(protocol.PagesLevel, b), appended.applied
 	}
 	if r.Healthy() {
-		b.BlockSize = r.pager.takeOrder()
+		b.BlockSize, b.Rewrite = r.pager.takeOrder()
+	}
+	if b.Rewrite.Pages != nil { // only if the state has that level already
+		return protocol.Encode(remote.RewriteLevel, b), appended.applied
 	}
 	if b.BlockSize != 0 { // in an entry of its own, because the requests may have a lower level
 		return protocol.Encode(protocol.PagesLevel, b), appended.applied

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // An Entry is an entry of the log that a replica has decoded.
@@ -32,6 +33,8 @@ type Batch struct {
 
 	Space      *SpaceChange `level:"7"`
 	HoldsMoves bool         `level:"7"` // see [remote.Paged.HoldMoves]
+
+	Rewrite remote.Rewrite `level:"8"` // the sparse pages that the checkpoint rewrites
 }
 
 // A Report asks all replicas to decide anew which pages are lost.

@@ -16,12 +16,12 @@ func (s *State) Paged() remote.Paged {
 }
 
 // checkpoint moves the event broker's lists into pages, and returns the snapshot that refers to them.
-func (s *State) checkpoint(blockSize int64) *Snapshot {
+func (s *State) checkpoint(blockSize int64, rewrite remote.Rewrite) *Snapshot {
 	w := pages.NewWriter(s.Reader, blockSize)
 	m := s.Paged()
 	var rest []byte
 	if m != nil {
-		rest = m.WriteBlocks(s.Level, s.Reader, w, remote.Rewrite{})
+		rest = m.WriteBlocks(s.Level, s.Reader, w, rewrite)
 	}
 	s.writeUploads(w)
 	s.Pages = w.Finish(s.Position, rest)

@@ -3,6 +3,7 @@ package state
 import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // IsReport reports whether the batch has a report that counts. [State.Recover] applies such an entry.
@@ -51,7 +52,7 @@ func (s *State) Recover(r Recovery) (checkpoint *Snapshot, err error) {
 		s.EndSessions()
 	}
 	s.Recovered = s.Position
-	return s.checkpoint(r.BlockSize), nil
+	return s.checkpoint(r.BlockSize, remote.Rewrite{}), nil
 }
 
 // salvage applies the requests of an entry whose results clients may know, and keeps all records that they add.

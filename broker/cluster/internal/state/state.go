@@ -109,7 +109,7 @@ func (s *State) Apply(e protocol.Entry) (a Applied, err error) {
 	}
 	a.ChangedSpace = s.changeSpace(e.Space)
 	if e.BlockSize != 0 {
-		a.Checkpoint = s.checkpoint(e.BlockSize)
+		a.Checkpoint = s.checkpoint(e.BlockSize, e.Rewrite)
 	}
 	return a, nil
 }
