@@ -6,6 +6,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -115,4 +117,57 @@ func TestFull_AServerReturnsWithItsCopy(t *testing.T) {
 			s.requireNumbers(sent)
 		},
 	})
+}
+
+// The manual asks for a disk of twice the stored bytes. Topics share the server's files, so deleting a topic leaves
+// holes in all of them.
+func TestFull_TheDiskNeedsTwiceTheStoredBytes(t *testing.T) {
+	skipInShortForm(t)
+	t.Parallel()
+	const (
+		topics, records = 10, 100
+		lastFile        = 8 << 20 // a server does not rewrite it
+	)
+	o := plainAccount
+	o.JetStream = "sync_interval: always"
+	s := newSite(t, 1, o)
+	s.replica("--snapshot-bytes", "2000000")
+	b := s.client()
+	for n := range topics * records {
+		topic := fmt.Sprint("t", n%topics)
+		_, err := b.Create(topic, 1)
+		require.NoError(t, err)
+		_, err = b.Publish(topic, 0, padded(n, largeRecord))
+		require.NoError(t, err)
+	}
+	stream, err := s.operator().Stream(t.Context(), "EBS_orders")
+	require.NoError(t, err)
+	for left := topics - 1; left >= 2; left-- {
+		_, err := b.DeleteTopic(fmt.Sprint("t", left))
+		require.NoError(t, err)
+		if left%4 != 2 { // measure with six topics, and with two
+			continue
+		}
+		var stored, disk int64
+		require.Eventually(t, func() bool {
+			info, err := stream.Info(t.Context())
+			if err != nil {
+				return false
+			}
+			stored = int64(info.State.Bytes)
+			disk = sizeOfFiles(filepath.Join(s.Servers[0].Dir, "jetstream/*/streams/EBS_orders/msgs/*.blk"))
+			return stored < int64(left+1)*records*largeRecord && disk <= 2*stored+lastFile
+		}, 3*longTimeout, time.Second) // a server rewrites files every two minutes
+		t.Logf("%d topics: %d bytes are stored, and take %d bytes of the disk", left, stored, disk)
+	}
+}
+
+func sizeOfFiles(pattern string) (size int64) {
+	paths, _ := filepath.Glob(pattern)
+	for _, path := range paths {
+		if info, err := os.Stat(path); err == nil { // the server may have deleted it
+			size += info.Size()
+		}
+	}
+	return size
 }
