@@ -80,7 +80,7 @@ func (l *streamLog) checkLog(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("stream EB_%s: %w", l.name, err)
 		}
-		if read.isIn(info.State) && since(began) < storeTime { // the answer may have waited for a frozen process
+		if read.isIn(info.State) && since(began) < answerTime { // the answer may have waited for a frozen process
 			return nil
 		}
 		time.Sleep(retryPause)

@@ -130,6 +130,22 @@ func TestReplacedStreams_DuringAListing(t *testing.T) {
 	o.requireUnchanged()
 }
 
+func TestCheckLog_DistrustsALateAnswer(t *testing.T) {
+	l := testLog(t, servers(t, 1, `mappings {"$JS.API.STREAM.INFO.EB_late": late}`).URL())
+	l.name = "late"
+	l.read.advance(cluster.Entry{Position: 1})
+	state := `{"state": {"first_seq": 1, "last_seq": 1}}`
+	pause := answerTime
+	_, err := l.conn.Subscribe("late", func(m *nats.Msg) {
+		time.Sleep(pause)
+		_ = m.Respond([]byte(state))
+		pause = 0
+		state = `{"state": {}}`
+	})
+	require.NoError(t, err)
+	require.Error(t, l.checkLog(t.Context()))
+}
+
 func TestBookmark(t *testing.T) {
 	at := func(second int64) time.Time { return time.Unix(second, 0) }
 	var read sharedBookmark
