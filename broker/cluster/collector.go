@@ -9,12 +9,27 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
-// A page is deleted when the older of the two snapshots has dropped it, by the same rule as the entries of the log.
+// The servers keep two snapshots, and a replica may have to start from either. So a page may be deleted when the older
+// snapshot has dropped it; no later checkpoint can need it again. Only deleteGarbage deletes the pages of checkpoints,
+// and only if all of these hold:
+//
+//  1. The index that it has just read names, as the older snapshot, a checkpoint of this replica's own state.
+//  2. That checkpoint has dropped the page.
+//  3. No backup, check or query that this replica is answering needs the page.
+//
+// The first rule is for a replica that was frozen. Meanwhile the servers may have got another broker, or an earlier
+// copy of this one, and by the replica's old tables their pages would look dropped.
+//
+// The rest of this file only finds candidates, and only in the replica that knows the running backups; see
+// [role.deletesPages]. If another replica takes over and deletes a page of a backup, that backup starts again.
 
 const (
 	collectInterval = 5 * time.Second
 	// sweepInterval is how long a page may stay that a slow replica has stored after its deletion.
 	sweepInterval = time.Hour
+	// deletesPerIndex is the number of pages that are deleted after one read of the index. A replica can freeze after
+	// any check, so this bounds what it then deletes by an old one.
+	deletesPerIndex = 16
 )
 
 // A collector is the part of a replica that deletes pages.
@@ -24,7 +39,7 @@ type collector struct {
 	due   signal // the index was read
 
 	// mu guards the rest.
-	garbage map[pages.ID]bool    // the pages that this replica will delete
+	garbage map[pages.ID]bool    // the candidates for deleteGarbage
 	sweptAt time.Time            // when it has last listed all pages, or zero if garbage may lack some
 	readers map[*pages.Table]int // the number of long answers that read each table
 }
@@ -62,26 +77,53 @@ func (c *collector) sweep(ctx context.Context) error {
 
 func (c *collector) deleteGarbage(ctx context.Context) error {
 	c.mu.Lock()
-	ids := pages.Sorted(c.garbage)
-	for table := range c.readers {
-		ids = slices.DeleteFunc(ids, table.Needs)
+	candidates := pages.Sorted(c.garbage)
+	for table := range c.readers { // a later reader has a table that has dropped all of them
+		candidates = slices.DeleteFunc(candidates, table.Needs)
 	}
 	c.mu.Unlock()
-	return pages.Each(ids, func(id pages.ID) error {
-		err := c.pager.store.DeletePage(ctx, id.String())
-		if err == nil {
-			c.mu.Lock()
-			defer c.mu.Unlock()
+	for ids := range slices.Chunk(candidates, deletesPerIndex) {
+		older, err := c.readOlderTable(ctx)
+		if older == nil {
+			return err
+		}
+		err = pages.Each(ids, func(id pages.ID) error {
+			if !older.HasDropped(id) { // the candidate is of a state that was replaced meanwhile
+				return nil
+			}
+			return c.pager.store.DeletePage(ctx, id.String())
+		})
+		if err != nil {
+			return err
+		}
+		c.mu.Lock()
+		for _, id := range ids {
 			delete(c.garbage, id)
 		}
-		return err
-	})
+		c.mu.Unlock()
+	}
+	return nil
+}
+
+// readOlderTable returns the table of the servers' older snapshot, or nil if that is no checkpoint of this state.
+func (c *collector) readOlderTable(ctx context.Context) (*pages.Table, error) {
+	index, err := c.pager.store.Snapshots(ctx)
+	if err != nil {
+		return nil, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if i := c.pager.tables.find(index.Older); i >= 0 {
+		return c.pager.tables[i], nil
+	}
+	return nil, nil //nolint:nilnil // the replica is behind, or the servers have another broker
 }
 
 // The caller of these methods holds c.mu.
 
 // reset follows the replacement of the state.
 func (c *collector) reset() {
+	clear(c.garbage)
 	c.sweptAt = time.Time{}
 }
 
