@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
@@ -14,6 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/stretchr/testify/require"
 )
 
@@ -95,6 +97,21 @@ type machineCaller struct{ machineQuerier }
 
 func (c machineCaller) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
 	result := c.machine.Apply(1, c.now, codec.Latest, call)
+	if result.Error != nil {
+		return nil, result.Error
+	}
+	return result.Value, nil
+}
+
+// A machineQuerier is a client that can only make queries.
+type machineQuerier struct {
+	remote.Client // nil
+	machine       remote.Machine
+	now           time.Time
+}
+
+func (q machineQuerier) Query(_ context.Context, call []byte) ([]byte, error) {
+	result := q.machine.Query(q.now, codec.Latest, call)
 	if result.Error != nil {
 		return nil, result.Error
 	}

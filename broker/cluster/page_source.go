@@ -1,7 +1,7 @@
 package cluster
 
-// A backup or a check reads the pages of one instant while the state goes on. Its replica keeps these pages, but a
-// replica that takes over may delete them. The client then starts again.
+// A backup, a check or a slow query reads the pages of one instant while the state goes on. Its replica keeps these
+// pages, but a replica that takes over may delete them. The client then starts again.
 
 import (
 	"context"

@@ -54,9 +54,12 @@ func (c *Cache) load(id ID) ([]byte, error) {
 	if !id.IsIntact(data) {
 		return nil, ErrMissing
 	}
-	c.add(id, data, (*list.List).PushFront)
+	c.Add(id, data)
 	return data, nil
 }
+
+// Add keeps an intact page.
+func (c *Cache) Add(id ID, data []byte) { c.add(id, data, (*list.List).PushFront) }
 
 // offer keeps a page only if that pushes no other page out.
 func (c *Cache) offer(id ID, data []byte) { c.add(id, data, (*list.List).PushBack) }

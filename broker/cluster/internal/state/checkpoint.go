@@ -43,12 +43,3 @@ func (s *State) resume(m remote.Paged, saved []byte) error {
 	}
 	return err
 }
-
-// Query calls a function that changes nothing. So a missing page is only an error.
-func (s *State) Query(read func()) (err error) {
-	defer pages.Catch(&err)
-	defer func() { s.Reader.Mode = pages.Strict }()
-	s.Reader.Mode = pages.Lenient
-	read()
-	return nil
-}

@@ -1,0 +1,55 @@
+package state
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
+)
+
+// Query calls a function that changes nothing. So a missing page is only an error.
+func (s *State) Query(read func()) (err error) {
+	return s.query(pages.Lenient, read)
+}
+
+// QueryCached is [State.Query] without fetching. If the function needs a page that is not in memory, isComplete is
+// false, and the function's results are void.
+func (s *State) QueryCached(read func()) (isComplete bool, err error) {
+	s.Reader.HasMissed = false
+	err = s.query(pages.CachedOnly, read)
+	return !s.Reader.HasMissed, err
+}
+
+func (s *State) query(mode pages.Mode, read func()) (err error) {
+	defer pages.Catch(&err)
+	defer func() { s.Reader.Mode = pages.Strict }()
+	s.Reader.Mode = mode
+	read()
+	return nil
+}
+
+// PrepareQuery copies the event broker, and returns a function that answers the call from that copy. The function reads
+// pages through this cache, and may run while the state goes on.
+func (s *State) PrepareQuery(now time.Time, level codec.Level, call []byte, cache *pages.Cache) func() ([]byte, error) {
+	settings := s.Settings[archive.Event]
+	saved := s.Paged().State(codec.Latest)
+	copied := New()
+	copied.Level = codec.Latest
+	copied.Pages = s.Pages
+	copied.Reader = s.Reader.Clone(cache)
+	return func() (value []byte, err error) {
+		defer pages.Catch(&err)
+		if err := copied.ensureMachine(archive.Event, settings); err != nil {
+			return nil, err
+		}
+		if err := copied.resume(copied.Paged(), saved); err != nil {
+			return nil, err
+		}
+		result := copied.Paged().Query(now, level, call)
+		if result.Error != nil {
+			return nil, result.Error
+		}
+		return result.Value, nil
+	}
+}
