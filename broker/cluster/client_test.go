@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"sync"
 	"testing"
@@ -68,7 +67,7 @@ func TestEveryCallHappensOnce(t *testing.T) {
 					sent.Store(must(b.Send(t.Context(), "t", payload, event.SendOptions{Timeout: event.Forever})),
 						payload)
 					if i == 0 && k%10 == 0 {
-						w.restart(rand.N(len(w.replicas)))
+						w.restart(roll(w.dice, len(w.replicas)))
 					}
 				}
 			})

@@ -36,6 +36,7 @@ func (w *world) cut(entries int) {
 func (w *world) fork(entries int) (*world, *process) {
 	other := &world{
 		t:         w.t,
+		dice:      w.dice,
 		grown:     make(chan struct{}),
 		snapshots: map[uint64][]byte{},
 		entries:   slices.Clone(w.entries[:entries]),

@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"testing"
 	"time"
@@ -147,7 +146,7 @@ func TestSend_RepeatedByManyClientsHappensOnce(t *testing.T) {
 		for _, to := range senders {
 			threads.Go(func() {
 				for id := 0; id < ids; {
-					receipt, err := send(to, fmt.Sprint(id), rand.N(3*time.Second).Truncate(time.Second))
+					receipt, err := send(to, fmt.Sprint(id), roll(w.dice, 3*time.Second).Truncate(time.Second))
 					if err == nil {
 						assert.EqualValues(t, id, receipt.Offset)
 						id++

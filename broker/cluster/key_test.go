@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 	"strconv"
 	"sync"
 	"testing"
@@ -22,7 +21,8 @@ import (
 
 // A keyChecker watches the handlers of all workers. The records of each key have the payloads 1, 2, 3 and so on.
 type keyChecker struct {
-	t *testing.T
+	t    *testing.T
+	dice *dice
 
 	mu      sync.Mutex                 // guards the rest
 	running map[string]context.Context // key => the life of the worker whose handler has it
@@ -50,12 +50,12 @@ func (l *keyChecker) handler(life context.Context) event.Handler {
 		l.most = max(l.most, len(l.running))
 
 		l.mu.Unlock()
-		sleep(life, rand.N(400*time.Millisecond))
+		sleep(life, roll(l.dice, 400*time.Millisecond))
 		l.mu.Lock()
 		if l.running[key] == life {
 			delete(l.running, key)
 		}
-		if life.Err() != nil || rand.N(10) == 0 {
+		if life.Err() != nil || roll(l.dice, 10) == 0 {
 			return errors.New("the attempt has failed")
 		}
 		l.handled[key] = n
@@ -73,6 +73,7 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 	must(b.Create("keys", 2))
 	must(b.CreateGroup("keys", "g", event.ByKey))
 	l := &keyChecker{
+		dice:    newDice(t),
 		t:       t,
 		running: map[string]context.Context{},
 		handled: map[string]int{},
@@ -111,7 +112,7 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 			workers[0](n%3 == 0)
 			workers = workers[1:]
 		}
-		time.Sleep(rand.N(300 * time.Millisecond))
+		time.Sleep(roll(l.dice, 300*time.Millisecond))
 	}
 	limited, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()

@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -335,4 +337,57 @@ func TestLostSnapshots_CostOnlyThePagesOutsideTheCache(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Otherwise a recovery could drop a request as unanswered, although its client has the answer.
+func TestLostPage_OnlyTheAuthorRepeatsAnAnswerWithoutAnEntry(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, _ *event.Broker) {
+		link := &fakeTransport{world: w}
+		sender := w.newSender(link)
+		request := sender.next(protocol.CallsRequest, nil)
+		entriesFor := func(replica int64) uint64 {
+			before := w.replicas[0].Load().position()
+			link.chosen.Store(replica)
+			must(sender.repeat(t.Context(), request, false))
+			synctest.Wait()
+			return w.replicas[0].Load().position() - before
+		}
+		synctest.Wait()
+		assert.Equal(t, []uint64{1, 0, 1, 0}, []uint64{entriesFor(0), entriesFor(0), entriesFor(1), entriesFor(1)})
+	})
+}
+
+// The replica has not yet said which batches it will never answer. So the others would take a further batch for an
+// answered one, and would undo settlements.
+func TestLostPage_AStuckReplicaAppendsNoRequests(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		w.restartAll()
+		w.losePageWith(numbered(0))
+		polled := later(func() error { return errorOf(b.Poll("t", "g", "m", 1)) })
+		stuckAt := len(w.entries)
+		hello := codec.Latest.Append(nil, protocol.Hello{Lease: defaultLease})
+		opening := protocol.Encode(codec.Latest, protocol.Request{Client: 7, Data: hello})
+		w.replicas[0].Load().Handle(opening, func([]byte) {})
+		require.ErrorIs(t, <-polled, broker.ErrDamaged)
+		synctest.Wait()
+		later := batchesOf(w.entries[stuckAt:])
+		for _, batch := range later[:slices.IndexFunc(later, func(b protocol.Batch) bool { return b.Report != nil })] {
+			assert.Empty(t, batch.Requests)
+		}
+	})
+}
+
+// Each replica repeats its report until it sees one, and each report that counts stops the cluster for a moment.
+func TestLostPage_OnlyTheFirstReportCounts(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, _ *event.Broker) {
+		report := func() (snapshot uint64) {
+			w.replicas[0].Load().appendReport(0, 0)
+			time.Sleep(time.Second)
+			return must(w.pages.Snapshots(t.Context())).Newest.Through
+		}
+		before := w.replicas[0].Load().position()
+		first := report()
+		assert.Greater(t, first, before)
+		assert.Equal(t, first, report())
+	})
 }

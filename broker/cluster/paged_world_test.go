@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -39,7 +38,7 @@ func (s *pageStore) request(ctx context.Context, name string, do func() error) e
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	// A replica holds its lock while it repeats a get, and a wait for a lock would stop the fake clock.
-	if err := do(); err != nil || name == "get" || !s.lossy.Load() || rand.N(50) > 0 {
+	if err := do(); err != nil || name == "get" || !s.lossy.Load() || roll(s.dice, 50) > 0 {
 		return err
 	}
 	return errors.New("the answer is lost")

@@ -1,9 +1,9 @@
 package cluster
 
 import (
+	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -24,11 +24,11 @@ func TestPages_AgreeWithTheModel(t *testing.T) {
 	}
 	inWorld(t, func(t *testing.T, w *world) {
 		compareWithModel(t, w, func() error {
-			if rand.N(3) == 0 {
-				w.checkpoint(64 << rand.N(6))
+			if roll(w.dice, 3) == 0 {
+				w.checkpoint(64 << roll(w.dice, 6))
 			}
-			if rand.N(20) == 0 {
-				w.restart(rand.N(2))
+			if roll(w.dice, 20) == 0 {
+				w.restart(roll(w.dice, 2))
 			}
 			return w.compareReplicas()
 		}, "event")
@@ -223,9 +223,103 @@ func TestPages_TheCacheGrowsForManyReaders(t *testing.T) {
 	})
 }
 
-func TestPages_AreShorterForManyReadersUnlessTheyAreMany(t *testing.T) {
-	o := ReplicaOptions{SnapshotBytes: defaultSnapshotBytes}
-	assert.EqualValues(t, 256<<10, o.blockSizeFor(protocol.Extent{Places: 64, Bytes: 1e9}))
-	assert.EqualValues(t, 32<<10, o.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e9}))
-	assert.EqualValues(t, 256<<10, o.blockSizeFor(protocol.Extent{Places: 20 * 64, Bytes: 1e11}))
+func TestPages_AFailedReadIsRepeatedWhileAnotherReplicaMayTakeOver(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		w.restartAll()
+		time.Sleep(time.Second)
+		must(b.Topics())
+		r := w.replicas[0].Load()
+		w.replicas[1].Load().kill()
+		var gets atomic.Int64
+		w.pages.before.Store(new(func(request string) error {
+			if request != "get" {
+				return nil
+			}
+			if gets.Add(1) == 1 {
+				return errors.New("no leader")
+			}
+			// The replica holds its lock.
+			assert.False(t, r.Vitals().Healthy)
+			assert.Empty(t, r.Status().Digest)
+			assert.ErrorIs(t, errorOf(r.InspectAll()), broker.ErrUnreachable)
+			return nil
+		}))
+		assert.Equal(t, numbered(0), must(b.Poll("t", "g", "m", 1))[0].Payload)
+		w.pages.before.Store(nil)
+		assert.EqualValues(t, 2, gets.Load())
+		assert.NotEmpty(t, r.Status().Digest)
+		assert.Equal(t, 1, strings.Count(w.logged.String(), "cannot read a page"))
+		assert.NotContains(t, w.logged.String(), "lost a page")
+		w.restart(1)
+	})
+}
+
+// A slowLog gives a replica at most one checkpoint a second.
+type slowLog struct{ *pageStore }
+
+func (l slowLog) Tail(ctx context.Context, from uint64, each func(Entry) error) error {
+	return l.pageStore.Tail(ctx, from, func(e Entry) error {
+		if decoded(e).BlockSize != 0 {
+			sleep(ctx, time.Second)
+		}
+		return each(e)
+	})
+}
+
+// The stored snapshots never show such a replica that its pages are stored, so it would keep all of them in memory.
+func TestPages_AReplicaThatFallsBehindLoadsASnapshot(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.snapshotBytes = 1 << 20
+		w.restart(0)
+		w.wrapLog = func() Log { return slowLog{w.pages} }
+		w.restart(1)
+		slow := w.replicas[1].Load()
+		b := w.connectRoomy()
+		publishNumbered(b, 0)
+		w.checkpoint(64)
+		time.Sleep(time.Minute)
+		w.mu.Lock()
+		for range 100 { // at once, so that the slow replica has them before the log is cut
+			w.entries = append(w.entries, Entry{
+				Position: uint64(len(w.entries) + 1),
+				Time:     time.Now(),
+				Data:     protocol.Encode(protocol.PagesLevel, protocol.Batch{BlockSize: 64}),
+			})
+		}
+		w.mu.Unlock()
+		most := 0
+		for range 120 {
+			time.Sleep(time.Second)
+			slow.mu.Lock()
+			most = max(most, len(slow.pager.tables))
+			slow.mu.Unlock()
+		}
+		assert.Greater(t, most, 2)
+		assert.LessOrEqual(t, most, 3+maxUnconfirmed)
+	})
+}
+
+func TestPages_SlowStorageSlowsOnlyLongEntries(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(largePayloads)
+		publishTime := func(size int) time.Duration {
+			began := time.Now()
+			must(b.Publish("t", 0, strings.Repeat("x", size)))
+			must(b.DeleteTopic("t"))
+			must(b.Create("t", 1))
+			synctest.Wait()
+			return time.Since(began)
+		}
+		assert.Zero(t, publishTime(protocol.MaxPart-100)+publishTime(protocol.MaxPart-100))
+		w.pages.before.Store(new(func(request string) error {
+			if request == "save" {
+				return errors.New("too slow")
+			}
+			return nil
+		}))
+		publishTime(protocol.MaxPart - 100)
+		publishTime(protocol.MaxPart - 100)
+		assert.InDelta(t, attemptTime/2, publishTime(protocol.MaxPart-100), float64(retryPause))
+		assert.Zero(t, publishTime(100))
+	})
 }

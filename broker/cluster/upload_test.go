@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -142,7 +141,7 @@ func TestUpload_SurvivesKillsAndLosses(t *testing.T) {
 		a := w.longArchive()
 		w.lossy.Store(true)
 		err := w.importArchive(uploadOf(a), func(int64) error {
-			w.restart(rand.N(2))
+			w.restart(roll(w.dice, 2))
 			return nil
 		})
 		w.lossy.Store(false)
