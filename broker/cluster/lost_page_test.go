@@ -363,6 +363,12 @@ func TestLostPage_AStuckReplicaAppendsNoRequests(t *testing.T) {
 	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
 		w.restartAll()
 		w.losePageWith(numbered(0))
+		w.pages.before.Store(new(func(request string) error {
+			if request == "index" { // so that the report comes after several batches
+				time.Sleep(2 * retryPause)
+			}
+			return nil
+		}))
 		polled := later(func() error { return errorOf(b.Poll("t", "g", "m", 1)) })
 		stuckAt := len(w.entries)
 		hello := codec.Latest.Append(nil, protocol.Hello{Lease: defaultLease})
@@ -370,10 +376,14 @@ func TestLostPage_AStuckReplicaAppendsNoRequests(t *testing.T) {
 		w.replicas[0].Load().Handle(opening, func([]byte) {})
 		require.ErrorIs(t, <-polled, broker.ErrDamaged)
 		synctest.Wait()
-		later := batchesOf(w.entries[stuckAt:])
-		for _, batch := range later[:slices.IndexFunc(later, func(b protocol.Batch) bool { return b.Report != nil })] {
-			assert.Empty(t, batch.Requests)
+		w.mu.Lock()
+		batches := batchesOf(w.entries[stuckAt:])
+		w.mu.Unlock()
+		for i := 0; batches[i].Report == nil; i++ {
+			assert.Empty(t, batches[i].Requests)
 		}
+		w.pages.before.Store(nil)
+		time.Sleep(5 * time.Second)
 	})
 }
 

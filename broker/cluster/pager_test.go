@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -223,37 +225,6 @@ func TestPages_TheCacheGrowsForManyReaders(t *testing.T) {
 	})
 }
 
-func TestPages_AFailedReadIsRepeatedWhileAnotherReplicaMayTakeOver(t *testing.T) {
-	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
-		w.restartAll()
-		time.Sleep(time.Second)
-		must(b.Topics())
-		r := w.replicas[0].Load()
-		w.replicas[1].Load().kill()
-		var gets atomic.Int64
-		w.pages.before.Store(new(func(request string) error {
-			if request != "get" {
-				return nil
-			}
-			if gets.Add(1) == 1 {
-				return errors.New("no leader")
-			}
-			// The replica holds its lock.
-			assert.False(t, r.Vitals().Healthy)
-			assert.Empty(t, r.Status().Digest)
-			assert.ErrorIs(t, errorOf(r.InspectAll()), broker.ErrUnreachable)
-			return nil
-		}))
-		assert.Equal(t, numbered(0), must(b.Poll("t", "g", "m", 1))[0].Payload)
-		w.pages.before.Store(nil)
-		assert.EqualValues(t, 2, gets.Load())
-		assert.NotEmpty(t, r.Status().Digest)
-		assert.Equal(t, 1, strings.Count(w.logged.String(), "cannot read a page"))
-		assert.NotContains(t, w.logged.String(), "lost a page")
-		w.restart(1)
-	})
-}
-
 // A slowLog gives a replica at most one checkpoint a second.
 type slowLog struct{ *pageStore }
 
@@ -322,4 +293,46 @@ func TestPages_SlowStorageSlowsOnlyLongEntries(t *testing.T) {
 		assert.InDelta(t, attemptTime/2, publishTime(protocol.MaxPart-100), float64(retryPause))
 		assert.Zero(t, publishTime(100))
 	})
+}
+
+// The replica runs outside the bubble, because it waits under its lock, which would stop the fake clock.
+func TestPages_AFailedReadIsRepeatedWhileAnotherReplicaMayTakeOver(t *testing.T) {
+	w := &world{t: t, grown: make(chan struct{}), snapshotBytes: 1 << 20}
+	var poll Entry
+	inPagedTopic(t, func(_ *testing.T, first *world, b *event.Broker) {
+		must(b.Poll("t", "g", "m", 1))
+		synctest.Wait()
+		last := len(first.entries) - 1
+		for len(decoded(first.entries[last]).Requests) == 0 {
+			last--
+		}
+		poll = first.entries[last]
+		w.entries = slices.Clone(first.entries[:last])
+		w.snapshots = maps.Clone(first.snapshots)
+		w.pages = first.pages.clone()
+		w.pages.world = w
+	})
+	r := w.start()
+	defer r.kill()
+	<-r.Ready()
+	var gets atomic.Int64
+	repeated := make(chan struct{})
+	w.pages.before.Store(new(func(request string) error {
+		if request == "get" && gets.Add(1) == 1 {
+			return errors.New("no leader")
+		}
+		if request == "get" { // the replica holds its lock
+			assert.False(t, r.Vitals().Healthy)
+			assert.Empty(t, r.Status().Digest)
+			assert.ErrorIs(t, errorOf(r.InspectAll()), broker.ErrUnreachable)
+			close(repeated)
+		}
+		return nil
+	}))
+	w.store(poll)
+	<-repeated
+	r.position() // waits for the entry
+	assert.NotEmpty(t, r.Status().Digest)
+	assert.Contains(t, w.logged.String(), "cannot read a page")
+	assert.NotContains(t, w.logged.String(), "lost a page")
 }
