@@ -129,7 +129,7 @@ func (*countedBlocks) Sizes() (complete, small int64) { return 1, 0 }
 
 func (c *countedBlocks) checkpoint(t *testing.T, m *meter) {
 	paged := m.stateMachine.(remote.Paged)
-	require.NoError(t, paged.Resume(codec.Latest, c, paged.WriteBlocks(codec.Latest, c, c)))
+	require.NoError(t, paged.Resume(codec.Latest, c, paged.WriteBlocks(codec.Latest, c, c, remote.Rewrite{})))
 }
 
 func TestCommands_ReadOnlyTheRecordsThatTheyShow(t *testing.T) {
