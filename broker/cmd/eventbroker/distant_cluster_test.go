@@ -73,7 +73,8 @@ func TestCluster_ManyFailingRecordsOnADistantServer(t *testing.T) {
 		return replica
 	}
 	near := start(url)
-	b, err := natscluster.Connect(t.Context(), url, "shop", event.MaxCapacity, natscluster.Options{MaxPayload: 10_000})
+	limits := natscluster.Options{MaxPayload: 10_000, KafkaLimits: true}
+	b, err := natscluster.Connect(t.Context(), url, "shop", failing*apart, limits)
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, b.Close()) })
 	for _, topic := range []string{"orders", "other"} {
@@ -95,8 +96,8 @@ func TestCluster_ManyFailingRecordsOnADistantServer(t *testing.T) {
 		defer close(looked)
 		pending, err := b.Pending("orders", "billing", failing)
 		assert.NoError(t, err)
-		assert.Len(t, pending, failing)
-		r := run(t, "reject", url+"/shop", "orders", "billing", "--offset", "0")
+		assert.Greater(t, len(pending), 400, "the list ends at 4 MiB")
+		r := run(t, "reject", url+"/shop", "orders", "billing", "--offset", "0", "--yes")
 		assert.Zero(t, r.code, r.err)
 	}()
 	var longest time.Duration
@@ -122,7 +123,7 @@ func workOffBacklog(t *testing.T, b *event.Broker, count, apart int) {
 	}
 	var settlements []event.Settlement
 	for {
-		taken, err := b.NextAt("orders", "billing", "m", settlements, 100, time.Now())
+		taken, err := b.NextAt("orders", "billing", "m", settlements, 32, time.Now())
 		require.NoError(t, err)
 		if len(taken.Records)+len(settlements) == 0 {
 			return
