@@ -212,6 +212,20 @@ func TestCompare_FindsALostEnd(t *testing.T) {
 	})
 }
 
+// The entry that shows the loss has a request of a client.
+func TestCompare_ALogThatHasLostItsEndGivesNoAnswer(t *testing.T) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
+		r := w.replicas[0].Load()
+		synctest.Wait()
+		r.Compare(Peer{Name: "long", Digest: LogDigest{Position: r.position() + 1}})
+		hello := codec.Latest.Append(nil, protocol.Hello{Lease: defaultLease})
+		opening := protocol.Request{Kind: protocol.OpenRequest, Client: 7, Data: hello}
+		r.Handle(protocol.Encode(codec.Latest, opening), func([]byte) { t.Error("the replica has answered") })
+		require.ErrorContains(t, r.wait(), "has lost its end")
+		assert.Equal(t, 1, r.Status().Clients, "it has applied the request")
+	})
+}
+
 func TestForeignEntries(t *testing.T) {
 	inPlainWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})

@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -400,4 +402,148 @@ func TestLostPage_OnlyTheFirstReportCounts(t *testing.T) {
 		assert.Greater(t, first, before)
 		assert.Equal(t, first, report())
 	})
+}
+
+// A recovery may drop a batch that its author has disowned. So the answer must come from a later entry.
+func TestLostPage_ADisownedBatchStaysUnansweredIfThePageReturns(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		w.restartAll()
+		restore := w.losePageWith(numbered(0))
+		before := w.replicas[0].Load().position()
+		polled := later(func() []event.Record { return must(b.Poll("t", "g", "m", 1)) })
+		restore()
+		require.Len(t, <-polled, 1)
+
+		w.mu.Lock()
+		batches := batchesOf(w.entries[before:])
+		w.mu.Unlock()
+		poll := batches[0]
+		require.True(t, slices.ContainsFunc(batches, func(e protocol.Batch) bool {
+			return slices.Contains(e.Unanswered, poll.Serial)
+		}))
+		assert.True(t, slices.ContainsFunc(batches[1:], func(e protocol.Batch) bool {
+			return len(e.Requests) > 0 && e.Requests[0].Number == poll.Requests[0].Number
+		}), "the client has repeated its request")
+	})
+}
+
+// The repair repeats the checkpoint of an upload, and must go on keeping all records after it.
+func TestLostPage_KeepsTheRecordsAfterAnAbandonedUpload(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
+		w.pages.before.Store(new(func(request string) error {
+			if request == "save" {
+				return errors.New("no answer")
+			}
+			return nil
+		}))
+		drainNumbered(t, b, 0, 1) // makes the room for another record
+		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
+			to := &partSender{Move: m, ctx: t.Context()}
+			return to.send(protocol.LastBlocksRequest, codec.Latest.Append(nil, [][]byte{}))
+		}))
+		must(b.Publish("t", 0, numbered(5)))
+		w.losePageWith(numbered(0))
+		w.restartAll()
+		w.pages.before.Store(nil)
+		time.Sleep(2 * salvageDelay)
+		require.Contains(t, w.logged.String(), salvaged)
+
+		must(b.Join("t", "g", "m"))
+		must(b.Seek("t", "g", 0, 1))
+		drainNumbered(t, b, 1, 6)
+	})
+}
+
+// A tappedIndex is a log that calls a function after each read of the index. The function may delay or fail the answer.
+type tappedIndex struct {
+	*pageStore
+	afterRead func() error
+}
+
+func (l tappedIndex) Snapshots(ctx context.Context) (pages.Index, error) {
+	index, err := l.pageStore.Snapshots(ctx)
+	return index, errors.Join(err, l.afterRead())
+}
+
+// The report comes before the replica has noticed that it differs.
+func TestLostPage_AReplicaThatDiffersDoesNotReplaceTheStoredState(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		var answers atomic.Bool
+		w.wrapLog = func() Log {
+			return tappedIndex{w.pages, func() error {
+				if !answers.Load() {
+					return errors.New("no answer")
+				}
+				return nil
+			}}
+		}
+		w.restart(1)
+		wrong := w.replicas[1].Load()
+		b := w.connectRoomy()
+		publishNumbered(b, 3)
+		require.NoError(t, wrong.spoil())
+		w.checkpoint(64)
+		require.NotZero(t, must(w.pages.Snapshots(t.Context())).Newest)
+		w.replicas[0].Load().kill()
+
+		wrong.appendReport(0, 0)
+		synctest.Wait()
+		answers.Store(true)
+		drainNumbered(t, b, 0, 3)
+	})
+}
+
+// The replica loads a snapshot while an earlier index is on its way. A report would stop the cluster for a moment.
+func TestLostSnapshots_ALateIndexIsNoLoss(t *testing.T) {
+	inPagedTopic(t, func(t *testing.T, w *world, _ *event.Broker) {
+		var delaysNext atomic.Bool
+		arrives := make(chan struct{})
+		w.wrapLog = func() Log {
+			return tappedIndex{w.pages, func() error {
+				if delaysNext.Swap(false) {
+					<-arrives
+				}
+				return nil
+			}}
+		}
+		w.restart(1)
+		r := w.replicas[1].Load()
+		synctest.Wait()
+		delaysNext.Store(true)
+		r.changed.raise()
+		synctest.Wait()
+
+		w.checkpoint(64)
+		r.mu.Lock()
+		r.dropState()
+		r.mu.Unlock()
+		time.Sleep(3 * attemptTime)
+		assert.True(t, r.Healthy(), "it has loaded the snapshot")
+		close(arrives)
+		synctest.Wait()
+		assert.NotContains(t, w.logged.String(), "have lost the snapshots")
+	})
+}
+
+// New servers also lack the snapshots, but their log must not get the state of the old one.
+func TestLostSnapshots_AreRestoredOnlyForTheSameLog(t *testing.T) {
+	for _, isSameLog := range []bool{true, false} {
+		inWorld(t, func(t *testing.T, w *world) {
+			b := w.connectRoomy()
+			publishNumbered(b, 1)
+			w.checkpoint(64)
+			require.NoError(t, b.Close())
+			r := w.replicas[0].Load()
+			r.kill()
+			w.replicas[1].Load().kill()
+			r.dropState()
+			stored := w.pages.index.Newest
+			w.pages.index = pages.Index{}
+			if !isSameLog {
+				w.entries[stored.Through-1].Time = time.Now().Add(time.Hour)
+			}
+			require.NoError(t, r.restoreSnapshot(t.Context()))
+			assert.Equal(t, isSameLog, w.pages.index.Newest == stored)
+		})
+	}
 }

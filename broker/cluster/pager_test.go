@@ -155,17 +155,21 @@ func TestPages_SurviveAKillAtEachStep(t *testing.T) {
 	}
 }
 
+// spoil changes a payload of publishNumbered that is in no page yet.
+func (p *process) spoil() error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	m := p.state.Paged()
+	spoiled := strings.Replace(string(m.State(codec.Latest)), numbered(1), numbered(7), 1)
+	return m.Resume(codec.Latest, p.state.Reader, []byte(spoiled))
+}
+
 func TestPages_AReplicaThatDiffersLoadsTheStoredState(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.mustDiffer = true
 		b := w.connectRoomy()
 		publishNumbered(b, 3)
-		wrong := w.replicas[1].Load()
-		wrong.mu.Lock()
-		m := wrong.state.Paged()
-		spoiled := strings.Replace(string(m.State(codec.Latest)), numbered(1), numbered(7), 1)
-		require.NoError(t, m.Resume(codec.Latest, wrong.state.Reader, []byte(spoiled)))
-		wrong.mu.Unlock()
+		require.NoError(t, w.replicas[1].Load().spoil())
 		w.checkpoint(64)
 		time.Sleep(5 * time.Second)
 		require.NoError(t, w.compareReplicas())

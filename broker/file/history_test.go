@@ -65,6 +65,28 @@ func TestFullDisk_TheHistoryGoesFirst(t *testing.T) {
 	assert.Equal(t, end-1, oldest)
 }
 
+// FI-12. The backup would keep the space of the dropped records in use, so one send would cost the whole history.
+func TestFullDisk_TheHistoryStaysDuringABackup(t *testing.T) {
+	o := Options{MaxPayload: 1000, Logger: slog.New(slog.DiscardHandler)}
+	b, c := connect(t, tempPath(t), o, small(&fakeDisk{limit: 1 << 18}))
+	must(b.Create("t", 1))
+	must(b.CreateGroup("t", "g"))
+	must(b.Retain("t", forADay))
+	payload := strings.Repeat("x", 1000)
+	c.pinned.Store(true) // like a backup
+	var err error
+	for offset := int64(1); err == nil; offset++ {
+		require.Less(t, offset, int64(2000))
+		if _, err = b.Publish("t", 0, payload); err == nil {
+			_, err = b.Seek("t", "g", 0, offset)
+		}
+	}
+	require.ErrorIs(t, err, broker.ErrDiskFull)
+	h := must(b.History("t"))
+	assert.Positive(t, h.Records)
+	assert.Zero(t, h.Oldest[0])
+}
+
 // FI-12
 func TestShedHistory_WarnsOnlyOfDroppedRecords(t *testing.T) {
 	var log bytes.Buffer
