@@ -298,6 +298,30 @@ func TestRewrite_KeepsTheIDsOfKeptRecords(t *testing.T) {
 	}
 }
 
+func TestRewrite_KeepsTheIDsOfRunsThatAreTooLongToRead(t *testing.T) {
+	f := newSparseFile(t)
+	f.level = codec.Latest
+	f.cancelMost(6000, 100, 6)
+	f.settle() // it must end, although the ids of the cancelled records stay
+	for i := 0; i < 6000; i += 60 {
+		var isCancelled bool
+		f.call(protocol.Call{Op: "cancel", ID: fmt.Sprint(i)}, &isCancelled)
+		require.True(t, isCancelled, i)
+	}
+}
+
+func TestRewrite_KeepsAForgottenIDHidden(t *testing.T) {
+	f := newSparseFile(t)
+	sparseScenes["ids that outlive their window in a backlog"](f)
+	f.call(protocol.Call{Op: "forget", ID: "2500"}, nil)
+	f.checkpoint()
+	f.level = remote.RewriteLevel
+	f.settle()
+	var sent base.Sent
+	f.call(protocol.Call{Op: "send", Send: new(withID(2500))}, &sent)
+	assert.Zero(t, sent.Duplicates())
+}
+
 // The survey counts dead letters, and expects too few bytes if the long ones are left.
 func TestRewrite_LimitsTheBytesThatItReallyCopies(t *testing.T) {
 	f := newSparseFile(t)

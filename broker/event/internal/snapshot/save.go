@@ -122,12 +122,20 @@ func entriesOf(t stored.Topic, groups []string, partition int) []*stored.Entry {
 	return entries
 }
 
+// A recordKey identifies the record of some entries. A rewrite joins only entries that have shared an item before, so it
+// cannot change an entry's record.
+type recordKey struct {
+	offset  int64
+	thinned stored.Location // zero for a record from memory
+}
+
 // writeEntries moves the records of one partition's entries into blocks. log has the new blocks of that
 // partition. Each record is written once, however many groups have it.
 func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, level codec.Level) {
 	var records []stored.Record
 	var unsaved []*stored.Entry
-	index := map[int64]int64{} // offset => index in records
+	var numbers []int64            // for each unsaved entry: the index of its record
+	index := map[recordKey]int64{} // the indexes in records
 	for _, e := range entries {
 		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil && level >= stored.ReplayLevel {
 			e.State.HeldFrom = e.Backlog[0].Number
@@ -143,22 +151,25 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 			location.Block = w.Keep(location.Block)
 			e.State.Stored = &location
 		default:
+			key := recordKey{offset: offset}
 			if e.State.Stored != nil {
+				key.thinned = *e.State.Stored
 				e.Record = e.State.Stored.Read(w.Plan)
 				e.State.Stored = nil
 				w.Plan.Spend(len(e.Record.Text))
 			}
-			if _, found := index[offset]; !found {
-				index[offset] = int64(len(records))
+			if _, found := index[key]; !found {
+				index[key] = int64(len(records))
 				records = append(records, e.Record)
 			}
 			unsaved = append(unsaved, e)
+			numbers = append(numbers, index[key])
 		}
 		e.Backlog = nil
 	}
 	written := extend(&block.Queue{}, w, records)
-	for _, e := range unsaved {
-		relocate(e, &written, index[e.State.Offset])
+	for i, e := range unsaved {
+		relocate(e, &written, numbers[i])
 	}
 	if level < stored.IDHintLevel {
 		for _, e := range entries {
