@@ -6,6 +6,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -15,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -285,6 +287,44 @@ func TestRewrite_FreesFullServers(t *testing.T) {
 			assert.Zero(t, must(b.Inspect("t")).UsedBytes)
 		})
 	}
+}
+
+// rewrites returns what the entries of the log have ordered.
+func (q *quota) rewrites() (ordered []remote.Rewrite) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, e := range q.entries {
+		if b := must(protocol.DecodeBatch(codec.Latest, e.Data)); len(b.Rewrite.Pages) > 0 {
+			ordered = append(ordered, b.Rewrite)
+		}
+	}
+	return ordered
+}
+
+// Checkpoints that cannot be stored follow each other, and each has the pages of the earlier ones.
+func TestRewrite_AddsLittleToACheckpointThatDoesNotFit(t *testing.T) {
+	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
+		sent := q.failAtLevel7(6)
+		reserve := q.pageBytes(reservePrefix)
+		for _, name := range must(q.pages.ListPages(t.Context())) {
+			if strings.HasPrefix(name, reservePrefix) {
+				require.NoError(t, q.pages.DeletePage(t.Context(), name))
+			}
+		}
+		q.limit.Store(q.used() + 15_000)
+		q.restartAll()
+		b := q.upgrade(sent)
+		time.Sleep(time.Minute)
+		require.Contains(t, q.logged.String(), "no room for a snapshot")
+		require.LessOrEqual(t, len(q.rewrites()), 1)
+
+		q.limit.Store(1 << 30)
+		time.Sleep(time.Minute)
+		b.requireSettled()
+		for _, ordered := range q.rewrites() {
+			require.Less(t, ordered.MaxBytes, reserve/4)
+		}
+	})
 }
 
 func TestRewrite_PassesLostPages(t *testing.T) {

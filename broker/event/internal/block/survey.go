@@ -128,8 +128,8 @@ func (s *Survey) groupByPage() map[int64]*Page {
 		}
 		number, size := b.Offset, b.Size
 		if s.pages != nil {
-			// The size of a shared page is not stored. A full one has 2/16 to 4/16 of the block size, and with 3/16 none
-			// of these is sparse.
+			// The size of a shared page is not stored. A full one has 2/16 to 4/16 of the block size, and with 3/16
+			// none of these is sparse.
 			number, size = s.pages.PageOf(b)
 			size = max(size, s.blockSize/16*3)
 		}

@@ -28,7 +28,8 @@ func TestReaders_CountsEachNeededBlockOnce(t *testing.T) {
 	blocks.blocks = blocks.next
 	check := func(wantPlaces int, wantBlocks int64) {
 		t.Helper()
-		require.NoError(t, m.Resume(codec.Latest, blocks, m.WriteBlocks(codec.Latest, blocks, blocks, remote.Rewrite{})))
+		state := m.WriteBlocks(codec.Latest, blocks, blocks, remote.Rewrite{})
+		require.NoError(t, m.Resume(codec.Latest, blocks, state))
 		places, bytes := m.Readers()
 		assert.Equal(t, wantPlaces, places)
 		assert.Equal(t, wantBlocks, bytes/recordBytes)

@@ -52,11 +52,13 @@ func TestRewrite_ChangesNoResult(t *testing.T) {
 			call := codec.Latest.Append(nil, &c)
 			whole.Apply(1, now, codec.Latest, call)
 			state = machine.CoreOf(whole).Snapshot()
-			require.Equal(t, replicas[0].Apply(1, now, codec.Latest, call), replicas[1].Apply(1, now, codec.Latest, call), at)
+			want := replicas[0].Apply(1, now, codec.Latest, call)
+			require.Equal(t, want, replicas[1].Apply(1, now, codec.Latest, call), at)
 			if r.IntN(30) > 0 {
 				continue
 			}
-			all := remote.Rewrite{Pages: slices.Collect(maps.Keys(blocks[1].blocks)), MaxBytes: oneOf[int64](r, 300, 1e6)}
+			all := remote.Rewrite{Pages: slices.Collect(maps.Keys(blocks[1].blocks))}
+			all.MaxBytes = oneOf[int64](r, 300, 1e6)
 			var backups [2]bytes.Buffer
 			for i, rewrite := range []remote.Rewrite{{}, all} {
 				m, b := replicas[i], blocks[i]

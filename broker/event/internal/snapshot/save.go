@@ -122,8 +122,8 @@ func entriesOf(t stored.Topic, groups []string, partition int) []*stored.Entry {
 	return entries
 }
 
-// A recordKey identifies the record of some entries. A rewrite joins only entries that have shared an item before, so it
-// cannot change an entry's record.
+// A recordKey identifies the record of some entries. A rewrite joins only entries that have shared an item before, so
+// it cannot change an entry's record.
 type recordKey struct {
 	offset  int64
 	thinned stored.Location // zero for a record from memory

@@ -30,7 +30,9 @@ func writeIDs(t *topicReader, delayed []stored.ID, thinner *idThinner, w *block.
 	ids := t.topic.IDs
 	complete, small := w.To.Sizes()
 	mayBeRemembered := t.mayBeRemembered(t.firstKept())
-	mayBeNeeded := func(p stored.IDPlace) bool { return mayBeRemembered(p) && (thinner == nil || !thinner.isSettled(p)) }
+	mayBeNeeded := func(p stored.IDPlace) bool {
+		return mayBeRemembered(p) && (thinner == nil || !thinner.isSettled(p))
+	}
 	tree := idTree{
 		w:            w,
 		thinner:      thinner,

@@ -11,8 +11,8 @@ import (
 // maxDelayedReads is the most blocks of delayed records that a checkpoint reads to find the ids of cancelled records.
 const maxDelayedReads = 16
 
-// An idThinner says which ids of a topic are needed, more exactly than [topicReader.mayBeRemembered]. That keeps all ids
-// after the oldest failing record, and the ids of cancelled records until they would be due.
+// An idThinner says which ids of a topic are needed, more exactly than [topicReader.mayBeRemembered]. That keeps all
+// ids after the oldest failing record, and the ids of cancelled records until they would be due.
 type idThinner struct {
 	*topicReader
 	records   int64          // the result of keptCount before the checkpoint
