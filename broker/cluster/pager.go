@@ -203,21 +203,17 @@ func (p *pager) order() {
 	p.queued.raise()
 }
 
-// takeOrder returns the fields of an entry that orders a checkpoint. The block size is 0 if no checkpoint is wanted.
-func (p *pager) takeOrder() (blockSize int64, rewrite remote.Rewrite) {
-	if !p.isOrdered {
-		return 0, remote.Rewrite{}
-	}
+// takeOrder returns the fields of an entry that orders a checkpoint.
+// The checkpoint may copy at most maxCopied bytes of sparse pages.
+func (p *pager) takeOrder(maxCopied int64) (blockSize int64, rewrite remote.Rewrite) {
 	p.isOrdered = false
-	// The old pages stay for two more checkpoints, so on full servers the copies must fit into the reserve.
-	maxBytes := p.usage().wantedReserve() / 8
-	return p.blockSize(), p.state.Reader.ChooseRewrite(p.sparsePages(), maxBytes)
+	return p.blockSize(), p.state.Reader.ChooseRewrite(p.sparsePages(maxCopied), maxCopied)
 }
 
 // sparsePages returns the pages that the next checkpoint may rewrite. It returns nil while the last checkpoint is not
 // stored, because the copies would add up, and might never fit full servers.
-func (p *pager) sparsePages() []remote.SparsePage {
-	if m := p.state.Paged(); m != nil && p.unstored == nil {
+func (p *pager) sparsePages(maxCopied int64) []remote.SparsePage {
+	if m := p.state.Paged(); m != nil && p.unstored == nil && maxCopied > 0 {
 		return m.SparsePages(p.state.Level, p.blockSize())
 	}
 	return nil
@@ -236,8 +232,8 @@ func (p *pager) blockSize() int64 {
 }
 
 // hasGarbage reports whether further checkpoints may free much space on the servers. The size of the log does not
-// tell, because a short entry can delete a topic.
-func (p *pager) hasGarbage() bool {
+// tell, because a short entry can delete a topic. For maxCopied, see takeOrder.
+func (p *pager) hasGarbage(maxCopied int64) bool {
 	s := p.state
 	if s.Pages == nil {
 		return false
@@ -252,9 +248,9 @@ func (p *pager) hasGarbage() bool {
 	}
 	needed := s.StoredBytes()
 	// The search for sparse pages takes long in a large state, so it is rare there.
-	if time.Since(p.surveyedAt) >= garbageDelay+time.Duration(s.PagedSize)*time.Microsecond {
+	if time.Since(p.surveyedAt) >= garbageDelay+time.Duration(s.PagedSize)*byteTime {
 		p.surveyedAt = time.Now()
-		needed -= remote.Waste(p.sparsePages())
+		needed -= remote.Waste(p.sparsePages(maxCopied))
 	}
 	return kept-needed > max(int64(p.options.SnapshotBytes), needed/16)
 }

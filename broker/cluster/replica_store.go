@@ -26,7 +26,7 @@ func (r *Replica) storeCheckpoints(ctx context.Context) {
 		}
 		r.mu.Lock()
 		s := r.state
-		if r.Healthy() && r.pager.hasWaited(garbageDelay) && r.pager.hasGarbage() {
+		if r.Healthy() && r.pager.hasWaited(garbageDelay) && r.pager.hasGarbage(r.space.roomForCopies()) {
 			r.pager.order()
 		}
 		hasPages := s.Pages != nil

@@ -87,13 +87,11 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 		b.HoldsMoves = holds
 		return protocol.Encode(protocol.PagesLevel, b), appended.applied
 	}
-	if r.Healthy() {
-		b.BlockSize, b.Rewrite = r.pager.takeOrder()
-	}
-	if b.Rewrite.Pages != nil { // only if the state has that level already
-		return protocol.Encode(remote.RewriteLevel, b), appended.applied
-	}
-	if b.BlockSize != 0 { // in an entry of its own, because the requests may have a lower level
+	if r.pager.isOrdered && r.Healthy() { // in an entry of its own, because the requests may have a lower level
+		b.BlockSize, b.Rewrite = r.pager.takeOrder(r.space.roomForCopies())
+		if b.Rewrite.Pages != nil { // only if the state has that level already
+			return protocol.Encode(remote.RewriteLevel, b), appended.applied
+		}
 		return protocol.Encode(protocol.PagesLevel, b), appended.applied
 	}
 	size := overhead

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -15,11 +16,11 @@ import (
 const reservePrefix = "reserve-"
 
 // A reserve holds space on the servers with pages of zeros. Letting it grow also shows how much is free, which a
-// replica may not ask. Only one goroutine may use it.
+// replica may not ask. Only one goroutine may use it, but any may read its size.
 type reserve struct {
 	store    pages.Store
 	ids      map[pages.ID]bool
-	size     int64
+	size     atomic.Int64
 	listedAt time.Time // zero if the store may have other pages than ids
 }
 
@@ -30,26 +31,29 @@ func (v *reserve) list(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	*v = reserve{store: v.store, ids: map[pages.ID]bool{}, listedAt: time.Now()}
+	v.ids = map[pages.ID]bool{}
+	v.listedAt = time.Now()
+	var size int64
 	for _, name := range names {
 		if rest, found := strings.CutPrefix(name, reservePrefix); found {
 			if id, ok := pages.ParseName(rest); ok {
 				v.ids[id] = true
-				v.size += id.Number
+				size += id.Number
 			}
 		}
 	}
+	v.size.Store(size)
 	return names, nil
 }
 
 // grow adds pages until the reserve has at least this size.
 func (v *reserve) grow(ctx context.Context, size int64) error {
-	if v.size >= size {
+	if v.size.Load() >= size {
 		return nil
 	}
 	zeros := make([]byte, min(size/8+1, pages.MaxBlock))
 	var added []pages.ID
-	for n := v.size; n < size; n += int64(len(zeros)) {
+	for n := v.size.Load(); n < size; n += int64(len(zeros)) {
 		added = append(added, pages.ID{Number: int64(len(zeros)), Sum: random.System.Uint64()})
 	}
 	return v.change(added, func(name string) error { return v.store.PutPage(ctx, name, zeros) })
@@ -59,7 +63,7 @@ func (v *reserve) grow(ctx context.Context, size int64) error {
 func (v *reserve) shrink(ctx context.Context, size int64) error {
 	ids := pages.Sorted(v.ids)
 	count := 0
-	for n := v.size; n > size && count < len(ids); count++ {
+	for n := v.size.Load(); n > size && count < len(ids); count++ {
 		n -= ids[count].Number
 	}
 	return v.change(ids[:count], func(name string) error { return v.store.DeletePage(ctx, name) })
@@ -77,10 +81,10 @@ func (v *reserve) change(ids []pages.ID, request func(name string) error) error 
 			v.listedAt = time.Time{}
 		case v.ids[id]:
 			delete(v.ids, id)
-			v.size -= id.Number
+			v.size.Add(-id.Number)
 		default:
 			v.ids[id] = true
-			v.size += id.Number
+			v.size.Add(id.Number)
 		}
 		return err
 	})

@@ -55,7 +55,7 @@ type spaceManager struct {
 	pager     *pager
 	collector *collector
 
-	// Only the goroutine of storeCheckpoints uses these.
+	// Only the goroutine of storeCheckpoints changes these.
 	reserve  reserve
 	neededAt time.Time // when at least half of the reserve was last needed
 	retryAt  time.Time // of the next attempt to find space
@@ -117,10 +117,10 @@ func (m *spaceManager) keepReserve(ctx context.Context) error {
 	}
 	switch {
 	case wasRefused:
-		return v.shrink(ctx, v.size/2)
+		return v.shrink(ctx, v.size.Load()/2)
 	case fullAt != 0:
 		return m.tryToResume(ctx, fullAt, wanted)
-	case v.size <= 2*wanted:
+	case v.size.Load() <= 2*wanted:
 		m.neededAt = time.Now()
 	case time.Since(m.neededAt) >= shrinkDelay:
 		return v.shrink(ctx, wanted+wanted/2)
@@ -138,8 +138,8 @@ func (m *spaceManager) findSpace(ctx context.Context, size int64) (lacking int64
 	if err := v.grow(ctx, size); !errors.Is(err, broker.ErrDiskFull) {
 		return 0, err
 	}
-	lacking = size - v.size
-	err = v.shrink(ctx, v.size/2)
+	lacking = size - v.size.Load()
+	err = v.shrink(ctx, v.size.Load()/2)
 	m.retryAt = time.Now().Add(max(spacePause, 5*time.Since(began)))
 	return lacking, err
 }
@@ -173,7 +173,7 @@ func (m *spaceManager) makeSpaceFor(
 	v := &m.reserve
 	m.mu.Lock()
 	isFull := m.refusesSends()
-	isCovered := !isFull && m.role.ownsReserve && spaceOf(pinned)+int64(m.state.PagedSize) <= v.size
+	isCovered := !isFull && m.role.ownsReserve && spaceOf(pinned)+int64(m.state.PagedSize) <= v.size.Load()
 	mustWait := m.isTooLarge && time.Now().Before(m.retryAt)
 	m.mu.Unlock()
 	if isCovered || mustWait {
@@ -183,7 +183,7 @@ func (m *spaceManager) makeSpaceFor(
 	if err != nil {
 		return false, err
 	}
-	kept := v.size
+	kept := v.size.Load()
 	lacking, err := m.findSpace(ctx, needed)
 	m.mu.Lock()
 	m.isTooLarge = lacking > 0
@@ -196,7 +196,7 @@ func (m *spaceManager) makeSpaceFor(
 		return false, err
 	}
 	if isFull {
-		kept = v.size - needed
+		kept = v.size.Load() - needed
 	}
 	err = v.shrink(ctx, kept)
 	return err == nil, err
@@ -299,7 +299,24 @@ func (m *spaceManager) mayResume() bool {
 	older := m.pager.index.Older
 	now := time.Now()
 	mayFit := older.Bytes < m.shortage.fitting || !now.Before(m.shortage.until)
-	// The servers have dropped what was garbage when they became full.
-	hasFreedSpace := older.Through >= m.state.FullAt && m.pager.unstored == nil && m.collector.isDone()
-	return mayFit && hasFreedSpace && !now.Before(m.retryAt)
+	return mayFit && m.hasFreedSpace() && !now.Before(m.retryAt)
+}
+
+// hasFreedSpace reports whether the servers have dropped what was garbage when they became full.
+func (m *spaceManager) hasFreedSpace() bool {
+	return m.pager.index.Older.Through >= m.state.FullAt && m.pager.unstored == nil && m.collector.isDone()
+}
+
+// roomForCopies returns the bytes that the next checkpoint may copy out of sparse pages. The old pages stay for two
+// more checkpoints, so the copies must fit into the reserve. Otherwise each later checkpoint would inherit them, and
+// none could free space any more. So on full servers, only the reserve that really exists counts.
+func (m *spaceManager) roomForCopies() int64 {
+	room := m.pager.usage().wantedReserve() / 8
+	switch {
+	case !m.refusesSends():
+		return room
+	case m.role.ownsReserve:
+		return min(room, m.reserve.size.Load()/4)
+	}
+	return 0
 }
