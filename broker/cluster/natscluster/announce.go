@@ -2,6 +2,7 @@ package natscluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -54,7 +55,13 @@ func (t *trust) isRecent() bool { return t != nil && since(t.at) < longPause }
 func (r *Replica) renewTrust(ctx context.Context) bool {
 	now := &trust{time.Now(), r.log.conn.Stats().Reconnects}
 	if last := r.trust.Load(); !last.isRecent() || last.reconnects != now.reconnects {
-		if r.log.checkLog(ctx) != nil {
+		err := r.log.checkLog(ctx)
+		isOtherLog := errors.Is(err, errNotOwnLog)
+		if isOtherLog && !r.hasWarned {
+			r.logger.Warn("answering no clients; the streams were replaced, or a clock went back", "error", err)
+		}
+		r.hasWarned = isOtherLog
+		if err != nil {
 			return false
 		}
 		now.at = time.Now()

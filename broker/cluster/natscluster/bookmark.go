@@ -76,7 +76,9 @@ func (l *streamLog) checkLog(ctx context.Context) error {
 			return nil
 		}
 		began := time.Now()
-		info, err := l.info(ctx, "EB_", "")
+		limited, cancel := context.WithTimeout(ctx, answerTime)
+		info, err := l.info(limited, "EB_", "")
+		cancel()
 		if err != nil {
 			return fmt.Errorf("stream EB_%s: %w", l.name, err)
 		}

@@ -46,6 +46,8 @@ type Replica struct {
 	calls   atomic.Pointer[nats.Subscription] // nil while it stands by
 	trust   atomic.Pointer[trust]             // nil until its first announcement
 
+	hasWarned bool // of a log that is not its own; only announce uses it
+
 	stop context.CancelCauseFunc
 	done chan struct{}
 	err  error // set before done is closed
