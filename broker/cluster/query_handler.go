@@ -69,66 +69,6 @@ func (h *queryHandler) startQuery(p pending, q protocol.Query) {
 	}
 }
 
-// queryBroker answers at once if all pages that the query needs are in memory. Otherwise a long answer reads a copy of
-// the broker without the lock, so that calls go on, and the client's repeated requests find that work under way.
-func (h *queryHandler) queryBroker(p pending, q protocol.Query) {
-	m := h.state.Machines[q.System]
-	if m == nil { // after a reset, until the client has opened its next session
-		return
-	}
-	var result remote.Result
-	isComplete, err := h.state.QueryCached(func() { result = m.Query(h.now(), p.level, q.Call) })
-	switch {
-	case !isComplete:
-		h.startAnswer(p, q.ID, streamWeight, func(ctx context.Context) func(io.Writer) error {
-			return h.queryCopy(ctx, p.level, q.Call)
-		})
-	case err != nil:
-		p.answer(&protocol.Answer{Error: remote.NewError(err)})
-	case len(result.Value) <= protocol.SmallPart:
-		p.answer(&protocol.Answer{Error: result.Error, Data: result.Value})
-	default:
-		h.startAnswer(p, q.ID, leastWeight+len(result.Value), func(context.Context) func(io.Writer) error {
-			return func(w io.Writer) error {
-				_, err := w.Write(result.Value)
-				return err
-			}
-		})
-	}
-}
-
-// queryCopy returns a function that writes the event broker's answer to a call, as of now.
-func (h *queryHandler) queryCopy(ctx context.Context, level codec.Level, call []byte) func(io.Writer) error {
-	ctx, end := context.WithCancel(ctx)
-	h.collector.keepPages(ctx)
-	source := newPageSource(h.pager)
-	shared := h.pager.cache
-	// The first pages also go into the replica's cache, so that a monitor's next query needs no copy. More pages would
-	// push out those of the workers.
-	room := h.options.leastCache() / 4
-	cache := pages.NewCache(exportCache, func(name string) ([]byte, error) {
-		id, _ := pages.ParseName(name)
-		if data := shared.Find(id); data != nil {
-			return data, nil
-		}
-		data, err := source.get(ctx, name)
-		room -= int64(len(data))
-		if err == nil && room >= 0 {
-			shared.Add(id, data)
-		}
-		return data, err
-	})
-	query := h.state.PrepareQuery(h.now(), level, call, cache)
-	return func(w io.Writer) error {
-		value, err := query()
-		end()
-		if err == nil {
-			_, err = w.Write(value)
-		}
-		return err
-	}
-}
-
 // export returns a function that writes the current state with all its records, for a client of this level.
 func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Writer) error {
 	ctx, end := context.WithCancel(ctx)

@@ -22,8 +22,8 @@ const (
 	Strict Mode = iota
 	// Lenient is for queries. The reader returns the error of a lost page.
 	Lenient
-	// CachedOnly is for queries that must not wait. The reader fetches nothing: it sets HasMissed, and returns the error
-	// of a lost page.
+	// CachedOnly is for queries that must not wait. The reader fetches nothing: it sets Missed, and returns the error of
+	// a lost page.
 	CachedOnly
 	// Marking is for a state that the other replicas will load. The page counts as lost from now on.
 	Marking
@@ -54,10 +54,10 @@ func Catch(err *error) {
 
 // A Reader is the [remote.BlockReader] and [remote.BlockHolder] of one state. It is not safe for concurrent use.
 type Reader struct {
-	Cache     *Cache
-	Mode      Mode
-	Fetched   int64 // the bytes that it has fetched since the last checkpoint
-	HasMissed bool  // see [CachedOnly]
+	Cache   *Cache
+	Mode    Mode
+	Fetched int64 // the bytes that it has fetched since the last checkpoint
+	Missed  *ID   // see [CachedOnly]
 
 	table  *Table
 	lost   []int64       // sorted
@@ -163,7 +163,7 @@ func (r *Reader) page(number int64) ([]byte, error) {
 		return data, nil
 	}
 	if r.Mode == CachedOnly {
-		r.HasMissed = true
+		r.Missed = &id
 		return nil, lossOf(id)
 	}
 	data, err := r.Cache.load(id)

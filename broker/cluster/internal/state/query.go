@@ -6,6 +6,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // Query calls a function that changes nothing. So a missing page is only an error.
@@ -13,12 +14,12 @@ func (s *State) Query(read func()) (err error) {
 	return s.query(pages.Lenient, read)
 }
 
-// QueryCached is [State.Query] without fetching. If the function needs a page that is not in memory, isComplete is
-// false, and the function's results are void.
-func (s *State) QueryCached(read func()) (isComplete bool, err error) {
-	s.Reader.HasMissed = false
+// QueryCached is [State.Query] without fetching. If the function needs a page that is not in memory, QueryCached
+// returns that page, and the function's results are void.
+func (s *State) QueryCached(read func()) (missed *pages.ID, err error) {
+	s.Reader.Missed = nil
 	err = s.query(pages.CachedOnly, read)
-	return !s.Reader.HasMissed, err
+	return s.Reader.Missed, err
 }
 
 func (s *State) query(mode pages.Mode, read func()) (err error) {
@@ -31,25 +32,23 @@ func (s *State) query(mode pages.Mode, read func()) (err error) {
 
 // PrepareQuery copies the event broker, and returns a function that answers the call from that copy. The function reads
 // pages through this cache, and may run while the state goes on.
-func (s *State) PrepareQuery(now time.Time, level codec.Level, call []byte, cache *pages.Cache) func() ([]byte, error) {
+func (s *State) PrepareQuery(
+	now time.Time, level codec.Level, call []byte, cache *pages.Cache,
+) func() (remote.Result, error) {
 	settings := s.Settings[archive.Event]
 	saved := s.Paged().State(codec.Latest)
 	copied := New()
 	copied.Level = codec.Latest
 	copied.Pages = s.Pages
 	copied.Reader = s.Reader.Clone(cache)
-	return func() (value []byte, err error) {
+	return func() (result remote.Result, err error) {
 		defer pages.Catch(&err)
 		if err := copied.ensureMachine(archive.Event, settings); err != nil {
-			return nil, err
+			return result, err
 		}
 		if err := copied.resume(copied.Paged(), saved); err != nil {
-			return nil, err
+			return result, err
 		}
-		result := copied.Paged().Query(now, level, call)
-		if result.Error != nil {
-			return nil, result.Error
-		}
-		return result.Value, nil
+		return copied.Paged().Query(now, level, call), nil
 	}
 }
