@@ -35,7 +35,8 @@ type Intact struct {
 func (m *Move) Check(ctx context.Context, begin func(size int64) remote.Meter, use func(*Intact) error) error {
 	for {
 		c := check{Move: m, id: random.System.Uint64()}
-		if err := c.run(ctx, begin, use); err == nil || !c.isOutdated && !errors.Is(err, errAnswerLost) {
+		err := c.run(ctx, begin, use)
+		if mustRepeat := c.isOutdated || errors.Is(err, errAnswerLost); err == nil || !mustRepeat {
 			return ctxerr.Add(ctx, err)
 		}
 	}

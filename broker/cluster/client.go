@@ -315,7 +315,7 @@ func (c *client) putBack(calls []*call) {
 	defer c.mu.Unlock()
 	var kept []*call
 	for _, made := range calls {
-		if made.keepTrying || !made.abandoned && !made.overdue {
+		if made.keepTrying || (!made.abandoned && !made.overdue) {
 			kept = append(kept, made)
 			continue
 		}

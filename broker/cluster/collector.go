@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -21,7 +20,8 @@ import (
 // copy of this one, and by the replica's old tables their pages would look dropped.
 //
 // The rest of this file only finds candidates, and only in the replica that knows the running backups; see
-// [role.deletesPages]. If another replica takes over and deletes a page of a backup, that backup starts again.
+// [role.deletesPages]. No later backup needs a candidate, so a replica may still delete them after it has lost that
+// role. But if a replica takes over and deletes a page of the other one's backup, that backup starts again.
 
 const (
 	collectInterval = 5 * time.Second
@@ -42,10 +42,6 @@ type collector struct {
 	garbage map[pages.ID]bool    // the candidates for deleteGarbage
 	sweptAt time.Time            // when it has last listed all pages, or zero if garbage may lack some
 	readers map[*pages.Table]int // the number of long answers that read each table
-}
-
-func (c *collector) collect(ctx context.Context) error {
-	return errors.Join(c.sweep(ctx), c.deleteGarbage(ctx))
 }
 
 // sweep lists all pages if c.garbage may lack some.
@@ -116,7 +112,7 @@ func (c *collector) readOlderTable(ctx context.Context) (*pages.Table, error) {
 	if i := c.pager.tables.find(index.Older); i >= 0 {
 		return c.pager.tables[i], nil
 	}
-	return nil, nil //nolint:nilnil // the replica is behind, or the servers have another broker
+	return nil, nil // the replica is behind, or the servers have another broker
 }
 
 // The caller of these methods holds c.mu.

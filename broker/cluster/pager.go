@@ -76,7 +76,7 @@ func (p *pager) fetchIntact(ctx context.Context, id pages.ID) []byte {
 	return data
 }
 
-// storeSnapshot stores the pinned pages, and then the snapshot. All other pages must belong to the newest snapshot.
+// storeSnapshot stores the pinned pages, and then the snapshot. The other pages are stored already, or lost.
 func (p *pager) storeSnapshot(
 	ctx context.Context, newest pages.Snapshot, s *state.Snapshot, pinned map[pages.ID][]byte,
 ) error {

@@ -14,7 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/random"
 )
 
-// longestAttempt is the time in which the slowest link carries a request and an answer of maxPart bytes.
+// longestAttempt is the time in which the slowest link carries a request and an answer of MaxPart bytes.
 const longestAttempt = attemptTime + attemptTime*protocol.MaxPart/protocol.SmallPart
 
 var (

@@ -53,7 +53,8 @@ func writeResult(w io.Writer, result *remote.Result) error {
 
 // queryCached returns the result, or a page that the query needs. The caller holds h.mu.
 func (h *queryHandler) queryCached(level codec.Level, q protocol.Query) (result remote.Result, missed *pages.ID) {
-	missed, err := h.state.QueryCached(func() { result = h.state.Machines[q.System].Query(h.now(), level, q.Call) })
+	m := h.state.Machines[q.System]
+	missed, err := h.state.Query(pages.CachedOnly, func() { result = m.Query(h.now(), level, q.Call) })
 	if err != nil {
 		result.Error = remote.NewError(err)
 	}

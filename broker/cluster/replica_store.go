@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
@@ -109,7 +110,8 @@ func (r *Replica) collect(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		if err := r.collector.collect(ctx); err != nil && ctx.Err() == nil {
+		err := errors.Join(r.collector.sweep(ctx), r.collector.deleteGarbage(ctx))
+		if err != nil && ctx.Err() == nil {
 			r.faults.warn("cannot delete pages; trying again", "error", err)
 		}
 	}

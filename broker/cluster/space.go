@@ -19,7 +19,8 @@ package cluster
 //   - A refusal costs half of the reserve. The other half is for the next refusal, or for the next replica if this one
 //     dies.
 //   - A replica begins to store a checkpoint only if the reserve has reached the checkpoint's size. Half a checkpoint
-//     would leave no space for workers, and must not be deleted, because another replica may be completing it.
+//     would leave no space for workers, and must not be deleted, because another replica may be completing it. Only
+//     the snapshot after a loss is stored unchecked, because no worker can go on without it.
 
 import (
 	"cmp"

@@ -41,7 +41,7 @@ func newUploadSender(to *partSender, a *archive.Archive) (*uploadSender, error) 
 	return u, nil
 }
 
-// sendAll sends all but the commitRequest.
+// sendAll sends all but the CommitRequest.
 func (u *uploadSender) sendAll(a *archive.Archive, written remote.Meter) error {
 	level := u.sender.level
 	state, err := u.source.Upload(level, u.blockSize, func(data []byte) error {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
@@ -67,7 +68,7 @@ func (l *watchList) check(w *watch) {
 		w.due = l.state.Machines[c.System].Watch(w.level, w.condition.Data)
 	}
 	var due int64
-	_ = l.state.Query(func() { due = w.due() }) // the client's next call finds a missing page
+	_, _ = l.state.Query(pages.Lenient, func() { due = w.due() }) // the client's next call finds a missing page
 	if left := due - max(l.state.Time.UnixMilli(), 0); left <= 0 {
 		l.end(w, protocol.Answer{})
 	} else if left < l.tickAfter.Milliseconds() {

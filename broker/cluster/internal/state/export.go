@@ -92,7 +92,7 @@ func (m *Metadata) Head() archive.Head {
 	return head
 }
 
-// MayBeExported reports whether a client may be making a backup. A [Move] does not renew its lease meanwhile.
+// MayBeExported reports whether a client may be making a backup. A backup does not renew its lease meanwhile.
 func (s *State) MayBeExported() bool {
 	for _, c := range s.Sessions {
 		if c.System == "" {

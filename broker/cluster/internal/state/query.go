@@ -9,25 +9,18 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Query calls a function that changes nothing. So a missing page is only an error.
-func (s *State) Query(read func()) (err error) {
-	return s.query(pages.Lenient, read)
-}
-
-// QueryCached is [State.Query] without fetching. If the function needs a page that is not in memory, QueryCached
-// returns that page, and the function's results are void.
-func (s *State) QueryCached(read func()) (missed *pages.ID, err error) {
-	s.Reader.Missed = nil
-	err = s.query(pages.CachedOnly, read)
-	return s.Reader.Missed, err
-}
-
-func (s *State) query(mode pages.Mode, read func()) (err error) {
+// Query calls a function that changes nothing. So a missing page is only an error. The mode is [pages.Lenient] or
+// [pages.CachedOnly]. If Query returns a missed page, the function's results are void.
+func (s *State) Query(mode pages.Mode, read func()) (missed *pages.ID, err error) {
 	defer pages.Catch(&err)
-	defer func() { s.Reader.Mode = pages.Strict }()
+	defer func() {
+		missed = s.Reader.Missed
+		s.Reader.Missed = nil
+		s.Reader.Mode = pages.Strict
+	}()
 	s.Reader.Mode = mode
 	read()
-	return nil
+	return nil, nil
 }
 
 // PrepareQuery copies the event broker, and returns a function that answers the call from that copy. The function reads

@@ -61,7 +61,7 @@ type Metadata struct {
 	Recovered uint64       `level:"7"` // the position of the last report that has counted
 
 	FormerMaxBytes []int64 `level:"7"` // the event broker's limits before each change; only appended to
-	FullAt         uint64  `level:"7"` // the position of the last spaceChange if the servers are full, or 0
+	FullAt         uint64  `level:"7"` // the position of the last SpaceChange if the servers are full, or 0
 }
 
 // New returns the state before the first entry.
