@@ -157,6 +157,16 @@ func TestExport_ForAnOlderClientLosesNothingOrNamesTheClient(t *testing.T) {
 	})
 }
 
+func TestCheck_NamesAnOlderClientThatCanStillMakeABackup(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.fillForExport()
+		clientLevel = protocol.PagesLevel
+		defer func() { clientLevel = codec.Latest }()
+		assert.EqualValues(t, exportedRecords, must(countByBackup(w, func() {})))
+		assert.ErrorContains(t, errorOf(countByCheck(w, func() {})), "upgrade this command or library")
+	})
+}
+
 func TestCheck_ListsAPageThatIsLostMeanwhile(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.fillForExport()

@@ -80,9 +80,7 @@ func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Wr
 		defer end()
 		err := copied.Write(w)
 		if errors.Is(err, codec.ErrLevel) {
-			const format = "is too old to back up or copy this cluster, because newer clients have stored data that " +
-				"level %d lacks; upgrade this command or library"
-			return &broker.ArgumentError{Argument: "client", Reason: fmt.Sprintf(format, level)}
+			return tooOld(level, "back up or copy")
 		}
 		return err
 	}
@@ -90,6 +88,10 @@ func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Wr
 
 // startCheck answers with a snapshot that refers to pages, and keeps these pages as long as the answer.
 func (h *queryHandler) startCheck(p pending, id uint64) {
+	if p.level < h.state.Level { // the client would read the pages by itself
+		p.answer(&protocol.Answer{Error: remote.NewError(tooOld(p.level, "check or salvage"))})
+		return
+	}
 	h.startAnswer(p, id, streamWeight, func(ctx context.Context) func(io.Writer) error {
 		h.collector.keepPages(ctx)
 		h.answers[id].pages = newPageSource(h.pager)
@@ -119,4 +121,10 @@ func (h *queryHandler) sendPage(p pending, q protocol.Query) {
 			p.answer(&protocol.Answer{Data: data, Forgotten: errors.Is(err, errAnswerLost)})
 		}
 	}()
+}
+
+func tooOld(client codec.Level, task string) error {
+	const format = "is too old to %s this cluster, because newer clients have stored data that level %d lacks; " +
+		"upgrade this command or library"
+	return &broker.ArgumentError{Argument: "client", Reason: fmt.Sprintf(format, task, client)}
 }

@@ -22,7 +22,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// One replica rewrites every sparse block, and the other none. No call and no backup may show the difference.
+// One replica rewrites every sparse block, and the other makes checkpoints of level 7.
+// No call and no backup may show the difference.
 func TestRewrite_ChangesNoResult(t *testing.T) {
 	seeds := uint64(3)
 	if testing.Short() {
@@ -63,10 +64,11 @@ func TestRewrite_ChangesNoResult(t *testing.T) {
 			for i, rewrite := range []remote.Rewrite{{}, all} {
 				m, b := replicas[i], blocks[i]
 				b.next = map[int64]string{}
-				rest := m.WriteBlocks(codec.Latest, b, b, rewrite)
+				level := remote.RewriteLevel - 1 + codec.Level(i)
+				rest := m.WriteBlocks(level, b, b, rewrite)
 				b.blocks = b.next
-				require.NoError(t, m.Resume(codec.Latest, b, rest))
-				require.NoError(t, m.Stream(codec.Latest, b, rest, &backups[i]))
+				require.NoError(t, m.Resume(level, b, rest))
+				require.NoError(t, m.Stream(codec.Latest, b, m.State(codec.Latest), &backups[i]))
 			}
 			require.Equal(t, backups[0].Bytes(), backups[1].Bytes(), at)
 			saved += blocks[0].size() - blocks[1].size()
