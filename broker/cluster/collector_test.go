@@ -69,7 +69,7 @@ func (s *pageStore) clone() *pageStore {
 
 // CP-03
 func TestCollector_LeavesThePagesOfAnotherBroker(t *testing.T) {
-	inMovingStore(t, func(w *world, b *event.Broker, moving *movingStore) {
+	inMovingStore(t, func(w *world, _ *event.Broker, moving *movingStore) {
 		other := &pageStore{world: w, byName: map[string][]byte{}}
 		other.index = pages.Index{Newest: pages.Snapshot{Through: 2, Sum: 1}, Older: pages.Snapshot{Through: 1, Sum: 1}}
 		for number := range int64(40) {
@@ -102,12 +102,9 @@ func TestCollector_StopsWhenAnEarlierCopyReturns(t *testing.T) {
 		earlier := w.pages.clone()
 		count := len(earlier.all())
 		must(b.Seek("t", "g", 0, 60))
-		w.pages.before.Store(new(func(request string) error {
-			if request == "delete" {
-				moving.moveTo(earlier)
-			}
-			return nil
-		}))
+		w.pages.beforeEach("delete", func() {
+			moving.moveTo(earlier)
+		})
 		w.checkpointTwice()
 		time.Sleep(2 * collectInterval)
 		require.Same(t, earlier, moving.now.Load())

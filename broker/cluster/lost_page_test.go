@@ -365,12 +365,9 @@ func TestLostPage_AStuckReplicaAppendsNoRequests(t *testing.T) {
 	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
 		w.restartAll()
 		w.losePageWith(numbered(0))
-		w.pages.before.Store(new(func(request string) error {
-			if request == "index" { // so that the report comes after several batches
-				time.Sleep(2 * retryPause)
-			}
-			return nil
-		}))
+		w.pages.beforeEach("index", func() { // so that the report comes after several batches
+			time.Sleep(2 * retryPause)
+		})
 		polled := later(func() error { return errorOf(b.Poll("t", "g", "m", 1)) })
 		stuckAt := len(w.entries)
 		hello := codec.Latest.Append(nil, protocol.Hello{Lease: defaultLease})

@@ -44,6 +44,16 @@ func (s *pageStore) request(ctx context.Context, name string, do func() error) e
 	return errors.New("the answer is lost")
 }
 
+// beforeEach calls do before each request with this name.
+func (s *pageStore) beforeEach(name string, do func()) {
+	s.before.Store(new(func(request string) error { //nolint:unparam // other tests refuse requests
+		if request == name {
+			do()
+		}
+		return nil
+	}))
+}
+
 func (s *pageStore) PutPage(ctx context.Context, name string, data []byte) error {
 	return s.request(ctx, "put", func() error {
 		s.byName[name] = data

@@ -22,8 +22,8 @@ const (
 	Strict Mode = iota
 	// Lenient is for queries. The reader returns the error of a lost page.
 	Lenient
-	// CachedOnly is for queries that must not wait. The reader fetches nothing: it sets Missed, and returns the error of
-	// a lost page.
+	// CachedOnly is for queries that must not wait. The reader fetches nothing: it sets Missed, and returns the error
+	// of a lost page.
 	CachedOnly
 	// Marking is for a state that the other replicas will load. The page counts as lost from now on.
 	Marking

@@ -97,7 +97,7 @@ func TestRecovery_ReplacingMachinesKeepsASoundCopy(t *testing.T) {
 	damaged, sound, replaced := s.Servers[0], s.Servers[1], s.Servers[2]
 	s.flipBit(damaged, padded(33, 100))
 	s.replica("--no-create")
-	s.lead("EBS_orders", damaged)
+	s.leadSnapshots(damaged)
 
 	s.wipe(replaced)
 	s.await(func() error {
@@ -106,7 +106,7 @@ func TestRecovery_ReplacingMachinesKeepsASoundCopy(t *testing.T) {
 	})
 	require.Error(t, s.proveCopy(replaced), "the operator would go on to the last sound copy")
 
-	s.lead("EBS_orders", sound)
+	s.leadSnapshots(sound)
 	s.await(func() error { return s.proveCopy(replaced) })
 	for _, next := range []*natstest.Server{damaged, sound} {
 		s.wipe(next)
@@ -125,12 +125,12 @@ func TestRecovery_AStepDownCuresAnUnreadableIndex(t *testing.T) {
 	require.NoError(t, err)
 	s.flipBit(s.Servers[0], string(index.Data))
 	running := s.replica("--no-create")
-	s.lead("EBS_orders", s.Servers[0])
+	s.leadSnapshots(s.Servers[0])
 
 	starting := s.launch("--no-create")
 	s.awaitOutput(starting, "nats stream cluster step-down EBS_orders")
 	s.publish(s.client(), 40, 41)
-	s.lead("EBS_orders", s.Servers[1])
+	s.leadSnapshots(s.Servers[1])
 	s.awaitOutput(starting, ready)
 	s.requireNumbers(41)
 	require.NotContains(t, running.WholeOutput(), "lost the snapshots")
@@ -138,7 +138,7 @@ func TestRecovery_AStepDownCuresAnUnreadableIndex(t *testing.T) {
 
 // flipBit damages the server's copy of a message in the stream of snapshots.
 func (s site) flipBit(server *natstest.Server, text string) {
-	s.lead("EBS_orders", server) // so that it has the message
+	s.leadSnapshots(server) // so that it has the message
 	require.NoError(s.t, server.Terminate())
 	server.ExitCode()
 	require.Positive(s.t, server.FlipBit(s.t, "EBS_orders", text))
@@ -165,9 +165,9 @@ func (s site) proveCopy(server *natstest.Server) error {
 	return err
 }
 
-func (s site) lead(stream string, server *natstest.Server) {
+func (s site) leadSnapshots(server *natstest.Server) {
 	s.t.Helper()
-	s.await(func() error { return s.prefer(stream, server) })
+	s.await(func() error { return s.prefer("EBS_orders", server) })
 }
 
 // prefer runs `nats stream cluster step-down --preferred` once, and fails unless the server then leads.
