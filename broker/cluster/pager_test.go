@@ -253,8 +253,15 @@ func TestPages_AReplicaThatFallsBehindLoadsASnapshot(t *testing.T) {
 		publishNumbered(b, 0)
 		w.checkpoint(64)
 		time.Sleep(time.Minute)
+		began := time.Now()
+		w.pages.before.Store(new(func(request string) error {
+			if request == "save" && time.Since(began) < 2*time.Second {
+				return errors.New("the slow replica must get the entries before the log is cut")
+			}
+			return nil
+		}))
 		w.mu.Lock()
-		for range 100 { // at once, so that the slow replica has them before the log is cut
+		for range 100 {
 			w.entries = append(w.entries, Entry{
 				Position: uint64(len(w.entries) + 1),
 				Time:     time.Now(),

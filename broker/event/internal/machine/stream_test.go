@@ -43,8 +43,9 @@ func (c copiedBlocks) Keep(b remote.Block) (remote.Block, error) {
 	return c.Put([]byte(content))
 }
 
-// restoreBackup returns a new file with the state of a backup, which it scans or reads whole.
-func restoreBackup(backup []byte, s remote.Settings, scans bool) (_ remote.FileMachine, err error) {
+// restoreBackup returns a new file with the state of a backup, which it scans or reads whole. The file
+// gets a checkpoint of this level.
+func restoreBackup(backup []byte, s remote.Settings, scans bool, level codec.Level) (_ remote.FileMachine, err error) {
 	from := &snapshot.Streamed{File: &stored.File{Image: decodeState(backup), Shelved: map[string]stored.TopicBlocks{}}}
 	if scans {
 		if from, err = snapshot.Scan(codec.Latest, bytesInput{bytes.NewReader(backup)}); err != nil {
@@ -59,9 +60,9 @@ func restoreBackup(backup []byte, s remote.Settings, scans bool) (_ remote.FileM
 		return nil, err
 	}
 	blocks := &mapBlocks{next: map[int64]string{}, complete: 64 << 10}
-	state := block.Must(m.Save(codec.Latest, copiedBlocks{blocks, from}))
+	state := block.Must(m.Save(level, copiedBlocks{blocks, from}))
 	blocks.blocks = blocks.next
-	return machine.NewFile(s.Limit, broker.Options(s.Limits), blocks, codec.Latest, state)
+	return machine.NewFile(s.Limit, broker.Options(s.Limits), blocks, level, state)
 }
 
 // MV-04
@@ -73,13 +74,13 @@ func TestScan_RefusesWhatTheWholeSnapshotIsRefusedFor(t *testing.T) {
 	eachFault(reflect.ValueOf(rich).Elem(), "snapshot", func(path string) {
 		defer func() { require.Nil(t, recover(), path) }()
 		backup := codec.Latest.Append(nil, rich)
-		_, want := restoreBackup(backup, importSettings, false)
-		_, got := restoreBackup(backup, importSettings, true)
+		_, want := restoreBackup(backup, importSettings, false, codec.Latest)
+		_, got := restoreBackup(backup, importSettings, true, codec.Latest)
 		require.Equal(t, want == nil, got == nil, "%s: %v, %v", path, want, got)
 	})
 }
 
-// In each round, a file is backed up and restored in both ways. Then all three get the same calls.
+// In each round, a file is backed up and restored in both ways. Then all get the same calls.
 func TestScan_RestoresTheSameBrokerAsTheWholeSnapshot(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
@@ -94,15 +95,19 @@ func TestScan_RestoresTheSameBrokerAsTheWholeSnapshot(t *testing.T) {
 			exported := source.Export()
 			backup := encodeStream(exported)
 			require.Equal(t, codec.Latest.Append(nil, decodeState(backup)), backup)
-			whole := block.Must(restoreBackup(backup, s, false))
-			scanned := block.Must(restoreBackup(backup, s, true))
+			// From level 8 on, a checkpoint drops more forgotten ids from memory than a scan does. No call shows that.
+			whole := block.Must(restoreBackup(backup, s, false, remote.RewriteLevel-1))
+			thinned := block.Must(restoreBackup(backup, s, false, codec.Latest))
+			scanned := block.Must(restoreBackup(backup, s, true, codec.Latest))
 			for step := 150 * round; step < 150*(round+1); step++ {
 				now = now.Add(time.Duration(r.IntN(300)) * time.Millisecond)
 				c := drawCall(r, stateOf(oneOf(r, source, whole)), 1, step)
 				varyIDCall(r, &c)
 				e := remote.Entry{Session: 1, Time: now, Level: codec.Latest, Call: codec.Latest.Append(nil, &c)}
 				source.Try(e)
-				require.Equal(t, whole.Try(e).Result, scanned.Try(e).Result, "seed %d, step %d: %s", seed, step, c.Op)
+				want := whole.Try(e).Result
+				require.Equal(t, want, scanned.Try(e).Result, "seed %d, step %d: %s", seed, step, c.Op)
+				require.Equal(t, want, thinned.Try(e).Result, "seed %d, step %d: %s", seed, step, c.Op)
 			}
 			require.Equal(t, encodeStream(whole.Export()), encodeStream(scanned.Export()), "seed %d", seed)
 			require.Equal(t, backup, encodeStream(exported), "later calls must not change an export")
