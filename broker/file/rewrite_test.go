@@ -67,7 +67,9 @@ func TestRewrite_AQuietFileShrinks(t *testing.T) {
 
 func TestRewrite_DamagedBlocksCauseNoEndlessCheckpoints(t *testing.T) {
 	path := tempPath(t)
-	b, c := openSparse(t, path, func(c *client) { c.pinned.Store(true) }) // like a backup, this delays the rounds
+	b, _ := openSparse(t, path, func(c *client) { c.pinned.Store(true) }) // like a backup, this delays the rounds
+	// An open file could reuse the space of an old copy. In a killed file, damage could pass for a torn checkpoint.
+	require.NoError(t, b.Close())
 	data := must(os.ReadFile(path))
 	f := must(os.OpenFile(path, os.O_WRONLY, 0))
 	defer func() { _ = f.Close() }()
@@ -77,9 +79,8 @@ func TestRewrite_DamagedBlocksCauseNoEndlessCheckpoints(t *testing.T) {
 			must(f.WriteAt([]byte("!"), int64(at)))
 		}
 	}
-	kill(b, c)
 
-	_, c = openSparseFile(t, path)
+	_, c := openSparseFile(t, path)
 	before := c.storedBytes()
 	var r rewriter
 	for round, end := 0, int64(0); end != c.shared.end.Load(); round++ {
