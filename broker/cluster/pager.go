@@ -207,14 +207,15 @@ func (p *pager) order() {
 // The checkpoint may copy at most maxCopied bytes of sparse pages.
 func (p *pager) takeOrder(maxCopied int64) (blockSize int64, rewrite remote.Rewrite) {
 	p.isOrdered = false
-	return p.blockSize(), p.state.Reader.ChooseRewrite(p.sparsePages(maxCopied), maxCopied)
+	blockSize = p.blockSize()
+	return blockSize, p.state.Reader.ChooseRewrite(p.sparsePages(blockSize, maxCopied), maxCopied)
 }
 
 // sparsePages returns the pages that the next checkpoint may rewrite. It returns nil while the last checkpoint is not
 // stored, because the copies would add up, and might never fit full servers.
-func (p *pager) sparsePages(maxCopied int64) []remote.SparsePage {
+func (p *pager) sparsePages(blockSize, maxCopied int64) []remote.SparsePage {
 	if m := p.state.Paged(); m != nil && p.unstored == nil && maxCopied > 0 {
-		return m.SparsePages(p.state.Level, p.blockSize())
+		return m.SparsePages(p.state.Level, blockSize)
 	}
 	return nil
 }
@@ -250,7 +251,7 @@ func (p *pager) hasGarbage(maxCopied int64) bool {
 	// The search for sparse pages takes long in a large state, so it is rare there.
 	if time.Since(p.surveyedAt) >= garbageDelay+time.Duration(s.PagedSize)*byteTime {
 		p.surveyedAt = time.Now()
-		needed -= remote.Waste(p.sparsePages(maxCopied))
+		needed -= remote.Waste(p.sparsePages(p.blockSize(), maxCopied))
 	}
 	return kept-needed > max(int64(p.options.SnapshotBytes), needed/16)
 }

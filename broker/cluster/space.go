@@ -300,12 +300,9 @@ func (m *spaceManager) mayResume() bool {
 	older := m.pager.index.Older
 	now := time.Now()
 	mayFit := older.Bytes < m.shortage.fitting || !now.Before(m.shortage.until)
-	return mayFit && m.hasFreedSpace() && !now.Before(m.retryAt)
-}
-
-// hasFreedSpace reports whether the servers have dropped what was garbage when they became full.
-func (m *spaceManager) hasFreedSpace() bool {
-	return m.pager.index.Older.Through >= m.state.FullAt && m.pager.unstored == nil && m.collector.isDone()
+	// The servers have dropped what was garbage when they became full.
+	hasFreedSpace := older.Through >= m.state.FullAt && m.pager.unstored == nil && m.collector.isDone()
+	return mayFit && hasFreedSpace && !now.Before(m.retryAt)
 }
 
 // roomForCopies returns the bytes that the next checkpoint may copy out of sparse pages. The old pages stay for two
