@@ -28,7 +28,7 @@ const (
 	// sweepInterval is how long a page may stay that a slow replica has stored after its deletion.
 	sweepInterval = time.Hour
 	// deletesPerIndex is the number of pages that are deleted after one read of the index. A replica can freeze after
-	// any check, so this bounds what it then deletes by an old one.
+	// any check, so this bounds the pages that it deletes by an outdated index.
 	deletesPerIndex = 16
 )
 

@@ -37,7 +37,7 @@ func TestRecovery_AFrozenReplicaLeavesTheRestoredBrokerAlone(t *testing.T) {
 	s.publishPadded(b, 0, 60, 5000)
 	_, err := transfer.Backup(t.Context(), home, backup, longTransfer)
 	require.NoError(t, err)
-	s.publishPadded(b, 60, 300, 5000) // so that its pages get higher numbers than those of the restored broker
+	s.publishPadded(b, 60, 300, 5000) // so that the old broker has the higher page numbers
 	first.Kill()
 	s.publishPadded(b, 300, 301, 5000) // after this take-over, a sweep is due
 	require.NoError(t, frozen.Pause())

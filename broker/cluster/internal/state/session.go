@@ -55,7 +55,7 @@ func (s *State) Find(r *protocol.Request) *Session {
 	return nil
 }
 
-// CachedAnswer returns the answer if the request is the last one of its session, and otherwise nil.
+// CachedAnswer returns the stored answer to a session's latest request. It returns nil for any other request.
 func (s *State) CachedAnswer(r *protocol.Request) *protocol.Answer {
 	c := s.Find(r)
 	if c == nil || c.Number != r.Number || r.Skip < 0 || r.Skip > len(c.Results) {

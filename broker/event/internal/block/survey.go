@@ -17,7 +17,7 @@ import (
 //
 // Invariants:
 //
-//   - The blocks that a rewrite makes are not sparse, nor are their pages, except the last. So rewrites come to an end.
+//   - A rewrite makes dense blocks, and only its last page can be sparse. So rewrites come to an end.
 //   - The same state gives the same result, because replicas compare their pages.
 
 const (
@@ -69,14 +69,14 @@ func (s *Survey) AddWhole(b remote.Block) {
 	}
 }
 
-// Add adds the bytes that one of the block's owners needs. The block is thinned only if some owner sets mayThin. An
-// owner that will soon drop its items does not, because copying them would be in vain.
+// Add counts the bytes that an owner needs from the block. The block is thinned only if an owner sets mayThin. Pass
+// false for items that will soon be dropped, because copying them would be wasted work.
 func (s *Survey) Add(b remote.Block, needed int64, mayThin bool) {
 	u := s.uses[b]
 	s.uses[b] = use{u.needed + needed, u.mayThin || mayThin}
 }
 
-// AddShare is Add for some of the block's items. It assumes that all items have the same size.
+// AddShare is Add with a number of items instead of bytes. It assumes that all items have the same size.
 func (s *Survey) AddShare(b remote.Block, needed, count int64, mayThin bool) {
 	s.Add(b, (b.Size*needed+count-1)/count, mayThin)
 }
