@@ -22,14 +22,16 @@ type logLine struct {
 }
 
 // A logQueue holds the entries of one broker that no call has an eb_log for. It outlives the handle of the broker,
-// because closing logs, too.
+// because closing logs, too. logQueues.mu guards its fields.
 type logQueue struct {
-	lines    chan logLine
-	hasEnded bool // lines is closed; guarded by logQueues.mu
+	lines    []logLine
+	hasEnded bool          // it takes no more lines
+	changed  chan struct{} // closed to wake the readers; may be nil
 }
 
-// logQueueSize is the number of entries that can wait. eventbroker.h has that number, too.
-const logQueueSize = 64
+// logQueueSize is the number of entries that can wait. It exceeds what a loop may log at once (SV-32).
+// eventbroker.h has that number, too.
+const logQueueSize = 4096
 
 // processLog stands in logQueues for all brokers that have no queue of their own.
 const processLog = uint64(C.EB_PROCESS_LOG)
@@ -56,6 +58,7 @@ func shim_go_next_log(handle C.uint64_t, timeout C.int64_t, log *C.eb_log) (resu
 	if log == nil {
 		q.end()
 		q.flush()
+		return -1
 	}
 	return q.take(timeout, log)
 }
@@ -68,7 +71,7 @@ func openLogQueue(handle uint64, timeout C.int64_t) *logQueue {
 	if handle == processLog {
 		// A call that waits never begins the queue, because its thread must notice that another thread has ended it.
 		if q := logQueues.of[handle]; timeout == 0 && (q == nil || q.hasEnded) {
-			logQueues.of[handle] = &logQueue{lines: make(chan logLine, logQueueSize)}
+			logQueues.of[handle] = &logQueue{}
 		}
 		return logQueues.of[handle]
 	}
@@ -76,7 +79,7 @@ func openLogQueue(handle uint64, timeout C.int64_t) *logQueue {
 	q := logQueues.of[handle]
 	switch {
 	case q == nil && isOpen:
-		q = &logQueue{lines: make(chan logLine, logQueueSize)}
+		q = &logQueue{}
 		logQueues.of[handle] = q
 	case q != nil && !isOpen && q.hasEnded && len(q.lines) == 0:
 		delete(logQueues.of, handle)
@@ -125,9 +128,10 @@ func queueEntry(broker uint64, e *notice.Entry) {
 func queueLine(broker uint64, line logLine) {
 	logQueues.mu.Lock()
 	q := cmp.Or(logQueues.of[broker], logQueues.of[processLog])
-	fits := q != nil && !q.hasEnded && len(q.lines) < cap(q.lines)
+	fits := q != nil && !q.hasEnded && len(q.lines) < logQueueSize
 	if fits {
-		q.lines <- line
+		q.lines = append(q.lines, line)
+		q.wake()
 	}
 	logQueues.mu.Unlock()
 	if !fits {
@@ -147,32 +151,53 @@ func flushLogQueues() {
 
 // take gives the next line to the caller, like [putLine], and returns the result of eb_next_log.
 func (q *logQueue) take(timeout C.int64_t, log *C.eb_log) C.int64_t {
-	var line logLine
-	var isLine bool
-	select {
-	case line, isLine = <-q.lines: // first alone, because the next select may prefer a timeout of 0 to a line
-	default:
-		var timedOut <-chan time.Time
-		if timeout != -1 {
-			timedOut = time.After(duration(timeout))
-		}
+	result, changed := q.tryTake(log)
+	if result != 0 || timeout == 0 {
+		return result
+	}
+	var timedOut <-chan time.Time
+	if timeout != -1 {
+		timedOut = time.After(duration(timeout))
+	}
+	for result == 0 {
 		select {
-		case line, isLine = <-q.lines:
+		case <-changed:
+			result, changed = q.tryTake(log)
 		case <-timedOut:
 			return 0
 		}
 	}
-	if !isLine {
-		return -1
+	return result
+}
+
+// tryTake is take without a wait. If the result is 0, the channel is closed when another try is worth it.
+func (q *logQueue) tryTake(log *C.eb_log) (result C.int64_t, changed <-chan struct{}) {
+	logQueues.mu.Lock()
+	defer logQueues.mu.Unlock()
+	if len(q.lines) > 0 {
+		// Under the lock, so that a line is always in the queue or in its reader's eb_log. Python and Java check both to
+		// see that their thread has logged everything.
+		putLine(log, q.lines[0].level, q.lines[0].text)
+		q.lines = q.lines[1:]
+		return 1, nil
 	}
-	putLine(log, line.level, line.text)
-	return 1
+	if q.hasEnded {
+		return -1, nil
+	}
+	if q.changed == nil {
+		q.changed = make(chan struct{})
+	}
+	return 0, q.changed
 }
 
 // flush writes the lines that wait to standard error.
 func (q *logQueue) flush() {
-	for range len(q.lines) {
-		q.take(0, nil)
+	logQueues.mu.Lock()
+	lines := q.lines
+	q.lines = nil
+	logQueues.mu.Unlock()
+	for _, line := range lines {
+		putLine(nil, line.level, line.text)
 	}
 }
 
@@ -183,8 +208,14 @@ func (q *logQueue) end() {
 }
 
 func (q *logQueue) endLocked() {
-	if !q.hasEnded {
-		q.hasEnded = true
-		close(q.lines)
+	q.hasEnded = true
+	q.wake()
+}
+
+// wake lets the readers that wait try again. The caller holds the lock.
+func (q *logQueue) wake() {
+	if q.changed != nil {
+		close(q.changed)
+		q.changed = nil
 	}
 }

@@ -98,3 +98,29 @@ func TestLog_HasATimeoutWhileTheHandlerHangs_PS20(t *testing.T) {
 		assert.Empty(t, log.take())
 	})
 }
+
+// A stuckLog blocks each line until the test takes it.
+type stuckLog chan string
+
+func (l stuckLog) Write(line []byte) (int, error) {
+	l <- string(line)
+	return len(line), nil
+}
+
+func TestLog_CloseWaitsForTheLineOfATimeoutButNotForEver_PS20(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second, MaxAttempts: 1})
+		log := make(stuckLog)
+		defer slog.SetDefault(slog.Default())
+		slog.SetDefault(slog.New(slog.NewTextHandler(log, nil)))
+		release := make(chan error)
+		record(t, b, "a", func(context.Context, Message) error { return <-release })
+		publish(t, b, "x")
+		time.Sleep(time.Second / 2)
+		began := time.Now()
+		require.NoError(t, b.Close())
+		assert.Equal(t, 10*time.Second+time.Second/2, time.Since(began))
+		assert.Contains(t, <-log, "the handler took longer than 1s")
+		release <- nil
+	})
+}

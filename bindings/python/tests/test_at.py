@@ -89,7 +89,7 @@ from eventbroker import EventBroker
 from eventbroker._calls import broker_log
 logging.basicConfig(format="logged: %(message)s")
 memory, file = EventBroker.at("memory:"), EventBroker.at(os.environ["FILE"])
-print([*broker_log._threads] == [file.handle])
+print(file.handle in broker_log._threads and memory.handle not in broker_log._threads)
 memory.create("t")
 memory.send("t", "x")
 with memory.consume("t", "g"):

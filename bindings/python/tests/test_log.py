@@ -8,11 +8,12 @@ import threading
 from typing import TYPE_CHECKING
 
 import pytest
-from handlers import HANG, eventually
+from handlers import HANG, eventually, functions_of
+from homes import HOMES, new_home
 from marks import needs_unix
 from test_subinterpreter import HEAD
 
-from eventbroker import DamagedError, EventBroker
+from eventbroker import DamagedError, EventBroker, PubSub
 from eventbroker._calls import broker_log
 
 if TYPE_CHECKING:
@@ -76,9 +77,10 @@ def test_an_entry_needs_no_further_call_and_holds_up_none(
 def test_close_returns_after_its_entry_and_the_thread(
     damaged: Path, caplog: pytest.LogCaptureFixture, capfd: pytest.CaptureFixture[str]
 ) -> None:
+    EventBroker(1).close()  # starts the thread that all brokers in memory share
     before = log_threads()
     with EventBroker(1), EventBroker.open(damaged) as broker:
-        [thread] = log_threads() - before  # none for memory
+        [thread] = log_threads() - before
         broker.create("u", 1)
         damaged.unlink()
     assert not thread.is_alive()
@@ -97,6 +99,7 @@ def test_without_a_thread_only_close_reaches_the_logger(
     def refuse(_: threading.Thread) -> None:
         raise RuntimeError("can't start new thread")
 
+    broker_log.end()
     monkeypatch.setattr(threading.Thread, "start", refuse)
     with EventBroker.open(damaged) as broker:
         meet_damage(broker)
@@ -118,6 +121,104 @@ def test_a_log_handler_may_close_the_broker(damaged: Path, monkeypatch: pytest.M
     meet_damage(broker)
     has_returned.set()
     eventually(lambda: "closed" in repr(broker))
+
+
+@pytest.mark.parametrize("home", HOMES)
+def test_the_warnings_of_calls_reach_the_logger_before_the_broker_is_closed(
+    home: str, tmp_path: Path, caplog: pytest.LogCaptureFixture, capfd: pytest.CaptureFixture[str]
+) -> None:
+    with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
+        broker.create("t", groups=["g"])
+        broker.failures("t", "misspelled")
+        eventually(lambda: "the group does not exist" in caplog.text)
+    assert "eventbroker: " not in capfd.readouterr().err
+
+
+def test_a_loop_in_memory_logs_many_dead_letters_of_an_operator(
+    caplog: pytest.LogCaptureFixture,
+    capfd: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    has_ended = threading.Event()
+    with EventBroker.at("memory:") as broker:
+        broker.create("t", groups=["g"])
+        for number in range(200):
+            broker.send("t", "x", id=str(number))
+        with broker.consume("t", "g", timeout=0, backoff=3600) as records:
+            for record in records:
+                record.retry()
+        for number in range(200):
+            assert broker.reject_id("t", "g", str(number))
+        slow_filters = [lambda _: has_ended.wait(HANG)]
+        monkeypatch.setattr(logging.getLogger("eventbroker"), "filters", slow_filters)
+        with broker.consume("t", "g"):
+            pass
+        has_ended.set()
+        eventually(lambda: caplog.text.count("new dead letter") == 200)
+    assert capfd.readouterr().err == ""
+
+
+def close_while_the_logger_has_an_entry(
+    close: Callable[[], object], cause_entry: Callable[[], object], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Check that close waits for the shared thread."""
+    has_entry = threading.Event()
+    may_log = threading.Event()
+
+    def hold(_: logging.LogRecord) -> bool:
+        has_entry.set()
+        return may_log.wait(HANG)
+
+    monkeypatch.setattr(broker_log, "_THREAD_TIMEOUT", HANG)
+    monkeypatch.setattr(logging.getLogger("eventbroker"), "filters", [hold])
+    cause_entry()
+    assert has_entry.wait(HANG)
+    closer = threading.Thread(target=close)
+    closer.start()
+    eventually(lambda: "flush" in functions_of(closer.ident)[:1] or not closer.is_alive())
+    closer.join(0.01)
+    has_waited = closer.is_alive()
+    may_log.set()
+    closer.join()
+    assert has_waited
+
+
+def test_close_in_memory_returns_after_the_last_entry(
+    caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    broker = EventBroker.at("memory:")
+    broker.create("t")
+    close_while_the_logger_has_an_entry(
+        broker.close, lambda: broker.failures("t", "g"), monkeypatch
+    )
+    assert "the group does not exist" in caplog.text
+
+
+def test_close_of_pubsub_returns_after_the_entry_of_a_timeout(
+    caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    may_return = threading.Event()
+    pubsub = PubSub(dispatcher="pool", handler_timeout=0.01, max_attempts=1)
+    pubsub.create_topic("t")
+    pubsub.subscribe("t", "s", lambda _: may_return.wait(HANG))
+    close_while_the_logger_has_an_entry(pubsub.close, lambda: pubsub.publish("t", "x"), monkeypatch)
+    may_return.set()
+    assert "the handler took longer than 10ms" in caplog.text
+
+
+IN_MEMORY = """
+import logging, sys
+from eventbroker import *
+logging.basicConfig(stream=sys.stdout, format="%(message).24s")
+broker = EventBroker.at("memory:")
+broker.create("t")
+broker.failures("t", "g")
+"""
+
+
+def test_the_exit_loses_no_entry_of_a_broker_in_memory(run_python: RunPython) -> None:
+    done = run_python(IN_MEMORY)
+    assert (done.stdout, done.stderr, done.returncode) == ("the group does not exist\n", "", 0)
 
 
 def program_for(path: Path) -> str:

@@ -1,6 +1,12 @@
 package engine
 
-import "sync"
+import (
+	"sync"
+	"time"
+)
+
+// loggerWait is how long a logger can delay the end of a call.
+const loggerWait = 10 * time.Second
 
 // calls counts the running handlers, so that the engine can wait for them.
 type calls struct {
@@ -22,6 +28,16 @@ func (c *calls) end() {
 	defer c.mu.Unlock()
 	c.running--
 	c.finish()
+}
+
+// endAfter logs, and then ends a call, so that the line precedes the return of Close. The wait has a limit, because the
+// logger may call Close, or need a lock that the caller of Close holds.
+func (c *calls) endAfter(log func()) {
+	limit := time.AfterFunc(loggerWait, c.end)
+	log()
+	if limit.Stop() {
+		c.end()
+	}
 }
 
 // close is called once, when no more calls can begin.

@@ -101,23 +101,25 @@ func (d *Delivery) release() {
 func (d *Delivery) startTimeout(timeout time.Duration) {
 	if timeout > 0 {
 		d.timeout = time.AfterFunc(timeout, func() {
-			d.expire("the handler took longer than " + timeout.String()).Log()
+			if warning, hasExpired := d.expire("the handler took longer than " + timeout.String()); hasExpired {
+				d.cursor.topic.engine.calls.endAfter(func() { warning.Log() })
+			}
 		})
 	}
 }
 
 // expire makes the attempt fail while the handler is still running. The cursor
-// stays busy, and the thread is lost, until the handler returns. The warning may be nil.
-func (d *Delivery) expire(text string) (warning *notice.Entry) {
+// stays busy, and the thread is lost, until the handler returns. If the attempt
+// has expired, the caller must end its call. The warning may be nil.
+func (d *Delivery) expire(text string) (warning *notice.Entry, hasExpired bool) {
 	t := d.cursor.topic
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if d.settled {
-		return nil
+		return nil, false
 	}
 	d.timedOut = true
 	d.turnContinues, warning, _ = t.settle(d, Failed, text) // if the journal fails, the message is offered again anyway
 	d.queue.loseThread()
-	t.engine.calls.end()
-	return warning
+	return warning, true
 }

@@ -22,7 +22,7 @@ namespace eventbroker {
 /// The function gets one line at a time, without a line end, on the Logger's own thread. A call that logs waits at most
 /// 10 ms for it. So if the process ends without the destructor, a slow function misses the last lines.
 ///
-/// A line goes to standard error if the function throws or is too far behind: by 1,024 lines, or by 64 from the
+/// A line goes to standard error if the function throws or is too far behind: by 1,024 lines, or by 4,096 from the
 /// library's own threads. So does the warning about a broker that is still open when the process ends.
 ///
 /// The function also runs during exit(), so it should own what it uses, for example in a std::shared_ptr.

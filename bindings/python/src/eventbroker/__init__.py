@@ -88,7 +88,8 @@ Free-threaded Python:
 Subinterpreters:
     If they share the GIL, they can use everything. When one ends, its brokers are closed. Close a
     PubSub with lanes or a pool before that, because the process crashes if a handler still runs one
-    second later. Python 3.10 and 3.11 cannot end a subinterpreter that has threads.
+    second later. Python 3.10 and 3.11 cannot end a subinterpreter that has threads. Some
+    warnings of brokers without a file go to the main interpreter's logger, or to standard error.
 
     With their own GIL, they use ctypes and need Python 3.13. Lanes and pools raise RuntimeError.
 """

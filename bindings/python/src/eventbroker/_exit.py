@@ -7,7 +7,7 @@ import threading
 import time
 from itertools import chain
 
-from ._calls import coroutines, poller
+from ._calls import broker_log, coroutines, poller
 from ._calls.broker import open_brokers
 from ._calls.worker import exiting, threads
 from ._native import abi
@@ -47,6 +47,7 @@ def _close_all() -> None:
     for reference in open_brokers.valuerefs():  # last, because running handlers can use them
         if owner := reference():
             Owner.close(owner)
+    broker_log.end()
 
 
 class _LastExit:

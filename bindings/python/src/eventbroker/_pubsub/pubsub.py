@@ -256,6 +256,7 @@ class PubSub(Broker[Payload]):
             pubsub_thread.open_pubsubs.add(self._owned)
             self._finalizer = weakref.finalize(self, pubsub_thread.close_now, self._owned)
             self._finalizer.atexit = False  # _exit closes it at exit
+            broker_log.start(self._owned)
             self._start_pool(weakref.ref(self._handlers))
         except BaseException:  # Ctrl-C may come as soon as pubsub_new has returned
             abi.pubsub_close(handle.value, 0)
@@ -293,6 +294,7 @@ class PubSub(Broker[Payload]):
         self._handle = 0  # not earlier: a closed object must not have an open broker
         if self._handlers is not None:
             error = pubsub_thread.close_and_wait(self._owned)
+            broker_log.flush()  # a handler may have exceeded its timeout meanwhile
             self._handlers.clear()
             if error is not None:
                 self._owned = 0  # so that only the first close raises it

@@ -5,28 +5,33 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs what a broker reports outside any call: warnings about its file, and about closing. */
 final class BrokerLog {
-    private static final long JOIN_TIMEOUT = 5000; // milliseconds; the thread may need a lock that its joiner holds
+    static final long JOIN_TIMEOUT = 5000; // milliseconds; the thread may need a lock that its joiner holds
     private static final Map<Long, Thread> THREADS = new ConcurrentHashMap<>(); // by the handle of their broker
 
     private BrokerLog() {}
 
     /**
      * Starts the thread that logs for a broker in a file. It sleeps in the library until an entry comes or the broker
-     * is closed. Without it, the library writes to standard error.
+     * is closed. Without it, the library writes to standard error. Other brokers share a {@link ProcessLog}.
      */
     static void start(long broker) {
+        if (!Call.isFile(broker)) {
+            ProcessLog.addUser(broker);
+            return;
+        }
         if (Log.isShuttingDown()) {
             return;
         }
         try {
-            Thread thread = Wait.daemon("eventbroker-log")
-                    .group(findRootGroup())
-                    .start(() -> Call.run(broker, c -> forward(c, -1)));
-            THREADS.put(broker, thread);
+            THREADS.put(broker, startThread(() -> Call.run(broker, c -> forward(c, -1))));
             Call.runHere(broker, c -> forward(c, 0)); // the thread's first call may come after the first entry
         } catch (OutOfMemoryError _) {
             // The system has no thread left, but the broker works.
         }
+    }
+
+    static Thread startThread(Runnable task) {
+        return Wait.daemon("eventbroker-log").group(findRootGroup()).start(task);
     }
 
     /** Returns the group of the JVM's own threads, because programs wait until their own group has no other thread. */
@@ -42,6 +47,7 @@ final class BrokerLog {
     static Void close(Call c, Call.Body<?> close) throws Throwable {
         Thread thread = THREADS.remove(c.handle());
         if (thread == null) {
+            ProcessLog.flush(); // first, because these entries are older
             forward(c, 0); // from this call on, the library keeps the entries
         }
         try {
@@ -57,11 +63,15 @@ final class BrokerLog {
     static void endAll() {
         THREADS.keySet().forEach(broker -> Call.run(broker, c -> c.nextLog(0, 0)));
         THREADS.values().forEach(BrokerLog::await);
+        ProcessLog.end();
     }
 
-    /** Logs entries until none has come for timeout milliseconds, or none will come. */
-    private static Void forward(Call c, long timeout) throws Throwable {
-        long entry = c.log(null); // the last call clears it, so the end of the body logs nothing
+    static Void forward(Call c, long timeout) throws Throwable {
+        return forward(c, timeout, c.log(null)); // the last call clears it, so the end of the body logs nothing
+    }
+
+    /** Logs entries until none has come for timeout milliseconds, or none will come. They pass through the eb_log. */
+    static Void forward(Call c, long timeout, long entry) throws Throwable {
         while (c.nextLog(timeout, entry) == 1) {
             Log.entry(entry, null);
         }
@@ -69,7 +79,7 @@ final class BrokerLog {
     }
 
     /** Waits for the end of the thread, which may be null. An interrupt remains set. */
-    private static void await(Thread thread) {
+    static void await(Thread thread) {
         if (thread == null || thread == Thread.currentThread()) {
             return;
         }

@@ -444,7 +444,11 @@ public final class EventBroker implements AutoCloseable {
     }
 
     private static Void closeAndLog(Call c) throws Throwable {
-        return BrokerLog.close(c, Call::eventClose);
+        try {
+            return BrokerLog.close(c, Call::eventClose);
+        } finally {
+            ProcessLog.removeUser(c.handle());
+        }
     }
 
     // Variants of send
@@ -778,6 +782,7 @@ public final class EventBroker implements AutoCloseable {
         handle = Handle.open(
                 c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), EventBroker::closeAndLog);
         maxPayload = options.payloadLimit();
+        BrokerLog.start(handle.number);
     }
 
     private EventBroker(Handle handle, int maxPayload) {
@@ -827,8 +832,9 @@ public final class EventBroker implements AutoCloseable {
     public static EventBroker connect(String url, String name, int capacityPerPartition, ConnectOptions options) {
         Check.notNull("options", options);
         Call.Body<?> connect = c -> c.eventConnect(url, name, capacityPerPartition, options.write(c), c.output());
-        return new EventBroker(
-                Wait.offCarrier(() -> Handle.open(connect, EventBroker::closeAndLog)), options.limits.payloadLimit());
+        Handle handle = Wait.offCarrier(() -> Handle.open(connect, EventBroker::closeAndLog));
+        BrokerLog.start(handle.number);
+        return new EventBroker(handle, options.limits.payloadLimit());
     }
 
     /**
@@ -859,9 +865,7 @@ public final class EventBroker implements AutoCloseable {
             long maxPayload = new FrameReader(adopted).skip(8).int64();
             return new EventBroker(new Handle(c.read().int64(), null, EventBroker::closeAndLog), (int) maxPayload);
         }));
-        if (Call.isFile(broker.handle.number)) {
-            BrokerLog.start(broker.handle.number);
-        }
+        BrokerLog.start(broker.handle.number);
         return broker;
     }
 

@@ -110,6 +110,9 @@ public final class PubSub implements AutoCloseable {
         handle = Wait.offCarrier(() -> Handle.open(c -> c.pubsubNew(options.write(c), c.output()), PubSub::beginClose));
         subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
         try {
+            if (options.handlerTimeout != 0) {
+                subscriptions.logTimeouts();
+            }
             subscriptions.startPool();
         } catch (OutOfMemoryError e) { // the system has no thread left
             close();
@@ -295,13 +298,14 @@ public final class PubSub implements AutoCloseable {
                 // The library would not wait on a carrier on which another virtual thread has taken a delivery.
                 return Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice)));
             });
-            subscriptions.awaitLog();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (StorageException e) {
             if (first) {
                 throw e;
             }
+        } finally {
+            subscriptions.finishLog();
         }
     }
 

@@ -11,7 +11,7 @@ public final class PubSubOptions {
     long blockTimeout = DEFAULT_BLOCK_TIMEOUT;
     private BrokerOptions limits = new BrokerOptions();
     private int workers;
-    private long handlerTimeout;
+    long handlerTimeout;
     private int maxAttempts;
     private String path;
     private boolean sync;

@@ -184,7 +184,12 @@ public final class Service implements AutoCloseable {
             }
             return null;
         };
-        Wait.onHelper(() -> Call.run(0, run), () -> stopTogether(handles)); // this thread must notice an interrupt
+        ProcessLog.addUser(run); // the warning about a signal belongs to no broker
+        try {
+            Wait.onHelper(() -> Call.run(0, run), () -> stopTogether(handles)); // this thread must notice an interrupt
+        } finally {
+            ProcessLog.removeUser(run);
+        }
         Wait.checkInterrupt();
     }
 

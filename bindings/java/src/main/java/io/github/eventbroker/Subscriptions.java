@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
@@ -57,6 +58,7 @@ final class Subscriptions {
     private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
     private final AtomicInteger missingThreads = new AtomicInteger(); // threads of the pool that could not be started
     private final AtomicInteger settling = new AtomicInteger(); // threads of the broker that settle a failed attempt
+    private volatile Handle timeoutLog; // outlives the broker's handle, because close waits for handlers; may be null
 
     // Unstarted threads for the pool. A thread inherits thread-locals from its creator, so each thread of the pool
     // creates a standby before its first handler can change them.
@@ -177,11 +179,25 @@ final class Subscriptions {
         }
     }
 
-    /** Waits until the threads of the closed broker have logged their failed attempts. */
-    void awaitLog() throws InterruptedException {
+    /** Passes the warnings about the handlers' timeout to the logger. No call returns them. */
+    void logTimeouts() {
+        timeoutLog = new Handle(broker.number, null, c -> {
+            ProcessLog.removeUser(c.handle());
+            return null;
+        });
+        ProcessLog.addUser(broker.number);
+    }
+
+    /** Waits until the failed attempts of the closed broker are logged. An interrupt ends the wait, and remains set. */
+    void finishLog() {
         Deadline deadline = Deadline.after(LOGGER_WAIT);
-        while (settling.get() > 0 && !deadline.isOver()) {
-            Thread.sleep(1);
+        while (settling.get() > 0
+                && !deadline.isOver()
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(1_000_000);
+        }
+        if (timeoutLog != null) {
+            timeoutLog.close();
         }
     }
 
@@ -221,9 +237,6 @@ final class Subscriptions {
         Thread.interrupted(); // an interrupt that came too late for the last handler would make this attempt fail
         callHandler(delivery, slot);
         Thread.interrupted(); // otherwise the logger and the pauses for memory would be interrupted
-        if (slot.thrown instanceof Error error) { // drain throws it, but this thread has no caller
-            Log.warn("a handler of topic " + delivery.topic + " has failed", error);
-        }
     }
 
     /** Returns the eb_pubsub_delivery that the call writes, or null. */
@@ -297,8 +310,9 @@ final class Subscriptions {
     /** Reports the outcome, and returns whether the library still needs this thread. */
     private static boolean settle(Slot slot) {
         String text = slot.outcome == Abi.PUBSUB_FAILED ? describeFailure(slot) : null;
+        Throwable error = slot.thrown instanceof Error && slot.walk == 0 ? slot.thrown : null; // drain throws it
         try {
-            boolean needed = Call.run(slot.token, c -> c.pubsubSettleWithLog(slot.outcome, text, c.log(null)) == 1);
+            boolean needed = Call.run(slot.token, c -> c.pubsubSettleWithLog(slot.outcome, text, c.log(error)) == 1);
             slot.token = 0;
             return needed;
         } catch (RuntimeException e) { // the library has answered, so the token is used up

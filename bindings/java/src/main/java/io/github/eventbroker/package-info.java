@@ -40,8 +40,9 @@
  *
  * <p><b>Warnings</b> go to the {@link System.Logger} named {@code io.github.eventbroker}. A damaged block and the end
  * of a failed service have the level ERROR. Each open file has a daemon thread for its warnings, {@code
- * eventbroker-log}, and {@code close} returns after the last warning. Warnings go to standard error if more than 64
- * wait for a slow logger, or if the JVM is shutting down. At the start of a shutdown, one may appear in both places.
+ * eventbroker-log}, and the other open brokers share one. {@code close} returns after the last warning. Warnings go to
+ * standard error if more than 4,096 wait for a slow logger, or if the JVM is shutting down. At the start of a shutdown,
+ * one may appear in both places.
  *
  * <p><b>The library</b> is loaded once in a process, from {@code EVENTBROKER_LIBRARY} or from a copy in {@code
  * java.io.tmpdir}. On Windows, one copy of each version stays in {@code %LOCALAPPDATA%\eventbroker}; you can delete it

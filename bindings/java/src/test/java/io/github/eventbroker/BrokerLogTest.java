@@ -77,6 +77,45 @@ class BrokerLogTest {
         }
     }
 
+    @Test
+    void aBrokerInMemoryLogsWithoutAFurtherCall() throws Exception {
+        try (var warnings = new Warnings();
+                var broker = EventBroker.at("memory:")) {
+            broker.create("t", 1);
+            EventBroker.at("memory:").close(); // must not end the thread
+            broker.failures("t", "misspelled");
+            warnings.await("the group does not exist: topic=t group=misspelled");
+        }
+    }
+
+    @Test
+    void closeInMemoryWaitsForTheLastEntry() throws Exception {
+        var hasEntry = new Semaphore(0);
+        var mayLog = new Semaphore(0);
+        Logger logger = Logger.getLogger("io.github.eventbroker");
+        logger.setFilter(entry -> {
+            if (entry.getMessage().contains("group=held")) {
+                hasEntry.release();
+                mayLog.acquireUninterruptibly();
+            }
+            return false;
+        });
+        try (var _ = new EventBroker(1)) { // so the thread goes on
+            var broker = new EventBroker(1);
+            broker.create("t", 1);
+            broker.failures("t", "held");
+            hasEntry.acquire();
+            Thread closer = Thread.ofPlatform().start(broker::close);
+            Threads.eventually(() -> closer.getState() == Thread.State.TIMED_WAITING || !closer.isAlive());
+            boolean waits = closer.isAlive();
+            mayLog.release();
+            closer.join();
+            assertTrue(waits);
+        } finally {
+            logger.setFilter(null);
+        }
+    }
+
     /** A program that ends while its logger has an entry. The logger drops it, as one does that is closed. */
     public static void main(String[] arguments) throws Exception {
         var hasEntry = new Semaphore(0);

@@ -147,9 +147,23 @@ class PubSubTest {
         });
         broker.publish("t", "a");
         broker.waitIdle(HANG_LIMIT);
+        broker.close();
         assertEquals(
-                List.of("a handler of topic t has failed: java.lang.NoClassDefFoundError: a\\u000a\\u001b[2J"),
-                warnings.with("a handler of topic t has failed"));
+                List.of("handler failed: topic=t subscription=s offset=0 attempt=1 then=\"dead letter\""
+                        + " error=\"java.lang.NoClassDefFoundError: a\\n\\x1b[2J\""),
+                warnings.with("NoClassDefFoundError"));
+        assertTrue(warnings.await("NoClassDefFoundError").getThrown().getStackTrace().length > 0);
+    }
+
+    @Test
+    void closeReturnsAfterTheWarningAboutATimeout() throws Exception {
+        open(with("POOL").handlerTimeout(Duration.ofMillis(50)).maxAttempts(1));
+        broker.subscribe("t", "late", this::block);
+        broker.publish("t", "a");
+        called.take();
+        broker.close();
+        finish.release();
+        assertEquals(1, warnings.with("the handler took longer than 50ms").size());
     }
 
     @Test
