@@ -187,7 +187,7 @@ func (b *Broker) Leave(topic, group, member string) (bool, error) {
 // like [Broker.Leave].
 func (c *Consumer) Leave() (bool, error) {
 	if c.remote != nil {
-		return c.remote.Leave()
+		return c.remote.Leave("")
 	}
 	return c.local.Leave()
 }

@@ -15,8 +15,8 @@ import "github.com/eventbroker/eventbroker/broker/event/internal/base"
 //   - Since time.Time: the earliest time of the partitions' first records in it; zero if none has a time.
 type History = base.History
 
-// A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. It is a result of
-// [Broker.Pending]. A later version may add to its fields:
+// A PendingRecord is a record that is in flight, has a failed attempt and is not settled, or keeps ending its worker.
+// It is a result of [Broker.Pending]. A later version may add to its fields:
 //
 //   - Record ConsumerRecord: the record, with the attempt of its current or next delivery. Its delivery is 0 if it is
 //     not in flight, or if poll has returned it.
@@ -154,7 +154,7 @@ const (
 	ProblemDiskFull ProblemKind = base.ProblemDiskFull
 	// ProblemSuspects is "suspects": records wait because some may have crashed a process.
 	ProblemSuspects ProblemKind = base.ProblemSuspects
-	// ProblemStuck is "stuck": a record has been in flight for 10 seconds.
+	// ProblemStuck is "stuck": a record is 10 seconds in flight, or ends its workers.
 	ProblemStuck ProblemKind = base.ProblemStuck
 	// ProblemWindowFull is "window_full": failing or stuck records hold up other keys.
 	ProblemWindowFull ProblemKind = base.ProblemWindowFull

@@ -121,16 +121,17 @@ def test_deployments_cost_no_attempt(home: str, rounds: int, tmp_path: Path) -> 
     chance = random.Random(1)
     with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
         broker.create("jobs", groups=["g"])
-        was_killed = False
+        kills = 0  # in a row
         for i in range(rounds):
-            if not was_killed:
+            if kills == 0:
                 broker.send_many("jobs", ["long"] * JOBS)
             is_killed = i < 4 or (i < rounds - 1 and chance.random() < 0.5)
             with started(address, tmp_path, chance.choice(["run", "arun"])) as worker:
                 deploy(worker, chance.choice(STOPS), is_killed)
             assert worker.count(f" home={address} workers={JOBS} lag={JOBS}\n") == 1
-            assert worker.count("was stopping, so no attempt counts") == JOBS * was_killed
-            was_killed = is_killed
+            assert worker.count("was stopping, so no attempt counts") == JOBS * (0 < kills < 3)
+            assert worker.count("keeps coming back without an attempt") == JOBS * (kills >= 3)
+            kills = kills + 1 if is_killed else 0
         [group] = broker.inspect("jobs").groups
         assert (group.failed, group.dead_letters, group.lag) == (0, 0, 0)
 

@@ -237,7 +237,7 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic) []suggesti
 		if r := p.Record; r != nil {
 			place := positionFlags(r.Partition, r.Offset)
 			commands = append(commands, line("reject", "reject", place...))
-			if r.Member == "" {
+			if r.Member == "" && p.Kind == admin.Failing {
 				commands = append(commands, line("try now", "retry", place...))
 			}
 		}

@@ -74,7 +74,7 @@ func (f *finder) checkPending(t *topic, g *base.GroupStatus, hasSuspects bool) (
 			return first, err
 		})
 	}
-	if stuck {
+	if found = f.checkReturning(t, g); stuck && len(found) == 0 { // a group has one problem of each kind
 		found = append(found, f.stuck(g, pending, !f.inMemory() && !hasSuspects))
 	}
 	if p, fails := f.failing(t, g, failing); fails {
@@ -98,18 +98,24 @@ func (f *finder) searchFailing(t *topic, g *base.GroupStatus) ([]base.PendingRec
 		return nil, nil
 	}
 	worst := &failing[0].Record
-	shown := remote.RecordName{Partition: worst.Partition, Offset: worst.Offset}
-	if outline, err = remote.OutlinePending(f.broker, t.name, g.Name, shown); err != nil {
+	found, err := f.pendingAt(t, g, remote.RecordName{Partition: worst.Partition, Offset: worst.Offset})
+	if len(found) == 0 {
 		return nil, err
 	}
-	for _, r := range outline.([]base.PendingRecord) {
-		if r.Record.Partition == worst.Partition && r.Record.Offset == worst.Offset {
-			worst.Payload = r.Record.Payload
-			worst.Attributes = r.Record.Attributes
-			return failing, nil
-		}
+	worst.Payload = found[0].Record.Payload
+	worst.Attributes = found[0].Record.Attributes
+	return failing, nil
+}
+
+// pendingAt returns the pending records at this position, with their content.
+func (f *finder) pendingAt(t *topic, g *base.GroupStatus, at remote.RecordName) ([]base.PendingRecord, error) {
+	outline, err := remote.OutlinePending(f.broker, t.name, g.Name, at)
+	if err != nil {
+		return nil, err
 	}
-	return nil, nil
+	return slices.DeleteFunc(slices.Clone(outline.([]base.PendingRecord)), func(r base.PendingRecord) bool {
+		return r.Record.Partition != at.Partition || r.Record.Offset != at.Offset
+	}), nil
 }
 
 // onlyFailing returns the failing records, those with the most failed attempts first.

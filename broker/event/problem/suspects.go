@@ -10,17 +10,25 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// checkSuspects returns the problem of the records that wait because of crashes, if there is one.
-func (f *finder) checkSuspects(t *topic, g *base.GroupStatus) []base.Problem {
+// suspectsOf returns the zero value if nothing holds up the group.
+func (f *finder) suspectsOf(t *topic, g *base.GroupStatus) remote.Suspects {
 	if g.Lag == 0 {
-		return nil
+		return remote.Suspects{}
 	}
 	all := f.suspects()
 	i := slices.IndexFunc(all, func(s remote.Suspects) bool { return s.Topic == t.name && s.Group == g.Name })
 	if i < 0 {
+		return remote.Suspects{}
+	}
+	return all[i]
+}
+
+// checkSuspects returns the problem of the records that wait because of crashes, if there is one.
+func (f *finder) checkSuspects(t *topic, g *base.GroupStatus) []base.Problem {
+	s := f.suspectsOf(t, g)
+	if s.Records == 0 && s.Member == "" {
 		return nil
 	}
-	s := all[i]
 	p := base.Problem{
 		Kind:    base.ProblemSuspects,
 		Records: g.Lag,

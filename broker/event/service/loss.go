@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -45,8 +46,11 @@ func (s *Service) announceStop() {
 	}()
 }
 
-// describeLoss returns the log entry for a record whose last delivery has ended with its process, or nil. The worker
-// logs it before it calls the handler, which may crash this process, too.
+// KeepsReturning is the [Record.LastLoss] of a record that may end each of its workers (CL-18).
+const KeepsReturning = "three connections in a row have given it back as their workers ended; it may stop other keys"
+
+// describeLoss returns the log entry for a record whose last delivery has ended with its process or its worker, or nil.
+// The worker logs it before it calls the handler, which may end this process, too.
 func (s *Service) describeLoss(r *Record) *notice.Entry {
 	if r.LastLoss == "" || !s.admit(lossLine) {
 		return nil
@@ -54,5 +58,11 @@ func (s *Service) describeLoss(r *Record) *notice.Entry {
 	e := s.describeRecord("record comes again after a lost process", r)
 	e.Attributes = append(e.Attributes, slog.String("detail", r.LastLoss),
 		slog.String("home", s.group.Address)) // in a loop of crashes, the entry of a run may come too late
+	if r.LastLoss == KeepsReturning {
+		e.Message = "record keeps coming back without an attempt"
+		name := remote.RecordName{Partition: r.Partition, Offset: r.Offset}
+		reject := remote.RejectCommand(s.group.Topic, s.group.Name, name)
+		e.Attributes = append(e.Attributes, slog.String("advice", "if it ends its worker, run: "+reject))
+	}
 	return e
 }

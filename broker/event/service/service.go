@@ -153,6 +153,9 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	if s.group.Home == "cluster" {
 		go s.watchCluster()
 	}
+	if m, overfills := s.member.(OverfillingMember); overfills {
+		context.AfterFunc(s.taking, func() { s.overfillDuringStop(m) })
+	}
 	s.checkUnlogged()
 	var warning *notice.Entry
 	if m, warns := s.member.(ReportingMember); warns {

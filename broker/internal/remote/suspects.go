@@ -1,6 +1,12 @@
 package remote
 
-// Suspects says how the records that may have crashed a process hold up one group.
+import (
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// Suspects says how the records that may have crashed a process or ended a worker hold up one group.
 type Suspects struct {
 	Topic, Group string
 	Records      int // the group's own suspects
@@ -8,6 +14,28 @@ type Suspects struct {
 	// Member is the first member of the group whose connection runs or has booked a prime suspect, or empty. That
 	// record belongs to PrimeGroup of PrimeTopic.
 	Member, PrimeTopic, PrimeGroup string
+
+	// The number of the group's records that keep returning (CL-18), and the position of the first.
+	Returning          int   `level:"8"`
+	ReturningPartition int   `level:"8"`
+	ReturningOffset    int64 `level:"8"`
+}
+
+// IncidentLevel is the level from which a record remembers its crashes and its returns.
+const IncidentLevel codec.Level = 8
+
+// ReasonReturn is the reason of a release or a leave with which a service or loop gives back the records of its
+// handlers. The records that it has only taken ahead, and those of the low-level calls, count no return.
+const ReasonReturn = "its worker has ended"
+
+// RejectCommand returns the command that makes a dead letter of the record. The broker's address is left to the
+// reader, because it may have a password.
+func RejectCommand(topic, group string, r RecordName) string {
+	flags := fmt.Sprintf("--partition %d --offset %d", r.Partition, r.Offset)
+	if topic[0] == '-' || group[0] == '-' {
+		return fmt.Sprintf("eventbroker reject %s -- BROKER %s %s", flags, topic, group)
+	}
+	return fmt.Sprintf("eventbroker reject BROKER %s %s %s", topic, group, flags)
 }
 
 // SuspectsOf returns the groups of an *event.Broker that suspects hold up. Package event sets it, like [DiskOf].

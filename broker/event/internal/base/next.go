@@ -127,7 +127,7 @@ type NextResult struct {
 	Losses []Loss `level:"7"` // by record; empty if all are NotLost
 }
 
-// A Loss says how the last delivery of a record has ended with its process.
+// A Loss says how the last delivery of a record has ended with its process or its worker.
 type Loss int32
 
 // The losses. Their numbers are stored.
@@ -136,4 +136,5 @@ const (
 	LostAlone           // the process had no other record
 	LostWithOthers      // it had other records, too
 	LostInStop          // the record's member was stopping (CL-12)
+	KeepsReturning      // the record has come back without an attempt from three connections in a row (CL-18)
 )

@@ -50,6 +50,7 @@ func (n *Connection) CheckOpen() error {
 // Close stops the senders, because their results end with the session, and then ends the session.
 func (n *Connection) Close() {
 	n.closed.Store(true)
+	mayHaveSenders.Delete(n)
 	ctx, cancel := context.WithTimeout(context.Background(), remote.Grace)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { n.client.Close(ctx) })() // ends the calls of the senders

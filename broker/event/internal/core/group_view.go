@@ -133,7 +133,7 @@ func (w *window) recordsFrom(from int64) iter.Seq[stored.Numbered] {
 	}
 }
 
-// A Pending is the state of a record that is in flight, or that has a failed attempt and is not settled.
+// A Pending is the state of a record that is in flight, or that has a failed attempt or keeps returning (EX-30).
 type Pending struct {
 	Partition    int
 	Offset       int64
@@ -145,6 +145,8 @@ type Pending struct {
 	Delivery     int64  // 0 unless Next has put it in flight
 	Since        int64  // when that delivery began
 	BackoffEnd   int64  // 0 if it is in flight or has no back-off
+
+	KeepsReturning bool // see returns.go
 
 	entry *entry // nil unless the group is ordered by key
 }
@@ -190,7 +192,7 @@ func (v GroupView) pendingByKey(yield func(*Pending) bool) {
 	var p Pending
 	for _, w := range v.group.keys.windows {
 		for _, e := range w.entries {
-			if e.holder == nil && e.Failures == 0 {
+			if !e.isPending() {
 				continue
 			}
 			p.setEntry(e)
@@ -201,6 +203,10 @@ func (v GroupView) pendingByKey(yield func(*Pending) bool) {
 	}
 }
 
+func (e *entry) isPending() bool {
+	return e.holder != nil || e.Failures > 0 || keepsReturning(&e.Retries)
+}
+
 func (p *Pending) setEntry(e *entry) {
 	p.Partition = e.partition
 	p.Offset = e.Offset
@@ -208,6 +214,7 @@ func (p *Pending) setEntry(e *entry) {
 	p.Number = e.Number
 	p.Failures = e.Failures
 	p.Reason = e.Retries.Reason
+	p.KeepsReturning = keepsReturning(&e.Retries)
 	p.Member = ""
 	if e.holder != nil {
 		p.Member = e.holder.name
@@ -227,7 +234,8 @@ func (v GroupView) pendingIn(partitions uint64) iter.Seq[*Pending] {
 				if isRedelivery && d.toRedeliver&base.Bit(i) == 0 {
 					continue
 				}
-				if p := v.pendingOf(i, isRedelivery); (p.Member != "" || p.Failures > 0) && !yield(&p) {
+				p := v.pendingOf(i, isRedelivery)
+				if (p.Member != "" || p.Failures > 0 || p.KeepsReturning) && !yield(&p) {
 					return
 				}
 			}
@@ -242,9 +250,9 @@ func (v GroupView) pendingOf(partition int, isRedelivery bool) Pending {
 	progress := &d.progress[partition]
 	p := Pending{Partition: partition, Offset: g.committed[partition], IsRedelivery: isRedelivery}
 	p.Failures = *progress.failuresOf(isRedelivery)
-	p.Reason = progress.retries.Reason
+	p.Reason = progress.retriesOf(isRedelivery).Reason
+	p.KeepsReturning = keepsReturning(progress.retriesOf(isRedelivery))
 	if isRedelivery {
-		p.Reason = progress.redeliveryRetries.Reason
 		p.Offset = d.firstRedelivery(&v.topic.partitions[partition]).Offset
 	}
 	switch mask := base.Bit(partition); {

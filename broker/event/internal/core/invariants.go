@@ -16,7 +16,7 @@ import (
 // These invariants hold between any two calls:
 //
 //  1. The partitions of a topic never change. Each has at most as many queued records as the capacity, except after a
-//     replay (EB-02, EB-05, EX-50).
+//     replay or a stop (EB-02, EB-05, EX-50, SV-35).
 //  2. In a group with members, each partition has exactly one owner: the member at p mod n of the sorted members
 //     (EB-08).
 //  3. If a group has a record of a partition in flight, the partition has an owner. The record is the one at the
@@ -349,7 +349,7 @@ func (g *group) verifyHandOvers() error {
 // verify compares the counts of groups with the groups' committed offsets.
 func (p *partition) verify() error {
 	t := p.topic
-	if p.retained() > t.capacity && !t.wasReplayed {
+	if p.retained() > t.capacity && !t.mayBeOverfull {
 		return fmt.Errorf("%d records with a capacity of %d", p.retained(), t.capacity)
 	}
 	counts := map[int64]int32{} // offset => number of groups

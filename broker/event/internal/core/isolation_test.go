@@ -206,7 +206,7 @@ func TestIsolation_ABookingHoldsOnlyWhileItHelps(t *testing.T) {
 		"pause":        func(s *crashScene) { block.Must(s.Broker.SetPaused("t", "g", true)) },
 		"reject":       func(s *crashScene) { block.Must(s.Broker.Reject("t", "g", 0, 0)) },
 		"seek":         func(s *crashScene) { block.Must(s.Broker.Seek("t", "g", 0, 1)) },
-		"leave":        func(s *crashScene) { block.Must(s.Leave(s.m)) },
+		"leave":        func(s *crashScene) { block.Must(s.Leave(s.m, "")) },
 		"delete group": func(s *crashScene) { block.Must(s.Broker.DeleteGroup("t", "g")) },
 		"delete topic": func(s *crashScene) { block.Must(s.Broker.DeleteTopic("t")) },
 		"time":         func(s *crashScene) { s.MoveWaits(-2 * time.Second) },

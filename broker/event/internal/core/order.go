@@ -135,6 +135,14 @@ func (g *group) retriesOf(p *Pending) *stored.Retries {
 	return g.deliveries.progress[p.Partition].retriesOf(p.IsRedelivery)
 }
 
+// isSuspect reports whether a pending record is a suspect or a prime suspect.
+func (g *group) isSuspect(p *Pending) bool {
+	if g.keys != nil {
+		return p.entry.Suspect
+	}
+	return *g.deliveries.suspectsOf(p.IsRedelivery)&base.Bit(p.Partition) != 0
+}
+
 // countSuspects returns the number of the group's suspects, including the prime suspects.
 func (g *group) countSuspects() int {
 	if k := g.keys; k != nil {

@@ -65,7 +65,9 @@ func (t *topicState) countOverdueLosses(g *group, session remote.Session) {
 		p := found[0]
 		retries := g.retriesOf(p)
 		retries.OverdueLosses = min(retries.OverdueLosses+1, maxLosses)
+		t.replicated.addOverdueCrash(retries)
 		if retries.OverdueLosses == maxLosses && t.hasRoomForDeadLetter(g, p.Partition, p.IsRedelivery) {
+			t.replicated.convict(retries.Incidents)
 			p.Reason = reasonLost
 			_, _ = t.reject(g, p) // fails only without room
 		}

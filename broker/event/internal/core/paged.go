@@ -86,7 +86,7 @@ func (r *Replicated) WithoutLimits(c Call, change func()) {
 	change()
 	for _, t := range topics {
 		t.capacity = b.capacity
-		t.wasReplayed = true
+		t.mayBeOverfull = true
 	}
 }
 

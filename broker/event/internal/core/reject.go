@@ -85,7 +85,7 @@ func (v GroupView) rejectable(entries []*entry, partitions uint64) (sorted []*Pe
 	}
 	for _, e := range entries {
 		// A copy to other partitions may have put a failed redelivery behind another head of its key.
-		if (e.holder != nil || e.Failures > 0) && (!e.Letter || v.group.window(e.partition).isHead(e)) {
+		if e.isPending() && (!e.Letter || v.group.window(e.partition).isHead(e)) {
 			var p Pending
 			p.setEntry(e)
 			sorted = append(sorted, &p)
@@ -104,10 +104,13 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 	record := GroupView{t, g}.Read(p)
 	record.Delivery = t.broker.lastDelivery.Add(1)
 	if p.Member == "" {
-		record.Attempt = p.Failures
+		record.Attempt = max(p.Failures, 1) // a record that keeps returning may have no failure
 	} else {
 		g.counters.Failed++
 		g.byName[p.Member].markRejected(t.replicated, p.Delivery)
+	}
+	if g.isSuspect(p) { // the operator has found the cause of the crashes
+		t.replicated.convict(g.retriesOf(p).Incidents)
 	}
 	t.addDeadLetter(g, "", record, cmp.Or(p.Reason, reasonRejected), t.broker.callTime())
 	t.removePending(g, p)

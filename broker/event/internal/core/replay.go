@@ -27,7 +27,7 @@ func (t *topicState) trackReplay(g *group, p *partition) {
 	isInPast := offset < p.earliest() || p.end()-offset > int64(t.capacity)
 	if isInPast && t.history != nil && t.history.HasLimit() && t.replicated.hasLevel(replayLevel) {
 		g.replaying |= base.Bit(p.index)
-		t.wasReplayed = true
+		t.mayBeOverfull = true
 	}
 }
 

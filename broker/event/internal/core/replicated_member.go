@@ -100,10 +100,13 @@ func (r *Replicated) consumer(m *base.Member) (*Consumer, error) {
 }
 
 // Leave is [Consumer.Leave], and drops the claim, also that of a member whose client is absent.
-func (r *Replicated) Leave(m base.Member) (bool, error) {
+func (r *Replicated) Leave(m base.Member, reason string) (bool, error) {
 	c, err := r.consumer(&m)
 	if err != nil {
 		return false, err
+	}
+	if leaver := c.cached; leaver != nil && reason == remote.ReasonReturn {
+		r.addReturns(leaver.group, func(holder *member) bool { return holder == leaver })
 	}
 	left, err := c.Leave()
 	if _, g := r.findCurrent(m); g != nil {

@@ -61,7 +61,7 @@ func (r *replica) restart() {
 }
 
 func (r *replica) setPresence(session remote.Session, presence remote.Presence) {
-	r.SetPresence(Call{Session: session, Time: time.UnixMilli(r.now)}, presence)
+	r.SetPresence(Call{Session: session, Time: time.UnixMilli(r.now), Level: r.level}, presence)
 	require.NoError(r.t, r.Broker.CheckInvariants())
 }
 
@@ -73,7 +73,7 @@ func (r *replica) join(session remote.Session, group, name string, rules base.Ru
 }
 
 func (r *replica) leave(m base.Member) (left bool) {
-	r.call(r.sessions[m.Name], func() { left = block.Must(r.Leave(m)) })
+	r.call(r.sessions[m.Name], func() { left = block.Must(r.Leave(m, "")) })
 	return left
 }
 

@@ -1,7 +1,6 @@
 package core
 
 import (
-	"cmp"
 	"container/list"
 	"slices"
 
@@ -45,6 +44,17 @@ func (q *senderQueues) remove(s *Sender) {
 	s.element = nil
 }
 
+// sorted returns all senders in the order in which they came.
+func (q *senderQueues) sorted() (all []*Sender) {
+	for _, queue := range q.byPartition {
+		for e := queue.Front(); e != nil; e = e.Next() {
+			all = append(all, e.Value.(*Sender))
+		}
+	}
+	slices.SortFunc(all, compareSenders)
+	return all
+}
+
 // dequeueAll ends the wait of all senders, because the topic does not exist any more.
 func (q *senderQueues) dequeueAll() {
 	for _, queue := range q.byPartition {
@@ -62,7 +72,7 @@ func (q *senderQueues) nextAmongBatches(r room) *Sender {
 			singles = append(singles, queue.Front().Value.(*Sender))
 		}
 	}
-	slices.SortFunc(singles, func(a, b *Sender) int { return cmp.Compare(a.number, b.number) })
+	slices.SortFunc(singles, compareSenders)
 	batches := q.batches.Front()
 	for r.all > 0 && (batches != nil || len(singles) > 0) {
 		var s *Sender

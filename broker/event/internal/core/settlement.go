@@ -52,6 +52,9 @@ func (t *topicState) decideOutcome(
 	outcome = s.Outcome
 	backoff = base.Milliseconds(s.Rest)
 	result = base.Settled
+	if outcome != base.Ack && t.replicated != nil {
+		t.replicated.trackReturns(s, why, a.retries)
+	}
 	switch {
 	case m.rules == nil || outcome != base.Fail && outcome != base.Retry:
 	case (m.isLastAttempt(a.number) || m.isOutOfTime(a.retryTime(now))) && !why.failedBatch:

@@ -4,29 +4,71 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Suspects returns the groups that suspects hold up, sorted by their topics and names (EX-56).
+// Suspects returns the groups that suspects or returning records hold up, sorted by their topics and names (EX-56).
 func (r *Replicated) Suspects() (found []remote.Suspects) {
-	if !r.mayHaveSuspects() {
-		return nil
-	}
 	for _, t := range r.Broker.topics.sorted() {
 		for _, g := range t.groupList.sorted() {
 			s := remote.Suspects{Topic: t.name, Group: g.name, Records: g.countSuspects()}
-			for _, name := range slices.Sorted(maps.Keys(g.byName)) {
-				if at := t.takeTimes(g.byName[name]); at.others > r.Broker.callTime() {
-					s.Member = name
-					s.PrimeTopic = r.suspectGroups[at.heldBy].name
-					s.PrimeGroup = at.heldBy.name
-					break
-				}
+			if r.mayHaveSuspects() {
+				t.describeRestriction(g, &s)
 			}
-			if s.Records > 0 || s.Member != "" {
+			if r.hasLevel(remote.IncidentLevel) {
+				g.describeReturning(t, &s)
+			}
+			if s.Records > 0 || s.Member != "" || s.Returning > 0 {
 				found = append(found, s)
 			}
 		}
 	}
 	return found
+}
+
+// describeRestriction sets the first member that a prime suspect keeps from records.
+func (t *topicState) describeRestriction(g *group, s *remote.Suspects) {
+	for _, name := range slices.Sorted(maps.Keys(g.byName)) {
+		if at := t.takeTimes(g.byName[name]); at.others > t.broker.callTime() {
+			s.Member = name
+			s.PrimeTopic = t.replicated.suspectGroups[at.heldBy].name
+			s.PrimeGroup = at.heldBy.name
+			return
+		}
+	}
+}
+
+// describeReturning counts the records that keep returning, and sets the position of the first.
+func (g *group) describeReturning(t *topicState, s *remote.Suspects) {
+	var first Pending
+	for p := range (GroupView{t, g}).returning {
+		if s.Returning == 0 || p.ComparePosition(&first) < 0 {
+			first = *p
+		}
+		s.Returning++
+	}
+	s.ReturningPartition = first.Partition
+	s.ReturningOffset = first.Offset
+}
+
+// returning is [GroupView.Pending] for the records that keep returning. It reads no block for other records, so damage
+// elsewhere cannot fail it.
+func (v GroupView) returning(yield func(*Pending) bool) {
+	g := v.group
+	pending := v.Pending()
+	if g.keys == nil {
+		var partitions uint64
+		for i, p := range g.deliveries.progress {
+			if keepsReturning(&p.retries) || keepsReturning(&p.redeliveryRetries) {
+				partitions |= base.Bit(i)
+			}
+		}
+		pending = v.pendingIn(partitions &^ g.quarantined)
+	}
+	for p := range pending {
+		if p.KeepsReturning && !yield(p) {
+			return
+		}
+	}
 }

@@ -26,7 +26,8 @@ import (
 // Invariants:
 //
 //   - A record's first loss never makes it a dead letter, even if that was its last attempt.
-//   - Only a loss raises the suspicion. A settlement that ends the delivery clears it.
+//   - Only a loss raises the suspicion. A settlement that ends the delivery clears it, and the conviction of
+//     another record lowers it; see incidents.go.
 //   - Every prime suspect also has the mark of a suspect. The state guilty is never stored.
 //
 // The rule RetryFor limits time and not attempts, so a record could crash workers for all that time. Its losses
@@ -65,6 +66,19 @@ func (e *entry) setSuspicion(s suspicion) {
 	e.Retries.Prime = s == primeSuspect
 }
 
+// lowerSuspicion is setSuspicion for an entry in any place.
+func (k *keyState) lowerSuspicion(e *entry, s suspicion) {
+	isQueued := e.holder == nil && k.windows[e.partition].isHead(e)
+	if isQueued {
+		k.dequeue(e)
+	}
+	e.setSuspicion(s)
+	if isQueued {
+		k.enqueue(e)
+	}
+	k.runningSuspects = filter(k.runningSuspects, func(running *entry) bool { return running.Suspect })
+}
+
 // The functions below are for groups ordered by partition. Such a group works on one record of each partition: the
 // record in flight, or else the next record. So a bit for each partition can hold the suspicion. There are two sets of
 // bits, because a redelivered dead letter goes ahead of the log's record, which must keep its own suspicion.
@@ -94,11 +108,16 @@ func (g *group) suspicion(partition int) suspicion {
 	return suspicionOf(g.suspected()&mask != 0, g.deliveries.progress[partition].retriesOf(g.atRedelivery()&mask != 0))
 }
 
-func (d *deliveryState) setSuspicion(partition int, isRedelivery bool, s suspicion) {
-	set := &d.suspects
+// suspectsOf returns the set of the partitions whose first redelivery, or whose log's record, is a suspect.
+func (d *deliveryState) suspectsOf(isRedelivery bool) *uint64 {
 	if isRedelivery {
-		set = &d.suspectRedeliveries
+		return &d.suspectRedeliveries
 	}
+	return &d.suspects
+}
+
+func (d *deliveryState) setSuspicion(partition int, isRedelivery bool, s suspicion) {
+	set := d.suspectsOf(isRedelivery)
 	*set &^= base.Bit(partition)
 	if s != cleared {
 		*set |= base.Bit(partition)

@@ -176,10 +176,10 @@ func (w *window) hasRecord(offset int64, key stored.KeyHint) bool {
 	return slices.ContainsFunc(heads, func(e *entry) bool { return w.holdsBack(e, offset) })
 }
 
-func filter(entries []*entry, chosen func(*entry) bool) (result []*entry) {
-	for _, e := range entries {
-		if chosen(e) {
-			result = append(result, e)
+func filter[T any](items []T, chosen func(T) bool) (result []T) {
+	for _, item := range items {
+		if chosen(item) {
+			result = append(result, item)
 		}
 	}
 	return result

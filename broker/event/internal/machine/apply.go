@@ -44,6 +44,8 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return m.stopSend(c)
 	case protocol.ExpireSends:
 		return true, nil
+	case protocol.Overfill:
+		return r.Overfill(), nil
 	case protocol.Cancel:
 		return b.Cancel(c.Topic, c.ID)
 	case protocol.CancelKeepingID:
@@ -102,7 +104,7 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.JoinWith:
 		return m.joinNew(c, cmp.Or(c.Rules, &base.Rules{}))
 	case protocol.Leave:
-		return r.Leave(c.NamedMember())
+		return r.Leave(c.NamedMember(), c.Reason)
 
 	case protocol.GiveBack:
 		r.GiveBack(c.Topic, c.Group, c.Stamp)

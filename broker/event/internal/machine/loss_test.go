@@ -48,6 +48,9 @@ type trial struct {
 	rules   map[trialMember]*base.Rules // of the members that hand over
 	flights map[int64]*flight           // by delivery
 	heads   map[head]headState
+
+	crash     int   // counts the changes of presence
+	explained []int // the crashes of guilty records
 }
 
 type trialMember struct {
@@ -67,6 +70,7 @@ type head struct {
 type headState struct {
 	failures       int
 	suspect, prime bool
+	crashes        []int // the last eight
 }
 
 type flight struct {
@@ -98,7 +102,7 @@ func TestMachine_RandomLossesAndOutages(t *testing.T) {
 		})
 	}
 	for _, rare := range []string{
-		"settled after a move", "deadline", "suspect", "suspect redelivery", "prime suspect", "killer",
+		"settled after a move", "deadline", "suspect", "suspect redelivery", "prime suspect", "killer", "acquittal",
 	} {
 		assert.Positive(t, seen[rare], rare)
 	}
@@ -240,6 +244,7 @@ func (x *trial) setPresence(session remote.Session, presence remote.Presence) {
 		return
 	}
 	x.absent[session] = presence == remote.Absent
+	x.crash++
 	var want, got []int64 // the deliveries that become dead letters
 	suspect := false
 	running := 0
@@ -257,9 +262,10 @@ func (x *trial) setPresence(session remote.Session, presence remote.Presence) {
 			}
 		}
 	}
+	x.acquit()
 	before := x.failures()
 	x.step(func(m remote.Machine) remote.Result {
-		m.SetPresence(session, presence, time.UnixMilli(x.now), codec.Latest)
+		m.SetPresence(session, presence, time.UnixMilli(x.now), x.level)
 		return remote.Result{}
 	})
 	for delivery, f := range x.failures() {
@@ -278,6 +284,9 @@ func (x *trial) lose(f *flight, suspect, isAlone bool) bool {
 	s := x.heads[f.head]
 	limit := cmp.Or(f.rules.MaxAttempts, event.NoLimit)
 	s.failures++
+	if x.level >= remote.IncidentLevel {
+		s.crashes = append(s.crashes, x.crash)[max(len(s.crashes)-7, 0):]
+	}
 	hasRoom := f.redelivery || x.group(f.group).Places[f.partition].Letters < trialCapacity
 	isLast := s.suspect && s.failures >= limit
 	isGuilty := isLast
@@ -287,11 +296,23 @@ func (x *trial) lose(f *flight, suspect, isAlone bool) bool {
 	}
 	if isGuilty && hasRoom {
 		x.seen["killer"]++
+		x.explained = append(x.explained, s.crashes...)
 		delete(x.heads, f.head)
 		return true
 	}
-	x.heads[f.head] = headState{s.failures, s.suspect || suspect, s.prime || isLast && !isGuilty}
+	x.heads[f.head] = headState{s.failures, s.suspect || suspect, s.prime || (isLast && !isGuilty), s.crashes}
 	return false
+}
+
+// acquit takes the crashes of guilty records from all others.
+func (x *trial) acquit() {
+	for h, s := range x.heads {
+		left := slices.DeleteFunc(slices.Clone(s.crashes), func(c int) bool { return slices.Contains(x.explained, c) })
+		if n := len(s.crashes) - len(left); n > 0 {
+			x.seen["acquittal"]++
+			x.heads[h] = headState{s.failures - n, s.suspect && len(left) >= 2, s.prime && len(left) >= 3, left}
+		}
+	}
 }
 
 // failures returns the dead letters of both groups by their deliveries.
@@ -365,6 +386,7 @@ func (x *trial) settle(m trialMember, s base.Settlement, result int) {
 		return
 	}
 	next := headState{failures: x.heads[f.head].failures, suspect: x.heads[f.head].suspect && !x.state.ProgressRules}
+	next.crashes = x.heads[f.head].crashes
 	if s.Outcome != base.Release {
 		next.failures++
 	}

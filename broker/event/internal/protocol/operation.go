@@ -49,6 +49,7 @@ var (
 	StartSendMany = define(4, "start_send_many", Flows, sendManyEffect)
 	StopSend      = define(1, "stop_send", Releases, always(remote.Changed))
 	ExpireSends   = define(5, "expire_sends", Changes, always(remote.Nothing)) // does only what every change does first
+	Overfill      = define(8, "overfill", Changes, always(remote.Changed))
 	Cancel        = define(5, "cancel", Flows, ifTrue(remote.Changed))
 	SetIDWindow   = define(5, "set_id_window", Changes, idWindowEffect)
 
@@ -181,7 +182,7 @@ func (op *Operation) IsWork() bool {
 
 // MayInterrupt reports whether the operation may revoke deliveries, change the members of a group, or pause it.
 func (op *Operation) MayInterrupt() bool {
-	return op.Kind == Changes && op != ExpireSends || op == Leave
+	return (op.Kind == Changes && op != ExpireSends && op != Overfill) || op == Leave
 }
 
 // Effect returns what a call with this result or error has done to a file.

@@ -26,6 +26,7 @@ const (
 	positionBytes   = 12                  // a position or a delivery in a [MemberState]
 	memberBytes     = 26                  // the rest of a [MemberState]
 	redeliveryBytes = 48                  // the id of a redelivery
+	incidentBytes   = 16                  // an element of [Incidents], and the lengths of its lists
 
 	// IDOverhead is the most bytes that an [ID] takes in a run, with its part of the filter.
 	IDOverhead = IDItemBytes + 6
@@ -93,6 +94,9 @@ func (e *Estimate) AddReason(reason string) { e.Growth += int64(numberBytes + le
 
 // AddPositions counts elements of the lists of a [MemberState].
 func (e *Estimate) AddPositions(n int) { e.Growth += int64(positionBytes * n) }
+
+// AddIncident counts a crash or a return of a record.
+func (e *Estimate) AddIncident() { e.Growth += incidentBytes }
 
 // AddRanges counts ranges of dropped records.
 func (e *Estimate) AddRanges(n int) { e.Growth += int64(rangeBytes * n) }

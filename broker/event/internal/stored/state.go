@@ -35,7 +35,7 @@ type Topic struct {
 	IDs      *IDs        `level:"5"` // nil until the topic gets an id or an id window
 	History  *History    `level:"5"` // nil unless it has a limit, or records that a group needs
 
-	Overfull bool `level:"6"` // a replay has made a partition retain more records than the capacity (EX-50)
+	Overfull bool `level:"6"` // a replay or a stop has made a partition exceed the capacity (EX-50, SV-35)
 }
 
 // A Partition is the part of a partition's log that is not in blocks.
@@ -108,6 +108,8 @@ type Retries struct {
 	LastLoss      base.Loss `level:"7"` // until the record is delivered again
 	StopLosses    int32     `level:"7"` // losses that have cost no attempt (CL-12)
 	OverdueLosses int32     `level:"7"` // processes that were lost with an overdue handler of the record (CL-11)
+
+	Incidents *Incidents `level:"8"` // nil if it has none
 }
 
 // Counters count the settlements of a group (EX-29).

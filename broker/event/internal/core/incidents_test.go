@@ -1,0 +1,121 @@
+package core
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// crashTwice makes suspects of three records, of which "killer" comes first.
+func (s *crashScene) crashTwice() {
+	s.send(0, "killer")
+	s.send(1, "a")
+	s.send(2, "b")
+	for range 2 {
+		s.take(s.m, 3)
+		s.lose()
+	}
+}
+
+func attemptsOf(records []base.ConsumerRecord) (attempts []int) {
+	for _, r := range records {
+		attempts = append(attempts, r.Attempt)
+	}
+	return attempts
+}
+
+func TestAcquittal_GivesTheOthersTheirAttemptsBack(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.send(1, "a")
+		s.send(2, "b")
+		for range 2 {
+			s.take(s.m, 3)
+			s.takeOther()
+			s.lose()
+		}
+		s.take(s.m, 1)
+		s.lose()
+		require.Len(t, s.deadLetters(), 1)
+		assert.Empty(t, s.Suspects())
+		assert.Equal(t, []int{1}, attemptsOf(s.takeOther()), "also in other topics")
+		for attempt := 1; attempt <= 2; attempt++ {
+			assert.Equal(t, []int{attempt, attempt}, attemptsOf(s.take(s.m, 2)))
+			s.lose()
+		}
+		assert.Len(t, s.deadLetters(), 1, "two kills make no dead letter")
+	})
+}
+
+func TestAcquittal_LeavesOtherCrashes(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(1, "second killer")
+		for range 2 {
+			s.take(s.m, 1)
+			s.lose()
+		}
+		s.send(0, "first killer")
+		s.take(s.m, 1)
+		s.take(s.m, 1)
+		s.lose() // the first of the first killer, and the third of the second, which is now a prime suspect
+
+		_, g := s.findGroup("t", "g")
+		first := GroupView{s.Broker.topics.lookUp("t"), g}.rejectableAt(base.Position{})[0]
+		s.call(1, func() { s.convict(g.retriesOf(first).Incidents) })
+		second := s.take(s.m, 1)[0]
+		assert.Equal(t, 3, second.Attempt)
+		assert.Equal(t, "first killer", s.take(s.m, 1)[0].Payload, "the second is no prime suspect any more")
+		assert.Equal(t, 1, g.countSuspects())
+	})
+}
+
+func TestAcquittal_FollowsTheRejectionOfASuspect(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.crashTwice()
+		running := s.take(s.m, 1)[0]
+		s.call(2, func() { require.True(t, block.Must(s.Broker.Reject("t", "g", 2, 0))) })
+		assert.Empty(t, s.Suspects(), "not even the record in flight")
+		s.restart()
+		assert.Equal(t, []int{1}, attemptsOf(s.take(s.m, 1)))
+		assert.Equal(t, base.Settled, s.settle(s.m, running, base.Ack))
+	})
+}
+
+func TestAcquittal_DoesNotFollowOtherRejections(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.crashTwice()
+		s.settle(s.m, s.take(s.m, 1)[0], base.Fail) // so it is no suspect any more
+		s.call(2, func() { require.True(t, block.Must(s.Broker.Reject("t", "g", 0, 0))) })
+		assert.Equal(t, []remote.Suspects{{Topic: "t", Group: "g", Records: 2}}, s.Suspects())
+	})
+}
+
+func TestAcquittal_FollowsTheLastCrashOfAnOverdueHandler(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.settle(s.m, s.take(s.m, 1)[0], base.Fail)
+		for range maxLosses {
+			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, []base.Position{{}})) })
+			s.takeOther()
+			s.lose()
+		}
+		require.Len(t, s.deadLetters(), 1)
+		assert.Equal(t, []int{1, 1}, attemptsOf(append(s.takeOther(), s.takeOther()...)))
+	})
+}
+
+func TestAcquittal_IsNotForOlderLevels(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.level = remote.IncidentLevel - 1
+		s.crashTwice()
+		s.take(s.m, 1)
+		s.lose()
+		require.Len(t, s.deadLetters(), 1)
+		assert.Equal(t, []int{3}, attemptsOf(s.take(s.m, 1)))
+	})
+}

@@ -1,0 +1,68 @@
+package core
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A return is a delivery that ends with its worker, and counts no attempt: a loop is left, a service or a connection is
+// closed, or the process is killed during a stop. The record is then first in line again. If it is itself the cause,
+// it ends each new worker, and so stops all keys. But it may also be a healthy job that outlasts each deployment. So
+// the broker changes nothing about the record, and only names it (CL-18).
+//
+// Returns count by connection, because one program may often leave a loop to look at the first record.
+
+// namingReturns is from how many connections in a row a record must have returned to be named.
+const namingReturns = 3
+
+// keepsReturning reports whether the record is named.
+func keepsReturning(retries *stored.Retries) bool {
+	return retries.Incidents != nil && len(retries.Incidents.Returns) >= namingReturns
+}
+
+// addReturn counts a return from the connection of the current call.
+func (r *Replicated) addReturn(retries *stored.Retries) {
+	if slices.Contains(retries.Incidents.Copy().Returns, r.call.Session) {
+		return
+	}
+	r.changeIncidents(retries, func(i *stored.Incidents) {
+		i.Returns = appendLast(i.Returns, r.call.Session, namingReturns)
+	})
+	if keepsReturning(retries) {
+		retries.LastLoss = base.KeepsReturning
+	}
+}
+
+// addReturns precedes the end of the deliveries that the chosen members have in the current call's connection.
+func (r *Replicated) addReturns(g *group, chosen func(*member) bool) {
+	for _, e := range g.keys.takenBy(r.call.Session) {
+		if chosen(e.holder) {
+			r.addReturn(&e.Retries)
+		}
+	}
+	for _, i := range g.takenBy(r.call.Session) {
+		if chosen(g.holder(i)) {
+			r.addReturn(g.deliveries.attempt(i).retries)
+		}
+	}
+}
+
+// trackReturns follows a settlement other than an acknowledgement.
+func (r *Replicated) trackReturns(s *base.Settlement, why cause, retries *stored.Retries) {
+	switch {
+	case s.Outcome != base.Release || s.Rest > 0: // so the worker has outlived the record
+		forgetReturns(retries)
+	case why.reason == remote.ReasonReturn:
+		r.addReturn(retries)
+	}
+}
+
+func forgetReturns(retries *stored.Retries) {
+	if changed := retries.Incidents.Copy(); len(changed.Returns) > 0 {
+		changed.Returns = nil
+		retries.Incidents = changed.OrNil()
+	}
+}

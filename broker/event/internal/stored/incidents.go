@@ -1,0 +1,44 @@
+package stored
+
+import "github.com/eventbroker/eventbroker/broker/internal/remote"
+
+// Incidents are the last deliveries of a record that have ended with their process or their worker. A crash is the
+// number of the call that has reported the loss. Incidents are replaced and never changed, so copies share them.
+type Incidents struct {
+	Crashes        []int64          // in which it has lost an attempt (CL-05)
+	OverdueCrashes []int64          // in which it had an overdue handler (CL-11)
+	Returns        []remote.Session // from which it has come back in a row, without an attempt (CL-18)
+}
+
+// Copy returns the value, or the zero value if i is nil. It shares the lists.
+func (i *Incidents) Copy() Incidents {
+	if i == nil {
+		return Incidents{}
+	}
+	return *i
+}
+
+// OrNil returns nil if all lists are empty, so that most records store nothing.
+func (i *Incidents) OrNil() *Incidents {
+	if len(i.Crashes)+len(i.OverdueCrashes)+len(i.Returns) == 0 {
+		return nil
+	}
+	return i
+}
+
+// DropIncidents removes the incidents of all records, for a level that lacks them.
+func (s *State) DropIncidents() {
+	for _, t := range s.Topics {
+		for _, g := range t.Groups {
+			for i := range g.Places {
+				g.Places[i].Retries.Incidents = nil
+				g.Places[i].LetterRetries.Incidents = nil
+			}
+			for _, w := range g.Windows {
+				for i := range w.Slots {
+					w.Slots[i].State.Retries.Incidents = nil
+				}
+			}
+		}
+	}
+}

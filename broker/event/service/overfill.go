@@ -1,0 +1,51 @@
+package service
+
+import (
+	"context"
+	"time"
+)
+
+// A stop waits for the running handlers, and a handler may wait for room that nobody will make, because the next stage
+// of its pipeline has stopped, too. No order of the stops helps in a cycle, or if that stage is another process. So
+// during a stop, the broker publishes waiting sends beyond its limits (SV-35).
+//
+// The broker cannot tell a handler's send from the other sends of its process. It therefore publishes them all, but
+// only in rounds. A thread that sends without end then adds few records, and cannot use up what the handlers need.
+
+const (
+	shortOverfillPause = 10 * time.Millisecond  // after a round that has found sends
+	longOverfillPause  = 100 * time.Millisecond // most stops are over before the first round, and so exceed no limit
+	overfillRetry      = time.Second            // after an outage, or while the broker is too full even for a stop
+)
+
+// An OverfillingMember is a [Member] whose broker can publish records that have no room.
+type OverfillingMember interface {
+	Member
+	// Overfill publishes the process's sends that wait for room. It reports whether there may have been any, and
+	// whether some are left. If no send has had to wait since the last round, it makes no call.
+	Overfill(ctx context.Context) (hadSends, someWait bool)
+}
+
+// overfillDuringStop returns when the stop no longer waits for the user's code. The service must have stopped.
+func (s *Service) overfillDuringStop(member OverfillingMember) {
+	ctx, cancel := context.WithCancel(context.Background())
+	go func() {
+		defer cancel()
+		s.await(ctx, func() bool { return s.gaveUp || s.closed || (!s.isBusy() && s.callback.done) })
+	}()
+	for pause := longOverfillPause; !s.member.Closed(); {
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return
+		}
+		switch hadSends, someWait := member.Overfill(ctx); {
+		case someWait:
+			pause = overfillRetry
+		case hadSends:
+			pause = shortOverfillPause
+		default:
+			pause = min(2*pause, longOverfillPause)
+		}
+	}
+}

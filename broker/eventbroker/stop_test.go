@@ -1,0 +1,85 @@
+package eventbroker_test
+
+import (
+	"context"
+	"flag"
+	"path/filepath"
+	"strconv"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
+)
+
+var stops = flag.Int("stops", 3, "how often the tests stop a full pipeline")
+
+func TestStop_OfAFullPipeline(t *testing.T) {
+	checkStops(t, "memory:")
+	checkStops(t, filepath.Join(t.TempDir(), "shop.db"))
+}
+
+func TestCluster_StopOfAFullPipeline(t *testing.T) { checkStops(t, startCluster(t)+"/shop") }
+
+// checkStops stops billing while all its workers wait for room in a topic that nobody serves.
+func checkStops(t *testing.T, address string) {
+	const workers = 4
+	b := open(t, address, eventbroker.Options{Capacity: workers})
+	sender := b
+	if b.Home() != "memory" {
+		sender = open(t, address, eventbroker.Options{})
+	}
+	must(b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
+	must(b.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
+	must(b.SendMany(t.Context(), "mails", make([]event.ProducerRecord, workers), event.SendManyOptions{}))
+	for stop := range *stops {
+		must(b.SendMany(t.Context(), "orders", make([]event.ProducerRecord, workers), event.SendManyOptions{}))
+		began := make(chan struct{}, workers)
+		billing := must(b.Serve("orders", "billing", func(ctx context.Context, r *event.HeldRecord) error {
+			began <- struct{}{}
+			through := []*event.Broker{b, sender}[r.Offset%2]
+			id := strconv.FormatInt(r.Offset, 10)
+			_, err := through.Send(ctx, "mails", "", event.SendOptions{ID: id, Timeout: event.Forever})
+			return err
+		}, event.ServeOptions{Workers: workers, MaxAttempts: 1}))
+		for range workers {
+			<-began
+		}
+		require.Empty(t, billing.Stop(t.Context()))
+		group := must(b.Inspect("orders")).Groups[0]
+		require.Zero(t, group.Lag)
+		require.Zero(t, group.Failed)
+		require.Equal(t, (stop+2)*workers, must(b.Inspect("mails")).Groups[0].Lag)
+	}
+}
+
+func TestStop_LetsAnEndlessSenderAddLittle(t *testing.T) {
+	for _, test := range []struct {
+		handler time.Duration
+		added   int
+	}{{99 * time.Millisecond, 0}, {1005 * time.Millisecond, 91}} {
+		synctest.Test(t, func(t *testing.T) {
+			b := open(t, "memory:", eventbroker.Options{Capacity: 1})
+			must(b.Create("t", 1))
+			must(b.Create("u", 1))
+			must(b.Publish("t", 0, ""))
+			go func() {
+				for t.Context().Err() == nil {
+					_, _ = b.Send(t.Context(), "u", "", event.SendOptions{Timeout: event.Forever})
+				}
+			}()
+			s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error {
+				time.Sleep(test.handler)
+				return nil
+			}, event.ServeOptions{}))
+			synctest.Wait()
+			require.Empty(t, s.Stop(t.Context()))
+			time.Sleep(time.Minute)
+			assert.Equal(t, 1+test.added, must(b.Inspect("u")).Retained)
+		})
+	}
+}
