@@ -73,6 +73,7 @@ final class Features {
             "whole_records",
             "prefetch",
             "no_limit",
+            "safe_stops",
             "at",
             "create_with",
             "retry_for",

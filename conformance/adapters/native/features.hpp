@@ -73,6 +73,7 @@ inline const char *const features[] = {
     "whole_records",
     "prefetch",
     "no_limit",
+    "safe_stops",
     "at",
     "create_with",
     "retry_for",

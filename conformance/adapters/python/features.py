@@ -69,6 +69,7 @@ FEATURES = (
     "whole_records",
     "prefetch",
     "no_limit",
+    "safe_stops",
     "at",
     "create_with",
     "retry_for",

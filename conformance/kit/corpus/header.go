@@ -67,6 +67,7 @@ func (r *reader) names(n *yaml.Node, what string) []string {
 var affectedBy = map[string][]string{
 	surface.SafeReplay:    {surface.Retain, surface.CreateGroupAt, surface.SeekTo, surface.Services},
 	surface.NoLimit:       {surface.Services},
+	surface.SafeStops:     {surface.Services},
 	surface.RestingFronts: {surface.Order},
 	surface.KeyProgress:   {surface.Order, surface.Services},
 	surface.RetainByTime:  {surface.Retain},

@@ -54,6 +54,7 @@ var table = [...]struct {
 	}},
 	Services: {"services", "event: serve, consume, run, at", []string{
 		surface.Services, surface.CloseWarning, surface.Cancellation, surface.Batches, surface.WholeRecords,
+		surface.SafeStops,
 		surface.Prefetch, surface.At, surface.RetryFor, surface.NoLimit, surface.Run, surface.WorkerLog,
 	}},
 	Storage: {"storage", "event: files, clusters, backups", []string{surface.File, surface.SyncSends}},

@@ -25,6 +25,10 @@ const (
 	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
 	PubSubLog    = "pubsub_log"    // pubsub logs [HandlerFailed]
 
+	// SafeStops says that a stop publishes the sends that wait for room (SV-35), and that a record which keeps ending its
+	// worker is named (CL-18).
+	SafeStops = "safe_stops"
+
 	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. Unlike the
 	// features above, it belongs to the core.
 	PubSubThreads = "pubsub_threads"
@@ -35,7 +39,7 @@ const FirstFile = "first"
 
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
-	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit,
+	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit, SafeStops,
 	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, PubSubThreads,
 }
 
@@ -71,7 +75,7 @@ const Unhandled = "records were not handled"
 // expects one of them, so that cases without the feature stay valid.
 var WorkerEntries = []string{
 	"serving", "run waits for a handler", "created a group beside others", "new dead letter", "lines were left out",
-	"record comes again after a lost process",
+	"record comes again after a lost process", "record keeps coming back without an attempt",
 }
 
 // HandlerFailed is the message of the log entry that needs [PubSubLog] in the system pubsub. There, the kit compares it
