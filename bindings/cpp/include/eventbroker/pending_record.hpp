@@ -14,8 +14,8 @@
 
 namespace eventbroker {
 
-/// A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. It is a result of
-/// EventBroker::pending. A later version may add fields. Each time is an optional time point of
+/// A PendingRecord is a record that is in flight, has a failed attempt and is not settled, or keeps ending its worker.
+/// It is a result of EventBroker::pending. A later version may add fields. Each time is an optional time point of
 /// std::chrono::system_clock. == ignores the fields after rests_until.
 struct PendingRecord : private detail::Extensible {
     /// The record, with the attempt of its current or next delivery. Its delivery is 0 if it is not in flight, or if

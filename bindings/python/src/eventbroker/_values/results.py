@@ -62,8 +62,9 @@ class _PendingRecord(NamedTuple, Generic[Payload]):
 
 
 class PendingRecord(GrowingTuple, _PendingRecord[Payload]):
-    """A PendingRecord is a record that is in flight, or has a failed attempt and is not settled.
-    It is a result of EventBroker.pending. Times are like time.time(), and durations are seconds.
+    """A PendingRecord is a record that is in flight, has a failed attempt and is not settled, or
+    keeps ending its worker. It is a result of EventBroker.pending. Times are like time.time(),
+    and durations are seconds.
 
     It is a named tuple. Its properties are no items of the tuple, so unpacking, == and _asdict
     leave them out. repr shows those that differ from their defaults.
@@ -517,7 +518,7 @@ class Problem(Result, Generic[Payload]):
     - "damaged": a damaged block holds up a group
     - "disk_full": the disk of a file or cluster may refuse a record
     - "suspects": records wait because some may have crashed a process
-    - "stuck": a record has been in flight for 10 seconds
+    - "stuck": a record is 10 seconds in flight, or ends its workers
     - "window_full": failing or stuck records hold up other keys
     - "failing": a record has failed twice, or waits 5 more seconds
     - "no_members": records wait or are overdue, and the group has no members

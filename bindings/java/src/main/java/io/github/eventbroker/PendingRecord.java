@@ -4,8 +4,9 @@ package io.github.eventbroker;
 import java.time.Instant;
 
 /**
- * A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. It is a result of {@link
- * EventBroker#pending}. It is an immutable value, like a record, but a later version may add methods.
+ * A PendingRecord is a record that is in flight, has a failed attempt and is not settled, or keeps ending its worker.
+ * It is a result of {@link EventBroker#pending}. It is an immutable value, like a record, but a later version may add
+ * methods.
  */
 public sealed interface PendingRecord permits Results.PendingRecord {
     /**
