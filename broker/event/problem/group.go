@@ -74,7 +74,9 @@ func (f *finder) checkPending(t *topic, g *base.GroupStatus, hasSuspects bool) (
 			return first, err
 		})
 	}
-	if found = f.checkReturning(t, g); stuck && len(found) == 0 { // a group has one problem of each kind
+	found = f.checkReturning(t, g)
+	hasLongestDelivery := func(p base.Problem) bool { return p.Record != nil && p.Record.Since.Equal(g.Since) }
+	if stuck && !slices.ContainsFunc(found, hasLongestDelivery) {
 		found = append(found, f.stuck(g, pending, !f.inMemory() && !hasSuspects))
 	}
 	if p, fails := f.failing(t, g, failing); fails {

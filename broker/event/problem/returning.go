@@ -8,28 +8,30 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// checkReturning returns the problem of the records that keep ending their workers, if there is one (CL-18).
-func (f *finder) checkReturning(t *topic, g *base.GroupStatus) []base.Problem {
+// checkReturning returns a problem for each of the first records that keep returning (CL-18). The broker cannot tell
+// which of them ends its worker, so it must not show just one.
+func (f *finder) checkReturning(t *topic, g *base.GroupStatus) (found []base.Problem) {
 	s := f.suspectsOf(t, g)
-	if s.Returning == 0 {
-		return nil
-	}
-	first := remote.RecordName{Partition: s.ReturningPartition, Offset: s.ReturningOffset}
-	p := base.Problem{
-		Kind:    base.ProblemStuck,
-		Records: s.Returning,
-		Text: "A record has come back without an attempt from three connections in a row. It may end its worker " +
-			"each time, and so stop other keys.",
-		Advice: "Look for an exit, a break or a hang in its handler; but a healthy job may also outlast each stop. " +
-			"If the record is at fault, make it a dead letter: " + remote.RejectCommand(t.name, g.Name, first),
-	}
+	text := "A record has come back without an attempt from three connections in a row. It may end its worker each " +
+		"time, and so stop other keys."
 	if s.Returning > 1 {
-		p.Text += fmt.Sprintf(" That holds for %s, and the others may only have run beside the cause.",
-			figure.Count(s.Returning, "record"))
+		text += fmt.Sprintf(" But it is one of %s, so it may only have run beside the cause; pending lists them.",
+			figure.Count(s.Returning, "such record"))
 	}
-	if found := read(f, func() ([]base.PendingRecord, error) { return f.pendingAt(t, g, first) }); len(found) > 0 {
-		p.Record = &found[0]
-		p.Reason = found[0].Reason
+	for _, name := range s.FirstReturning {
+		p := base.Problem{
+			Kind:    base.ProblemStuck,
+			Records: 1,
+			Text:    text,
+			Advice: "Look for an exit, a break or a hang in its handler; but a healthy job may also outlast each " +
+				"stop. If the record is at fault, make it a dead letter: " + remote.RejectCommand(t.name, g.Name, name),
+		}
+		records := read(f, func() ([]base.PendingRecord, error) { return f.pendingAt(t, g, name) })
+		if len(records) > 0 {
+			p.Record = &records[0]
+			p.Reason = records[0].Reason
+		}
+		found = append(found, p)
 	}
-	return []base.Problem{p}
+	return found
 }

@@ -15,10 +15,8 @@ type Suspects struct {
 	// record belongs to PrimeGroup of PrimeTopic.
 	Member, PrimeTopic, PrimeGroup string
 
-	// The number of the group's records that keep returning (CL-18), and the position of the first.
-	Returning          int   `level:"8"`
-	ReturningPartition int   `level:"8"`
-	ReturningOffset    int64 `level:"8"`
+	Returning      int          `level:"8"` // the group's records that keep returning (CL-18)
+	FirstReturning []RecordName `level:"8"` // the positions of the first ten
 }
 
 // IncidentLevel is the level from which a record remembers its crashes and its returns.

@@ -80,7 +80,8 @@ func TestReturns_NameARecordAtTheThirdConnection(t *testing.T) {
 				assert.Empty(t, r.named(), name)
 				continue
 			}
-			assert.Equal(t, []remote.Suspects{{Topic: "t", Group: "g", Returning: 1, ReturningPartition: 1}}, r.named())
+			first := []remote.RecordName{{Partition: 1}}
+			assert.Equal(t, []remote.Suspects{{Topic: "t", Group: "g", Returning: 1, FirstReturning: first}}, r.named())
 			next := r.work(order, 4, test.end)
 			assert.Equal(t, []base.Loss{base.KeepsReturning}, next.Losses, name)
 			assert.Equal(t, 1, next.Records[0].Attempt, name)

@@ -39,17 +39,20 @@ func (t *topicState) describeRestriction(g *group, s *remote.Suspects) {
 	}
 }
 
-// describeReturning counts the records that keep returning, and sets the position of the first.
+// shownReturning is how many returning records of a group get a problem each.
+const shownReturning = 10
+
+// describeReturning counts the records that keep returning, and lists the first positions.
 func (g *group) describeReturning(t *topicState, s *remote.Suspects) {
-	var first Pending
+	var all []base.Position
 	for p := range (GroupView{t, g}).returning {
-		if s.Returning == 0 || p.ComparePosition(&first) < 0 {
-			first = *p
-		}
-		s.Returning++
+		all = append(all, base.Position{Partition: p.Partition, Offset: p.Offset})
 	}
-	s.ReturningPartition = first.Partition
-	s.ReturningOffset = first.Offset
+	slices.SortFunc(all, comparePositions)
+	s.Returning = len(all)
+	for _, at := range all[:min(len(all), shownReturning)] {
+		s.FirstReturning = append(s.FirstReturning, remote.RecordName{Partition: at.Partition, Offset: at.Offset})
+	}
 }
 
 // returning is [GroupView.Pending] for the records that keep returning. It reads no block for other records, so damage
