@@ -104,13 +104,13 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 		{event.ByPartition, []int{3}, 3, 3},
 		{event.ByPartition, []int{3}, 2, 2},
 		{event.ByPartition, []int{3}, 1, 2},
-		{event.ByPartition, []int{0, 3, 4}, 3, 5},
+		{event.ByPartition, []int{0, 3, 4}, 3, 9},
 		{event.ByPartition, []int{3}, 0, 3},
 		{event.ByKey, []int{3}, 0, 3},
 		{event.ByKey, []int{3}, 3, 3},
 		{event.ByKey, []int{3}, 2, 2},
 		{event.ByKey, []int{3}, 1, 2},
-		{event.ByKey, []int{0, 3, 4}, 3, 5},
+		{event.ByKey, []int{0, 3, 4}, 3, 9},
 	} {
 		inWorld(t, func(t *testing.T, w *world) {
 			b, _ := w.connect(Options{})

@@ -167,6 +167,34 @@ func TestCheck_NamesAnOlderClientThatCanStillMakeABackup(t *testing.T) {
 	})
 }
 
+func TestExport_ForAnOlderClientLeavesOutTheCrashesOfRecords(t *testing.T) {
+	for _, hasPages := range []bool{false, true} {
+		inWorld(t, func(t *testing.T, w *world) {
+			if hasPages {
+				w.fillForExport()
+			} else {
+				w.connect(Options{})
+			}
+			c := &fakeTransport{world: w}
+			b := must(ConnectExisting(t.Context(), c, Options{}))
+			t.Cleanup(func() { _ = b.Close() })
+			for _, order := range []event.Order{event.ByKey, event.ByPartition} {
+				topic := string(order)
+				must(b.Create(topic, 1))
+				must(b.Publish(topic, 0, "a"))
+				must(b.JoinWith(topic, "g", "m", event.Rules{Order: order}))
+				require.Len(t, take(b, topic, "m"), 1)
+			}
+			lose(c)
+			clientLevel = remote.IncidentLevel - 1
+			defer func() { clientLevel = codec.Latest }()
+			assert.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
+				return errorOf(m.Download(t.Context(), func() (io.Writer, error) { return io.Discard, nil }))
+			}))
+		})
+	}
+}
+
 func TestCheck_ListsAPageThatIsLostMeanwhile(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.fillForExport()

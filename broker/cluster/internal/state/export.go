@@ -27,6 +27,11 @@ func (s *State) Export(client codec.Level, cache *pages.Cache) Snapshot {
 	copied.Meta.Pages = nil
 	if level < s.Level { // a backup needs no other metadata
 		copied.level = level
+		for _, part := range copied.parts { // a streamed part does that itself
+			if whole, ok := part.(interface{ LowerTo(codec.Level) }); ok {
+				whole.LowerTo(level)
+			}
+		}
 		copied.Meta = Metadata{Time: s.Time, Settings: copied.Meta.Settings, Sessions: copied.Meta.Sessions}
 		for _, c := range copied.Meta.Sessions {
 			*c = Session{ID: c.ID, System: c.System, Lease: c.Lease, Absent: c.Absent}

@@ -59,9 +59,7 @@ func (*stateMachine) Stream(level codec.Level, from remote.BlockReader, state []
 	if err := codec.Latest.Decode(state, &file); err != nil {
 		return err
 	}
-	if level < remote.IncidentLevel { // otherwise one crash would keep an old client from making a backup
-		file.Image.DropIncidents()
-	}
+	file.Image.LowerTo(level)
 	return snapshot.NewStreamed(&file, from).Encode(level, to)
 }
 

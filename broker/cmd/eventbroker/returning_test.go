@@ -1,0 +1,36 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
+)
+
+func TestStatus_ShowsEachRecordThatKeepsEndingItsWorker(t *testing.T) {
+	f := withKeyedBilling(t, 1)
+	for _, key := range []string{"a", "b", "c", "d", "e", "f"} { // more than one page of pending
+		f.send(key, key+strings.Repeat("x", 1_000_000))
+	}
+	for range 3 {
+		b, err := eventbroker.At(t.Context(), f.home, eventbroker.Options{})
+		require.NoError(t, err)
+		loop := b.ConsumeBatches(t.Context(), "orders", "billing", event.ConsumeOptions{}, event.BatchOptions{})
+		for _, err := range loop {
+			require.NoError(t, err)
+			break
+		}
+		require.NoError(t, b.Close())
+	}
+
+	status := ok(t, "status", f.home)
+	assert.Equal(t, 6, strings.Count(status, "STUCK"))
+	assert.NotContains(t, status, "try now")
+	require.Zero(t, typed(t, "y\n", nil, paste(t, status[strings.Index(status, "  reject:"):], "reject")...).code)
+	ok(t, f.on("reject", "billing", "--offset", "5", "--partition", "0", "--yes")...)
+	assert.Equal(t, 2, f.group("billing").DeadLetters)
+}
