@@ -6,6 +6,8 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <chrono>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -137,5 +139,37 @@ TEST_F(File, CloseWarnsThroughCerr) {
     EXPECT_EQ(log.str().rfind("eventbroker: the file may lack the last calls: ", 0), 0U) << log.str();
 }
 #endif
+
+/// Prints the worst problem of a new file when it is destroyed.
+struct ProblemAtExit {
+    ~ProblemAtExit() {
+        std::cerr << "problem: " << EventBroker::open(path).problems().at(0).kind;
+        std::filesystem::remove_all(folder);
+    }
+
+    const std::string folder = new_folder();
+    const std::string path = folder + "/broker";
+};
+
+[[noreturn]] void end_three_workers() {
+    static const ProblemAtExit file;
+    static EventBroker broker = EventBroker::open(file.path);
+    broker.create("t", 1);
+    broker.send("t", "bad");
+    for (int i = 0; i < 2; i++) {
+        EventBroker other = EventBroker::open(file.path);
+        auto records = other.consume("t", "g");
+        (void)records.begin();
+    }
+    const Service service = broker.serve("t", "g", [](const HeldRecord &) { std::exit(0); });
+    for (;;) {
+        std::this_thread::sleep_for(std::chrono::hours(1));
+    }
+}
+
+TEST(FileAtExit, NamesARecordThatEndsLoopsAndAHandlersProcess) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
+    EXPECT_EXIT(end_three_workers(), testing::ExitedWithCode(0), "problem: stuck");
+}
 
 } // namespace
