@@ -2,7 +2,7 @@ package eventbroker_test
 
 import (
 	"context"
-	"flag"
+	"os"
 	"path/filepath"
 	"strconv"
 	"testing"
@@ -16,8 +16,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
-var stops = flag.Int("stops", 3, "how often the tests stop a full pipeline")
-
 func TestStop_OfAFullPipeline(t *testing.T) {
 	checkStops(t, "memory:")
 	checkStops(t, filepath.Join(t.TempDir(), "shop.db"))
@@ -25,7 +23,8 @@ func TestStop_OfAFullPipeline(t *testing.T) {
 
 func TestCluster_StopOfAFullPipeline(t *testing.T) { checkStops(t, startCluster(t)+"/shop") }
 
-// checkStops stops billing while all its workers wait for room in a topic that nobody serves.
+// checkStops stops billing while all its workers wait for room in a topic that nobody serves. With
+// EVENTBROKER_ROUNDS, it does so 100 times for each round.
 func checkStops(t *testing.T, address string) {
 	const workers = 4
 	b := open(t, address, eventbroker.Options{Capacity: workers})
@@ -36,7 +35,8 @@ func checkStops(t *testing.T, address string) {
 	must(b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
 	must(b.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
 	must(b.SendMany(t.Context(), "mails", make([]event.ProducerRecord, workers), event.SendManyOptions{}))
-	for stop := range *stops {
+	rounds, _ := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
+	for stop := range max(100*rounds, 3) {
 		must(b.SendMany(t.Context(), "orders", make([]event.ProducerRecord, workers), event.SendManyOptions{}))
 		began := make(chan struct{}, workers)
 		billing := must(b.Serve("orders", "billing", func(ctx context.Context, r *event.HeldRecord) error {
