@@ -113,14 +113,16 @@ TEST_F(File, EntriesGoToStandardErrorUnlessTheProgramTakesThem) {
 }
 
 TEST_F(File, EntriesThatAreNotTakenGoToStandardError) {
-    constexpr int room = 64;
-    EventBroker broker = open_damaged(room + 1);
+    constexpr int room = 4096;
+    EventBroker broker = open_damaged(2);
     eb_log log;
     EXPECT_EQ(eb_next_log(broker.handle(), 0, &log), 0);
     const auto overflow = [&] {
-        for (int topic = 0; topic <= room; topic++) {
-            meet_damage(broker, topic);
+        meet_damage(broker, 0);
+        for (int group = 1; group < room; group++) {
+            (void)broker.failures("0", std::to_string(group)); // warns that the group does not exist
         }
+        meet_damage(broker, 1);
     };
     EXPECT_EQ(printed_lines(overflow), 1);
     EXPECT_EQ(printed_lines([] { eb_report_unhandled(0, nullptr); }), room); // as at the end of the process

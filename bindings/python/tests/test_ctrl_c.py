@@ -102,6 +102,8 @@ def start(thread, start=threading.Thread.start):
     try: raise KeyboardInterrupt
     finally: threading.Lock().release()  # as in threading.Event.wait
 threading.Thread.start = start
+try: EventBroker(1)  # starts the thread of the log
+except KeyboardInterrupt: print("interrupted")
 
 async def confirm(_): return True
 p = PubSub(); p.create_topic("t"); p.subscribe("t", "a", confirm); p.publish("t", "x")
@@ -114,7 +116,7 @@ for call in p.drain, lambda: b.serve("t", "g", print):
 
 def test_a_key_is_not_lost_while_a_thread_starts(run_python: RunPython) -> None:
     done = run_python(BROKEN_START)
-    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n" * 2, LOGGED, 0)
+    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n" * 3, LOGGED, 0)
 
 
 EARLY_KEY = """

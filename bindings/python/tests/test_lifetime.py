@@ -118,6 +118,7 @@ def test_an_interrupted_constructor_closes_the_broker(
         handles.append(arguments[-1]._obj.value)
         return status
 
+    kind(**options).close()  # starts the log's thread; threading ignores Ctrl-C in its finalizers
     monkeypatch.setattr(abi, new, remember)
     broker: Any = None
     for line in count(1):

@@ -87,7 +87,11 @@ class Broker(Owner, Generic[Payload]):
         self._max_payload = options.max_payload or EVENT_DEFAULT_PAYLOAD
         self._own_new(partial(broker_log.close, close), new, limit, byref(options))
         open_brokers[self._handle] = self
-        broker_log.start(self._handle)
+        try:
+            broker_log.start(self._handle)
+        except BaseException:  # Ctrl-C
+            self.close()
+            raise
 
     @classmethod
     def _connect(

@@ -30,6 +30,8 @@ if TYPE_CHECKING:
 _THREAD_TIMEOUT = 5.0  # s: how long a call waits for the thread, which may need the caller's lock
 
 _threads: dict[int, Thread] = {}  # by the handle of their broker, until it is closed
+# The keys of the threads that run. After Ctrl-C in Thread.is_alive, that would be False for ever.
+_running: set[int] = set()
 _starting = threading.RLock()  # guards the start of the shared thread
 _shared_entry = Log()  # has a level while the shared thread has an entry to log
 
@@ -77,8 +79,7 @@ def _start_thread(source: int, entry: Log) -> None:
 
 def _find_thread(source: int) -> Thread | None:
     """Return the thread that logs for a broker or for the process, if it is running."""
-    thread = _threads.get(source)
-    return thread if thread and thread.is_alive() else None
+    return _threads.get(source) if source in _running else None
 
 
 def close(
@@ -101,7 +102,7 @@ def flush() -> None:
         return
     _forward(PROCESS_LOG)
     deadline = time.monotonic() + _THREAD_TIMEOUT
-    while _shared_entry.level and thread.is_alive() and time.monotonic() < deadline:
+    while _shared_entry.level and PROCESS_LOG in _running and time.monotonic() < deadline:
         time.sleep(0.001)
 
 
@@ -114,7 +115,8 @@ def end() -> None:
 
 
 def _join(source: int) -> None:
-    if (thread := _find_thread(source)) and thread.ident != threading.get_ident():
+    thread = _threads.get(source)
+    if thread and thread.is_alive() and thread.ident != threading.get_ident():
         thread.join(_THREAD_TIMEOUT)
     _threads.pop(source, None)
 
@@ -127,6 +129,7 @@ def _run(source: int, entry: Log, is_hidden: SimpleQueue[None]) -> None:
     """
     listed = getattr(threading, "_active", {})  # threading has no public way
     thread = threading.current_thread()
+    _running.add(source)
     _forward(source)  # from this call on, the library keeps the entries
     steps = (
         partial(listed.pop, thread.ident, None),
@@ -139,6 +142,7 @@ def _run(source: int, entry: Log, is_hidden: SimpleQueue[None]) -> None:
         # the current thread, and threading would list a dummy that cannot be joined.
         _, _, status, _ = map(methodcaller("__call__"), steps)
         if status != 1:
+            _running.discard(source)
             return
         log.write(entry.level, entry.text)
 
@@ -148,3 +152,6 @@ def _forward(source: int, warn: Callable[[int, bytes], object] = log.write) -> N
     entry = Log()
     while abi.next_log(source, 0, byref(entry)) == 1:
         warn(entry.level, entry.text)
+
+
+system.after_fork(_running.clear)
