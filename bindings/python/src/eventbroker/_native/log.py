@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from contextlib import suppress
 from ctypes import byref
 from functools import cache
 from typing import TYPE_CHECKING
@@ -10,7 +11,7 @@ from typing import TYPE_CHECKING
 from .constants import LOG_ERROR, LOG_INFO, LOG_NO_STACK, LOG_WARNING, WOULD_WAIT
 from .error import report
 from .ffi import check
-from .stack import make_exc_info
+from .stack import format_safely, make_exc_info
 from .structs import Log
 
 if TYPE_CHECKING:
@@ -61,15 +62,27 @@ def _inform(logger: Logger, message: str) -> None:
         logging.lastResort.handle(record)
 
 
+def _log_failure(logger: Logger, level: int, message: str, error: BaseException) -> None:
+    """Log with a traceback that is safe to print. Error trackers still get the exception itself."""
+    if not logger.isEnabledFor(level):
+        return
+    stack = make_exc_info(error)
+    record = logger.makeRecord(_NAME, level, __file__, 0, message, (), stack, "write")
+    with suppress(Exception):  # an attribute of the user's exception may fail
+        record.exc_text = format_safely(error, stack[2])
+    logger.handle(record)
+
+
 def write(level: int, text: bytes, error: BaseException | None = None) -> None:
     """Log an entry, with the exception that it is about."""
     try:
         message = text.decode(errors="replace")
         if level == LOG_INFO:
             _inform(_choose_logger(), message)
+        elif error is None or level == LOG_NO_STACK:
+            _choose_logger().log(_LEVELS[level], message)
         else:
-            stack = None if level == LOG_NO_STACK else make_exc_info(error)
-            _choose_logger().log(_LEVELS[level], message, exc_info=stack)
+            _log_failure(_choose_logger(), _LEVELS[level], message, error)
     except BaseException as broken:  # of a log handler or filter; it must not end a worker
         is_main = threading.current_thread() is threading.main_thread()
         if is_main and not isinstance(broken, Exception):  # Ctrl-C

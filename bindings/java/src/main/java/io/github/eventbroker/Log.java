@@ -13,6 +13,9 @@ final class Log {
         BrokerLog.endAll();
     });
 
+    static final int MAX_TEXT = 2000; // characters of the text of an exception
+    private static final String SHORT_FORMAT = "%." + MAX_TEXT + "s";
+
     private static int handles; // the number of open handles; guarded by the class
 
     private Log() {}
@@ -58,14 +61,14 @@ final class Log {
     /** Returns a short and valid text for any exception. */
     static String describe(Throwable thrown) {
         try {
-            return new String("%.2000s".formatted(thrown).getBytes(UTF_8), UTF_8);
+            return new String(SHORT_FORMAT.formatted(thrown).getBytes(UTF_8), UTF_8);
         } catch (Throwable _) {
             return thrown.getClass().getName();
         }
     }
 
     /** Escapes control characters, because a payload in the text could otherwise forge a line of the log. */
-    private static String escape(String text) {
+    static String escape(String text) {
         return Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]")
                 .matcher(text)
                 .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
@@ -75,7 +78,8 @@ final class Log {
         try {
             try {
                 if (!isShuttingDown()) { // loggers are closed by shutdown hooks of their own
-                    System.getLogger("io.github.eventbroker").log(level, message, Reason.dropOwnFrames(cause));
+                    Throwable shown = EscapedException.replaceIfUnsafe(Reason.dropOwnFrames(cause));
+                    System.getLogger("io.github.eventbroker").log(level, message, shown);
                 }
             } finally {
                 if (isShuttingDown()) { // also if it has begun meanwhile, because the logger may have dropped the entry
