@@ -4,20 +4,24 @@ from __future__ import annotations
 
 import asyncio
 import gc
+import signal
 import sys
 import threading
 from contextlib import nullcontext, suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any
 from unittest.mock import AsyncMock
 
 import pytest
-from handlers import HANG, location
+from handlers import HANG, eventually, location
+from homes import HOMES, new_home
 
 from eventbroker import EventBroker, HeldRecord
 from eventbroker._native.system import system
 
 if TYPE_CHECKING:
-    from collections.abc import Coroutine, Iterator
+    from collections.abc import Callable, Coroutine, Iterator
+    from pathlib import Path
 
 
 @pytest.fixture
@@ -149,13 +153,38 @@ def test_the_end_of_the_loop_gives_the_records_back(
     assert (asyncio.run(main()).cleaned, progress(broker), caplog.text) == (1, (0, 0, 0), "")
 
 
-@pytest.mark.parametrize("kind", [KeyboardInterrupt, SystemExit])
-def test_an_exit_in_a_handler_ends_the_loop(
-    broker: EventBroker, caplog: pytest.LogCaptureFixture, kind: type[BaseException]
+def exit_and_uninstall(number: int, _: object) -> None:
+    signal.signal(number, signal.SIG_IGN)
+    sys.exit(3)
+
+
+def exit_without_arguments(number: int, frame: object) -> None:
+    del number, frame
+    sys.exit(3)
+
+
+@pytest.mark.parametrize(
+    ("on_signal", "kind"),
+    [
+        (signal.default_int_handler, KeyboardInterrupt),
+        (exit_and_uninstall, SystemExit),
+        (exit_without_arguments, SystemExit),
+        (partial(lambda code, *_: sys.exit(code), 3), SystemExit),
+    ],
+)
+def test_an_exit_of_a_signal_handler_ends_the_loop_and_counts_no_attempt(
+    broker: EventBroker,
+    caplog: pytest.LogCaptureFixture,
+    request: pytest.FixtureRequest,
+    on_signal: Callable[..., None],
+    kind: type[BaseException],
 ) -> None:
+    earlier = signal.signal(signal.SIGTERM, on_signal)
+    request.addfinalizer(partial(signal.signal, signal.SIGTERM, earlier))
+
     async def handle(record: HeldRecord) -> None:
         if record.payload == "b":
-            raise kind
+            signal.raise_signal(signal.SIGTERM)
 
     async def main() -> None:
         async with broker.aserve("t", "g", handle, max_attempts=1) as service:
@@ -165,6 +194,34 @@ def test_an_exit_in_a_handler_ends_the_loop(
         asyncio.run(main())
     gc.collect()
     assert (progress(broker), broker.failures("t", "g"), caplog.text) == ((0, 8, 0), [], "")
+
+
+@pytest.mark.parametrize("home", HOMES)
+@pytest.mark.parametrize("has_on_error", [False, True])
+def test_an_exit_of_a_handler_ends_the_loop_and_counts_an_attempt(
+    home: str, tmp_path: Path, caplog: pytest.LogCaptureFixture, *, has_on_error: bool
+) -> None:
+    errors: list[BaseException] = []
+
+    async def on_error(_: HeldRecord, error: BaseException) -> None:
+        await asyncio.sleep(0)
+        errors.append(error)
+
+    async def main() -> None:
+        hook = on_error if has_on_error else None
+        options: dict[str, Any] = {"max_attempts": 2, "backoff": 0, "on_error": hook}
+        async with broker.aserve("t", "g", lambda _: sys.exit(3), **options) as service:
+            await service.wait_idle(HANG)
+
+    with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
+        broker.create("t", groups=["g"])
+        broker.send("t", "x")
+        for _ in range(2):
+            with pytest.raises(SystemExit, match="3"):
+                asyncio.run(main())
+        eventually(lambda: broker.failures("t", "g"))
+        assert broker.failures("t", "g")[0].reason.startswith("SystemExit: 3")
+    assert len(errors) + caplog.text.count("handler failed") == 2
 
 
 @pytest.mark.parametrize("waits", [True, False])

@@ -43,10 +43,17 @@ def work(job):
 async def awork(job):
     await asyncio.to_thread(work, job)
 
+async def stop_jobs(_):
+    service.stop(0)  # an async handler does not wait, so it takes no record away
+
 with EventBroker.at(sys.argv[1], lease=3) as b:
     if sys.argv[2] == "run":
         service = b.serve("jobs", "g", work, workers={JOBS})
         started.set()
+        run(service)
+    elif sys.argv[2] == "with a stopper":
+        service = b.serve("jobs", "g", work, workers={JOBS})
+        b.serve("stops", "g", stop_jobs)
         run(service)
     else:
         asyncio.run(arun(b.aserve("jobs", "g", awork, workers={JOBS})))
@@ -134,6 +141,21 @@ def test_deployments_cost_no_attempt(home: str, rounds: int, tmp_path: Path) -> 
             kills = kills + 1 if is_killed else 0
         [group] = broker.inspect("jobs").groups
         assert (group.failed, group.dead_letters, group.lag) == (0, 0, 0)
+
+
+def test_a_stop_from_an_async_handler_of_another_service_excuses_a_kill(tmp_path: Path) -> None:
+    with new_home("file", tmp_path) as address, EventBroker.at(address) as broker:
+        broker.create("jobs", groups=["g"])
+        broker.create("stops", groups=["g"])
+        broker.send_many("jobs", ["long"] * JOBS)
+        with started(address, tmp_path, "with a stopper") as worker:
+            worker.await_lines("began attempt 1", JOBS)
+            worker.await_lines("serving: topic=jobs group=g ")
+            broker.send("stops", "now")
+            worker.await_lines("run waits for a handler: ", JOBS)
+        with started(address, tmp_path) as worker:
+            worker.await_lines("began attempt ", JOBS)
+            assert worker.count("began attempt 1") == JOBS
 
 
 @pytest.mark.parametrize("home", ["file", pytest.param("cluster", marks=pytest.mark.slow)])

@@ -120,3 +120,23 @@ other.start(); other.join()
 def test_run_warns_outside_the_main_greenlet(run_python: RunPython, package: str) -> None:
     done = run_python(PATCHES[package] + RUN_IN_A_GREENLET, PYTHONWARNINGS="ignore")
     assert (done.stderr.count("run gets no signals"), done.returncode) == (1, 0)
+
+
+SIGNALLED = """
+import signal, sys
+from eventbroker import EventBroker
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(3))
+with EventBroker.at("memory:") as broker:
+    broker.create("t", groups=["g"])
+    broker.send("t", "x")
+    service = broker.serve("t", "g", lambda _: signal.raise_signal(signal.SIGTERM), max_attempts=1)
+    try: service.wait_idle(60)
+    except RuntimeError as error: print(error)
+    service.stop()
+    print(service.running, broker.failures("t", "g"))
+"""
+
+
+def test_the_exit_of_a_signal_handler_in_a_handler_counts_no_attempt(run_python: RunPython) -> None:
+    done = run_python(PATCHES["gevent"] + SIGNALLED)
+    assert done.stdout == "a handler raised SystemExit(3)\nFalse []\n"

@@ -651,7 +651,8 @@ class EventBroker(operators.EventBroker[Payload]):
         A handler that blocks holds up all the others, so they may exceed their handler_timeout.
         send, send_many and wait_idle warn if they block the event loop. A handler that hangs in
         asyncio.to_thread keeps the process from ending. KeyboardInterrupt and SystemExit in a
-        handler end the event loop, as in any task.
+        handler end the event loop, as in any task. Only a SystemExit counts a failed attempt, and
+        not if a signal handler has raised it.
 
         If the `async with` is cancelled or asyncio.run ends, the handlers are cancelled, and the
         block waits for their clean-up, also in a cancelled scope of anyio. The last on_revoked is

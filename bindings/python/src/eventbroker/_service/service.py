@@ -31,7 +31,7 @@ from eventbroker._native.constants import (
 )
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.owner import Owner
-from eventbroker._values.argument import Duration  # noqa: TC001 - for typing.get_type_hints
+from eventbroker._values.argument import Duration, check_timeout
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
@@ -39,6 +39,7 @@ from .async_worker import AsyncWorker, is_async_def
 from .base_service import CALLBACK_THREAD, BaseService, get_caller, get_ignored_errors
 from .held_record import HeldRecord
 from .member import supervise
+from .signals import is_from_signal
 
 if TYPE_CHECKING:
     from asyncio import Task
@@ -50,6 +51,8 @@ if TYPE_CHECKING:
 
     from .base_service import OnError, OnPartitions, RecordHandler
     from .member import Member
+
+_LONGEST_STOP = 86_400  # s
 
 
 class Service(BaseService[Payload], Owner):
@@ -120,7 +123,10 @@ class Service(BaseService[Payload], Owner):
         Raises:
             ValueError: timeout is out of range.
         """
-        return self._wait(EVENT_UNTIL_STOPPED, timeout, at_once=coroutines.inside.get())
+        at_once = coroutines.inside.get()
+        if at_once and get_caller(EVENT_UNTIL_STOPPED)[0] != self._handle:
+            self._announce_stop(is_limited=check_timeout(timeout) is not None)
+        return self._wait(EVENT_UNTIL_STOPPED, timeout, at_once)
 
     def drain(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
         """Wait until the group has settled every record of the topic, and then stop.
@@ -218,6 +224,19 @@ class Service(BaseService[Payload], Owner):
             self._raise_failure(repeat(wait, sleep=partial(sleep_until_ready, waiter, inf)))
         return late
 
+    def _announce_stop(self, *, is_limited: bool) -> None:
+        """Begin a stop from outside, and abandon it.
+
+        A stop that must not wait names the service as its caller. But such a stop does not excuse
+        a kill (CL-12). The limit only keeps the timeout of the calls to a cluster.
+        """
+        limit = _LONGEST_STOP if is_limited else None
+        with (
+            suppress(*get_ignored_errors(EVENT_UNTIL_STOPPED)),
+            self._waiter(EVENT_UNTIL_STOPPED, limit, (0, 0), []),
+        ):
+            pass
+
     def _start(self, work: Callable[[ThreadWorker], None]) -> None:
         """Start a thread. If its work fails, the library gets the error."""
 
@@ -261,6 +280,8 @@ class Service(BaseService[Payload], Owner):
                     returned = run(finish_in_thread, handler, returned, admit)
                     run(warn_of_failure, handler, returned, record)
             except BaseException as error:  # SystemExit, too
+                if not isinstance(error, Exception) and is_from_signal(error):
+                    raise  # only a greenlet gets signals; the record has not failed
                 if run(self._fail, EVENT_IN_HANDLER, worker.delivery, error):
                     run(self._call, worker, EVENT_IN_ON_ERROR, "on_error", worker.record, error)
 

@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.constants import SIGNAL_LINGER, SIGNAL_REPEAT
 from eventbroker._native.greenlets import find_greenlet_package
+from eventbroker._native.lazy import inspect
 from eventbroker._native.system import monotonic, system
 
 if TYPE_CHECKING:
@@ -109,6 +110,32 @@ def list_warnings(listener: _Listener) -> list[str]:
         for number in _list_signals()
         if _lacks(number)
     ]
+
+
+def is_from_signal(error: BaseException) -> bool:
+    """Return whether a signal handler has raised the exception inside the code that it interrupted.
+
+    Such a handler is still installed, or still has the interrupted frame as its argument.
+    """
+    handlers = map(signal.getsignal, signal.valid_signals())
+    installed = [getattr(handler, "__code__", None) for handler in handlers]
+    interrupted = None
+    entry = error.__traceback__
+    while entry is not None:
+        frame = entry.tb_frame
+        if frame.f_code in installed or (interrupted and _has_argument(frame, interrupted)):
+            return True
+        interrupted = frame
+        entry = entry.tb_next
+    return False
+
+
+def _has_argument(frame: FrameType, wanted: object) -> bool:
+    names, rest, _, variables = inspect.getargvalues(frame)
+    arguments = [variables.get(name) for name in names]
+    if rest is not None and isinstance(variables.get(rest), tuple):
+        arguments += variables[rest]
+    return any(argument is wanted for argument in arguments)
 
 
 def _lacks(number: int) -> bool:

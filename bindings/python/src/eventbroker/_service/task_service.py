@@ -39,6 +39,7 @@ from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
 from .base_service import CALLBACK_THREAD, BaseService
+from .signals import is_from_signal
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
@@ -241,8 +242,7 @@ class TaskService(BaseService[Payload]):
             try:
                 returned = await call_in_task(context, on_wait, handler, record)
             except BaseException as error:
-                if await self._report(context, EVENT_IN_HANDLER, worker, error):
-                    await self._call(context, worker, EVENT_IN_ON_ERROR, "on_error", record, error)
+                await self._fail_handler(context, worker, error)
                 break
             if self._is_aborted:
                 break
@@ -254,6 +254,25 @@ class TaskService(BaseService[Payload]):
             if not self._shares_tasks or cancelling():
                 break
         return self._replace(worker)
+
+    async def _fail_handler(
+        self, context: Context, worker: _TaskWorker, error: BaseException
+    ) -> None:
+        """Report the exception of a handler, and call on_error. An exit is raised again."""
+        arguments = (context, worker, EVENT_IN_ON_ERROR, "on_error", worker.record, error)
+        if not isinstance(error, SystemExit) or self._is_aborted or is_from_signal(error):
+            if await self._report(context, EVENT_IN_HANDLER, worker, error):
+                await self._call(*arguments)
+            return
+        # The handler's own exit counts, otherwise its record could end each new worker. The library
+        # is called without await, because a task that learns of the failure could end the program
+        # in another way first.
+        try:
+            if context.run(self._fail, EVENT_IN_HANDLER, worker.delivery, error):
+                await self._call(*arguments)
+        finally:
+            self._member.finish(worker.delivery, "fail")
+        raise error
 
     async def _take(self, worker: _TaskWorker) -> HeldRecord[Payload] | None:
         """Wait for a record. Return None at the end, or if another worker waits already."""
