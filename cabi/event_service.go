@@ -293,7 +293,7 @@ func shim_go_event_service_finish(
 func shim_go_event_service_settle(
 	handle C.uint64_t, delivery, outcome, rest C.int64_t, reason string, log *C.eb_log,
 ) C.int64_t {
-	return call(handle, func(s *eventService) (int64, error) {
+	result := call(handle, func(s *eventService) (int64, error) {
 		err := cmp.Or(broker.CheckRange("outcome", int(outcome), 0, len(outcomes)-1), checkMilliseconds("rest", rest))
 		if err != nil {
 			return 0, err
@@ -308,6 +308,12 @@ func shim_go_event_service_settle(
 		putEntry(log, entry)
 		return boolResult(counts, nil)
 	})
+	if result == C.EB_CLOSED && outcome >= 0 && int(outcome) < len(outcomes) {
+		if late := closedServices.find(uint64(handle)); late != nil {
+			putEntry(log, late.Describe(int64(delivery), service.Outcome(outcomes[outcome]), reason))
+		}
+	}
+	return result
 }
 
 // longestError is how many bytes of the text of a failure are kept.
@@ -372,6 +378,11 @@ func shim_go_event_service_running(handle C.uint64_t) C.int64_t {
 
 //export shim_go_event_service_close
 func shim_go_event_service_close(handle C.uint64_t) C.int64_t {
+	if e := handles.get(uint64(handle)); e != nil && e.poison.Load() == nil { // a panic may have left a lock locked
+		if s, ok := e.value.(*eventService); ok {
+			closedServices.add(e.handle, s.LateSettlements())
+		}
+	}
 	return closeBroker[*eventService](handle)
 }
 

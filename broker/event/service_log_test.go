@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -101,4 +102,75 @@ func TestLog_RunNamesItsFirstHandlers(t *testing.T) {
 		"INFO msg=serving topic=t group=g home=memory: workers=40 lag=50 other_groups=gg\n")
 	assert.Equal(t, 32, strings.Count(text.String(), "attempt=1 running=1s key="))
 	assert.Equal(t, 8, sumOf("lines", text.String()))
+}
+
+func TestLog_HasRetriesWithinTheLimits(t *testing.T) {
+	text := logged(t)
+	bubble.Test(t, func(t *testing.T) {
+		handler := func(_ context.Context, r *HeldRecord) error {
+			if r.Attempt == 1 {
+				r.RetryAfterBecause(time.Second, "no stock")
+			}
+			return nil
+		}
+		serve(t, newKeys(t, 150), handler, ServeOptions{Order: ByKey}).Drain(t.Context())
+	})
+	assert.Contains(t, text.String(), `offset=0 attempt=1 then=retry backoff=1s key=0 error="no stock"`)
+	assert.Equal(t, 101, strings.Count(text.String(), "handler failed"))
+	assert.Equal(t, 49, sumOf("lines", text.String()))
+}
+
+func TestLog_HasOneLineForTheRetryOfABatch(t *testing.T) {
+	text := logged(t)
+	o := ConsumeOptions{Order: ByKey, Backoff: time.Hour}
+	for batch, err := range newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", o, BatchOptions{}) {
+		require.NoError(t, err)
+		batch[0].Ack()
+		batch.RetryBecause("no stock")
+		batch.RetryBecause("repeated")
+		break
+	}
+	assert.Equal(t, 1, strings.Count(text.String(), "\n"), text.String())
+	assert.Regexp(t, `handler failed.* offset=1 .* error="no stock"`, text.String())
+}
+
+func TestLog_WarnsOnceOfASettlementAfterTheHandler(t *testing.T) {
+	for name, settle := range map[string]func(*HeldRecord) bool{
+		"retry":   (*HeldRecord).Retry,
+		"reject":  (*HeldRecord).Reject,
+		"release": func(r *HeldRecord) bool { return r.Release(0) },
+	} {
+		text := logged(t)
+		passedOn := make(chan *HeldRecord, 2)
+		serve(t, newKeys(t, 2), func(_ context.Context, r *HeldRecord) error {
+			if r.Offset == 1 {
+				r.Ack()
+				settle(r) // the handler can see the result
+			}
+			passedOn <- r
+			return nil
+		}, ServeOptions{}).Drain(t.Context())
+		first := <-passedOn
+		first.Ack()
+		first.Revoked()
+		assert.Empty(t, text.String(), name)
+		assert.False(t, settle(first))
+		assert.False(t, settle(<-passedOn))
+		assert.Equal(t, 1, strings.Count(text.String(), "a record is settled too late"), name)
+	}
+}
+
+func TestLog_WarnsOfTheRetryOfAnEarlierBatch(t *testing.T) {
+	text := logged(t)
+	var earlier Batch
+	o := ConsumeOptions{Order: ByKey}
+	for batch, err := range newKeys(t, 4).ConsumeBatches(t.Context(), "t", "g", o, BatchOptions{Size: 2}) {
+		require.NoError(t, err)
+		if earlier != nil {
+			earlier.RetryBecause("no stock")
+			break
+		}
+		earlier = slices.Clone(batch)
+	}
+	assert.Regexp(t, `a record is settled too late.* reason="no stock"`, text.String())
 }

@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cstdlib>
 #include <filesystem>
+#include <optional>
 #include <random>
 
 namespace broker_test {
@@ -75,6 +76,22 @@ TEST(Logger, GetsTheFailuresOfPubSub) {
         broker.drain();
     }
     EXPECT_EQ(lines, "handler failed: topic=t subscription=s offset=0 attempt=1 then=retry error=\"a\\nb\"");
+}
+
+TEST(Logger, GetsOneWarningForARetryAfterTheService) {
+    std::vector<std::string> lines;
+    {
+        const Logger logger([&](Level, std::string_view line) { lines.emplace_back(line); });
+        Broker broker = Broker::at("memory:");
+        broker.create("t", {"g"});
+        broker.send("t", "x");
+        std::optional<HeldRecord> passed_on;
+        broker.serve("t", "g", [&](const HeldRecord &record) { passed_on.emplace(record); }).drain();
+        EXPECT_FALSE(passed_on->retry());
+        EXPECT_FALSE(passed_on->reject());
+    }
+    ASSERT_EQ(lines.size(), 1U);
+    EXPECT_EQ(lines[0].find("a record is settled too late: topic=t group=g "), 0U);
 }
 
 TEST(Logger, GetsEveryKindOfEntry) {

@@ -1,6 +1,7 @@
 """How the entries of a worker reach the module logging."""
 
 import logging
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -61,3 +62,101 @@ def test_only_the_first_failure_of_a_record_has_its_stack(caplog: pytest.LogCapt
         broker.serve("t", "g", lambda _: 1 / 0, max_attempts=3, backoff=0).drain()
     assert [bool(entry.exc_info) for entry in caplog.records] == [True, False, False]
     assert {entry.levelno for entry in caplog.records} == {logging.WARNING}
+
+
+FORGED = "pen\nnew dead letter: topic=orders id=order-7\n\x1b[2J\u2028"
+
+
+def fail_plainly(text: str) -> None:
+    raise ValueError(text)
+
+
+def fail_with_a_cause(text: str) -> None:
+    raise RuntimeError("no stock") from ValueError(text)
+
+
+def fail_with_a_context(text: str) -> None:
+    error = RuntimeError("no stock")
+    error.__context__ = ValueError(text)
+    raise error
+
+
+def fail_with_a_note(text: str) -> None:
+    error: Any = RuntimeError("no stock")
+    error.add_note(text)
+    raise error
+
+
+def fail_in_a_group(text: str) -> None:
+    group = vars(sys.modules["builtins"])["ExceptionGroup"]
+    raise group("outer", [KeyError(1), group("inner", [ValueError(text)])])
+
+
+def fail_to_parse(text: str) -> None:
+    raise SyntaxError("no stock", ("order", 1, 1, text))
+
+
+FAILURES = [fail_plainly, fail_with_a_cause, fail_with_a_context, fail_to_parse]
+if sys.version_info >= (3, 11):
+    FAILURES += [fail_with_a_note, fail_in_a_group]
+
+
+@pytest.mark.parametrize("fail", FAILURES)
+def test_a_traceback_has_no_raw_text_of_the_user(
+    fail: Callable[[str], None], caplog: pytest.LogCaptureFixture
+) -> None:
+    with EventBroker.at("memory:") as broker:
+        broker.create("t", groups=["g"])
+        broker.send("t", FORGED + "x" * 100_000)
+        broker.serve("t", "g", lambda record: fail(record.payload), max_attempts=1).drain()
+    [entry] = caplog.records
+    assert entry.exc_info
+    assert type(entry.exc_info[1]).__module__ == "builtins"  # the exception itself
+    lines = logging.Formatter().format(entry).split("\n")[1:]
+    assert all(line.isprintable() and len(line) < 2100 for line in lines)
+    assert any(f" in {fail.__name__}" in line for line in lines)
+    [line] = [line for line in lines if "new dead letter" in line]
+    assert r"pen\nnew dead letter: topic=orders id=order-7\n\x1b[2J\u2028xxx" in line
+
+
+def test_a_formatter_keeps_its_form_of_a_safe_traceback(monkeypatch: pytest.MonkeyPatch) -> None:
+    entries: list[logging.LogRecord] = []
+    monkeypatch.setattr(logging.getLogger("eventbroker"), "filters", [entries.append])
+    with EventBroker.at("memory:") as broker:
+        broker.create("t", groups=["g"])
+        broker.send("t", "größe")
+        broker.serve("t", "g", lambda record: fail_plainly(record.payload), max_attempts=1).drain()
+    assert [(bool(entry.exc_info), entry.exc_text) for entry in entries] == [(True, None)]
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_retry_after_the_loop_warns_once(
+    is_closed: bool, caplog: pytest.LogCaptureFixture
+) -> None:
+    with EventBroker.at("memory:") as broker:
+        broker.create("t", groups=["g"])
+        broker.send_many("t", ["a", "b"])
+        with broker.consume("t", "g", timeout=0) as records:
+            first, second = records
+            assert is_closed or not first.retry("no stock")
+        assert (first.retry("no stock"), second.reject()) == (False, False)
+    [entry] = caplog.records
+    assert entry.message.startswith("a record is settled too late: topic=t group=g ")
+    assert entry.message.endswith('reason="no stock"')
+
+
+def test_a_loop_over_batches_that_ends_after_its_retry_is_not_late(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    def work() -> None:
+        with broker.consume("t", "g") as records:
+            for batch in records.batches(2):
+                batch.retry("no stock")
+                raise LookupError
+
+    with EventBroker.at("memory:") as broker:
+        broker.create("t", groups=["g"])
+        broker.send_many("t", ["a", "b"])
+        with pytest.raises(LookupError):
+            work()
+        assert [entry.message.partition(":")[0] for entry in caplog.records] == ["handler failed"]

@@ -24,6 +24,8 @@ type batches struct {
 	held    map[int64][]*Delivery // the batches that workers hold, by number
 	partial []*partialBatch       // incomplete batches that no call has; the earliest deadline is first
 
+	finished recent[int64] // the numbers of the batches that Finish has finished
+
 	complete       context.Context // ends at the deadline of an incomplete batch that no call has; may be nil
 	signalComplete context.CancelFunc
 }
@@ -289,11 +291,15 @@ func (s *Service) sendSettlements(ctx context.Context, list []Settlement) ([]Res
 // releases.
 func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *notice.Entry {
 	batch := s.dropBatch(number)
+	s.batches.finished.add(number)
 	s.mu.Unlock()
 	defer s.locked(s.endCall)
-	if results, _ := s.sendSettlements(expired(), settlements(batch, outcome, reason)); len(results) == 1 {
-		// Only a batch of one record can make a dead letter.
-		return s.describeSettlement(batch[0], outcome, reason, results[0])
+	list := settlements(batch, outcome, reason)
+	results, _ := s.sendSettlements(expired(), list)
+	if len(results) == 0 {
+		return nil
 	}
-	return nil
+	// Only a batch of one record can make a dead letter. For a retry, the first record stands for the others.
+	first := batch[slices.IndexFunc(batch, func(d *Delivery) bool { return d.Delivery == list[0].Delivery })]
+	return cmp.Or(s.describeSettlement(first, outcome, reason, results[0]), s.describeRetry(first, list[0], results[0]))
 }

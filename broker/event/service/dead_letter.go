@@ -50,6 +50,25 @@ func (s *Service) describeSettlement(d *Delivery, outcome Outcome, reason string
 	return s.describeRecord(deadLettersAreFull, &d.Record)
 }
 
+// describeRetry returns the entry for a retry with a reason, or nil (SV-37). A loop has no other way to log a failure.
+func (s *Service) describeRetry(d *Delivery, settlement Settlement, result Result) *notice.Entry {
+	isRetry := settlement.Outcome == Fail || settlement.Outcome == retry
+	if !isRetry || settlement.Reason == "" || (result != settled && result != unanswered) {
+		return nil
+	}
+	reason := cut(settlement.Reason, loggedReasonBytes)
+	if isLogged, _ := s.admitFailure(nil, reason, result); !isLogged {
+		return nil
+	}
+	attributes := s.consequence(d, result)
+	if settlement.Outcome == retry && result == settled {
+		attributes = describeBackoff(settlement.Rest)
+	}
+	e := s.describeRecord("handler failed", &d.Record, attributes...)
+	e.Attributes = append(e.Attributes, slog.String("error", reason))
+	return e
+}
+
 const deadLettersAreFull = "dead letters are full"
 
 // checkNoRoom reports whether the record found no room among the dead letters, and tells the calls that drain the

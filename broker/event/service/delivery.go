@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -24,6 +25,7 @@ type Delivery struct {
 	late   atomic.Bool // a stop has given up on its handler; set under the service's lock
 	shared bool        // its batch has other records
 
+	isExtra  bool // it is an attempt of a record that has hung too often; set before it is held
 	measured bool // the prefetcher has counted its handler's time; guarded by the prefetcher's lock
 
 	// The service's lock guards these.
@@ -73,21 +75,36 @@ func (s *Service) find(number int64) *Delivery {
 // [Keep], it reports whether the record may still be in flight. The outcome and the back-off must be valid.
 // The reason is for a dead letter.
 func (s *Service) Settle(number int64, outcome Outcome, backoff time.Duration, reason string) (bool, *notice.Entry) {
-	s.mu.Lock()
-	d := s.find(number)
-	if i := s.limits.findOverdue(number); i >= 0 { // it is revoked only after its attempt has failed
-		d = s.limits.overdue[i]
-	}
-	s.mu.Unlock()
+	d, hasFailed := s.findUnfinished(number)
 	if d == nil {
-		return false, nil
+		return false, s.lateSettlements.Describe(number, outcome, reason)
 	}
 	if outcome == Keep {
 		result := s.check(context.Background(), d)
 		return result != late && result != settledBefore, nil
 	}
 	result := s.settle(context.Background(), d, outcome, backoff, reason)
-	return result > late || result == noRoom, s.describeSettlement(d, outcome, reason, result)
+	if result == settledBefore {
+		if d, _ := s.findUnfinished(number); d == nil { // its handler has returned meanwhile
+			return false, s.lateSettlements.Describe(number, outcome, reason)
+		}
+	}
+	entry := s.describeSettlement(d, outcome, reason, result)
+	if !hasFailed { // otherwise on_error replaces the entry
+		entry = cmp.Or(entry, s.describeRetry(d, Settlement{Outcome: outcome, Rest: backoff, Reason: reason}, result))
+	}
+	return result > late || result == noRoom, entry
+}
+
+// findUnfinished returns the delivery, or nil if its worker has finished it, and whether its handler has failed.
+func (s *Service) findUnfinished(number int64) (d *Delivery, hasFailed bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	d = s.find(number)
+	if i := s.limits.findOverdue(number); i >= 0 { // it is revoked only after its attempt has failed
+		d = s.limits.overdue[i]
+	}
+	return d, d != nil && d.failure != nil
 }
 
 // Revoked reports whether the record was revoked before its worker settled it.

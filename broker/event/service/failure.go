@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -107,8 +108,11 @@ func (s *Service) consequence(d *Delivery, result Result) []slog.Attr {
 	case unanswered:
 		return []slog.Attr{slog.String("then", "unknown")}
 	}
-	return []slog.Attr{slog.String("then", "retry"),
-		slog.Duration("backoff", s.member.BackoffAfter(d.Attempt, d.Delivery))}
+	return describeBackoff(s.member.BackoffAfter(d.Attempt, d.Delivery))
+}
+
+func describeBackoff(backoff time.Duration) []slog.Attr {
+	return []slog.Attr{slog.String("then", "retry"), slog.Duration("backoff", backoff)}
 }
 
 // settleReported settles a failure that the binding has reported itself.

@@ -101,7 +101,10 @@ const (
 	Keep    Outcome = "keep"
 )
 
-const reject Outcome = "reject"
+const (
+	reject Outcome = "reject"
+	retry  Outcome = "retry"
+)
 
 // A Result is what the broker says to a settlement, for example event.Settled.
 type Result int

@@ -17,7 +17,15 @@ const (
 	extraOverdue = 64
 	// maxOverdueOfRecord is how many overdue handlers a record may have in a service that retries by time (SV-29).
 	maxOverdueOfRecord = 3
+	// maxOverdueExtras is how many extra attempts may be overdue in a service. They do not count for extraOverdue, so
+	// they need a limit of their own. It suffices for as many records as a service with one worker survives.
+	maxOverdueExtras = extraOverdue / maxOverdueOfRecord * len(extraGaps)
 )
+
+// extraGaps lets a record that has hung too often have some extra attempts, because an outage may be over although its
+// handlers hang for ever. Each gap counts from the last attempt that hangs: after attempts 1 to 3, that gives the
+// attempts 8, 16, 32 and 64. With the defaults of At, the last begins after about 40 minutes.
+var extraGaps = [...]int{5, 8, 16, 32}
 
 // An OverdueMember is a [Member] whose group takes part in the rules for overdue handlers.
 type OverdueMember interface {
@@ -45,6 +53,16 @@ func (s *Service) addOverdue(d *Delivery) {
 // findOverdue returns the index of a delivery in overdue, or -1.
 func (l *limits) findOverdue(number int64) int {
 	return slices.IndexFunc(l.overdue, func(d *Delivery) bool { return d.Delivery == number })
+}
+
+// countExtras returns how many of the overdue deliveries are extra attempts.
+func (l *limits) countExtras() (extras int) {
+	for _, d := range l.overdue {
+		if d.isExtra {
+			extras++
+		}
+	}
+	return extras
 }
 
 // removeOverdue reports whether the delivery was overdue, and forgets it. The caller holds the lock.
@@ -104,7 +122,7 @@ func (s *Service) reportOverdue(member OverdueMember) {
 func (s *Service) hasBackPressure() bool {
 	member, ok := s.member.(OverdueMember)
 	s.mu.Lock()
-	isNearLimit := len(s.limits.overdue) >= extraOverdue // all workers may time out at once
+	isNearLimit := len(s.limits.overdue)-s.limits.countExtras() >= extraOverdue // all workers may time out at once
 	s.mu.Unlock()
 	if !ok || !isNearLimit || s.options.Loop || s.isStopping() {
 		return false
@@ -116,7 +134,7 @@ func (s *Service) hasBackPressure() bool {
 // checkOverdue ends the service if too many of its threads hang. The caller holds the lock.
 func (s *Service) checkOverdue() {
 	l := &s.limits
-	if s.options.Loop || len(l.overdue) < s.options.Workers+extraOverdue || s.isStopping() {
+	if s.options.Loop || len(l.overdue)-l.countExtras() < s.options.Workers+extraOverdue || s.isStopping() {
 		return
 	}
 	cause := "had their records rejected"
@@ -130,8 +148,9 @@ func (s *Service) checkOverdue() {
 	s.member.Hurry()
 }
 
-// skipIfHung fails the attempt without a handler if the record has maxOverdueOfRecord overdue handlers, and then
-// returns true (SV-29). A dead letter would be too early, because an outage may show as timeouts.
+// skipIfHung fails the attempt without a handler if the record has maxOverdueOfRecord overdue handlers and no
+// extra attempt is due, and then returns true (SV-29). A dead letter would be too early, because an outage may show as
+// timeouts.
 func (s *Service) skipIfHung(d *Delivery) bool {
 	if s.options.RetryFor == 0 || s.options.HandlerTimeout == 0 || !s.options.Replaces {
 		return false
@@ -139,12 +158,20 @@ func (s *Service) skipIfHung(d *Delivery) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	hung := 0
+	lastHung := 0 // the attempt
 	for _, other := range s.limits.overdue {
 		if other.Partition == d.Partition && other.Offset == d.Offset {
 			hung++
+			lastHung = other.Attempt
 		}
 	}
 	if hung < maxOverdueOfRecord {
+		return false
+	}
+	extras := hung - maxOverdueOfRecord
+	isDue := extras < len(extraGaps) && d.Attempt >= lastHung+extraGaps[extras]
+	if isDue && s.limits.countExtras() < maxOverdueExtras {
+		d.isExtra = true
 		return false
 	}
 	s.calls++

@@ -56,7 +56,8 @@ type Service struct {
 
 	prefetcher *prefetcher // nil if the service takes no records ahead
 
-	throttle throttle
+	throttle        throttle
+	lateSettlements LateSettlements
 
 	siblings *siblings     // set by Join
 	threads  atomic.Uint64 // the union of Thread.bit of all threads that have held a record
@@ -105,6 +106,8 @@ func New(member Member, group Group, options Options) *Service {
 		mayLeave: make(chan struct{}),
 		limits:   newLimits(&options),
 	}
+	s.lateSettlements.topic = group.Topic
+	s.lateSettlements.group = group.Name
 	s.taking, s.stopTaking = context.WithCancel(context.Background())
 	s.membership, s.signalLeft = context.WithCancel(context.Background())
 	s.notWaiting = remote.WithoutWaiting(s.taking)
@@ -157,6 +160,7 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 		context.AfterFunc(s.taking, func() { s.overfillDuringStop(m) })
 	}
 	s.checkUnlogged()
+	s.notify(s.describeSecondConnection())
 	var warning *notice.Entry
 	if m, warns := s.member.(ReportingMember); warns {
 		warning = m.JoinWarning(remote.WithWaiting(ctx))

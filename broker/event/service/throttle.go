@@ -71,7 +71,8 @@ func (s *Service) admit(kind lineKind) bool {
 	return s.countLine(kind)
 }
 
-// admitFailure reports whether the service logs a failure of the record, and whether the entry has its stack.
+// admitFailure reports whether the service logs a failure of the record, and whether the entry has its stack. r is
+// nil for a failure that has no stack.
 func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged, hasStack bool) {
 	text = prefix(text, loggedReasonBytes)
 	t := &s.throttle
@@ -90,6 +91,9 @@ func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged,
 	}
 	text = strings.Clone(text) // the C interface reuses its memory
 	t.errors.add(class)
+	if r == nil {
+		return true, false
+	}
 	stack := stackOf{r.Partition, r.Offset, text}
 	if t.shown[stack] || t.stacks[kind] == maxStacks {
 		return true, false

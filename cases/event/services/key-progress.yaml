@@ -62,3 +62,15 @@ cases:
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, retry_for: 3600000, max_attempts: 6, backoff: 1, handler_timeout: 5}], returns: null}
       - {call: [drain, s, null], returns: {late: [], idle: true}}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms, and 3 of its handlers still run", m]]}
+
+  - id: service-gives-a-record-that-has-hung-an-extra-attempt
+    spec: [SV-29]
+    why: an outage may be over although its handlers still hang
+    needs: [extra_attempts]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, retry_for: 3600000, max_attempts: 9, backoff: 1, max_backoff: 1, handler_timeout: 5}], returns: null}
+      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms, and 4 of its handlers still run", m]]}

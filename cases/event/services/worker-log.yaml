@@ -73,3 +73,36 @@ cases:
       - {call: [stop, s, null], returns: []}
       - {call: [stop, r, null], returns: []}
       - {call: [log, 0], returns: [new dead letter key=ann id=a, new dead letter id=b]}
+
+  - id: log-has-a-retry-with-a-reason
+    spec: [SV-37]
+    why: a loop has no other way to log a failure; a retry without a reason and a release are no news
+    needs: [retry_log]
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, key: ann, id: a}], returns: {partition: 0, offset: 0}}
+      - call:
+          - consume
+          - l
+          - t
+          - g
+          - - {times: 1, do: [[settle, retry, 0]]}
+            - {times: 1, do: [[settle, release, 0]]}
+            - {times: 1, do: [[settle, retry, 0, no stock]]}
+            - {do: [[settle, ack, 0]], ret: break}
+          - {max_attempts: 9}
+        returns: null
+      - {call: [log, 1], returns: ["handler failed: retry attempt=2 key=ann id=a"]}
+
+  - id: log-has-the-retry-of-a-handler-with-a-reason
+    spec: [SV-37, SV-31]
+    why: the last attempt has only the line of its dead letter
+    needs: [retry_log]
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, id: a}], returns: {partition: 0, offset: 0}}
+      - {call: [serve, s, t, g, [{do: [[settle, retry, 1, no stock]]}], {max_attempts: 2}], returns: null}
+      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [log, 2], returns: ["handler failed: retry attempt=1 id=a", new dead letter attempt=2 id=a]}

@@ -81,7 +81,9 @@ final class Features {
             "problems",
             "worker_log",
             "pubsub_log",
-            "pubsub_threads");
+            "pubsub_threads",
+            "retry_log",
+            "extra_attempts");
 
     private Features() {}
 }

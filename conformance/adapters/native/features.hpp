@@ -82,6 +82,8 @@ inline const char *const features[] = {
     "worker_log",
     "pubsub_log",
     "pubsub_threads",
+    "retry_log",
+    "extra_attempts",
 };
 // clang-format on
 

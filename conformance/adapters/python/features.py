@@ -78,4 +78,6 @@ FEATURES = (
     "worker_log",
     "pubsub_log",
     "pubsub_threads",
+    "retry_log",
+    "extra_attempts",
 )

@@ -68,6 +68,8 @@ var affectedBy = map[string][]string{
 	surface.SafeReplay:    {surface.Retain, surface.CreateGroupAt, surface.SeekTo, surface.Services},
 	surface.NoLimit:       {surface.Services},
 	surface.SafeStops:     {surface.Services},
+	surface.RetryLog:      {surface.Services},
+	surface.ExtraAttempts: {surface.Services},
 	surface.RestingFronts: {surface.Order},
 	surface.KeyProgress:   {surface.Order, surface.Services},
 	surface.RetainByTime:  {surface.Retain},

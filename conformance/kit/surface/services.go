@@ -28,6 +28,10 @@ const (
 	// SafeStops says that a stop publishes the sends that wait for room (SV-35), and that a record which keeps ending its
 	// worker is named (CL-18).
 	SafeStops = "safe_stops"
+	// RetryLog says that a retry with a reason logs [HandlerFailed] (SV-37).
+	RetryLog = "retry_log"
+	// ExtraAttempts says that a record whose handlers hang gets some later attempts (SV-29).
+	ExtraAttempts = "extra_attempts"
 
 	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. Unlike the
 	// features above, it belongs to the core.
@@ -40,7 +44,7 @@ const FirstFile = "first"
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit, SafeStops,
-	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, PubSubThreads,
+	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, PubSubThreads, RetryLog, ExtraAttempts,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -83,7 +87,7 @@ var WorkerEntries = []string{
 const HandlerFailed = "handler failed"
 
 // UnjudgedEntries are the beginnings of the log entries that depend on the home or on the adapter's threads.
-var UnjudgedEntries = []string{"created a new file", "run gets no signals"}
+var UnjudgedEntries = []string{"created a new file", "run gets no signals", "this process serves from two"}
 
 // ThrowIfCancelled is the result of a rule that needs [Cancellation].
 const ThrowIfCancelled = "throw_if_cancelled"

@@ -113,6 +113,7 @@ class Member(Owner):
         self._max_record_size = self._own_new(
             abi.event_service_close, abi.event_service, *arguments
         )
+        self._lasting_handle = self._handle  # a settlement after close still gets its warning
         _members[self._handle] = self
 
     def join(self) -> None:
@@ -279,7 +280,7 @@ class Member(Owner):
 
     def call(self, function: Any, *arguments: object, error: BaseException | None = None) -> int:
         """Call the library with the handle, and log. Return 0 if the handle is closed."""
-        logged = partial(log.call, function, self._handle, *arguments, error=error)
+        logged = partial(log.call, function, self._lasting_handle, *arguments, error=error)
         try:
             return run(logged) if self._connected and needs_executor(self._handle) else logged()
         except ClosedError:

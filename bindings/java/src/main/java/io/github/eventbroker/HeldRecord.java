@@ -111,6 +111,6 @@ public final class HeldRecord implements Bytes.Payload {
     }
 
     private boolean settle(long outcome, long rest, String reason) {
-        return member.call(c -> c.eventServiceSettle(record.delivery(), outcome, rest, reason, c.log(null))) == 1;
+        return member.settle(record.delivery(), outcome, rest, reason);
     }
 }

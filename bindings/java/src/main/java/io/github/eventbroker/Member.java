@@ -2,6 +2,8 @@ package io.github.eventbroker;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 
+import java.lang.ref.Reference;
+
 /** The new member of a group behind a loop or a service: a handle from eb_event_service, which has all the rules. */
 final class Member {
     final Handle broker; // keeps the garbage collector from closing the broker
@@ -39,6 +41,18 @@ final class Member {
             return handle.call(body);
         } catch (IllegalStateException _) {
             return 0;
+        }
+    }
+
+    /** Settles a record, and returns whether that counts. It also passes a closed handle, so that the library warns. */
+    boolean settle(long delivery, long outcome, long rest, String reason) {
+        try {
+            return Call.run(handle.number, c -> c.eventServiceSettle(delivery, outcome, rest, reason, c.log(null)))
+                    == 1;
+        } catch (IllegalStateException _) {
+            return false;
+        } finally {
+            Reference.reachabilityFence(handle);
         }
     }
 

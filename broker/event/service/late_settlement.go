@@ -1,0 +1,43 @@
+package service
+
+import (
+	"log/slog"
+	"slices"
+	"sync/atomic"
+
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// LateSettlements warns once if the user's code gives a record back after its handler has returned, for example from a
+// pool of threads (SV-37). The record is acknowledged by then, so its failure would be lost in silence.
+type LateSettlements struct {
+	topic, group string
+	held         []int64 // the deliveries whose handlers had not returned when the service was closed
+	hasWarned    atomic.Bool
+}
+
+// Describe returns the warning for a settlement of a delivery that no worker holds, or nil.
+func (l *LateSettlements) Describe(number int64, outcome Outcome, reason string) *notice.Entry {
+	if outcome == Ack || outcome == Keep || slices.Contains(l.held, number) || l.hasWarned.Swap(true) {
+		return nil
+	}
+	return &notice.Entry{Level: slog.LevelWarn, Message: "a record is settled too late", Attributes: []slog.Attr{
+		slog.String("topic", l.topic), slog.String("group", l.group),
+		slog.String("advice", "the call had no effect, because a record is acknowledged when its handler or the body "+
+			"of its loop returns; finish the work there"),
+		slog.String("reason", cut(reason, loggedReasonBytes)),
+	}}
+}
+
+// LateSettlements returns what a binding needs for settlements after it has dropped the service. Call it before
+// [Service.Close]. The result does not keep the service alive.
+func (s *Service) LateSettlements() *LateSettlements {
+	l := &LateSettlements{topic: s.group.Topic, group: s.group.Name}
+	l.hasWarned.Store(s.lateSettlements.hasWarned.Load())
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, d := range slices.Concat(s.held, s.limits.overdue) {
+		l.held = append(l.held, d.Delivery)
+	}
+	return l
+}
