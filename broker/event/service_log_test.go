@@ -122,14 +122,19 @@ func TestLog_HasRetriesWithinTheLimits(t *testing.T) {
 
 func TestLog_HasOneLineForTheRetryOfABatch(t *testing.T) {
 	text := logged(t)
-	o := ConsumeOptions{Order: ByKey, Backoff: time.Hour}
-	for batch, err := range newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", o, BatchOptions{}) {
-		require.NoError(t, err)
-		batch[0].Ack()
-		batch.RetryBecause("no stock")
-		batch.RetryBecause("repeated")
-		break
-	}
+	bubble.Test(t, func(t *testing.T) {
+		o := ConsumeOptions{Order: ByKey}
+		for batch, err := range newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", o, BatchOptions{}) {
+			require.NoError(t, err)
+			if batch[0].Attempt == 2 {
+				batch.RetryBecause("the loop ends")
+				break
+			}
+			batch[0].Ack()
+			batch.RetryBecause("no stock")
+			batch.RetryBecause("repeated")
+		}
+	})
 	assert.Equal(t, 1, strings.Count(text.String(), "\n"), text.String())
 	assert.Regexp(t, `handler failed.* offset=1 .* error="no stock"`, text.String())
 }

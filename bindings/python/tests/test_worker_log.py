@@ -159,4 +159,4 @@ def test_a_loop_over_batches_that_ends_after_its_retry_is_not_late(
         broker.send_many("t", ["a", "b"])
         with pytest.raises(LookupError):
             work()
-        assert [entry.message.partition(":")[0] for entry in caplog.records] == ["handler failed"]
+        assert caplog.text == ""

@@ -25,6 +25,8 @@ type batches struct {
 	partial []*partialBatch       // incomplete batches that no call has; the earliest deadline is first
 
 	finished recent[int64] // the numbers of the batches that Finish has finished
+	// The entries of failed batches wait until the loop goes on, because an exception that ends it needs no entry.
+	retries []*notice.Entry
 
 	complete       context.Context // ends at the deadline of an incomplete batch that no call has; may be nil
 	signalComplete context.CancelFunc
@@ -70,6 +72,10 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 	}
 	s.calls++
 	s.batches.used = true
+	for _, entry := range s.batches.retries {
+		s.addNotice(Notice{Entry: entry})
+	}
+	s.batches.retries = nil
 	finished := s.dropBatch(last)
 	var p *partialBatch
 	if len(s.batches.partial) > 0 {
@@ -301,5 +307,8 @@ func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *not
 	}
 	// Only a batch of one record can make a dead letter. For a retry, the first record stands for the others.
 	first := batch[slices.IndexFunc(batch, func(d *Delivery) bool { return d.Delivery == list[0].Delivery })]
-	return cmp.Or(s.describeSettlement(first, outcome, reason, results[0]), s.describeRetry(first, list[0], results[0]))
+	if entry := s.describeRetry(first, list[0], results[0]); entry != nil {
+		s.locked(func() { s.batches.retries = append(s.batches.retries, entry) })
+	}
+	return s.describeSettlement(first, outcome, reason, results[0])
 }
