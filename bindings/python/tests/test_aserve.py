@@ -207,7 +207,7 @@ def test_an_exit_of_a_handler_ends_the_loop_and_counts_an_attempt(
         await asyncio.sleep(0)
         errors.append(error)
 
-    async def main() -> None:
+    async def main(broker: EventBroker) -> None:
         hook = on_error if has_on_error else None
         options: dict[str, Any] = {"max_attempts": 2, "backoff": 0, "on_error": hook}
         async with broker.aserve("t", "g", lambda _: sys.exit(3), **options) as service:
@@ -218,7 +218,7 @@ def test_an_exit_of_a_handler_ends_the_loop_and_counts_an_attempt(
         broker.send("t", "x")
         for _ in range(2):
             with pytest.raises(SystemExit, match="3"):
-                asyncio.run(main())
+                asyncio.run(main(broker))
         eventually(lambda: broker.failures("t", "g"))
         assert broker.failures("t", "g")[0].reason.startswith("SystemExit: 3")
     assert len(errors) + caplog.text.count("handler failed") == 2
