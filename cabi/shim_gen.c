@@ -9,7 +9,10 @@ int64_t eb_event_backup(uint64_t broker, const char *path, int64_t path_len) {
     return shim_go_event_backup(broker, SHIM_STRING(path));
 }
 
-int64_t eb_event_close(uint64_t broker) { return shim_enter() ? shim_go_event_close(broker) : EB_OK; }
+int64_t eb_event_close(uint64_t broker) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_event_close(broker);
+}
 
 int64_t eb_event_create(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count) {
     SHIM_ENTER();
@@ -324,7 +327,10 @@ int64_t eb_event_topic(uint64_t broker, const char *topic, int64_t topic_len, ui
     return shim_go_event_topic(broker, SHIM_STRING(topic), (uint64_t *)handle);
 }
 
-int64_t eb_event_topic_close(uint64_t topic) { return shim_enter() ? shim_go_event_topic_close(topic) : EB_OK; }
+int64_t eb_event_topic_close(uint64_t topic) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_event_topic_close(topic);
+}
 
 int64_t eb_event_topic_publish(uint64_t topic, int64_t partition, const char *payload, int64_t payload_len) {
     SHIM_ENTER();
@@ -398,7 +404,10 @@ int64_t eb_event_consumer_hurry(uint64_t consumer) {
     return shim_go_event_consumer_hurry(consumer);
 }
 
-int64_t eb_event_consumer_close(uint64_t consumer) { return shim_enter() ? shim_go_event_consumer_close(consumer) : EB_OK; }
+int64_t eb_event_consumer_close(uint64_t consumer) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_event_consumer_close(consumer);
+}
 
 int64_t eb_event_consumer_join(uint64_t consumer, int32_t *partitions, int64_t cap) {
     SHIM_ENTER();
@@ -446,7 +455,10 @@ int64_t eb_event_consumer_next_rebalance(uint64_t consumer, int64_t timeout_ms, 
     return shim_go_event_consumer_next_rebalance(consumer, timeout_ms, (uint64_t *)revoked, (uint64_t *)assigned);
 }
 
-int64_t eb_event_poller_close(uint64_t poller) { return shim_enter() ? shim_go_event_poller_close(poller) : EB_OK; }
+int64_t eb_event_poller_close(uint64_t poller) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_event_poller_close(poller);
+}
 
 int64_t eb_event_poller_watch(uint64_t poller, uint64_t handle) {
     SHIM_ENTER();
@@ -780,7 +792,10 @@ int64_t eb_event_waiter_late(uint64_t waiter, void *buf, int64_t cap) {
     return shim_go_event_waiter_late(waiter, (void *)buf, cap);
 }
 
-int64_t eb_event_waiter_close(uint64_t waiter) { return shim_enter() ? shim_go_event_waiter_close(waiter) : EB_OK; }
+int64_t eb_event_waiter_close(uint64_t waiter) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_event_waiter_close(waiter);
+}
 
 int64_t eb_event_run_waiter(const uint64_t *services, int64_t count, uint64_t caller, int64_t caller_delivery, uint64_t *waiter) {
     SHIM_ENTER();
@@ -800,7 +815,10 @@ int64_t eb_event_waiter_failed(uint64_t waiter) {
     return shim_go_event_waiter_failed(waiter);
 }
 
-int64_t eb_event_service_close(uint64_t service) { return shim_enter() ? shim_go_event_service_close(service) : EB_OK; }
+int64_t eb_event_service_close(uint64_t service) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_event_service_close(service);
+}
 
 int64_t eb_event_create_with_log(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count, eb_log *log) {
     SHIM_CLEAR_LOG(log);
@@ -810,7 +828,10 @@ int64_t eb_event_create_with_log(uint64_t broker, const char *topic, int64_t top
     return shim_go_event_create_with_log(broker, SHIM_STRING(topic), partition_count, log);
 }
 
-int64_t eb_message_close(uint64_t broker) { return shim_enter() ? shim_go_message_close(broker) : EB_OK; }
+int64_t eb_message_close(uint64_t broker) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_message_close(broker);
+}
 
 int64_t eb_message_create_topic(uint64_t broker, const char *topic, int64_t topic_len) {
     SHIM_ENTER();
@@ -897,7 +918,10 @@ int64_t eb_pubsub_pool(uint64_t broker, uint64_t *worker) {
     return shim_go_pubsub_pool(broker, (uint64_t *)worker);
 }
 
-int64_t eb_pubsub_end(uint64_t walk_or_worker) { return shim_enter() ? shim_go_pubsub_end(walk_or_worker) : EB_OK; }
+int64_t eb_pubsub_end(uint64_t walk_or_worker) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_pubsub_end(walk_or_worker);
+}
 
 int64_t eb_pubsub_seek(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len, int64_t offset) {
     SHIM_ENTER();

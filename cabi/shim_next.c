@@ -6,7 +6,6 @@
 #define CHECK(argument, problem) SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, argument, problem)
 #define CHECK_NEXT()                                                                    \
     do {                                                                                \
-        SHIM_ENTER();                                                                   \
         CHECK("count", shim_check_size(count));                                         \
         CHECK("settlements", count == 0 ? NULL : shim_check_pointer(settlements, 8));   \
         CHECK("buf", max_records == 0 && cap == 0 ? NULL : shim_check_pointer(buf, 8)); \
@@ -15,12 +14,14 @@
 
 int64_t eb_event_consumer_next(uint64_t consumer, eb_event_settlement *settlements, int64_t count, int64_t max_records,
                                int64_t timeout_ms, void *buf, int64_t cap) {
+    SHIM_ENTER();
     CHECK_NEXT();
     return shim_go_event_consumer_next(consumer, settlements, count, max_records, timeout_ms, buf, cap);
 }
 
 int64_t eb_event_consumer_next_at(uint64_t consumer, eb_event_settlement *settlements, int64_t count,
                                   int64_t max_records, int64_t now_ms, void *buf, int64_t cap) {
+    SHIM_ENTER();
     CHECK_NEXT();
     return shim_go_event_consumer_next_at(consumer, settlements, count, max_records, now_ms, buf, cap);
 }

@@ -102,6 +102,13 @@ __attribute__((constructor)) static void start(void) {
 int shim_enter(void) {
     if (__builtin_expect(*alive == 0 || forked_flag, 0))
         return 0;
-    shim_adapt_profiler();
+    shim_adapt_handlers();
+#ifdef __linux__
+    static SHIM_THREAD_LOCAL int is_prepared;
+    if (__builtin_expect(!is_prepared, 0)) {
+        is_prepared = 1;
+        shim_prepare_thread();
+    }
+#endif
     return 1;
 }

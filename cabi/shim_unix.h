@@ -11,8 +11,14 @@
 void shim_hold(int descriptor);
 void shim_release(int descriptor);
 
-/* Adds SA_ONSTACK to the handlers of SIGPROF and SIGVTALRM if they lack it. */
-void shim_adapt_profiler(void);
+/* A variable of each thread that a signal handler may read, because no access allocates memory. */
+#define SHIM_THREAD_LOCAL __thread __attribute__((tls_model("initial-exec")))
+
+/* Adds SA_ONSTACK to the signal handlers that need it, at most once per tick of a coarse clock. */
+void shim_adapt_handlers(void);
+
+/* Gives the calling thread a stack in Go that has room for signal handlers. Only Linux has this function. */
+void shim_prepare_thread(void);
 
 /* Returns the signals that end shim_sleep: SIGINT and SIGTERM, unless they are blocked or ignored. */
 sigset_t shim_ending_signals(void);

@@ -1,6 +1,7 @@
 /* A program that blocks signals can wait for them: no thread of the library takes them. */
 #include "check.h"
 
+#include <glob.h>
 #include <pthread.h>
 #include <signal.h>
 #include <sys/types.h>
@@ -27,6 +28,25 @@ static void receive(const sigset_t *blocked) {
         }
 }
 
+/* Checks that every thread but this one blocks the signal. */
+static void check_blocked_elsewhere(int number) {
+    glob_t threads;
+    size_t blocking = 0;
+    CHECK_EQ(glob("/proc/self/task/*/status", 0, NULL, &threads), 0);
+    for (size_t i = 0; i < threads.gl_pathc; i++) {
+        char line[256];
+        unsigned long long mask = 0;
+        FILE *status = fopen(threads.gl_pathv[i], "r");
+        CHECK(status != NULL);
+        while (fgets(line, sizeof line, status) != NULL && sscanf(line, "SigBlk: %llx", &mask) != 1) {
+        }
+        fclose(status);
+        blocking += (mask >> (number - 1)) & 1;
+    }
+    CHECK_EQ(blocking, threads.gl_pathc - 1);
+    globfree(&threads);
+}
+
 int main(void) {
     const int signals[] = {SIGTERM, SIGINT,  SIGHUP,   SIGQUIT, SIGUSR1,     SIGUSR2,
                            SIGALRM, SIGTSTP, SIGWINCH, SIGIO,   SIGRTMIN + 1};
@@ -39,6 +59,11 @@ int main(void) {
     CHECK_EQ(pthread_sigmask(SIG_BLOCK, &blocked, NULL), 0);
 
     uint64_t broker = broker_with_topic(1, 1);
+#ifndef __SANITIZE_THREAD__ /* which runs handlers later, so that they cannot change a mask */
+    check_blocked_elsewhere(SIGCHLD);
+    check_blocked_elsewhere(SIGRTMIN);
+#endif
+    check_blocked_elsewhere(SIGPIPE);
     consumer = consumer_of(topic_of(broker));
     CHECK_EQ(eb_event_consumer_join(consumer, &partition, 1), 1);
     for (int i = 0; i < WAITERS; i++)

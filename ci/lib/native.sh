@@ -25,6 +25,11 @@ cpp_build() {
     cmake --build "$build/test-cpp" --target "$1"
 }
 
+cpp_signal_handlers() { # RUNS
+    cpp_build signal_handlers
+    "$build/test-cpp/tests/signal_handlers" "$1"
+}
+
 cpp_tests() { # OPTION...
     cpp_build cpp_test
     "$build/test-cpp/tests/cpp_test" "$@"
@@ -49,9 +54,9 @@ with_address_sanitizer() {
     with_cmake "$1-asan" "$2" lib-asan $sanitize -DEVENTBROKER_LIBRARY_ASAN=ON
 }
 
-# with_thread_sanitizer FOLDER SOURCE: cgo has to tell the sanitizer how the library
-# orders the threads of C, so the library is instrumented as well.
+# with_thread_sanitizer FOLDER SOURCE: runs the tests with both libraries, too.
 with_thread_sanitizer() {
     CGO_CFLAGS=-fsanitize=thread CGO_LDFLAGS=-fsanitize=thread cabi/build.sh build/lib-tsan
+    with_cmake "$1-tsan" "$2" lib -DEVENTBROKER_SANITIZE=thread
     with_cmake "$1-tsan" "$2" lib-tsan -DEVENTBROKER_SANITIZE=thread
 }

@@ -92,6 +92,14 @@ endforeach()
 add_executable(cluster_test EXCLUDE_FROM_ALL cluster_test.cpp)
 target_link_libraries(cluster_test PRIVATE eventbroker::eventbroker GTest::gtest_main)
 
+if(EVENTBROKER_SANITIZE MATCHES "thread")
+  add_executable(key_races key_races.cpp)
+  target_link_libraries(key_races PRIVATE eventbroker::eventbroker)
+  add_test(NAME Sanitizer.KnowsTheOrderOfAKey COMMAND key_races ordered)
+  add_test(NAME Sanitizer.ReportsARaceOfTwoKeys COMMAND key_races racing)
+  set_tests_properties(Sanitizer.ReportsARaceOfTwoKeys PROPERTIES PASS_REGULAR_EXPRESSION "data race.*global [^\n]*shared")
+endif()
+
 if(EVENTBROKER_SANITIZE)
   include("${repository}/cabi/test/deliberate.cmake")
 else() # tests for which sanitizers are useless
@@ -116,6 +124,12 @@ else() # tests for which sanitizers are useless
            COMMAND "${CMAKE_COMMAND}" --build "${PROJECT_BINARY_DIR}" --target dropped_result)
   set_tests_properties(Broker.RefusesAHandlerWithAResult
                        PROPERTIES PASS_REGULAR_EXPRESSION "failed[^\n]*would be dropped.*failed[^\n]*would be dropped")
+
+  if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64) # other systems have a gap
+    add_executable(signal_handlers signal_handlers.cpp)
+    target_link_libraries(signal_handlers PRIVATE eventbroker::eventbroker)
+    add_test(NAME Signals.OrdinaryHandlersCrashNothing COMMAND signal_handlers)
+  endif()
 
   # C++ and Python use the same broker. Not with sanitizers, because Python leaks memory.
   if(NOT CMAKE_CROSSCOMPILING) # CMake would find this machine's Python

@@ -169,7 +169,7 @@ public final class Service implements AutoCloseable {
 
     /**
      * Does the work of {@link EventBroker#run}. The library watches the signals, because Java's own ways fall short. A
-     * shutdown hook cannot let the caller go on, and sun.misc.Signal installs its handlers without SA_ONSTACK.
+     * shutdown hook cannot let the caller go on, and sun.misc.Signal is not a supported API.
      */
     static void run(List<Service> services) throws InterruptedException {
         long[] handles =

@@ -1,15 +1,14 @@
 //go:build unix
 
 /*
- * shim_profiler_unix.c - adds SA_ONSTACK to the signal handlers of a profiler that starts after the library.
+ * shim_handlers_unix.c - adds SA_ONSTACK to signal handlers that the program installs after the library was loaded.
  *
- * Without the flag, a handler runs on the small stack of a goroutine and overwrites the memory
- * below it. Go adds the flag only to the handlers that exist when the library is loaded.
+ * Without the flag, a handler may run on the small stack of a goroutine and overwrite the memory below it. Go adds the
+ * flag only to the handlers that exist when the library is loaded.
  *
- * The system does not report a new handler. So calls check the handlers once per tick of a coarse
- * clock, and a thread checks them once per second. A signal that comes earlier can still do damage.
- * Blocking the signals in every call would triple the cost of a short call, and would not protect
- * the threads of Go, which unblock SIGPROF.
+ * The system does not report a new handler. So calls check the handlers once per tick of a coarse clock, and a thread
+ * checks them once per second. A signal that comes earlier can still do damage, unless shim_signals_linux.c prevents
+ * that. Blocking the signals in every call would triple the cost of a short call, and delay the program's handlers.
  */
 #define _GNU_SOURCE
 #include <pthread.h>
@@ -55,10 +54,22 @@ static void adapt_handler(int signal) {
     pthread_mutex_unlock(&writing);
 }
 
+#if defined __linux__ && defined __x86_64__
+/* Checks the signals of profilers, and others that can reach the threads of Go. SIGCHLD can do so only under
+ * ThreadSanitizer, which keeps a handler from changing its thread's mask. */
 static void adapt_handlers(void) {
-    adapt_handler(SIGPROF);
-    adapt_handler(SIGVTALRM);
+    static const int exposed[] = {SIGPROF, SIGVTALRM, SIGCHLD, SIGURG, SIGXFSZ};
+    for (size_t i = 0; i < sizeof exposed / sizeof *exposed; i++)
+        adapt_handler(exposed[i]);
 }
+#else
+/* On macOS, the threads of Go block no signals. On ARM, Go writes below the stack pointer for one instruction, so even
+ * a large stack is not always safe. */
+static void adapt_handlers(void) {
+    for (int signal = 1; signal < NSIG; signal++)
+        adapt_handler(signal);
+}
+#endif
 
 /* Go also runs while the program makes no calls, for example to collect garbage. */
 static void *watch(void *unused) {
@@ -80,7 +91,7 @@ static void start_watch(void) {
     pthread_sigmask(SIG_SETMASK, &callers, NULL);
 }
 
-void shim_adapt_profiler(void) {
+void shim_adapt_handlers(void) {
     static pthread_once_t watching = PTHREAD_ONCE_INIT;
     static int64_t checked;
     struct timespec now;
