@@ -104,7 +104,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	cmdline.UseReaders(flags)
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
-		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "id", "id-field", "file", "group")
+		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "key-field", "id", "id-field", "file", "group")
 		if cmd.Name() == "retry" || cmd.Name() == "reject" {
 			cmdline.RefuseLists(cmd.Flags(), "offset")
 		}

@@ -22,6 +22,7 @@ type sendFlags struct {
 	partition int
 	input     sendInput
 	idField   string
+	keyField  string
 
 	hasEmptyKey bool
 }
@@ -35,14 +36,17 @@ func (a *app) sendCommand() *cobra.Command {
 line of --file or of standard input, and skips blank lines. Put -- before a PAYLOAD
 that begins with -, or that is the name of a file or a group.
 
-send checks a whole file first, and sends nothing if a line is unreadable, too long or
-without its --id-field. From standard input or a pipe, it sends each line as it arrives.
-At the first record that fails, it stops and says where to continue. It warns
-if the lines look like one JSON array, or like a table with a title row.
+send checks a whole file first, and sends nothing if a line is unreadable, too
+long, or without its --id-field or --key-field. From standard input or a pipe,
+it sends each line as it arrives. At the first record that fails, it stops and
+says where to continue. It warns if the lines look like one JSON array, or like
+a table with a title row.
+
+--id-field and --key-field name a field at the top level of a JSON object. Its
+value is a string or a number: 7 and "7" are the same, but 7.0 is different.
 
 A record whose id the topic remembers is a duplicate: send skips and counts it.
 So with --id or --id-field, you can repeat the command within the id window.
-The field is a string or a number: 7 and "7" are the same id, but 7.0 is another.
 On a cluster, a record with an id also uses --wait to wait for a late answer.
 
 --latest and --replace both replace a delayed record with the same id. If that record
@@ -58,6 +62,7 @@ Text may be UTF-8, UTF-16 or UTF-32, and lines may end with LF, CR LF or CR.
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
   eventbroker send orders.db orders --header source=import --file orders.jsonl
   eventbroker send orders.db orders --id-field id --file orders.jsonl
+  eventbroker send orders.db orders --key-field customer --file orders.jsonl
   eventbroker send orders.db reminders 'call back' --delay 2h --id call-17 --latest
   eventbroker send orders.db orders --whole --file order.json
   eventbroker send orders.db names --file names.txt --encoding windows-1252`,
@@ -66,7 +71,8 @@ Text may be UTF-8, UTF-16 or UTF-32, and lines may end with LF, CR LF or CR.
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f.input.args = args[2:]
-			if err := cmp.Or(f.input.checkFlags(cmd.Flags().Changed), f.check(cmd), f.checkIDs(cmd)); err != nil {
+			err := cmp.Or(f.input.checkFlags(cmd.Flags().Changed), f.check(cmd), f.checkKeys(cmd), f.checkIDs(cmd))
+			if err != nil {
 				return err
 			}
 			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
@@ -88,6 +94,7 @@ Text may be UTF-8, UTF-16 or UTF-32, and lines may end with LF, CR LF or CR.
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.options.Key, "key", "", "the `KEY` of the records, which chooses their partition")
+	flags.StringVar(&f.keyField, "key-field", "", "take each record's key from its JSON field `NAME`")
 	flags.StringArrayVar(&f.headers, "header", nil, "a header as `NAME=VALUE`; may be repeated")
 	flags.DurationVar(&f.options.Delay, "delay", 0, "deliver the records after this `TIME`, such as 90s or 2h")
 	flags.StringVar(&f.options.ID, "id", "", "the `ID` of the one record")
@@ -119,6 +126,18 @@ func (f *sendFlags) check(cmd *cobra.Command) error {
 	return nil
 }
 
+// checkKeys validates the flags for keys.
+func (f *sendFlags) checkKeys(cmd *cobra.Command) error {
+	given := cmd.Flags().Changed
+	switch {
+	case given("key") && given("key-field"):
+		return usagef("--key excludes --key-field")
+	case given("key-field") && f.keyField == "":
+		return usagef("--key-field is empty; leave it out to send without keys")
+	}
+	return nil
+}
+
 // checkIDs validates the flags for ids. An empty value is perhaps a variable of the shell that is not set.
 func (f *sendFlags) checkIDs(cmd *cobra.Command) error {
 	given := cmd.Flags().Changed
@@ -145,7 +164,10 @@ func (f *sendFlags) hasIDs() bool { return f.options.ID != "" || f.idField != ""
 func (f *sendFlags) optionsFor(payload string) (options event.SendOptions, err error) {
 	options = f.options
 	if f.idField != "" {
-		options.ID, err = idOf(payload, f.idField)
+		options.ID, err = fieldOf(payload, f.idField, "--id-field")
+	}
+	if f.keyField != "" && err == nil {
+		options.Key, err = fieldOf(payload, f.keyField, "--key-field")
 	}
 	return options, err
 }

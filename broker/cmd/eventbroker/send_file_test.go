@@ -54,6 +54,10 @@ func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
 		{"a\n\x92\n", "--encoding shift_jis", "line 2: it is not valid in --encoding shift_jis"},
 		{"a\nZoë\n", "--encoding cp1252", "like UTF-8, so leave out --encoding"},
 		{"{\"id\": 1}\n{}\n", "--id-field id", "line 2: it lacks the field"},
+		{"{\"k\": 1}\n{}\n", "--key-field k", `line 2: it lacks the field "k" for --key-field`},
+		{"{\"k\": 1}\n{\"k\": null}\n", "--key-field k", `line 2: its field "k" must be a number, or a string`},
+		{"{\"k\": 1}\nann\n", "--key-field k", `line 2: it is not a JSON object, so it has no field "k" for --key-field`},
+		{"{\"k\": 1}\n", "--key-field k --id-field id", `line 1: it lacks the field "id" for --id-field`},
 		{"a\nb\n" + strings.Repeat("x", 1<<20), "--key k --wait 1h", "line 3: invalid argument"},
 		{"\xff\xfea\x00\n\x00bcde\r\n", "", "goes on in another encoding"},
 		{"", "--whole", "the file is empty"},
@@ -67,6 +71,21 @@ func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
 	}
 	_, sent := f.sendFile("\xeb\nb\n", "--from-line", "2")
 	assert.Equal(t, []string{"b"}, sent)
+}
+
+func TestSendFile_TakesKeysFromAField(t *testing.T) {
+	f := newFixture(t, 1)
+	const content = `{"id": 1, "customer": "Zoë"}
+{"id": 2, "customer": 12345678901234567890}
+{"id": 3, "customer": "Zoë"}
+`
+	r, _ := f.sendFile(content, "--key-field", "customer", "--id-field", "id")
+	assert.Zero(t, r.code, r.err)
+	var sent []string
+	for _, record := range f.records("peek", f.home, "orders") {
+		sent = append(sent, record.ID+" "+record.Key)
+	}
+	assert.Equal(t, []string{"1 Zoë", "2 12345678901234567890", "3 Zoë"}, sent)
 }
 
 func TestSendFile_Whole(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"path"
 	"strings"
 	"sync"
 
@@ -80,7 +81,7 @@ func (a *app) serveWeb(ctx context.Context, c *connection, options web.Options, 
 	mux := http.NewServeMux()
 	monitor := metricsHandler(c)
 	metricsHost := host
-	mux.Handle("/{$}", currentPage(c, options))
+	mux.Handle("/", underAnyPrefix(currentPage(c, options)))
 	metricsEnd := make(chan error, 1)
 	if metricsAddress == "" {
 		mux.Handle("/metrics", page.Guard(monitor))
@@ -108,6 +109,20 @@ func (a *app) serveWeb(ctx context.Context, c *connection, options web.Options, 
 	err = a.serve(ctx, listener, mux)
 	cancel()
 	return cmp.Or(err, <-metricsEnd)
+}
+
+// underAnyPrefix serves the page at each path that ends with a slash, because a proxy may keep its prefix in the path.
+// Other paths fail, so that a health check with a wrong path does not pass.
+func underAnyPrefix(page http.Handler) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		name := path.Base(r.URL.Path)
+		if !strings.HasSuffix(r.URL.Path, "/") || name == "metrics" || name == "healthz" {
+			http.Error(w, "Not found. The address of the live page ends with a slash. "+
+				"/metrics and /healthz are at the addresses that the command has printed.", http.StatusNotFound)
+			return
+		}
+		page.ServeHTTP(w, r)
+	}
 }
 
 // currentPage serves the page of the connection's current broker. The options must be valid.

@@ -101,6 +101,28 @@ func TestWeb_Flags(t *testing.T) {
 	assert.Equal(t, http.StatusNotFound, webStatus(t, "GET", strings.TrimSuffix(printed.Metrics, "metrics"), "", ""))
 }
 
+func TestWeb_BehindAProxyThatKeepsItsPrefix(t *testing.T) {
+	root, token, _ := strings.Cut(startWeb(t, "--host", "ops.test").Page, "#token=")
+	page := root + "ops/queue/"
+	assert.Equal(t, http.StatusOK, webStatus(t, "GET", page, "", "ops.test"))
+	assert.Equal(t, http.StatusOK, webStatus(t, "GET", page+"?api=overview", token, "ops.test"))
+	assert.Equal(t, http.StatusUnauthorized, webStatus(t, "GET", page+"?api=overview", "", "ops.test"))
+	assert.Equal(t, http.StatusForbidden, webStatus(t, "GET", page, "", "other.test"))
+	for _, path := range []string{"ops/queue", "ops/queue/healthz", "health", "healthz/", "metrics/"} {
+		assert.Equal(t, http.StatusNotFound, webStatus(t, "GET", root+path, "", ""), path)
+	}
+
+	request, err := http.NewRequestWithContext(t.Context(), "GET", page+"?api=overview", nil)
+	require.NoError(t, err)
+	request.Header.Set("Eventbroker-Token", token)
+	request.Header.Set("Origin", "https://other.test")
+	request.Close = true
+	response, err := http.DefaultClient.Do(request)
+	require.NoError(t, err)
+	require.NoError(t, response.Body.Close())
+	assert.Equal(t, http.StatusForbidden, response.StatusCode)
+}
+
 func TestWeb_BadFlags(t *testing.T) {
 	for flag, want := range map[string]string{
 		"--listen=":               "must look like HOST:PORT",

@@ -23,7 +23,7 @@ func TestNoFlagTakesHalfAValue(t *testing.T) {
 		"CURSOR": text, "GROUP": text, "ID": text, "KEY": text, "NAME": text, "TEXT": text,
 	}
 	// "--key John Smith" is also a valid way to send Smith.
-	onlyWarns := []string{"send --key", "send --header", "send --id-field"}
+	onlyWarns := []string{"send --key", "send --header", "send --id-field", "send --key-field"}
 	f := newFixture(t, 2, "billing")
 	f.deadLetters("declined")
 	t.Chdir(t.TempDir())

@@ -8,30 +8,30 @@ import (
 	"unicode/utf8"
 )
 
-// idOf returns a field of a JSON object as an id. A number keeps its spelling, because a float would merge long
-// numbers.
-func idOf(payload, field string) (string, error) {
+// fieldOf returns a field of a JSON object as an id or a key. flag is the flag that names the field. A number keeps its
+// spelling, because a float would merge long numbers.
+func fieldOf(payload, field, flag string) (string, error) {
 	var object map[string]json.RawMessage
 	if err := json.Unmarshal([]byte(payload), &object); err != nil || object == nil {
-		return "", fmt.Errorf("it is not a JSON object, so it has no field %q for --id-field: %s", field,
+		return "", fmt.Errorf("it is not a JSON object, so it has no field %q for %s: %s", field, flag,
 			whyNoObject(payload, err))
 	}
 	value, found := object[field]
 	if !found {
-		return "", fmt.Errorf("it lacks the field %q for --id-field", field)
+		return "", fmt.Errorf("it lacks the field %q for %s", field, flag)
 	}
-	var id string
+	var text string
 	var number json.Number
-	if json.Unmarshal(value, &id) != nil && json.Unmarshal(value, &number) == nil {
-		id = number.String()
+	if json.Unmarshal(value, &text) != nil && json.Unmarshal(value, &number) == nil {
+		text = number.String()
 	}
 	switch {
-	case id == "":
+	case text == "":
 		return "", fmt.Errorf("its field %q must be a number, or a string that is not empty", field)
-	case strings.ContainsRune(id, utf8.RuneError): // replaces each broken character, so two ids could become one
+	case strings.ContainsRune(text, utf8.RuneError): // replaces each broken character, so two values could become one
 		return "", fmt.Errorf("its field %q has a character that is broken, or was replaced with U+FFFD", field)
 	}
-	return id, nil
+	return text, nil
 }
 
 // whyNoObject explains the result of decoding a payload as an object.
