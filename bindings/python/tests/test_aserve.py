@@ -16,7 +16,7 @@ import pytest
 from handlers import HANG, eventually, location
 from homes import HOMES, new_home
 
-from eventbroker import EventBroker, HeldRecord
+from eventbroker import EventBroker, HeldRecord, Records
 from eventbroker._native.system import system
 
 if TYPE_CHECKING:
@@ -194,6 +194,28 @@ def test_an_exit_of_a_signal_handler_ends_the_loop_and_counts_no_attempt(
         asyncio.run(main())
     gc.collect()
     assert (progress(broker), broker.failures("t", "g"), caplog.text) == ((0, 8, 0), [], "")
+
+
+@pytest.mark.parametrize("is_signal", [False, True])
+def test_an_exit_in_the_loop_of_another_task_counts_unless_it_is_a_signal(
+    broker: EventBroker, request: pytest.FixtureRequest, *, is_signal: bool
+) -> None:
+    earlier = signal.signal(signal.SIGTERM, exit_and_uninstall)
+    request.addfinalizer(partial(signal.signal, signal.SIGTERM, earlier))
+
+    async def work(records: Records) -> None:
+        async for _ in records:
+            if is_signal:
+                signal.raise_signal(signal.SIGTERM)
+            sys.exit(3)
+
+    async def main() -> None:
+        async with broker.consume("t", "g", max_attempts=1) as records:
+            await asyncio.gather(work(records))
+
+    with pytest.raises(SystemExit):
+        asyncio.run(main())
+    assert len(broker.failures("t", "g")) == (0 if is_signal else 1)
 
 
 @pytest.mark.parametrize("home", HOMES)

@@ -321,8 +321,8 @@ bindings/java/src/main/java/io/github/eventbroker/HeldRecord.java:
   - {what: settle reject drops reason, at: 'REJECT, 0, «Check.reason(reason)»', to: 'null'}
   - {what: settle release becomes retry, at: '«Abi.EVENT_RELEASE»', to: Abi.EVENT_RETRY}
   - {what: settle release drops rest, at: 'RELEASE, «Check.millis("rest", rest)»', to: «» * 0}
-  - {what: settle rest is too short, at: 'outcome, «rest», reason, c', to: rest / 1000}
-  - {what: settle is always true, at: '«member.call(c -> c.eventServiceSettle(record.delivery(), outcome, rest, reason, c.log(null))) == 1»', to: «» || outcome != Abi.EVENT_KEEP}
+  - {what: settle rest is too short, at: 'outcome, «rest», reason)', to: rest / 1000}
+  - {what: settle is always true, at: '«member.settle(record.delivery(), outcome, rest, reason)»', to: «» || outcome != Abi.EVENT_KEEP}
 bindings/java/src/main/java/io/github/eventbroker/Batch.java:
   - {what: settle_batch ack becomes retry, at: '«Abi.EVENT_ACK»', to: Abi.EVENT_FAIL}
   - {what: settle_batch retry becomes ack, at: '«Abi.EVENT_FAIL», null', to: Abi.EVENT_ACK}

@@ -397,7 +397,7 @@ bindings/python/src/eventbroker/_native/ffi.py:
   - {what: an error loses its message, at: 'kind(«_last_message()» or', to: '""', test: tests/test_library.py::test_an_error_has_its_whole_message}
 
 bindings/python/src/eventbroker/_native/log.py:
-  - {what: log swaps its levels, at: '_LEVELS[«level»]', to: '3 - level', test: tests/test_service.py::test_the_logger_gets_levels_and_exceptions}
+  - {what: log swaps its levels, at: '_LEVELS[«level»], message, error', to: '3 - level', test: tests/test_service.py::test_the_logger_gets_levels_and_exceptions}
   - {what: log loses the exception, at: 'make_exc_info(«error»)', to: None, test: tests/test_service.py::test_the_logger_gets_levels_and_exceptions}
 
 bindings/python/src/eventbroker/_service/member.py:

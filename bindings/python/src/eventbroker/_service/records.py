@@ -23,6 +23,7 @@ from eventbroker._values.payload import Generic, Payload
 
 from .batches import BatchTaker
 from .held_record import HeldRecord
+from .signals import is_from_signal
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterable, Iterator
@@ -239,9 +240,9 @@ class _Loop:
             self._slot.dropped = True
         elif (task := _current_task()) is None:
             self._slot.settle(failed=True)
-        elif sys.version_info >= (3, 11):
-            self._slot.settle(failed=not task.cancelling())
-        else:  # only the end of the task shows whether it was cancelled
+        elif sys.version_info >= (3, 11) and task.cancelling():
+            self._slot.settle(failed=False)
+        else:  # only the end of the task shows a signal, and before Python 3.11 a cancellation
             task.get_loop().call_soon(_settle_all, (self._slot,), task)
 
 
@@ -356,5 +357,7 @@ def _slots_of(task: Task) -> WeakSet[_LoopSlot]:
 
 
 def _settle_all(slots: Iterable[_LoopSlot], task: Task) -> None:
+    error = getattr(task, "_exception", None)  # exception() would keep asyncio from logging it
+    is_interrupted = isinstance(error, SystemExit) and is_from_signal(error)
     for slot in slots:
-        slot.settle(failed=not task.cancelled())
+        slot.settle(failed=not (task.cancelled() or is_interrupted))
