@@ -31,7 +31,10 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
 		defer cancel()
-		s.await(ctx, func() bool { return s.gaveUp || s.closed || (!s.isBusy() && s.callback.done) })
+		s.await(ctx, func() bool {
+			hasOverdueBody := s.options.Loop && len(s.limits.overdue) > 0 // a loop cannot end without its body
+			return s.gaveUp || s.closed || (!s.isBusy() && !hasOverdueBody && s.callback.done)
+		})
 	}()
 	for pause := longOverfillPause; !s.member.Closed(); {
 		select {

@@ -25,13 +25,12 @@ func keepsReturning(retries *stored.Retries) bool {
 
 // addReturn counts a return from the connection of the current call.
 func (r *Replicated) addReturn(retries *stored.Retries) {
-	if slices.Contains(retries.Incidents.Copy().Returns, r.call.Session) {
-		return
+	if !slices.Contains(retries.Incidents.Copy().Returns, r.call.Session) {
+		r.changeIncidents(retries, func(i *stored.Incidents) {
+			i.Returns = appendLast(i.Returns, r.call.Session, namingReturns)
+		})
 	}
-	r.changeIncidents(retries, func(i *stored.Incidents) {
-		i.Returns = appendLast(i.Returns, r.call.Session, namingReturns)
-	})
-	if keepsReturning(retries) {
+	if keepsReturning(retries) { // also for a known connection, whose other loop may have taken the mark
 		retries.LastLoss = base.KeepsReturning
 	}
 }
