@@ -33,36 +33,82 @@ func drawPlan(seed uint64, kinds []troubleKind, canCrash bool) plan {
 		}
 	}
 	if len(kinds) == 0 {
-		kinds = drawKinds(r, canCrash)
+		kinds = drawKinds(r, seed, canCrash)
 	}
 	for _, kind := range kinds {
 		p.troubles = append(p.troubles, trouble{kind: kind})
+	}
+	if p.has(deployments) {
+		p.isRolling = r.IntN(3) == 0
+		p.hasCycle = r.IntN(2) == 0
 	}
 	p.fitToPromise()
 	for i, kind := range kinds {
 		p.troubles[i] = drawTrouble(r, p, kind)
 	}
+	p.deployDuringImport(r)
 	return p.withDefaults()
 }
 
-// drawKinds returns a burst, one kind of sick records, and up to four other kinds.
-func drawKinds(r *rand.Rand, canCrash bool) []troubleKind {
+// drawKinds returns the kinds of trouble of a seed. Its last digit decides on deployments, quitters and crowds, so that
+// any ten seeds in a row have them all.
+func drawKinds(r *rand.Rand, seed uint64, canCrash bool) []troubleKind {
+	kinds := drawMixture(r, canCrash)
+	switch digit := seed % 10; {
+	case digit == 6:
+		kinds = append(kinds, deployments)
+	case digit == 7:
+		kinds = append(kinds, deployments, fullBroker)
+	case digit == 8 && canCrash: // other sick records would fill the small windows
+		kinds = []troubleKind{burst, deployments, jam, pick(r, burst, pause, kills, killers)}
+	case digit == 8:
+		kinds = []troubleKind{burst, deployments, jam, pick(r, burst, pause)}
+	case digit == 9 && canCrash:
+		kinds = append(kinds, pick(r, quitterKinds...))
+	case digit == 0 && canCrash:
+		kinds = []troubleKind{burst, crowd, pick(r, burst, fastFailures, kills, killers, deployments)}
+	}
+	if !canCrash && slices.Contains(kinds, deployments) { // only a kill would end the stop
+		kinds = slices.DeleteFunc(kinds, func(kind troubleKind) bool { return kind == hangs })
+	}
+	slices.Sort(kinds)
+	return slices.Compact(kinds)
+}
+
+// drawMixture returns a burst, one kind of sick records, and up to four other kinds.
+func drawMixture(r *rand.Rand, canCrash bool) []troubleKind {
 	kinds := []troubleKind{burst}
 	from := sickKinds
 	for count := 3 + r.IntN(4); len(kinds) < count; {
 		kind := pick(r, from...)
 		if canCrash || !slices.Contains(crashKinds, kind) {
 			kinds = append(kinds, kind)
-			from = allKinds
+			from = mixedKinds
 		}
 	}
-	slices.Sort(kinds)
-	return slices.Compact(kinds)
+	return kinds
 }
 
 // fitToPromise changes the deployment so that the promise covers its troubles.
 func (p *plan) fitToPromise() {
 	if p.has(fullBroker) { // the records behind a failing one would fill max_bytes
+		clear(p.orders[:])
+	}
+	if p.has(fullBroker, jam) && p.has(deployments) { // the sends of all handlers must fit into half of max_bytes
+		p.workers = min(p.workers, 3)
+	}
+	if p.has(jam) { // a window must have a record for each worker, and billing must be faster than mail
+		p.workers = min(p.workers, 3)
+		p.partitions = min(p.partitions, 4)
+		p.job = 100 * time.Millisecond
+	}
+	if p.has(leavers) && p.style == services {
+		p.style = loops
+	}
+	if p.has(crowd) {
+		p.style = services
+		p.workers = crowdSize
+		p.processes = min(p.processes, 2)
 		clear(p.orders[:])
 	}
 	if p.has(replay) {
@@ -121,8 +167,34 @@ func drawTrouble(r *rand.Rand, p plan, kind troubleKind) trouble {
 		t.length = pick(r, 0, 97*time.Second)
 	case pause:
 		t.length = pick(r, time.Minute, 10*time.Minute)
-	case fullBroker, replay, repairs:
+	case fullBroker:
 		t.at += 8 * time.Minute
+		t.count = importSize
+	case replay, repairs:
+		t.at += 8 * time.Minute
+	case jam:
+		t.count = 30 + 30*p.partitions
+	case deployments:
+		t.at += pick(r, 0, 5*time.Minute)
+		t.count = pick(r, 1, 2, 4)
+		t.length = pick(r, 2*time.Second, 30*time.Second, 2*time.Minute)
+	case leavers, closers, stallers:
+		t.count = pick(r, 1, 1, 2)
+	case crowd:
+		t.count = crowdSize
+		t.place = r.IntN(crowdSize)
+		t.length = pick(r, time.Second, 5*time.Second, 20*time.Second)
 	}
 	return t
+}
+
+// deployDuringImport moves the first deployment to a time at which an import fills the pipeline.
+func (p *plan) deployDuringImport(r *rand.Rand) {
+	deployment := slices.IndexFunc(p.troubles, func(t trouble) bool { return t.kind == deployments })
+	for _, t := range p.troubles {
+		if deployment >= 0 && (t.kind == fullBroker || t.kind == jam) {
+			offset := time.Duration(r.IntN(t.count*500)) * time.Millisecond
+			p.troubles[deployment].at = t.at + offset - cycleLead
+		}
+	}
 }

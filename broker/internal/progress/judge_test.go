@@ -12,6 +12,8 @@ const (
 	maxCrashes   = 4
 	retryFor     = time.Hour
 	retrySlack   = 2 * time.Minute
+	stopSlack    = time.Second
+	maxReturns   = 3
 )
 
 // A judge compares a ledger with the promise in the package's comment.
@@ -51,6 +53,11 @@ func judgeRun(l *ledger) verdict {
 	for _, end := range l.ends { // no plan has enough hanging records to excuse that
 		j.verdict.addFault(serviceEnds, "%s", end)
 	}
+	j.checkStops()
+	j.checkAttempts()
+	for _, example := range l.unnamed {
+		j.verdict.addFault(quitterHides, "%s", example)
+	}
 	j.verdict.crashes = l.crashes
 	return j.verdict
 }
@@ -67,7 +74,7 @@ func (j *judge) measure() {
 		}
 	}
 	for _, k := range j.tasks {
-		if k.losses >= 2 {
+		if len(k.losses) >= 2 {
 			j.suspects++
 		}
 	}
@@ -91,8 +98,10 @@ func (j *judge) delay(k *task, from, to time.Duration) (sum time.Duration) {
 		}
 	}
 	sum = max(sum-(from-worn)/wearOff, 0)
-	if k.losses >= 2 {
-		sum += time.Duration(j.suspects-1) * j.longestHandler
+	if len(k.losses) >= 2 {
+		singly := time.Duration(j.suspects-1) * j.longestHandler
+		together := 2 * singly / time.Duration(j.workersFor(k.stage))
+		sum += min(singly, min(max(k.cleared()-from, 0), singly)+together)
 	}
 	return sum
 }
@@ -108,7 +117,7 @@ func (j *judge) checkWait(k *task, from time.Duration) {
 	bound := j.waitBound(k, from, to)
 	if wait > bound {
 		j.verdict.addFault(healthyWaits, "%v has waited %v from %v on, with %d crashes, %d failures; the bound is %v",
-			k, rounded(wait), rounded(from), k.losses, k.failures, rounded(bound))
+			k, rounded(wait), rounded(from), len(k.losses), k.failures, rounded(bound))
 	}
 	if k.handled == never && (wait > 0 || k.takes > j.job || k.delay > 0) {
 		j.verdict.awaited++
@@ -129,9 +138,9 @@ func (j *judge) checkSend(k *task) {
 
 // checkDeadLetter has the second sentence.
 func (j *judge) checkDeadLetter(k *task) {
-	isUnlucky := k.wasKilled && k.losses >= 3
+	isUnlucky := k.lossesAt(k.dead) >= 3 && k.losses[len(k.losses)-1].killer == nil
 	if !isUnlucky && k.lostAfter < handlerLimit {
-		j.verdict.addFault(healthyDies, "%v at %v, after %d crashes: %s", k, rounded(k.dead), k.losses, k.reason)
+		j.verdict.addFault(healthyDies, "%v at %v, after %d crashes: %s", k, rounded(k.dead), len(k.losses), k.reason)
 	}
 }
 
@@ -163,5 +172,42 @@ func (j *judge) checkRetries(k *task, from time.Duration) {
 	if to-from > bound {
 		j.verdict.addFault(failingStays, "%v was retried for %v from %v on; the bound is %v",
 			k, rounded(to-from), rounded(from), rounded(bound))
+	}
+}
+
+// checkStops has the sixth sentence.
+func (j *judge) checkStops() {
+	for p, stop := range j.stops {
+		due := stop.from
+		for _, a := range j.attempts {
+			if a.process == p && a.began <= stop.from && a.ended >= stop.from {
+				due = max(due, a.began+a.takes)
+			}
+		}
+		if to := min(stop.to, j.now()); to > due+stopSlack {
+			j.verdict.addFault(stopHangs, "the stop at %v has lasted %v; its handlers needed %v",
+				rounded(stop.from), rounded(to-stop.from), rounded(due-stop.from))
+		}
+	}
+}
+
+// checkAttempts has the seventh sentence.
+func (j *judge) checkAttempts() {
+	failures := map[*task]int{}
+	wasLate := map[*task]bool{} // the broker may then count attempts that no handler sees
+	for _, a := range j.attempts {
+		for i, k := range a.tasks {
+			bound := 1 + failures[k] + k.lossesAt(a.began)
+			if k.behavior == healthy && !wasLate[k] && a.numbers[i] > bound {
+				j.verdict.addFault(attemptIsLost, "%v has attempt %d at %v; the bound is %d",
+					k, a.numbers[i], rounded(a.began), bound)
+			}
+			if a.hasFailed {
+				failures[k]++
+			}
+			if j.timeout != 0 && a.ended-a.began >= j.timeout {
+				wasLate[k] = true
+			}
+		}
 	}
 }

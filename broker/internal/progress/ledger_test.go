@@ -1,7 +1,9 @@
 package progress
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -23,9 +25,12 @@ type ledger struct {
 	events   []delayingEvent
 	ends     []string // of services and loops
 	crashes  int
+	stops    map[*process]span // of deployments
+	log      []string          // only if the plan has quitters
+	unnamed  []string          // the quitters that the operator has not found
 }
 
-// A delayingEvent is a pause, a burst or a crash.
+// A delayingEvent is a pause, a burst, a crash or a restart.
 type delayingEvent struct {
 	at           time.Duration
 	standstill   time.Duration
@@ -34,7 +39,7 @@ type delayingEvent struct {
 }
 
 func newLedger(p plan, detection time.Duration) *ledger {
-	return &ledger{plan: p, began: time.Now(), detection: detection}
+	return &ledger{plan: p, began: time.Now(), detection: detection, stops: map[*process]span{}}
 }
 
 func (l *ledger) now() time.Duration { return time.Since(l.began) }
@@ -101,11 +106,9 @@ func (l *ledger) beginAttempt(p *process, stage stage, records []*event.HeldReco
 		k.position = event.Position{Partition: r.Partition, Offset: r.Offset}
 		k.due = min(k.due, l.now())
 		k.handled = never // a crash may have lost its acknowledgement
-		// A record that was taken ahead may be lost outside a handler.
-		if k.behavior == healthy && (l.prefetch > 0 || l.style == batches) {
-			k.losses = max(k.losses, min(r.Attempt-1-k.failures, l.crashes))
-		}
+		k.returns.begin(r.Attempt, l.crashes)
 		a.tasks = append(a.tasks, k)
+		a.numbers = append(a.numbers, r.Attempt)
 		a.takes = max(a.takes, k.takes)
 		l.trace("%p begins attempt %d of %v", p, r.Attempt, k)
 	}
@@ -117,6 +120,7 @@ func (l *ledger) endAttempt(a *attempt, hasFailed bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	a.ended = l.now()
+	a.hasFailed = hasFailed
 	for _, k := range a.tasks {
 		if hasFailed {
 			k.failures++
@@ -126,24 +130,26 @@ func (l *ledger) endAttempt(a *attempt, hasFailed bool) {
 	}
 }
 
-func (l *ledger) addCrash(p *process, killer *task) {
+// addCrash records a crash. held has the records that the process has in flight, also outside its handlers.
+func (l *ledger) addCrash(p *process, killer *task, held [maxStages][]string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	lost := map[*task]bool{}
-	for _, a := range l.attempts {
-		if a.process == p && a.ended == never {
-			a.ended = l.now()
-			for _, k := range a.tasks {
-				lost[k] = true
-				k.lostAfter = a.ended - a.began
-			}
+	for stage, payloads := range held {
+		for _, payload := range payloads {
+			lost[l.tasksOf(payload)[stage]] = true
 		}
 	}
 	e := delayingEvent{at: l.now(), standstill: max(l.restart, l.detection)}
+	for _, a := range l.endProcess(p) {
+		for _, k := range a.tasks {
+			lost[k] = true
+			k.lostAfter = a.ended - a.began
+			e.isThirdCrash = e.isThirdCrash || len(k.losses) >= 2
+		}
+	}
 	for k := range lost {
-		k.losses++
-		k.wasKilled = killer == nil
-		e.isThirdCrash = e.isThirdCrash || k.losses >= 3
+		k.losses = append(k.losses, crash{l.now(), killer})
 	}
 	l.events = append(l.events, e)
 	l.crashes++
@@ -151,6 +157,50 @@ func (l *ledger) addCrash(p *process, killer *task) {
 		killer.crashes++
 	}
 	l.trace("%p crashes with %d records; the killer is %v", p, len(lost), killer)
+}
+
+// addExit records the end of a process that has closed its connection, or was stopping.
+func (l *ledger) addExit(p *process) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	attempts := l.endProcess(p)
+	for _, a := range attempts {
+		for _, k := range a.tasks {
+			k.returns.count++
+		}
+	}
+	l.trace("%p exits with %d handlers", p, len(attempts))
+}
+
+// endProcess ends the stop and the running attempts of the process, and returns these attempts. It needs the lock.
+func (l *ledger) endProcess(p *process) (running []*attempt) {
+	if stop, found := l.stops[p]; found {
+		l.stops[p] = span{stop.from, l.now()}
+	}
+	for _, a := range l.attempts {
+		if a.process == p && a.ended == never {
+			a.ended = l.now()
+			running = append(running, a)
+		}
+	}
+	return running
+}
+
+func (l *ledger) addStop(p *process) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !p.isEnding.Load() {
+		l.stops[p] = span{l.now(), never}
+		l.trace("%p stops", p)
+	}
+}
+
+// addRestart records that processes have taken no records since this time, and are now replaced.
+func (l *ledger) addRestart(since time.Duration) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.events = append(l.events, delayingEvent{at: since, standstill: l.now() - since + max(l.restart, l.detection)})
+	slices.SortStableFunc(l.events, func(a, b delayingEvent) int { return cmp.Compare(a.at, b.at) })
 }
 
 func (l *ledger) addEnd(stage stage, err error) {
@@ -204,7 +254,7 @@ func (l *ledger) addDeadLetters(stage stage, failures []event.Failure) {
 	}
 }
 
-// addRedeliveries returns the deliveries of the sick dead letters that neither crash nor hang. They will fail again.
+// addRedeliveries returns the deliveries of the sick dead letters that only fail. They will fail again.
 func (l *ledger) addRedeliveries(stage stage, failures []event.Failure) (deliveries []int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -212,7 +262,7 @@ func (l *ledger) addRedeliveries(stage stage, failures []event.Failure) (deliver
 	for _, f := range failures {
 		tasks := l.tasksOf(f.Record.Payload)
 		old := tasks[stage]
-		if old.behavior == healthy || old.behavior == killing || old.takes == forever {
+		if old.behavior == healthy || old.behavior == killing || old.behavior.quits() || old.takes == forever {
 			continue
 		}
 		k := newTask(old.record, l.now())

@@ -46,6 +46,8 @@ type plan struct {
 	job        time.Duration // that an ordinary record takes
 	restart    time.Duration // from a crash until the process starts again
 	length     time.Duration // after which the run ends even if records are left
+	isRolling  bool          // a deployment replaces one process at a time, and not all at once
+	hasCycle   bool          // from shortly before its stop on, mail sends a record back to billing for each record
 	troubles   []trouble
 }
 
@@ -99,6 +101,6 @@ func (p plan) startOf(s stage) time.Duration {
 
 func (p plan) String() string {
 	return fmt.Sprintf("%s processes=%d split=%v workers=%d partitions=%d orders=%q prefetch=%d timeout=%v history=%v "+
-		"job=%v restart=%v %v", p.style, p.processes, p.isSplit, p.workers, p.partitions, p.orders[:p.stages],
-		p.prefetch, p.timeout, p.retains, p.job, p.restart, p.troubles)
+		"job=%v restart=%v rolling=%v cycle=%v %v", p.style, p.processes, p.isSplit, p.workers, p.partitions, p.orders[:p.stages],
+		p.prefetch, p.timeout, p.retains, p.job, p.restart, p.isRolling, p.hasCycle, p.troubles)
 }

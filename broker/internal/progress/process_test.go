@@ -1,28 +1,38 @@
 package progress
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-var errSick = errors.New("the record is sick")
+var (
+	errSick   = errors.New("the record is sick")
+	errLeaves = errors.New("the handler leaves its loop")
+)
 
-// A process is a connection and its workers, from its start to its crash.
+// A process is a connection and its workers, from its start to its crash or exit.
 type process struct {
 	*simulation
-	broker  *event.Broker
-	life    context.Context // ends with the crash
-	die     context.CancelFunc
-	crashed sync.Once
-	closed  chan struct{} // closed after the broker
+	broker     *event.Broker
+	life       context.Context // ends with the crash or the exit
+	die        context.CancelFunc
+	serving    context.Context // ends with a stop, or after the broker is closed
+	stop       context.CancelFunc
+	isEnding   atomic.Bool                // a crash or an exit has begun
+	closed     chan struct{}              // closed after the broker
+	names      sync.Map                   // has the name of each member as a key
+	deployment atomic.Pointer[deployment] // that replaces the process, or nil
 }
 
-// supervise runs a process that serves these groups, and starts it again after each crash.
+// supervise runs a process that serves these groups, and starts it again whenever it has ended.
 func (s *simulation) supervise(stages ...stage) {
 	for again := true; again; again = sleep(s.ctx, s.restart) {
 		b, err := s.home.connect()
@@ -32,16 +42,21 @@ func (s *simulation) supervise(stages ...stage) {
 		}
 		p := &process{simulation: s, broker: b, closed: make(chan struct{})}
 		p.life, p.die = context.WithCancel(s.ctx)
+		p.serving, p.stop = context.WithCancel(s.ctx)
 		s.alive.Store(p, nil)
-		for _, stage := range stages {
-			s.goroutines.Go(func() { p.work(stage) })
-		}
+		s.goroutines.Go(func() { p.run(stages) })
 		<-p.life.Done()
 		s.alive.Delete(p)
 		s.goroutines.Go(func() {
-			_ = b.Close() // always nil
+			if s.canCrash || s.ctx.Err() != nil {
+				_ = b.Close() // always nil
+			}
+			p.stop()
 			close(p.closed)
 		})
+		if d := p.deployment.Load(); d != nil {
+			<-d.stopped
+		}
 	}
 }
 
@@ -51,76 +66,139 @@ func (s *simulation) killAll() {
 	}
 }
 
-// crash ends the process. The killer is nil for a kill from outside.
+// crash ends the process at once. The killer is nil for a kill from outside.
 func (p *process) crash(killer *task) {
-	time.Sleep(1 + rand.N(time.Microsecond)) // no call is under way at an instant of its own
-	p.crashed.Do(func() {
-		p.ledger.addCrash(p, killer)
-		p.die()
-		p.home.kill(p.broker)
-	})
+	if !p.beginEnd() {
+		return
+	}
+	if p.serving.Err() != nil {
+		p.ledger.addExit(p)
+	} else {
+		p.ledger.addCrash(p, killer, p.held())
+	}
+	p.die()
+	p.home.kill(p.broker)
 }
 
-// work starts the workers of a group as soon as the group exists.
+// exit closes the connection, even if handlers run.
+func (p *process) exit() {
+	if p.beginEnd() {
+		p.ledger.addExit(p)
+		p.die()
+	}
+}
+
+// beginEnd reports whether the caller must end the process. Otherwise the process has ended.
+func (p *process) beginEnd() bool {
+	time.Sleep(1 + rand.N(time.Microsecond)) // no call is under way at an instant of its own
+	if p.isEnding.Swap(true) {
+		<-p.life.Done()
+	}
+	return p.life.Err() == nil
+}
+
+// held returns the payloads of the records in flight, if the process takes records before it calls their handler.
+func (p *process) held() (payloads [maxStages][]string) {
+	for stage := range p.stages {
+		if (p.prefetch == 0 && p.style != batches) || p.ledger.now() <= p.startOf(stage) {
+			continue
+		}
+		pending, err := p.operator.Pending(stage.topic(), stage.group(), event.MaxPage)
+		p.check(pending, err)
+		for _, r := range pending {
+			if _, isOwn := p.names.Load(r.Member); isOwn {
+				payloads[stage] = append(payloads[stage], r.Record.Payload)
+			}
+		}
+	}
+	return payloads
+}
+
+// run serves the groups, and exits when a stop has ended all members.
+func (p *process) run(stages []stage) {
+	var groups sync.WaitGroup
+	for _, stage := range stages {
+		groups.Go(func() { p.work(stage) })
+	}
+	groups.Wait()
+	if p.serving.Err() != nil {
+		p.exit()
+	}
+}
+
+// work runs the members of a group as soon as the group exists.
 func (p *process) work(stage stage) {
-	if !sleep(p.life, p.startOf(stage)+time.Millisecond-p.ledger.now()) {
+	if !sleep(p.serving, p.startOf(stage)+time.Millisecond-p.ledger.now()) {
 		return
 	}
 	run := p.serve
-	members := p.workers
+	count := p.workers
 	switch p.style {
 	case services:
-		members = 1
+		count = 1
 	case loops:
 		run = p.loop
 	case batches:
 		run = p.loopOverBatches
 	}
-	for range members {
-		p.goroutines.Go(func() {
-			if err := run(stage); p.life.Err() == nil {
+	var members sync.WaitGroup
+	for range count {
+		name := fmt.Sprint("member-", p.members.Add(1))
+		p.names.Store(name, nil)
+		members.Go(func() {
+			switch err := run(stage, name); {
+			case errors.Is(err, errLeaves):
+				p.exit()
+			case p.life.Err() == nil && (p.serving.Err() == nil || err != nil):
 				p.ledger.addEnd(stage, err)
 			}
 		})
 	}
+	members.Wait()
 }
 
-func (p *process) serve(stage stage) error {
+func (p *process) serve(stage stage, name string) error {
 	handler := func(ctx context.Context, r *event.HeldRecord) error { return p.handle(ctx, stage, r) }
-	o := event.ServeOptions{Workers: p.workers, HandlerTimeout: p.timeout, Prefetch: p.prefetch}
+	o := event.ServeOptions{Member: name, Workers: p.workers, HandlerTimeout: p.timeout, Prefetch: p.prefetch}
 	service, err := p.broker.Serve(stage.topic(), stage.group(), handler, o)
 	if err != nil {
 		return err
 	}
-	for service.Running() && p.life.Err() == nil {
-		sleep(p.life, time.Minute)
+	for service.Running() {
+		if !sleep(p.serving, time.Minute) {
+			return event.Run(p.serving, service) // not earlier, because it hides a failure while handlers hang
+		}
 	}
 	ctx, cancel := context.WithTimeout(p.life, time.Second)
 	defer cancel()
 	return service.Wait(ctx)
 }
 
-func (p *process) loop(stage stage) error {
-	o := event.ConsumeOptions{HandlerTimeout: p.timeout}
-	for r, err := range p.broker.Consume(p.ctx, stage.topic(), stage.group(), o) {
+func (p *process) loop(stage stage, name string) error {
+	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
+	for r, err := range p.broker.Consume(p.serving, stage.topic(), stage.group(), o) {
 		if err != nil {
 			return err
 		}
-		if p.handle(p.life, stage, r) != nil {
+		if err := p.handle(p.life, stage, r); errors.Is(err, errLeaves) {
+			return err
+		} else if err != nil {
 			r.Retry()
 		}
 	}
 	return nil
 }
 
-func (p *process) loopOverBatches(stage stage) error {
-	o := event.ConsumeOptions{HandlerTimeout: p.timeout}
+func (p *process) loopOverBatches(stage stage, name string) error {
+	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
 	size := event.BatchOptions{Size: 8, Wait: 100 * time.Millisecond}
-	for batch, err := range p.broker.ConsumeBatches(p.ctx, stage.topic(), stage.group(), o, size) {
+	for batch, err := range p.broker.ConsumeBatches(p.serving, stage.topic(), stage.group(), o, size) {
 		if err != nil {
 			return err
 		}
-		if p.handle(p.life, stage, batch...) != nil {
+		if err := p.handle(p.life, stage, batch...); errors.Is(err, errLeaves) {
+			return err
+		} else if err != nil {
 			batch.Retry()
 		}
 	}
@@ -134,6 +212,9 @@ func (p *process) handle(ctx context.Context, stage stage, records ...*event.Hel
 	if p.life.Err() != nil {
 		<-p.closed // a dead process settles nothing
 		return p.life.Err()
+	}
+	if errors.Is(err, errLeaves) { // the exit ends the attempt
+		return err
 	}
 	// The broker decides whether the handler was late, because the change of a replica extends the timeout.
 	mayBeLate := p.timeout != 0 && p.ledger.now()-a.began >= p.timeout
@@ -154,6 +235,8 @@ func (p *process) perform(a *attempt, records []*event.HeldRecord) (err error) {
 		case killing:
 			p.crash(k)
 			return errSick
+		case leaving, closing, stalling:
+			return p.quit(a, k)
 		case failing:
 			err = errSick
 		case rejected:
@@ -161,9 +244,23 @@ func (p *process) perform(a *attempt, records []*event.HeldRecord) (err error) {
 		}
 	}
 	for _, k := range a.tasks {
-		if err == nil && k.stage == billing {
-			err = p.send(p.life, p.broker, record{key: k.key, stage: mail, takes: p.job, padding: k.padding})
+		if err == nil {
+			err = p.sendOn(k)
 		}
 	}
 	return err
+}
+
+// sendOn sends the result of a task to the next stage, if there is one.
+func (p *process) sendOn(k *task) error {
+	switch {
+	case k.stage == billing:
+		r := record{key: k.key, stage: mail, takes: cmp.Or(k.takesLater, p.job), padding: k.padding}
+		return p.send(p.life, p.broker, r)
+	case k.stage == mail && k.behavior == healthy && p.hasCycle && p.deployment.Load() != nil:
+		r := record{key: k.key, stage: billing, takes: p.job}
+		p.ledger.addBurst(1, r)
+		return p.send(p.life, p.broker, r)
+	}
+	return nil
 }

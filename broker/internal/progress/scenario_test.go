@@ -8,6 +8,11 @@ import (
 
 var byPartition = [maxStages]event.Order{event.ByPartition, event.ByPartition}
 
+var stopInJam = []trouble{
+	{kind: jam, at: time.Minute, count: 40},
+	{kind: deployments, at: 65 * time.Second, count: 1, length: 30 * time.Second},
+}
+
 // Each scenario is a small plan in which the promise depends on one rule of the broker.
 var scenarios = []struct {
 	name string
@@ -125,5 +130,29 @@ var scenarios = []struct {
 		{kind: kills, at: 40 * time.Second, count: 2, length: 15 * time.Second},
 		{kind: kills, at: 3 * time.Minute, count: 1},
 		{kind: slowKillers, at: 7 * time.Minute, count: 1},
+	}}},
+
+	// The handlers of billing wait for room that the stopped mail no longer makes.
+	{"stop of a full pipeline", plan{workers: 3, length: 10 * time.Minute, troubles: stopInJam}},
+	{"stop of a full cycle", plan{workers: 3, hasCycle: true, length: 10 * time.Minute, troubles: stopInJam}},
+	{"stop of the next stage", plan{workers: 3, isSplit: true, length: 10 * time.Minute, troubles: stopInJam}},
+	{"stop of a full broker", plan{workers: 3, length: 10 * time.Minute, troubles: []trouble{
+		{kind: fullBroker, at: time.Minute},
+		{kind: deployments, at: 65 * time.Second, count: 1, length: 30 * time.Second},
+	}}},
+	// The job comes back as often as the quitter, and must still be handled.
+	{"record that closes its connection", plan{restart: 15 * time.Second, length: 15 * time.Minute, troubles: []trouble{
+		{kind: longJobs, at: 30 * time.Second, count: 1, length: time.Second},
+		{kind: closers, at: time.Minute, count: 1},
+	}}},
+	{"record that leaves its loop", plan{style: loops, workers: 1, length: 10 * time.Minute, troubles: []trouble{
+		{kind: leavers, at: time.Minute, count: 1},
+	}}},
+	{"record that stalls a stop", plan{workers: 1, length: 10 * time.Minute, troubles: []trouble{
+		{kind: stallers, at: time.Minute, count: 1},
+	}}},
+	// The jobs behind the killer must not run singly after its conviction.
+	{"killer among 100 busy workers", plan{workers: crowdSize, length: 15 * time.Minute, troubles: []trouble{
+		{kind: crowd, at: time.Minute, stage: mail, count: crowdSize, length: 5 * time.Second, place: 10},
 	}}},
 }

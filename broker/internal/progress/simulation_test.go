@@ -2,6 +2,7 @@ package progress
 
 import (
 	"context"
+	"log/slog"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -20,12 +21,14 @@ type simulation struct {
 	t        *testing.T
 	ctx      context.Context // ends with the run
 	home     home
+	canCrash bool          // otherwise all processes share one broker
 	operator *event.Broker // sends and repairs, and never crashes
 	ledger   *ledger
 
 	goroutines   sync.WaitGroup
 	troublesLeft atomic.Int64
-	alive        sync.Map // has each running *process as a key
+	members      atomic.Int64 // counts the names of members
+	alive        sync.Map     // has each running *process as a key
 }
 
 // simulate runs the plan on a fake clock.
@@ -35,11 +38,19 @@ func simulate(t *testing.T, kind homeKind, p plan) (v verdict) {
 		if p.has(fullBroker) {
 			options.MaxBytes = smallMaxBytes
 		}
+		if p.has(jam) {
+			options.Capacity = smallCapacity
+		}
 		h := kind.open(t, options)
 		operator, err := h.connect()
 		require.NoError(t, err)
 		ctx, end := context.WithCancel(t.Context())
 		s := &simulation{plan: p, t: t, ctx: ctx, home: h, operator: operator, ledger: newLedger(p, kind.detection)}
+		s.canCrash = kind.canCrash()
+		if p.has(quitterKinds...) {
+			defer slog.SetDefault(slog.Default())
+			slog.SetDefault(slog.New(slog.NewTextHandler(s.ledger, nil)))
+		}
 		s.createTopics()
 		s.start()
 		v = s.awaitVerdict()

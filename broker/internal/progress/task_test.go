@@ -3,6 +3,7 @@ package progress
 import (
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -19,16 +20,23 @@ const (
 	failing
 	killing
 	rejected
+	leaving  // leaves its loop, and the process then closes its connection
+	closing  // closes the connection
+	stalling // waits until its process has been stopped and killed
 )
+
+// quits reports whether the handler ends its process cleanly.
+func (b behavior) quits() bool { return b == leaving || b == closing || b == stalling }
 
 // A record has its behavior and duration in one group. It is an ordinary record for the other groups of its topic.
 type record struct {
-	key      string
-	stage    stage
-	behavior behavior
-	takes    time.Duration
-	delay    time.Duration
-	padding  int // bytes
+	key        string
+	stage      stage
+	behavior   behavior
+	takes      time.Duration
+	takesLater time.Duration // in mail, if billing sends it on; 0 for an ordinary job
+	delay      time.Duration
+	padding    int // bytes
 }
 
 // A task is a record as one group sees it. A redelivery is a new task.
@@ -44,10 +52,11 @@ type task struct {
 	reason  string        // of the dead letter
 
 	failures  int           // attempts that ended with an error
-	losses    int           // crashes of a process that held it
-	wasKilled bool          // the last of them was a kill from outside
-	lostAfter time.Duration // for how long its handler had run then
+	losses    []crash       // of a process that held it
+	lostAfter time.Duration // for how long its handler had run at the last of them
 	crashes   int           // that it has caused
+	returns   returns
+	isFound   bool // the operator has rejected it as a quitter
 }
 
 func newTask(r record, now time.Duration) *task {
@@ -60,11 +69,47 @@ func (k *task) String() string {
 	return fmt.Sprintf("%s/%s(%d:%d)", k.stage.group(), k.key, k.position.Partition, k.position.Offset)
 }
 
+// A crash is the loss of a process that was not stopping.
+type crash struct {
+	at     time.Duration
+	killer *task // nil for a kill from outside
+}
+
+// excused returns from when on the crash counts only against its killer, because that was found guilty.
+func (c crash) excused() time.Duration {
+	if c.killer == nil || c.killer.reason != "the process was lost" {
+		return never
+	}
+	return c.killer.dead
+}
+
+// lossesAt returns how many crashes count against the task at this time.
+func (k *task) lossesAt(at time.Duration) (count int) {
+	for _, c := range k.losses {
+		if c.at <= at && at < c.excused() {
+			count++
+		}
+	}
+	return count
+}
+
+// cleared returns from when on at most one crash counts against the task. It must have two losses.
+func (k *task) cleared() time.Duration {
+	var times []time.Duration
+	for _, c := range k.losses {
+		times = append(times, c.excused())
+	}
+	slices.Sort(times)
+	return times[len(times)-2]
+}
+
 // An attempt is one call of a handler, with a record or a batch.
 type attempt struct {
 	process      *process
 	stage        stage
 	tasks        []*task
+	numbers      []int // of the attempt, by the broker's count, for each task
 	takes        time.Duration
 	began, ended time.Duration
+	hasFailed    bool
 }

@@ -27,27 +27,39 @@ const (
 	pause        troubleKind = "pause"      // a group is paused
 	replay       troubleKind = "replay"     // the group audit is created late, and begins with the history
 	repairs      troubleKind = "repair"     // an operator retries, rejects and redelivers
+	jam          troubleKind = "jam"        // an import of several times a small capacity
+	deployments  troubleKind = "deploy"     // the processes are stopped, killed if that takes too long, and replaced
+	leavers      troubleKind = "leave"      // records whose handlers leave their loop, which ends the process
+	closers      troubleKind = "close"      // records whose handlers close the connection
+	stallers     troubleKind = "stall"      // records whose process is stopped, and then killed
+	crowd        troubleKind = "crowd"      // a job for each of 100 workers, and one of the jobs is a killer
 )
 
 var (
-	sickKinds  = []troubleKind{fastFailures, slowFailures, hangs, killers, slowKillers, storm}
-	crashKinds = []troubleKind{killers, slowKillers, storm, kills}
-	allKinds   = slices.Concat(sickKinds,
+	sickKinds    = []troubleKind{fastFailures, slowFailures, hangs, killers, slowKillers, storm}
+	quitterKinds = []troubleKind{leavers, closers, stallers}
+	crashKinds   = slices.Concat(quitterKinds, []troubleKind{killers, slowKillers, storm, kills, crowd})
+	mixedKinds   = slices.Concat(sickKinds,
 		[]troubleKind{kills, longJobs, burst, delays, fullBroker, redeliveries, pause, replay, repairs})
+	allKinds = slices.Concat(mixedKinds, quitterKinds, []troubleKind{jam, deployments, crowd})
 )
 
 const (
 	longJob       = 10 * time.Minute
 	forever       = 1000 * time.Hour
 	smallMaxBytes = 600_000
+	smallCapacity = 10
+	importSize    = 120
+	crowdSize     = 100
 )
 
 type trouble struct {
 	kind   troubleKind
 	at     time.Duration
 	stage  stage
-	count  int           // of records or kills
-	length time.Duration // of a pause, or between two kills, jobs or delayed records
+	count  int           // of records, kills or deployments
+	length time.Duration // of a pause or a crowd's job, from a stop to its kill, or between two kills or records
+	place  int           // of the killer in a crowd
 }
 
 func (t trouble) String() string {
@@ -76,9 +88,10 @@ func (s *simulation) cause(t trouble) {
 	case burst:
 		s.sendBurst(t, record{takes: s.job})
 	case fullBroker:
-		t.stage = billing
-		t.count = 120
-		s.sendBurst(t, record{takes: s.job, padding: 3 * smallMaxBytes / t.count})
+		t.count = importSize
+		s.sendImport(t, 3*smallMaxBytes/importSize)
+	case jam:
+		s.sendImport(t, 0)
 	case kills:
 		for range t.count {
 			s.killAll()
@@ -103,6 +116,16 @@ func (s *simulation) cause(t trouble) {
 		s.check(s.operator.CreateGroupAt(audit.topic(), audit.group(), event.Oldest, s.orders[audit]))
 	case repairs:
 		s.repair()
+	case deployments:
+		s.deploy(t)
+	case leavers:
+		s.sendQuitters(t, leaving)
+	case closers:
+		s.sendQuitters(t, closing)
+	case stallers:
+		s.sendQuitters(t, stalling)
+	case crowd:
+		s.sendCrowd(t)
 	}
 }
 
@@ -124,6 +147,30 @@ func (s *simulation) sendBurst(t trouble, r record) {
 	s.ledger.addBurst(t.count, r)
 	for i := range t.count {
 		r.key = t.key(i)
+		s.produce(r)
+	}
+}
+
+// sendImport fills the pipeline. If a deployment follows, mail handles only one record a second, so that the handlers of
+// billing wait for room.
+func (s *simulation) sendImport(t trouble, padding int) {
+	t.stage = billing
+	r := record{takes: s.job, padding: padding}
+	if s.has(deployments) {
+		r.takesLater = time.Duration(s.workersFor(mail)) * time.Second
+		s.ledger.addBurst(t.count, record{stage: mail, takes: r.takesLater})
+	}
+	s.sendBurst(t, r)
+}
+
+func (s *simulation) sendCrowd(t trouble) {
+	s.ledger.addBurst(t.count, record{stage: t.stage, takes: t.length})
+	for i := range t.count {
+		r := record{key: t.key(i), stage: t.stage, takes: t.length}
+		if i == t.place {
+			r.behavior = killing
+			r.takes = 200 * time.Millisecond
+		}
 		s.produce(r)
 	}
 }

@@ -9,11 +9,14 @@ import (
 type fault string
 
 const (
-	healthyWaits fault = "a healthy record waits too long"
-	healthyDies  fault = "a healthy record is a dead letter"
-	killerGoesOn fault = "a killer crashes too many processes"
-	failingStays fault = "a failing record stays too long"
-	serviceEnds  fault = "a service ends by itself"
+	healthyWaits  fault = "a healthy record waits too long"
+	healthyDies   fault = "a healthy record is a dead letter"
+	killerGoesOn  fault = "a killer crashes too many processes"
+	failingStays  fault = "a failing record stays too long"
+	serviceEnds   fault = "a service ends by itself"
+	stopHangs     fault = "a stop outlasts its handlers"
+	attemptIsLost fault = "a healthy record has lost an attempt"
+	quitterHides  fault = "a record that keeps ending its worker is not named"
 )
 
 // A verdict is the judge's result for a run so far.
