@@ -39,6 +39,7 @@ func (s *simulation) replace(processes []*process, grace time.Duration) {
 	began := s.ledger.now()
 	d := &deployment{stopped: make(chan struct{})}
 	defer close(d.stopped)
+	s.replacing.Store(d)
 	for _, p := range processes {
 		p.deployment.Store(d)
 	}

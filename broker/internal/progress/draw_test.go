@@ -94,9 +94,6 @@ func (p *plan) fitToPromise() {
 	if p.has(fullBroker) { // the records behind a failing one would fill max_bytes
 		clear(p.orders[:])
 	}
-	if p.has(fullBroker, jam) && p.has(deployments) { // the sends of all handlers must fit into half of max_bytes
-		p.workers = min(p.workers, 3)
-	}
 	if p.has(jam) { // a window must have a record for each worker, and billing must be faster than mail
 		p.workers = min(p.workers, 3)
 		p.partitions = min(p.partitions, 4)
@@ -128,6 +125,12 @@ func (p *plan) fitToPromise() {
 	}
 	if p.has(longJobs) && p.timeout != 0 {
 		p.timeout = longJob + time.Minute
+	}
+	if p.has(fullBroker) && p.has(deployments) { // the sends of all running handlers must fit into half of max_bytes
+		p.processes = min(p.processes, 10/p.workers)
+		if p.style == batches {
+			p.style = loops
+		}
 	}
 }
 

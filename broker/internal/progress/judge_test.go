@@ -25,13 +25,14 @@ type judge struct {
 	longestHandler time.Duration           // H
 	suspects       int                     // records of at least two crashes
 	worked         map[*task]time.Duration // the time that is a record's own work, and so no wait
+	blamed         map[*task]int           // the crashes for which a record accounts
 	busy           [maxStages][]span       // when a record may have found no worker
 }
 
 func judgeRun(l *ledger) verdict {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	j := &judge{ledger: l, worked: map[*task]time.Duration{}}
+	j := &judge{ledger: l, worked: map[*task]time.Duration{}, blamed: map[*task]int{}}
 	j.measure()
 	free := freeTimes(l)
 	for _, k := range l.tasks {
@@ -58,7 +59,7 @@ func judgeRun(l *ledger) verdict {
 	for _, example := range l.unnamed {
 		j.verdict.addFault(quitterHides, "%s", example)
 	}
-	j.verdict.crashes = l.crashes
+	j.verdict.crashes = len(l.crashes)
 	return j.verdict
 }
 
@@ -77,6 +78,9 @@ func (j *judge) measure() {
 		if len(k.losses) >= 2 {
 			j.suspects++
 		}
+	}
+	for _, c := range j.crashes {
+		j.blamed[c.culprit()]++
 	}
 	for stage := range j.stages {
 		j.busy[stage] = busySpans(j.ledger, stage)
@@ -150,8 +154,8 @@ func (j *judge) checkCrashes(k *task) {
 	if j.timeout != 0 && k.takes > j.timeout {
 		bound += j.processes - 1
 	}
-	if k.crashes > bound {
-		j.verdict.addFault(killerGoesOn, "%v has crashed %d processes; the bound is %d", k, k.crashes, bound)
+	if k.behavior == killing && j.blamed[k] > bound {
+		j.verdict.addFault(killerGoesOn, "%v has crashed %d processes; the bound is %d", k, j.blamed[k], bound)
 	}
 }
 

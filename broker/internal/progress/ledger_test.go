@@ -3,6 +3,7 @@ package progress
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,7 +25,7 @@ type ledger struct {
 	attempts []*attempt
 	events   []delayingEvent
 	ends     []string // of services and loops
-	crashes  int
+	crashes  []*crash
 	stops    map[*process]span // of deployments
 	log      []string          // only if the plan has quitters
 	unnamed  []string          // the quitters that the operator has not found
@@ -106,7 +107,7 @@ func (l *ledger) beginAttempt(p *process, stage stage, records []*event.HeldReco
 		k.position = event.Position{Partition: r.Partition, Offset: r.Offset}
 		k.due = min(k.due, l.now())
 		k.handled = never // a crash may have lost its acknowledgement
-		k.returns.begin(r.Attempt, l.crashes)
+		k.returns.begin(r.Attempt, len(l.crashes))
 		a.tasks = append(a.tasks, k)
 		a.numbers = append(a.numbers, r.Attempt)
 		a.takes = max(a.takes, k.takes)
@@ -148,14 +149,12 @@ func (l *ledger) addCrash(p *process, killer *task, held [maxStages][]string) {
 			e.isThirdCrash = e.isThirdCrash || len(k.losses) >= 2
 		}
 	}
-	for k := range lost {
-		k.losses = append(k.losses, crash{l.now(), killer})
+	c := &crash{at: l.now(), killer: killer, lost: slices.Collect(maps.Keys(lost))}
+	for _, k := range c.lost {
+		k.losses = append(k.losses, c)
 	}
 	l.events = append(l.events, e)
-	l.crashes++
-	if killer != nil {
-		killer.crashes++
-	}
+	l.crashes = append(l.crashes, c)
 	l.trace("%p crashes with %d records; the killer is %v", p, len(lost), killer)
 }
 
@@ -166,7 +165,7 @@ func (l *ledger) addExit(p *process) {
 	attempts := l.endProcess(p)
 	for _, a := range attempts {
 		for _, k := range a.tasks {
-			k.returns.count++
+			k.returns.add(p)
 		}
 	}
 	l.trace("%p exits with %d handlers", p, len(attempts))
@@ -280,14 +279,21 @@ func (l *ledger) addRedeliveries(stage stage, failures []event.Failure) (deliver
 	return deliveries
 }
 
-// findFailing returns the position of the group's first record that fails or hangs.
-func (l *ledger) findFailing(stage stage) (at event.Position, found bool) {
+func (l *ledger) addReject(k *task) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	k.isRejected = true
+	l.trace("the operator rejects %v", k)
+}
+
+// findFailing returns the group's first record that fails or hangs, or nil.
+func (l *ledger) findFailing(stage stage) (*task, event.Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, k := range l.tasks {
 		if k.stage == stage && k.behavior == failing && k.due != never {
-			return k.position, true
+			return k, k.position
 		}
 	}
-	return at, false
+	return nil, event.Position{}
 }

@@ -15,9 +15,10 @@ import (
 // returns counts from how many connections in a row a record has come back without an attempt.
 type returns struct {
 	count     int
-	attempt   int  // the number that the record had in all of them
-	crashes   int  // of the whole run until the first of them
-	isOverdue bool // a handler has got the record after maxReturns
+	last      *process // that has given it back
+	attempt   int      // the number that the record had in all of them
+	crashes   int      // of the whole run until the first of them
+	isOverdue bool     // a handler has got the record after maxReturns
 }
 
 // begin notes a call of the handler. Any crash ends the row, because the ledger may not know all that it has cost.
@@ -26,6 +27,13 @@ func (r *returns) begin(attempt, crashes int) {
 		*r = returns{attempt: attempt, crashes: crashes}
 	}
 	r.isOverdue = r.count >= maxReturns
+}
+
+func (r *returns) add(p *process) {
+	if p != r.last { // another loop of the process may have taken the record before the exit
+		r.last = p
+		r.count++
+	}
 }
 
 // quit ends the process in the way of the quitter k, and returns the error of its handler.
@@ -51,8 +59,9 @@ func (s *simulation) sendQuitters(t trouble, b behavior) {
 	for left := t.count; left > 0 && sleep(s.ctx, interval); {
 		if k, at := s.ledger.findQuitter(b); k != nil {
 			s.checkNamed(k, at)
-			s.check(s.operator.Reject(k.stage.topic(), k.stage.group(), at.Partition, at.Offset))
-			left--
+			if s.reject(k, at) {
+				left--
+			}
 		}
 	}
 }
@@ -71,14 +80,12 @@ func (s *simulation) checkNamed(k *task, at event.Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	isLogged := slices.ContainsFunc(l.log, func(line string) bool {
-		return strings.Contains(line, "key="+k.key) && strings.Contains(line, "reject")
+		return strings.Contains(line, "key="+k.key) && strings.Contains(line, "keeps coming back")
 	})
 	if !isShown || !isLogged {
 		l.unnamed = append(l.unnamed, fmt.Sprintf("%v at %v, after %d returns: in the problems %v, in the log %v",
 			k, rounded(l.now()), k.returns.count, isShown, isLogged))
 	}
-	k.isFound = true
-	l.trace("the operator rejects %v", k)
 }
 
 // findQuitter returns a quitter that the broker must have named by now, or nil.
@@ -86,7 +93,7 @@ func (l *ledger) findQuitter(b behavior) (*task, event.Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, k := range l.tasks {
-		if k.behavior == b && !k.isFound && k.returns.isOverdue && k.returns.crashes == l.crashes {
+		if k.behavior == b && !k.isRejected && k.returns.isOverdue && k.returns.crashes == len(l.crashes) {
 			return k, k.position
 		}
 	}

@@ -27,8 +27,9 @@ type simulation struct {
 
 	goroutines   sync.WaitGroup
 	troublesLeft atomic.Int64
-	members      atomic.Int64 // counts the names of members
-	alive        sync.Map     // has each running *process as a key
+	members      atomic.Int64               // counts the names of members
+	replacing    atomic.Pointer[deployment] // the latest deployment, or nil
+	alive        sync.Map                   // has each running *process as a key
 }
 
 // simulate runs the plan on a fake clock.

@@ -3,7 +3,6 @@ package progress
 import (
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -45,18 +44,17 @@ type task struct {
 	position     event.Position // the offset is negative while it is unknown
 	isRedelivery bool
 
-	offered time.Duration // when its send began; never if that has failed
-	due     time.Duration // when it was sent, plus its delay
-	handled time.Duration // when a handler last succeeded
-	dead    time.Duration // when it became a dead letter
-	reason  string        // of the dead letter
+	offered    time.Duration // when its send began; never if that has failed
+	due        time.Duration // when it was sent, plus its delay
+	handled    time.Duration // when a handler last succeeded
+	dead       time.Duration // when it became a dead letter
+	reason     string        // of the dead letter
+	isRejected bool          // by the operator
 
 	failures  int           // attempts that ended with an error
-	losses    []crash       // of a process that held it
+	losses    []*crash      // of a process that held it
 	lostAfter time.Duration // for how long its handler had run at the last of them
-	crashes   int           // that it has caused
 	returns   returns
-	isFound   bool // the operator has rejected it as a quitter
 }
 
 func newTask(r record, now time.Duration) *task {
@@ -67,40 +65,6 @@ func (k *task) settled() time.Duration { return min(k.handled, k.dead) }
 
 func (k *task) String() string {
 	return fmt.Sprintf("%s/%s(%d:%d)", k.stage.group(), k.key, k.position.Partition, k.position.Offset)
-}
-
-// A crash is the loss of a process that was not stopping.
-type crash struct {
-	at     time.Duration
-	killer *task // nil for a kill from outside
-}
-
-// excused returns from when on the crash counts only against its killer, because that was found guilty.
-func (c crash) excused() time.Duration {
-	if c.killer == nil || c.killer.reason != "the process was lost" {
-		return never
-	}
-	return c.killer.dead
-}
-
-// lossesAt returns how many crashes count against the task at this time.
-func (k *task) lossesAt(at time.Duration) (count int) {
-	for _, c := range k.losses {
-		if c.at <= at && at < c.excused() {
-			count++
-		}
-	}
-	return count
-}
-
-// cleared returns from when on at most one crash counts against the task. It must have two losses.
-func (k *task) cleared() time.Duration {
-	var times []time.Duration
-	for _, c := range k.losses {
-		times = append(times, c.excused())
-	}
-	slices.Sort(times)
-	return times[len(times)-2]
 }
 
 // An attempt is one call of a handler, with a record or a batch.

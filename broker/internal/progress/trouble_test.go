@@ -146,6 +146,9 @@ func (s *simulation) sendBurst(t trouble, r record) {
 	r.stage = t.stage
 	s.ledger.addBurst(t.count, r)
 	for i := range t.count {
+		if d := s.replacing.Load(); d != nil && r.padding > 0 {
+			<-d.stopped // all simulated processes are one real process, whose import would take the room of a stop
+		}
 		r.key = t.key(i)
 		s.produce(r)
 	}
@@ -203,8 +206,8 @@ func (s *simulation) repair() {
 	pipeline := []stage{billing, mail}
 	for _, stage := range pipeline {
 		s.check(s.operator.RetryNow(stage.topic(), stage.group()))
-		if at, found := s.ledger.findFailing(stage); found {
-			s.check(s.operator.Reject(stage.topic(), stage.group(), at.Partition, at.Offset))
+		if k, at := s.ledger.findFailing(stage); k != nil {
+			s.reject(k, at)
 		}
 	}
 	if !sleep(s.ctx, 10*time.Minute) {
@@ -213,6 +216,16 @@ func (s *simulation) repair() {
 	for _, stage := range pipeline {
 		s.redeliver(stage)
 	}
+}
+
+// reject reports whether the broker has made the record a dead letter.
+func (s *simulation) reject(k *task, at event.Position) bool {
+	isRejected, err := s.operator.Reject(k.stage.topic(), k.stage.group(), at.Partition, at.Offset)
+	s.check(isRejected, err)
+	if isRejected {
+		s.ledger.addReject(k)
+	}
+	return isRejected
 }
 
 func (s *simulation) redeliver(stage stage) {

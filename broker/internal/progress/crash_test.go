@@ -1,0 +1,56 @@
+package progress
+
+import (
+	"slices"
+	"time"
+)
+
+// A crash is the loss of a process that was not stopping.
+type crash struct {
+	at     time.Duration
+	killer *task // nil for a kill from outside
+	lost   []*task
+}
+
+// isConvicted reports whether a crash has made the task a dead letter.
+func (k *task) isConvicted() bool { return k.reason == "the process was lost" }
+
+// excused returns from when on the crash no longer counts against the other records, or never.
+func (c *crash) excused() time.Duration {
+	if c.killer == nil || !c.killer.isConvicted() {
+		return never
+	}
+	return c.killer.dead
+}
+
+// culprit returns the record that accounts for the crash, or nil for a kill from outside. The broker cannot know which
+// of the lost records was the killer, so it blames the first that it or the operator finds guilty.
+func (c *crash) culprit() *task {
+	culprit := c.killer
+	for _, k := range c.lost {
+		if culprit != nil && (k.isConvicted() || k.isRejected) && k.dead < culprit.dead {
+			culprit = k
+		}
+	}
+	return culprit
+}
+
+// lossesAt returns how many crashes count against the task at this time.
+func (k *task) lossesAt(at time.Duration) (count int) {
+	for _, c := range k.losses {
+		if c.at.Truncate(time.Millisecond) <= at && at < c.excused() { // a dead letter's time has whole milliseconds
+			count++
+		}
+	}
+	return count
+}
+
+// cleared returns from when on at most one crash counts against the task. It must have two losses.
+func (k *task) cleared() time.Duration {
+	var times []time.Duration
+	for _, c := range k.losses {
+		times = append(times, c.excused())
+	}
+	slices.Sort(times)
+	return times[len(times)-2]
+}
