@@ -7,8 +7,8 @@ import (
 
 // A crash is the loss of a process that was not stopping.
 type crash struct {
-	at     time.Duration
-	killer *task // nil for a kill from outside
+	at     time.Duration // in whole milliseconds, like the time of a dead letter
+	killer *task         // nil for a kill from outside
 	lost   []*task
 }
 
@@ -17,7 +17,8 @@ func (k *task) isConvicted() bool { return k.reason == "the process was lost" }
 
 // excused returns from when on the crash no longer counts against the other records, or never.
 func (c *crash) excused() time.Duration {
-	if c.killer == nil || !c.killer.isConvicted() {
+	// The overdue handler of a dead letter may still crash its process, and no conviction follows.
+	if c.killer == nil || !c.killer.isConvicted() || c.killer.dead < c.at {
 		return never
 	}
 	return c.killer.dead
@@ -38,7 +39,7 @@ func (c *crash) culprit() *task {
 // lossesAt returns how many crashes count against the task at this time.
 func (k *task) lossesAt(at time.Duration) (count int) {
 	for _, c := range k.losses {
-		if c.at.Truncate(time.Millisecond) <= at && at < c.excused() { // a dead letter's time has whole milliseconds
+		if c.at <= at && at < c.excused() {
 			count++
 		}
 	}

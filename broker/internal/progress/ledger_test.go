@@ -149,7 +149,7 @@ func (l *ledger) addCrash(p *process, killer *task, held [maxStages][]string) {
 			e.isThirdCrash = e.isThirdCrash || len(k.losses) >= 2
 		}
 	}
-	c := &crash{at: l.now(), killer: killer, lost: slices.Collect(maps.Keys(lost))}
+	c := &crash{at: l.now().Truncate(time.Millisecond), killer: killer, lost: slices.Collect(maps.Keys(lost))}
 	for _, k := range c.lost {
 		k.losses = append(k.losses, c)
 	}

@@ -101,6 +101,6 @@ func (p plan) startOf(s stage) time.Duration {
 
 func (p plan) String() string {
 	return fmt.Sprintf("%s processes=%d split=%v workers=%d partitions=%d orders=%q prefetch=%d timeout=%v history=%v "+
-		"job=%v restart=%v rolling=%v cycle=%v %v", p.style, p.processes, p.isSplit, p.workers, p.partitions, p.orders[:p.stages],
-		p.prefetch, p.timeout, p.retains, p.job, p.restart, p.isRolling, p.hasCycle, p.troubles)
+		"job=%v restart=%v rolling=%v cycle=%v %v", p.style, p.processes, p.isSplit, p.workers, p.partitions,
+		p.orders[:p.stages], p.prefetch, p.timeout, p.retains, p.job, p.restart, p.isRolling, p.hasCycle, p.troubles)
 }

@@ -154,8 +154,8 @@ func (s *simulation) sendBurst(t trouble, r record) {
 	}
 }
 
-// sendImport fills the pipeline. If a deployment follows, mail handles only one record a second, so that the handlers of
-// billing wait for room.
+// sendImport fills the pipeline. If a deployment follows, mail handles only one record a second, so that the handlers
+// of billing wait for room.
 func (s *simulation) sendImport(t trouble, padding int) {
 	t.stage = billing
 	r := record{takes: s.job, padding: padding}
