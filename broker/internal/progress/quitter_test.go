@@ -105,5 +105,6 @@ func (l *ledger) Write(line []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.log = append(l.log, string(line))
+	l.trace("%s", strings.TrimSpace(string(line)))
 	return len(line), nil
 }
