@@ -31,8 +31,8 @@
 // A handler that hangs without a timeout keeps its worker, and so does the body of a loop even with a timeout. A batch
 // waits for its slowest record. In a full broker, failing records with an eighth of max_bytes stop the senders to their
 // topic. A killer that needs more than five minutes may take a healthy record with it. A full cycle stands still
-// until a stop. What the handlers and imports of a process send during a stop must fit into half of max_bytes. The
-// plans stay within these limits.
+// until a stop. What the handlers and imports of a process send during a stop must fit into half of max_bytes. After
+// RetryNow, all failing records go first once. The plans stay within these limits.
 //
 // # Running it
 //

@@ -149,6 +149,9 @@ func drawTrouble(r *rand.Rand, p plan, kind troubleKind) trouble {
 		t.count = pick(r, 1, 1, 12)
 	case slowFailures:
 		t.count = min(pick(r, 1, 6)*p.workersFor(t.stage), 60)
+		if p.has(repairs) { // RetryNow puts them all before the healthy records
+			t.count = min(t.count, p.workersFor(t.stage))
+		}
 	case hangs:
 		t.count = pick(r, 1, 2)
 	case killers:
