@@ -140,6 +140,10 @@ var scenarios = []struct {
 		{kind: fullBroker, at: time.Minute},
 		{kind: deployments, at: 65 * time.Second, count: 1, length: 30 * time.Second},
 	}}},
+	{"job that outlasts four stops", plan{workers: 3, length: 15 * time.Minute, troubles: []trouble{
+		{kind: longJobs, at: 30 * time.Second, count: 1, length: time.Second},
+		{kind: deployments, at: time.Minute, count: 4, length: 2 * time.Second},
+	}}},
 	// The body is overdue, but its loop ends only when the send has found room.
 	{"stop of an overdue loop", plan{
 		style: loops, workers: 1, timeout: 5 * time.Second, length: 10 * time.Minute,
