@@ -145,6 +145,15 @@ var scenarios = []struct {
 		{kind: longJobs, at: 30 * time.Second, count: 1, length: time.Second},
 		{kind: deployments, at: time.Minute, count: 4, length: 2 * time.Second},
 	}}},
+	// The body is overdue, but its loop ends only when the send has found room.
+	{"stop of an overdue loop", plan{
+		style: loops, workers: 1, timeout: 5 * time.Second, length: 10 * time.Minute,
+		troubles: []trouble{
+			{kind: pause, at: time.Minute, stage: mail, length: time.Minute},
+			{kind: jam, at: 61 * time.Second, count: 25},
+			{kind: deployments, at: 80 * time.Second, count: 1, length: 30 * time.Second},
+		},
+	}},
 	// The job comes back as often as the quitter, and must still be handled.
 	{"record that closes its connection", plan{restart: 15 * time.Second, length: 15 * time.Minute, troubles: []trouble{
 		{kind: longJobs, at: 30 * time.Second, count: 1, length: time.Second},
@@ -153,6 +162,11 @@ var scenarios = []struct {
 	{"record that leaves its loop", plan{style: loops, workers: 1, length: 10 * time.Minute, troubles: []trouble{
 		{kind: leavers, at: time.Minute, count: 1},
 	}}},
+	// Another loop of the process takes the record, and still gathers its batch at the exit.
+	{"record that leaves one of two loops", plan{
+		style: batches, workers: 2, length: 10 * time.Minute,
+		troubles: []trouble{{kind: leavers, at: time.Minute, count: 1}},
+	}},
 	{"record that stalls a stop", plan{workers: 1, length: 10 * time.Minute, troubles: []trouble{
 		{kind: stallers, at: time.Minute, count: 1},
 	}}},
