@@ -56,8 +56,9 @@ func (b *Broker) History(topic string) (History, error) {
 
 // CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start. A group that exists stays where it is, so
 // a program can call it each time it starts. It also fails with [broker.ErrInvalidArgument] if start is out of range.
+// If the topic has no other group, the records before the start are given up, and a warning counts them.
 func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order) (bool, error) {
-	return b.createGroup(order, func(wanted Order) (base.AddedGroup, error) {
+	return b.createGroup(topic, group, order, func(wanted Order) (base.AddedGroup, error) {
 		if b.remote != nil {
 			call := protocol.Call{Topic: topic, Group: group, Offset: int64(start), Order: wanted}
 			return client.Ask[base.AddedGroup](b.remote, protocol.CreateGroupAt, call)
@@ -72,9 +73,13 @@ func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order)
 // It fails like [Broker.Pause], and with [broker.ErrInvalidArgument] if start is out of range. It also fails so if a
 // group ordered by key would go back, and lose a record that it has not settled and that the topic no longer has.
 func (b *Broker) SeekTo(topic, group string, start Start) (lag int64, err error) {
+	var moved base.Moved
 	if b.remote != nil {
 		call := protocol.Call{Topic: topic, Group: group, Offset: int64(start)}
-		return client.Ask[int64](b.remote, protocol.SeekTo, call)
+		moved, err = client.Ask[base.Moved](b.remote, protocol.SeekTo, call)
+	} else {
+		moved, err = b.local.SeekTo(topic, group, int64(start))
 	}
-	return b.local.SeekTo(topic, group, int64(start))
+	b.logGivenUp("seek_to", topic, group, moved.GivenUp)
+	return moved.Lag, err
 }

@@ -205,7 +205,8 @@ func (b *Broker) subscribe(topic, name string, s *subscriber, o engine.Subscribe
 // Unsubscribe removes a subscription and returns true, or returns false if it
 // does not exist. It deletes the offset and the dead letters of the
 // subscription, but a group keeps its own. If a call of the handler is in
-// progress, its context is canceled; no other call begins.
+// progress, its context is canceled; no other call begins. A warning counts the
+// messages and dead letters that the subscription loses.
 //
 // It fails with [broker.ErrInvalidArgument] if a name is malformed, and with
 // [broker.ErrClosed] after [Broker.Close].
@@ -292,7 +293,7 @@ func (b *Broker) WaitIdle(ctx context.Context) error {
 
 // Seek makes a subscription, or its group, continue at the given offset and
 // returns true, or returns false if the subscription does not exist. The
-// attempts are counted from 1 again.
+// attempts are counted from 1 again. A warning counts the skipped messages.
 //
 // It fails with [broker.ErrInvalidArgument] if a name is malformed, or if the
 // offset is before the earliest message that the topic has or after its end, and

@@ -25,7 +25,7 @@ type cursor struct {
 	seeks   int             // number of seeks; a call that began before the last seek does not move the cursor (PS-09)
 	removed bool            // whether it was removed; outcomes then change nothing
 
-	calling bool          // whether a call is running that has not timed out
+	running *Delivery     // the call that is running and has not timed out, or nil
 	done    chan struct{} // closed when no message is left, to wake WaitIdle; nil if no call waits
 
 	busy       bool          // whether a call or a walk is using it; then no other call or walk may (PS-10)
@@ -35,6 +35,7 @@ type cursor struct {
 	retryTimer *time.Timer   // ends the back-off; nil if there is none
 
 	failures failureLog
+	drops    dropLog
 }
 
 // noDeadLetter is the deadLetterID of a delivery that comes from the log.

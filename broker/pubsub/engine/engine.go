@@ -203,7 +203,7 @@ func (e *Engine) Unsubscribe(topic, name string) (bool, error) {
 	if t == nil {
 		return false, err
 	}
-	defer t.mu.Unlock()
+	defer t.unlockAndLog()
 	return t.unsubscribe(name)
 }
 
@@ -250,7 +250,7 @@ func (e *Engine) Seek(topic, name string, offset int64) (bool, error) {
 	if err := t.lock(); err != nil {
 		return false, err
 	}
-	defer t.mu.Unlock()
+	defer t.unlockAndLog()
 	c := t.findCursor(name)
 	if c == nil {
 		return false, nil

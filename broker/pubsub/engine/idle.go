@@ -59,7 +59,7 @@ func (e *Engine) ReportUnhandled() notice.Unhandled {
 // waiting returns the number of unsettled messages. It leaves out the message of a running call, because the outcome of
 // that call still counts after Close.
 func (c *cursor) waiting() int {
-	if c.calling {
+	if c.running != nil {
 		return c.unsettled() - 1
 	}
 	return c.unsettled()
@@ -116,7 +116,7 @@ func (c *cursor) unsettled() int {
 	}
 	log := &c.topic.log
 	n := int(log.Next()-max(c.progress.Next, log.Base())) + len(c.deadLetters) - len(c.notRedelivering())
-	if n == 0 && c.calling { // a seek has skipped the message
+	if n == 0 && c.running != nil { // a seek has skipped the message
 		return 1
 	}
 	return n

@@ -29,6 +29,7 @@ type topic struct {
 	blocking int               // number of subscriptions with the policy Block
 	idle     []*cursor         // cursors without a message to offer; the next message wakes them. Only with workers
 	roomMade chan struct{}     // closed to wake waiting publishers; nil if none wait
+	warnings []*notice.Entry   // for unlockAndLog
 }
 
 // A Subscription is a subscription of a topic.
@@ -154,7 +155,7 @@ func (t *topic) unsubscribe(name string) (bool, error) {
 		return false, nil
 	}
 	if !c.id.Group {
-		if err := t.removeCursor(c); err != nil {
+		if err := t.removeCursor(c, "unsubscribe"); err != nil {
 			return false, err
 		}
 	}
@@ -173,10 +174,13 @@ func (t *topic) findCursor(name string) *cursor {
 	return t.cursors[CursorID{Name: name}]
 }
 
-func (t *topic) removeCursor(c *cursor) error {
+// removeCursor deletes the cursor. by names the cause for the log.
+func (t *topic) removeCursor(c *cursor, by string) error {
 	if err := t.engine.journal.Forget(t.name, c.id); err != nil {
 		return err
 	}
+	t.flushDrops(c)
+	t.warn(c.describeRemoval(by))
 	c.removed = true
 	t.stopBackoff(c)
 	delete(t.cursors, c.id)
@@ -215,7 +219,7 @@ func (s *Subscription) close() {
 // disconnect removes a cursor, even a group's cursor, with its subscriptions
 // (PS-13).
 func (t *topic) disconnect(c *cursor) error {
-	if err := t.removeCursor(c); err != nil {
+	if err := t.removeCursor(c, "disconnect"); err != nil {
 		return err
 	}
 	reason := disconnectReason(c.progress.Next, t.log.Base())
@@ -234,9 +238,13 @@ func (t *topic) applyPolicy(c *cursor) error {
 		return nil
 	case c.policy == Disconnect:
 		return t.disconnect(c)
-	default:
-		return t.save(c, c.changeToSkip(t.log.Base()))
 	}
+	skipped := c.countBefore(t.log.Base())
+	if err := t.save(c, c.changeToSkip(t.log.Base())); err != nil {
+		return err
+	}
+	t.logDrop(c, skipped)
+	return nil
 }
 
 // offer returns the cursor's next delivery and marks the cursor as busy. It
@@ -254,7 +262,7 @@ func (t *topic) offer(c *cursor, room int) (*Delivery, error) {
 		return nil, RoomError(size)
 	}
 	c.busy = true
-	c.calling = true
+	c.running = d
 	t.engine.calls.begin()
 	return d, nil
 }
@@ -262,7 +270,7 @@ func (t *topic) offer(c *cursor, room int) (*Delivery, error) {
 // settle applies the outcome of a call and reports whether the turn continues. The warning may be nil.
 func (t *topic) settle(d *Delivery, outcome Outcome, text string) (continues bool, warning *notice.Entry, err error) {
 	c := d.cursor
-	c.calling = false
+	c.running = nil
 	defer c.wakeWaiting()
 	c.rotate(d.to)
 	ch, continues := c.changeAfter(d, outcome, text, t.engine.options.MaxAttempts)
@@ -276,6 +284,8 @@ func (t *topic) settle(d *Delivery, outcome Outcome, text string) (continues boo
 	isDeadLetter := len(ch.add) > 0
 	if isCounted && (isDeadLetter || !t.closed) { // closing makes handlers fail, and no retry follows
 		warning = c.failures.describe(d, text, isDeadLetter)
+	} else if outcome == Failed {
+		warning = c.describeLostRetry(d)
 	}
 	return continues, warning, nil
 }
@@ -297,9 +307,11 @@ func (t *topic) seek(c *cursor, offset int64) error {
 	if offset < t.log.Base() || offset > t.log.Next() {
 		return offsetError(offset, t.log.Base(), t.log.Next())
 	}
+	skipped := c.countBefore(offset)
 	if err := t.save(c, c.changeToMove(offset)); err != nil {
 		return err
 	}
+	t.warn(c.describeGivenUp("seek", skipped, 0))
 	c.seeks++
 	c.wakeWaiting()
 	t.resume(c)
@@ -382,7 +394,7 @@ func (t *topic) activeCursors() []*cursor {
 
 func (t *topic) close() {
 	t.mu.Lock()
-	defer t.mu.Unlock()
+	defer t.unlockAndLog()
 	t.closed = true
 	t.wakePublishers()
 	for _, s := range t.subs {
@@ -390,6 +402,7 @@ func (t *topic) close() {
 	}
 	for _, c := range t.cursors {
 		t.stopBackoff(c)
+		t.flushDrops(c)
 		c.wakeWaiting()
 	}
 }

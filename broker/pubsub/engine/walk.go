@@ -42,7 +42,7 @@ func (w *Walk) offer(room int) (*Delivery, error) {
 	if err := t.lock(); err != nil {
 		return nil, err
 	}
-	defer t.mu.Unlock()
+	defer t.unlockAndLog()
 	if w.fresh {
 		w.fresh = false
 		w.cursors = t.activeCursors()

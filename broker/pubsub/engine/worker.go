@@ -51,7 +51,7 @@ func (w *Worker) offer(c *cursor, room int) (*Delivery, error) {
 	if err := t.lock(); err != nil {
 		return nil, err
 	}
-	defer t.mu.Unlock()
+	defer t.unlockAndLog()
 	if c.queued != w.queue {
 		return nil, nil
 	}

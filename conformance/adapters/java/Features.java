@@ -81,6 +81,7 @@ final class Features {
             "problems",
             "worker_log",
             "pubsub_log",
+            "given_up_log",
             "pubsub_threads",
             "retry_log",
             "extra_attempts");

@@ -77,6 +77,7 @@ FEATURES = (
     "problems",
     "worker_log",
     "pubsub_log",
+    "given_up_log",
     "pubsub_threads",
     "retry_log",
     "extra_attempts",

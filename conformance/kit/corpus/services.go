@@ -41,8 +41,10 @@ func (r *reader) entry(n *yaml.Node) any {
 	if text, _ := entry.(string); strings.HasPrefix(text, surface.Unhandled) {
 		r.need(surface.CloseWarning)
 	}
-	if messages, feature := surface.OptionalEntries(r.systemName); surface.IsEntryOf(messages, entry) {
-		r.need(feature)
+	for feature, messages := range surface.OptionalEntries(r.systemName) {
+		if surface.IsEntryOf(messages, entry) {
+			r.need(feature)
+		}
 	}
 	return entry
 }

@@ -11,13 +11,14 @@ import (
 
 // comparedEntries returns the entries that a step with this expected result judges.
 func comparedEntries(system string, entries []any, want any) []any {
-	optional, _ := surface.OptionalEntries(system)
-	isOptional := func(entry any) bool { return surface.IsEntryOf(optional, entry) }
 	wanted, _ := want.([]any)
-	expectsOptional := slices.ContainsFunc(wanted, isOptional)
-	return slices.DeleteFunc(slices.Clone(entries), func(entry any) bool {
-		return surface.IsEntryOf(surface.UnjudgedEntries, entry) || (isOptional(entry) && !expectsOptional)
-	})
+	unjudged := slices.Clone(surface.UnjudgedEntries)
+	for _, optional := range surface.OptionalEntries(system) {
+		if !slices.ContainsFunc(wanted, func(entry any) bool { return surface.IsEntryOf(optional, entry) }) {
+			unjudged = append(unjudged, optional...)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(entries), func(entry any) bool { return surface.IsEntryOf(unjudged, entry) })
 }
 
 // maxLogRepeats ends the repetitions for a broker that logs without end.

@@ -24,6 +24,7 @@ const (
 	Problems     = "problems"      // the operation problems exists
 	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
 	PubSubLog    = "pubsub_log"    // pubsub logs [HandlerFailed]
+	GivenUpLog   = "given_up_log"  // the event broker and pubsub log [GivenUp]
 
 	// SafeStops says that a stop publishes the sends that wait for room (SV-35), and that a record which keeps ending its
 	// worker is named (CL-18).
@@ -44,7 +45,8 @@ const FirstFile = "first"
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit, SafeStops,
-	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, PubSubThreads, RetryLog, ExtraAttempts,
+	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, GivenUpLog, PubSubThreads, RetryLog,
+	ExtraAttempts,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -85,6 +87,9 @@ var WorkerEntries = []string{
 // HandlerFailed is the message of the log entry that needs [PubSubLog] in the system pubsub. There, the kit compares it
 // like the [WorkerEntries].
 const HandlerFailed = "handler failed"
+
+// GivenUp is the message of the log entry that needs [GivenUpLog]. The kit compares it like the [WorkerEntries].
+const GivenUp = "unhandled records were given up"
 
 // UnjudgedEntries are the beginnings of the log entries that depend on the home or on the adapter's threads.
 var UnjudgedEntries = []string{"created a new file", "run gets no signals", "this process serves from two"}
@@ -247,12 +252,12 @@ func (s System) FindAny(name string) (Operation, bool) {
 	return System{Operations: s.Unmodelled}.Find(name)
 }
 
-// OptionalEntries returns the messages that a system logs only with a feature, and that feature.
-func OptionalEntries(system string) (messages []string, feature string) {
+// OptionalEntries returns feature => the messages that a system logs only with this feature.
+func OptionalEntries(system string) map[string][]string {
 	if system == "pubsub" {
-		return []string{HandlerFailed}, PubSubLog
+		return map[string][]string{PubSubLog: {HandlerFailed}, GivenUpLog: {GivenUp}}
 	}
-	return WorkerEntries, WorkerLog
+	return map[string][]string{WorkerLog: WorkerEntries, GivenUpLog: {GivenUp}}
 }
 
 // IsEntryOf reports whether an [Entry], in the form of a case or of an adapter, begins with one of the messages.

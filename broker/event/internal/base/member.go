@@ -83,8 +83,9 @@ type Joined struct {
 
 // AddedGroup is the result of a call that creates a group. Below level 7, it has the bytes of a bool.
 type AddedGroup struct {
-	IsNew  bool
-	Missed Missed `level:"7"`
+	IsNew   bool
+	Missed  Missed  `level:"7"`
+	GivenUp GivenUp `level:"8"`
 }
 
 // Missed counts the records that new groups never get, although another group has not settled them (EX-57). It is

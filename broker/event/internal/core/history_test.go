@@ -251,7 +251,7 @@ func TestRetain_BringsBackNoRecordIfTheTimerIsLate(t *testing.T) {
 	block.Must(b.SeekTo("t", "g", base.End))
 	b.createdAt += 2 * time.Hour.Milliseconds()
 	block.Must(b.Retain("t", base.Retention{MaxBytes: kib}))
-	assert.Zero(t, block.Must(b.SeekTo("t", "g", 0)))
+	assert.Zero(t, block.Must(b.SeekTo("t", "g", 0)).Lag)
 }
 
 // EX-47. The records are older than the history, so the invariants also check that Retain counts them.

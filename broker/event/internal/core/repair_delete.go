@@ -1,6 +1,9 @@
 package core
 
-import "github.com/eventbroker/eventbroker/broker/internal/remote"
+import (
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
 
 // PlanDelete counts what the deletion of the group would destroy, or of the topic if name is empty.
 func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
@@ -36,15 +39,15 @@ func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
 // RepairDelete is Delete of [remote.Repairer].
 func (r *Replicated) RepairDelete(topic, group string, agreed *remote.Deletion) (remote.DeleteResult, error) {
 	loss, err := r.PlanDelete(topic, group)
-	result := remote.DeleteResult{Loss: loss}
+	var found base.Found
 	switch {
 	case err != nil, agreed != nil && exceeds(&loss, agreed):
 	case group == "":
-		result.Deleted, err = r.Broker.DeleteTopic(topic)
+		found, err = r.Broker.DeleteTopic(topic)
 	default:
-		result.Deleted, err = r.Broker.DeleteGroup(topic, group)
+		found, err = r.Broker.DeleteGroup(topic, group)
 	}
-	return result, err
+	return remote.DeleteResult{Loss: loss, Deleted: found.Exists}, err
 }
 
 // exceeds reports whether l may have something that was not agreed. A delayed record that has entered its partition

@@ -156,15 +156,16 @@ func (g *group) countStep(partition int, from, to int64) remote.SeekStep {
 	w := g.window(partition)
 	before := w.records
 	if to < read {
-		before = w.countBefore(to)
+		before = w.countBefore(to, w.heldBackOffset)
 	}
 	step.Skipped += int64(before)
 	step.Repeated -= int64(w.records - before)
 	return step
 }
 
-// countBefore returns the number of the window's records before the offset, without redeliveries.
-func (w *window) countBefore(offset int64) (n int) {
+// countBefore returns the number of the window's records before the offset, without redeliveries. offsetOf reads the
+// offset of a held-back record.
+func (w *window) countBefore(offset int64, offsetOf func(e *entry, i int) int64) (n int) {
 	for _, e := range w.entries {
 		if !e.Letter {
 			if e.Offset >= offset {
@@ -172,10 +173,12 @@ func (w *window) countBefore(offset int64) (n int) {
 			}
 			n++
 		}
-		n += sort.Search(e.backlog.len(), func(i int) bool { return w.heldBackAt(e, i).Number >= offset })
+		n += sort.Search(e.backlog.len(), func(i int) bool { return offsetOf(e, i) >= offset })
 	}
 	return n
 }
+
+func (w *window) heldBackOffset(e *entry, i int) int64 { return w.heldBackAt(e, i).Number }
 
 // countBacklog counts what the group will still get from these partitions.
 func (t *topicState) countBacklog(g *group, partitions []int) (b remote.Backlog) {

@@ -29,7 +29,7 @@ func (r *replica) retainBytes(maxBytes int64) {
 }
 
 func (r *replica) rewind(start int64) (lag int64) {
-	r.call(1, func() { lag = block.Must(r.Broker.SeekTo("t", "g", start)) })
+	r.call(1, func() { lag = block.Must(r.Broker.SeekTo("t", "g", start)).Lag })
 	return lag
 }
 

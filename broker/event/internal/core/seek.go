@@ -8,23 +8,25 @@ import (
 )
 
 // Seek makes the group continue at the offset, and reports whether the group exists (EX-09).
-func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, error) {
+func (b *Broker) Seek(topic, group string, partition int, offset int64) (base.Found, error) {
 	t, g, err := b.lockGroup(topic, group)
 	if err != nil {
-		return false, err
+		return base.Found{}, err
 	}
 	defer t.mu.Unlock()
 	if err := t.checkPosition(partition, offset); err != nil {
-		return false, err
+		return base.Found{}, err
 	}
 	t.history.dropExpired()
 	p := &t.partitions[partition]
 	if err := broker.CheckRange("offset", int(offset), int(p.oldest()), int(p.end())); err != nil || g == nil {
-		return false, err
+		return base.Found{}, err
 	}
-	t.seek(g, base.Position{Partition: partition, Offset: offset})
+	to := base.Position{Partition: partition, Offset: offset}
+	skipped := t.countSkipped(g, to)
+	t.seek(g, to)
 	t.finish(g)
-	return true, nil
+	return base.Found{Exists: true, GivenUp: skipped}, nil
 }
 
 // CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start (EX-47).
@@ -44,25 +46,29 @@ func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Orde
 	}
 	g.replaying = 0 // only the start decides
 	to := t.findStart(start)
-	missed := t.missedBy(t.asksForAll(start, to), g)
+	added := base.AddedGroup{IsNew: true, Missed: t.missedBy(t.asksForAll(start, to), g)}
+	isOnlyGroup := len(t.groupList) == 1 // then this start throws the retained records before it away
+	if isOnlyGroup {
+		added.GivenUp = t.countPassed(to)
+	}
 	t.seek(g, to...)
-	if len(t.groupList) > 1 { // otherwise this start has thrown the retained records away
+	if !isOnlyGroup {
 		for i := range t.partitions {
 			t.ids.trackLateness(g, i)
 		}
 	}
 	t.finish(g)
-	return base.AddedGroup{IsNew: true, Missed: missed}, nil
+	return added, nil
 }
 
 // SeekTo makes the group continue at the start in all partitions, and returns its lag (EX-47).
-func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error) {
+func (b *Broker) SeekTo(topic, group string, start int64) (base.Moved, error) {
 	if err := cmp.Or(b.CheckOpen(), base.CheckStart(start)); err != nil {
-		return 0, err
+		return base.Moved{}, err
 	}
 	t, g, err := b.lockKnownGroup(topic, group)
 	if err != nil {
-		return 0, err
+		return base.Moved{}, err
 	}
 	defer t.mu.Unlock()
 	t.history.dropExpired()
@@ -71,7 +77,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 	for i, p := range t.describeGroup(g).Partitions {
 		offset, stays, err := t.seekTarget(g, &t.partitions[i], p.Committed, start)
 		if err != nil {
-			return 0, err
+			return base.Moved{}, err
 		}
 		if stays {
 			staying = append(staying, i)
@@ -82,10 +88,11 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 	for _, i := range staying { // only now, because another partition may refuse the seek
 		g.keys.restartWindow(i)
 	}
+	skipped := t.countSkipped(g, to...)
 	t.seek(g, to...)
-	lag = int64(t.lag(g) - t.delays.len())
+	lag := int64(t.lag(g) - t.delays.len())
 	t.finish(g)
-	return lag, nil
+	return base.Moved{Lag: lag, GivenUp: skipped}, nil
 }
 
 // seek moves the group to the positions, which are in different partitions. It removes records only after all moves,

@@ -23,7 +23,7 @@ func TestSeek_FindsNoExpiredRecordIfTheTimerIsLate(t *testing.T) {
 	}
 	_, err := afterExpiry().Seek("t", "g", 0, 0)
 	assert.ErrorContains(t, err, "offset")
-	assert.Zero(t, block.Must(afterExpiry().SeekTo("t", "g", 0)))
+	assert.Zero(t, block.Must(afterExpiry().SeekTo("t", "g", 0)).Lag)
 	b := afterExpiry()
 	block.Must(b.CreateGroupAt("t", "new", 0, base.ByPartition))
 	assert.Zero(t, block.Must(b.Progress("t", "new")).Group.Partitions[0].Lag)

@@ -55,6 +55,9 @@ func TestReleasedLayout(t *testing.T) {
 		"join_new":      protocol.JoinedNew{},
 		"suspects":      remote.Suspects{},
 		"take_unlogged": base.Unlogged{},
+
+		"seek":    base.Found{},
+		"seek_to": base.Moved{},
 	})
 }
 

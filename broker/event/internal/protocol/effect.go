@@ -46,6 +46,10 @@ func createGroupEffect(_ *Call, result any) remote.Effect {
 	return effectIf(result.(base.AddedGroup).IsNew, remote.Joined)
 }
 
+func foundEffect(_ *Call, result any) remote.Effect {
+	return effectIf(result.(base.Found).Exists, remote.Changed)
+}
+
 func repairSeekEffect(_ *Call, result any) remote.Effect {
 	return effectIf(len(result.(remote.SeekResult).Steps) > 0, remote.Changed)
 }

@@ -12,10 +12,10 @@ import (
 var (
 	Create      = define(1, "create", Changes, createEffect)
 	CreateWith  = define(6, "create_with", Changes, createWithEffect)
-	DeleteTopic = define(1, "delete_topic", Changes, ifTrue(remote.Changed))
+	DeleteTopic = define(1, "delete_topic", Changes, foundEffect)
 	CreateGroup = define(3, "create_group", Changes, createGroupEffect)
-	DeleteGroup = define(1, "delete_group", Changes, ifTrue(remote.Changed))
-	Seek        = define(1, "seek", Changes, ifTrue(remote.Changed))
+	DeleteGroup = define(1, "delete_group", Changes, foundEffect)
+	Seek        = define(1, "seek", Changes, foundEffect)
 	Redeliver   = define(1, "redeliver", Changes, ifPositive(remote.DeadLettered))
 	Discard     = define(1, "discard", Changes, ifPositive(remote.Changed))
 

@@ -194,6 +194,15 @@ func decodeNumber(item string) int64 {
 	return int64(binary.LittleEndian.Uint64([]byte(item[:numberBytes])))
 }
 
+// ReadNumber returns the number of the [Numbered] record at this place of the queue, or -1 if it cannot read the block.
+func ReadNumber(from remote.BlockReader, q *block.Queue, place int64) int64 {
+	item, err := q.At(from, place)
+	if err != nil {
+		return -1
+	}
+	return decodeNumber(item)
+}
+
 // NumbersBelow returns the numbers below the limit from a sorted queue of [Numbered] records. If it cannot read a
 // block, it returns false. A replay gets the same result, even if the damage differs by then.
 func NumbersBelow(from remote.BlockReader, q *block.Queue, limit int64) (numbers []int64, isComplete bool) {
