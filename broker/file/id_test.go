@@ -7,9 +7,11 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -130,6 +132,68 @@ func TestSalvage_GivesNoFreedIDBack(t *testing.T) {
 	assert.False(t, send("forgotten").Duplicate)
 	assert.Equal(t, event.Receipt{Offset: event.Delayed, Duplicate: true}, send("cancelled"))
 	assert.Equal(t, "new", must(b.Peek("t", "", 0, send("sent again").Offset, 1))[0].Payload)
+}
+
+// failOneKey sends 60 records like sendIDs. Those for which fails is true share a key, whose first record then backs
+// off. The group handles the others among the first records.
+func failOneKey(b *event.Broker, first int, fails func(i int) bool) {
+	send := func(from, to int) {
+		for i := from; i < to; i++ {
+			o := event.SendOptions{ID: fmt.Sprintf("0/%03d", i), Key: fmt.Sprint(fails(i))}
+			must(b.Send(context.Background(), "t", fmt.Sprintf("%100s", o.ID), o))
+		}
+	}
+	send(0, first)
+	must(b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey}))
+	for {
+		records := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records
+		if len(records) == 0 {
+			break
+		}
+		s := records[0].Settle(event.Ack)
+		if fails(int(records[0].Offset)) {
+			s.Outcome = event.Retry
+			s.Rest = time.Hour
+		}
+		must(b.SettleWith("t", "g", "m", s, "", time.Now()))
+	}
+	send(first, 60)
+}
+
+// MV-06
+func TestSalvage_KeepsTheIDsOfHandledRecordsBehindAFailingOne(t *testing.T) {
+	for kind, prepare := range map[remote.LossKind]func(*event.Broker){
+		remote.LostRecords:  func(b *event.Broker) { failOneKey(b, 15, func(i int) bool { return i == 0 }) },
+		remote.LostHeldBack: func(b *event.Broker) { failOneKey(b, 60, func(i int) bool { return i%2 == 0 }) },
+	} {
+		path := damagedFile(t, 1, event.ByKey, prepare)
+		d := must(salvageTo(path, path+".new"))
+		added := sendIDs(openQuietly(t, path+".new"), 60, event.SendOptions{})
+		assert.Contains(t, added, 20, kind)
+		assert.Len(t, added, int(lostOf(d, kind)), kind)
+		assert.Len(t, added, int(lostOf(d, remote.LostIDs)), kind)
+	}
+}
+
+// EX-59
+func TestSeek_CountsHeldBackRecordsInBlocks(t *testing.T) {
+	path := damagedFile(t, 1, event.ByKey, func(b *event.Broker) {
+		must(b.Retain("t", event.Retention{MaxBytes: 1 << 19}))
+		failOneKey(b, 60, func(i int) bool { return i%2 == 0 })
+	})
+	content := must(os.ReadFile(path))
+	skippedBy := func(offset int64) (records int) {
+		path := tempPath(t)
+		require.NoError(t, os.WriteFile(path, content, 0o600))
+		var log strings.Builder
+		b := openTuned(t, path, Options{Logger: slog.New(slog.NewTextHandler(&log, nil))}, small(&fakeDisk{}))
+		must(b.Seek("t", "g", 0, offset))
+		_, count, _ := strings.Cut(log.String(), "by=seek topic=t group=g records=")
+		must(fmt.Sscan(count, &records))
+		return records
+	}
+	assert.Equal(t, 26, skippedBy(51))
+	assert.Greater(t, skippedBy(20), 10, "the damaged block counts as skipped, and does not stop the seek")
 }
 
 // MV-06, EX-52

@@ -22,6 +22,7 @@ func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Dama
 	for _, name := range slices.Sorted(maps.Keys(file.Image.Topics)) {
 		reader := topicReader{name, file.Image.Topics[name], file.Shelved[name], from}
 		s := salvager{topicReader: reader, isIntact: isIntact, faults: map[string]bool{}, report: report}
+		s.lostHeldBack = lostHeldBack{}
 		s.blocks.Records = slices.Clone(s.blocks.Records)
 		s.blocks.Letters = maps.Clone(s.blocks.Letters)
 		groups := slices.Sorted(maps.Keys(s.topic.Groups))
@@ -48,7 +49,8 @@ type salvager struct {
 	faults   map[string]bool       // that are in the report
 	report   *remote.Damage
 
-	lostLetters lostLetters
+	lostLetters  lostLetters
+	lostHeldBack lostHeldBack
 }
 
 // isDamaged reads the block once.

@@ -166,6 +166,7 @@ func (s *salvager) salvageHeldBack(group string, partition int, e *stored.Entry,
 		} else if len(e.Backlog) > 0 {
 			among.Last = e.Backlog[0].Number - 1
 		}
+		s.lostHeldBack.add(partition, e.State.Key, among)
 		s.lose(remote.Loss{
 			Kind: remote.LostHeldBack, Group: group, Partition: partition, Count: size(r),
 			Offsets: []remote.Range{among}, Key: s.keyOf(e),

@@ -1,9 +1,11 @@
 package snapshot
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
+	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -20,13 +22,18 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []o
 		return
 	}
 	damaged, isIntact := s.checkIDs()
-	hasLostRecords := make([]bool, len(s.topic.Partitions))
+	lostOffsets := make([][]remote.Range, len(s.topic.Partitions))
 	for _, loss := range losses {
-		if loss.Kind == remote.LostRecords || loss.Kind == remote.LostHeldBack {
-			hasLostRecords[loss.Partition] = true
+		switch loss.Kind {
+		case remote.LostRecords:
+			lostOffsets[loss.Partition] = append(lostOffsets[loss.Partition], loss.Offsets...)
+			isIntact = false
+		case remote.LostHeldBack, remote.LostHistory: // after the latter, the retained records may have new offsets
 			isIntact = false
 		}
-		isIntact = isIntact && loss.Kind != remote.LostHistory // the retained records may have new offsets
+	}
+	for i := range lostOffsets {
+		lostOffsets[i] = mergeRanges(lostOffsets[i])
 	}
 	if isIntact && len(s.lostLetters.filters)+len(s.lostLetters.redelivered) == 0 {
 		return
@@ -44,11 +51,53 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64, moves []o
 	})
 	lost, restored := relocateIDs(ids, kept, func(id stored.ID) bool {
 		p := id.Place
-		mayBeLostRecord := !p.Gone && hasLostRecords[p.Partition] && p.Offset >= firstKept[p.Partition]
-		return mayBeLostRecord || !p.Cancelled && s.lostLetters.mayHave(id.Hash)
+		wasKept := !p.Gone && p.Offset >= firstKept[p.Partition]
+		isLostRecord := wasKept && (includes(lostOffsets[p.Partition], p.Offset) || s.lostHeldBack.mayHave(p))
+		return isLostRecord || (!p.Cancelled && s.lostLetters.mayHave(id.Hash))
 	})
 	s.addDelayedIDs()
 	s.lose(remote.Loss{Kind: remote.LostIDs, Count: lost + max(damaged.count-restored, 0)})
+}
+
+// mergeRanges sorts the ranges, and joins those that overlap.
+func mergeRanges(ranges []remote.Range) (merged []remote.Range) {
+	slices.SortFunc(ranges, func(a, b remote.Range) int { return cmp.Compare(a.First, b.First) })
+	for _, r := range ranges {
+		if last := len(merged) - 1; last >= 0 && r.First <= merged[last].Last {
+			merged[last].Last = max(merged[last].Last, r.Last)
+		} else {
+			merged = append(merged, r)
+		}
+	}
+	return merged
+}
+
+// includes reports whether one of the merged ranges has the offset.
+func includes(merged []remote.Range, offset int64) bool {
+	i := sort.Search(len(merged), func(i int) bool { return merged[i].Last >= offset })
+	return i < len(merged) && merged[i].First <= offset
+}
+
+// lostHeldBack has the offsets among which a topic has lost held-back records. Only the lost blocks knew the exact
+// offsets, and handled records of other keys lie between them. So the hint of an id's key must fit, too.
+type lostHeldBack map[keyOfPartition][]remote.Range
+
+type keyOfPartition struct {
+	partition int32
+	hint      stored.KeyHint
+}
+
+func (l lostHeldBack) add(partition int, keyHash uint64, among remote.Range) {
+	for _, hint := range []stored.KeyHint{0, stored.HintOf(keyHash)} { // an id without a hint may have any key
+		key := keyOfPartition{int32(partition), hint}
+		l[key] = append(l[key], among)
+	}
+}
+
+// mayHave reports whether the record at the place may be lost.
+func (l lostHeldBack) mayHave(p stored.IDPlace) bool {
+	hasOffset := func(r remote.Range) bool { return r.First <= p.Offset && p.Offset <= r.Last }
+	return slices.ContainsFunc(l[keyOfPartition{p.Partition, p.Key}], hasOffset)
 }
 
 // lostLetters has what is left of the ids of a topic's lost dead letters.
@@ -91,9 +140,9 @@ type hashRange struct{ first, last stored.IDHash }
 
 // mayHave reports whether a damaged block may have had the id.
 func (d *damagedIDs) mayHave(hash stored.IDHash) bool {
-	includes := func(r hashRange) bool { return r.first.Compare(hash) <= 0 && hash.Compare(r.last) <= 0 }
+	hasHash := func(r hashRange) bool { return r.first.Compare(hash) <= 0 && hash.Compare(r.last) <= 0 }
 	for depth := 0; d.count > 0 && depth <= stored.MaxNodeDepth; depth++ {
-		if slices.ContainsFunc(d.ranges[hash.Node(depth)], includes) {
+		if slices.ContainsFunc(d.ranges[hash.Node(depth)], hasHash) {
 			return true
 		}
 	}
