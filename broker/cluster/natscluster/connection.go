@@ -146,6 +146,30 @@ func (d *dialer) dial(refused func(error)) (*nats.Conn, error) {
 	return conn, nil
 }
 
+// dialUntil is dial, but returns as soon as the context ends. nats.go takes no context, and waits two seconds for each
+// silent server.
+func (d *dialer) dialUntil(ctx context.Context, refused func(error)) (*nats.Conn, error) {
+	var conn *nats.Conn
+	var err error
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		conn, err = d.dial(refused)
+	}()
+	select {
+	case <-done:
+		return conn, err
+	case <-ctx.Done():
+		go func() {
+			<-done
+			if conn != nil {
+				conn.Close()
+			}
+		}()
+		return nil, endOfWait(ctx, "connecting to a NATS server")
+	}
+}
+
 // disconnected returns the error of a connection that is reconnecting.
 func (d *dialer) disconnected() error {
 	return d.noServer(cmp.Or(d.rejected.get(), nats.ErrDisconnected))

@@ -38,7 +38,7 @@ func Status(ctx context.Context, url, name string, s Security) ([]ReplicaStatus,
 	}
 	ctx, refuse := context.WithCancelCause(ctx)
 	defer refuse(nil)
-	conn, err := d.dial(refuse)
+	conn, err := d.dialUntil(ctx, refuse)
 	if err != nil {
 		return nil, err
 	}

@@ -177,9 +177,9 @@ func TestHistory_SeeksReadOnlyTheBlocksThatTheyNeed(t *testing.T) {
 	f.damaged = "passed"
 	f.seek(5)
 	f.damaged = "long"
-	var lag int64
-	f.call(protocol.Call{Op: "seek_to", Group: "g", Offset: f.now}, &lag)
-	assert.EqualValues(t, 2, lag)
+	var moved base.Moved
+	f.call(protocol.Call{Op: "seek_to", Group: "g", Offset: f.now}, &moved)
+	assert.EqualValues(t, 2, moved.Lag)
 }
 
 // EX-45

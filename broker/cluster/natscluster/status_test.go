@@ -1,0 +1,30 @@
+package natscluster
+
+import (
+	"context"
+	"net"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+func TestStatus_EndsWithItsContextWhileItConnects(t *testing.T) {
+	silent, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer silent.Close()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	go func() {
+		if conn, err := silent.Accept(); err == nil {
+			defer conn.Close()
+			cancel()
+			<-t.Context().Done()
+		}
+	}()
+	_, err = Status(ctx, "nats://"+silent.Addr().String(), "orders", Security{})
+	require.ErrorIs(t, err, context.Canceled)
+	assert.NotErrorIs(t, err, broker.ErrUnreachable, "it has not waited for the server's greeting")
+}
