@@ -166,7 +166,11 @@ func (d *dialer) dialUntil(ctx context.Context, refused func(error)) (*nats.Conn
 				conn.Close()
 			}
 		}()
-		return nil, endOfWait(ctx, "connecting to a NATS server")
+		err := endOfWait(ctx, "waiting for its greeting")
+		if errors.Is(err, broker.ErrUnreachable) { // a refusal
+			return nil, err
+		}
+		return nil, d.noServer(err)
 	}
 }
 
