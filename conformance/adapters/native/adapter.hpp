@@ -40,6 +40,9 @@ constexpr std::chrono::seconds wait_timeout(8);
 /// Adds an entry of the library to the log of the current case.
 void add_to_log(std::string entry);
 
+/// Adds the warnings of calls that have given up records to that log. No call returns them.
+void take_given_up();
+
 /// Takes ["log", n]. Waits until the case has n log entries, and returns all of them.
 json read_log(const json &call);
 

@@ -119,6 +119,7 @@ std::mutex settling;
 json read_whole_log(PubSubTarget &, const json &call, Span &) {
     settling.lock();
     settling.unlock();
+    take_given_up();
     return read_log(call);
 }
 

@@ -61,6 +61,9 @@ class FailureLog {
 
     /// Takes ["log", n], like read_log.
     json read_whole_log(const json &call) {
+        if (const std::lock_guard guard(mutex_); !logger_) { // two readers could swap the entries
+            take_given_up();
+        }
         read_log(call);
         const std::lock_guard guard(mutex_);
         if (logger_) {

@@ -122,6 +122,7 @@ void run_concurrently(const System &system, const json &request, json &reply) {
 
 json run_case(const Systems &systems, const json &request) {
     json reply = {{"id", request.at("id")}, {"results", json::array()}};
+    take_given_up(); // from this call on, the library keeps the entries
     {
         const std::lock_guard guard(log_mutex);
         log_entries.clear();
@@ -165,6 +166,18 @@ void add_to_log(std::string entry) {
     const std::lock_guard guard(log_mutex);
     log_entries.push_back(std::move(entry));
     log_changed.notify_all();
+}
+
+void take_given_up() {
+    eb_log entry;
+    while (eb_next_log(EB_PROCESS_LOG, 0, &entry) == 1) {
+        std::string text(entry.text, static_cast<std::size_t>(entry.len));
+        if (text.rfind("unhandled records were given up", 0) == 0) {
+            add_to_log(std::move(text));
+        } else {
+            std::fprintf(stderr, "eventbroker: %s\n", text.c_str());
+        }
+    }
 }
 
 json read_log(const json &call) {

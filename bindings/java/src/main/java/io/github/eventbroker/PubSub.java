@@ -110,9 +110,7 @@ public final class PubSub implements AutoCloseable {
         handle = Wait.offCarrier(() -> Handle.open(c -> c.pubsubNew(options.write(c), c.output()), PubSub::beginClose));
         subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
         try {
-            if (options.handlerTimeout != 0) {
-                subscriptions.logTimeouts();
-            }
+            subscriptions.startLog();
             subscriptions.startPool();
         } catch (OutOfMemoryError e) { // the system has no thread left
             close();

@@ -58,7 +58,7 @@ final class Subscriptions {
     private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
     private final AtomicInteger missingThreads = new AtomicInteger(); // threads of the pool that could not be started
     private final AtomicInteger settling = new AtomicInteger(); // threads of the broker that settle a failed attempt
-    private volatile Handle timeoutLog; // outlives the broker's handle, because close waits for handlers; may be null
+    private volatile Handle processLog; // outlives the broker's handle, because close waits for handlers; may be null
 
     // Unstarted threads for the pool. A thread inherits thread-locals from its creator, so each thread of the pool
     // creates a standby before its first handler can change them.
@@ -179,9 +179,9 @@ final class Subscriptions {
         }
     }
 
-    /** Passes the warnings about the handlers' timeout to the logger. No call returns them. */
-    void logTimeouts() {
-        timeoutLog = new Handle(broker.number, null, c -> {
+    /** Passes the warnings that no call returns to the logger, such as those about timeouts and skipped messages. */
+    void startLog() {
+        processLog = new Handle(broker.number, null, c -> {
             ProcessLog.removeUser(c.handle());
             return null;
         });
@@ -196,8 +196,8 @@ final class Subscriptions {
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(1_000_000);
         }
-        if (timeoutLog != null) {
-            timeoutLog.close();
+        if (processLog != null) {
+            processLog.close();
         }
     }
 
