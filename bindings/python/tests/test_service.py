@@ -88,8 +88,9 @@ def test_the_logger_gets_levels_and_exceptions(
         service.wait_idle(HANG)
     assert raised.value is error
     broker.delete_topic("t")
-    eventually(lambda: len(caplog.records) == 2)
-    failed, ended = caplog.records
+    eventually(lambda: len(caplog.records) == 3)
+    failed, given_up, ended = sorted(caplog.records, key=lambda record: record.levelno)
+    assert given_up.getMessage().startswith("unhandled records were given up: by=delete_topic")
     assert (failed.name, failed.levelno) == ("eventbroker", logging.WARNING)
     assert failed.getMessage().endswith(f'error="LookupError: 100%s{location(fail, 2)}"')
     assert failed.exc_info
@@ -504,7 +505,7 @@ s = b.serve("t", "g", handle, workers=3)
 entered.wait(60)
 threading.Thread(target=terminate).start()
 s.stop()
-b.delete_topic("t")  # so that the exit loses no record
+b.delete_group("t", "g")  # so that the exit loses no record
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("[]\n", "", 0)
 
@@ -516,7 +517,7 @@ with b, b.serve("t", "g", hang) as s:
     entered.wait(60)
     threading.Thread(target=terminate).start()
     s.wait()
-    b.delete_topic("t")  # so that the exit loses no record
+    b.delete_group("t", "g")  # so that the exit loses no record
 """,
     "a cancelled block of aserve": """
 cancelled, waited = asyncio.Event(), asyncio.Event()
@@ -534,7 +535,7 @@ async def main():
     await cancelled.wait()
     print(len((await asyncio.gather(s.wait(), s.stop(0)))[1]))
     waited.set()
-    b.delete_topic("t")
+    b.delete_group("t", "g")
 asyncio.run(main())
 """,
 }
@@ -579,7 +580,8 @@ with b.serve("t", "g", count.append, workers=2) as s, loop as records:
         s.wait_idle(60)
         break
 print(len(count))
-b.delete_topic("t")
+b.delete_group("t", "g")
+b.delete_group("t", "h")
 """,
         PYTHONWARNINGS="ignore",
     )
