@@ -14,9 +14,32 @@ namespace broker_test {
 
 namespace fs = std::filesystem;
 using eventbroker::Broker;
+using eventbroker::EventBroker;
 using eventbroker::HeldRecord;
 using eventbroker::Logger;
 using Level = Logger::Level;
+
+// Reports whether the expression compiles with a Broker b.
+#define COMPILES(...) compiles([](auto &b) -> decltype(void(__VA_ARGS__)) {})
+template <typename Call>
+constexpr bool compiles(Call) {
+    return std::is_invocable_v<Call, Broker &>;
+}
+
+TEST(Broker, RefusesTooManyBraces) {
+    EXPECT_TRUE(COMPILES(b.send("t", "x", {"k", {{"trace", "abc"}, {"user", "ann"}}})));
+    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{{"trace", "abc"}, {"user", "ann"}}}})));
+    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{{"trace", "abc"}}}})));
+    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{{"trace", "abc"}, "ann"}}})));
+    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{"users", {"ann", "bob"}}}})));
+
+    EXPECT_TRUE(COMPILES(b.EventBroker::send("t", "x", {"k", {{"trace", "abc"}}})));
+    EXPECT_FALSE(COMPILES(b.EventBroker::send("t", "x", {"k", {{{"trace", "abc"}, {"user", "ann"}}}})));
+
+    EXPECT_TRUE(COMPILES(b.send_many("t", {{"a book", "ann", {{"trace", "abc"}}}})));
+    EXPECT_FALSE(COMPILES(b.send_many("t", {{{"a book", "ann"}}})));
+    EXPECT_FALSE(COMPILES(b.send_many("t", {{"a book", "ann", {{{"trace", "abc"}, {"user", "ann"}}}}})));
+}
 
 constexpr auto consumes = [](auto &&b) -> decltype(void(std::forward<decltype(b)>(b).consume("t", "g"))) {};
 static_assert(std::is_invocable_v<decltype(consumes), Broker &> && !std::is_invocable_v<decltype(consumes), Broker>);
@@ -147,6 +170,19 @@ TEST(Logger, MayShareALockWithTheCaller) {
         lose_a_record();
     }
     EXPECT_EQ(lines, 2);
+}
+
+TEST(Logger, EndsIfTheProgramExitsUnderItsLock) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe");
+    const auto program = [] {
+        static std::mutex output;
+        static const Logger logger([](Level, std::string_view) { const std::lock_guard guard(output); });
+        const std::lock_guard guard(output);
+        lose_a_record();
+        ask_for_unknown_group();
+        std::exit(3);
+    };
+    EXPECT_EXIT(program(), testing::ExitedWithCode(3), "records were not handled.*\n.*biling");
 }
 
 TEST(Logger, LeavesToStandardErrorWhatItCannotTake) {

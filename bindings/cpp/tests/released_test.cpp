@@ -57,6 +57,40 @@ TEST(Released, AProducerRecordUnpacksIntoFiveMembers) {
     EXPECT_EQ(copy, "a");
 }
 
+TEST(Released, HeadersAreAVector) {
+    using List = std::vector<Header>;
+    struct Convertible {
+        operator List() const { return {{"a", "b"}}; }
+    };
+    static constexpr char text[] = "ab";
+    const std::string b = "b";
+    const Header header{"a", "b"};
+    List list{header};
+    const SendOptions forms[] = {
+        {"k", {{"a", "b"}}},
+        {"k", {{"a", b}}},
+        {"k", {{"a", b.c_str()}}},
+        {"k", {{{text, text + 1}, {text + 1, text + 2}}}},
+        {"k", {header}},
+        {"k", {1, header}},
+        {"k", {list.begin(), list.end()}},
+        {"k", list},
+        {"k", Convertible()},
+    };
+    for (const SendOptions &options : forms) {
+        EXPECT_EQ(options.headers, list);
+    }
+
+    ProducerRecord record({text, text + 1}, "k", list);
+    EXPECT_EQ(record.payload, "a");
+    record.headers = {{"a", "1"}, {"b", "2"}};
+    std::swap(list, record.headers);
+    const List &chosen = list.empty() ? list : record.headers;
+    EXPECT_EQ(chosen, List{header});
+    record.headers = list;
+    EXPECT_EQ(record.headers.size(), 2U);
+}
+
 TEST(Released, MethodsHaveAnAddress) {
     EventBroker broker(2);
     broker.create("t", 1);

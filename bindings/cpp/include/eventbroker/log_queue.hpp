@@ -11,6 +11,7 @@
 #include <list>
 #include <mutex>
 #include <new>
+#include <thread>
 
 namespace eventbroker::detail {
 
@@ -55,20 +56,45 @@ class EVENTBROKER_VISIBLE LogQueue {
         return true;
     }
 
-    /// Calls write(entry) with each entry, until the queue is closed and empty.
+    /// Waits until the writer has written all entries. If one entry takes longer than the limit, it dismisses the
+    /// writer, puts that entry back, and returns false. It also returns false on the writer's own thread.
+    bool await_writer(std::chrono::seconds limit) noexcept {
+        std::unique_lock guard(mutex_);
+        while (!entries_.empty() || !writing_.empty()) {
+            if (writer_ == std::this_thread::get_id()) {
+                writing_.clear();
+                return false;
+            }
+            const std::uint64_t before = written_;
+            if (!changed_.wait_for(guard, limit, [&] { return written_ != before; })) {
+                writer_ = {};
+                entries_.splice(entries_.begin(), writing_);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Calls write(entry) with each entry, until the queue is closed and empty, or this writer is dismissed.
     template <typename Write>
     void write_all(Write write) {
         std::unique_lock guard(mutex_);
+        writer_ = std::this_thread::get_id();
         for (;;) {
             changed_.wait(guard, [&] { return !entries_.empty() || state_ != State::open; });
             if (entries_.empty()) {
+                writer_ = {};
                 return;
             }
             const eb_log entry = entries_.front();
-            entries_.pop_front();
+            writing_.splice(writing_.end(), entries_, entries_.begin());
             guard.unlock();
             write(entry);
             guard.lock();
+            if (writer_ != std::this_thread::get_id()) {
+                return;
+            }
+            writing_.clear();
             ++written_;
             changed_.notify_all();
         }
@@ -92,6 +118,8 @@ class EVENTBROKER_VISIBLE LogQueue {
     std::uint64_t added_ = 0;
     std::uint64_t written_ = 0;
     std::uint64_t last_late_ = 0; // the number of the last entry that was not written in time
+    std::list<eb_log> writing_;   // the entry that the writer has taken, if any
+    std::thread::id writer_;      // the thread in write_all
 };
 
 /// Returns the queue of the process. It is never destroyed, because static brokers and overdue handlers log late.

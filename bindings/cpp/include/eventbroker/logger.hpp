@@ -9,8 +9,10 @@
 #include <eventbroker/log_queue.hpp>
 #include <eventbroker/threads.hpp>
 
+#include <chrono>
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <string_view>
 #include <utility>
 
@@ -34,19 +36,19 @@ class Logger {
 
     /// Throws std::invalid_argument if the function is empty or another Logger exists, and std::system_error if the
     /// system has no thread left.
-    [[nodiscard]] explicit Logger(std::function<void(Level, std::string_view)> function)
-        : function_(std::move(function)) {
+    [[nodiscard]] explicit Logger(std::function<void(Level, std::string_view)> function) {
         detail::require_abi(eb_abi_version());
-        if (!function_) {
+        if (!function) {
             detail::refuse("logger", "is empty");
         }
+        writer_->function = std::move(function);
         if (!detail::log_queue().open()) {
             detail::refuse("logger", "another Logger exists");
         }
         try {
             detail::check(eb_next_log(EB_PROCESS_LOG, 0, detail::Log().entry())); // begins to keep the entries
-            writer_.start([this](detail::Threads::Thread &) {
-                detail::log_queue().write_all([this](const eb_log &e) { write(e); });
+            writer_->threads.start([writer = writer_](detail::Threads::Thread &) {
+                detail::log_queue().write_all([&](const eb_log &entry) { writer->write(entry); });
             });
             reader_.start([](detail::Threads::Thread &) { detail::print_entries(EB_PROCESS_LOG, -1); });
         } catch (...) {
@@ -58,8 +60,8 @@ class Logger {
     Logger(const Logger &) = delete;
     Logger &operator=(const Logger &) = delete;
 
-    /// Waits until the function has got all lines. So do not destroy the Logger in its function, or while you hold a
-    /// lock that the function needs.
+    /// Waits until the function has got all lines. If it needs more than 5 seconds for a line, for example because the
+    /// caller holds its lock, that call goes on in the background, and the lines that are left go to standard error.
     ~Logger() { end(); }
 
   private:
@@ -71,33 +73,41 @@ class Logger {
         }
     }
 
-    void write(const eb_log &entry) const noexcept {
-        try {
-            function_(level_of(entry), {entry.text, static_cast<std::size_t>(entry.len)});
-        } catch (...) {
-            detail::print_entry(entry);
+    /// The function and the one thread that calls it. That thread shares them, because it may outlive the Logger.
+    struct Writer {
+        std::function<void(Level, std::string_view)> function;
+        detail::Threads threads;
+
+        void write(const eb_log &entry) const noexcept {
+            try {
+                function(level_of(entry), {entry.text, static_cast<std::size_t>(entry.len)});
+            } catch (...) {
+                detail::print_entry(entry);
+            }
         }
-    }
+    };
 
     void end() noexcept {
         if (reader_.is_forked()) {
             reader_.forget();
-            writer_.forget();
+            writer_->threads.forget();
             return;
         }
         detail::print_entries(EB_PROCESS_LOG, 0);
         eb_next_log(EB_PROCESS_LOG, 0, nullptr); // ends the reader
         reader_.finish();
         detail::log_queue().close();
-        writer_.finish();
-        writer_.abandon();                                  // its thread is left if the function has called exit()
+        if (detail::log_queue().await_writer(std::chrono::seconds(5))) {
+            writer_->threads.finish();
+        } else {
+            writer_->threads.abandon(); // the function hangs, or has called exit()
+        }
         detail::log_queue().write_all(detail::print_entry); // entries are left only if no writer has finished
         detail::log_queue().release();
     }
 
-    const std::function<void(Level, std::string_view)> function_;
     detail::Threads reader_; // one thread, which adds the entries that belong to no call to the queue
-    detail::Threads writer_; // one thread, which calls the function
+    const std::shared_ptr<Writer> writer_ = std::make_shared<Writer>();
 };
 
 } // namespace eventbroker

@@ -7,6 +7,7 @@
 
 #include <eventbroker/argument.hpp>
 #include <eventbroker/attributes.hpp>
+#include <eventbroker/headers.hpp>
 #include <eventbroker/held_record.hpp>
 #include <eventbroker/order.hpp>
 #include <eventbroker/send_options.hpp>
@@ -28,7 +29,7 @@ struct SendOptions {
     std::optional<Key> key{};
 
     /// Data beside the payload, for example {{"traceparent", trace}}.
-    std::vector<Header> headers{}; // before id, so that a misplaced {"name", "value"} does not compile
+    Headers headers{}; // before id, so that a misplaced {"name", "value"} does not compile
 
     /// Any string of at most 256 bytes. If the topic remembers the id, the record is a duplicate, and nothing changes.
     std::optional<Key> id{};

@@ -5,6 +5,7 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/attributes.hpp>
 #include <eventbroker/error.hpp>
+#include <eventbroker/headers.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/words.hpp>
 
@@ -42,7 +43,7 @@ struct SendOptions {
     Key key{};
 
     /// Data beside the payload, for example {{"traceparent", trace}}.
-    std::vector<Header> headers{};
+    detail::Headers headers{};
 
     /// Replaces the choice by key.
     std::optional<Integer> partition = std::nullopt;
