@@ -29,7 +29,8 @@ func shims(functions []function, handwritten map[string]bool) string {
 func (f function) shim() string {
 	goName := f.exportName()
 	if len(f.params) == 1 && (strings.HasSuffix(f.name, "_close") || strings.HasSuffix(f.name, "_end")) {
-		return fmt.Sprintf("%s {\n    SHIM_ENTER_OR(EB_OK);\n    return %s(%s);\n}\n", f.head(), goName, f.params[0].name)
+		return fmt.Sprintf("%s {\n    SHIM_ENTER_OR(EB_OK);\n    return %s(%s);\n}\n",
+			f.head(), goName, f.params[0].name)
 	}
 	body := []string{"SHIM_ENTER();"}
 	var args []string
