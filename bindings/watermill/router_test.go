@@ -198,7 +198,8 @@ func TestRequestReply_AnswersAllAndLeavesNoGroup(t *testing.T) {
 		require.NoError(p, err)
 		assert.Empty(p, groups)
 	})
-	assert.Empty(t, logged(""))
+	assert.Equal(t, logged("unhandled records were given up by=delete_group topic=replies"), logged(""),
+		"a request's group gives up only the replies to other requests")
 }
 
 func TestRequestReply_WarnsOfASharedGroup(t *testing.T) {

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"os"
 	"slices"
 	"strconv"
@@ -99,6 +100,7 @@ func sendMoreIDs(b *event.Broker, records int) (time.Duration, error) {
 
 // sendWithIDs sends records with new ids, this many in a call. The group skips them.
 func sendWithIDs(b *event.Broker, prefix string, records, step int) (longest time.Duration, _ error) {
+	slog.SetLogLoggerLevel(slog.LevelError) // each seek would warn
 	_, err := b.Create(idTopic, 1)
 	if err == nil {
 		_, err = b.CreateGroup(idTopic, group, event.ByPartition)

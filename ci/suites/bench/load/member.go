@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"strconv"
 	"sync/atomic"
@@ -71,6 +72,7 @@ func distance(b *event.Broker, groups int) int {
 
 // spread orders its groups by partition, so that each call needs a page of every partition.
 func spread(b *event.Broker, groups int) (records int) {
+	defer slog.SetLogLoggerLevel(slog.SetLogLoggerLevel(slog.LevelError)) // each seek would warn
 	step := distance(b, groups)
 	for g := range groups {
 		name := fmt.Sprint(group, g)
