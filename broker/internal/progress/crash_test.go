@@ -36,10 +36,10 @@ func (c *crash) culprit() *task {
 	return culprit
 }
 
-// lossesAt returns how many crashes count against the task at this time.
-func (k *task) lossesAt(at time.Duration) (count int) {
+// lossesAt returns how many of the task's crashes until this time were not excused by the second time.
+func (k *task) lossesAt(at, excusedBy time.Duration) (count int) {
 	for _, c := range k.losses {
-		if c.at <= at && at < c.excused() {
+		if c.at <= at && excusedBy < c.excused() {
 			count++
 		}
 	}

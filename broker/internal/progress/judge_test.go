@@ -142,7 +142,7 @@ func (j *judge) checkSend(k *task) {
 
 // checkDeadLetter has the second sentence.
 func (j *judge) checkDeadLetter(k *task) {
-	isUnlucky := k.lossesAt(k.dead) >= 3 && k.losses[len(k.losses)-1].killer == nil
+	isUnlucky := k.lossesAt(k.dead, k.dead) >= 3 && k.losses[len(k.losses)-1].killer == nil
 	if !isUnlucky && k.lostAfter < handlerLimit {
 		j.verdict.addFault(healthyDies, "%v at %v, after %d crashes: %s", k, rounded(k.dead), len(k.losses), k.reason)
 	}
@@ -195,13 +195,25 @@ func (j *judge) checkStops() {
 	}
 }
 
+// takenAfter returns a time before the records of the attempt were taken. A later conviction cannot change their
+// numbers.
+func (j *judge) takenAfter(a *attempt) time.Duration {
+	switch {
+	case j.prefetch > 0:
+		return a.process.began
+	case j.style == batches:
+		return a.began - batchWait - time.Millisecond
+	}
+	return a.began - time.Millisecond
+}
+
 // checkAttempts has the seventh sentence.
 func (j *judge) checkAttempts() {
 	failures := map[*task]int{}
 	wasLate := map[*task]bool{} // the broker may then count attempts that no handler sees
 	for _, a := range j.attempts {
 		for i, k := range a.tasks {
-			bound := 1 + failures[k] + k.lossesAt(a.began)
+			bound := 1 + failures[k] + k.lossesAt(a.began, j.takenAfter(a))
 			if k.behavior == healthy && !wasLate[k] && a.numbers[i] > bound {
 				j.verdict.addFault(attemptIsLost, "%v has attempt %d at %v; the bound is %d",
 					k, a.numbers[i], rounded(a.began), bound)

@@ -13,6 +13,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
+const batchWait = 100 * time.Millisecond
+
 var (
 	errSick   = errors.New("the record is sick")
 	errLeaves = errors.New("the handler leaves its loop")
@@ -21,6 +23,7 @@ var (
 // A process is a connection and its workers, from its start to its crash or exit.
 type process struct {
 	*simulation
+	began      time.Duration
 	broker     *event.Broker
 	life       context.Context // ends with the crash or the exit
 	die        context.CancelFunc
@@ -40,7 +43,7 @@ func (s *simulation) supervise(stages ...stage) {
 			s.check(b, err)
 			return
 		}
-		p := &process{simulation: s, broker: b, closed: make(chan struct{})}
+		p := &process{simulation: s, began: s.ledger.now(), broker: b, closed: make(chan struct{})}
 		p.life, p.die = context.WithCancel(s.ctx)
 		p.serving, p.stop = context.WithCancel(s.ctx)
 		s.alive.Store(p, nil)
@@ -191,7 +194,7 @@ func (p *process) loop(stage stage, name string) error {
 
 func (p *process) loopOverBatches(stage stage, name string) error {
 	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
-	size := event.BatchOptions{Size: 8, Wait: 100 * time.Millisecond}
+	size := event.BatchOptions{Size: 8, Wait: batchWait}
 	for batch, err := range p.broker.ConsumeBatches(p.serving, stage.topic(), stage.group(), o, size) {
 		if err != nil {
 			return err
