@@ -109,6 +109,31 @@ func TestAcquittal_FollowsTheLastCrashOfAnOverdueHandler(t *testing.T) {
 	})
 }
 
+func TestAcquittal_CoversTheOverdueHandlersOfOthers(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.send(1, "slow")
+		for _, r := range s.take(s.m, 2) {
+			s.settle(s.m, r, base.Fail)
+		}
+		loseWithOverdue := func(records ...base.Position) {
+			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, records)) })
+			s.lose()
+		}
+		killer := base.Position{Partition: 0}
+		slow := base.Position{Partition: 1}
+		loseWithOverdue(killer, slow)
+		loseWithOverdue(killer, slow)
+		loseWithOverdue(killer)
+		require.Len(t, s.deadLetters(), 1)
+		loseWithOverdue(slow)
+		loseWithOverdue(slow)
+		assert.Len(t, s.deadLetters(), 1)
+		loseWithOverdue(slow)
+		assert.Len(t, s.deadLetters(), 2)
+	})
+}
+
 func TestAcquittal_IsNotForOlderLevels(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.level = remote.IncidentLevel - 1

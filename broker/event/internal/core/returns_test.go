@@ -68,6 +68,12 @@ func TestReturns_NameARecordAtTheThirdConnection(t *testing.T) {
 			breakLoop(w)
 			w.level = remote.IncidentLevel
 		}, false},
+		"full disk": {func(w worker) {
+			w.diskFull = true
+			breakLoop(w)
+			w.diskFull = false
+			w.now += noRoomBackoff
+		}, false},
 	} {
 		for _, order := range bothOrders {
 			r := newReplica(t, 4, 2)
