@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
@@ -55,6 +56,28 @@ func checkStops(t *testing.T, address string) {
 		require.Zero(t, group.Failed)
 		require.Equal(t, (stop+2)*workers, must(b.Inspect("mails")).Groups[0].Lag)
 	}
+}
+
+func TestStop_LeavesTheSendsToOtherFilesWaiting(t *testing.T) {
+	b := open(t, filepath.Join(t.TempDir(), "shop.db"), eventbroker.Options{Capacity: 1})
+	other := open(t, filepath.Join(t.TempDir(), "other.db"), eventbroker.Options{Capacity: 1})
+	for _, full := range []*event.Broker{b, other} {
+		must(full.Create("t", 1))
+		must(full.Publish("t", 0, ""))
+	}
+	waiting := must(must(other.Topic("t")).StartSend("", event.SendOptions{}))
+	began := make(chan struct{}, 1)
+	s := must(b.Serve("t", "g", func(ctx context.Context, _ *event.HeldRecord) error {
+		began <- struct{}{}
+		for range 2 { // the second send needs another round, so the first round is complete
+			must(b.Send(ctx, "t", "", event.SendOptions{Timeout: event.Forever}))
+		}
+		return nil
+	}, event.ServeOptions{Workers: 1, Order: event.ByPartition}))
+	<-began
+	require.Empty(t, s.Stop(t.Context()))
+	_, err := waiting.Stop()
+	assert.ErrorIs(t, err, broker.ErrFull)
 }
 
 func TestStop_LetsAnEndlessSenderAddLittle(t *testing.T) {
