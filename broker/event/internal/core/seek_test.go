@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // EX-46
@@ -48,5 +49,15 @@ func TestUnsettled_EndsInAllPartitionsBeforeRecordsEnterTheHistory(t *testing.T)
 		r.take(fast, 1)
 		r.call(1, func() { pass(&r.Broker) })
 		assert.Equal(t, []int64{0}, r.kept("t"), name)
+	}
+}
+
+func TestSeek_CountsNothingForAnOlderLevel(t *testing.T) {
+	for level, want := range map[codec.Level]int{givenUpLevel - 1: 0, givenUpLevel: 2} {
+		r := newReplica(t, 4, 1)
+		r.join(1, "g", "m", base.Rules{})
+		r.send(0, "a", "b")
+		r.level = level
+		r.call(1, func() { assert.Equal(t, want, block.Must(r.Broker.Seek("t", "g", 0, 2)).GivenUp.Records) })
 	}
 }

@@ -30,6 +30,7 @@ type failingFile struct {
 	capacity int
 	options  broker.Options
 	rules    *base.Rules
+	session  remote.Session // 0 means 1
 	now      int64
 	damaged  string   // the blocks with this text cannot be read; may be empty
 	calls    []string // the quarantines
@@ -62,7 +63,7 @@ func (f *failingFile) checkpoint() {
 }
 
 func (f *failingFile) entry(call []byte) remote.Entry {
-	return remote.Entry{Session: 1, Time: time.UnixMilli(f.now), Level: codec.Latest, Call: call}
+	return remote.Entry{Session: cmp.Or(f.session, 1), Time: time.UnixMilli(f.now), Level: codec.Latest, Call: call}
 }
 
 // change repeats do after each quarantine. It returns false if no quarantine helps.
@@ -326,6 +327,29 @@ func TestQuarantine_AWaitForAnIdleGroupReadsNoDamagedRedelivery(t *testing.T) {
 	var backlog string
 	f.call(protocol.Call{Op: "backlog", Group: "g"}, &backlog)
 	assert.Contains(t, backlog, "2 left, the first in partition 1 at offset 0")
+}
+
+// FI-10, CL-18
+func TestQuarantine_OfARedeliveryThatKeepsReturning(t *testing.T) {
+	f := newFailingFile(t, &base.Rules{HandOver: time.Second})
+	f.send(0, 0, "bad")
+	letter := f.take().Records
+	f.call(nextCall(0, base.Reject, letter...), nil)
+	f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: []int64{letter[0].Delivery}}, nil)
+	for f.session = 1; f.session <= 3; {
+		f.take()
+		f.call(protocol.Call{Op: "leave", Group: "g", Member: "m", Reason: remote.ReasonReturn}, nil)
+		f.session++
+		f.join("m")
+	}
+	var named []remote.Suspects
+	f.call(protocol.Call{Op: "suspects"}, &named)
+	require.Len(t, named, 1)
+
+	f.send(1, 0, "sound")
+	f.damaged = "bad"
+	require.Equal(t, []string{"sound"}, payloadsOf(f.take()))
+	assert.NoError(t, f.try(protocol.Call{Op: "suspects"}, nil))
 }
 
 // FI-10
