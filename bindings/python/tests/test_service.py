@@ -214,6 +214,21 @@ def test_a_service_that_has_ended_is_freed(
     eventually(lambda: gc.collect() < 0 or member() is None)
 
 
+def test_a_handler_that_calls_the_function_of_a_signal_fails(run_python: RunPython) -> None:
+    done = run_python("""
+import signal, sys
+from eventbroker import EventBroker
+def shut_down(*_): sys.exit(3)
+signal.signal(signal.SIGTERM, shut_down)
+with EventBroker.at("memory:") as broker:
+    broker.create("t", groups=["g"])
+    broker.send("t", "x")
+    broker.serve("t", "g", shut_down, max_attempts=1, on_error=lambda *_: None).drain()
+    print(len(broker.dead_letters("t", "g")))
+""")
+    assert done.stdout == "1\n"
+
+
 @pytest.mark.parametrize(
     "error", [SystemExit, KeyboardInterrupt, GeneratorExit, asyncio.CancelledError]
 )

@@ -280,7 +280,8 @@ class Service(BaseService[Payload], Owner):
                     returned = run(finish_in_thread, handler, returned, admit)
                     run(warn_of_failure, handler, returned, record)
             except BaseException as error:  # SystemExit, too
-                if not isinstance(error, Exception) and is_from_signal(error):
+                is_exit = not isinstance(error, Exception)
+                if is_exit and find_greenlet_package() and is_from_signal(error):
                     raise  # only a greenlet gets signals; the record has not failed
                 if run(self._fail, EVENT_IN_HANDLER, worker.delivery, error):
                     run(self._call, worker, EVENT_IN_ON_ERROR, "on_error", worker.record, error)
