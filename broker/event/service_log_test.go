@@ -149,8 +149,8 @@ func TestLog_WarnsOnceOfASettlementAfterTheHandler(t *testing.T) {
 		passedOn := make(chan *HeldRecord, 2)
 		serve(t, newKeys(t, 2), func(_ context.Context, r *HeldRecord) error {
 			if r.Offset == 1 {
-				r.Ack()
-				settle(r) // the handler can see the result
+				r.Reject()
+				settle(r) // nothing is lost
 			}
 			passedOn <- r
 			return nil
@@ -158,11 +158,21 @@ func TestLog_WarnsOnceOfASettlementAfterTheHandler(t *testing.T) {
 		first := <-passedOn
 		first.Ack()
 		first.Revoked()
-		assert.Empty(t, text.String(), name)
+		assert.NotContains(t, text.String(), "too late", name)
 		assert.False(t, settle(first))
 		assert.False(t, settle(<-passedOn))
 		assert.Equal(t, 1, strings.Count(text.String(), "a record is settled too late"), name)
 	}
+}
+
+func TestLog_WarnsOfARetryAfterAnAck(t *testing.T) {
+	text := logged(t)
+	serve(t, newKeys(t, 1), func(_ context.Context, r *HeldRecord) error {
+		r.Ack()
+		r.RetryBecause("no stock")
+		return nil
+	}, ServeOptions{}).Drain(t.Context())
+	assert.Regexp(t, `a record is settled too late.* reason="no stock"`, text.String())
 }
 
 func TestLog_WarnsOfTheRetryOfAnEarlierBatch(t *testing.T) {

@@ -1,10 +1,13 @@
 package eventbroker_test
 
 import (
+	"bytes"
 	"context"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -84,7 +87,7 @@ func TestStop_LetsAnEndlessSenderAddLittle(t *testing.T) {
 	for _, test := range []struct {
 		handler time.Duration
 		added   int
-	}{{99 * time.Millisecond, 0}, {1005 * time.Millisecond, 91}} {
+	}{{99 * time.Millisecond, 0}, {199500 * time.Microsecond, 100}} {
 		synctest.Test(t, func(t *testing.T) {
 			b := open(t, "memory:", eventbroker.Options{Capacity: 1})
 			must(b.Create("t", 1))
@@ -105,4 +108,28 @@ func TestStop_LetsAnEndlessSenderAddLittle(t *testing.T) {
 			assert.Equal(t, 1+test.added, must(b.Inspect("u")).Retained)
 		})
 	}
+}
+
+func TestStop_SaysOnceThatASendStillWaits(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var text bytes.Buffer
+		defer slog.SetDefault(slog.Default())
+		slog.SetDefault(slog.New(slog.NewTextHandler(&text, nil)))
+		b := open(t, "memory:", eventbroker.Options{MaxBytes: 1000})
+		must(b.Create("t", 1))
+		must(b.Create("u", 1))
+		must(b.Publish("t", 0, ""))
+		s := must(b.Serve("t", "g", func(ctx context.Context, _ *event.HeldRecord) error {
+			for {
+				if _, err := b.Send(ctx, "u", "", event.SendOptions{Timeout: time.Minute}); err != nil {
+					return nil
+				}
+			}
+		}, event.ServeOptions{}))
+		synctest.Wait()
+		require.Empty(t, s.Stop(t.Context()))
+		synctest.Wait()
+		assert.Equal(t, 1, strings.Count(text.String(), "a send still waits for room during a stop"))
+		assert.InDelta(t, 1500, must(b.Inspect("u")).UsedBytes, 112, "two records")
+	})
 }

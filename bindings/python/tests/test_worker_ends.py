@@ -116,7 +116,7 @@ def test_a_record_that_ends_each_loop_is_named(home: str, end: str, tmp_path: Pa
         for _ in range(3):
             assert [p.kind for p in broker.problems()] == ["no_members"]
             assert start(LOOP, address, end).stderr == ""
-        command = "eventbroker reject BROKER jobs g --partition 0 --offset 0"
+        command = f"eventbroker reject {address} jobs g --partition 0 --offset 0"
         stuck = broker.problems()[0]
         assert stuck.record
         assert (stuck.kind, stuck.record.record.payload) == ("stuck", "bad")

@@ -19,12 +19,13 @@ func (f *finder) checkReturning(t *topic, g *base.GroupStatus) (found []base.Pro
 			figure.Count(s.Returning, "such record"))
 	}
 	for _, name := range s.FirstReturning {
+		command := remote.RejectCommand(s.Address, t.name, g.Name, name)
 		p := base.Problem{
 			Kind:    base.ProblemStuck,
 			Records: 1,
 			Text:    text,
 			Advice: "Look for an exit, a break or a hang in its handler; but a healthy job may also outlast each " +
-				"stop. If the record is at fault, make it a dead letter: " + remote.RejectCommand(t.name, g.Name, name),
+				"stop. If the record is at fault, make it a dead letter: " + command,
 		}
 		records := read(f, func() ([]base.PendingRecord, error) { return f.pendingAt(t, g, name) })
 		if len(records) > 0 {

@@ -38,6 +38,7 @@ type Delivery struct {
 
 	mu      sync.Mutex // held while a call settles the record; guards the rest
 	settled bool       // its worker has settled it
+	isAcked bool       // by a call of Settle or Finish
 	revoked bool       // the delivery is known to have ended before its worker settled it
 }
 
@@ -85,7 +86,8 @@ func (s *Service) Settle(number int64, outcome Outcome, backoff time.Duration, r
 	}
 	result := s.settle(context.Background(), d, outcome, backoff, reason)
 	if result == settledBefore {
-		if d, _ := s.findUnfinished(number); d == nil { // its handler has returned meanwhile
+		// Its handler may have returned meanwhile. isAcked never changes once the record is settled.
+		if held, _ := s.findUnfinished(number); held == nil || d.isAcked {
 			return false, s.lateSettlements.Describe(number, outcome, reason)
 		}
 	}
@@ -145,6 +147,7 @@ func (s *Service) settle(
 	}
 	result := s.sendSettlement(ctx, Settlement{d.Partition, d.Delivery, outcome, backoff, reason, false})
 	d.settled = result != late
+	d.isAcked = d.settled && outcome == Ack
 	return result
 }
 

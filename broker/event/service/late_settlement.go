@@ -23,8 +23,8 @@ func (l *LateSettlements) Describe(number int64, outcome Outcome, reason string)
 	}
 	return &notice.Entry{Level: slog.LevelWarn, Message: "a record is settled too late", Attributes: []slog.Attr{
 		slog.String("topic", l.topic), slog.String("group", l.group),
-		slog.String("advice", "the call had no effect, because a record is acknowledged when its handler or the body "+
-			"of its loop returns; finish the work there"),
+		slog.String("advice", "the call had no effect, because a record is acknowledged by ack, or when its handler "+
+			"or the body of its loop returns; finish the work first"),
 		slog.String("reason", cut(reason, loggedReasonBytes)),
 	}}
 }

@@ -61,7 +61,7 @@ func (s *Service) describeLoss(r *Record) *notice.Entry {
 	if r.LastLoss == KeepsReturning {
 		e.Message = "record keeps coming back without an attempt"
 		name := remote.RecordName{Partition: r.Partition, Offset: r.Offset}
-		reject := remote.RejectCommand(s.group.Topic, s.group.Name, name)
+		reject := remote.RejectCommand(s.group.Address, s.group.Topic, s.group.Name, name)
 		e.Attributes = append(e.Attributes, slog.String("advice", "if it ends its worker, run: "+reject))
 	}
 	return e

@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"log/slog"
 	"time"
 )
 
@@ -10,13 +11,16 @@ import (
 // during a stop, the broker publishes waiting sends beyond its limits (SV-35).
 //
 // The broker cannot tell a handler's send from the other sends of its process. It therefore publishes them all, but
-// only in rounds. A thread that sends without end then adds few records, and cannot use up what the handlers need.
+// only in rounds. A thread that sends without end then adds one record or batch in each round.
 
 const (
-	shortOverfillPause = 10 * time.Millisecond  // after a round that has found sends
+	shortOverfillPause = time.Millisecond       // after a round that has found sends
 	longOverfillPause  = 100 * time.Millisecond // most stops are over before the first round, and so exceed no limit
 	overfillRetry      = time.Second            // after an outage, or while the broker is too full even for a stop
 )
+
+const overfillAdvice = "the broker is far beyond its max_bytes, or does not answer; if a handler waits, start the " +
+	"workers of the next topic, or kill this process, which costs no attempt"
 
 // An OverfillingMember is a [Member] whose broker can publish records that have no room.
 type OverfillingMember interface {
@@ -36,6 +40,7 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 			return s.gaveUp || s.closed || (!s.isBusy() && !hasOverdueBody && s.callback.done)
 		})
 	}()
+	hasWarned := false
 	for pause := longOverfillPause; !s.member.Closed(); {
 		select {
 		case <-time.After(pause):
@@ -45,6 +50,10 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 		switch hadSends, someWait := member.Overfill(ctx); {
 		case someWait:
 			pause = overfillRetry
+			if !hasWarned && ctx.Err() == nil {
+				s.notify(s.warning("a send still waits for room during a stop", slog.String("advice", overfillAdvice)))
+			}
+			hasWarned = true
 		case hadSends:
 			pause = shortOverfillPause
 		default:

@@ -2,6 +2,8 @@ package remote
 
 import (
 	"fmt"
+	"strings"
+	"unicode"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
@@ -17,6 +19,7 @@ type Suspects struct {
 
 	Returning      int          `level:"8"` // the group's records that keep returning (CL-18)
 	FirstReturning []RecordName `level:"8"` // the positions of the first ten
+	Address        string       `level:"8"` // of the broker, for their commands; the client sets it
 }
 
 // IncidentLevel is the level from which a record remembers its crashes and its returns.
@@ -26,14 +29,21 @@ const IncidentLevel codec.Level = 8
 // handlers. The records that it has only taken ahead, and those of the low-level calls, count no return.
 const ReasonReturn = "its worker has ended"
 
-// RejectCommand returns the command that makes a dead letter of the record. The broker's address is left to the
-// reader, because it may have a password.
-func RejectCommand(topic, group string, r RecordName) string {
+func needsQuotes(c rune) bool {
+	return !unicode.IsLetter(c) && !unicode.IsDigit(c) && !strings.ContainsRune("./:_-", c)
+}
+
+// RejectCommand returns the command that makes a dead letter of the record. The address must have no login. If it would
+// need quotes, the command has the word BROKER instead.
+func RejectCommand(address, topic, group string, r RecordName) string {
+	if address == "" || strings.ContainsFunc(address, needsQuotes) {
+		address = "BROKER"
+	}
 	flags := fmt.Sprintf("--partition %d --offset %d", r.Partition, r.Offset)
 	if topic[0] == '-' || group[0] == '-' {
-		return fmt.Sprintf("eventbroker reject %s -- BROKER %s %s", flags, topic, group)
+		return fmt.Sprintf("eventbroker reject %s -- %s %s %s", flags, address, topic, group)
 	}
-	return fmt.Sprintf("eventbroker reject BROKER %s %s %s", topic, group, flags)
+	return fmt.Sprintf("eventbroker reject %s %s %s %s", address, topic, group, flags)
 }
 
 // SuspectsOf returns the groups of an *event.Broker that suspects hold up. Package event sets it, like [DiskOf].

@@ -51,6 +51,26 @@ cases:
       - {call: [stop, s, null], returns: []}
       - {call: [notes, sent, 2], returns: [[send, {partition: 0, offset: 1}], [send, {raises: full}]]}
 
+  - id: stop-leaves-each-topic-its-own-half-of-max-bytes
+    spec: [SV-35, OP-03]
+    why: the topics u and v get 100 bytes each, and the broker then stores twice its limit
+    needs: [safe_stops]
+    new: [9, {max_bytes: 200}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [create, v, 1], returns: true}
+      - {call: [create, w, 1], returns: true}
+      - {call: [publish, u, 0, {repeat: x, times: 69}], returns: 0}
+      - {call: [publish, v, 0, a], returns: 0}
+      - {call: [publish, w, 0, a], returns: 0}
+      - {call: [publish, t, 0, a], returns: 0}
+      - call: [serve, s, t, g, [{do: [[open, x], [note, sent, [send, u, {repeat: x, times: 44}, {time: 5, timeout: 60000}]], [note, sent, [send, v, {repeat: x, times: 44}, {time: 5, timeout: 60000}]], [note, sent, [send, w, c, {time: 5, timeout: 300}]]]}]]
+        returns: null
+      - {call: [gate, x], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [notes, sent, 3], returns: [[send, {partition: 0, offset: 1}], [send, {partition: 0, offset: 1}], [send, {raises: full}]]}
+
   - id: stop-of-a-loop-publishes-the-send-of-its-body
     spec: [SV-35]
     why: the loop cannot end before its body does

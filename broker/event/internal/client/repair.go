@@ -41,5 +41,9 @@ func (n *Connection) Suspects() ([]remote.Suspects, error) {
 	if n == nil {
 		return nil, nil
 	}
-	return Ask[[]remote.Suspects](n, protocol.Suspects, protocol.Call{})
+	found, err := Ask[[]remote.Suspects](n, protocol.Suspects, protocol.Call{})
+	for i := range found {
+		found[i].Address = n.Address()
+	}
+	return found, err
 }

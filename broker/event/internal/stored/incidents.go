@@ -1,9 +1,6 @@
 package stored
 
-import (
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
-)
+import "github.com/eventbroker/eventbroker/broker/internal/remote"
 
 // Incidents are the last deliveries of a record that have ended with their process or their worker. A crash is the
 // number of the call that has reported the loss. Incidents are replaced and never changed, so copies share them.
@@ -27,25 +24,4 @@ func (i *Incidents) OrNil() *Incidents {
 		return nil
 	}
 	return i
-}
-
-// LowerTo removes the incidents of all records if the level lacks them. Otherwise one crash would keep the clients of
-// that level from making a backup.
-func (s *State) LowerTo(level codec.Level) {
-	if level >= remote.IncidentLevel {
-		return
-	}
-	for _, t := range s.Topics {
-		for _, g := range t.Groups {
-			for i := range g.Places {
-				g.Places[i].Retries.Incidents = nil
-				g.Places[i].LetterRetries.Incidents = nil
-			}
-			for _, w := range g.Windows {
-				for i := range w.Slots {
-					w.Slots[i].State.Retries.Incidents = nil
-				}
-			}
-		}
-	}
 }

@@ -36,6 +36,8 @@ type Topic struct {
 	History  *History    `level:"5"` // nil unless it has a limit, or records that a group needs
 
 	Overfull bool `level:"6"` // a replay or a stop has made a partition exceed the capacity (EX-50, SV-35)
+
+	Overfilled int64 `level:"8"` // the bytes by which stops have let it exceed max_bytes (SV-35)
 }
 
 // A Partition is the part of a partition's log that is not in blocks.

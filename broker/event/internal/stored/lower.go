@@ -1,0 +1,29 @@
+package stored
+
+import (
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// LowerTo removes the counts of level 8 if the level is lower. Otherwise one crash or stop would keep the clients of
+// that level from making a backup.
+func (s *State) LowerTo(level codec.Level) {
+	if level >= remote.IncidentLevel {
+		return
+	}
+	for name, t := range s.Topics {
+		t.Overfilled = 0
+		s.Topics[name] = t
+		for _, g := range t.Groups {
+			for i := range g.Places {
+				g.Places[i].Retries.Incidents = nil
+				g.Places[i].LetterRetries.Incidents = nil
+			}
+			for _, w := range g.Windows {
+				for i := range w.Slots {
+					w.Slots[i].State.Retries.Incidents = nil
+				}
+			}
+		}
+	}
+}
