@@ -84,7 +84,9 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 			time.Sleep(2 * time.Hour) // so that the windows of the first ids end
 			r.sendAgain()
 		}
-		assert.Empty(t, warnings.String())
+		for line := range strings.Lines(warnings.String()) { // the reader's own seeks and deletions give up records
+			assert.Regexp(t, `msg="unhandled records were given up" by=(seek_to|delete_topic) `, line)
+		}
 	})
 	return r.answers.String()
 }

@@ -19,7 +19,8 @@
 //  2. A healthy record never becomes a dead letter, unless a kill from outside is the third or a later crash that
 //     counts against it, or it outlasts H.
 //  3. A killer accounts for at most four crashes, and one more for each other process in which its overdue handler
-//     runs. If several records of a killer's crash are found guilty, the first accounts for it.
+//     runs. If several records of a killer's crash are found guilty, the first accounts for it. A killer whose
+//     attempts time out may also account for crashes that other killers have caused, up to nine in all.
 //  4. A failing record is a dead letter after retry_for + 2 minutes + 2 A, plus its waits for a worker.
 //  5. No service ends by itself while fewer than (workers + 64) / 3 records have left threads in it that hang for ever.
 //  6. A stop ends at most a second after the work of its running handlers, even if they wait for room.

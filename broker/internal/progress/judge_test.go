@@ -26,13 +26,14 @@ type judge struct {
 	suspects       int                     // records of at least two crashes
 	worked         map[*task]time.Duration // the time that is a record's own work, and so no wait
 	blamed         map[*task]int           // the crashes for which a record accounts
+	caused         map[*task]int           // those of them in which it was the killer
 	busy           [maxStages][]span       // when a record may have found no worker
 }
 
 func judgeRun(l *ledger) verdict {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	j := &judge{ledger: l, worked: map[*task]time.Duration{}, blamed: map[*task]int{}}
+	j := &judge{ledger: l, worked: map[*task]time.Duration{}, blamed: map[*task]int{}, caused: map[*task]int{}}
 	j.measure()
 	free := freeTimes(l)
 	for _, k := range l.tasks {
@@ -81,6 +82,9 @@ func (j *judge) measure() {
 	}
 	for _, c := range j.crashes {
 		j.blamed[c.culprit()]++
+		if c.culprit() == c.killer {
+			j.caused[c.killer]++
+		}
 	}
 	for stage := range j.stages {
 		j.busy[stage] = busySpans(j.ledger, stage)
@@ -151,11 +155,18 @@ func (j *judge) checkDeadLetter(k *task) {
 // checkCrashes has the third sentence.
 func (j *judge) checkCrashes(k *task) {
 	bound := maxCrashes
+	blameBound := maxCrashes
 	if j.timeout != 0 && k.takes > j.timeout {
 		bound += j.processes - 1
+		// Each timeout clears it, so other killers can cost it six attempts and three overdue handlers.
+		blameBound = max(bound, 6+3)
 	}
-	if k.behavior == killing && j.blamed[k] > bound {
-		j.verdict.addFault(killerGoesOn, "%v has crashed %d processes; the bound is %d", k, j.blamed[k], bound)
+	switch {
+	case k.behavior != killing:
+	case j.caused[k] > bound:
+		j.verdict.addFault(killerGoesOn, "%v has crashed %d processes; the bound is %d", k, j.caused[k], bound)
+	case j.blamed[k] > blameBound:
+		j.verdict.addFault(killerGoesOn, "%v accounts for %d crashes; the bound is %d", k, j.blamed[k], blameBound)
 	}
 }
 
