@@ -175,8 +175,8 @@ func (q *logQueue) tryTake(log *C.eb_log) (result C.int64_t, changed <-chan stru
 	logQueues.mu.Lock()
 	defer logQueues.mu.Unlock()
 	if len(q.lines) > 0 {
-		// Under the lock, so that a line is always in the queue or in its reader's eb_log. Python and Java check both to
-		// see that their thread has logged everything.
+		// Under the lock, so that a line is always in the queue or in its reader's eb_log. Python and Java check both
+		// to see that their thread has logged everything.
 		putLine(log, q.lines[0].level, q.lines[0].text)
 		q.lines = q.lines[1:]
 		return 1, nil

@@ -30,7 +30,7 @@ func serveHanging(t *testing.T, records, workers int, works func(attempt int) bo
 		}
 		return nil
 	}, o)
-	defer s.Close()
+	defer func() { _ = s.Close() }()
 	time.Sleep(2 * time.Hour)
 	mu.Lock()
 	defer mu.Unlock()

@@ -30,7 +30,7 @@ func TestStatus_ShowsEachRecordThatKeepsEndingItsWorker(t *testing.T) {
 	status := ok(t, "status", f.home)
 	assert.Equal(t, 6, strings.Count(status, "STUCK"))
 	assert.NotContains(t, status, "try now")
-	require.Zero(t, typed(t, "y\n", nil, paste(t, status[strings.Index(status, "  reject:"):], "reject")...).code)
+	require.Zero(t, typed(t, "y\n", nil, paste(t, status, "reject")...).code)
 	ok(t, f.on("reject", "billing", "--offset", "5", "--partition", "0", "--yes")...)
 	assert.Equal(t, 2, f.group("billing").DeadLetters)
 }
