@@ -46,7 +46,8 @@ func checkSecondConnection(t *testing.T, address string) {
 	connect := func(address string) *event.Broker { return open(t, address, eventbroker.Options{}) }
 	serve := func(b *event.Broker, topic string) *event.Service {
 		must(b.Create(topic, 1))
-		return must(b.Serve(topic, "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{}))
+		ignore := func(context.Context, *event.HeldRecord) error { return nil }
+		return must(b.Serve(topic, "g", ignore, event.ServeOptions{}))
 	}
 	first := connect(address)
 	second := connect(address)

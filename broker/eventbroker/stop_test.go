@@ -18,6 +18,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestStop_OfAFullPipeline(t *testing.T) {
@@ -88,7 +89,7 @@ func TestStop_LetsAnEndlessSenderAddLittle(t *testing.T) {
 		handler time.Duration
 		added   int
 	}{{99 * time.Millisecond, 0}, {199500 * time.Microsecond, 100}} {
-		synctest.Test(t, func(t *testing.T) {
+		bubble.Test(t, func(t *testing.T) {
 			b := open(t, "memory:", eventbroker.Options{Capacity: 1})
 			must(b.Create("t", 1))
 			must(b.Create("u", 1))
@@ -111,7 +112,7 @@ func TestStop_LetsAnEndlessSenderAddLittle(t *testing.T) {
 }
 
 func TestStop_SaysOnceThatASendStillWaits(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		var text bytes.Buffer
 		defer slog.SetDefault(slog.Default())
 		slog.SetDefault(slog.New(slog.NewTextHandler(&text, nil)))
@@ -122,7 +123,7 @@ func TestStop_SaysOnceThatASendStillWaits(t *testing.T) {
 		s := must(b.Serve("t", "g", func(ctx context.Context, _ *event.HeldRecord) error {
 			for {
 				if _, err := b.Send(ctx, "u", "", event.SendOptions{Timeout: time.Minute}); err != nil {
-					return nil
+					return err
 				}
 			}
 		}, event.ServeOptions{}))

@@ -14,12 +14,12 @@ import (
 func TestStatus_EndsWithItsContextWhileItConnects(t *testing.T) {
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	defer silent.Close()
+	defer func() { _ = silent.Close() }()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	go func() {
 		if conn, err := silent.Accept(); err == nil {
-			defer conn.Close()
+			defer func() { _ = conn.Close() }()
 			cancel()
 			<-t.Context().Done()
 		}

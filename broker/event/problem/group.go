@@ -285,8 +285,8 @@ func failingAdvice(t *topic, g *base.GroupStatus, failing []base.PendingRecord) 
 	case g.DeadLetters >= t.Capacity:
 		return "The dead letters of its partition may be full, so that it cannot become one. Redeliver or discard them."
 	case len(failing) > 0 && strings.HasSuffix(failing[0].Reason, "of its handlers still run"): // SV-29
-		return "Its service skips most of its attempts while three handlers hang. Mend the cause, and then reject and " +
-			"redeliver the record."
+		return "Its service skips most of its attempts while three handlers hang. Mend the cause, and then reject " +
+			"and redeliver the record."
 	// A poison record soon stands out, but in an outage the first record is as healthy as the others. Their reasons
 	// cannot tell the two apart, because a reason may name its record, or be the same for every failure.
 	case len(failing) > 1 && 2*failures(failing[1]) > failures(failing[0]):

@@ -35,10 +35,7 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
 		defer cancel()
-		s.await(ctx, func() bool {
-			hasOverdueBody := s.options.Loop && len(s.limits.overdue) > 0 // a loop cannot end without its body
-			return s.gaveUp || s.closed || (!s.isBusy() && !hasOverdueBody && s.callback.done)
-		})
+		s.await(ctx, func() bool { return !s.needsOverfill() })
 	}()
 	hasWarned := false
 	for pause := longOverfillPause; !s.member.Closed(); {
@@ -47,7 +44,7 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 		case <-ctx.Done():
 			return
 		}
-		switch hadSends, someWait := member.Overfill(ctx); {
+		switch hadSends, someWait := s.overfillOnce(ctx, member); {
 		case someWait:
 			pause = overfillRetry
 			if !hasWarned && ctx.Err() == nil {
@@ -60,4 +57,25 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 			pause = min(2*pause, longOverfillPause)
 		}
 	}
+}
+
+// needsOverfill reports whether the stop waits for the user's code. The caller holds the lock.
+func (s *Service) needsOverfill() bool {
+	hasOverdueBody := s.options.Loop && len(s.limits.overdue) > 0 // a loop cannot end without its body
+	return !s.gaveUp && !s.closed && (s.isBusy() || hasOverdueBody || !s.callback.done)
+}
+
+// overfillOnce makes a round, unless the user's code has just finished. A stop waits for the round; otherwise a send
+// that follows the stop could still exceed the limits.
+func (s *Service) overfillOnce(ctx context.Context, member OverfillingMember) (hadSends, someWait bool) {
+	var isNeeded bool
+	s.locked(func() {
+		isNeeded = s.needsOverfill()
+		s.overfills = isNeeded
+	})
+	if !isNeeded {
+		return false, false
+	}
+	defer s.locked(func() { s.overfills = false })
+	return member.Overfill(ctx)
 }

@@ -83,6 +83,7 @@ type Service struct {
 	changed    chan struct{} // closed to wake await; nil if no call waits
 
 	wasToldToStop  bool // by other code than its own handlers
+	overfills      bool // a round of overfillOnce is under way
 	announcesStop  bool // the call of announceStop is on its way
 	unloggedChecks int  // calls of checkUnlogged that logUnlogged has not followed yet
 }

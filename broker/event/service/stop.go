@@ -74,6 +74,7 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 	}
 	defer waits.end(w)
 	if s.await(ctx, func() bool { return s.hasLeft() && (s.callback.done || w.skipsCallback) && !s.isBusy() }) {
+		s.await(ctx, func() bool { return !s.overfills })
 		if limited && s.options.Flush {
 			s.flush(ctx)
 		}

@@ -34,9 +34,8 @@ func (r *replica) work(order base.Order, session remote.Session, end func(w work
 func (w worker) end(outcome base.Outcome, backoff time.Duration, reason string) {
 	s := w.taken.Records[0].Settle(outcome)
 	s.Rest = backoff
-	w.call(w.session, func() {
-		block.Must(w.Next(base.Taken{}, w.Member, []base.Settlement{s}, 0, base.NextOptions{Reason: reason}, base.Batch{}))
-	})
+	o := base.NextOptions{Reason: reason}
+	w.call(w.session, func() { block.Must(w.Next(base.Taken{}, w.Member, []base.Settlement{s}, 0, o, base.Batch{})) })
 	w.now += backoff.Milliseconds()
 }
 
