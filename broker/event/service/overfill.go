@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// A stop waits for the running handlers, and a handler may wait for room that nobody will make, because the next stage
-// of its pipeline has stopped, too. No order of the stops helps in a cycle, or if that stage is another process. So
-// during a stop, the broker publishes waiting sends beyond its limits (SV-35).
+// A stop waits for the running handlers, and a handler may wait for room. That wait never ends if the next stage of its
+// pipeline has stopped, too. No order of the stops helps in a cycle, or if that stage is another process. So during a
+// stop, the broker publishes waiting sends beyond its limits (SV-35).
 //
 // The broker cannot tell a handler's send from the other sends of its process. It therefore publishes them all, but
 // only in rounds. A thread that sends without end then adds one record or batch in each round.

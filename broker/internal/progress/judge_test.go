@@ -26,7 +26,7 @@ type judge struct {
 	suspects       int                     // records of at least two crashes
 	worked         map[*task]time.Duration // the time that is a record's own work, and so no wait
 	blamed         map[*task]int           // the crashes for which a record accounts
-	caused         map[*task]int           // those of them in which it was the killer
+	caused         map[*task]int           // the blamed crashes that the record itself has caused
 	busy           [maxStages][]span       // when a record may have found no worker
 }
 

@@ -26,7 +26,7 @@ type Suspects struct {
 const IncidentLevel codec.Level = 8
 
 // ReasonReturn is the reason of a release or a leave with which a service or loop gives back the records of its
-// handlers. The records that it has only taken ahead, and those of the low-level calls, count no return.
+// handlers. Prefetched records and the low-level calls lack this reason, so they count no return.
 const ReasonReturn = "its worker has ended"
 
 func needsQuotes(c rune) bool {

@@ -30,7 +30,8 @@ func (c *cursor) describeRemoval(by string) *notice.Entry {
 	return c.describeGivenUp(by, messages, dead)
 }
 
-// countBefore counts the messages from the cursor's position up to the offset, except that of a running call.
+// countBefore counts the messages from the cursor's position up to the offset. It leaves out the message that a
+// handler is running.
 func (c *cursor) countBefore(offset int64) int {
 	messages := int(max(offset-c.progress.Next, 0))
 	d := c.running

@@ -14,8 +14,8 @@ import (
 //
 // Invariants:
 //
-//   - A crash belongs to the first convicted record that was lost in it. So each bad record accounts for at most
-//     four crashes, although another bad record beside it may have caused the first two.
+//   - A crash belongs to the first convicted record that was lost in it. Another bad record may have caused that
+//     crash, and is acquitted, too. So one of several bad records can cause more than four crashes.
 //   - An acquittal never raises a suspicion, and changes only records that share a crash with the convicted record.
 
 // maxCrashes is how many of its crashes a record remembers. It is above maxClearedLosses.

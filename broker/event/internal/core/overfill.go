@@ -47,16 +47,16 @@ func (t *topicState) overfill(senders []*Sender) (someWait bool) {
 	defer t.sendWaiting() // a published batch reserves no room any more
 	b := t.account.budget
 	b.lowerOverfilled()
+	var unlimited room
+	for i := range t.partitions {
+		unlimited.free[i] = math.MaxInt32
+	}
 	for _, s := range senders {
 		if !s.isWaiting() { // an earlier sender has had its id
 			continue
 		}
 		if !b.mayOverfill(t) {
 			return true
-		}
-		var unlimited room
-		for i := range t.partitions {
-			unlimited.free[i] = math.MaxInt32
 		}
 		before := t.account.usage.all
 		t.mayBeOverfull = true

@@ -125,8 +125,7 @@ func (m *member) markRejected(r *Replicated, delivery int64) {
 	if m.rules == nil || !r.hasProgressRules() {
 		return
 	}
-	kept := m.Rejected[max(len(m.Rejected)-maxRejected+1, 0):]
-	m.Rejected = append(slices.Clip(kept), delivery)
+	m.Rejected = appendLast(m.Rejected, delivery, maxRejected)
 	if r != nil {
 		r.Estimate.AddPositions(1)
 	}
