@@ -66,6 +66,45 @@ tables:
       - {what: "Java, memory: CPU", ours: serve java memory 3 -> cpu, peer: serve a94940af/java memory 3 -> cpu, against: a94940af, at_most: 1.05}
       - {what: "Python, memory: CPU", ours: serve python memory 3 -> cpu, peer: serve a94940af/python memory 3 -> cpu, against: a94940af, at_most: 1.05}
 
+  - name: ctypes
+    group: serve
+    rows:
+      - {what: "in memory: CPU", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes memory+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.4}
+      - {what: "in memory: CPU beside queue.Queue", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve python plain 3 -> cpu, against: queue.Queue}
+      - {what: "in a file: CPU", ours: serve ctypes file+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes file+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.6}
+      - {what: "publish, poll and ack: CPU", ours: serve ctypes calls 1 -> cpu, peer: serve de0ffbc8/ctypes calls 1 -> cpu, against: de0ffbc8, at_most: 0.7}
+
+  # A send and an ack share an entry of the log, and other work must not pay for that. The sides are in Go, on three
+  # servers on loopback. Each commit has its own client and replica. The sender and the workers share a connection.
+  - name: together
+    group: log
+    rows:
+      - {what: "single: rate beside JetStream", ours: serve go cluster+bykey+pinned 3 -> time, peer: serve go jetstream+pinned 3 -> time, against: JetStream, unit: /s, at_least: 0.95}
+      - {what: "single: entries for a record", ours: serve go cluster+bykey+pinned 3 -> entries, unit: count, at_most: 1.1}
+      - {what: "single: entries of de0ffbc8", ours: serve de0ffbc8/go cluster+bykey+pinned 3 -> entries, unit: count}
+      - {what: "single: rate", ours: serve go cluster+bykey+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a lone record: delay", ours: serve go cluster+bykey+pinned 3 -> lone, peer: serve de0ffbc8/go cluster+bykey+pinned 3 -> lone, against: de0ffbc8, at_most: 1.05}
+      - {what: "batches: rate", ours: serve go cluster+bykey+batches+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+batches+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "16 senders: rate", ours: serve go cluster+bykey+senders+pinned 16 -> time, peer: serve de0ffbc8/go cluster+bykey+senders+pinned 16 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a pipeline: rate", ours: serve go cluster+bykey+pipeline+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pipeline+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a backlog: rate of the worker", ours: serve go cluster+bykey+backlog+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a backlog: rate of the other sender", ours: serve go cluster+bykey+backlog+pinned 1 -> other-time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> other-time, against: de0ffbc8, unit: /s, at_least: 0.95}
+
+  # The same, but our sender has a connection of its own.
+  - name: apart
+    group: log
+    rows:
+      - {what: "single: rate beside JetStream", ours: serve go cluster+bykey+apart+pinned 3 -> time, peer: serve go jetstream+pinned 3 -> time, against: JetStream, unit: /s, at_least: 0.95}
+      - {what: "single: entries for a record", ours: serve go cluster+bykey+apart+pinned 3 -> entries, unit: count, at_most: 1.1}
+      - {what: "single: entries of de0ffbc8", ours: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> entries, unit: count}
+      - {what: "single: rate", ours: serve go cluster+bykey+apart+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a lone record: delay", ours: serve go cluster+bykey+apart+pinned 3 -> lone, peer: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> lone, against: de0ffbc8, at_most: 1.05}
+      - {what: "batches: rate", ours: serve go cluster+bykey+batches+apart+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+batches+apart+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "16 senders: rate", ours: serve go cluster+bykey+senders+apart+pinned 16 -> time, peer: serve de0ffbc8/go cluster+bykey+senders+apart+pinned 16 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a pipeline: rate", ours: serve go cluster+bykey+pipeline+apart+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pipeline+apart+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a backlog: rate of the worker", ours: serve go cluster+bykey+backlog+apart+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+backlog+apart+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a backlog: rate of the other sender", ours: serve go cluster+bykey+backlog+apart+pinned 1 -> other-time, peer: serve de0ffbc8/go cluster+bykey+backlog+apart+pinned 1 -> other-time, against: de0ffbc8, unit: /s, at_least: 0.95}
+
   # One process sends, and has dramatiq's default of 8 threads. Redis syncs once a second, like the file.
   # broker/docs/dramatiq.md has the ratio.
   - name: dramatiq

@@ -21,13 +21,17 @@ const replicaProgram = "build/bin/eventbroker-replica"
 // A cluster is some servers and their replicas.
 type cluster struct {
 	*natstest.Cluster
+	url      string // for replicas
 	replicas []*exec.Cmd
 }
 
 // startServers returns a cluster without replicas.
 func startServers(count int) (*cluster, error) {
 	s, err := natstest.Start(count, natstest.Options{})
-	return &cluster{Cluster: s}, err
+	if err != nil {
+		return nil, err
+	}
+	return &cluster{Cluster: s, url: s.URL()}, nil
 }
 
 // startCluster returns when a replica serves a broker.
@@ -54,7 +58,7 @@ func startCluster(servers int) (*cluster, error) {
 func (c *cluster) addReplica(name string) error { return c.startReplica(replicaProgram, name) }
 
 func (c *cluster) startReplica(program, name string) error {
-	cmd := exec.Command(program, "--server", c.URL(), "--name", name)
+	cmd := exec.Command(program, "--server", c.url, "--name", name)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	log, err := cmd.StderrPipe()
 	if err == nil {

@@ -35,13 +35,6 @@ func entries(workers int) (_ figures, err error) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
-	logged := func() float64 {
-		stream, err := js.Stream(ctx, "EB_"+topic)
-		if err != nil {
-			return math.NaN() // which JSON refuses
-		}
-		return float64(stream.CachedInfo().State.LastSeq)
-	}
 	sender, err := c.connect()
 	if err != nil {
 		return nil, err
@@ -52,10 +45,10 @@ func entries(workers int) (_ figures, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, worker.Close()) }()
-	return countEntries(ctx, sender, worker, workers, logged)
+	return countEntries(ctx, sender, worker, workers, js)
 }
 
-func countEntries(ctx context.Context, sender, worker *event.Broker, workers int, logged func() float64) (_ figures, err error) {
+func countEntries(ctx context.Context, sender, worker *event.Broker, workers int, js jetstream.JetStream) (_ figures, err error) {
 	const margin, quiet = 20, 30 * time.Millisecond // the backlog's first and last records do not count
 	backlog, singles := scaled(900), scaled(50)
 	if _, err := sender.Create(topic, fewPartitions); err != nil {
@@ -70,7 +63,7 @@ func countEntries(ctx context.Context, sender, worker *event.Broker, workers int
 	marks := make(chan float64, 2)
 	s, err := worker.Serve(topic, group, func(context.Context, *event.HeldRecord) error {
 		if n := int(handled.Add(1)); n == margin || n == margin+backlog {
-			marks <- logged()
+			marks <- countLogged(js)
 		}
 		return nil
 	}, event.ServeOptions{Workers: workers, Order: event.ByPartition})
@@ -93,7 +86,7 @@ func countEntries(ctx context.Context, sender, worker *event.Broker, workers int
 		return nil, err
 	}
 	f := figures{"backlog": math.Abs(<-marks-<-marks) / float64(backlog)}
-	before := logged()
+	before := countLogged(js)
 	for i := range singles {
 		if _, err := sender.Send(ctx, topic, payload, event.SendOptions{}); err != nil {
 			return nil, err
@@ -102,6 +95,6 @@ func countEntries(ctx context.Context, sender, worker *event.Broker, workers int
 			return nil, err
 		}
 	}
-	f["idle"] = (logged() - before) / float64(singles)
+	f["idle"] = (countLogged(js) - before) / float64(singles)
 	return f, nil
 }

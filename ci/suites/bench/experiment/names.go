@@ -38,7 +38,7 @@ func names(count int) (_ figures, err error) {
 		if err != nil {
 			return nil, err
 		}
-		s := &side{child: process}
+		s := &side{child: process, schedule: scheduleOf("batches")}
 		sides = append(sides, s)
 		if err := s.warmUp(); err != nil {
 			return nil, err
@@ -52,7 +52,7 @@ func floodTogether(sides []*side, replicas []int) (figures, error) {
 	totalCPU, replicaCPU := cpuMeter(childProcesses()), cpuMeter(replicas)
 	var running sync.WaitGroup
 	for i, s := range sides {
-		running.Go(func() { stretches[i], failures[i] = s.run(floodStep, 0, batchesTime) })
+		running.Go(func() { stretches[i], failures[i] = s.run(s.step, 0, s.flood) })
 	}
 	running.Wait()
 	var records, longest float64

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
 )
 
 // A side is a program in one language, with a thread that sends records of 100 bytes to workers.
@@ -16,6 +18,7 @@ import (
 // For each line STEP PAUSE DURATION of its input, it sleeps for the pause and sends STEP records, again and again
 // until the duration is over. When the workers have caught up, it prints a line: the records sent and handled since its
 // start, the allocations of Go or 0, and after a pause the delay of each record. Times are in nanoseconds.
+// With +backlog, the records for the other topic take the place of the allocations.
 //
 // The pages show only queues with +bykey, whose broker comes from at. The queues memory, file, file+async, calls and
 // handles use the other constructors, because targets compare them with releases that lack at. A QUEUE is one of:
@@ -27,6 +30,12 @@ import (
 //	QUEUE+batches           the same with a prefetch of 1,000; also in Python, after +bykey
 //	QUEUE+ids               with a new id for each record; only in Go
 //	QUEUE+retain            with a history of 4 MB, which is full after the warm-up; only in Go
+//	QUEUE+senders           with 16 threads that send; only in Go, like the next five
+//	QUEUE+pipeline          through another topic, whose handler sends each record on
+//	QUEUE+backlog           with send_many, and then with sends to another topic until the workers have caught up
+//	QUEUE+apart             the sender has a connection of its own
+//	QUEUE+pinned            as the last word, for cluster or jetstream: see pinned.go; COMMIT/ also chooses the replica
+//	QUEUE+distant           the same with a delay on every link
 //	redis+batches           Redis Streams; the sender keeps at most 6,000 records unhandled, and the workers hold 1,000
 //	jetstream+batches       the same with a stream of JetStream that has three copies
 //	QUEUE+async             with asyncio, for example asend and aserve; only in Python
@@ -39,7 +48,33 @@ import (
 // A cluster without keys exists only in Go, and a file without keys only in Go and Python.
 type side struct {
 	*child
+	schedule
 	sent int
+}
+
+// A schedule says how a side sends.
+type schedule struct {
+	step      int           // at full speed
+	flood     time.Duration // the time at full speed
+	lonePause time.Duration // after it, all calls for the record before have ended
+	loneTime  time.Duration
+}
+
+func scheduleOf(ways ...string) schedule {
+	s := schedule{step: floodStep, flood: floodTime, lonePause: 20 * time.Millisecond, loneTime: time.Second}
+	for _, way := range ways {
+		switch way {
+		case "batches", "many", "dramatiq":
+			s.flood = batchesTime
+		case "senders":
+			s.step = 8 * floodStep // because the threads wait for each other after a step
+		case "pinned":
+			s.flood = max(s.flood, time.Second)
+		case "distant":
+			s = schedule{step: 1, flood: 2 * time.Second, lonePause: 40 * linkDelay, loneTime: 2 * time.Second}
+		}
+	}
+	return s
 }
 
 const (
@@ -52,23 +87,31 @@ const (
 
 // ways has what each language knows behind a + of a queue.
 var ways = map[string][]string{
-	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable"},
+	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable", "senders", "pipeline", "backlog", "apart", "pinned", "distant"},
 	"cpp":    {"keys", "bykey"},
 	"java":   {"keys", "bykey"},
 	"python": {"keys", "bykey", "async", "batches", "durable", "dramatiq"},
 	"ctypes": {"keys", "bykey", "async"},
 }
 
+// treeOf returns the folder of the commit before a language, or of this checkout.
+func treeOf(language string) string {
+	if commit, _, found := strings.Cut(language, "/"); found {
+		return "build/bench/" + commit
+	}
+	return "."
+}
+
 // sideCommand returns the command of a language. With COMMIT/ before it, the side uses that commit,
 // and with earlier/ the commit of --against.
 func sideCommand(language string) ([]string, error) {
-	tree, class := ".", "Newer"
-	if commit, name, found := strings.Cut(language, "/"); found {
-		tree, class, language = "build/bench/"+commit, "Side", name
+	tree, class := treeOf(language), "Newer"
+	if tree != "." {
+		class = "Side"
 	}
 	env := []string{"env", "LD_LIBRARY_PATH=" + tree + "/build/lib", "EVENTBROKER_LIBRARY=" + tree + "/build/lib/libeventbroker.so.1",
 		"PYTHONPATH=" + tree + "/bindings/python/src:build/bench/python"}
-	switch language {
+	switch language = filepath.Base(language); language {
 	case "go", "cpp":
 		return append(env, tree+"/build/bench/side-"+language), nil
 	case "python":
@@ -87,9 +130,12 @@ func sideCommand(language string) ([]string, error) {
 //	start, size              the time until the first record is handled, and the resident MB then
 //	cpu, time, allocations   for a record at full speed
 //	total-cpu                CPU time for a record, including the servers and the replica
+//	entries                  the entries of the log for a record, on a pinned cluster
+//	other-time               with +backlog, the time for a record of the other topic
 //	peak                     the most resident MB until then
 //	median, p99              the delay from send to the handler, with a pause of 1 ms before each record
 //	slow-cpu, switches       the CPU time and the context switches for such a record
+//	lone                     the median delay of a record that finds the queue at rest
 func serve(path, language, queue string, workers int) (_ figures, err error) {
 	command, err := sideCommand(language)
 	if err != nil {
@@ -101,18 +147,24 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 			return nil, fmt.Errorf("%s has no queue %q", language, queue)
 		}
 	}
-	place, stop, err := startPlace(path, words[0], slices.Contains(words, "durable"))
+	var p place
+	if last := words[len(words)-1]; last == "pinned" || last == "distant" {
+		queue = strings.TrimSuffix(queue, "+"+last)
+		p, err = startPinned(treeOf(language), words[0], last == "distant")
+	} else {
+		p.address, p.stop, err = startPlace(path, words[0], slices.Contains(words, "durable"))
+	}
 	if err != nil {
 		return nil, err
 	}
-	defer stop()
+	defer p.stop()
 	began := time.Now()
-	c, err := launch(append(command, queue, strconv.Itoa(workers), place))
+	c, err := launch(append(command, queue, strconv.Itoa(workers), p.address))
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.stop()) }()
-	s := &side{child: c}
+	s := &side{child: c, schedule: scheduleOf(words[1:]...)}
 	if _, err := s.run(1, 0, 0); err != nil {
 		return nil, err
 	}
@@ -123,14 +175,25 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 	if err := s.warmUp(); err != nil {
 		return nil, err
 	}
-	if slices.Contains(words, "batches") || slices.Contains(words, "many") || slices.Contains(words[1:], "dramatiq") {
-		return f, s.measure(f, batchesTime)
+	if err := s.measureFlood(f, p); err != nil {
+		return nil, err
 	}
-	return f, s.measure(f, floodTime)
+	if slices.Contains(words, "backlog") {
+		f["other-time"] = f["time"] / f["allocations"]
+		delete(f, "allocations")
+	}
+	return f, s.measureDelays(f)
 }
 
-// startPlace starts the servers of a queue, if it has any, and returns its place.
-func startPlace(path, home string, durable bool) (place string, stop func(), _ error) {
+// A place is where a queue keeps its records.
+type place struct {
+	address string
+	stop    func()
+	js      jetstream.JetStream // only for a pinned cluster, whose entries are counted
+}
+
+// startPlace starts the servers of a queue, if it has any, and returns the address of its place.
+func startPlace(path, home string, durable bool) (address string, stop func(), _ error) {
 	switch home {
 	case "memory":
 		return "memory:", func() {}, nil
@@ -156,30 +219,57 @@ func startPlace(path, home string, durable bool) (place string, stop func(), _ e
 	return path, func() {}, nil
 }
 
-func (s *side) measure(f figures, flood time.Duration) error {
+func (s *side) measureFlood(f figures, p place) error {
+	var logged float64
+	if p.js != nil {
+		logged = countLogged(p.js)
+	}
 	totalCPU := cpuMeter(childProcesses())
-	r, err := s.run(floodStep, 0, flood)
+	r, err := s.run(s.step, 0, s.flood)
 	if err != nil {
 		return err
 	}
 	f["total-cpu"] = totalCPU() / r.records
 	f["cpu"], f["time"], f["allocations"] = r.cpu/r.records, r.time/r.records, r.allocations/r.records
-	if f["peak"], err = peakMemory(s.cmd.Process.Pid); err != nil || !isWanted("median", "p99", "slow-cpu", "switches") {
-		return err
+	if p.js != nil {
+		f["entries"] = (countLogged(p.js) - logged) / r.records
 	}
-	if _, err = s.run(1, time.Millisecond, trickleTime/6); err != nil { // lets the collector finish
-		return err
+	f["peak"], err = peakMemory(s.cmd.Process.Pid)
+	return err
+}
+
+func (s *side) measureDelays(f figures) error {
+	if isWanted("median", "p99", "slow-cpu", "switches") {
+		r, err := s.trickle(time.Millisecond, trickleTime)
+		if err != nil {
+			return err
+		}
+		f["median"], f["p99"] = r.delays[len(r.delays)/2], r.delays[len(r.delays)*99/100]
+		f["slow-cpu"], f["switches"] = r.cpu/r.records, r.switches/r.records
 	}
-	if r, err = s.run(1, time.Millisecond, trickleTime); err != nil {
-		return err
+	if isWanted("lone") {
+		r, err := s.trickle(s.lonePause, s.loneTime)
+		if err != nil {
+			return err
+		}
+		f["lone"] = r.delays[len(r.delays)/2]
+	}
+	return nil
+}
+
+// trickle sends with a pause before each record, and sorts the delays.
+func (s *side) trickle(pause, duration time.Duration) (r stretch, err error) {
+	if _, err = s.run(1, pause, duration/6); err != nil { // lets the collector finish
+		return r, err
+	}
+	if r, err = s.run(1, pause, duration); err != nil {
+		return r, err
 	}
 	if len(r.delays) != int(r.records) {
-		return fmt.Errorf("%d delays for %v records", len(r.delays), r.records)
+		return r, fmt.Errorf("%d delays for %v records", len(r.delays), r.records)
 	}
 	slices.Sort(r.delays)
-	f["median"], f["p99"] = r.delays[len(r.delays)/2], r.delays[len(r.delays)*99/100]
-	f["slow-cpu"], f["switches"] = r.cpu/r.records, r.switches/r.records
-	return nil
+	return r, nil
 }
 
 // warmUp runs the side until Java's compiler has little left to do. Other languages run once.
@@ -188,7 +278,7 @@ func (s *side) warmUp() error {
 		if _, err := s.run(1, time.Microsecond, 10*time.Millisecond); err != nil {
 			return err
 		}
-		r, err := s.run(floodStep, 0, 150*time.Millisecond)
+		r, err := s.run(s.step, 0, 150*time.Millisecond)
 		if err != nil || r.compiler < r.time/10 {
 			return err
 		}

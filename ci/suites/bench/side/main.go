@@ -26,6 +26,7 @@ var (
 	handled atomic.Int64
 	mu      sync.Mutex // guards delays
 	delays  []any
+	counter = allocations // for the third number of an answer
 )
 
 // handle is the handler of every queue. A payload of digits is the time at which it was sent.
@@ -61,7 +62,7 @@ func main() {
 			return
 		}
 		check(err)
-		before := allocations()
+		before := counter()
 		for end, more := time.Now().Add(duration), true; more; more = time.Now().Before(end) {
 			if pause == 0 {
 				send(payload, step)
@@ -74,7 +75,7 @@ func main() {
 		for handled.Load() < int64(sent) {
 			time.Sleep(200 * time.Microsecond)
 		}
-		fmt.Println(append([]any{sent, handled.Load(), allocations() - before}, delays...)...)
+		fmt.Println(append([]any{sent, handled.Load(), counter() - before}, delays...)...)
 		delays = nil
 	}
 }

@@ -3,10 +3,12 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"log"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 	"unsafe"
 
@@ -17,6 +19,9 @@ import (
 
 // prefetch is the most records that all workers of a queue with batches take in advance.
 const prefetch = 1000
+
+// otherTopic is the second topic of the queues with +pipeline or +backlog.
+const otherTopic = "carts"
 
 // openNewer opens a queue of another library, or a queue that needs calls which a release lacks.
 func openNewer(queue string, workers int, place string) sender {
@@ -38,13 +43,15 @@ func openNewer(queue string, workers int, place string) sender {
 		log.Fatalf("there is no queue %q", queue)
 	}
 	o := eventbroker.Options{Capacity: capacity, Sync: words[0] == "synced", SyncSends: durable}
-	return serveInWays(must(eventbroker.At(ctx, place, o)), words[1:], workers)
+	connect := func() *event.Broker { return must(eventbroker.At(ctx, place, o)) }
+	return serveInWays(connect, words[1:], workers)
 }
 
-func serveInWays(b *event.Broker, ways []string, workers int) sender {
+func serveInWays(connect func() *event.Broker, ways []string, workers int) sender {
+	b := connect()
 	o := event.ServeOptions{Workers: workers, Order: event.ByPartition}
 	nextKey := func() string { return "" }
-	newSender := singly
+	newSender := singlyTo(topic)
 	for _, way := range ways {
 		switch way {
 		case "keys":
@@ -59,11 +66,21 @@ func serveInWays(b *event.Broker, ways []string, workers int) sender {
 			o.Prefetch = prefetch
 		case "ids":
 			newSender = withIDs
+		case "senders":
+			newSender = concurrently
+		case "backlog":
+			newSender = besideBacklog
+		case "pipeline":
+			newSender = singlyTo(otherTopic)
+			forward(b, workers)
 		}
 	}
 	serve(b, o)
 	if slices.Contains(ways, "retain") {
 		must(b.Retain(topic, event.Retention{MaxBytes: 4_000_000}))
+	}
+	if slices.Contains(ways, "apart") {
+		b = connect()
 	}
 	return newSender(b, nextKey)
 }
@@ -104,10 +121,56 @@ func inBatches(b *event.Broker, nextKey func() string) sender {
 	}
 }
 
-func singly(b *event.Broker, nextKey func() string) sender {
+func singlyTo(topic string) func(b *event.Broker, nextKey func() string) sender {
+	return func(b *event.Broker, nextKey func() string) sender {
+		return func(payload string, count int) {
+			for range count {
+				must(b.Send(ctx, topic, payload, event.SendOptions{Key: nextKey(), Timeout: event.Forever}))
+			}
+		}
+	}
+}
+
+// concurrently shares each step among 16 goroutines.
+func concurrently(b *event.Broker, nextKey func() string) sender {
 	return func(payload string, count int) {
+		keys := make(chan string, count)
 		for range count {
-			must(b.Send(ctx, topic, payload, event.SendOptions{Key: nextKey(), Timeout: event.Forever}))
+			keys <- nextKey()
+		}
+		close(keys)
+		var senders sync.WaitGroup
+		for range 16 {
+			senders.Go(func() {
+				for key := range keys {
+					must(b.Send(ctx, topic, payload, event.SendOptions{Key: key, Timeout: event.Forever}))
+				}
+			})
+		}
+		senders.Wait()
+	}
+}
+
+// forward starts a service whose handler sends the records of the other topic on.
+func forward(b *event.Broker, workers int) {
+	must(b.Create(otherTopic, partitions))
+	must(b.Serve(otherTopic, group, func(ctx context.Context, r *event.HeldRecord) error {
+		must(b.Send(ctx, topic, r.Payload, event.SendOptions{Key: r.Key(), Timeout: event.Forever}))
+		return nil
+	}, event.ServeOptions{Workers: workers}))
+}
+
+// besideBacklog sends a whole step at once. Until the workers have handled it, it sends to the other topic, which has no workers.
+func besideBacklog(b *event.Broker, nextKey func() string) sender {
+	must(b.CreateWith(otherTopic, event.CreateOptions{Partitions: 64, Groups: []string{group}}))
+	fill := inBatches(b, nextKey)
+	var others uint64
+	counter = func() uint64 { return others }
+	return func(payload string, count int) {
+		end := handled.Load() + int64(count)
+		fill(payload, count)
+		for ; handled.Load() < end; others++ {
+			must(b.Send(ctx, otherTopic, payload, event.SendOptions{Key: nextKey(), Timeout: event.Forever}))
 		}
 	}
 }
