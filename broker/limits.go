@@ -89,7 +89,7 @@ func (l *Limits) characterError(argument, value string, i int) error {
 }
 
 func isNameByte(c byte) bool {
-	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || c == '_' || c == '-'
+	return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || ('0' <= c && c <= '9') || c == '_' || c == '-'
 }
 
 // CheckPayload returns an [*ArgumentError] if value is longer than MaxPayload, or not valid

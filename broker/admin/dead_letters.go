@@ -19,7 +19,7 @@ const firstChunk = 32
 // of the reason as [Printable] shows it.
 func HasReason(f event.Failure, text string) bool {
 	return strings.Contains(f.Reason, text) ||
-		strings.Contains(text, `\`) && strings.Contains(Printable(f.Reason), text)
+		(strings.Contains(text, `\`) && strings.Contains(Printable(f.Reason), text))
 }
 
 // Letters returns the group's dead letters whose reason contains the text, and whose delivery number is above after, in

@@ -30,7 +30,7 @@ func isRejection(err error) bool {
 			return false
 		}
 		//nolint:errorlint // this function unwraps
-		if custom, ok := err.(interface{ Is(error) bool }); err == ErrReject || ok && custom.Is(ErrReject) {
+		if custom, ok := err.(interface{ Is(error) bool }); err == ErrReject || (ok && custom.Is(ErrReject)) {
 			return true
 		}
 		if joined, ok := err.(interface{ Unwrap() []error }); ok {

@@ -72,7 +72,7 @@ func (s panicStack) place() runtime.Frame {
 // isHidden reports whether the frame is the broker's or the runtime's.
 func isHidden(frame runtime.Frame) bool {
 	path, _ := splitFunction(frame.Function)
-	return path == "runtime" || isWithin(path, ownPackages) && !strings.HasSuffix(frame.File, "_test.go")
+	return path == "runtime" || (isWithin(path, ownPackages) && !strings.HasSuffix(frame.File, "_test.go"))
 }
 
 // mainModule returns the path of the program's module, or "" if it was built without modules.

@@ -25,7 +25,7 @@ func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 func (c *client) Do(ctx context.Context, r *remote.Request) (_ []byte, err error) {
 	asked := remote.Entry{Call: r.Call}
 	isQuery := r.Direct == nil && event.IsQuery(&asked)
-	awaitsDisk := c.options.Sync || c.syncsChange(r.IsWork) && !isQuery
+	awaitsDisk := c.options.Sync || (c.syncsChange(r.IsWork) && !isQuery)
 	var result remote.Result
 	var effect remote.Effect
 	var wanted int64 // position that the disk must have before the result may be seen
@@ -72,7 +72,7 @@ func (c *client) Do(ctx context.Context, r *remote.Request) (_ []byte, err error
 
 // syncsChange reports whether a change of this connection must be on the disk before it returns. It needs no lock.
 func (c *client) syncsChange(isWork bool) bool {
-	return c.options.Sync || c.options.SyncSends && !isWork
+	return c.options.Sync || (c.options.SyncSends && !isWork)
 }
 
 // unknownOutcome keeps only the text of the cause, because its kind would say that nothing has happened.
@@ -192,7 +192,7 @@ func (c *client) retry(ctx, hurried context.Context, do func() error) error {
 		if deadline.IsZero() {
 			deadline = time.Now().Add(c.options.Timeout)
 		}
-		if !hasEnded && (ctx.Err() != nil || hurried != nil && hurried.Err() != nil) {
+		if !hasEnded && (ctx.Err() != nil || (hurried != nil && hurried.Err() != nil)) {
 			deadline = time.Now().Add(min(time.Until(deadline), remote.Grace))
 			hasEnded = true
 		}

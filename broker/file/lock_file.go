@@ -69,7 +69,7 @@ func canBeSharedPage(file *os.File) bool {
 	page := make([]byte, pageSize)
 	size, _ := file.ReadAt(page, 0)
 	first := binary.NativeEndian.Uint64(page)
-	return first == sharedPageMagic || first == 0 && size == pageSize || bytes.Equal(page, zeros[:pageSize])
+	return first == sharedPageMagic || (first == 0 && size == pageSize) || bytes.Equal(page, zeros[:pageSize])
 }
 
 func (c *client) mapSharedPage() (err error) {

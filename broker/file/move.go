@@ -37,7 +37,7 @@ func (a *allocation) release(session uint32) bool { return a.session.CompareAndS
 func (c *client) allocated() space {
 	allocation := &c.shared.allocation
 	session := allocation.session.Load()
-	if session == 0 || c.isDead(remote.Session(session)) && allocation.release(session) {
+	if session == 0 || (c.isDead(remote.Session(session)) && allocation.release(session)) {
 		return nil
 	}
 	return space{{allocation.offset.Load(), allocation.size.Load()}}

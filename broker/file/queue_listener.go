@@ -60,7 +60,7 @@ func (c *client) keepListening(l *listener, isQuick bool) (again bool, spurious 
 	}
 	// The listener for control changes also works for the wait slots, so it stays even without a watch of its own.
 	hasSlot := func(other *listener) bool { return other.slot != nil }
-	again = l.isNeeded || l.wakeUp == remote.ControlChange && slices.ContainsFunc(c.watchers.listeners, hasSlot)
+	again = l.isNeeded || (l.wakeUp == remote.ControlChange && slices.ContainsFunc(c.watchers.listeners, hasSlot))
 	if again = again && c.closing.Err() == nil && c.failure == nil; !again {
 		c.removeListener(l)
 	}

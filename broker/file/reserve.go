@@ -113,7 +113,7 @@ func (c *client) splitsFreeSpace() bool {
 // reclaim frees all space that the state does not need. It syncs with the write lock, so it is only for a full disk.
 func (c *client) reclaim() error {
 	now := func(step func() error) error { return step() }
-	if err := c.advanceHeader(now); err != nil || c.local.at == c.local.epoch.Start && !c.splitsFreeSpace() {
+	if err := c.advanceHeader(now); err != nil || (c.local.at == c.local.epoch.Start && !c.splitsFreeSpace()) {
 		return err
 	}
 	return runSteps(

@@ -34,7 +34,7 @@ func (s *salvage) readJournal(ep epoch) (found foundJournal, err error) {
 		case err != nil:
 		case !intact && j.correct(data):
 			s.fault("the call at byte %d is damaged, but only one bit has flipped", offset)
-		case !intact || len(body) == 0 && j.at < certain:
+		case !intact || (len(body) == 0 && j.at < certain):
 			if j.at >= certain && len(data) > 0 && ep.Start >= s.header.Epoch.Start {
 				s.fault("the call at byte %d is incomplete%s", offset, afterPowerLoss)
 			} else {

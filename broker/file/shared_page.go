@@ -73,7 +73,7 @@ func (p *sharedPage) headerEnd() int64 { return p.headerEnds[1].Load() }
 func (p *sharedPage) epochIndex(position int64) int {
 	first := p.epochs[0].start.Load()
 	second := p.epochs[1].start.Load()
-	if first > position || first < second && second <= position {
+	if first > position || (first < second && second <= position) {
 		return 1
 	}
 	return 0

@@ -195,7 +195,7 @@ func (f twoHandleFile) Sync() error { return f.second.Sync() }
 func (f twoHandleFile) ReadAt(data []byte, offset int64) (int, error) {
 	var count uint32
 	err := windows.ReadFile(windows.Handle(f.Fd()), data, &count, at(offset))
-	if errors.Is(err, windows.ERROR_HANDLE_EOF) || err == nil && int(count) < len(data) {
+	if errors.Is(err, windows.ERROR_HANDLE_EOF) || (err == nil && int(count) < len(data)) {
 		err = io.EOF
 	}
 	return int(count), err

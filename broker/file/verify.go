@@ -65,7 +65,7 @@ func (c *client) verifyFile() error {
 		return err
 	}
 	if err != nil || headers[0].ID != c.id || headers[0].End < headerEnd ||
-		headers[0].End < end && c.store.endsAt(headers[0]) {
+		(headers[0].End < end && c.store.endsAt(headers[0])) {
 		return storageError(c.path, "the file was overwritten while it was open")
 	}
 	return nil

@@ -134,7 +134,7 @@ func (c *client) prepareSleep(w *watch) (left time.Duration, s *waitSlot, err er
 		s = w.listener.slot
 	}
 	until := w.when - now.UnixMilli()
-	if w.when == remote.Never || until > 0 && w.listener != nil && w.listener.sharesTimer {
+	if w.when == remote.Never || (until > 0 && w.listener != nil && w.listener.sharesTimer) {
 		return time.Hour, s, nil
 	}
 	// A timer does not notice if the system's clock is set, so the watch reads the clock at least once a second.
@@ -228,7 +228,7 @@ func (c *client) checkWatches() {
 		all.load = nil
 	}
 	for _, w := range all.all {
-		if w.when == 0 || w.wakeUp == remote.ControlChange && !isOutdated {
+		if w.when == 0 || (w.wakeUp == remote.ControlChange && !isOutdated) {
 			continue
 		}
 		if when := c.dueOf(w, isOutdated); when != w.when {

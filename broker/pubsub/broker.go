@@ -261,7 +261,7 @@ func (b *Broker) Drain() (confirmed int, err error) {
 	defer walk.End() // also if a handler calls Goexit
 	for {
 		d, saveErr := walk.Next(math.MaxInt)
-		if d == nil && saveErr == nil || errors.Is(saveErr, broker.ErrClosed) {
+		if (d == nil && saveErr == nil) || errors.Is(saveErr, broker.ErrClosed) {
 			return confirmed, err
 		}
 		if d != nil {

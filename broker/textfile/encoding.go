@@ -92,7 +92,7 @@ func decode(source *bufio.Reader) (text *bufio.Reader, width int, err error) {
 		if len(head) < e.width {
 			continue
 		}
-		if first := e.unit(head); first == byteOrderMark || 0 < first && first < utf8.RuneSelf {
+		if first := e.unit(head); first == byteOrderMark || (0 < first && first < utf8.RuneSelf) {
 			return bufio.NewReader(&wideReader{encoding: e, source: source}), e.width, nil
 		}
 	}
@@ -116,7 +116,7 @@ var appendedUTF8 = regexp.MustCompile(`(?s)[[:alpha:]]{3}:?[ \t].*\n$|[ -~]{2}\r
 
 // Read waits for the source only until it has one character.
 func (w *wideReader) Read(p []byte) (int, error) {
-	for w.err == nil && (w.ready.Len() == 0 || w.ready.Len() < len(p) && w.source.Buffered() >= w.width) {
+	for w.err == nil && (w.ready.Len() == 0 || (w.ready.Len() < len(p) && w.source.Buffered() >= w.width)) {
 		var r rune
 		if r, w.err = w.nextRune(); w.err == nil {
 			w.ready.WriteRune(r)

@@ -39,7 +39,7 @@ func hostName(host string) string { return (&url.URL{Host: host}).Hostname() }
 
 func isLoopback(host string) bool {
 	address, err := netip.ParseAddr(hostName(host))
-	return err == nil && address.IsLoopback() || strings.EqualFold(hostName(host), "localhost")
+	return (err == nil && address.IsLoopback()) || strings.EqualFold(hostName(host), "localhost")
 }
 
 // lists reports whether Options.Hosts has the host, with its port or without any. Browsers leave out the ports 80 and

@@ -129,7 +129,7 @@ func missingIdentity(name string, u *url.URL, o *nats.Options) string {
 	case caName.MatchString(name) && o.RootCAsCB == nil && (o.TLSConfig == nil || o.TLSConfig.RootCAs == nil):
 		return "give the file in the option ca"
 	case certificateName.MatchString(name) && o.TLSCertCB == nil &&
-		(o.TLSConfig == nil || len(o.TLSConfig.Certificates) == 0 && o.TLSConfig.GetClientCertificate == nil):
+		(o.TLSConfig == nil || (len(o.TLSConfig.Certificates) == 0 && o.TLSConfig.GetClientCertificate == nil)):
 		return "give the files in the options certificate and key"
 	}
 	return ""

@@ -48,7 +48,7 @@ func (l *lastRefusal) get() error {
 func isOutage(err error) bool {
 	var failure *net.OpError
 	return errors.Is(err, nats.ErrNoServers) || errors.Is(err, io.EOF) ||
-		errors.As(err, &failure) && failure.Op != "remote error"
+		(errors.As(err, &failure) && failure.Op != "remote error")
 }
 
 // isDenial reports whether connecting failed because of a password or certificate.

@@ -14,7 +14,7 @@ func checkServer(version string, jetStream bool, maxPayload int64) error {
 	var major, minor int
 	_, _ = fmt.Sscanf(version, "%d.%d", &major, &minor) // an unreadable version counts as 0.0
 	switch {
-	case major < 2 || major == 2 && minor < 12:
+	case major < 2 || (major == 2 && minor < 12):
 		return unsuitable("server: its version is %s; use 2.12 or later", version)
 	case !jetStream:
 		return unsuitable("server: JetStream is off; start nats-server with --jetstream, " +

@@ -21,7 +21,7 @@ func (a *app) openForCreate(
 ) (*event.Broker, error) {
 	if !f.newBroker && !f.likeAt {
 		b, err := a.open(ctx, h)
-		if errors.Is(err, errNoBroker) || errors.Is(err, broker.ErrInvalidArgument) && h.isMissing() {
+		if errors.Is(err, errNoBroker) || (errors.Is(err, broker.ErrInvalidArgument) && h.isMissing()) {
 			err = fmt.Errorf("%w\nTo create a broker, add --like-at, or add --new-broker for the old defaults", err)
 		}
 		return b, err
@@ -37,7 +37,7 @@ func (a *app) openForCreate(
 	}
 	// Validate with the limits that a new broker would get, so that a wrong argument leaves no empty broker behind.
 	limits := f.limits
-	limits.KafkaLimits = limits.KafkaLimits || f.likeAt || !h.isCluster() && !f.given("kafka-limits")
+	limits.KafkaLimits = limits.KafkaLimits || f.likeAt || (!h.isCluster() && !f.given("kafka-limits"))
 	if f.likeAt {
 		limits.MaxBytes = cmp.Or(limits.MaxBytes, remote.ProductionMaxBytes)
 	}

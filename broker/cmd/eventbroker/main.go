@@ -103,7 +103,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	root.SetErr(a.err)
 	addStrictHelp(root)
 	cmd, err := root.ExecuteContextC(ctx)
-	if err == nil || errors.As(err, new(exit)) && out.err != nil {
+	if err == nil || (errors.As(err, new(exit)) && out.err != nil) {
 		err = out.err
 	}
 	var code exit

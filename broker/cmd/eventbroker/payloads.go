@@ -40,8 +40,8 @@ func (a *app) checkPayloads(t *target, payloads []string) error {
 // checkSplit refuses several payloads that are probably the parts of one record.
 func checkSplit(payloads []string) error {
 	first := payloads[0]
-	if strings.HasPrefix(first, "{") && !strings.Contains(first, "}") ||
-		strings.HasPrefix(first, "[") && !strings.Contains(first, "]") {
+	if (strings.HasPrefix(first, "{") && !strings.Contains(first, "}")) ||
+		(strings.HasPrefix(first, "[") && !strings.Contains(first, "]")) {
 		return usagef("%q looks like a part of JSON that the shell has split; put it in quotes, "+
 			"or put -- before the payloads", first)
 	}

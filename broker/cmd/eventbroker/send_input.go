@@ -78,7 +78,7 @@ func (in *sendInput) unit() string {
 
 // isText reports whether the input must be text. Otherwise its bytes may be meant as they are.
 func (in *sendInput) isText() bool {
-	return in.encodingName != "" || in.path != "" && (!in.whole || !in.limits.Binary)
+	return in.encodingName != "" || (in.path != "" && (!in.whole || !in.limits.Binary))
 }
 
 // forEach calls use for each payload, and stops at the first error. It returns the number of the last line or payload

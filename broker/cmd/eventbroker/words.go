@@ -78,7 +78,7 @@ func (a *app) checkStrayWords(cmd *cobra.Command, words []string) error {
 func checkValuesAreWhole(cmd *cobra.Command, words []string) error {
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
 		// There is no partition 1,100, so "--partition 1 100" sends the payload 100.
-		isSmall := use.Flag.Name == "partition" || use.Flag.Name == "partitions" && use.Next[0] != "000"
+		isSmall := use.Flag.Name == "partition" || (use.Flag.Name == "partitions" && use.Next[0] != "000")
 		if isSmall && !interruptsList(cmd, use) {
 			continue
 		}

@@ -236,7 +236,7 @@ func (f *finder) failing(t *topic, g *base.GroupStatus, failing []base.PendingRe
 		Advice:  failingAdvice(t, g, failing),
 	}
 	if len(failing) == 0 { // the records are harmless, unless the finder could not see them all
-		return p, g.Retrying > base.MaxPage || g.Retrying > 0 && f.reads > maxReads
+		return p, g.Retrying > base.MaxPage || (g.Retrying > 0 && f.reads > maxReads)
 	}
 	worst := &failing[0]
 	p.Record = worst
@@ -276,7 +276,7 @@ func (f *finder) explainWait(g *base.GroupStatus, r *base.PendingRecord) string 
 }
 
 func (f *finder) isFailing(r base.PendingRecord) bool {
-	return failures(r) >= failingAfter || failures(r) > 0 && r.RestsUntil.Sub(f.now) >= longBackoff
+	return failures(r) >= failingAfter || (failures(r) > 0 && r.RestsUntil.Sub(f.now) >= longBackoff)
 }
 
 // failingAdvice returns the advice for failing records, of which the first has failed most often.

@@ -72,7 +72,7 @@ func (s *Service) CallbackReady(ctx context.Context) {
 func (s *Service) awaitRebalance(ctx context.Context) {
 	revoked, assigned, err := s.member.NextRebalance(ctx)
 	gone := err != nil &&
-		(s.hasLeft() || !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, context.Canceled))
+		(s.hasLeft() || (!errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, context.Canceled)))
 	if gone {
 		s.stopAsGone(err)
 	}

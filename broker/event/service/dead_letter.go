@@ -38,7 +38,7 @@ type DeadLetter struct {
 
 // describeSettlement returns the entry for a settlement that no other entry reports, or nil.
 func (s *Service) describeSettlement(d *Delivery, outcome Outcome, reason string, result Result) *notice.Entry {
-	if result == deadLettered || result == settled && outcome == reject {
+	if result == deadLettered || (result == settled && outcome == reject) {
 		return s.describeDeadLetter(&d.Record, cut(reason, loggedReasonBytes))
 	}
 	if !s.checkNoRoom(d, result) {

@@ -136,7 +136,7 @@ func (s *Service) FailOnError(number int64, err error) *notice.Entry {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	d := s.find(number)
-	if d != nil && d.late.Load() || s.limits.findOverdue(number) >= 0 {
+	if (d != nil && d.late.Load()) || s.limits.findOverdue(number) >= 0 {
 		return nil
 	}
 	isLogged, hasStack := s.admitFailure(&cmp.Or(d, &Delivery{}).Record, err.Error(), settled)

@@ -100,7 +100,7 @@ func (s *Service) StopsAtOnce(caller Caller) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if caller.Service == s {
-		return caller.Delivery == 0 || caller.Delivery > 0 && !s.options.WaitForOthers
+		return caller.Delivery == 0 || (caller.Delivery > 0 && !s.options.WaitForOthers)
 	}
 	return s.hasEnded() && s.leaveError == nil
 }

@@ -42,7 +42,7 @@ func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
 	onlyAsks := ctx.Err() != nil
 	mayReturn := func() bool {
 		mustHaveEnded := onlyAsks && s.entangled
-		return s.hasEnded() || s.gaveUp && s.hasLeft() && !mustHaveEnded
+		return s.hasEnded() || (s.gaveUp && s.hasLeft() && !mustHaveEnded)
 	}
 	if !s.await(ctx, mayReturn) {
 		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx),
@@ -116,7 +116,7 @@ func (s *Service) cancelEarly(ctx context.Context, cancel context.CancelCauseFun
 		if s.hasFailure() {
 			result = failureFound{s.failure}
 		}
-		return result != nil || s.hasLeft() && (s.callback.done || caller.Service == s)
+		return result != nil || (s.hasLeft() && (s.callback.done || caller.Service == s))
 	})
 	if result != nil {
 		cancel(result)

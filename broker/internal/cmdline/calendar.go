@@ -110,7 +110,7 @@ func scanTime(text string) (timeFields, error) {
 		}
 		text = text[length:]
 	}
-	if len(f) == 0 || f["year"]+f["weekday"] != "" && f["month"] == "" {
+	if len(f) == 0 || (f["year"]+f["weekday"] != "" && f["month"] == "") {
 		return nil, ErrInstant
 	}
 	return f, nil

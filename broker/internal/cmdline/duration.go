@@ -78,5 +78,5 @@ func joinDuration(text string) (bool, error) {
 		last = unit
 	}
 	_, err := Duration(text)
-	return strings.HasSuffix(text, " from now") || !errors.Is(err, duration.form) && !errors.Is(err, errTooLarge), err
+	return strings.HasSuffix(text, " from now") || (!errors.Is(err, duration.form) && !errors.Is(err, errTooLarge)), err
 }

@@ -88,7 +88,7 @@ func (l *loader) message(key, body *reader) error {
 	if key.failed {
 		return errTooShort
 	}
-	if topic == nil || offset < 0 || len(topic.Payloads) > 0 && offset != end(topic) {
+	if topic == nil || offset < 0 || (len(topic.Payloads) > 0 && offset != end(topic)) {
 		return errMisplaced
 	}
 	if len(topic.Payloads) == 0 {

@@ -154,7 +154,7 @@ func checkChoice(argument string, value int, names ...string) error {
 }
 
 func checkTimeout(argument string, value time.Duration) error {
-	if value == 0 || time.Millisecond <= value && value <= MaxTimeout {
+	if value == 0 || (time.Millisecond <= value && value <= MaxTimeout) {
 		return nil
 	}
 	return &broker.ArgumentError{

@@ -62,7 +62,7 @@ func readGroup(source string, from io.Reader) (*group, error) {
 // A # begins a comment at the beginning of a field, except in the name of a topic or member.
 func fieldsOf(line string) (fields []string) {
 	for field := range strings.FieldsFuncSeq(line, func(r rune) bool { return r == ' ' || r == '\t' }) {
-		if len(fields) > len(memberFields)+1 || field[0] == '#' && len(fields) != 1 {
+		if len(fields) > len(memberFields)+1 || (field[0] == '#' && len(fields) != 1) {
 			break
 		}
 		fields = append(fields, field)

@@ -261,7 +261,7 @@ func (c *Consumer) NextRebalance(ctx context.Context) (base.Rebalance, error) {
 		kept := before.Owned & now.Owned &^ now.Moved
 		revoked := before.Owned &^ kept
 		assigned := now.Owned &^ kept
-		if revoked|assigned != 0 || waited && isFinal(err) {
+		if revoked|assigned != 0 || (waited && isFinal(err)) {
 			return base.Rebalance{Revoked: base.Partitions(revoked), Assigned: base.Partitions(assigned)}, nil
 		}
 		if isFinal(err) {

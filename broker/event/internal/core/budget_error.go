@@ -19,7 +19,7 @@ func (t *topicState) budgetError() error {
 	largest := t
 	for _, other := range t.broker.topics.all() { // they share the lock
 		more := other.account.usage.all - largest.account.usage.all
-		if more > 0 || more == 0 && other.name < largest.name {
+		if more > 0 || (more == 0 && other.name < largest.name) {
 			largest = other
 		}
 	}

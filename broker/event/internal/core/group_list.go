@@ -23,7 +23,7 @@ func (l groupList) withMost(count func(g *group, partition int) int) (found *gro
 		for i := range g.committed {
 			sum += count(g, i)
 		}
-		if found == nil || sum > most || sum == most && g.name < found.name {
+		if found == nil || sum > most || (sum == most && g.name < found.name) {
 			found, most = g, sum
 		}
 	}

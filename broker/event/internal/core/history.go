@@ -110,7 +110,7 @@ func (b *Broker) checkRetention(r base.Retention) error {
 
 // boundsHistories reports whether a full disk or the option max_bytes limits the size of histories (EX-45, FI-12).
 func (b *Broker) boundsHistories() bool {
-	return b.replicated.isFile() || b.budget != nil && b.replicated.hasLevel(retriesLevel)
+	return b.replicated.isFile() || (b.budget != nil && b.replicated.hasLevel(retriesLevel))
 }
 
 // retention returns the limits. h may be nil.
@@ -224,5 +224,5 @@ func (h *history) enter(p *partition, segment stored.Segment, now int64) {
 // isPeriodOver reports whether records with this many bytes begin a new [stored.HistoryPeriod].
 func (h *history) isPeriodOver(bytes, now int64) bool {
 	return h.Period.Bytes+bytes > stored.MaxPeriodBytes(h.bytes) ||
-		h.Duration != 0 && now > h.Period.Began+h.Duration/stored.PeriodsPerHistory
+		(h.Duration != 0 && now > h.Period.Began+h.Duration/stored.PeriodsPerHistory)
 }

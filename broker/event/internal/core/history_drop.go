@@ -103,7 +103,7 @@ func (h *history) expiredSegments(p *partition, now int64) (n int) {
 func (p *partition) isSettled(segment *stored.Segment) bool {
 	for _, g := range p.topic.groupList {
 		w := g.window(p.index)
-		if g.committed[p.index] < segment.End || w.holdsHistory && w.firstOffset() < segment.End {
+		if g.committed[p.index] < segment.End || (w.holdsHistory && w.firstOffset() < segment.End) {
 			return false
 		}
 	}
@@ -123,7 +123,7 @@ func (h *history) dropExpired() {
 func (h *history) nextToDrop(keepsExempt bool) (first *partition) {
 	for i := range h.partitions {
 		p := &h.partitions[i]
-		if len(p.segments) == 0 || first != nil && first.segments[0].Period <= p.segments[0].Period {
+		if len(p.segments) == 0 || (first != nil && first.segments[0].Period <= p.segments[0].Period) {
 			continue
 		}
 		if end := p.segments[0].End; end <= p.firstCommitted() && (!keepsExempt || end <= p.exemptStart()) {
@@ -217,7 +217,7 @@ func dropFromLargest(histories iter.Seq[*history]) int64 {
 }
 
 func (h *history) isLargerThan(other *history) bool {
-	return h.bytes > other.bytes || h.bytes == other.bytes && h.topicName < other.topicName
+	return h.bytes > other.bytes || (h.bytes == other.bytes && h.topicName < other.topicName)
 }
 
 // One call of ShedHistory drops this part of all histories, or at least this many bytes.

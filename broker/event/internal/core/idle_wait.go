@@ -69,7 +69,7 @@ func (t *topicState) isIdle(g *group) bool {
 // hasBlocker reports whether the group is not idle, and has one of these blockers.
 func (t *topicState) hasBlocker(g *group, by base.Blockers) bool {
 	g.ensureDeliveries()
-	return by.Delayed && t.delays != nil || by.Paused && g.isPaused() && !t.isIdle(g) || by.Backoff && g.backsOff()
+	return (by.Delayed && t.delays != nil) || (by.Paused && g.isPaused() && !t.isIdle(g)) || (by.Backoff && g.backsOff())
 }
 
 // backsOff reports whether a record of the group waits for the end of a back-off, or would if it were not over.
@@ -159,7 +159,7 @@ func (t *topicState) describeUnsettled(g *group) string {
 	}
 	for i, p := range t.describeGroup(g).Partitions {
 		onDisk := g.deliveries.deadOnDisk
-		if p.Lag == 0 || onDisk != nil && t.replicated.isFirstDamaged(onDisk.Offered[i]) {
+		if p.Lag == 0 || (onDisk != nil && t.replicated.isFirstDamaged(onDisk.Offered[i])) {
 			continue
 		}
 		first := base.ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1}

@@ -334,7 +334,7 @@ func (t *topicState) verifyDeliveries(g *group) error {
 func (g *group) verifyHandOvers() error {
 	var all uint64
 	for _, m := range g.byName {
-		if m.handingOver&(all|m.owned) != 0 || m.handingOver != 0 && !m.handsOver() {
+		if m.handingOver&(all|m.owned) != 0 || (m.handingOver != 0 && !m.handsOver()) {
 			return fmt.Errorf("member %s cannot hand over partitions %b", m.name, m.handingOver)
 		}
 		all |= m.handingOver

@@ -180,7 +180,7 @@ func (m *member) primeDue() int64 {
 // sharesRecordsWith reports whether both members can take the same records. In a group ordered by partition, a record
 // is only for the owner of its partition.
 func (m *member) sharesRecordsWith(other *member) bool {
-	return other == m || other.group == m.group && m.group.keys != nil
+	return other == m || (other.group == m.group && m.group.keys != nil)
 }
 
 // idleAt returns when the last delivery of the session has lasted for its HandOver, or 0 if the session has none. From

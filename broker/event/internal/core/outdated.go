@@ -25,7 +25,7 @@ func (ids *idState) outdateDeadLetters(record stored.Record, depth int) {
 	}
 	for _, g := range *ids.groups {
 		d := g.deliveries
-		if d == nil || d.dead.byID == nil && d.deadOnDisk == nil {
+		if d == nil || (d.dead.byID == nil && d.deadOnDisk == nil) {
 			continue
 		}
 		id := record.Frame().ID()

@@ -83,7 +83,7 @@ func (r *redeliveredIDs) snapshot() (ids []stored.RedeliveredID) {
 func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 	hash := stored.HashID(record.ID())
 	holds := t.replicated.hasLevel(stored.FindLevel)
-	if hash.IsZero() || !holds && g.dropped == nil {
+	if hash.IsZero() || (!holds && g.dropped == nil) {
 		return
 	}
 	t.ensureIDs()

@@ -71,7 +71,7 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 			continue
 		}
 		step := g.countStep(i, positions[i].Committed, to)
-		if movesGroup(step) || s.To == remote.ToOffset && g.isFailing(positions[i]) {
+		if movesGroup(step) || (s.To == remote.ToOffset && g.isFailing(positions[i])) {
 			steps = append(steps, step)
 		}
 	}
@@ -111,7 +111,7 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 		}
 		step := g.countStep(i, positions[i].Committed, plan.To)
 		hasPassed := plan.Repeated == 0 && step.Repeated > 0
-		isNeeded := movesGroup(step) || !movesGroup(plan) && g.isFailing(positions[i])
+		isNeeded := movesGroup(step) || (!movesGroup(plan) && g.isFailing(positions[i]))
 		switch {
 		case !isNeeded, hasPassed && step.Skipped == 0:
 			continue

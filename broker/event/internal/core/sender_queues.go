@@ -76,7 +76,7 @@ func (q *senderQueues) nextAmongBatches(r room) *Sender {
 	batches := q.batches.Front()
 	for r.all > 0 && (batches != nil || len(singles) > 0) {
 		var s *Sender
-		if batches == nil || len(singles) > 0 && singles[0].number < batches.Value.(*Sender).number {
+		if batches == nil || (len(singles) > 0 && singles[0].number < batches.Value.(*Sender).number) {
 			s = singles[0]
 			singles = singles[1:]
 		} else {

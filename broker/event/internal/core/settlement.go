@@ -56,7 +56,7 @@ func (t *topicState) decideOutcome(
 		t.replicated.trackReturns(s, why, a.retries)
 	}
 	switch {
-	case m.rules == nil || outcome != base.Fail && outcome != base.Retry:
+	case m.rules == nil || (outcome != base.Fail && outcome != base.Retry):
 	case (m.isLastAttempt(a.number) || m.isOutOfTime(a.retryTime(now))) && !why.failedBatch:
 		outcome = base.Reject
 		backoff = 0

@@ -141,7 +141,7 @@ func firstArrival(v core.View, partition int) time.Time {
 
 // earlier returns the earlier of two times. It ignores a zero time.
 func earlier(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
+	if a.IsZero() || (!b.IsZero() && b.Before(a)) {
 		return b
 	}
 	return a

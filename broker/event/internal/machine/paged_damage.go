@@ -124,7 +124,7 @@ func (m *stateMachine) applyAddition(call core.Call, data []byte) {
 	}
 	// Later sends may need the topic that replaces a deleted one. A group stays, because
 	// a skipped seek may need its records.
-	isDeletion := op == protocol.DeleteTopic || op == protocol.RepairDelete && c.Group == ""
+	isDeletion := op == protocol.DeleteTopic || (op == protocol.RepairDelete && c.Group == "")
 	if _, isAddition := asAddition(&c, call.Level); !isAddition && !isDeletion {
 		c = protocol.Call{Op: protocol.Topics.Name} // the skipped call may have made room for waiting senders
 	}

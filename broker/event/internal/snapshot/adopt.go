@@ -172,7 +172,7 @@ func validID(id stored.ID, partitions int) bool {
 func (a *adopter) validDelays(d *stored.Delays) bool {
 	var filled uint64
 	for i, q := range d.Partitions {
-		if a.from == nil && len(q.Runs) > 0 || !slices.IsSortedFunc(q.Records, stored.CompareDelayed) {
+		if (a.from == nil && len(q.Runs) > 0) || !slices.IsSortedFunc(q.Records, stored.CompareDelayed) {
 			return false
 		}
 		if a.isLinked() && len(q.Runs) > 0 {
@@ -194,7 +194,7 @@ func validDelayed(d stored.Delayed) bool {
 }
 
 func (a *adopter) adoptGroup(name string, g *stored.Group) error {
-	if len(g.Places) != a.partitions || len(g.Windows) != 0 && len(g.Windows) != a.partitions {
+	if len(g.Places) != a.partitions || (len(g.Windows) != 0 && len(g.Windows) != a.partitions) {
 		return malformed("number of partitions")
 	}
 	g.Members = nil
@@ -326,8 +326,8 @@ func (a *adopter) adoptWindow(w *stored.Window, p *stored.Progress) error {
 		}
 		last = s.Number
 		a.resetEntry(e)
-		isMisplaced := hasRecord[s.Key] || hasHead[s.Key] && s.Rests != 0 || s.Offset >= p.Committed
-		if hasHead[s.Key] && (len(e.Backlog) > 0 || e.Shelved != nil) || !s.Letter && isMisplaced {
+		isMisplaced := hasRecord[s.Key] || (hasHead[s.Key] && s.Rests != 0) || s.Offset >= p.Committed
+		if (hasHead[s.Key] && (len(e.Backlog) > 0 || e.Shelved != nil)) || (!s.Letter && isMisplaced) {
 			return malformed("order in its window")
 		}
 		hasHead[s.Key] = s.Key != 0

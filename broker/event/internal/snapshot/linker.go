@@ -112,7 +112,7 @@ func (l *linker) linkDeadLetters(letters *stored.DeadLetterBlocks, partitions in
 		b := &letters.Dead[i]
 		hasFilter := b.Filter != nil && b.Filter.Size != 0
 		if !l.link(&b.Block, stored.OfDeadLetters, b.Count) || !b.IsValid() ||
-			hasFilter && !l.link(b.Filter, stored.OfFilter, 0) {
+			(hasFilter && !l.link(b.Filter, stored.OfFilter, 0)) {
 			return false
 		}
 	}
@@ -130,7 +130,7 @@ func (l *linker) linkGroup(g *stored.Group, letters *stored.DeadLetterBlocks) bo
 		redeliveries := letters.Redeliveries(i)
 		uncounted += redeliveries - p.Letters
 		hasPlaceholder := len(p.Offered) == 1 && isFailureCount(p.Offered[0].Attempt) && p.Offered[0].Attributes == ""
-		if p.Letters < redeliveries || len(p.Offered) != min(redeliveries, 1) || redeliveries > 0 && !hasPlaceholder {
+		if p.Letters < redeliveries || len(p.Offered) != min(redeliveries, 1) || (redeliveries > 0 && !hasPlaceholder) {
 			return false
 		}
 	}
@@ -161,7 +161,7 @@ func (l *linker) linkEntry(e *stored.Entry) bool {
 		return false
 	}
 	return l.link(&at.Block, 1<<at.Kind, at.Count) && 0 <= at.Index && at.Index < at.Count &&
-		(e.Shelved == nil || e.State.Key != 0 && e.Shelved.Len() > 0 && l.linkQueue(e.Shelved, stored.OfNumbered))
+		(e.Shelved == nil || (e.State.Key != 0 && e.Shelved.Len() > 0 && l.linkQueue(e.Shelved, stored.OfNumbered)))
 }
 
 func (l *linker) linkDelays(d *stored.Delays) bool {

@@ -13,7 +13,7 @@ func (r *topicReader) mayBeRemembered(firstKept []int64) func(stored.IDPlace) bo
 	ids := r.topic.IDs
 	return func(p stored.IDPlace) bool {
 		if !p.Delayed {
-			return p.Number > ids.Ended || !p.Gone && p.Offset >= firstKept[p.Partition]
+			return p.Number > ids.Ended || (!p.Gone && p.Offset >= firstKept[p.Partition])
 		}
 		if r.topic.Delays == nil {
 			return false
@@ -70,7 +70,7 @@ func (r *topicReader) publishedIDs(
 		hasLast := false
 		for id := range r.mergeIDs(skips).all {
 			isWanted := !id.Place.Delayed && mayBeRemembered(id.Place)
-			if hasLast && id.Hash == last || !isWanted && !id.Place.Hides {
+			if (hasLast && id.Hash == last) || (!isWanted && !id.Place.Hides) {
 				continue
 			}
 			last = id.Hash

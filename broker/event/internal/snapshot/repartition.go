@@ -236,7 +236,7 @@ func (m *topicMove) list(at position, key string, time int64) {
 	for _, g := range m.source.topic.Groups {
 		switch p := &g.Places[at.partition]; {
 		case !m.hasRead(&g, at):
-			r.isFailing = r.isFailing || at.offset == p.Committed && p.Failures > 0
+			r.isFailing = r.isFailing || (at.offset == p.Committed && p.Failures > 0)
 		case len(g.Windows) > 0:
 			r.readByKey++
 		default:

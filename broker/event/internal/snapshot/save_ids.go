@@ -85,7 +85,7 @@ func (t *idTree) merge(newer, older []stored.ID) []stored.ID {
 	merged = merged[:0] // it never catches up with newer
 	for len(newer) > 0 || len(older) > 0 {
 		var id stored.ID
-		if len(newer) == 0 || len(older) > 0 && older[0].Hash.Compare(newer[0].Hash) < 0 {
+		if len(newer) == 0 || (len(older) > 0 && older[0].Hash.Compare(newer[0].Hash) < 0) {
 			id = older[0]
 		} else {
 			id = newer[0]
@@ -147,7 +147,7 @@ func (t *idTree) neediestNode() (neediest int64) {
 			return r.Newest != 0 && r.Newest <= t.ended
 		})
 		isNeedy := (size > t.nodeCapacity || hasEnded) && !t.isDone[node]
-		if isNeedy && (size > most || size == most && node < neediest) {
+		if isNeedy && (size > most || (size == most && node < neediest)) {
 			neediest = node
 			most = size
 		}
@@ -211,7 +211,7 @@ func (t *idTree) mayHaveOlder(node int64, id stored.ID) bool {
 	for depth := stored.NodeDepth(node); depth <= stored.MaxNodeDepth; depth++ {
 		older := id.Hash.Node(depth)
 		_, isUnsaved := slices.BinarySearchFunc(t.unsaved[older], id, stored.CompareIDs)
-		if older != node && isUnsaved || slices.ContainsFunc(t.runs[older], mayHave) {
+		if (older != node && isUnsaved) || slices.ContainsFunc(t.runs[older], mayHave) {
 			return true
 		}
 	}

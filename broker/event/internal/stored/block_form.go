@@ -81,7 +81,7 @@ func partitionOfLetter(latest codec.Level, item string) int {
 func (r *Run) IsValid() bool {
 	q := &r.Records
 	hasFirsts := len(r.Firsts)%dueTimeBytes == 0 && len(r.Firsts) >= dueTimeBytes*len(q.Blocks)
-	if q.Len() == 0 || len(r.Firsts) > 0 && !hasFirsts {
+	if q.Len() == 0 || (len(r.Firsts) > 0 && !hasFirsts) {
 		return false
 	}
 	if len(r.Cancelled) == 0 {

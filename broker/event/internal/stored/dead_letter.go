@@ -211,7 +211,7 @@ func (d *DeadLetterBlocks) After(from remote.BlockReader, delivery int64) iter.S
 		slices.SortFunc(unread, func(a, b DeadLetterBlock) int { return cmp.Compare(a.Low, b.Low) })
 		var read pqueue.Queue[EncodedDeadLetter]
 		for len(unread)+len(read) > 0 {
-			if len(unread) == 0 || len(read) > 0 && read[0].Delivery() < unread[0].Low {
+			if len(unread) == 0 || (len(read) > 0 && read[0].Delivery() < unread[0].Low) {
 				if !yield(decodeDeadLetter(string(read.RemoveFirst()))) {
 					return
 				}

@@ -55,7 +55,7 @@ func (r Record) dueLength() int { return int(r.Attributes & (numberBytes - 1)) }
 
 // IsValid reports whether a record from outside has the right form. The other methods rely on that.
 func (r Record) IsValid() bool {
-	hasValidDue := r.dueLength() == 0 || r.dueLength() == DueBytes && r.Attributes > DueBytes
+	hasValidDue := r.dueLength() == 0 || (r.dueLength() == DueBytes && r.Attributes > DueBytes)
 	return r.Attributes >= 0 && int(r.Attributes) <= len(r.Text) && hasValidDue && base.ValidAttributes(r.Frame())
 }
 

@@ -14,7 +14,7 @@ type Start struct {
 
 // Selects reports whether the record at this offset may have arrived at the start or later.
 func (s Start) Selects(r Record, offset int64) bool {
-	return offset >= s.From && (r.Arrival() >= s.Time || r.Attributes == 0 && offset >= s.UntimedFrom)
+	return offset >= s.From && (r.Arrival() >= s.Time || (r.Attributes == 0 && offset >= s.UntimedFrom))
 }
 
 // MaySelect reports false if the start selects no record of the segment.
