@@ -89,13 +89,20 @@ func (l *Limits) characterError(argument, value string, i int) error {
 }
 
 func isNameByte(c byte) bool {
-	return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || ('0' <= c && c <= '9') || c == '_' || c == '-'
+	switch {
+	case 'a' <= c && c <= 'z', 'A' <= c && c <= 'Z', '0' <= c && c <= '9':
+		return true
+	}
+	return c == '_' || c == '-'
 }
 
 // CheckPayload returns an [*ArgumentError] if value is longer than MaxPayload, or not valid
 // UTF-8 without the option Binary.
 func (l *Limits) CheckPayload(value string) error {
-	if len(value) <= l.MaxPayload && (l.Binary || isASCII(value) || utf8.ValidString(value)) {
+	if len(value) > l.MaxPayload {
+		return l.payloadError(value)
+	}
+	if l.Binary || isASCII(value) || utf8.ValidString(value) {
 		return nil
 	}
 	return l.payloadError(value)

@@ -160,7 +160,8 @@ func (m *spaceManager) tryToResume(ctx context.Context, fullAt uint64, wanted in
 		until := time.Now().Add(min(time.Since(since), longestSpacePause))
 		m.shortage = shortage{since, until, m.pager.index.Older.Bytes - min(lacking, m.pager.index.Older.Bytes/2)}
 	}
-	if err == nil && m.state.FullAt == fullAt && (lacking == 0 || mayShed) {
+	hasChange := lacking == 0 || mayShed
+	if err == nil && m.state.FullAt == fullAt && hasChange {
 		m.nextChange = &protocol.SpaceChange{After: fullAt, IsFull: lacking > 0, Shed: lacking}
 		m.queued.raise()
 	}

@@ -192,7 +192,8 @@ func (c *client) retry(ctx, hurried context.Context, do func() error) error {
 		if deadline.IsZero() {
 			deadline = time.Now().Add(c.options.Timeout)
 		}
-		if !hasEnded && (ctx.Err() != nil || (hurried != nil && hurried.Err() != nil)) {
+		mustHurry := ctx.Err() != nil || (hurried != nil && hurried.Err() != nil)
+		if !hasEnded && mustHurry {
 			deadline = time.Now().Add(min(time.Until(deadline), remote.Grace))
 			hasEnded = true
 		}

@@ -67,7 +67,9 @@ func (c *client) lockNearEnd() (wasDead bool, err error) {
 		}
 		wasDead, err = c.lockWriter()
 		end := c.shared.end.Load()
-		if err != nil || wasDead || c.noWait || round == lockRounds || (c.local != nil && c.local.at == end) {
+		isLastRound := wasDead || c.noWait || round == lockRounds
+		isAtEnd := c.local != nil && c.local.at == end
+		if err != nil || isLastRound || isAtEnd {
 			return wasDead, err
 		}
 		if isBehind = c.isFarFrom(c.shared.position()); !isBehind {
@@ -141,8 +143,10 @@ func (c *client) lockWriter() (wasDead bool, err error) {
 		// A probe costs a system call, so it comes only after a long wait. If an earlier attempt has timed out on the
 		// same holder and the same end, this attempt does not wait again.
 		isLong := now == c.stuck || (slept && time.Since(began) > lockWait/4)
-		switch session := uint32(holder) &^ contended; {
-		case holder == 0 || session == c.session || (isLong && c.system.probe(int64(session)) == free):
+		session := uint32(holder) &^ contended
+		hasNoOtherHolder := holder == 0 || session == c.session
+		switch {
+		case hasNoOtherHolder || (isLong && c.system.probe(int64(session)) == free):
 			if shared.writer.CompareAndSwap(holder, mine|contended) {
 				return holder != 0, nil
 			}

@@ -69,7 +69,8 @@ func canBeSharedPage(file *os.File) bool {
 	page := make([]byte, pageSize)
 	size, _ := file.ReadAt(page, 0)
 	first := binary.NativeEndian.Uint64(page)
-	return first == sharedPageMagic || (first == 0 && size == pageSize) || bytes.Equal(page, zeros[:pageSize])
+	isHalfFilled := first == 0 && size == pageSize
+	return first == sharedPageMagic || isHalfFilled || bytes.Equal(page, zeros[:pageSize])
 }
 
 func (c *client) mapSharedPage() (err error) {
@@ -94,7 +95,8 @@ func (c *client) openUnusedLockFile() error {
 		// If an open file cannot be replaced, the other users are connections to this file that have ended.
 		reusable = alone || !osfile.RenamesOpenFiles
 	}
-	if !reusable && (err == nil || errors.Is(err, fs.ErrPermission)) && os.Remove(path) == nil {
+	mustReplace := !reusable && (err == nil || errors.Is(err, fs.ErrPermission))
+	if mustReplace && os.Remove(path) == nil {
 		size, err = c.openLockFile(os.O_CREATE | os.O_EXCL)
 	} else if !reusable && err == nil {
 		return c.inUseError()

@@ -98,9 +98,12 @@ func reserveIn(free space, t *tuning) (r reserve) {
 // hasGarbage reports whether reclaim may free some space. Otherwise a publisher that tries again and again would
 // hold up the workers with its syncs.
 func (c *client) hasGarbage() bool {
+	if c.isPinned() {
+		return false
+	}
 	local := c.local
-	return !c.isPinned() && (local.machine.Unsaved() > 0 || local.machine.Stored() < local.saved.Used.size() ||
-		len(local.retiredAfter(c.shared.headerEnd())) > 0 || c.splitsFreeSpace())
+	isCheckpointStale := local.machine.Unsaved() > 0 || local.machine.Stored() < local.saved.Used.size()
+	return isCheckpointStale || len(local.retiredAfter(c.shared.headerEnd())) > 0 || c.splitsFreeSpace()
 }
 
 // splitsFreeSpace reports whether another checkpoint would be nearer to the beginning of the file than this one.

@@ -64,8 +64,8 @@ func (c *client) verifyFile() error {
 	if errors.Is(err, broker.ErrStorage) {
 		return err
 	}
-	if err != nil || headers[0].ID != c.id || headers[0].End < headerEnd ||
-		(headers[0].End < end && c.store.endsAt(headers[0])) {
+	hasOtherHeader := err != nil || headers[0].ID != c.id || headers[0].End < headerEnd
+	if hasOtherHeader || (headers[0].End < end && c.store.endsAt(headers[0])) {
 		return storageError(c.path, "the file was overwritten while it was open")
 	}
 	return nil

@@ -134,7 +134,8 @@ func (c *client) prepareSleep(w *watch) (left time.Duration, s *waitSlot, err er
 		s = w.listener.slot
 	}
 	until := w.when - now.UnixMilli()
-	if w.when == remote.Never || (until > 0 && w.listener != nil && w.listener.sharesTimer) {
+	usesSharedTimer := until > 0 && w.listener != nil && w.listener.sharesTimer
+	if w.when == remote.Never || usesSharedTimer {
 		return time.Hour, s, nil
 	}
 	// A timer does not notice if the system's clock is set, so the watch reads the clock at least once a second.

@@ -82,7 +82,8 @@ func Decode(source *bufio.Reader) (*bufio.Reader, error) {
 // encoding must begin with a byte order mark or an ASCII character.
 func decode(source *bufio.Reader) (text *bufio.Reader, width int, err error) {
 	head, err := source.Peek(2) // no more than necessary, because a pipe may not have more yet
-	if err == nil && (head[0] == 0 || head[1] == 0 || head[0] >= 0xFE) {
+	mayBeWide := func() bool { return head[0] == 0 || head[1] == 0 || head[0] >= 0xFE }
+	if err == nil && mayBeWide() {
 		head, err = source.Peek(4)
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -116,7 +117,8 @@ var appendedUTF8 = regexp.MustCompile(`(?s)[[:alpha:]]{3}:?[ \t].*\n$|[ -~]{2}\r
 
 // Read waits for the source only until it has one character.
 func (w *wideReader) Read(p []byte) (int, error) {
-	for w.err == nil && (w.ready.Len() == 0 || (w.ready.Len() < len(p) && w.source.Buffered() >= w.width)) {
+	canAddAtOnce := func() bool { return w.ready.Len() < len(p) && w.source.Buffered() >= w.width }
+	for w.err == nil && (w.ready.Len() == 0 || canAddAtOnce()) {
 		var r rune
 		if r, w.err = w.nextRune(); w.err == nil {
 			w.ready.WriteRune(r)

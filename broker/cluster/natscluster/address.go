@@ -47,7 +47,8 @@ func checkIgnored(addresses []*url.URL, o *nats.Options, logger *slog.Logger) er
 			for _, setting := range p.settings {
 				name, hasValue := askedFor(setting)
 				way := ""
-				if tlsName.MatchString(name) && !encrypted && (hasValue || !p.sent) {
+				isSetting := hasValue || !p.sent
+				if tlsName.MatchString(name) && !encrypted && isSetting {
 					way = "for TLS, write tls://host, or wss://host for a WebSocket"
 				} else if hasValue && !p.sent {
 					way = missingIdentity(name, u, o)
@@ -121,15 +122,17 @@ func askedFor(setting string) (name string, hasValue bool) {
 func missingIdentity(name string, u *url.URL, o *nats.Options) string {
 	logsIn := u.User != nil || o.UserJWT != nil || o.Nkey != "" || o.User != "" || o.UserInfo != nil || o.Token != "" ||
 		o.TokenHandler != nil
+	lacksCA := o.RootCAsCB == nil && (o.TLSConfig == nil || o.TLSConfig.RootCAs == nil)
+	configHasCertificate := o.TLSConfig != nil &&
+		(len(o.TLSConfig.Certificates) > 0 || o.TLSConfig.GetClientCertificate != nil)
 	switch {
 	case passwordName.MatchString(name) && !logsIn:
 		return "write tls://user:password@host or tls://token@host"
 	case credentialsName.MatchString(name) && !logsIn:
 		return "give a NATS credentials file in the option credentials"
-	case caName.MatchString(name) && o.RootCAsCB == nil && (o.TLSConfig == nil || o.TLSConfig.RootCAs == nil):
+	case caName.MatchString(name) && lacksCA:
 		return "give the file in the option ca"
-	case certificateName.MatchString(name) && o.TLSCertCB == nil &&
-		(o.TLSConfig == nil || (len(o.TLSConfig.Certificates) == 0 && o.TLSConfig.GetClientCertificate == nil)):
+	case certificateName.MatchString(name) && o.TLSCertCB == nil && !configHasCertificate:
 		return "give the files in the options certificate and key"
 	}
 	return ""

@@ -47,8 +47,8 @@ func (l *lastRefusal) get() error {
 // or certificate.
 func isOutage(err error) bool {
 	var failure *net.OpError
-	return errors.Is(err, nats.ErrNoServers) || errors.Is(err, io.EOF) ||
-		(errors.As(err, &failure) && failure.Op != "remote error")
+	isNetworkError := errors.As(err, &failure) && failure.Op != "remote error"
+	return errors.Is(err, nats.ErrNoServers) || errors.Is(err, io.EOF) || isNetworkError
 }
 
 // isDenial reports whether connecting failed because of a password or certificate.

@@ -37,7 +37,8 @@ func (a *app) openForCreate(
 	}
 	// Validate with the limits that a new broker would get, so that a wrong argument leaves no empty broker behind.
 	limits := f.limits
-	limits.KafkaLimits = limits.KafkaLimits || f.likeAt || (!h.isCluster() && !f.given("kafka-limits"))
+	hasFileDefault := !h.isCluster() && !f.given("kafka-limits")
+	limits.KafkaLimits = limits.KafkaLimits || f.likeAt || hasFileDefault
 	if f.likeAt {
 		limits.MaxBytes = cmp.Or(limits.MaxBytes, remote.ProductionMaxBytes)
 	}

@@ -11,7 +11,8 @@ import (
 
 // checkPayloads refuses payloads that are probably meant as something else, because a record cannot be taken back.
 func (a *app) checkPayloads(t *target, payloads []string) error {
-	if len(payloads) > 0 && slices.Contains(groupNames(t.status), payloads[0]) && (a.redirected || len(payloads) > 1) {
+	beginsWithGroup := len(payloads) > 0 && slices.Contains(groupNames(t.status), payloads[0])
+	if beginsWithGroup && (a.redirected || len(payloads) > 1) {
 		return usagef("%s is a group, but send takes no GROUP, because all groups get each record; "+
 			"to send that word, put -- before it", payloads[0])
 	}
@@ -40,8 +41,9 @@ func (a *app) checkPayloads(t *target, payloads []string) error {
 // checkSplit refuses several payloads that are probably the parts of one record.
 func checkSplit(payloads []string) error {
 	first := payloads[0]
-	if (strings.HasPrefix(first, "{") && !strings.Contains(first, "}")) ||
-		(strings.HasPrefix(first, "[") && !strings.Contains(first, "]")) {
+	isOpenObject := strings.HasPrefix(first, "{") && !strings.Contains(first, "}")
+	isOpenArray := strings.HasPrefix(first, "[") && !strings.Contains(first, "]")
+	if isOpenObject || isOpenArray {
 		return usagef("%q looks like a part of JSON that the shell has split; put it in quotes, "+
 			"or put -- before the payloads", first)
 	}

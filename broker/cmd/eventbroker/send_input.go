@@ -46,6 +46,7 @@ func (in *sendInput) addFlags(flags *pflag.FlagSet) {
 
 // checkFlags validates the flags, and finds the encoding.
 func (in *sendInput) checkFlags(given func(flag string) bool) (err error) {
+	hasInputFlag := in.whole || in.fromLine > 1 || given("encoding")
 	switch {
 	case in.fromLine < 1:
 		return usagef("--from-line must be at least 1")
@@ -54,7 +55,7 @@ func (in *sendInput) checkFlags(given func(flag string) bool) (err error) {
 	case len(in.args) > 0 && given("file"):
 		return usagef("--file takes one file and no PAYLOAD, but %q is left over; put a value with spaces in quotes",
 			in.args[0])
-	case len(in.args) > 0 && (in.whole || in.fromLine > 1 || given("encoding")):
+	case len(in.args) > 0 && hasInputFlag:
 		return usagef("--whole, --from-line and --encoding are for --file or standard input, so they exclude a PAYLOAD")
 	case in.whole && in.fromLine > 1:
 		return usagef("--whole excludes --from-line")
@@ -78,7 +79,8 @@ func (in *sendInput) unit() string {
 
 // isText reports whether the input must be text. Otherwise its bytes may be meant as they are.
 func (in *sendInput) isText() bool {
-	return in.encodingName != "" || (in.path != "" && (!in.whole || !in.limits.Binary))
+	isTextFile := in.path != "" && (!in.whole || !in.limits.Binary)
+	return in.encodingName != "" || isTextFile
 }
 
 // forEach calls use for each payload, and stops at the first error. It returns the number of the last line or payload

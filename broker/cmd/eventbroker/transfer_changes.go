@@ -53,7 +53,8 @@ func (f partitionsFlag) Set(text string) error {
 		topic, number = "", text
 	}
 	n, err := cmdline.Number(number)
-	if err != nil || n != int64(int(n)) || (hasTopic && topic == "") {
+	lacksName := hasTopic && topic == ""
+	if err != nil || n != int64(int(n)) || lacksName {
 		return errors.New("must look like orders=12; repeat the flag for each topic")
 	}
 	if _, isRepeated := f[topic]; isRepeated {

@@ -59,7 +59,8 @@ func (a *app) backupToOutput(ctx context.Context, from home) (s transfer.Summary
 	}
 	other, _ := fileOf(a.err).Stat()
 	// Windows cannot tell two pipes apart.
-	if os.SameFile(info, other) && (isFile || (info.Mode()&os.ModeNamedPipe != 0 && runtime.GOOS != "windows")) {
+	isKnownPipe := err == nil && info.Mode()&os.ModeNamedPipe != 0 && runtime.GOOS != "windows"
+	if os.SameFile(info, other) && (isFile || isKnownPipe) {
 		return s, usagef("standard error goes to the same place as the backup, and would damage it; leave out 2>&1")
 	}
 	a.out = a.err

@@ -173,8 +173,9 @@ func WaitingSince(t *base.TopicStatus, g *base.GroupStatus, now time.Time) time.
 	}
 	since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
 	_, isOverdue := Overdue(t.NextDue, now)
+	hasWaitedLonger := since.IsZero() || t.NextDue.Before(since)
 	// In a full partition, the record may wait only for the slowest group, whose lag shows that.
-	if isOverdue && t.Full == 0 && (since.IsZero() || t.NextDue.Before(since)) {
+	if isOverdue && t.Full == 0 && hasWaitedLonger {
 		return t.NextDue
 	}
 	return since

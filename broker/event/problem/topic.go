@@ -46,9 +46,11 @@ func (f *finder) checkTopic(t *topic) {
 // PausedCauses returns the paused groups that keep enough records to make partitions refuse records.
 func PausedCauses(t *base.TopicStatus) (paused []base.GroupStatus) {
 	for _, g := range t.Groups {
-		isBehind := (t.Full > 0 && g.Lag >= t.Capacity) || (t.Blocked.ByBatch > 0 && g.Lag > 0)
-		takesRoom := isBehind && !isHarmlessReplay(t, g)
-		if !g.PausedSince.IsZero() && (takesRoom || (t.Blocked.ByBytes > 0 && g.Lag > 0)) {
+		fillsPartition := t.Full > 0 && g.Lag >= t.Capacity
+		blocksBatch := t.Blocked.ByBatch > 0 && g.Lag > 0
+		takesRoom := (fillsPartition || blocksBatch) && !isHarmlessReplay(t, g)
+		takesBytes := t.Blocked.ByBytes > 0 && g.Lag > 0
+		if !g.PausedSince.IsZero() && (takesRoom || takesBytes) {
 			paused = append(paused, g)
 		}
 	}

@@ -71,8 +71,8 @@ func (s *Service) CallbackReady(ctx context.Context) {
 // awaitRebalance adds the callbacks for the next change of the partitions. ctx must end when the member has left.
 func (s *Service) awaitRebalance(ctx context.Context) {
 	revoked, assigned, err := s.member.NextRebalance(ctx)
-	gone := err != nil &&
-		(s.hasLeft() || (!errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, context.Canceled)))
+	isContextError := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled)
+	gone := err != nil && (s.hasLeft() || !isContextError)
 	if gone {
 		s.stopAsGone(err)
 	}

@@ -53,7 +53,8 @@ func (s *Service) describeSettlement(d *Delivery, outcome Outcome, reason string
 // describeRetry returns the entry for a retry with a reason, or nil (SV-37). A loop has no other way to log a failure.
 func (s *Service) describeRetry(d *Delivery, settlement Settlement, result Result) *notice.Entry {
 	isRetry := settlement.Outcome == Fail || settlement.Outcome == retry
-	if !isRetry || settlement.Reason == "" || (result != settled && result != unanswered) {
+	mayHaveCounted := result == settled || result == unanswered
+	if !isRetry || settlement.Reason == "" || !mayHaveCounted {
 		return nil
 	}
 	reason := cut(settlement.Reason, loggedReasonBytes)

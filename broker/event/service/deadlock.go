@@ -56,14 +56,16 @@ func (w *wait) waitsFor(other *wait) bool {
 	if caller == nil || (w.skipsCallback && other.caller.is(w.caller.Service, CallbackThread)) {
 		return false
 	}
-	return (w.forEnd && caller == w.target) || (w.forGroup && other.blocks(w.target.group))
+	needsItsEnd := w.forEnd && caller == w.target
+	return needsItsEnd || (w.forGroup && other.blocks(w.target.group))
 }
 
 // blocks reports whether the group cannot become idle during the wait. In the caller's own connection, that is assumed
 // even if it has settled its record, because the next record may need its thread (SV-05, CL-01).
 func (w *wait) blocks(group Group) bool {
 	own := w.caller.Service.group
-	return (w.holds && own == group) || (w.inFlight && own.family() == group.family())
+	holdsInSameConnection := w.holds && own == group
+	return holdsInSameConnection || (w.inFlight && own.family() == group.family())
 }
 
 // waits has the waits of all services of the process, because handlers may wait for services of any broker.

@@ -14,7 +14,8 @@ func (s *Service) TryNext(thread Thread, last int64, timeout time.Duration) Step
 	if s.group.Home == "" {
 		return s.Next(thread, last, timeout, 0)
 	}
-	if timeout == 0 || !s.isPlain(last) || (s.options.Loop && s.holdings(thread) != nil) {
+	needsThread := timeout == 0 || !s.isPlain(last)
+	if needsThread || (s.options.Loop && s.holdings(thread) != nil) {
 		return Step{WouldWait: true}
 	}
 	return s.next(s.notWaiting, thread, last, timeout, 0)

@@ -62,7 +62,8 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 // needsOverfill reports whether the stop waits for the user's code. The caller holds the lock.
 func (s *Service) needsOverfill() bool {
 	hasOverdueBody := s.options.Loop && len(s.limits.overdue) > 0 // a loop cannot end without its body
-	return !s.gaveUp && !s.closed && (s.isBusy() || hasOverdueBody || !s.callback.done)
+	runsUserCode := s.isBusy() || hasOverdueBody || !s.callback.done
+	return !s.gaveUp && !s.closed && runsUserCode
 }
 
 // overfillOnce makes a round, unless the user's code has just finished. A stop waits for the round; otherwise a send

@@ -96,7 +96,10 @@ func (r *Run) follow(ctx context.Context, s *Service) {
 
 // isOver reports whether a run need not wait for the service's handlers. After [Service.Close], workers cannot finish
 // their records, so the service may never end. The caller holds the lock.
-func (s *Service) isOver() bool { return s.hasEnded() || (s.hasLeft() && (s.gaveUp || s.closed)) }
+func (s *Service) isOver() bool {
+	abandonsHandlers := s.gaveUp || s.closed
+	return s.hasEnded() || (s.hasLeft() && abandonsHandlers)
+}
 
 func (r *Run) firstFailure() (index int, reason error) {
 	index = -1

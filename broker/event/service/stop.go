@@ -73,7 +73,11 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 		return Stopped{}
 	}
 	defer waits.end(w)
-	if s.await(ctx, func() bool { return s.hasLeft() && (s.callback.done || w.skipsCallback) && !s.isBusy() }) {
+	hasStopped := func() bool {
+		awaitsCallback := !s.callback.done && !w.skipsCallback
+		return s.hasLeft() && !awaitsCallback && !s.isBusy()
+	}
+	if s.await(ctx, hasStopped) {
 		s.await(ctx, func() bool { return !s.overfills })
 		if limited && s.options.Flush {
 			s.flush(ctx)

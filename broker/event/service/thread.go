@@ -85,7 +85,8 @@ func (s *Service) isHandingOver(ctx context.Context, h holding, toMe bool) bool 
 		return false
 	}
 	p := mine.Partitions[i]
-	return p.InFlight > 0 && p.Since.Equal(theirs.Partitions[i].Since) && (p.Owned || !toMe)
+	isSameDelivery := p.InFlight > 0 && p.Since.Equal(theirs.Partitions[i].Since)
+	return isSameDelivery && (p.Owned || !toMe)
 }
 
 // takeOver takes the records from their holder as soon as this loop owns their partitions, until the

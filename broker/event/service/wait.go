@@ -42,7 +42,8 @@ func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
 	onlyAsks := ctx.Err() != nil
 	mayReturn := func() bool {
 		mustHaveEnded := onlyAsks && s.entangled
-		return s.hasEnded() || (s.gaveUp && s.hasLeft() && !mustHaveEnded)
+		hasLeftEarly := s.gaveUp && s.hasLeft()
+		return s.hasEnded() || (hasLeftEarly && !mustHaveEnded)
 	}
 	if !s.await(ctx, mayReturn) {
 		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx),
@@ -116,7 +117,8 @@ func (s *Service) cancelEarly(ctx context.Context, cancel context.CancelCauseFun
 		if s.hasFailure() {
 			result = failureFound{s.failure}
 		}
-		return result != nil || (s.hasLeft() && (s.callback.done || caller.Service == s))
+		isOver := s.hasLeft() && (s.callback.done || caller.Service == s)
+		return result != nil || isOver
 	})
 	if result != nil {
 		cancel(result)

@@ -157,10 +157,11 @@ func read(from io.Reader, file io.ReaderAt, latest codec.Level) (*Archive, error
 	}
 	rest, _ := io.Copy(io.Discard, r)
 	isIntact := sum.Sum32() == crcResidue
+	endsEarly := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || rest < crc32.Size
 	switch {
 	case source.Err != nil:
 		return nil, source.Err
-	case !isIntact && (errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || rest < crc32.Size):
+	case !isIntact && endsEarly:
 		return nil, fmt.Errorf("%w: the backup is cut off", broker.ErrDamaged)
 	case !isIntact:
 		return nil, fmt.Errorf("%w: the backup has a wrong checksum", broker.ErrDamaged)

@@ -87,7 +87,8 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 func (f timeFields) inAbbreviatedZone(now time.Time) (time.Time, error) {
 	word := f["zone"]
 	name, isKnown := abbreviations[strings.ToUpper(word)]
-	if word == strings.ToLower(word) && (f["hour"] == "" || len(word) == 2 || word == "west") {
+	isAmbiguous := f["hour"] == "" || len(word) == 2 || word == "west"
+	if word == strings.ToLower(word) && isAmbiguous {
 		return time.Time{}, errEnding // more likely the name of a group
 	}
 	usual, err := time.LoadLocation(name) // UTC without a name

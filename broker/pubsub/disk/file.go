@@ -160,7 +160,8 @@ func openBolt(file *os.File) (db *bbolt.DB, err error) {
 
 // checkFormat fails if the file lacks a bucket, or if it was changed since it was checked.
 func (j *Journal) checkFormat(tx *bbolt.Tx, layout int) error {
-	if !j.lock.isInPlace() || uint64(tx.ID()) != j.transaction || (layout != firstLayout && j.checkUnchanged(tx) != nil) {
+	isOtherFile := !j.lock.isInPlace() || uint64(tx.ID()) != j.transaction
+	if isOtherFile || (layout != firstLayout && j.checkUnchanged(tx) != nil) {
 		return errReplaced
 	}
 	for _, name := range buckets {

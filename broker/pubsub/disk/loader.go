@@ -88,7 +88,8 @@ func (l *loader) message(key, body *reader) error {
 	if key.failed {
 		return errTooShort
 	}
-	if topic == nil || offset < 0 || (len(topic.Payloads) > 0 && offset != end(topic)) {
+	leavesGap := topic != nil && len(topic.Payloads) > 0 && offset != end(topic)
+	if topic == nil || offset < 0 || leavesGap {
 		return errMisplaced
 	}
 	if len(topic.Payloads) == 0 {

@@ -297,7 +297,9 @@ var (
 // elements returns the elements of a page. It fails unless their keys are in
 // ascending order, at least low and less than high; nil means no limit.
 func (p page) elements(low, high []byte) ([]element, error) {
-	if (p.flags != branchFlag && p.flags != leafFlag) || (p.flags == branchFlag && p.count == 0) {
+	isOtherKind := p.flags != branchFlag && p.flags != leafFlag
+	isEmptyBranch := p.flags == branchFlag && p.count == 0
+	if isOtherKind || isEmptyBranch {
 		return nil, errKind
 	}
 	at := headerSize * (1 + uint64(p.count))
@@ -307,8 +309,8 @@ func (p page) elements(low, high []byte) ([]element, error) {
 		if !ok {
 			return nil, errPacked
 		}
-		above := (len(elements) == 0 && bytes.Compare(e.key, low) >= 0) ||
-			(len(elements) > 0 && bytes.Compare(e.key, low) > 0)
+		order := bytes.Compare(e.key, low)
+		above := order > 0 || (order == 0 && len(elements) == 0)
 		if !above || (high != nil && bytes.Compare(e.key, high) >= 0) {
 			return nil, errOrder
 		}

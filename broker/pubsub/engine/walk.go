@@ -65,7 +65,9 @@ func (w *Walk) offer(room int) (*Delivery, error) {
 // walk uses the cursor (PS-10).
 func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	mine := w.last != nil
-	if (mine && !w.last.turnContinues) || (!mine && c.busy) {
+	isTurnOver := mine && !w.last.turnContinues
+	isUsedByOther := !mine && c.busy
+	if isTurnOver || isUsedByOther {
 		return nil, nil
 	}
 	d, err := t.offer(c, room)

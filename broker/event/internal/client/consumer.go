@@ -178,7 +178,8 @@ func (c *Consumer) Next(
 	}
 	dst.Records = append(dst.Records, result.Records...)
 	batch.Losses = result.Losses
-	if mayTell && err == nil && len(result.Records) == 0 && (maxRecords == 0 || c.hasNewQuarantine()) {
+	isFreeToTell := mayTell && err == nil && len(result.Records) == 0
+	if isFreeToTell && (maxRecords == 0 || c.hasNewQuarantine()) {
 		all := c.quarantined.Load()
 		err = remote.Quarantine(base.Partitions(all &^ c.told.Or(all)))
 	}

@@ -23,7 +23,8 @@ func (l groupList) withMost(count func(g *group, partition int) int) (found *gro
 		for i := range g.committed {
 			sum += count(g, i)
 		}
-		if found == nil || sum > most || (sum == most && g.name < found.name) {
+		winsTie := found != nil && sum == most && g.name < found.name
+		if found == nil || sum > most || winsTie {
 			found, most = g, sum
 		}
 	}

@@ -235,7 +235,8 @@ func (v GroupView) pendingIn(partitions uint64) iter.Seq[*Pending] {
 					continue
 				}
 				p := v.pendingOf(i, isRedelivery)
-				if (p.Member != "" || p.Failures > 0 || p.KeepsReturning) && !yield(&p) {
+				isPending := p.Member != "" || p.Failures > 0 || p.KeepsReturning
+				if isPending && !yield(&p) {
 					return
 				}
 			}

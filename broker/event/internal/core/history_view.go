@@ -51,7 +51,8 @@ func (v View) FirstArrival(partition int) time.Time {
 // zero time.
 func (v View) HistoryCutAt() time.Time {
 	h := v.topic.history
-	if h == nil || h.CutAt == 0 || (h.Duration != 0 && v.topic.broker.callTime() > h.CutAt+h.Duration) {
+	isUncut := h == nil || h.CutAt == 0
+	if isUncut || (h.Duration != 0 && v.topic.broker.callTime() > h.CutAt+h.Duration) {
 		return time.Time{}
 	}
 	return time.UnixMilli(h.CutAt)

@@ -69,7 +69,12 @@ func (t *topicState) isIdle(g *group) bool {
 // hasBlocker reports whether the group is not idle, and has one of these blockers.
 func (t *topicState) hasBlocker(g *group, by base.Blockers) bool {
 	g.ensureDeliveries()
-	return (by.Delayed && t.delays != nil) || (by.Paused && g.isPaused() && !t.isIdle(g)) || (by.Backoff && g.backsOff())
+	isDelayed := by.Delayed && t.delays != nil
+	isPaused := by.Paused && g.isPaused()
+	if isDelayed || (isPaused && !t.isIdle(g)) {
+		return true
+	}
+	return by.Backoff && g.backsOff()
 }
 
 // backsOff reports whether a record of the group waits for the end of a back-off, or would if it were not over.

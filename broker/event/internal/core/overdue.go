@@ -44,7 +44,8 @@ func (r *Replicated) SetOverdue(m base.Member, records []base.Position) error {
 // overdueIn returns the records that have an overdue handler in the session, each once and sorted.
 func (g *group) overdueIn(session remote.Session, withStopping bool) (records []base.Position) {
 	for _, m := range g.byName {
-		if len(m.Overdue) > 0 && m.session() == session && (withStopping || !m.Stopping) {
+		isChosen := withStopping || !m.Stopping
+		if len(m.Overdue) > 0 && m.session() == session && isChosen {
 			records = append(records, m.Overdue...)
 		}
 	}

@@ -80,6 +80,7 @@ func (b *Broker) HoldsUp(topic, group string, partition int, offset int64) (bool
 		return t.describeGroup(g).Partitions[partition].Lag > 1, nil
 	}
 	return slices.ContainsFunc(g.window(partition).entriesAt(offset), func(e *entry) bool {
-		return e.next != nil || (e.backlog != nil && (e.backlog.len() > 0 || e.backlog.displaced != nil))
+		hasBacklog := e.backlog != nil && (e.backlog.len() > 0 || e.backlog.displaced != nil)
+		return e.next != nil || hasBacklog
 	}), nil
 }

@@ -77,7 +77,8 @@ func (t *topicState) decideOutcome(
 		}
 		a.retries.Time = min(a.retryTime(now)+backoff, base.MaxDelay.Milliseconds())
 	}
-	if a.number > 1 && (outcome == base.Retry || outcome == base.Reject) && t.replicated.hasProgressRules() {
+	isFailedRetry := a.number > 1 && (outcome == base.Retry || outcome == base.Reject)
+	if isFailedRetry && t.replicated.hasProgressRules() {
 		m.yieldAfter(a, now)
 	}
 	return outcome, backoff, result

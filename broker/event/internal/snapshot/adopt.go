@@ -155,7 +155,8 @@ func (a *adopter) validIDs(ids *stored.IDs) bool {
 			return false
 		}
 	}
-	return (a.from != nil || !hasRuns(ids)) && slices.IsSortedFunc(ids.Recent, stored.CompareIDs) &&
+	isReadable := a.from != nil || !hasRuns(ids)
+	return isReadable && slices.IsSortedFunc(ids.Recent, stored.CompareIDs) &&
 		areCounts(ids.Ended, max(ids.Moved, -ids.Moved), ids.Window) && ids.Window <= base.MaxDelay.Milliseconds()
 }
 
@@ -326,8 +327,10 @@ func (a *adopter) adoptWindow(w *stored.Window, p *stored.Progress) error {
 		}
 		last = s.Number
 		a.resetEntry(e)
-		isMisplaced := hasRecord[s.Key] || (hasHead[s.Key] && s.Rests != 0) || s.Offset >= p.Committed
-		if (hasHead[s.Key] && (len(e.Backlog) > 0 || e.Shelved != nil)) || (!s.Letter && isMisplaced) {
+		backsOffBehindHead := hasHead[s.Key] && s.Rests != 0
+		isMisplaced := hasRecord[s.Key] || backsOffBehindHead || s.Offset >= p.Committed
+		holdsBackBehindHead := hasHead[s.Key] && (len(e.Backlog) > 0 || e.Shelved != nil)
+		if holdsBackBehindHead || (!s.Letter && isMisplaced) {
 			return malformed("order in its window")
 		}
 		hasHead[s.Key] = s.Key != 0
@@ -369,7 +372,8 @@ func hasBlocks(e *stored.Entry) bool { return e.State.Stored != nil || e.Shelved
 func (a *adopter) validEntry(e *stored.Entry) bool {
 	s := &e.State
 	inRange := areCounts(s.Offset, s.Rests) && isFailureCount(s.Failures) && validRetries(s.Retries)
-	return !isMalformed(e.Record) && (a.from != nil || !hasBlocks(e)) && inRange
+	isReadable := a.from != nil || !hasBlocks(e)
+	return !isMalformed(e.Record) && isReadable && inRange
 }
 
 // resetEntry ends the delivery of the entry, and derives its key and size anew.
@@ -388,7 +392,8 @@ func (a *adopter) resetEntry(e *stored.Entry) {
 func isMalformed(r stored.Record) bool { return !r.IsValid() }
 
 func validCause(c stored.Cause) bool {
-	return isReason(c.Reason) && areCounts(c.Time) && (c.Member == "" || anyName.CheckName("member", c.Member) == nil)
+	isMemberValid := c.Member == "" || anyName.CheckName("member", c.Member) == nil
+	return isReason(c.Reason) && areCounts(c.Time) && isMemberValid
 }
 
 func isReason(text string) bool {

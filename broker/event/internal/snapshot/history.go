@@ -10,8 +10,8 @@ import (
 // validHistory validates all but the segments. Open counts each partition's unsettled records. A period is a time in
 // which each partition gets at most one segment.
 func validHistory(h *stored.History, partitions int) bool {
-	return len(h.Partitions) == partitions &&
-		(len(h.Open) == 0 || len(h.Open) == partitions) &&
+	fitsPartitions := len(h.Partitions) == partitions && (len(h.Open) == 0 || len(h.Open) == partitions)
+	return fitsPartitions &&
 		areCounts(h.Open...) &&
 		areCounts(h.Duration, h.Period.Number, h.Period.Began, h.Period.Bytes, h.CutAt) &&
 		h.Duration <= base.MaxDelay.Milliseconds() &&

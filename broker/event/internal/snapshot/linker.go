@@ -103,16 +103,16 @@ func (l *linker) linkTopic() bool {
 			return false
 		}
 	}
-	return areCounts(l.blocks.Bytes, l.blocks.OfLetters) &&
-		(t.Delays == nil || l.linkDelays(t.Delays)) && (t.IDs == nil || l.linkIDs(t.IDs))
+	isLinked := areCounts(l.blocks.Bytes, l.blocks.OfLetters) && (t.Delays == nil || l.linkDelays(t.Delays))
+	return isLinked && (t.IDs == nil || l.linkIDs(t.IDs))
 }
 
 func (l *linker) linkDeadLetters(letters *stored.DeadLetterBlocks, partitions int) bool {
 	for i := range letters.Dead {
 		b := &letters.Dead[i]
 		hasFilter := b.Filter != nil && b.Filter.Size != 0
-		if !l.link(&b.Block, stored.OfDeadLetters, b.Count) || !b.IsValid() ||
-			(hasFilter && !l.link(b.Filter, stored.OfFilter, 0)) {
+		isLinked := l.link(&b.Block, stored.OfDeadLetters, b.Count) && b.IsValid()
+		if !isLinked || (hasFilter && !l.link(b.Filter, stored.OfFilter, 0)) {
 			return false
 		}
 	}
@@ -130,7 +130,8 @@ func (l *linker) linkGroup(g *stored.Group, letters *stored.DeadLetterBlocks) bo
 		redeliveries := letters.Redeliveries(i)
 		uncounted += redeliveries - p.Letters
 		hasPlaceholder := len(p.Offered) == 1 && isFailureCount(p.Offered[0].Attempt) && p.Offered[0].Attributes == ""
-		if p.Letters < redeliveries || len(p.Offered) != min(redeliveries, 1) || (redeliveries > 0 && !hasPlaceholder) {
+		isMiscounted := p.Letters < redeliveries || len(p.Offered) != min(redeliveries, 1)
+		if isMiscounted || (redeliveries > 0 && !hasPlaceholder) {
 			return false
 		}
 	}
@@ -160,8 +161,11 @@ func (l *linker) linkEntry(e *stored.Entry) bool {
 	if at == nil || at.Kind < stored.RecordItem || at.Kind > stored.DeadLetterItem || len(e.Backlog) > 0 {
 		return false
 	}
-	return l.link(&at.Block, 1<<at.Kind, at.Count) && 0 <= at.Index && at.Index < at.Count &&
-		(e.Shelved == nil || (e.State.Key != 0 && e.Shelved.Len() > 0 && l.linkQueue(e.Shelved, stored.OfNumbered)))
+	isLinked := l.link(&at.Block, 1<<at.Kind, at.Count) && 0 <= at.Index && at.Index < at.Count
+	if !isLinked || e.Shelved == nil {
+		return isLinked
+	}
+	return e.State.Key != 0 && e.Shelved.Len() > 0 && l.linkQueue(e.Shelved, stored.OfNumbered)
 }
 
 func (l *linker) linkDelays(d *stored.Delays) bool {

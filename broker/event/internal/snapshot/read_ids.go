@@ -70,7 +70,8 @@ func (r *topicReader) publishedIDs(
 		hasLast := false
 		for id := range r.mergeIDs(skips).all {
 			isWanted := !id.Place.Delayed && mayBeRemembered(id.Place)
-			if (hasLast && id.Hash == last) || (!isWanted && !id.Place.Hides) {
+			isOlderPlace := hasLast && id.Hash == last
+			if isOlderPlace || (!isWanted && !id.Place.Hides) {
 				continue
 			}
 			last = id.Hash

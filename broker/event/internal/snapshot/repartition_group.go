@@ -106,7 +106,8 @@ func (g *groupMove) moveRedeliveries(from int) {
 	for i, r := range g.old.Places[from].Offered {
 		r = g.moveDeadLetter(r)
 		p := &g.new.Places[r.Partition]
-		if i == 0 && r.Attempt > 0 && (len(p.Offered) == 0 || p.Offered[0].Attempt == 0) {
+		mayGoFirst := len(p.Offered) == 0 || p.Offered[0].Attempt == 0
+		if i == 0 && r.Attempt > 0 && mayGoFirst {
 			p.Offered = slices.Insert(p.Offered, 0, r)
 			p.LetterRetries = g.old.Places[from].LetterRetries
 			g.new.SuspectLetters |= (g.old.SuspectLetters >> from & 1) << r.Partition

@@ -147,7 +147,8 @@ func (t *idTree) neediestNode() (neediest int64) {
 			return r.Newest != 0 && r.Newest <= t.ended
 		})
 		isNeedy := (size > t.nodeCapacity || hasEnded) && !t.isDone[node]
-		if isNeedy && (size > most || (size == most && node < neediest)) {
+		isFullest := size > most || (size == most && node < neediest)
+		if isNeedy && isFullest {
 			neediest = node
 			most = size
 		}

@@ -123,7 +123,8 @@ func DescribeRecords(level codec.Level) func(*block.Span, []byte) {
 	return func(s *block.Span, item []byte) {
 		r := RecordIn(item)
 		isFirst := s.Bound == 0
-		s.Timed = (isFirst || s.Timed) && r.Attributes != 0 && level >= ReplayLevel
+		isTimed := r.Attributes != 0 && level >= ReplayLevel
+		s.Timed = (isFirst || s.Timed) && isTimed
 		s.Bound = max(s.Bound, r.Arrival()+1)
 		s.Uncounted += r.dueLength()
 	}

@@ -14,7 +14,8 @@ type Start struct {
 
 // Selects reports whether the record at this offset may have arrived at the start or later.
 func (s Start) Selects(r Record, offset int64) bool {
-	return offset >= s.From && (r.Arrival() >= s.Time || (r.Attributes == 0 && offset >= s.UntimedFrom))
+	isSelectedByOffset := r.Attributes == 0 && offset >= s.UntimedFrom
+	return offset >= s.From && (r.Arrival() >= s.Time || isSelectedByOffset)
 }
 
 // MaySelect reports false if the start selects no record of the segment.
@@ -41,7 +42,8 @@ func (s Start) Find(from remote.BlockReader, log *block.Queue, topic string, par
 func (s Start) search(from remote.BlockReader, log *block.Queue, topic string, partition int) int64 {
 	for i := range log.Blocks {
 		span := &log.Blocks[i]
-		isEarlier := span.Bound != 0 && span.Bound <= s.Time && (span.Timed || span.End() <= s.UntimedFrom)
+		hasEarlierTimes := span.Bound != 0 && span.Bound <= s.Time
+		isEarlier := hasEarlierTimes && (span.Timed || span.End() <= s.UntimedFrom)
 		if isEarlier || span.End() <= s.From {
 			continue
 		}
