@@ -157,7 +157,7 @@ func countQueued(b *event.Broker, topics []Topic) error {
 	if len(topics) == 1 {
 		only = topics[0].Name
 	}
-	queued, err := remote.QueuedOf(b, only)
+	queued, err := remote.InternalsOf(b).Queued(only)
 	for i, t := range topics {
 		if hasSeveralLags(t) {
 			topics[i].Queued = max(t.Queued, queued[t.Name])

@@ -33,7 +33,7 @@ func TestMaxBytes_AHigherLimitWakesSendersAndLasts(t *testing.T) {
 		sent := later(func() error { return send(time.Minute) })
 
 		operator, _ := w.connect(withMaxBytes(1000))
-		change := must(remote.SetMaxBytes(operator, 1200))
+		change := must(remote.InternalsOf(operator).SetMaxBytes(1200))
 		assert.Equal(t, remote.LimitChange{Before: 1000, Used: 1057, Capacity: 2}, change)
 		require.NoError(t, <-sent)
 		assert.Regexp(t, "capacity is 2.*copy --capacity", send(0))
@@ -60,8 +60,8 @@ func TestMaxBytes_ClientsMayNameEachLimitThatTheBrokerHasHad(t *testing.T) {
 			return (&requestSender{transport: &fakeTransport{world: w}, level: level, hello: h}).open(t.Context())
 		}
 		b, _ := w.connect(withMaxBytes(1000))
-		must(remote.SetMaxBytes(b, 3000))
-		must(remote.SetMaxBytes(b, 2000))
+		must(remote.InternalsOf(b).SetMaxBytes(3000))
+		must(remote.InternalsOf(b).SetMaxBytes(2000))
 		causeSnapshots(b)
 		w.restart(0)
 		<-w.replicas[0].Load().Ready()
@@ -89,14 +89,14 @@ func TestMaxBytes_ALowerLimitMustHoldWhatIsStored(t *testing.T) {
 		must(b.CreateGroup("t", "g"))
 		must(b.Publish("t", 0, of1000Bytes))
 		for _, limit := range []int64{500, 600, 9000} { // the broker is above the first two
-			must(remote.SetMaxBytes(b, limit))
+			must(remote.InternalsOf(b).SetMaxBytes(limit))
 		}
 		must(b.Seek("t", "g", 0, 1))
 		must(b.Publish("t", 0, of1000Bytes))
 		for limit, want := range map[int64]string{0: "full", 1000: "full", 1001: "histories", 2000: "histories"} {
-			require.ErrorContains(t, errorOf(remote.SetMaxBytes(b, limit)), want)
+			require.ErrorContains(t, errorOf(remote.InternalsOf(b).SetMaxBytes(limit)), want)
 		}
-		assert.EqualValues(t, 9000, must(remote.SetMaxBytes(b, 2001)).Before)
+		assert.EqualValues(t, 9000, must(remote.InternalsOf(b).SetMaxBytes(2001)).Before)
 		assert.EqualValues(t, 1, must(b.History("t")).Records)
 		must(b.Publish("t", 1, of1000Bytes+"x"))
 		assert.EqualValues(t, -1, must(b.Publish("t", 1, "a")))
@@ -107,7 +107,7 @@ func TestMaxBytes_ALowerLimitMustHoldWhatIsStored(t *testing.T) {
 func TestMaxBytes_CannotBeAdded(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
-		require.ErrorContains(t, errorOf(remote.SetMaxBytes(b, 1000)), "created without this limit")
+		require.ErrorContains(t, errorOf(remote.InternalsOf(b).SetMaxBytes(1000)), "created without this limit")
 	})
 }
 
@@ -125,9 +125,9 @@ func TestMaxBytes_ARepairKeepsTheClientsOfALowerLimit(t *testing.T) {
 		time.Sleep(time.Second)
 		require.Error(t, errorOf(connect(400)))
 		drainNumbered(t, first, 0, 4)
-		require.Error(t, errorOf(remote.SetMaxBytes(first, 10)))
+		require.Error(t, errorOf(remote.InternalsOf(first).SetMaxBytes(10)))
 		require.Error(t, errorOf(connect(10)))
-		must(remote.SetMaxBytes(first, 400))
+		must(remote.InternalsOf(first).SetMaxBytes(400))
 		require.NoError(t, first.Close())
 		b := must(connect(400))
 		defer func() { _ = b.Close() }()

@@ -22,13 +22,13 @@ func changedLimits(t *testing.T, w *world) {
 	b := must(Connect(t.Context(), link, 9, o))
 	must(b.Create("t", 1))
 	must(b.Publish("t", 0, of1000Bytes))
-	must(remote.SetMaxBytes(b, 1<<21))
+	must(remote.InternalsOf(b).SetMaxBytes(1 << 21))
 	for _, size := range []int{1, protocol.MaxPart + 1} {
 		link.chosenRequests.Store(1)
 		require.ErrorIs(t, errorOf(b.Publish("t", 0, strings.Repeat("x", size))), broker.ErrDiskFull)
 	}
-	require.Error(t, errorOf(remote.SetMaxBytes(b, 999)))
-	must(remote.SetMaxBytes(b, 2000))
+	require.Error(t, errorOf(remote.InternalsOf(b).SetMaxBytes(999)))
+	must(remote.InternalsOf(b).SetMaxBytes(2000))
 	require.NoError(t, b.Close())
 }
 

@@ -218,7 +218,7 @@ func (s *sampleWorker) sendWithID(ctx context.Context, n int) {
 
 func (s *sampleWorker) operate() {
 	start := []event.Start{event.Oldest, event.End, event.StartAt(time.Now().Add(-time.Second))}[s.IntN(3)]
-	repairer := remote.RepairerOf(s.Broker)
+	repairer := remote.InternalsOf(s.Broker).Repairer()
 	switch choice := s.IntN(20); {
 	case choice < 2:
 		_, _ = s.Pause("t", s.group)

@@ -67,25 +67,6 @@ func NewRemote(to remote.Client, limits broker.Limits) *Broker {
 	return b
 }
 
-func init() {
-	remote.RepairerOf = func(b any) remote.Repairer { return b.(*Broker).remote }
-	remote.DiskOf = func(b any) (remote.Disk, error) { return b.(*Broker).remote.Disk() }
-	remote.SuspectsOf = func(b any) ([]remote.Suspects, error) { return b.(*Broker).remote.Suspects() }
-	remote.QueuedOf = queuedOf
-	remote.HoldsUp = holdsUp
-	remote.OutlinePending = outlinePending
-	remote.SetMaxBytes = func(b any, limit int64) (remote.LimitChange, error) {
-		return b.(*Broker).remote.SetMaxBytes(limit)
-	}
-	remote.UseProductionDefaults = func(b any, backups remote.BackupWriter) {
-		b.(*Broker).hasProductionDefaults = true
-		b.(*Broker).backups = backups
-		if n := b.(*Broker).remote; n != nil {
-			n.LogCreation()
-		}
-	}
-}
-
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
 func NewMachine(capacityPerPartition int, options Options) (remote.Machine, error) {
 	return machine.New(capacityPerPartition, options)

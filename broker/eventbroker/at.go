@@ -62,7 +62,7 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 	if err != nil {
 		return nil, explain(err, a.Servers != "")
 	}
-	remote.UseProductionDefaults(b, &backupWriter{})
+	remote.InternalsOf(b).UseProductionDefaults(&backupWriter{})
 	return b, nil
 }
 

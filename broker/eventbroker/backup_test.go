@@ -53,7 +53,7 @@ func TestBackup_HasNoExpiredHistory(t *testing.T) {
 		require.NoError(t, err)
 		defer func() { assert.NoError(t, b.Close()) }()
 		var cluster slowCluster
-		remote.UseProductionDefaults(b, &cluster)
+		remote.InternalsOf(b).UseProductionDefaults(&cluster)
 		_, err = b.Create("orders", 1)
 		require.NoError(t, err)
 		_, err = b.Retain("orders", event.Retention{Duration: time.Hour})

@@ -28,7 +28,7 @@ func TestDisk_TheRoomIsWhatSendersCanAdd(t *testing.T) {
 	b, c := connect(t, path, Options{MaxPayload: record, Logger: slog.New(slog.DiscardHandler)}, tuned)
 	for _, where := range []string{"on the disk", "inside the file"} {
 		must(b.Create("t", 1))
-		before := must(remote.DiskOf(b))
+		before := must(remote.InternalsOf(b).Disk())
 		assert.False(t, before.IsFull, where)
 		added := 0
 		var err error
@@ -38,7 +38,7 @@ func TestDisk_TheRoomIsWhatSendersCanAdd(t *testing.T) {
 		}
 		require.ErrorIs(t, err, broker.ErrDiskFull)
 		assert.InEpsilon(t, before.Room, added, 0.2, "%s; short gaps are lost", where)
-		after := must(remote.DiskOf(b))
+		after := must(remote.InternalsOf(b).Disk())
 		assert.True(t, after.IsFull, "%s: %+v", where, after)
 		assert.InEpsilon(t, added, after.Used, 0.05, where)
 		must(b.DeleteTopic("t"))
@@ -54,7 +54,7 @@ func TestDisk_OfAClosedFile(t *testing.T) {
 	require.NoError(t, b.Close())
 	require.NoError(t, os.Remove(path+"-lock"))
 	view := must(View(path, Options{}))
-	disk := must(remote.DiskOf(view))
+	disk := must(remote.InternalsOf(view).Disk())
 	require.NoError(t, view.Close())
 	assert.InEpsilon(t, 100_000, disk.Used, 0.01)
 	assert.Greater(t, disk.Size, disk.Room)

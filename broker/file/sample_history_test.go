@@ -95,7 +95,7 @@ func (w *sampleWriter) pause(b *event.Broker) {
 
 // repair seeks and deletes as the command does.
 func (w *sampleWriter) repair(b *event.Broker) {
-	repairer := remote.RepairerOf(b)
+	repairer := remote.InternalsOf(b).Repairer()
 	w.create(b, "drafts", 2, 6)
 	must(b.CreateGroup("drafts", "obsolete"))
 	seek := remote.Seek{Partition: new(1), Offset: 2}

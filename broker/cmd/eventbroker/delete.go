@@ -57,7 +57,7 @@ Avoid that form in scripts, because a variable may be empty.`,
 }
 
 func (a *app) delete(ctx context.Context, t *target) error {
-	repairer := remote.RepairerOf(t.Broker)
+	repairer := remote.InternalsOf(t.Broker).Repairer()
 	var agreed *remote.Deletion
 	if !a.yes {
 		counted, err := repairer.PlanDelete(t.topic, t.group)

@@ -157,7 +157,7 @@ func (a *app) peekPartition(
 // offsetAt returns the offset of the target's first record from this time on, or an offset after all records.
 func (t *target) offsetAt(partition int, from time.Time) (int64, error) {
 	start := min(max(event.StartAt(from), event.Oldest), event.End)
-	return remote.RepairerOf(t.Broker).FindStart(t.topic, t.group, partition, int64(start))
+	return remote.InternalsOf(t.Broker).Repairer().FindStart(t.topic, t.group, partition, int64(start))
 }
 
 func (a *app) peekPending(t *target, list *listing) error {

@@ -26,7 +26,7 @@ type connection struct {
 
 // measureDisk stores the zero value if it fails.
 func (c *connection) measureDisk() {
-	disk, _ := remote.DiskOf(c.current.Load())
+	disk, _ := remote.InternalsOf(c.current.Load()).Disk()
 	c.disk.Store(&disk)
 }
 

@@ -133,7 +133,7 @@ func seekTarget(start event.Start) (remote.SeekTarget, int64) {
 }
 
 func (a *app) seek(ctx context.Context, t *target, s remote.Seek) error {
-	repairer := remote.RepairerOf(t.Broker)
+	repairer := remote.InternalsOf(t.Broker).Repairer()
 	if !a.yes {
 		plan, err := repairer.PlanSeek(t.topic, t.group, s)
 		if err != nil {

@@ -21,10 +21,17 @@ var _ = os.Setenv("EVENTBROKER_TEST_FILE", os.Getenv("EVENTBROKER_TEST_FILE")+",
 
 // pretendDisk gives all brokers this disk until the test ends.
 func pretendDisk(t *testing.T, disk remote.Disk) {
-	before := remote.DiskOf
-	t.Cleanup(func() { remote.DiskOf = before })
-	remote.DiskOf = func(any) (remote.Disk, error) { return disk, nil }
+	before := remote.InternalsOf
+	t.Cleanup(func() { remote.InternalsOf = before })
+	remote.InternalsOf = func(b any) remote.Internals { return withDisk{before(b), disk} }
 }
+
+type withDisk struct {
+	remote.Internals
+	disk remote.Disk
+}
+
+func (w withDisk) Disk() (remote.Disk, error) { return w.disk, nil }
 
 func TestStatus_AFullDisk(t *testing.T) {
 	f := newFixture(t, 1, "billing")

@@ -116,7 +116,7 @@ func (t *target) records(
 
 // outlinePending returns the group's pending records. Only the shown record surely has its payload and attributes.
 func (t *target) outlinePending(shown remote.RecordName) ([]event.PendingRecord, error) {
-	outline, err := remote.OutlinePending(t.Broker, t.topic, t.group, shown)
+	outline, err := remote.InternalsOf(t.Broker).OutlinePending(t.topic, t.group, shown)
 	return outline.([]event.PendingRecord), err
 }
 

@@ -11,7 +11,7 @@ import (
 
 // checkDisk adds the problem of a file's disk or a cluster's servers. A disk whose room is unknown has none.
 func (f *finder) checkDisk(topics []topic, byName map[string]base.TopicStatus) {
-	disk, err := remote.DiskOf(f.broker)
+	disk, err := remote.InternalsOf(f.broker).Disk()
 	if err != nil {
 		f.err = err
 		return

@@ -91,7 +91,7 @@ func (f *finder) checkPending(t *topic, g *base.GroupStatus, hasSuspects bool) (
 // searchFailing returns [finder.onlyFailing] of the longest list of pending records. Only the first record, which the
 // problem shows, surely has its content. It returns nil if that record is settled meanwhile.
 func (f *finder) searchFailing(t *topic, g *base.GroupStatus) ([]base.PendingRecord, error) {
-	outline, err := remote.OutlinePending(f.broker, t.name, g.Name, remote.NoRecord)
+	outline, err := remote.InternalsOf(f.broker).OutlinePending(t.name, g.Name, remote.NoRecord)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func (f *finder) searchFailing(t *topic, g *base.GroupStatus) ([]base.PendingRec
 
 // pendingAt returns the pending records at this position, with their content.
 func (f *finder) pendingAt(t *topic, g *base.GroupStatus, at remote.RecordName) ([]base.PendingRecord, error) {
-	outline, err := remote.OutlinePending(f.broker, t.name, g.Name, at)
+	outline, err := remote.InternalsOf(f.broker).OutlinePending(t.name, g.Name, at)
 	if err != nil {
 		return nil, err
 	}
@@ -255,7 +255,7 @@ func (f *finder) failing(t *topic, g *base.GroupStatus, failing []base.PendingRe
 
 // holdsUp reports whether other records wait for the record. A group that was deleted meanwhile is no error.
 func (f *finder) holdsUp(t *topic, g *base.GroupStatus, r *base.ConsumerRecord) bool {
-	holds, err := remote.HoldsUp(f.broker, t.name, g.Name, r.Partition, r.Offset)
+	holds, err := remote.InternalsOf(f.broker).HoldsUp(t.name, g.Name, r.Partition, r.Offset)
 	if !errors.Is(err, broker.ErrInvalidArgument) {
 		f.err = cmp.Or(f.err, err)
 	}

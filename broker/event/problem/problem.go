@@ -74,7 +74,7 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 	}
 	f.bytesAdvice = sync.OnceValue(func() string { return f.adviseOnBytes(all) })
 	f.suspects = sync.OnceValue(func() []remote.Suspects {
-		found, err := remote.SuspectsOf(b)
+		found, err := remote.InternalsOf(b).Suspects()
 		f.err = cmp.Or(f.err, err)
 		return found
 	})

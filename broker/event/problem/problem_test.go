@@ -24,6 +24,8 @@ var now = time.Unix(1_000_000, 0)
 
 // A stub is a broker with fixed answers, for states that are hard to reach.
 type stub struct {
+	remote.Internals // nil
+
 	pending []event.PendingRecord
 	readErr error
 	disk    remote.Disk
@@ -45,13 +47,19 @@ func (s stub) FailuresAfter(string, string, int64, int) ([]event.Failure, error)
 	return nil, s.readErr
 }
 
+func (s stub) OutlinePending(string, string, remote.RecordName) (any, error) {
+	return s.pending, s.readErr
+}
+
+func (s stub) Suspects() ([]remote.Suspects, error) { return s.suspects, s.suspectsErr }
+
+func (s stub) Disk() (remote.Disk, error) { return s.disk, s.diskErr }
+
 // find returns the problems of a topic with the capacity 10.
 func (s stub) find(t topic, groups ...group) ([]problem.Found, error) {
-	diskOf, suspectsOf, outline := remote.DiskOf, remote.SuspectsOf, remote.OutlinePending
-	defer func() { remote.DiskOf, remote.SuspectsOf, remote.OutlinePending = diskOf, suspectsOf, outline }()
-	remote.OutlinePending = func(any, string, string, remote.RecordName) (any, error) { return s.pending, s.readErr }
-	remote.SuspectsOf = func(any) ([]remote.Suspects, error) { return s.suspects, s.suspectsErr }
-	remote.DiskOf = func(any) (remote.Disk, error) { return s.disk, s.diskErr }
+	before := remote.InternalsOf
+	defer func() { remote.InternalsOf = before }()
+	remote.InternalsOf = func(any) remote.Internals { return s }
 	t.Capacity = 10
 	t.Groups = groups
 	topics := map[string]topic{"t": t}

@@ -6,10 +6,6 @@ import "io"
 // full before its process runs out of memory.
 const ProductionMaxBytes = 256 << 20
 
-// UseProductionDefaults makes a new *event.Broker a broker from At: it gets the production defaults, and a backup in
-// every home. It logs a file that was just created. Package event sets it, because a function there would be public.
-var UseProductionDefaults func(eventBroker any, backups BackupWriter)
-
 // A BackupWriter writes the backups of a broker from At that is not in a file. Package event cannot, because package
 // file imports it.
 type BackupWriter interface {

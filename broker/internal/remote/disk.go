@@ -22,6 +22,3 @@ type DiskUser interface {
 	// Disk changes nothing, and fails like a call that only reads.
 	Disk() (Disk, error)
 }
-
-// DiskOf returns the disk of an *event.Broker. Package event sets it, because a function there would be public.
-var DiskOf func(eventBroker any) (Disk, error)

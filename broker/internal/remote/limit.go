@@ -7,9 +7,6 @@ type LimitChange struct {
 	Capacity int   // of a partition
 }
 
-// SetMaxBytes changes the limit of an *event.Broker on a cluster. Package event sets it, like [DiskOf].
-var SetMaxBytes func(eventBroker any, limit int64) (LimitChange, error)
-
 // A Resizable is a [Machine] in which a call can change the option MaxBytes.
 type Resizable interface {
 	// MaxBytes returns the current limit, which is not a part of [Machine.Snapshot].

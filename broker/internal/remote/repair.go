@@ -18,10 +18,6 @@ type Repairer interface {
 	Delete(topic, group string, agreed *Deletion) (DeleteResult, error)
 }
 
-// RepairerOf returns the Repairer of an *event.Broker in a file or a cluster. Package event sets it, because a
-// function there would be public.
-var RepairerOf func(eventBroker any) Repairer
-
 // A Seek says where a group should continue.
 type Seek struct {
 	Partition *int // nil for all

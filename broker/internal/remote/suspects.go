@@ -45,6 +45,3 @@ func RejectCommand(address, topic, group string, r RecordName) string {
 	}
 	return fmt.Sprintf("eventbroker reject %s %s %s %s", address, topic, group, flags)
 }
-
-// SuspectsOf returns the groups of an *event.Broker that suspects hold up. Package event sets it, like [DiskOf].
-var SuspectsOf func(eventBroker any) ([]Suspects, error)

@@ -39,7 +39,7 @@ func setMaxBytes(ctx context.Context, url, name string, s natscluster.Security, 
 	}
 	defer b.Close()                                          //nolint:errcheck // always nil
 	defer context.AfterFunc(ctx, func() { _ = b.Close() })() // always nil
-	change, err := remote.SetMaxBytes(b, limit)
+	change, err := remote.InternalsOf(b).SetMaxBytes(limit)
 	if refused, ok := errors.AsType[*broker.ArgumentError](err); ok {
 		return errors.New("max_bytes is unchanged: " + refused.Reason)
 	}

@@ -43,7 +43,7 @@ broker/event:
     Broker.Backup: {survivors: 2, why: "gap: backups in memory and of a cluster, which the tests of eventbroker check"}
     IsQuery: {survivors: 1, why: "gap: its result"}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
-    init: {survivors: 4, why: "gap: the hooks that only the commands and the log of a new broker need"}
+    internals.UseProductionDefaults: {survivors: 4, why: "gap: the backups and the log of a new broker from At"}
     Topic.StartSendWithin: {survivors: 1, why: "gap: the timeout 0 on a file or a cluster"}
     Broker.StartSendWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
     Broker.StartSendManyWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
@@ -55,7 +55,7 @@ broker/event:
     Broker.inSteps: {survivors: 1, why: "a single step has the same result"}
     Broker.unknownGroupWarning: {survivors: 1, why: "gap: a change between its two calls"}
     Consumer.AppendNext: {survivors: 4, why: "gap: a context that ends while a cluster does not answer"}
-    queuedOf: {survivors: 2, why: "gap: its result, which the tests of admin check"}
+    internals.Queued: {survivors: 2, why: "gap: its result, which the tests of admin check"}
     rootText: {survivors: 1, why: "only saves time"}
     unwrapFirst: {survivors: 2, why: "a panic also gives nil; gap: a join of one error"}
     isRejection: {survivors: 2, why: "gap: the exact limit of wrapped errors"}

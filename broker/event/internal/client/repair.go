@@ -31,12 +31,12 @@ func (n *Connection) Delete(topic, group string, agreed *remote.Deletion) (remot
 	return Ask[remote.DeleteResult](n, protocol.RepairDelete, protocol.Call{Topic: topic, Group: group, Loss: agreed})
 }
 
-// SetMaxBytes is for [remote.SetMaxBytes].
+// SetMaxBytes is for [remote.Internals].
 func (n *Connection) SetMaxBytes(limit int64) (remote.LimitChange, error) {
 	return Ask[remote.LimitChange](n, protocol.SetMaxBytes, protocol.Call{Offset: limit})
 }
 
-// Suspects is for [remote.SuspectsOf]. n is nil in memory, where no process is lost.
+// Suspects is for [remote.Internals]. n is nil in memory, where no process is lost.
 func (n *Connection) Suspects() ([]remote.Suspects, error) {
 	if n == nil {
 		return nil, nil
