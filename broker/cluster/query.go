@@ -12,6 +12,19 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/random"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Callers find these by type assertions, so a changed signature would otherwise switch a feature off.
+var (
+	_ remote.Addresser      = (*client)(nil)
+	_ remote.DeadlineClient = (*client)(nil)
+	_ remote.DiskUser       = (*client)(nil)
+	_ remote.Downloader     = (*client)(nil)
+	_ remote.Identifier     = (*client)(nil)
+	_ remote.LoggingClient  = (*client)(nil)
+	_ remote.Monitor        = (*client)(nil)
+	_ remote.Querier        = (*client)(nil)
 )
 
 // longestAttempt is the time in which the slowest link carries a request and an answer of MaxPart bytes.

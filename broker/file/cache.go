@@ -16,6 +16,11 @@ type cache struct {
 	buffer    []byte // of ReadOnce
 }
 
+var (
+	_ remote.BlockHolder = (*cache)(nil)
+	_ remote.OnceReader  = (*cache)(nil)
+)
+
 // The sizes of a generation.
 const (
 	cacheBytes = 5 << 20

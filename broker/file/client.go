@@ -70,6 +70,16 @@ type client struct {
 	warnedOfCut time.Time // when shedHistory has last logged
 }
 
+// Callers find these by type assertions, so a changed signature would otherwise switch a feature off.
+var (
+	_ remote.Addresser     = (*client)(nil)
+	_ remote.Creator       = (*client)(nil)
+	_ remote.DiskUser      = (*client)(nil)
+	_ remote.FileClient    = (*client)(nil)
+	_ remote.Identifier    = (*client)(nil)
+	_ remote.LoggingClient = (*client)(nil)
+)
+
 // A signal wakes a goroutine, now or when it waits the next time.
 type signal chan struct{}
 

@@ -50,6 +50,11 @@ type viewer struct {
 	end      []byte      // the bytes behind the last call, as they were then
 }
 
+var (
+	_ remote.DiskUser   = (*viewer)(nil)
+	_ remote.FileViewer = (*viewer)(nil)
+)
+
 // read calls use with the state of the closed file. If the file is in use, it returns a connection instead.
 func (v *viewer) read(use func(*localState)) (*client, error) {
 	v.mu.Lock()

@@ -51,6 +51,11 @@ func callCluster[Value any](b *Broker, c call) (none Value, err error) {
 // returns the delivery that is in flight.
 type stateMachine struct{ broker *Broker }
 
+var (
+	_ remote.Counter    = stateMachine{}
+	_ remote.SendFinder = stateMachine{}
+)
+
 func (stateMachine) IsSend(operation string) bool { return operation == "publish" }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].

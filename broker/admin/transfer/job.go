@@ -255,6 +255,8 @@ type checkedStream struct {
 	source *file.Instant
 }
 
+var _ remote.Streamed = checkedStream{}
+
 func (s checkedStream) Encode(level codec.Level, w io.Writer) error {
 	if err := s.Streamed.Encode(level, w); err != nil {
 		return err

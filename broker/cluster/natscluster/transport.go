@@ -11,6 +11,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A transport is a [cluster.Transport]. It sends all requests to one subject; the replicas decide
@@ -27,6 +28,8 @@ type transport struct {
 	mu           sync.Mutex // guards failingSince
 	failingSince time.Time  // zero after an answer
 }
+
+var _ remote.Addresser = (*transport)(nil)
 
 func (t *transport) Request(ctx context.Context, request []byte) ([]byte, error) {
 	return await(ctx, func() ([]byte, error) {

@@ -68,6 +68,8 @@ type Reader struct {
 	lastContent string
 }
 
+var _ remote.BlockHolder = (*Reader)(nil)
+
 // NewReader returns a reader without pages. It needs a Cache before it reads one.
 func NewReader() *Reader {
 	return &Reader{table: &Table{}, pinned: map[ID][]byte{}, held: map[remote.Block]string{}}

@@ -7,6 +7,16 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
+// A Creator is a [Client] that may have created its file.
+type Creator interface {
+	HasCreated() bool
+}
+
+// A FileViewer is the [Client] of a file that connects only when it must, and so is no [FileClient].
+type FileViewer interface {
+	ViewsFile()
+}
+
 // A FileClient is the [Client] of a file. Its state machine is in this process.
 type FileClient interface {
 	Client
@@ -189,10 +199,15 @@ func Hold(from BlockReader, b Block) (string, error) {
 	return from.Get(b)
 }
 
+// A OnceReader is a [BlockReader] that can bypass its cache; see [ReadOnce].
+type OnceReader interface {
+	ReadOnce(Block) (string, error)
+}
+
 // ReadOnce is Get for a block that is not worth a place in a cache. The content is valid only until the next ReadOnce.
 // It calls the reader's ReadOnce if there is one.
 func ReadOnce(from BlockReader, b Block) (string, error) {
-	if reader, ok := from.(interface{ ReadOnce(Block) (string, error) }); ok {
+	if reader, ok := from.(OnceReader); ok {
 		return reader.ReadOnce(b)
 	}
 	return from.Get(b)

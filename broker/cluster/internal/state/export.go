@@ -28,7 +28,7 @@ func (s *State) Export(client codec.Level, cache *pages.Cache) Snapshot {
 	if level < s.Level { // a backup needs no other metadata
 		copied.level = level
 		for _, part := range copied.parts { // a streamed part does that itself
-			if whole, ok := part.(interface{ LowerTo(codec.Level) }); ok {
+			if whole, ok := part.(remote.Lowerer); ok {
 				whole.LowerTo(level)
 			}
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -56,7 +57,7 @@ func (n *Connection) checkPartitions(topic string, wanted, stored int) *notice.E
 
 // Log writes the entry to the logger of the file or cluster. It does nothing if e is nil.
 func (n *Connection) Log(e *notice.Entry) {
-	if c, ok := n.client.(interface{ Logger() *slog.Logger }); ok {
+	if c, ok := n.client.(remote.LoggingClient); ok {
 		e.LogTo(c.Logger())
 	} else {
 		e.Log()

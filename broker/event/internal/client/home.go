@@ -11,7 +11,7 @@ import (
 
 // Home returns "file" or "cluster".
 func (n *Connection) Home() string {
-	if _, onlyReads := n.client.(interface{ ViewsFile() }); n.file != nil || onlyReads {
+	if _, onlyReads := n.client.(remote.FileViewer); n.file != nil || onlyReads {
 		return "file"
 	}
 	return "cluster"
@@ -27,7 +27,7 @@ func (n *Connection) Address() string {
 
 // LogCreation logs it if this connection has created its file.
 func (n *Connection) LogCreation() {
-	if creator, ok := n.client.(interface{ HasCreated() bool }); ok && creator.HasCreated() {
+	if creator, ok := n.client.(remote.Creator); ok && creator.HasCreated() {
 		path := slog.String("path", n.Address())
 		n.Log(&notice.Entry{Level: slog.LevelWarn, Message: remote.NewFileMessage, Attributes: []slog.Attr{path}})
 	}

@@ -31,6 +31,8 @@ type queryReader struct {
 	bytes int64                   // in kept
 }
 
+var _ remote.BlockHolder = (*queryReader)(nil)
+
 func (q *queryReader) Get(b remote.Block) (string, error) {
 	if content, found := q.kept[b]; found {
 		return content, nil

@@ -23,6 +23,8 @@ type Streamed struct {
 	hasForgottenIDs bool // Encode must leave them out
 }
 
+var _ remote.Streamed = (*Streamed)(nil)
+
 // NewStreamed takes over the file, and reads no block. It copies what a running broker would change in the file, so
 // that broker may get further calls, as long as the blocks stay readable.
 func NewStreamed(file *stored.File, from remote.BlockReader) *Streamed {

@@ -34,6 +34,11 @@ type ReadCache struct {
 	lacksIDs bool // the cache has a newIDsRead
 }
 
+var (
+	_ remote.BlockHolder = (*ReadCache)(nil)
+	_ remote.OnceReader  = (*ReadCache)(nil)
+)
+
 type cacheMode int
 
 const (

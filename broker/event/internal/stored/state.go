@@ -22,6 +22,8 @@ type State struct {
 	ProgressRules bool `level:"7"` // a member of this level has joined a group (CL-04)
 }
 
+var _ remote.Lowerer = (*State)(nil)
+
 // A Topic is the state of a topic.
 type Topic struct {
 	Partitions []Partition
