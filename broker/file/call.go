@@ -35,9 +35,12 @@ func (c *client) Do(ctx context.Context, r *remote.Request) (_ []byte, err error
 		}
 		result, effect, err = c.call(r, isQuery)
 		if err == nil && awaitsDisk {
+			// The result may show the change of another call that still waits for the disk, so this call waits for it,
+			// too. A writer sets syncWanted before the end, and may die between the two; no sync would reach that
+			// position.
 			if position := min(c.shared.syncWanted.Load(), c.shared.end.Load()); position > c.shared.synced.Load() {
 				wanted = position
-				c.users.Add(1)
+				c.users.Add(1) // keeps Close from releasing the file during the wait
 			}
 		}
 		return err
@@ -45,15 +48,16 @@ func (c *client) Do(ctx context.Context, r *remote.Request) (_ []byte, err error
 	switch {
 	case remote.MayWait(ctx):
 		err = c.retry(ctx, r.Hurried, attempt)
-	case awaitsDisk:
+	case awaitsDisk: // before the attempt, because ErrWouldWait promises that nothing has changed
 		err = broker.ErrWouldWait
 	default:
 		err = c.attemptWithoutWaiting(r, attempt)
 	}
-	if wanted != 0 {
+	if wanted != 0 { // without the locks, so that one sync serves many calls
 		defer c.users.Done()
 		err = c.awaitDisk(wanted)
 		if err != nil && effect != remote.Nothing {
+			// The other connections see the change already, so it cannot be taken back.
 			return nil, unknownOutcome("the disk may lack the call", err)
 		}
 	}
@@ -142,6 +146,8 @@ func (c *client) prepare(now time.Time) error {
 			return err
 		}
 	}
+	// The postponed calls come first, so that the connection's calls keep their order. One that needs a damaged block
+	// is dropped, because it would otherwise fail every later call.
 	for len(c.pending) > 0 {
 		e := c.entryFor(c.pending[0], now)
 		e.Undoable = true

@@ -154,6 +154,7 @@ func (c *client) commit(e *entry, out *remote.Outcome) error {
 		return err
 	}
 	defer c.written.raise() // afterwards, because a long checkpoint would otherwise miss its sync
+	// Taking a record needs no sync, because a loss of power ends its delivery anyway.
 	needsSync := c.syncsChange(e.IsWork) && out.Effect != remote.Took && e.kind == callFrame
 	if out.NeedsCheckpoint || !local.fits(e) || local.machine.Unsaved() > 2*local.epoch.Room {
 		if c.noWait {

@@ -61,6 +61,8 @@ func (c *client) syncForAll(position int64) error {
 			return nil
 		}
 	}
+	// An odd turn means that a sync is running. A take-over gets a new odd number, so the slow process cannot end this
+	// turn when it goes on.
 	mine := (turn + 1) | 1
 	if shared.synced.Load() >= position || !shared.syncs.CompareAndSwap(turn, mine) {
 		return nil
@@ -100,6 +102,9 @@ func (c *client) advanceHeader(locked func(step func() error) error) error {
 		end := &shared.headerEnds[which]
 		other := &shared.headerEnds[1-which]
 		synced := other.Load()
+		// The first sync gives the disk the calls that the header will name. The second completes the first copy before
+		// the other is touched. If another connection writes a copy meanwhile, the round is repeated, because both
+		// copies could otherwise be torn at once.
 		if err := c.sync(); err != nil {
 			return err
 		}

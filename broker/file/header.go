@@ -87,6 +87,7 @@ func (s *store) readHeaders() (intact []header, err error) {
 		if len(page) < headerSize || le.Uint32(page[headerSize-4:]) != crc32.Checksum(page[:headerSize-4], castagnoli) {
 			continue
 		}
+		// This follows the checksum, because a flipped bit must not look like the file of a newer version.
 		if has := int(le.Uint32(page[len(magic):])); has != format {
 			return nil, newerError(s.path, "format", has, format)
 		}
@@ -95,7 +96,7 @@ func (s *store) readHeaders() (intact []header, err error) {
 		intact = append(intact, h)
 	}
 	switch {
-	case !isOurs && !s.hasSecondCopy():
+	case !isOurs && !s.hasSecondCopy(): // with the checkpoint's copy, a salvage needs no header
 		return nil, foreignError(s.path)
 	case len(intact) == 0:
 		return nil, damagedError(s.path, "its header is cut off or has a wrong checksum")

@@ -61,12 +61,15 @@ func (c *client) lockNearEnd() (wasDead bool, err error) {
 	isBehind := c.isBehind()
 	for round := 1; ; round++ {
 		if isBehind {
+			// Without the lock, a failure may be only a race with a writer. So catchUpLocked decides later.
 			if err := c.recovering(c.catchUp); err != nil && c.noWait {
 				return false, err
 			}
 		}
 		wasDead, err = c.lockWriter()
 		end := c.shared.end.Load()
+		// Only the connection that takes the lock from a dead holder learns of that, and it must write the end marker
+		// before it unlocks.
 		isLastRound := wasDead || c.noWait || round == lockRounds
 		isAtEnd := c.local != nil && c.local.at == end
 		if err != nil || isLastRound || isAtEnd {

@@ -34,6 +34,8 @@ func (c *client) maintain() {
 		case <-c.closing.Done():
 			return
 		}
+		// Advancing the header costs two syncs, so the changes of a whole delay share them. But retired space is free
+		// only after that, so much of it makes the advance urgent; otherwise a busy file would keep growing.
 		for due := time.After(c.tuning.delay); due != nil; {
 			select {
 			case <-c.urgent:
@@ -157,6 +159,8 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	if err != nil || target == 0 {
 		return err
 	}
+	// A recovery may need retired space until the header has passed its checkpoint. So the first advance frees the
+	// space into which the blocks move, and the second frees their old places.
 	return runSteps(
 		func() error { return c.advanceHeader(step) },
 		func() error { return c.moveBlocks(ctx, target+target/4) },

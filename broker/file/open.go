@@ -74,6 +74,8 @@ func (c *client) open() error {
 	if err != nil {
 		return err
 	}
+	// The first connection ends all stored sessions in begin. It keeps the lock until then, because it would otherwise
+	// also end the session of a connection that has opened meanwhile.
 	if !first {
 		c.system.unlock(openLock, false)
 	}
@@ -96,6 +98,8 @@ func (c *client) begin(first bool) error {
 	if err := c.options.match(c.settings, c.path); err != nil {
 		return err
 	}
+	// A dead process may have drawn the same session. This connection holds that session's lock now, so no probe would
+	// ever find it dead.
 	if !first && !c.local.saved.Sessions[remote.Session(c.session)] {
 		return nil
 	}
@@ -241,6 +245,7 @@ func (c *client) recover(created bool) error {
 	if err := c.openUnusedLockFile(); err != nil {
 		return err
 	}
+	// This must precede fillSharedPage, because only the old page knows how far the last connections had got.
 	c.warn(found, created)
 	if !isEmpty && len(headers) < 2 {
 		c.options.Logger.Warn("a copy of the header was damaged, and is restored; run `eventbroker check`",
@@ -251,6 +256,8 @@ func (c *client) recover(created bool) error {
 		h, size, err = c.create()
 		c.hasCreated = true
 	case found.isTorn || found.at != h.End || len(headers) < 2 || headers[1] != h:
+		// The shared page will say that both headers have this end, which lets writers reuse older space. A file that
+		// was closed cleanly needs no write and no sync for that.
 		size, err = found.finish(size)
 		h = found.header
 	}
@@ -265,6 +272,7 @@ func (c *client) recover(created bool) error {
 func (c *client) warn(found *recovery, created bool) {
 	old := c.shared
 	log := c.options.Logger.With(slog.String("path", c.path))
+	// The lock file may be left from another file at this path, whose page says nothing about these calls.
 	isOurs := old.magic.Load() == sharedPageMagic && old.version.Load() == sharedPageVersion &&
 		old.inode.Load() == inodeOf(c.file)
 	isSame := isOurs && found != nil && old.id.Load() == found.header.ID

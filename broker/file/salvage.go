@@ -79,6 +79,8 @@ func (s *salvage) findBase() (base *foundCheckpoint, err error) {
 	if cut := s.store.checkSize(&base.saved, base.epoch, s.size); cut != nil {
 		s.damage.Faults = slices.Insert(s.damage.Faults, 0, cut.Cause) // it explains the others
 	}
+	// The header may lag behind by several checkpoints. The last usable one loses least, because the call that has
+	// caused a checkpoint is in no journal.
 	for {
 		found, err := s.readJournal(base.epoch)
 		if err != nil || found.next == nil {

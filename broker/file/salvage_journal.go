@@ -23,7 +23,7 @@ func (s *salvage) readJournal(ep epoch) (found foundJournal, err error) {
 		certain = s.header.End
 	}
 	if s.isLive {
-		size = certain - ep.Start
+		size = certain - ep.Start // a frame behind that may be half written just now, and would look like damage
 	}
 	data, err := s.readUpToEnd(ep.offset(ep.Start), size)
 	for err == nil && (!s.isLive || j.at < certain) {
@@ -32,9 +32,11 @@ func (s *salvage) readJournal(ep epoch) (found foundJournal, err error) {
 		body, intact, err = j.peek(data)
 		switch offset := ep.offset(j.at); {
 		case err != nil:
-		case !intact && j.correct(data):
+		case !intact && j.correct(data): // the next round reads the corrected frame
 			s.fault("the call at byte %d is damaged, but only one bit has flipped", offset)
 		case !intact || (len(body) == 0 && j.at < certain):
+			// The disk has had all calls before certain, so an end marker there means lost calls, too. Only a later
+			// frame can have been torn by a loss of power.
 			if j.at >= certain && len(data) > 0 && ep.Start >= s.header.Epoch.Start {
 				s.fault("the call at byte %d is incomplete%s", offset, afterPowerLoss)
 			} else {

@@ -46,6 +46,7 @@ func (c *client) checkFile(now time.Time) error {
 // verifyFile fails if another program has removed or overwritten the file. The result is certain only with the write
 // lock. It succeeds if the system does not tell, for example because the process has given up its permission.
 func (c *client) verifyFile() error {
+	// These are read before the file, because other connections may grow it and advance its header meanwhile.
 	size := c.shared.size.Load()
 	headerEnd := c.shared.headerEnd()
 	end := c.shared.end.Load()
@@ -65,6 +66,8 @@ func (c *client) verifyFile() error {
 		return err
 	}
 	hasOtherHeader := err != nil || headers[0].ID != c.id || headers[0].End < headerEnd
+	// A copy from before the last calls has the right header if that has not advanced since. But it has an end marker
+	// where this file has a frame.
 	if hasOtherHeader || (headers[0].End < end && c.store.endsAt(headers[0])) {
 		return storageError(c.path, "the file was overwritten while it was open")
 	}

@@ -102,6 +102,8 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 		done = nil
 	}
 	_, _ = s.sendSettlements(s.taking, done)
+	// The end of a slice only lets the binding look for interrupts. It must not shorten the batch, so the next call
+	// goes on with the same records and deadline.
 	if !s.gather(p, size, slice, began) {
 		s.locked(func() { s.keepPartial(p) })
 		return s.endNext(Step{})
@@ -193,11 +195,11 @@ func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 	}
 	s.threads.Or(thread.bit())
 	s.mu.Lock()
-	stopping := s.isStopping()
+	stopping := s.isStopping() // under the lock, because no record may enter held after a stop
 	if stopping {
 		size = 0
 	}
-	count := min(size, len(batch))
+	count := min(size, len(batch)) // an earlier call with a larger size may have begun the batch
 	surplus := batch[count:]
 	batch = batch[:count]
 	for _, d := range batch {

@@ -102,6 +102,8 @@ func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
 			s.notify(s.warning("drain waits for retries", slog.Int("records", unsettled),
 				slog.Duration("retry_for", s.options.RetryFor)))
 		}
+		// A blocker may also appear during the wait. Only the unlogged kinds end it, because the loop would spin on a
+		// blocker that lasts.
 		if hasBlocker, err := s.waitIdleUnless(ctx, unlogged); !hasBlocker {
 			return err
 		}

@@ -53,6 +53,8 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	}
 	s.calls++
 	s.failing++ // before the settlement, which may end a WaitIdle
+	// The time limit must not fail the attempt again while the settlement is on its way. But on_error is the user's
+	// code, and may hang, too.
 	d.returned = !s.options.OnError
 	if s.options.OnError && s.options.HandlerTimeout != 0 {
 		d.began = s.now() // on_error has a limit of its own
@@ -61,7 +63,7 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 
 	var result Result
 	if s.options.OnError {
-		result = s.check(s.taking, d)
+		result = s.check(s.taking, d) // only asks, because on_error may settle the record itself
 	} else {
 		result = s.settle(s.taking, d, Fail, 0, reason)
 	}
@@ -69,6 +71,7 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	s.locked(func() {
 		s.endCall()
 		d.handled = result == late || !s.options.OnError
+		// The lock was free during the call, so the time limit or another report may have counted this attempt.
 		if result == late || s.find(number) != d || d.failure != nil {
 			s.failing--
 			return

@@ -26,6 +26,8 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	defer cancel()
 	l := &s.limits
 	s.await(ctx, func() bool {
+		// Only this call proves that the last entry is logged. If WaitIdle returned the failure earlier, the program
+		// might exit without that entry.
 		if done := l.taken; done != nil {
 			l.taken = nil
 			if done.failure != nil {

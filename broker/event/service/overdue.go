@@ -174,7 +174,7 @@ func (s *Service) skipIfHung(d *Delivery) bool {
 		d.isExtra = true
 		return false
 	}
-	s.calls++
+	s.calls++   // the caller's own call ends at once, but the leave must wait for this settlement
 	go func() { // because the caller may be an event loop, which must not wait
 		reason := fmt.Sprintf("%s, and %d of its handlers still run", s.timeoutReason(), hung)
 		result := s.settle(s.taking, d, Fail, 0, reason)

@@ -141,6 +141,7 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	if s.options.Callbacks { // now, so that even a service that stops at once reports its partitions
 		_, assigned, _ = s.member.NextRebalance(expired())
 	}
+	// A Close or a stop during the join has found no member to remove or to hurry, and has left that to this call.
 	var closed bool
 	s.locked(func() {
 		s.phase = joined
@@ -174,7 +175,7 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	if s.options.Workers <= partitions || s.isByKey() {
 		return warning, nil
 	}
-	s.notify(warning)
+	s.notify(warning) // through the supervisor, because the result has room for only one entry
 	return s.warning("more workers than partitions", slog.Int("workers", s.options.Workers),
 		slog.Int("partitions", partitions)), nil
 }

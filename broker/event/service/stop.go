@@ -68,7 +68,7 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 		return s.waitForOthers(ctx, caller)
 	}
 	w := s.newStop(caller)
-	if !waits.begin(w) {
+	if !waits.begin(w) { // a wait would deadlock; the service still ends once the caller has returned
 		s.locked(func() { s.entangled = s.entangled || caller.Service != s })
 		return Stopped{}
 	}
@@ -78,13 +78,14 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 		return s.hasLeft() && !awaitsCallback && !s.isBusy()
 	}
 	if s.await(ctx, hasStopped) {
-		s.await(ctx, func() bool { return !s.overfills })
+		s.await(ctx, func() bool { return !s.overfills }) // or a send after the stop could exceed the limits
 		if limited && s.options.Flush {
 			s.flush(ctx)
 		}
 		s.AwaitNotices(ctx)
 		return Stopped{}
 	}
+	// An interrupt ends only the wait. The limit is not reached, so the handlers keep their records.
 	if isAbandoned(ctx) {
 		return Stopped{}
 	}
@@ -189,7 +190,7 @@ func (s *Service) leave() {
 		s.phase = leaving
 	})
 	if first {
-		s.prefetcher.flush()
+		s.prefetcher.flush() // first, because the leave would give back records whose acknowledgements wait here
 		s.finishLog()
 		err := s.member.Leave() // also fails if the topic does not exist any more
 		s.removeSibling()

@@ -75,7 +75,7 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	if mayWait {
 		defer waits.end(w)
 	} else {
-		ctx = expired()
+		ctx = expired() // a wait would deadlock, but the group may be idle already
 	}
 	waiting, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -92,6 +92,7 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	if err == nil {
 		err = s.checkIdle(ctx)
 	}
+	// A failure comes before success, because its dead letter may be what has made the group idle.
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.hasFailure() {

@@ -21,6 +21,8 @@ func (v GroupView) FindRenumbered(id string, record Found) (Found, bool) {
 	at := func(offset int64) Found {
 		return Found{Position: base.Position{Partition: record.Partition, Offset: offset}, key: record.key}
 	}
+	// The old offset is stored nowhere, so only the id can find the copy: among the redeliveries, in the window, or
+	// among the dead letters.
 	if held := g.deliveries.redeliveredIDs.held[stored.HashID(id)]; len(held) > 0 {
 		return Found{Position: held[0], key: record.key}, true
 	}

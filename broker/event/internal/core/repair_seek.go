@@ -109,6 +109,8 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 		if t.history != nil && s.To != remote.ToOffset { // it may drop records while the operator reads the plan
 			plan.To = max(plan.To, t.partitions[i].oldest())
 		}
+		// Workers go on while the operator reads the plan, so its counts are out of date. If they have passed the
+		// target of a skip, the same offset would now rewind the group, to which the operator has not agreed.
 		step := g.countStep(i, positions[i].Committed, plan.To)
 		hasPassed := plan.Repeated == 0 && step.Repeated > 0
 		isNeeded := movesGroup(step) || (!movesGroup(plan) && g.isFailing(positions[i]))
@@ -121,7 +123,7 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 			refusal = fmt.Sprintf("the workers have settled later records of partition %d, which would come again", i)
 		}
 		if refusal = cmp.Or(refusal, t.partitions[i].offsetFault(plan.To)); refusal != "" {
-			return nil, refusal
+			return nil, refusal // the group moves in all partitions or in none
 		}
 		steps = append(steps, step)
 	}
@@ -153,6 +155,8 @@ func (g *group) countStep(partition int, from, to int64) remote.SeekStep {
 	step := remote.SeekStep{
 		Partition: partition, From: from, To: to, Skipped: max(to-read, 0), Repeated: max(read-to, 0),
 	}
+	// The window's records are below read, but are not settled. So the seek skips those before the offset, and the
+	// others are no repetitions.
 	w := g.window(partition)
 	before := w.records
 	if to < read {

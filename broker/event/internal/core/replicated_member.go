@@ -151,6 +151,7 @@ func (r *Replicated) Next(
 	if err != nil {
 		return base.NextResult{}, err
 	}
+	// The plain error "is not in the group" would mislead here, because the group does list a member of this name.
 	if c.pinned && r.isNameTaken(m) {
 		const format = "%s was removed from the group %s or lost its lease, and a new member has the name"
 		return base.NextResult{}, c.memberError(format)
@@ -161,6 +162,7 @@ func (r *Replicated) Next(
 	t := c.topic.state
 	progress := t.progressCount
 	o.Now = r.orCallTime(o.Now)
+	// A call that only settles must pass a quarantine, because its records were handled already.
 	if err := t.checkQuarantine(c.find(), len(settlements) > 0, o.Now.UnixMilli()); err != nil && maxRecords > 0 {
 		return base.NextResult{}, err
 	}
@@ -176,17 +178,21 @@ func (r *Replicated) Next(
 		if last == base.NotLost {
 			continue
 		}
-		if result.Losses == nil {
+		if result.Losses == nil { // losses are rare, so most results allocate and encode no list
 			result.Losses = make([]base.Loss, len(taken.Records))
 		}
 		result.Losses[i] = last
 	}
 	if r.mayHaveSuspects() && len(taken.Records) > 0 {
+		// A suspect comes in a call of its own, so only the first record can be one.
 		r.trackTaken(taker, &taken.Records[0])
 	}
 	if k := taker.group.keys; k != nil && !r.isFile() {
 		k.turns.track(taker, len(taken.Records) > 0, r.time())
 	}
+	// The member is ready, but has got no record. Its client would now wait, wake at once, and get nothing again. So
+	// the result says whether another call helps, because this call has moved records, or whether the client must
+	// return, because the record does not fit its batch or buffer.
 	if now := o.Now.UnixMilli(); len(taken.Records) == 0 && !r.call.IsReplay && t.readyAt(taker, now) <= now {
 		hasSmallBuffer := o.Room != 0 && o.Room < c.MaxRecord()
 		result.Repeat = t.progressCount != progress

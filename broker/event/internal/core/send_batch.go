@@ -115,6 +115,7 @@ func (b *Broker) newSendBatch(records []base.ProducerRecord) (*sendBatch, error)
 	var bytes int64
 	var o base.SendOptions
 	for i := range records {
+		// The check precedes the record, because the last record may exceed max_bytes, as a single record may.
 		if b.budget != nil && bytes >= b.budget.max {
 			return nil, neverFits("the first %d of %d count as %d bytes, but the option max_bytes is %d",
 				i, len(records), bytes, b.budget.max)

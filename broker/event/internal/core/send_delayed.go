@@ -31,6 +31,7 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 	if err := base.CheckDelay("delay", o.Delay); err != nil {
 		return when, err
 	}
+	// The time 0 stands for no not_before in the C interface, and must mean the same in Go.
 	switch hasPoint := !o.NotBefore.IsZero() && !o.NotBefore.Equal(time.UnixMilli(0)); {
 	case hasPoint && when.isRelative:
 		return when, base.Invalid("delay", "cannot be combined with not_before")
@@ -39,7 +40,7 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 			return when, err
 		}
 		when.due = o.NotBefore.UnixMilli()
-		if o.NotBefore.After(time.UnixMilli(when.due)) {
+		if o.NotBefore.After(time.UnixMilli(when.due)) { // rounds up, because a record must never come early
 			when.due++
 		}
 	case when.isRelative:

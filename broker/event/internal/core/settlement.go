@@ -55,6 +55,8 @@ func (t *topicState) decideOutcome(
 	if outcome != base.Ack && t.replicated != nil {
 		t.replicated.trackReturns(s, why, a.retries)
 	}
+	// The limits also apply to a Retry that the handler has asked for; otherwise such a record could come for ever. A
+	// failed batch makes no dead letter, because any of its records may be the cause (SV-21).
 	switch {
 	case m.rules == nil || (outcome != base.Fail && outcome != base.Retry):
 	case (m.isLastAttempt(a.number) || m.isOutOfTime(a.retryTime(now))) && !why.failedBatch:
@@ -65,6 +67,8 @@ func (t *topicState) decideOutcome(
 		outcome = base.Retry
 		backoff = BackoffAfter(m.rules, a.number, s.Delivery)
 	}
+	// The record must not be lost, so it stays in the group. Without a least back-off, a handler that rejects it would
+	// run again and again at full speed.
 	if outcome == base.Reject && !t.hasRoomForDeadLetter(m.group, s.Partition, a.isRedelivery) {
 		outcome = base.Retry
 		backoff = max(backoff, noRoomBackoff)
