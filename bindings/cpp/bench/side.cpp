@@ -1,5 +1,7 @@
 // Sends records through one queue to workers in C++. ci/suites/bench/experiment/serve.go starts this program, and
 // describes its arguments, input and output. With EARLIER defined, it uses only calls that every release has.
+#include "plain_broker.hpp"
+
 #include <eventbroker/event.hpp>
 #ifndef EARLIER
 #include <eventbroker/broker.hpp>
@@ -106,6 +108,17 @@ template <typename Send>
     });
 }
 
+template <typename Broker>
+[[noreturn]] void call_by_names(Broker &b) {
+    answer_singly([&](const std::string &payload) {
+        (void)b.publish(topic, 0, payload);
+        for (const auto &record : b.poll(topic, group, member, 1)) {
+            handle(record.payload);
+            b.ack(topic, group, member, 0, record.offset);
+        }
+    });
+}
+
 /// Publishes, polls and acknowledges each record on the sender's thread.
 [[noreturn]] void calls(bool with_handles) {
     EventBroker b(capacity);
@@ -122,13 +135,7 @@ template <typename Send>
             }
         });
     }
-    answer_singly([&](const std::string &payload) {
-        (void)b.publish(topic, 0, payload);
-        for (const auto &record : b.poll(topic, group, member, 1)) {
-            handle(record.payload);
-            b.ack(topic, group, member, 0, record.offset);
-        }
-    });
+    call_by_names(b);
 }
 
 /// Sends records without keys to a service in memory.
@@ -182,6 +189,10 @@ int main(int argc, char **argv) {
     }
     if (queue == "calls" || queue == "handles") {
         calls(queue == "handles");
+    }
+    if (queue == "plain-calls") {
+        PlainBroker b(capacity, topic, group, member);
+        call_by_names(b);
     }
     if (queue == "memory") {
         serve(workers);

@@ -16,6 +16,9 @@ from typing import TYPE_CHECKING, Any, Literal
 from load import CAPACITY, GROUP, PARTITIONS, PREFETCH, TOPIC, answer, answer_async, handle
 
 if TYPE_CHECKING:
+    from load import Sender
+    from plain_broker import PlainBroker
+
     from eventbroker import EventBroker, HeldRecord, ProducerRecord
 
 MEMBER = "m1"
@@ -101,19 +104,25 @@ async def aserve(broker: EventBroker[str], ways: list[str], workers: int) -> Non
         await answer_async(send_many if "batches" in ways else send_singly)
 
 
+def by_names(broker: EventBroker[str] | PlainBroker) -> Sender:
+    """Returns a sender that publishes, polls and acknowledges each record."""
+
+    def send(payload: str, count: int) -> None:
+        for _ in range(count):
+            broker.publish(TOPIC, 0, payload)
+            (record,) = broker.poll(TOPIC, GROUP, MEMBER, 1)
+            handle(record.payload)
+            broker.ack(TOPIC, GROUP, MEMBER, 0, record.offset)
+
+    return send
+
+
 def calls(with_handles: bool) -> None:
     """Publishes, polls and acknowledges each record on the sender's thread."""
     broker = open_broker("memory:", [])
     broker.join(TOPIC, GROUP, MEMBER)
     orders = broker.topic(TOPIC)
     billing = orders.consumer(GROUP, MEMBER)
-
-    def by_names(payload: str, count: int) -> None:
-        for _ in range(count):
-            broker.publish(TOPIC, 0, payload)
-            (record,) = broker.poll(TOPIC, GROUP, MEMBER, 1)
-            handle(record.payload)
-            broker.ack(TOPIC, GROUP, MEMBER, 0, record.offset)
 
     def by_handles(payload: str, count: int) -> None:
         for _ in range(count):
@@ -122,7 +131,7 @@ def calls(with_handles: bool) -> None:
             handle(record.payload)
             billing.ack(0, record.offset)
 
-    answer(by_handles if with_handles else by_names)
+    answer(by_handles if with_handles else by_names(broker))
 
 
 def main(queue: str, workers: int, place: str) -> None:
@@ -130,6 +139,10 @@ def main(queue: str, workers: int, place: str) -> None:
     home, *ways = queue.split("+")
     if home in {"calls", "handles"}:
         calls(with_handles=home == "handles")
+    elif home == "plain-calls":
+        from plain_broker import PlainBroker
+
+        answer(by_names(PlainBroker(TOPIC, GROUP, MEMBER)))
     elif home not in {"memory", "file", "cluster"} or "dramatiq" in ways:
         import peers
 

@@ -149,6 +149,7 @@ tables:
       - {what: "**C++**", ours: cpp file+bykey}
       - {what: "**Java**", ours: java file+bykey}
       - {what: "**Python**", ours: python file+bykey}
+      - {what: "**Python, ctypes**", ours: ctypes file+bykey}
       - {what: "**Python, aserve**", ours: python file+bykey+async}
       - {what: "Python: huey", ours: python huey}
 
@@ -164,6 +165,17 @@ tables:
       - {what: "**Java**", ours: java cluster+bykey}
       - {what: "**Python**", ours: python cluster+bykey}
       - {what: "**Python, aserve**", ours: python cluster+bykey+async}
+
+  - name: network
+    page: broker/docs/performance.md
+    group: serve
+    rounds: 1
+    columns:
+      - {title: rate, side: "serve go {}+distant 3 -> time", unit: /s}
+      - {title: delay of a lone record, side: "serve go {}+distant 3 -> lone"}
+    rows:
+      - {what: "**Go**", ours: cluster+bykey}
+      - {what: "Go: JetStream", ours: jetstream}
 
   # The sender calls send_many with 100 records. The workers take one record at a time.
   - name: many
@@ -279,6 +291,22 @@ tables:
       - {what: Java, ours: java}
       - {what: Python, ours: python}
       - {what: "Python, ctypes", ours: ctypes}
+
+  - name: plain-brokers
+    page: broker/docs/performance.md
+    group: core
+    rounds: 3
+    columns:
+      - {title: CPU, side: "serve {} 1 -> cpu"}
+    rows:
+      - {what: "**Go**", ours: go calls}
+      - {what: "Go: a plain broker", ours: go plain-calls}
+      - {what: "**C++**", ours: cpp calls}
+      - {what: "C++: a plain broker", ours: cpp plain-calls}
+      - {what: "**Java**", ours: java calls}
+      - {what: "**Python**", ours: python calls}
+      - {what: "**Python, ctypes**", ours: ctypes calls}
+      - {what: "Python: a plain broker", ours: python plain-calls}
 
   # In Go, as the numbers of groups, partitions and threads grow.
   - name: growth
@@ -634,26 +662,13 @@ tables:
     group: size
     rounds: 1
     rows:
-      - {what: "5 GB: peak of the replica, sending", ours: replica today 5000000 -> send-peak, unit: MB, at_most: 250}
-      - {what: "5 GB: peak of the replica, draining", ours: replica today 5000000 -> drain-peak, unit: MB, at_most: 250}
-      - {what: "5 GB: CPU of a new replica", ours: replica today 5000000 -> start-cpu, peer: replica d0a62878 1000000 -> start-cpu, against: d0a62878 with 1 GB, at_most: 0.05}
-      - {what: "5 GB moved: peak of the replica, copy", ours: moved today 5000000 -> copy-peak, unit: MB, at_most: 250}
-      - {what: "5 GB moved: peak of the replica, backup", ours: moved today 5000000 -> backup-peak, unit: MB, at_most: 250}
-      - {what: "20 groups: bytes fetched for a byte delivered", ours: lagging today 500000 -> fetched, unit: count, at_most: 3}
-      - {what: "20 groups: peak of the replica", ours: lagging today 500000 -> lag-peak, unit: MB}
-      - {what: "20 groups: rate", ours: lagging today 500000 -> lag-time, unit: /s}
-      - {what: "conversion of 256 MiB: peak of the replica", ours: converted d0a62878 252000 -> probe-peak, peer: converted d0a62878 252000 -> send-peak, against: d0a62878, unit: MB}
-      - {what: "conversion of 256 MiB: longest call", ours: converted d0a62878 252000 -> probe-longest}
-
-  # Single calls pass two checkpoints, and batches pass six.
-  - name: cached
-    group: size
-    rounds: 5
-    rows:
-      - {what: "single: rate", ours: single today 18000 -> single-time, peer: single d0a62878 18000 -> single-time, against: d0a62878, unit: /s, at_least: 0.95}
-      - {what: "single: longest call", ours: single today 18000 -> single-longest, peer: single d0a62878 18000 -> single-longest, against: d0a62878, at_most: 2}
-      - {what: "batches: rate", ours: batches today 100000 -> batches-time, peer: batches d0a62878 100000 -> batches-time, against: d0a62878, unit: /s, at_least: 0.95}
-      - {what: "batches: longest call", ours: batches today 100000 -> batches-longest, peer: batches d0a62878 100000 -> batches-longest, against: d0a62878, at_most: 2}
+      - {what: "5 GB: peak of the replica, sending", ours: replica cluster 5000000 -> send-peak, unit: MB, at_most: 250}
+      - {what: "5 GB: peak of the replica, draining", ours: replica cluster 5000000 -> drain-peak, unit: MB, at_most: 250}
+      - {what: "5 GB moved: peak of the replica, copy", ours: moved cluster 5000000 -> copy-peak, unit: MB, at_most: 250}
+      - {what: "5 GB moved: peak of the replica, backup", ours: moved cluster 5000000 -> backup-peak, unit: MB, at_most: 250}
+      - {what: "20 groups: bytes fetched for a byte delivered", ours: lagging cluster 500000 -> fetched, unit: count, at_most: 3}
+      - {what: "20 groups: peak of the replica", ours: lagging cluster 500000 -> lag-peak, unit: MB}
+      - {what: "20 groups: rate", ours: lagging cluster 500000 -> lag-time, unit: /s}
 
   - name: stored
     page: broker/docs/performance.md
@@ -665,8 +680,7 @@ tables:
       - {title: peak of the server, side: "replica {} -> send-server", unit: MB}
       - {title: size of the streams, side: "replica {} -> stored", unit: MB}
     rows:
-      - {what: "**5 GB**", ours: today 5000000}
-      - {what: "version 0.3.0, 1 GB", ours: d0a62878 1000000}
+      - {what: "**5 GB**", ours: cluster 5000000}
       - {what: "JetStream, 1 GB", ours: jetstream 1000000}
 
   - name: replica
@@ -679,8 +693,7 @@ tables:
       - {title: its CPU, side: "replica {} -> start-cpu"}
       - {title: its peak, side: "replica {} -> start-peak", unit: MB}
     rows:
-      - {what: "**5 GB**", ours: today 5000000}
-      - {what: "version 0.3.0, 1 GB", ours: d0a62878 1000000}
+      - {what: "**5 GB**", ours: cluster 5000000}
 
   - name: reading
     page: broker/docs/performance.md
@@ -691,8 +704,8 @@ tables:
       - {title: longest call, side: "{}-longest"}
       - {title: peak of the replica, side: "{}-peak", unit: MB}
     rows:
-      - {what: "**1 group, 5 GB**", ours: replica today 5000000 -> drain}
-      - {what: "**20 groups, 500 MB**", ours: lagging today 500000 -> lag}
+      - {what: "**1 group, 5 GB**", ours: replica cluster 5000000 -> drain}
+      - {what: "**20 groups, 500 MB**", ours: lagging cluster 500000 -> lag}
 
   - name: fetched
     page: broker/docs/performance.md
@@ -701,31 +714,36 @@ tables:
     columns:
       - {title: bytes fetched for a byte delivered, side: "lagging {} -> fetched", unit: count}
     rows:
-      - {what: "**20 groups, 500 MB**", ours: today 500000}
+      - {what: "**20 groups, 500 MB**", ours: cluster 500000}
 
-  - name: upgrade
+  - name: settings
     page: broker/docs/performance.md
     group: size
     rounds: 1
     columns:
-      - {title: longest call, side: "converted {} -> probe-longest"}
-      - {title: peak of the old replica, side: "converted {} -> send-peak", unit: MB}
-      - {title: peak of the new replica, side: "converted {} -> probe-peak", unit: MB}
+      - {title: rate, side: "{}-time", unit: /s}
+      - {title: longest call, side: "{}-longest"}
+      - {title: peak of the replica, side: "{}-peak", unit: MB}
+      - {title: peak of the server, side: "{}-server", unit: MB}
     rows:
-      - {what: 256 MiB, ours: d0a62878 252000}
+      - {what: "sending 5 GB, by default", ours: replica cluster 5000000 -> send}
+      - {what: "sending 5 GB, with both settings", ours: replica cluster+gogc+memlimit 5000000 -> send}
+      - {what: "20 groups, by default", ours: lagging cluster 500000 -> lag}
+      - {what: "20 groups, with both settings", ours: lagging cluster+gogc+memlimit 500000 -> lag}
 
   - name: moved
     page: broker/docs/performance.md
     group: size
     rounds: 1
     columns:
-      - {title: time for 5 GB, side: "moved today 5000000 -> {}-time"}
-      - {title: peak of the replica, side: "moved today 5000000 -> {}-peak", unit: MB}
-      - {title: peak of the command, side: "moved today 5000000 -> {}-command", unit: MB}
+      - {title: time for 5 GB, side: "moved cluster 5000000 -> {}-time"}
+      - {title: peak of the replica, side: "moved cluster 5000000 -> {}-peak", unit: MB}
+      - {title: peak of the command, side: "moved cluster 5000000 -> {}-command", unit: MB}
     rows:
       - {what: "**`copy` from a file**", ours: copy}
       - {what: "**`backup`**", ours: backup}
 
+  # Single calls pass two checkpoints, and batches pass six.
   - name: small
     page: broker/docs/performance.md
     group: size
@@ -736,6 +754,5 @@ tables:
       - {title: "rate, batches", side: "batches {} 100000 -> batches-time", unit: /s}
       - {title: longest call, side: "batches {} 100000 -> batches-longest"}
     rows:
-      - {what: "**14 MB**", ours: today}
-      - {what: version 0.3.0, ours: d0a62878}
+      - {what: "**14 MB**", ours: cluster}
       - {what: JetStream, ours: jetstream}

@@ -25,9 +25,10 @@ type cluster struct {
 	replicas []*exec.Cmd
 }
 
-// startServers returns a cluster without replicas.
-func startServers(count int) (*cluster, error) {
-	s, err := natstest.Start(count, natstest.Options{})
+// startServers returns a cluster without replicas. The servers get the variables, each as NAME=VALUE.
+func startServers(count int, variables ...string) (*cluster, error) {
+	withVariables := func(int, string) (string, []string) { return "127.0.0.1", append([]string{"env"}, variables...) }
+	s, err := natstest.Start(count, natstest.Options{Place: withVariables})
 	if err != nil {
 		return nil, err
 	}
@@ -57,8 +58,9 @@ func startCluster(servers int) (*cluster, error) {
 // addReplica starts a replica for the name, and waits until it is ready.
 func (c *cluster) addReplica(name string) error { return c.startReplica(replicaProgram, name) }
 
-func (c *cluster) startReplica(program, name string) error {
+func (c *cluster) startReplica(program, name string, variables ...string) error {
 	cmd := exec.Command(program, "--server", c.url, "--name", name)
+	cmd.Env = append(cmd.Environ(), variables...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	log, err := cmd.StderrPipe()
 	if err == nil {

@@ -15,12 +15,11 @@
 //	history RECORDS                what a history of this many records costs in a file; see history.go
 //	search PARTITIONS RECORDS      CPU for a seek by time in such a history
 //	trimmed RECORDS                the size of a file whose history is limited to this many records
-//	replica VERSION RECORDS        the cost of this many records of 1 kB in a cluster; see replica.go, also for the next
-//	moved today RECORDS            memory and time of copy from a file, and of backup
-//	single VERSION RECORDS         time and the longest call, while the backlog fits the cache
-//	batches VERSION RECORDS        the same with batches
-//	lagging VERSION RECORDS        the bytes that a replica fetches for 20 groups
-//	converted COMMIT RECORDS       memory and the longest call, while the records of a release move into pages
+//	replica SITE RECORDS           the cost of this many records of 1 kB in a cluster; see replica.go, also for the next
+//	moved SITE RECORDS             memory and time of copy from a file, and of backup
+//	single SITE RECORDS            time and the longest call, while the backlog fits the cache
+//	batches SITE RECORDS           the same with batches
+//	lagging SITE RECORDS           the bytes that a replica fetches for 20 groups
 //	names COUNT                    time and CPU for a record, with COUNT names on three servers; see names.go
 //	slow HOME                      time and ideal for a record; see keys.go
 //	failing N CAPACITY             time for a record if N of 1,000 records fail
@@ -28,7 +27,7 @@
 //	delayed HOME RECORDS           the same
 //
 // A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
-// A VERSION is today, jetstream for a plain stream, or a commit that ci/bench has built.
+// A SITE is cluster, cluster+gogc+memlimit with either or both settings of site.go, or jetstream for a plain stream.
 package main
 
 import (

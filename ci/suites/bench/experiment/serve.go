@@ -42,6 +42,7 @@ import (
 //	QUEUE+durable           a file with sync for sends, or Redis with appendfsync always
 //	QUEUE+dramatiq          an actor of dramatiq on a file or on Redis; only in Python
 //	calls, handles          publish, poll and ack in memory, without workers
+//	plain-calls             the same with a plain broker that has one lock; not in Java
 //	plain                   the queue of the standard library, for 6,000 records
 //	another library         see side/newer.go, and side.py of the binding
 //

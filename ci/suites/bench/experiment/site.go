@@ -7,52 +7,57 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"syscall"
 	"time"
-
-	"github.com/nats-io/nats.go/jetstream"
 )
 
-// The versions of a site, beside the 8 digits of a commit.
-const today, plainStream = "today", "jetstream"
-
-// A site is one server with the replica of a version, or with a plain stream. Its methods add figures. After the first
+// A site is one server with a replica, or with a plain stream. Its methods add figures. After the first
 // error they do nothing.
 type site struct {
 	*cluster
-	figures figures
-	err     error
-	version string
-	server  int    // the id of its process
-	path    string // for a file
+	figures          figures
+	err              error
+	isPlainStream    bool
+	replicaVariables []string
+	server           int    // the id of its process
+	path             string // for a file
 }
 
 // onSite runs one of the siteExperiments.
-func onSite(path, name, version string, records int) (figures, error) {
+func onSite(path, name, kind string, records int) (figures, error) {
 	if err := os.Setenv("TMPDIR", filepath.Dir(path)); err != nil { // for the server, because /tmp may be in memory
 		return nil, err
 	}
-	c, err := startServers(1)
+	s := &site{figures: figures{}, path: path}
+	var serverVariables []string
+	for word := range strings.SplitSeq(kind, "+") {
+		switch word {
+		case "cluster":
+		case "jetstream":
+			s.isPlainStream = true
+		case "gogc":
+			s.replicaVariables = []string{"GOGC=25"}
+		case "memlimit":
+			serverVariables = []string{"GOMEMLIMIT=128MiB"}
+		default:
+			return nil, fmt.Errorf("there is no site %q", kind)
+		}
+	}
+	c, err := startServers(1, serverVariables...)
 	if err != nil {
 		return nil, err
 	}
 	defer c.stop()
-	s := &site{cluster: c, figures: figures{}, version: version, server: childProcesses()[0], path: path}
+	s.cluster = c
+	s.server = childProcesses()[0]
 	s.replaceReplica()
 	siteExperiments[name](s, records)
 	return s.figures, s.err
 }
 
-// program returns the path of a program of the site's version.
-func (s *site) program(path string) string {
-	if s.version == today || s.version == plainStream {
-		return path
-	}
-	return filepath.Join("build/bench", s.version, path)
-}
-
 func (s *site) address() string {
-	if s.version == plainStream {
+	if s.isPlainStream {
 		return "jetstream+" + s.URL()
 	}
 	return s.URL() + "/" + topic
@@ -60,12 +65,12 @@ func (s *site) address() string {
 
 // replaceReplica kills the replica, and starts a new one. It sets start-time, start-cpu and start-peak.
 func (s *site) replaceReplica() {
-	if s.err != nil || s.version == plainStream {
+	if s.err != nil || s.isPlainStream {
 		return
 	}
 	s.killReplicas()
 	began := time.Now()
-	if s.err = s.startReplica(s.program(replicaProgram), topic); s.err == nil {
+	if s.err = s.startReplica(replicaProgram, topic, s.replicaVariables...); s.err == nil {
 		s.figures["start-time"] = float64(time.Since(began))
 		s.figures["start-cpu"] = float64(cpuTime(s.replicaIDs()[0]))
 	}
@@ -77,37 +82,31 @@ func (s *site) recordPeaks(step string) {
 	if s.err == nil {
 		s.figures[step+"-server"], s.err = peakMemory(s.server)
 	}
-	if s.err == nil && s.version != plainStream {
+	if s.err == nil && !s.isPlainStream {
 		s.figures[step+"-peak"], s.err = peakMemory(s.replicaIDs()[0])
 	}
 }
 
-func (s *site) startLoad(address, task string, count int) (c *child) {
-	if s.err == nil {
-		c, s.err = launch([]string{s.program("build/bench/load"), address, task, strconv.Itoa(count)})
-	}
-	return c
-}
-
-// finishLoad sets TASK-records, TASK-time for a record, TASK-longest and the peaks.
-func (s *site) finishLoad(c *child, task string) {
+// loadAt runs a task of ../load. It sets TASK-records, TASK-time for a record, TASK-longest and the peaks.
+func (s *site) loadAt(address, task string, count int) {
 	if s.err != nil {
 		return
 	}
+	var c *child
+	if c, s.err = launch([]string{"build/bench/load", address, task, strconv.Itoa(count)}); s.err != nil {
+		return
+	}
 	var records, took, longest float64
-	s.err = errors.Join(c.in.Close(), c.read(&records, &took, &longest), c.cmd.Wait())
+	s.err = errors.Join(c.read(&records, &took, &longest), c.stop())
 	s.figures[task+"-records"] = records
 	s.figures[task+"-time"] = took / max(1, records)
 	s.figures[task+"-longest"] = longest
 	s.recordPeaks(task)
 }
 
-// load runs a task of ../load.
-func (s *site) load(task string, count int) {
-	s.finishLoad(s.startLoad(s.address(), task, count), task)
-}
+func (s *site) load(task string, count int) { s.loadAt(s.address(), task, count) }
 
-// command runs today's eventbroker. It sets NAME-time, the peaks, and NAME-command for the command's own peak.
+// command runs eventbroker. It sets NAME-time, the peaks, and NAME-command for the command's own peak.
 func (s *site) command(name string, args ...string) (output []byte) {
 	if s.err != nil {
 		return nil
@@ -142,20 +141,6 @@ func (s *site) sentToReplica() (connection int, bytes float64) {
 	}
 	s.monitor("connz?sort=cid", &page)
 	return page.Connections[0].CID, page.Connections[0].Bytes
-}
-
-// subjects returns the number of subjects in all streams. Each page has its own.
-func (s *site) subjects() (count int) {
-	var page struct {
-		Accounts [1]struct {
-			Streams []jetstream.StreamInfo `json:"stream_detail"`
-		} `json:"account_details"`
-	}
-	s.monitor("jsz?streams=true", &page)
-	for _, stream := range page.Accounts[0].Streams {
-		count += int(stream.State.NumSubjects)
-	}
-	return count
 }
 
 func (s *site) require(holds bool, otherwise string) {

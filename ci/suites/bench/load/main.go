@@ -1,5 +1,5 @@
 // Command load is the client of ../experiment/replica.go. It moves numbered records of 1,000 bytes, and fails unless
-// the records of each key arrive once, intact and in order. It is also built with releases, from 0.3.0 on.
+// the records of each key arrive once, intact and in order.
 //
 // Its arguments are ADDRESS TASK COUNT. With jetstream+ before a server's URL, it uses a plain stream. The tasks are:
 //
@@ -9,7 +9,6 @@
 //	batches   the same with batches
 //	spread    creates COUNT groups, at equal distances in the records of send
 //	lag       lets these groups take turns, until each has reached the place of the next
-//	probe     prints 0, and then sends to a topic of its own until its input ends
 //
 // At the end it prints the number of records, and the nanoseconds of the task and of its longest call.
 package main
@@ -71,8 +70,6 @@ func run(address, task string, count int) (records int) {
 		return spread(b, count)
 	case "lag":
 		return lag(b, count)
-	case "probe":
-		return probe(b)
 	}
 	return move(&member{broker: b, group: group, order: event.ByKey}, task, count)
 }

@@ -3,11 +3,8 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"log/slog"
-	"os"
 	"strconv"
-	"sync/atomic"
 	"time"
 
 	_ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
@@ -97,23 +94,6 @@ func lag(b *event.Broker, groups int) (records int) {
 				records++
 			}
 		}
-	}
-	return records
-}
-
-func probe(b *event.Broker) (records int) {
-	var ended atomic.Bool
-	go func() {
-		must(io.ReadAll(os.Stdin))
-		ended.Store(true)
-	}()
-	must(b.CreateWith("probe", event.CreateOptions{Groups: []string{group}}))
-	fmt.Println(0)
-	for ; !ended.Load(); records++ {
-		start := time.Now()
-		must(b.Send(ctx, "probe", "x", event.SendOptions{}))
-		timeCall(start)
-		time.Sleep(time.Millisecond)
 	}
 	return records
 }

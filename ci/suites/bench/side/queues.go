@@ -28,6 +28,8 @@ func open(queue string, workers int, place string) sender {
 		return calls()
 	case "handles":
 		return handles()
+	case "plain-calls":
+		return plainCalls()
 	case "plain":
 		return channel(workers)
 	}
