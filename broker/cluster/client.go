@@ -37,13 +37,16 @@ type client struct {
 	mu     sync.Mutex // guards the rest, and the calls
 	queue  []*call    // the calls that are not sent yet
 	silent bool       // a call has timed out since the last answer
+	linger linger
 }
 
 type call struct {
 	data       []byte
+	flow       remote.Flow
 	keepTrying bool // stays in the queue when it is abandoned
 	abandoned  bool // its caller is gone
 	overdue    bool // its caller waits beyond the timeout, because the call may have taken effect
+	wasPassed  bool // a later send has gone before it
 
 	done  chan struct{} // closed when value and err are set
 	value []byte
@@ -95,13 +98,13 @@ func (c *client) Logger() *slog.Logger { return c.logger }
 func (c *client) Timeout() time.Duration { return c.timeout }
 
 func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte, error) {
-	made := &call{data: data, keepTrying: keepTrying, done: make(chan struct{})}
+	made := &call{data: data, flow: remote.FlowOf(ctx), keepTrying: keepTrying, done: make(chan struct{})}
 	c.mu.Lock()
 	if c.open.Err() != nil {
 		c.mu.Unlock()
 		return nil, broker.ErrClosed
 	}
-	c.queue = append(c.queue, made)
+	c.queue = c.linger.enqueue(c.queue, made)
 	grace := remote.Grace
 	if keepTrying && c.silent { // so that a worker that stops waits once, and not for each record
 		grace = 0
@@ -248,11 +251,18 @@ func (c *client) wait() bool {
 		c.mu.Lock()
 		waiting := len(c.queue) > 0
 		closed := c.open.Err() != nil
+		remaining := c.linger.remaining(c.queue)
 		c.mu.Unlock()
-		if waiting || closed {
+		if closed || (waiting && remaining == 0) {
 			return waiting
 		}
+		var lingered <-chan time.Time
+		if waiting {
+			lingered = time.After(remaining)
+		}
 		select {
+		case <-lingered:
+			return true
 		case <-renewal:
 			return true
 		case <-c.queued:
@@ -273,6 +283,7 @@ func (c *client) send(ctx context.Context) {
 	for i := range calls {
 		data[i] = calls[i].data
 	}
+	began := time.Now()
 	results, err := c.sender.send(ctx, data)
 	if err == nil && len(results) < len(calls) {
 		c.putBack(calls[len(results):])
@@ -284,6 +295,9 @@ func (c *client) send(ctx context.Context) {
 		return
 	}
 	if !errors.Is(err, errNotSent) {
+		c.mu.Lock()
+		c.linger.answered(calls, time.Since(began))
+		c.mu.Unlock()
 		c.finish(calls, results, err)
 		return
 	}

@@ -100,6 +100,7 @@ func (n *Connection) do(ctx context.Context, op *protocol.Operation, r *request)
 	if op.MayInterrupt() {
 		defer n.interruptions.Add(1)
 	}
+	ctx = remote.WithFlow(ctx, remote.Flow{Direction: op.Direction(), Topic: r.Topic})
 	return n.client.Call(ctx, encoded, keepTrying)
 }
 

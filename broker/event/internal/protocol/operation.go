@@ -180,6 +180,18 @@ func (op *Operation) IsWork() bool {
 	return false
 }
 
+// Direction returns the direction of the operation's [remote.Flow]. A batch of sends has none, because its records
+// already share an entry.
+func (op *Operation) Direction() remote.Direction {
+	switch op {
+	case Send, StartSend:
+		return remote.In
+	case Next:
+		return remote.Out
+	}
+	return remote.NoDirection
+}
+
 // MayInterrupt reports whether the operation may revoke deliveries, change the members of a group, or pause it.
 func (op *Operation) MayInterrupt() bool {
 	return (op.Kind == Changes && op != ExpireSends && op != Overfill) || op == Leave
@@ -187,7 +199,7 @@ func (op *Operation) MayInterrupt() bool {
 
 // Effect returns what a call with this result or error has done to a file.
 func (op *Operation) Effect(c *Call, result any, err error) remote.Effect {
-	if op.OnlyReads() || err != nil && op.Kind != Releases {
+	if op.OnlyReads() || (err != nil && op.Kind != Releases) {
 		return remote.Nothing
 	}
 	return op.effect(c, result)
