@@ -313,8 +313,12 @@ func (c *client) send(ctx context.Context) {
 func (c *client) take() []*call {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	most := len(c.queue)
+	if c.sendAlone > 0 {
+		most = min(most, 1)
+	}
 	n := 0
-	for size := 0; n < len(c.queue) && size < protocol.MaxPart && (n == 0 || c.sendAlone == 0); n++ {
+	for size := 0; n < most && size < protocol.MaxPart; n++ {
 		size += len(c.queue[n].data)
 	}
 	c.sendAlone = max(c.sendAlone-1, 0)

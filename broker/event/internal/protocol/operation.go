@@ -194,7 +194,8 @@ func (op *Operation) Direction() remote.Direction {
 
 // MayInterrupt reports whether the operation may revoke deliveries, change the members of a group, or pause it.
 func (op *Operation) MayInterrupt() bool {
-	return (op.Kind == Changes && op != ExpireSends && op != Overfill) || op == Leave
+	onlyAffectsSends := op == ExpireSends || op == Overfill
+	return (op.Kind == Changes && !onlyAffectsSends) || op == Leave
 }
 
 // Effect returns what a call with this result or error has done to a file.
