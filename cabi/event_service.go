@@ -273,7 +273,7 @@ func consumerRecord(d *service.Delivery) event.ConsumerRecord {
 func shim_go_event_service_finish(
 	handle C.uint64_t, delivery, outcome C.int64_t, reason string, log *C.eb_log,
 ) C.int64_t {
-	return call(handle&^noWait, func(s *eventService) (int64, error) {
+	result := call(handle&^noWait, func(s *eventService) (int64, error) {
 		if outcome != C.EB_EVENT_ACK && outcome != C.EB_EVENT_FAIL && outcome != C.EB_EVENT_RELEASE {
 			return 0, &broker.ArgumentError{
 				Argument: "outcome",
@@ -287,6 +287,12 @@ func shim_go_event_service_finish(
 		}
 		return C.EB_OK, nil
 	})
+	if result == C.EB_CLOSED && outcome == C.EB_EVENT_FAIL {
+		if late := closedServices.find(uint64(handle)); late != nil {
+			putEntry(log, late.DescribeFailedBatch(int64(delivery), reason))
+		}
+	}
+	return result
 }
 
 //export shim_go_event_service_settle

@@ -145,6 +145,24 @@ def test_a_retry_after_the_loop_warns_once(
     assert entry.message.endswith('reason="no stock"')
 
 
+def test_a_retry_of_a_batch_after_the_loop_warns_once(caplog: pytest.LogCaptureFixture) -> None:
+    with EventBroker.at("memory:") as broker:
+        broker.create("t", groups=["g"])
+        broker.send_many("t", ["a", "b"])
+        with broker.consume("t", "g", timeout=0) as records:
+            batches = iter(records.batches(1))
+            passed_on = next(batches)
+            finished = next(batches)
+            finished.ack()
+        finished.retry("as the end of a loop may do")
+        passed_on.ack()
+        passed_on.retry("no stock")
+        passed_on.retry("again")
+    [entry] = caplog.records
+    assert entry.message.startswith("a record is settled too late: topic=t group=g ")
+    assert entry.message.endswith('reason="no stock"')
+
+
 def test_a_loop_over_batches_that_ends_after_its_retry_is_not_late(
     caplog: pytest.LogCaptureFixture,
 ) -> None:

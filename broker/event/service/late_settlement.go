@@ -2,6 +2,7 @@ package service
 
 import (
 	"log/slog"
+	"maps"
 	"slices"
 	"sync/atomic"
 
@@ -14,6 +15,17 @@ type LateSettlements struct {
 	topic, group string
 	held         []int64 // the deliveries whose handlers had not returned when the service was closed
 	hasWarned    atomic.Bool
+
+	hadBatches   bool
+	knownBatches []int64 // the batches that were held or finished by Finish; the end of their loop may still fail them
+}
+
+// DescribeFailedBatch returns the warning for a [Service.Finish] with [Fail] after the service was dropped, or nil.
+func (l *LateSettlements) DescribeFailedBatch(number int64, reason string) *notice.Entry {
+	if !l.hadBatches || slices.Contains(l.knownBatches, number) {
+		return nil
+	}
+	return l.Describe(number, Fail, reason)
 }
 
 // Describe returns the warning for a settlement of a delivery that no worker holds, or nil.
@@ -39,5 +51,7 @@ func (s *Service) LateSettlements() *LateSettlements {
 	for _, d := range slices.Concat(s.held, s.limits.overdue) {
 		l.held = append(l.held, d.Delivery)
 	}
+	l.hadBatches = s.batches.used
+	l.knownBatches = slices.AppendSeq(slices.Collect(maps.Keys(s.batches.held)), maps.Keys(s.batches.finished))
 	return l
 }

@@ -44,13 +44,17 @@ final class Member {
         }
     }
 
-    /** Settles a record, and returns whether that counts. It also passes a closed handle, so that the library warns. */
+    /** Settles a record, and returns whether that counts. */
     boolean settle(long delivery, long outcome, long rest, String reason) {
+        return callEvenIfClosed(c -> c.eventServiceSettle(delivery, outcome, rest, reason, c.log(null))) == 1;
+    }
+
+    /** Does the same as call, but also passes a closed handle, so that the library warns of a late settlement. */
+    private long callEvenIfClosed(Call.Body<Long> body) {
         try {
-            return Call.run(handle.number, c -> c.eventServiceSettle(delivery, outcome, rest, reason, c.log(null)))
-                    == 1;
+            return Call.run(handle.number, body);
         } catch (IllegalStateException _) {
-            return false;
+            return 0;
         } finally {
             Reference.reachabilityFence(handle);
         }
@@ -58,7 +62,7 @@ final class Member {
 
     /** Ends an iteration of a loop, and settles its unsettled records. The reason may be null. */
     void finish(long delivery, long outcome, String reason) {
-        call(c -> c.eventServiceFinish(delivery, outcome, reason, c.log(null)));
+        callEvenIfClosed(c -> c.eventServiceFinish(delivery, outcome, reason, c.log(null)));
     }
 
     /** Leaves the group at once. */

@@ -83,6 +83,22 @@ class WorkerLogTest {
     }
 
     @Test
+    void aRetryOfABatchAfterTheLoopWarns() throws Exception {
+        try (var warnings = new Warnings();
+                var broker = EventBroker.at("memory:")) {
+            broker.create("t", 1);
+            broker.send("t", "x");
+            var passedOn = new ArrayList<Batch>();
+            try (var records = broker.consume("t", "batch", new ConsumeOptions().timeout(Duration.ZERO))) {
+                records.batches(1).forEach(passedOn::add);
+            }
+            passedOn.getFirst().retry();
+            var late = warnings.with("settled too late: topic=t group=batch");
+            assertEquals(1, late.size());
+        }
+    }
+
+    @Test
     void aRetryAfterTheLoopWarnsOnce() throws Exception {
         try (var warnings = new Warnings();
                 var broker = EventBroker.at("memory:")) {
