@@ -11,6 +11,7 @@ import (
 	"sync"
 	"unsafe"
 
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -128,9 +129,12 @@ func closeAndWarn(e *entry, closeValue func()) {
 		e.closing.Lock()
 		defer e.closing.Unlock()
 	}
-	unhandled := reportUnhandled(e) // otherwise closing would write it to Go's log
+	if b, ok := e.value.(*event.Broker); ok { // its Close would write the warning to Go's log
+		queueEntry(e.handle, b.CloseWithWarning())
+		return
+	}
 	closeValue()
-	queueEntry(e.handle, unhandled)
+	queueEntry(e.handle, reportUnhandled(e))
 }
 
 // reportUnhandled returns one warning for all brokers among the entries, or nil.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -188,4 +190,42 @@ func TestLog_WarnsOfTheRetryOfAnEarlierBatch(t *testing.T) {
 		earlier = slices.Clone(batch)
 	}
 	assert.Regexp(t, `a record is settled too late.* reason="no stock"`, text.String())
+}
+
+func TestLog_CountsTheRecordsThatAreSentDuringClose(t *testing.T) {
+	for name, send := range map[string]func(*Broker) bool{
+		"Send": func(b *Broker) bool {
+			_, err := b.Send(t.Context(), "t", "x", SendOptions{})
+			return err == nil
+		},
+		"Publish": func(b *Broker) bool {
+			offset, err := b.Publish("t", 0, "x")
+			return err == nil && offset >= 0
+		},
+		"PublishMany": func(b *Broker) bool {
+			offsets, err := b.PublishMany("t", []Message{{Payload: "x"}})
+			return err == nil && offsets[0] >= 0
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for range 100 {
+				text := logged(t)
+				b := newKeys(t, 0)
+				serve(t, b, func(context.Context, *HeldRecord) error { return nil }, ServeOptions{}).Drain(t.Context())
+				var sent atomic.Int64
+				var senders sync.WaitGroup
+				for range 4 {
+					senders.Go(func() {
+						for send(b) {
+							if sent.Add(1) == 2000 {
+								assert.NoError(t, b.Close())
+							}
+						}
+					})
+				}
+				senders.Wait()
+				require.EqualValues(t, sent.Load(), sumOf("records", text.String()))
+			}
+		})
+	}
 }

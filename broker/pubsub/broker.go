@@ -136,10 +136,9 @@ func New(options Options) (*Broker, error) {
 // Close does not wait for handlers that have exceeded Options.HandlerTimeout. If
 // a handler calls Close, Close does not wait for any handler, and returns nil.
 func (b *Broker) Close() error {
-	unhandled := b.engine.ReportUnhandled()
 	b.engine.Close()
 	b.cancel()
-	unhandled.Entry().Log()
+	b.engine.ReportUnhandled().Entry().Log()
 	if insideHandler() {
 		return nil
 	}

@@ -2,9 +2,12 @@ package pubsub
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -123,4 +126,35 @@ func TestLog_CloseWaitsForTheLineOfATimeoutButNotForEver_PS20(t *testing.T) {
 		assert.Contains(t, <-log, "the handler took longer than 1s")
 		release <- nil
 	})
+}
+
+func TestLog_CountsTheMessagesThatArePublishedDuringClose(t *testing.T) {
+	for range 100 {
+		b := open(t, Options{Dispatcher: Lanes})
+		log := captureLog(t, b)
+		begun := make(chan struct{})
+		require.NoError(t, b.Subscribe("t", "a", func(ctx context.Context, _ Message) error {
+			close(begun)
+			<-ctx.Done()
+			return nil
+		}))
+		publish(t, b, "running")
+		<-begun
+		var published atomic.Int64
+		var publishers sync.WaitGroup
+		for range 4 {
+			publishers.Go(func() {
+				for {
+					if _, err := b.Publish("t", "x"); err != nil {
+						return
+					}
+					if published.Add(1) == 2000 {
+						assert.NoError(t, b.Close())
+					}
+				}
+			})
+		}
+		publishers.Wait()
+		require.Contains(t, strings.Join(log.take(), "\n"), fmt.Sprintf(" records=%d ", published.Load()))
+	}
 }

@@ -42,6 +42,8 @@ type Engine struct {
 	warned  atomic.Bool // whether ReportUnhandled has returned messages
 	err     error       // the error of the journal's Close; set before Done
 
+	lost notice.Unhandled // the messages that were waiting when their topic was closed; written under closing
+
 	conflicts sync.Map // set of each conflict for which compare has returned a warning
 
 	mu     sync.RWMutex // guards everything below; locked before the mutex of a topic
@@ -91,8 +93,9 @@ func (e *Engine) Pool() *Worker {
 func (e *Engine) Close() { e.closing.Do(e.close) }
 
 func (e *Engine) close() {
+	e.lost = notice.Unhandled{}
 	for _, t := range e.removeTopics() {
-		t.close()
+		t.close(e.lost)
 	}
 	if e.pool != nil {
 		e.pool.close()

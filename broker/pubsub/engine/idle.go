@@ -34,26 +34,35 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 	}
 }
 
-// ReportUnhandled returns the messages that are lost if the engine is closed now, although lanes or a
+// ReportUnhandled returns the messages that Close has lost, or would lose now, although lanes or a
 // pool should have handled them. It reports lost messages only once.
 func (e *Engine) ReportUnhandled() notice.Unhandled {
 	unhandled := notice.Unhandled{}
 	if !e.hasWorkers() || e.options.Journal != nil {
 		return unhandled
 	}
-	_ = e.atOneInstant(func() { // a closed engine has no messages
+	err := e.atOneInstant(func() {
 		for _, t := range e.order {
-			for _, c := range t.activeCursors() {
-				if n := c.waiting(); n > 0 {
-					unhandled[t.name+"/"+c.members[0].name] = n
-				}
-			}
+			t.countWaiting(unhandled)
 		}
 	})
+	if err != nil {
+		e.Close() // waits until the first Close has counted all topics
+		unhandled = e.lost
+	}
 	if len(unhandled) > 0 && e.warned.Swap(true) {
-		clear(unhandled)
+		return notice.Unhandled{}
 	}
 	return unhandled
+}
+
+// countWaiting adds the topic's waiting messages to unhandled. The caller holds the lock.
+func (t *topic) countWaiting(unhandled notice.Unhandled) {
+	for _, c := range t.activeCursors() {
+		if n := c.waiting(); n > 0 {
+			unhandled[t.name+"/"+c.members[0].name] = n
+		}
+	}
 }
 
 // waiting returns the number of unsettled messages. It leaves out the message of a running call, because the outcome of

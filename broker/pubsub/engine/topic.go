@@ -392,9 +392,11 @@ func (t *topic) activeCursors() []*cursor {
 	return list
 }
 
-func (t *topic) close() {
+// close ends the topic, and adds its waiting messages to lost.
+func (t *topic) close(lost notice.Unhandled) {
 	t.mu.Lock()
 	defer t.unlockAndLog()
+	t.countWaiting(lost)
 	t.closed = true
 	t.wakePublishers()
 	for _, s := range t.subs {
