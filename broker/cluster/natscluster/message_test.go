@@ -68,6 +68,16 @@ func TestLoad_UnreadableChunkIsNotAbsent(t *testing.T) {
 	}
 }
 
+func TestLocate_NoticesAnUnreadableFirstChunk(t *testing.T) {
+	c := servers(t, 1, "")
+	w := &chunkWriter{ctx: t.Context(), log: testLog(t, c.URL())}
+	w.Subject = snapshotSubject.of("orders") + ".new"
+	require.NoError(t, text("victim"+strings.Repeat("x", chunkSize))(w))
+	require.NoError(t, w.locate())
+	w.log = flipBit(t, c, "victim")
+	require.ErrorIs(t, w.locate(), errUnreadable)
+}
+
 func TestGetPage_UnreadableIsLostUntilItIsStoredAgain(t *testing.T) {
 	c := servers(t, 1, "")
 	l := testLog(t, c.URL())
