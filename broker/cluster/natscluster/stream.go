@@ -35,10 +35,12 @@ func (o *opener) openStream(
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
 	s, err := js.Stream(ctx, name)
+	hint := ""
 	switch {
 	case !errors.Is(err, jetstream.ErrStreamNotFound):
 	case !o.NoCreate:
 		*creating = true
+		hint = fmt.Sprintf(" (servers needed to create it: %d)", copies)
 		s, err = js.CreateStream(ctx, jetstream.StreamConfig{Name: name, Subjects: []string{subject}, Replicas: copies,
 			Storage: jetstream.FileStorage, Discard: jetstream.DiscardNew, DenyDelete: true})
 	case o.missing < maxMissing:
@@ -56,7 +58,7 @@ func (o *opener) openStream(
 		return nil, unsuitable("stream %s: %s; %s", name, describe(refusal), remedies[refusal.ErrorCode])
 	}
 	if err != nil {
-		return nil, fmt.Errorf("stream %s (servers needed to create it: %d): %w", name, copies, err)
+		return nil, fmt.Errorf("stream %s%s: %w", name, hint, err)
 	}
 	if fault := streamFault(s.CachedInfo().Config, subject, copies); fault != "" {
 		return nil, unsuitable("stream %s: %s", name, fault)

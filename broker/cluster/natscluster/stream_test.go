@@ -1,6 +1,7 @@
 package natscluster
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -61,5 +62,27 @@ func TestCheck_Stream(t *testing.T) {
 		_, err = tryReplica(t, url, ReplicaOptions{})
 		assert.ErrorIs(t, err, ErrUnsuitable, reason)
 		assert.ErrorContains(t, err, reason)
+	}
+}
+
+// leaderless fails to find a stream with its error, and cannot create a stream.
+type leaderless struct {
+	jetstream.JetStream
+	err error
+}
+
+func (l leaderless) Stream(context.Context, string) (jetstream.Stream, error) { return nil, l.err }
+
+func (leaderless) CreateStream(context.Context, jetstream.StreamConfig) (jetstream.Stream, error) {
+	return nil, context.DeadlineExceeded
+}
+
+func TestOpenStream_NamesTheNeededServersOnlyForANewStream(t *testing.T) {
+	for found, want := range map[error]string{
+		context.DeadlineExceeded:    "stream EB_a: ",
+		jetstream.ErrStreamNotFound: "stream EB_a (servers needed to create it: 3): ",
+	} {
+		_, err := new(opener).openStream(t.Context(), leaderless{err: found}, "EB_a", "a", 3, new(bool))
+		assert.ErrorContains(t, err, want)
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"os"
 	"strings"
 
+	"github.com/nats-io/nats.go"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -95,7 +97,9 @@ func (h home) explain(err error) error {
 		return err
 	}
 	advice := ""
-	if unreachable := new(broker.UnreachableError); errors.As(err, &unreachable) {
+	unreachable, ok := errors.AsType[*broker.UnreachableError](err)
+	// A server checks permissions only after it has accepted the password. That error has its own advice.
+	if ok && !errors.Is(unreachable.Err, nats.ErrPermissionViolation) {
 		advice = map[broker.Cause]string{
 			broker.NoServer: "\nCheck the address, and that the NATS servers run.",
 			broker.Denied:   "\nCheck the password in the address, and --credentials, --ca and --certificate.",
