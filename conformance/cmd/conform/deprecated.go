@@ -48,7 +48,7 @@ func (p *scorePage) add(s mutation.Score, results []mutation.Result) {
 
 const scoreHead = `# How much the cases and the Go tests find
 
-Mutants that do not compile are not counted. A survivor is equivalent if no case or test can detect it.
+Mutants that do not compile are not counted. A survivor counts as equivalent if it is listed, even as a gap in the tests.
 
 | system | mutants | killed | timed out | survived | of these equivalent | found, of those not equivalent |
 | - | -: | -: | -: | -: | -: | -: |

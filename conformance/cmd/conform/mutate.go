@@ -30,7 +30,8 @@ stages until one detects it, and runs only what reaches its statement:
   4  for code that only services, files or clusters reach: the slow Go tests
 
 conformance/strength/mutation/survivors.yaml lists the functions with changes
-that cannot be detected: at most how many, and why. For other survivors, the
+that may survive: at most how many, and why. Some cannot be detected, and others
+are gaps in the tests. The percentage leaves out both. For other survivors, the
 command prints the entries, in which you only have to say why. It also names
 the entries that could shrink, but these are no failure.
 

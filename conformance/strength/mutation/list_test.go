@@ -128,7 +128,7 @@ func TestScore_LimitsTheShareOfExemptSurvivors(t *testing.T) {
 	assert.False(t, sample(44, 56).Passed())
 
 	text := textOf(sample(1, 99))
-	assert.Contains(t, text, "99.0 % of the mutants detected")
+	assert.Contains(t, text, "99.0 % of the unlisted mutants detected")
 	assert.Contains(t, text, "no case or test detects this change: a.go:7 f")
 	assert.Contains(t, text, "at most 43 may")
 	assert.NotContains(t, text, "functions:", "exempt code has no entries")

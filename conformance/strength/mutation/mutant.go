@@ -6,8 +6,10 @@
 // statements each case and each test reaches. A mutant then runs only the cases and tests that reach
 // it, stage by stage, until one fails.
 //
-// Some changes cannot be detected, for example in the size of a buffer. [ListFile] says for each
-// function how many of them it may have, and why. A package or file whose mutants take long to judge can be exempt
+// Some changes cannot be detected, for example in the size of a buffer, and others are known gaps in the tests.
+// [ListFile] says for each function how many of them it may have, and why.
+//
+// A package or file whose mutants take long to judge can be exempt
 // as a whole, if its entry names the tests that cover it. Its survivors are not listed; only their share in a
 // sample is limited. No file of the event broker's core can be exempt.
 //

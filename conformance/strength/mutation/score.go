@@ -73,7 +73,7 @@ func (s Score) exemptLimit() int {
 	return int(min(n, math.Ceil(n*exemptShare+4*math.Sqrt(n*exemptShare*(1-exemptShare)))))
 }
 
-// Percent returns how many of the mutants that can be detected the cases and tests have detected.
+// Percent returns how many mutants the cases and tests have detected. It leaves out the listed survivors, even gaps.
 func (s Score) Percent() float64 {
 	found := s.Fates[Killed] + s.Fates[TimedOut]
 	return 100 * float64(found) / float64(max(1, found+len(s.Unknown)+len(s.Exempt)))
@@ -81,7 +81,7 @@ func (s Score) Percent() float64 {
 
 // Text writes the score, and below it what must be changed.
 func (s Score) Text(w io.Writer) {
-	fmt.Fprintf(w, "%-8s %5.1f %% of the mutants detected: %d failed, %d timed out, %d survived, and %d of these cannot be detected; %d do not compile\n",
+	fmt.Fprintf(w, "%-8s %5.1f %% of the unlisted mutants detected: %d failed, %d timed out, %d survived, and %d of these are listed; %d do not compile\n",
 		s.System, s.Percent(), s.Fates[Killed], s.Fates[TimedOut], s.Fates[Survived], s.Equivalent, s.Fates[Stillborn])
 	for _, m := range slices.Concat(s.Unknown, s.Exempt) {
 		verb := "detects"

@@ -1,6 +1,6 @@
 # The changes of `conform mutate` that no case and no test detects, by the folder of their package.
 #
-#   functions  For each function, how many of its changes may survive, and why they cannot be detected.
+#   functions  For each function, how many of its changes may survive, and why.
 #              After "gap:" come rules that a case or a test could check, but those of the command do not.
 #   files      Exempt files, with the folders of the tests that cover them. Only `conform mutate --exempt` changes
 #              them, and limits the share of their survivors.
@@ -102,7 +102,7 @@ broker/event/internal/core:
     group.overdueIn: {survivors: 1, why: "only saves time"}
     topicState.countOverdueLosses: {survivors: 2, why: "gap: an overdue record behind one that is settled or in quarantine"}
     leastUseful: {survivors: 1, why: either of two equally useful arrivals will do}
-    Broker.Unhandled: {survivors: 4, why: "gap: a second report"}
+    Broker.reportUnhandled: {survivors: 4, why: "gap: a second report"}
     budget.sendWaiting: {survivors: 1, why: only saves time}
     topicState.leaveBudget: {survivors: 4, why: "only frees memory; gap: a call that races with the deletion of its topic"}
     group.budgetSize: {survivors: 2, why: "gap: the exact bytes after the deletion of a group that only polls"}
