@@ -20,6 +20,7 @@ from handlers import HANG, eventually, functions_of
 from homes import NEVER, Cluster
 from marks import needs_fork
 from systems import resume, send_signal
+from test_gil import check_waits_release_the_gil, run_with_ctypes
 from test_no_wait import count_direct_calls
 from test_order import IN_EVERY_HOME, start_behind_a_call
 from test_pending_signals import AWAIT_STOP, MAKE_ROOM, interrupt_send
@@ -34,10 +35,12 @@ from eventbroker import (
     ProducerRecord,
     UnknownOutcomeError,
     UnreachableError,
+    accelerated,
 )
 from eventbroker._calls import background_call
 from eventbroker._calls.poller import Poller
 from eventbroker._event.merged_batch import MergedBatch
+from eventbroker._native import no_wait
 from eventbroker._native.error import OUTAGE
 
 if TYPE_CHECKING:
@@ -587,3 +590,15 @@ def test_a_prefetched_record_needs_no_executor(cluster: Cluster) -> None:
     with cluster.connect() as broker:
         broker.create("t", 64)
         eventually(lambda: count_direct_calls(broker, by_key))
+
+
+def test_ctypes_waits_without_the_gil(
+    request: pytest.FixtureRequest, run_python: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    if accelerated and os.environ.get("NATS_SERVER"):
+        run_with_ctypes(run_python, f"{__file__}::{request.node.name}", tmp_path)
+        return
+    cluster = request.getfixturevalue("cluster")
+    monkeypatch.delattr(no_wait, "event_send_later")  # a try would be in vain
+    with cluster.connect(2 * HANG) as broker:
+        check_waits_release_the_gil(broker, cluster.silent())

@@ -165,7 +165,7 @@ def test_a_record_that_cannot_be_wrapped_is_released(
     async def take() -> None:
         await anext(aiter(records))
 
-    monkeypatch.setattr(HeldRecord, "__init__", fail)
+    monkeypatch.setattr(HeldRecord, "__setattr__", fail)
     with pytest.raises(MemoryError):
         broker.serve("t", "g", id).wait(HANG)
     with broker.consume("t", "g") as records:

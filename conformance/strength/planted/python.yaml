@@ -152,8 +152,7 @@ bindings/python/src/eventbroker/_event/low_level.py:
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
   - {what: publish cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
   - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
-  - {what: poll swaps partition and offset, at: '«BrokerRecord(name, p, offset, payload)»', to: 'BrokerRecord(name, offset, p, payload)'}
-  - {what: poll returns the group as topic, at: 'name = «t».decode()', to: g}
+  - {what: poll returns the group as topic, at: 'arguments, «t».decode()', to: g}
   - {what: async poll drops max_records, at: 'self.poll, topic, group, member, «max_records»)', to: 'min(«», 1)', on: python-async}
   - {what: ack does retry, at: '_settle(«abi.event_ack»,', to: abi.event_retry}
   - {what: retry does ack, at: '_settle(«abi.event_retry»,', to: abi.event_ack}
@@ -163,11 +162,14 @@ bindings/python/src/eventbroker/_event/low_level.py:
   - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
 
 bindings/python/src/eventbroker/_event/send.py:
-  - {what: send time is 0 by default, at: 'words.count(«EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}
+  - {what: send time is 0 by default, at: 'time = «EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}
   - {what: send partition is 0 by default, at: 'return «ANY_PARTITION»', to: '0'}
   - {what: send keeps one of the headers with a name, at: '«check_iterable("headers", given)»', to: dict(«»).items()}
   - {what: send drops headers in a mapping, at: '«headers.items()»', to: '()'}
   - {what: send swaps partition and offset, at: '«Position(check(status), self._offset.value)»', to: 'Position(*«»[::-1])'}
+  - {what: plain send drops key, at: 'broker._binary, «key»', to: None, test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
+  - {what: plain send ignores a wrong timeout, at: 'check_timeout(«timeout»)', to: '0', test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
+  - {what: plain send swaps partition and offset, at: '«(check(status), offset[0])»', to: '«»[::-1]', test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
   - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], NO_ATTRIBUTES, 24)'}
 
 bindings/python/src/eventbroker/_event/sending.py:
@@ -243,8 +245,6 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: join by handle loses a partition, at: '«call(abi.event_consumer_join, handle, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)', on: python-handles}
   - {what: leave by handle returns true always, at: '«call(abi.event_consumer_leave, handle) == 1»', to: «» or True, on: python-handles}
   - {what: poll by handle max_records is one more, at: '(), «check_int("max_records", max_records)»)', to: «» + (0 < max_records < 64), on: python-handles}
-  - {what: poll by handle swaps partition and offset, at: '«BrokerRecord(self._name, p, offset, payload)»', to: 'BrokerRecord(self._name, offset, p, payload)',
-     on: python-handles}
   - {what: async poll by handle drops max_records, at: 'acall(self, partial(self.poll, «max_records»)', to: 'min(«», 1)', on: python-async-handles}
   - {what: ack by handle does retry, at: '«abi.event_consumer_ack»', to: abi.event_consumer_retry, on: python-handles}
   - {what: retry by handle does ack, at: '«abi.event_consumer_retry»', to: abi.event_consumer_ack, on: python-handles}
@@ -345,6 +345,7 @@ bindings/python/src/eventbroker/_values/rules.py:
   - {what: join_with max_backoff is twice as long, at: '«to_milliseconds("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
 
 bindings/python/src/eventbroker/_calls/buffer.py:
+  - {what: poll swaps partition and offset, at: '«(topic, partition, offset, payload)»', to: '(topic, offset, partition, payload)'}
   - {what: next returns the offset as partition, at: 'ConsumerRecord(topic, «partition»,', to: offset}
   - {what: poll returns binary payloads as text, at: 'heads[2::3], «binary»)', to: 'False'}
   - {what: failures swaps reason and member, at: '*«texts»,', to: '«»[::-1]'}
@@ -408,7 +409,8 @@ bindings/python/src/eventbroker/_service/member.py:
   - {what: consume drops the reason of its body, at: 'reason, «len(reason)»)', to: '0', test: tests/test_consume.py::test_a_reason_may_have_any_text}
 
 bindings/python/src/eventbroker/_service/held_record.py:
-  - {what: a handler gets no attributes, at: '= «record._attributes»', to: 'b""'}
+  - {what: a handler gets no attributes, at: '«buffer[end : end + attributes]»', to: 'b""'}
+  - {what: a batch gets no attributes, at: '= «record._attributes»', to: 'b""'}
   - {what: a handler gets the group as topic, at: 'return «self._topic»', to: self._member._group}
   - {what: a handler gets partition 0, at: 'return «self._partition»', to: '0'}
   - {what: a handler gets the delivery as offset, at: 'return «self._offset»', to: self._delivery}

@@ -47,7 +47,7 @@ Which library is loaded:
     itself, or be imported after the first call. On macOS, the import checks only the version.
 
 The accelerator:
-    This optional C extension is faster than ctypes, and EVENTBROKER_PURE=1 turns it off. It keeps
+    This optional C extension is faster than ctypes, and EVENTBROKER_PURE=1 turns it off. Both keep
     the GIL during a call to a file that need not wait. So a disk that suddenly hangs holds up all
     threads for that one call.
 

@@ -64,6 +64,7 @@ class Broker(Owner, Generic[Payload]):
     _max_payload = 0
     _max_bytes = 0  # of a file or a cluster
     _timeout = 0.0  # s: of the connection
+    _syncs = False  # whether each send to a file waits for the disk
 
     def _create_broker(
         self,
@@ -141,6 +142,7 @@ class Broker(Owner, Generic[Payload]):
         broker._max_payload = limits.max_payload or EVENT_DEFAULT_PAYLOAD
         broker._max_bytes = limits.max_bytes or options.max_bytes
         broker._timeout = options.timeout / 1000
+        broker._syncs = not isinstance(options, structs.ConnectOptions) and options.sync != 0
         open_brokers[broker._handle] = broker
         broker_log.start(broker._handle)
         return broker

@@ -30,6 +30,7 @@ from eventbroker._native.structs import (
 )
 from eventbroker._native.system import system
 from eventbroker._values.consumer_record import ConsumerRecord, DelayedRecord, Failure
+from eventbroker._values.record import BrokerRecord
 
 from .background_call import needs_executor, run
 
@@ -38,15 +39,19 @@ if TYPE_CHECKING:
 
 _T = TypeVar("_T")
 Buffer: TypeAlias = Any  # an array of c_char; its type does not say that slices are bytes
+_Place: TypeAlias = tuple[int, int]  # the address and the size of a buffer
 
-_SIZE = EVENT_MAX_RECORDS * (EVENT_RECORD_LAYOUT.size + EVENT_DEFAULT_PAYLOAD)
+_HEAD_SIZE = EVENT_RECORD_LAYOUT.size
+_SIZE = EVENT_MAX_RECORDS * (_HEAD_SIZE + EVENT_DEFAULT_PAYLOAD)
 _RECORD_CODES = EVENT_RECORD_LAYOUT.format.removeprefix("<")
 _RECORDS = [Struct("<" + _RECORD_CODES * count) for count in range(EVENT_MAX_RECORDS + 1)]
+_read_head = EVENT_RECORD_LAYOUT.unpack_from
+_new_tuple = tuple.__new__
 
-# Unused buffers with their addresses. Each call takes one out, so that a signal
+# Unused buffers with their places. Each call takes one out, so that a signal
 # handler or another thread that calls meanwhile uses another one. pop and append
 # are atomic.
-_free_buffers: list[tuple[Buffer, int]] = []
+_free_buffers: list[tuple[Buffer, _Place]] = []
 
 
 def make_buffer(size: int) -> Buffer:
@@ -69,26 +74,51 @@ def call_with_buffer(
     try:
         free = _free_buffers.pop()
     except IndexError:
-        buffer = (c_char * _SIZE)()
-        free = buffer, addressof(buffer)
+        free = _allocate(_SIZE)
     try:
-        buffer, address = free
-        size = _SIZE
-        while (count := call(*arguments, address, size)) == BUFFER_TOO_SMALL:
-            size = needed() * 5 // 4  # other threads may add records before the next call
-            buffer = (c_char * size)()  # used only once, because it may be very large
-            address = addressof(buffer)
+        buffer, place = free
+        while (count := call(*arguments + place)) == BUFFER_TOO_SMALL:
+            buffer, place = _allocate_needed()
         return read(buffer, check(count), *options)
     finally:
         _free_buffers.append(free)
 
 
+def poll_records(
+    call: Callable[..., int], arguments: tuple[object, ...], topic: str, binary: bool
+) -> list[BrokerRecord[Any]]:
+    """Do the same as call_with_buffer for a poll, in less time, and always on this thread."""
+    try:
+        free = _free_buffers.pop()
+    except IndexError:
+        free = _allocate(_SIZE)
+    try:
+        buffer, place = free
+        while (count := call(*arguments + place)) == BUFFER_TOO_SMALL:
+            buffer, place = _allocate_needed()
+        records = []  # a comprehension and the constructor would each add a call
+        for offset, partition, payload in read_records(buffer, check(count), binary):
+            records.append(_new_tuple(BrokerRecord, (topic, partition, offset, payload)))
+        return records
+    finally:
+        _free_buffers.append(free)
+
+
+def _allocate(size: int) -> tuple[Buffer, _Place]:
+    buffer = (c_char * size)()
+    return buffer, (addressof(buffer), size)
+
+
+def _allocate_needed() -> tuple[Buffer, _Place]:
+    """Return a buffer for the result that did not fit. It may be very large, so do not keep it."""
+    return _allocate(needed() * 5 // 4)  # other threads may add records before the next call
+
+
 def read_records(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, int, Any]]:
     """Return the offset, the partition (or the attempts) and the payload of each record."""
     if count == 1:  # the most frequent case, in half the time
-        offset, partition, length = EVENT_RECORD_LAYOUT.unpack_from(buffer)
-        start = EVENT_RECORD_LAYOUT.size
-        payload = buffer[start : start + length]
+        offset, partition, length = _read_head(buffer)
+        payload = buffer[_HEAD_SIZE : _HEAD_SIZE + length]
         return [(offset, partition, payload if binary else payload.decode())]
     if count == 0:
         return []
@@ -96,7 +126,7 @@ def read_records(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, in
         heads = _RECORDS[count].unpack_from(buffer)
     else:  # dead letters
         heads = unpack_from("<" + _RECORD_CODES * count, buffer)
-    payloads = _read_payloads(buffer, count * EVENT_RECORD_LAYOUT.size, heads[2::3], binary)
+    payloads = _read_payloads(buffer, count * _HEAD_SIZE, heads[2::3], binary)
     return [*zip(heads[::3], heads[1::3], payloads, strict=True)]
 
 

@@ -90,8 +90,9 @@ class EventBroker(everyday.EventBroker[Payload]):
     send_many with a timeout wait. A broker that you do not close is closed when it is
     garbage-collected or when the interpreter exits.
 
-    With ctypes, each call releases the GIL. The accelerator keeps it during short calls, because
-    they take less time than releasing it; see help(eventbroker).
+    The accelerator keeps the GIL during short calls, because they take less time than releasing it.
+    ctypes keeps it only to send a record that has at most a key, and to take a record for a service
+    or a loop. A call that waits releases it; see help(eventbroker).
 
     The names of topics, groups and members have letters A-Z and a-z, digits, _ and -. A broker that
     at has created, or that has kafka_limits, allows dots and 249 characters; others allow 64.

@@ -52,7 +52,7 @@ from eventbroker._values.rules import (
 from . import operators
 from .operators import encode_id
 from .ordered_call import CallForId, in_order, must_queue
-from .send import RecordSending
+from .send import RecordSending, try_plain
 from .send_id import IdBatchSending, IdSending
 from .send_many import BatchSending, encode_records
 from .sending import wait_for_room
@@ -190,7 +190,7 @@ class EventBroker(operators.EventBroker[Payload]):
         if json is not ...:
             payload = write_json(payload, json, self._binary)
         record = (topic, payload, key, headers, time, partition, delay, not_before)
-        if accelerated and (sent := try_converted(self, record, timeout, id, replace, latest)):
+        if sent := try_send(self, record, timeout, id, replace, latest):
             return sent
         return self._sending(record, id, replace, latest).send(timeout)
 
@@ -258,11 +258,7 @@ class EventBroker(operators.EventBroker[Payload]):
         ):
             return sent
         record = (topic, payload, key, headers, time, partition, delay, not_before)
-        if (
-            accelerated
-            and not is_queued
-            and (sent := try_converted(self, record, timeout, id, replace, latest))
-        ):
+        if not is_queued and (sent := try_send(self, record, timeout, id, replace, latest)):
             return sent
         return await self._sending(record, id, replace, latest).asend(timeout)
 
@@ -764,7 +760,7 @@ class EventBroker(operators.EventBroker[Payload]):
     abackup = awaitable(backup, acall_in_executor)
 
 
-def try_converted(
+def _try_converted(
     broker: EventBroker[Any],
     record: tuple[Any, ...],
     timeout: Duration | None,
@@ -786,3 +782,6 @@ def try_converted(
     not_before = unwrap_time("not_before", not_before)
     options = (key, headers, at, partition, timeout, delay, not_before, id, replace, latest)
     return broker._try_send(topic, payload, *options)
+
+
+try_send = _try_converted if accelerated else try_plain

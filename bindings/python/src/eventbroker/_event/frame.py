@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from struct import Struct
 
-pack_head = Struct("<2q").pack  # of a record: its partition and its payload's length
+pack_head = Struct("<2q").pack  # a partition and a payload's length, or a time and a key's length
 pack_length = Struct("<q").pack
 pack_end = Struct("<3q").pack  # of a full record, after its id: delay, not_before and replace
 PADDING = [bytes(-length % 8) for length in range(8)]

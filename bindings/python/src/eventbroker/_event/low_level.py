@@ -11,7 +11,7 @@ from weakref import WeakValueDictionary
 from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
 from eventbroker._calls.background_call import call, needs_executor, run
 from eventbroker._calls.broker import Broker, raise_closed
-from eventbroker._calls.buffer import call_with_buffer, read_records
+from eventbroker._calls.buffer import poll_records
 from eventbroker._calls.wait import call_and_wait, get_slice
 from eventbroker._native import abi
 from eventbroker._native.constants import (
@@ -34,7 +34,7 @@ from eventbroker._values.argument import (
 from eventbroker._values.batch import encode_messages, encode_positions, encode_settlement
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
-from eventbroker._values.record import BrokerRecord
+from eventbroker._values.record import BrokerRecord  # noqa: TC001 - for typing.get_type_hints
 from eventbroker._values.rules import OMITTED_DURATION, OMITTED_ORDER, encode_order, encode_rules
 from eventbroker._values.start import encode_start
 
@@ -234,9 +234,7 @@ class EventBroker(Broker[Payload]):
         m = encode("member", member)
         limit = check_int("max_records", max_records)
         arguments = (handle, t, len(t), g, len(g), m, len(m), limit)
-        found = call_with_buffer(abi.event_poll, arguments, read_records, self._binary)
-        name = t.decode()
-        return [BrokerRecord(name, p, offset, payload) for offset, p, payload in found]
+        return poll_records(abi.event_poll, arguments, t.decode(), self._binary)
 
     async def apoll(
         self, topic: str, group: str, member: str, max_records: int

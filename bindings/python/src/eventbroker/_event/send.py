@@ -4,10 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from ctypes import byref, c_int64
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
-from eventbroker._native import abi
-from eventbroker._native.constants import EVENT_MAX_PAYLOAD, EVENT_NOW
+from eventbroker._native import abi, no_wait
+from eventbroker._native.constants import (
+    CONNECTED,
+    EVENT_MAX_PAYLOAD,
+    EVENT_NOW,
+    FILE,
+    FULL,
+    NO_WAIT,
+    WOULD_WAIT,
+)
 from eventbroker._native.ffi import check
 from eventbroker._values.argument import (
     MAX_TIME,
@@ -15,6 +23,7 @@ from eventbroker._values.argument import (
     Time,
     check_int,
     check_iterable,
+    check_timeout,
     encode,
     encode_time,
     round_up,
@@ -27,12 +36,13 @@ from eventbroker._values.json_payload import NO_PAYLOAD
 from eventbroker._values.position import Position
 from eventbroker._values.words import WordWriter
 
-from .frame import NO_ID, PADDING, pack_end, pack_head, read_partition_key
+from .frame import NO_ID, PADDING, pack_end, pack_head, pack_length, read_partition_key
 from .sending import Sending
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from eventbroker._calls.broker import Broker
     from eventbroker._values.payload import Payload
 
 
@@ -40,7 +50,9 @@ Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | No
 
 ANY_PARTITION = -1
 NO_ATTRIBUTES = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
+_NO_HEADERS = pack_length(0)
 _HEADER = 16  # bytes that a header counts besides its name and value
+_Offset = c_int64 * 1  # ctypes passes an array faster than the result of byref
 
 
 class RecordSending(Sending[Position]):
@@ -96,6 +108,41 @@ class RecordSending(Sending[Position]):
         return Position(check(status), self._offset.value)
 
 
+def try_plain(
+    broker: Broker[Any],
+    record: tuple[Any, ...],
+    timeout: Duration | None,
+    id: str | None,
+    replace: bool,
+    latest: bool,
+) -> Position | None:
+    """Publish a record that has at most a key, without any wait. None means that nothing changed.
+
+    It checks the arguments in the same order as a RecordSending, which costs more than the call.
+    """
+    topic, payload, key, headers, at, partition, delay, not_before = record
+    handle = broker._handle
+    if handle >= CONNECTED and (broker._syncs or not handle & FILE):  # every send waits
+        return None
+    is_plain = headers is at is partition is delay is not_before is id is None
+    if not (handle and is_plain and replace is latest is False):
+        return None
+    t = encode("topic", topic)
+    data = encode_payload(payload, broker._binary)
+    a = encode_attributes(broker._binary, key, None, None)
+    check_timeout(timeout)
+    is_large = len(data) + len(a) > no_wait.LARGE_COPY
+    send = abi.event_send_later if is_large else no_wait.event_send_later
+    offset = _Offset()
+    no_wait.run_signal_handlers()
+    status = send(
+        handle | NO_WAIT, t, len(t), ANY_PARTITION, data, len(data), a, len(a), 0, 0, 0, offset
+    )
+    if status in (FULL, WOULD_WAIT):
+        return None
+    return tuple.__new__(Position, (check(status), offset[0]))
+
+
 def encode_payload(payload: Payload, binary: bool) -> bytes:
     """Do the same as encode() for the payload of a call that also takes json."""
     try:
@@ -132,19 +179,26 @@ def encode_attributes(
     """Return the frame "attributes" of eventbroker.h."""
     if key is None and headers is None and at is None:
         return NO_ATTRIBUTES
-    words = WordWriter("headers")
-    words.count(EVENT_NOW if at is None else encode_time("time", at))
-    words.octets(b"" if key is None else encode("key", key, binary))
+    time = EVENT_NOW if at is None else encode_time("time", at)
+    k = b"" if key is None else encode("key", key, binary)
+    rest = _NO_HEADERS if headers is None else _encode_headers(binary, headers)
+    return pack_head(time, len(k)) + k + PADDING[len(k) % 8] + rest
+
+
+def _encode_headers(
+    binary: bool, headers: Mapping[str, Payload] | Iterable[tuple[str, Payload]]
+) -> bytes:
     given = headers.items() if isinstance(headers, Mapping) else headers
     texts = []
     size = 0
-    for i, pair in enumerate(() if given is None else check_iterable("headers", given)):
+    for i, pair in enumerate(check_iterable("headers", given)):
         name, value = copy_pair("headers", f"header {i}", pair)
         texts.append(encode(f"headers: name of header {i}:", name))
         texts.append(encode(f"headers: value of header {i}:", value, binary))
         size += _HEADER + len(texts[-2]) + len(texts[-1])
         if size > EVENT_MAX_PAYLOAD:  # the library will refuse them; do not copy the rest
             break
+    words = WordWriter("headers")
     words.count(len(texts) // 2)
     for text in texts:
         words.octets(text)

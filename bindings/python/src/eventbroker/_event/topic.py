@@ -12,17 +12,12 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from eventbroker._calls.awaitable import acall, awaitable
 from eventbroker._calls.background_call import arun, call, needs_executor, run
 from eventbroker._calls.broker import raise_closed
-from eventbroker._calls.buffer import (
-    call_with_buffer,
-    make_buffer,
-    read_consumer_records,
-    read_records,
-)
+from eventbroker._calls.buffer import make_buffer, poll_records, read_consumer_records
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import call_and_wait, get_slice, slices, this_thread, to_deadline
 from eventbroker._native import abi
-from eventbroker._native.accelerate import accelerate, accelerated
+from eventbroker._native.accelerate import accelerate
 from eventbroker._native.constants import (
     BUFFER_TOO_SMALL,
     CONNECTED,
@@ -53,7 +48,7 @@ from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
-from .everyday import try_converted
+from .everyday import try_send
 from .low_level import give_back
 from .ordered_call import Publish, in_order
 
@@ -185,7 +180,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             payload = write_json(payload, json, self._binary)
         record = (self._name, payload, key, headers, time, partition, delay, not_before)
         broker = self._broker
-        if accelerated and (sent := try_converted(broker, record, timeout, id, replace, latest)):
+        if sent := try_send(broker, record, timeout, id, replace, latest):
             return sent
         return broker._sending(record, id, replace, latest).send(timeout)
 
@@ -328,8 +323,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         if self._handle >= CONNECTED and needs_executor(self._handle):
             return run(partial(self.poll, max_records), partial(give_back, self._get_clone().retry))
         arguments = (self._handle or self._raise_closed(), check_int("max_records", max_records))
-        found = call_with_buffer(abi.event_consumer_poll, arguments, read_records, self._binary)
-        return [BrokerRecord(self._name, p, offset, payload) for offset, p, payload in found]
+        return poll_records(abi.event_consumer_poll, arguments, self._name, self._binary)
 
     def ack(self, partition: int, offset: int) -> bool:
         """Acknowledge a record that poll returned. See EventBroker.ack."""

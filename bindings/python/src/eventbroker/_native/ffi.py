@@ -1,7 +1,7 @@
 """Finds and loads libeventbroker, and turns its statuses into exceptions.
 
 The import finds and checks the file. The first call loads it, so that a process can fork until
-then. ctypes releases the interpreter's lock during each call.
+then. ctypes releases the interpreter's lock during each call, except those of no_wait.py.
 """
 
 from __future__ import annotations
@@ -14,12 +14,15 @@ from _thread import RLock
 # Only names: if the module ctypes outlives the others, the end of a subinterpreter crashes 3.12.1.
 from ctypes import (
     CDLL,
+    PyDLL,
     addressof,
     c_char_p,
     c_int64,
+    c_uint64,
     c_void_p,
     cast,
     create_string_buffer,
+    sizeof,
 )
 
 from .constants import (
@@ -68,6 +71,9 @@ _FORKED_MESSAGE = (
     "Celery: in a task or in a handler of worker_process_init. "
     'multiprocessing: in the function that the child runs, or use the start method "spawn"'
 )
+
+# ctypes converts an int to a pointer in half the time, and passes both alike if their sizes agree.
+_INT64 = c_void_p if sizeof(c_void_p) == sizeof(c_int64) else c_int64
 
 # Any other status is an InternalError.
 _EXCEPTIONS: dict[int, type[Exception]] = {
@@ -234,6 +240,13 @@ class _Function(CFuncPtr):
     """A function of the library, as ctypes.CDLL makes it."""
 
     _flags_ = CDLL._func_flags_
+    keeps_gil = False  # once it is bound
+
+
+class _FunctionWithGil(_Function):
+    """A function of the library, as ctypes.PyDLL makes it."""
+
+    _flags_ = PyDLL._func_flags_
 
 
 class _Unbound(_Function):
@@ -252,18 +265,28 @@ def _bind(function: _Function, start: int) -> None:
     That is faster, and Ctrl-C cannot come between the call and the library.
     """
     c_void_p.from_address(addressof(function)).value = start
-    function.__class__ = _Function
+    function.__class__ = _FunctionWithGil if function.keeps_gil else _Function
 
 
-def function(name: str, *argtypes: Any, restype: Any = c_int64) -> Callable[..., Any]:
+def function(
+    name: str, *argtypes: Any, restype: Any = c_int64, keeps_gil: bool = False
+) -> Callable[..., Any]:
     """Return a function of the library. abi.py declares the functions that other modules use."""
     function = _Unbound()
-    function.argtypes = argtypes
+    function.keeps_gil = keeps_gil
+    function.argtypes = [_INT64 if kind is c_int64 else kind for kind in argtypes]
     function.restype = restype
     _functions.append((name, function))
     if _library:
         _bind(function, address(name))
     return function
+
+
+def keep_gil(original: Any) -> Callable[..., int]:
+    """Return a copy of a function that keeps the interpreter's lock. Handles must be ints."""
+    name = next(name for name, known in _functions if known is original)
+    kinds = [_INT64 if kind is c_uint64 else kind for kind in original.argtypes]
+    return function(name, *kinds, keeps_gil=True)
 
 
 _last_cause = function("eb_last_cause")

@@ -8,6 +8,7 @@ from eventbroker._calls.awaitable import awaitable
 from eventbroker._native import abi
 from eventbroker._native.accelerate import replace
 from eventbroker._native.constants import OUTCOME_NAMES
+from eventbroker._native.structs import EVENT_CONSUMER_RECORD_LAYOUT
 from eventbroker._values.argument import (
     Duration,
     encode_reason,
@@ -23,6 +24,8 @@ from eventbroker._values.record import format_record
 
 if TYPE_CHECKING:
     from typing import Protocol
+
+    from eventbroker._calls.buffer import Buffer
 
     class Member(Protocol):
         """What a record needs of the member.Member that has taken it."""
@@ -235,3 +238,17 @@ class HeldRecord(Held, Generic[Payload]):
 
     def _may_wait(self) -> bool:
         return bool(self._member._connected)
+
+
+def read_held(buffer: Buffer, member: Member) -> HeldRecord[Any]:
+    """Return the record in the buffer. The constructor would need a ConsumerRecord first."""
+    held: HeldRecord[Any] = object.__new__(HeldRecord)
+    head = EVENT_CONSUMER_RECORD_LAYOUT.unpack_from(buffer)
+    held._offset, held._delivery, held._partition, held._attempt, length, attributes = head
+    start = EVENT_CONSUMER_RECORD_LAYOUT.size
+    end = start + length
+    held._payload = buffer[start:end] if member._binary else buffer[start:end].decode()
+    held._attributes = buffer[end : end + attributes]
+    held._topic = member._name
+    held._member = member
+    return held

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import threading
 from contextlib import suppress
-from ctypes import byref, c_char, c_int64, sizeof
+from ctypes import addressof, byref, c_char, c_int64, sizeof
 from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 from weakref import WeakValueDictionary
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_executor, run
-from eventbroker._calls.buffer import Buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import (
@@ -21,7 +20,7 @@ from eventbroker._calls.wait import (
     to_deadline,
 )
 from eventbroker._calls.worker import ThreadWorker
-from eventbroker._native import abi, log
+from eventbroker._native import abi, log, no_wait
 from eventbroker._native.accelerate import accelerate
 from eventbroker._native.constants import (
     CONNECTED,
@@ -43,19 +42,21 @@ from eventbroker._native.constants import (
     WOULD_WAIT,
 )
 from eventbroker._native.error import ClosedError, ForkedError
+from eventbroker._native.ffi import check
 from eventbroker._native.lazy import current_loop
 from eventbroker._native.owner import Owner
-from eventbroker._native.structs import EVENT_CONSUMER_RECORD_LAYOUT, EventServiceOptions
+from eventbroker._native.structs import EVENT_CONSUMER_RECORD_LAYOUT, EventServiceOptions, Log
 from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration, check_int, encode, to_milliseconds
 from eventbroker._values.rules import Rules, encode_service_rules
 
-from .held_record import HeldRecord
+from .held_record import HeldRecord, read_held
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from eventbroker._calls.broker import Broker
+    from eventbroker._calls.buffer import Buffer
 
 _T = TypeVar("_T")
 
@@ -221,6 +222,7 @@ class Member(Owner):
 
     def try_step(self, thread: int, last: int, timeout: int) -> HeldRecord[Any] | int:
         """Do the same as step without any wait. If it returns WOULD_WAIT, nothing has changed."""
+        no_wait.run_signal_handlers()
         return self._step(self._handle | NO_WAIT, thread, last, timeout, 0)
 
     def _step(
@@ -228,16 +230,25 @@ class Member(Owner):
     ) -> HeldRecord[Any] | int:
         if self._connected:
             thread = thread or threading.get_ident()  # as for an executor thread
+        size = self._max_record_size
         try:
             buffer = self._free_buffers.pop()
         except IndexError:
-            buffer = (c_char * self._max_record_size)()
-        buffer[: len(_NO_RECORD)] = _NO_RECORD  # another loop may hold the previous record
-        arguments = (handle, thread, last, timeout, wait, buffer, self._max_record_size)
+            buffer = (c_char * size)()
+        buffer.raw = _NO_RECORD  # another loop may hold the previous record
+        take = no_wait.event_service_next if handle & NO_WAIT else abi.event_service_next
+        entry = Log()
         try:
-            if (status := log.call(abi.event_service_next, *arguments)) != EVENT_RECORD:
-                return status
-            return HeldRecord(read_consumer_records(buffer, 1, self._name, self._binary)[0], self)
+            try:  # the same as log.call, in less time
+                status = take(
+                    handle, thread, last, timeout, wait, addressof(buffer), size, addressof(entry)
+                )
+                if status != EVENT_RECORD:
+                    return status if status == WOULD_WAIT else check(status)
+            finally:
+                if entry.level:
+                    log.write(entry.level, entry.text)
+            return read_held(buffer, self)
         except ClosedError:
             return EVENT_END
         except BaseException:

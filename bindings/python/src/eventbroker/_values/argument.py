@@ -176,12 +176,13 @@ def encode(name: str, value: str | bytes, binary: bool | None = None) -> bytes:
     """
     if binary:
         return copy_bytes(name, value)  # type: ignore[arg-type]
-    if not issubclass(type(value), str):
-        raise type_error(name, value, "str" if binary is None else "str (bytes with binary=True)")
     try:
         return str.encode(value)  # type: ignore[arg-type]
     except UnicodeEncodeError as error:
         raise value_error(name, f"has a lone surrogate at index {error.start}") from None
+    except TypeError:
+        pass  # so that it does not become the context of our error
+    raise type_error(name, value, "str" if binary is None else "str (bytes with binary=True)")
 
 
 def encode_reason(reason: str) -> bytes:
@@ -298,6 +299,8 @@ def check_timeout(timeout: Duration | None) -> float | None:
     """
     if timeout is None:
         return None
+    if type(timeout) is int and 0 <= timeout <= _MAX_SECONDS:  # the default of send, in less time
+        return float(timeout)
     seconds = to_seconds("timeout", timeout)
     _round_seconds("timeout", seconds, 0, _MAX_SECONDS)
     return float(seconds)

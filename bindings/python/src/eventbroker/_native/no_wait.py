@@ -1,0 +1,23 @@
+"""The functions that keep the GIL. Call them only with NO_WAIT in the handle, and no time to wait.
+
+A sender and its workers would otherwise pass the GIL on at each call, which takes longer than the
+call. Other threads still get their turn after the switch interval, as with any Python code.
+
+publish, poll and ack release the GIL. They cannot wait for room or for records, so programs repeat
+them until another thread has done its part.
+"""
+
+from functools import partial
+
+from . import abi
+from .ffi import keep_gil
+
+LARGE_COPY = 32768  # a send of more bytes releases the GIL, as in accel/accel.h
+
+event_send_later = keep_gil(abi.event_send_later)
+event_service_next = keep_gil(abi.event_service_next)
+
+# Call it before these functions. Until Python 3.13, the main thread notices a signal that a thread
+# of Go has received only when it takes the GIL, or in PyErr_CheckSignals. repr calls that function,
+# and also works where ctypes.pythonapi lacks it.
+run_signal_handlers = partial(repr, None)
