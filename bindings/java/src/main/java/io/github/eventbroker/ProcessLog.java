@@ -59,11 +59,23 @@ final class ProcessLog {
         if (current == null || !current.thread.isAlive() || current.thread == Thread.currentThread()) {
             return;
         }
-        Call.runHere(SOURCE, c -> BrokerLog.forward(c, 0));
+        Call.runHere(SOURCE, c -> {
+            long entry = c.log(null);
+            while (takeEntry(c, entry)) {
+                Log.entry(entry, null); // without the lock, because a logger may open or close a broker
+            }
+            return null;
+        });
         Deadline deadline = Deadline.after(BrokerLog.JOIN_TIMEOUT);
         while (current.isBusy() && !deadline.isOver()) {
             LockSupport.parkNanos(1_000_000);
         }
+    }
+
+    /** Takes an entry if one waits. Otherwise it clears the eb_log, so the end of the body logs nothing. */
+    private static synchronized boolean takeEntry(Call c, long entry) throws Throwable {
+        // After end, the timeout 0 would begin a new queue, which nothing ends. Any other timeout returns at once.
+        return c.nextLog(reader == null ? 1 : 0, entry) == 1;
     }
 
     /** Ends the thread, and leaves all further entries to standard error. */

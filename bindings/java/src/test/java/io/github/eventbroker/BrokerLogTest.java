@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
@@ -111,6 +112,35 @@ class BrokerLogTest {
             mayLog.release();
             closer.join();
             assertTrue(waits);
+        } finally {
+            logger.setFilter(null);
+        }
+    }
+
+    @Test
+    void aFlushDuringTheEndLetsTheThreadEnd() throws Exception {
+        var reader = new CompletableFuture<Thread>();
+        var mayLog = new Semaphore(0);
+        Logger logger = Logger.getLogger("io.github.eventbroker");
+        logger.setFilter(entry -> {
+            if (entry.getMessage().contains("group=ending")) {
+                reader.complete(Thread.currentThread());
+                mayLog.acquireUninterruptibly();
+            }
+            return false;
+        });
+        try (var broker = new EventBroker(1)) {
+            broker.create("t", 1);
+            broker.failures("t", "ending");
+            Thread held = reader.get();
+            Thread ender = Thread.ofPlatform().start(ProcessLog::end);
+            Threads.eventually(() -> ender.getState() == Thread.State.TIMED_WAITING || !ender.isAlive());
+            Thread flusher = Thread.ofPlatform().start(ProcessLog::flush);
+            Threads.eventually(() -> flusher.getState() != Thread.State.RUNNABLE);
+            mayLog.release();
+            ender.join();
+            flusher.join();
+            assertTrue(held.join(Threads.HANG_LIMIT));
         } finally {
             logger.setFilter(null);
         }
