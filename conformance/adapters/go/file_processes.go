@@ -83,7 +83,7 @@ func runThread() error {
 	}
 	var b *event.Broker
 	var calls []func() (reflect.Value, error)
-	return serve(os.Stdin, os.Stdout, func(request object) (_ object, err error) {
+	return answerLines(os.Stdin, os.Stdout, func(request object) (_ object, err error) {
 		switch request["phase"] {
 		case "open":
 			if b, err = openFile(request["path"].(string), int(request["number"].(int64)), file.Options{NoCreate: true}); err == nil {

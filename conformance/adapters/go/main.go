@@ -17,6 +17,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
@@ -35,17 +36,24 @@ func main() {
 // An object is a request, an answer, or a map in one of them.
 type object = map[string]any
 
-// serve writes an answer for each line of in.
+// serve answers the requests of the kit, and ends at the first malformed request.
 func serve(in io.Reader, out io.Writer, answer func(request object) (object, error)) error {
+	return answerLines(in, out, func(request object) (object, error) {
+		if err := checkRequest(request); err != nil {
+			return nil, err
+		}
+		return answer(request)
+	})
+}
+
+// answerLines writes an answer for each line of in.
+func answerLines(in io.Reader, out io.Writer, answer func(request object) (object, error)) error {
 	for lines := bufio.NewReader(in); ; {
 		request, err := readLine(lines)
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
 		if err != nil {
-			return err
-		}
-		if err := checkRequest(request); err != nil {
 			return err
 		}
 		if alwaysPrefetch {
@@ -61,18 +69,35 @@ func serve(in io.Reader, out io.Writer, answer func(request object) (object, err
 	}
 }
 
-// checkRequest returns an error unless the request is a hello, a case, or a phase of a child process.
+// checkRequest returns an error unless the request is a hello or a case.
 func checkRequest(request object) error {
-	_, isHello := request["hello"]
-	_, isPhase := request["phase"]
+	if _, isHello := request["hello"]; isHello {
+		return nil
+	}
 	_, hasSystem := request["system"].(string)
 	_, hasNew := request["new"].([]any)
-	_, hasThreads := request["threads"].([]any)
-	isCase := hasSystem && hasNew && hasThreads
-	if !isHello && !isPhase && !isCase {
+	threads, hasThreads := request["threads"].([]any)
+	if !hasSystem || !hasNew || !hasThreads {
 		return errors.New(`a request needs "hello", or "system", "new" and "threads"`)
 	}
+	if before, ok := request["before"]; ok {
+		threads = append([]any{before}, threads...)
+	}
+	for _, thread := range threads {
+		if calls, isList := thread.([]any); !isList || slices.ContainsFunc(calls, lacksOperation) {
+			return errors.New(`"before" and each thread must be a list of calls, such as [["create","t",1]]`)
+		}
+	}
 	return nil
+}
+
+func lacksOperation(call any) bool {
+	list, _ := call.([]any)
+	if len(list) == 0 {
+		return true
+	}
+	_, isName := list[0].(string)
+	return !isName
 }
 
 func readLine(lines *bufio.Reader) (object, error) {

@@ -95,7 +95,18 @@ func TestServe_RecordedThreadsRunAtOnce(t *testing.T) {
 
 func TestServe_RefusesWhatIsNoRequest(t *testing.T) {
 	assert.Error(t, serve(strings.NewReader("lorem ipsum\n"), &bytes.Buffer{}, plain.answer))
-	assert.ErrorContains(t, serve(strings.NewReader(`{"op":"hello"}`+"\n"), &bytes.Buffer{}, plain.answer), `needs "hello"`)
+	const start = `{"system":"event","new":[2],"record":true,`
+	for line, want := range map[string]string{
+		`{"op":"hello"}`:                        `needs "hello"`,
+		`{"phase":"open"}`:                      `needs "hello"`,
+		start + `"threads":[1]}`:                "list of calls",
+		start + `"threads":[["create","t",1]]}`: "list of calls",
+		start + `"threads":[[[]]]}`:             "list of calls",
+		start + `"threads":[[[1]]]}`:            "list of calls",
+		start + `"threads":[],"before":1}`:      "list of calls",
+	} {
+		assert.ErrorContains(t, serve(strings.NewReader(line+"\n"), &bytes.Buffer{}, plain.answer), want, line)
+	}
 }
 
 // oks returns the results of the only thread.
