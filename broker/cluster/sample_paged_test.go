@@ -29,6 +29,8 @@ var pagedScenes = map[string]func(*testing.T, *quota){
 	"lost-page":       lostPage,
 	"salvage":         lostPageAfterAnswers,
 	"salvaged-upload": lostPageBeforeAnUpload,
+	"rewrite":         rewrittenLists,
+	"rewrite-of-lost": lostSparsePage,
 }
 
 // With -record, this test writes the samples of a release.

@@ -21,6 +21,9 @@ import (
 
 const sampleName = "log.json.gz"
 
+// snapshotSpacing is the least distance between the recorded snapshots, because each of them costs a replay.
+const snapshotSpacing = 5
+
 // A step of a sample is an entry, with what the version that wrote it made of it.
 type step struct {
 	Entry
@@ -37,6 +40,7 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 	var steps []step
 	s := state.New()
 	scenes := []func(*testing.T, *world){
+		sharedCrashes, sharedOverdueCrashes, returningRecords, overfills, givenUpRecords,
 		changedLimits, stubbornHandler, primeSuspects, correctedRecord,
 		singleRecords, retriesByTime, lostAttempts, sendsDuringAReplay, everyOperation, waitingSends, longHistory,
 		randomCalls, services, randomWork, randomOperations, randomRepairs, manyDelays, longCalls,
@@ -51,6 +55,9 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 	replayFromEverySnapshot(t, steps)
 	for i, sum := range pagedSums(t, steps) {
 		steps[i].Paged = sum
+		if i%snapshotSpacing != 0 {
+			steps[i].Snapshot = nil
+		}
 	}
 	writeSample(t, sampleName, steps)
 }

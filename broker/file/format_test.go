@@ -94,12 +94,19 @@ var sampleAnswers = map[string]string{
 
 	"damaged-killed": "damaged-killed.txt",
 	"damaged-closed": "damaged-closed.txt",
+
+	"strained-killed": "strained.txt",
+	"strained-closed": "strained.txt",
+	"strained-backup": "strained.txt",
 }
 
 // answersOfSample reads the content of the sample with this name.
 func answersOfSample(t *testing.T, name string, level codec.Level, file []byte) string {
 	if strings.HasPrefix(name, "damaged") {
 		return answersOfDamaged(t, level, file)
+	}
+	if strings.HasPrefix(name, "strained") {
+		return answersOfStrained(t, level, file)
 	}
 	return answersOf(t, level, file)
 }
@@ -206,6 +213,13 @@ func TestFileFormat_NewSamples(t *testing.T) {
 		files["killed-small"] = must(os.ReadFile(w.path))
 		require.NoError(t, w.brokers[0].Backup(w.path+".backup"))
 		files["backup"] = must(os.ReadFile(w.path + ".backup"))
+	})
+	bubble.Test(t, func(t *testing.T) {
+		w := writeStrainedSample(t)
+		files["strained-killed"] = must(os.ReadFile(w.path))
+		require.NoError(t, w.brokers[0].Backup(w.path+".backup"))
+		files["strained-backup"] = must(os.ReadFile(w.path + ".backup"))
+		_, files["strained-closed"] = w.killedAndClosed()
 	})
 	checkJournal(t, files["killed"], codec.Latest, nil)
 	for name, file := range files {

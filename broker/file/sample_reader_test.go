@@ -243,7 +243,8 @@ func (r *sampleReader) drain(topic, group string, now time.Time) {
 
 // Some fields change no answer of a small sample, for example because they only save reads.
 func TestFileFormat_ARestoredSampleKeepsEveryField(t *testing.T) {
-	for _, path := range codectest.FileSamples(t, "closed.db.gz") {
+	strained := codectest.FileSamples(t, "strained-closed.db.gz")
+	for _, path := range append(codectest.FileSamples(t, "closed.db.gz"), strained...) {
 		s, found := storeWith(t, unpack(path))
 		saved, level, err := s.readCheckpoint(found.epoch)
 		require.NoError(t, err)

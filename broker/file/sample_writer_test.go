@@ -26,6 +26,7 @@ import (
 type sampleWriter struct {
 	t       *testing.T
 	path    string
+	options Options
 	tuning  tuning
 	brokers []*event.Broker
 
@@ -67,6 +68,8 @@ func (c *sampleClient) step(do func() error) error { return c.lockedUntil(contex
 
 func newSampleWriter(t *testing.T, tuned tuning) *sampleWriter {
 	w := &sampleWriter{t: t, path: tempPath(t), tuning: tuned}
+	w.options = Options{Capacity: 16, MaxPayload: 5000, Binary: new(true), MaxBytes: 65_000}
+	w.options.Logger = slog.New(slog.DiscardHandler)
 	w.tuning.delay = time.Hour // so that no maintenance changes the file meanwhile
 	w.tuning.retired = math.MaxInt64
 	w.tuning.wrap = func(d device) device { return failingDevice{fakeDevice{d, &fakeDisk{}}, &w.diskFails} }
@@ -91,7 +94,7 @@ func writeSample(t *testing.T, tuned tuning) *sampleWriter {
 		w.quarantine, w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.useIDs, w.pause,
 		w.repair, w.shedHistory, w.sendBatches, w.expireSend, w.waitForRoom, w.replay, w.endTickets, w.endTimers,
 		w.retryByTime, w.loseRetriers, w.killAfterStops, w.loseOverdueHandlers, w.makePrimeSuspects,
-		w.correctRejected, w.replayBeyondCapacity, w.holdHistories, w.setClockBack,
+		w.correctRejected, w.replayBeyondCapacity, w.overfillPartition, w.holdHistories, w.setClockBack,
 	} {
 		time.Sleep(time.Second)
 		calls(b)
@@ -109,9 +112,7 @@ func (w *sampleWriter) killedAndClosed() (killed, closed []byte) {
 }
 
 func (w *sampleWriter) connect() (*event.Broker, *sampleClient) {
-	o := Options{Capacity: 16, MaxPayload: 5000, Binary: new(true), MaxBytes: 65_000}
-	o.Logger = slog.New(slog.DiscardHandler)
-	_, c := connect(w.t, w.path, o, w.tuning)
+	_, c := connect(w.t, w.path, w.options, w.tuning)
 	wrapped := &sampleClient{client: c}
 	b := event.NewRemote(wrapped, c.settings.Limits)
 	w.brokers = append(w.brokers, b)

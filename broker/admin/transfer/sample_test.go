@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"context"
 	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"hash/crc32"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -46,6 +48,9 @@ func answersOf(b *event.Broker, level codec.Level) string {
 	}
 	if level >= 7 {
 		text += findCorrected(b)
+	}
+	if level >= 8 {
+		text += convict(b) + fmt.Sprintln("overfull", must(b.Inspect("overfull")).Retained)
 	}
 	return text
 }
@@ -121,7 +126,10 @@ func TestRecordSample(t *testing.T) {
 	if *codectest.Record == "" {
 		t.Skip("needs -record")
 	}
-	source, b := create(t, file.Options{Capacity: capacity})
+	empty, _ := create(t, file.Options{Capacity: capacity, MaxBytes: 1 << 20})
+	source := withIncidents(t, empty)
+	b := open(t, source)
+	fillOverfull(t, b)
 	work(b, 0, 0)
 	must(b.Retain("t", event.Retention{Duration: time.Hour, MaxBytes: 8000}))
 	skipAll(b)
@@ -137,7 +145,12 @@ func TestRecordSample(t *testing.T) {
 	name := fmt.Sprint("level-", codec.Latest)
 	must(Backup(t.Context(), h, backup.Path, Options{Timeout: testTimeout}))
 	require.NoError(t, b.Close())
-	codectest.WriteSample(t, name+".backup", must(os.ReadFile(backup.Path)))
+	data := must(os.ReadFile(backup.Path))
+	state := string(must(json.Marshal(must(archive.Read(bytes.NewReader(data), codec.Latest)).Snapshots)))
+	for _, field := range []string{"Overfilled", "Crashes", "Returns"} {
+		require.True(t, must(regexp.MatchString(`"`+field+`":\[?-?[1-9]`, state)), "the backup lacks %s", field)
+	}
+	codectest.WriteSample(t, name+".backup", data)
 	codectest.WriteSample(t, name+".txt", []byte(answersOf(open(t, source), codec.Latest)))
 }
 

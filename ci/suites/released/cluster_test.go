@@ -35,19 +35,24 @@ func TestCluster(t *testing.T) {
 		if !release.has("broker/cluster") {
 			continue
 		}
+		level := levelOf(t, release)
+		samples := filepath.Join("testdata", release.name, "cluster")
+		if level >= 8 {
+			samples = fmt.Sprintf("testdata/level-%d/cluster", level)
+		}
 		for _, name := range []string{"log.json.gz", "cluster-layout.txt", "event-layout.txt", "message-layout.txt"} {
-			assert.FileExists(t, filepath.Join("testdata", release.name, "cluster", name), "see codectest.Record")
+			assert.FileExists(t, filepath.Join(samples, name), "see codectest.Record")
 		}
 		if release.has("broker/admin/transfer") {
-			assert.FileExists(t, fmt.Sprintf("testdata/%s/cluster/level-%d.backup", release.name, levelOf(t, release)), "see codectest.Record")
+			assert.FileExists(t, fmt.Sprintf("%s/level-%d.backup", samples, level), "see codectest.Record")
 		}
 		if release.has("broker/internal/pages") {
-			assert.FileExists(t, filepath.Join("testdata", release.name, "cluster/paged-upload.json.gz"), "see codectest.Record")
+			assert.FileExists(t, filepath.Join(samples, "paged-upload.json.gz"), "see codectest.Record")
 		}
 		if !runsOwnCode(t, release) {
 			continue
 		}
-		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > levelOf(t, release)
+		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > level
 		for name, test := range map[string]func(*clusterRig){
 			"store without snapshots": func(r *clusterRig) { r.openStore(old, today, false) },
 			"store with snapshots":    func(r *clusterRig) { r.openStore(old, today, true) },

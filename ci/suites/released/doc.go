@@ -1,6 +1,7 @@
 // Package released tests that the data and the programs of every release still work. The folder
-// testdata has what each release stored, and the file of an event broker at each level; those files
-// never change. ci/released runs all tests, including those that build a release from the history of Git.
+// testdata has what each release stored, and the file of an event broker at each level. From level 8 on, the
+// cluster's samples are filed by level, too, so they can precede their release. Samples never change.
+// ci/released runs all tests, including those that build a release from the history of Git.
 //
 // # What must hold for each release
 //

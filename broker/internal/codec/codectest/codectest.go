@@ -1,5 +1,5 @@
-// Package codectest compares the layout of types with the layout that was recorded for each release of the
-// cluster, and for each level of the file.
+// Package codectest compares the layout of types with the layout that was recorded for each level of the
+// cluster and of the file.
 package codectest
 
 import (
@@ -22,12 +22,12 @@ import (
 // Record is the folder for new samples, or "". The folder must exist:
 //
 //	samples=$PWD/ci/suites/released/testdata
-//	go test ./broker/{cluster,event/internal/machine,message} -run Released -record "$samples/COMMIT/cluster"
-//	go test ./broker/admin/transfer -run RecordSample -record "$samples/COMMIT/cluster"
+//	go test ./broker/{cluster,event/internal/machine,message} -run Released -record "$samples/level-LEVEL/cluster"
+//	go test ./broker/admin/transfer -run RecordSample -record "$samples/level-LEVEL/cluster"
 //	go test ./broker/{event/internal/machine,file} -run FileFormat -record "$samples/file-LEVEL"
 var Record = flag.String("record", "", "write new samples into this folder")
 
-// Samples returns the paths of the file with this name in all releases.
+// Samples returns the paths of the file with this name in all samples of the cluster.
 func Samples(t *testing.T, name string) []string { return find(t, "*/cluster/"+name) }
 
 // FileSamples is [Samples] for all levels of the file of an event broker.
