@@ -124,3 +124,19 @@ def test_an_iterator_counts_for_the_thread_that_advances_it(broker: EventBroker)
         with consume(broker, "a", timeout=0.01) as new:
             assert pool.submit(next, iter(new), None).result() is None
             assert held.ack()
+
+
+@pytest.mark.parametrize("in_batches", [False, True])
+def test_a_nested_async_loop_takes_over_while_it_waits(
+    broker: EventBroker, in_batches: bool
+) -> None:
+    async def main() -> None:
+        async with consume(broker, "c") as outer:
+            held = await anext(aiter(outer))
+            async with consume(broker, "a") as owner, consume(broker, "b", 2 * HANG) as inner:
+                loop: Any = aiter(inner.batches(1)) if in_batches else aiter(inner)
+                asyncio.get_running_loop().call_later(0.01, owner._member.close)
+                await asyncio.wait_for(anext(loop), HANG)
+                assert held.revoked
+
+    asyncio.run(main())

@@ -15,7 +15,6 @@ from eventbroker._calls.wait import milliseconds_until, to_deadline
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_END, EVENT_RECORD, OUTCOME_NAMES
 from eventbroker._native.error import ClosedError
-from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration, check_int, encode_reason, to_milliseconds
 from eventbroker._values.payload import Generic, Payload
 
@@ -108,7 +107,7 @@ class BatchTaker:
             taken = await arun(step, self._release) if self._member._connected else step()
             if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the batch
                 return None if isinstance(taken, int) else taken
-            await self._member.await_record(end - monotonic())
+            await self._member.await_record(self._member.limit_sleep(end))
 
     def _step(self, thread: int, last: int, timeout: int, wait: int) -> Batch[Any] | int:
         """Return the batch or the status of eb_event_service_next_batch.

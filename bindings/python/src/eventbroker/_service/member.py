@@ -194,7 +194,12 @@ class Member(Owner):
                 taken = await self.astep(thread, last, left)
             if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the record
                 return None if isinstance(taken, int) else taken
-            await self.await_record(end - monotonic())
+            await self.await_record(self.limit_sleep(end))
+
+    def limit_sleep(self, end: float) -> float:
+        """Return how many seconds an async loop may sleep between two steps; see _has_sibling."""
+        left = end - monotonic()
+        return min(left, get_slice(self._handle) / 1000) if self._has_sibling() else left
 
     async def astep(self, thread: int, last: int, timeout: int) -> HeldRecord[Any] | int:
         """Repeat a refused try_step on an executor thread. It does not wait for a record."""
