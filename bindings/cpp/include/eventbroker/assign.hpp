@@ -81,7 +81,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicPartitions &owned)
 /// What a member sends when it joins a group: Kafka's ConsumerProtocolSubscription.
 struct Subscription {
     std::int16_t version = 0;
-    detail::Topics topics{}; ///< a std::vector<std::string>
+    detail::Topics topics{};                         ///< a std::vector<std::string>
     std::optional<std::string> user_data{};          ///< any bytes
     std::vector<TopicPartitions> owned_partitions{}; ///< since version 1
     std::int32_t generation_id = -1;                 ///< since version 2; -1 if unknown
@@ -141,8 +141,8 @@ inline std::ostream &operator<<(std::ostream &out, const Assignment &a) {
 
 /// A member of a Kafka consumer group.
 struct Member {
-    std::string id{}; ///< unique and not empty
-    detail::Topics topics{}; ///< a std::vector<std::string>
+    std::string id{};                         ///< unique and not empty
+    detail::Topics topics{};                  ///< a std::vector<std::string>
     std::optional<std::string> instance_id{}; ///< of a static member; unique and not empty
 };
 
