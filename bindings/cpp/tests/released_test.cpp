@@ -1,5 +1,4 @@
 // Forms that released programs may use. They stop compiling if a function gains an overload or a default parameter.
-#include <eventbroker/assign.hpp>
 #include <eventbroker/event.hpp>
 #include <eventbroker/message.hpp>
 
@@ -56,37 +55,6 @@ TEST(Released, AProducerRecordUnpacksIntoFiveMembers) {
     const auto [copy, its_key, its_headers, its_partition, its_time] = record;
     static_assert(std::is_same_v<decltype(copy), const std::string>);
     EXPECT_EQ(copy, "a");
-}
-
-constexpr auto sets_topics = [](auto &to) -> decltype(void(to.topics = {"a", "b"})) {};
-constexpr auto has_too_many_braces = [](auto &to) -> decltype(void(to.topics = {{"a", "b"}})) {};
-static_assert(std::is_invocable_v<decltype(sets_topics), assign::Member &>);
-static_assert(!std::is_invocable_v<decltype(has_too_many_braces), assign::Member &>);
-static_assert(!std::is_invocable_v<decltype(has_too_many_braces), assign::Subscription &>);
-
-TEST(Released, TopicsAreAVector) {
-    using List = std::vector<std::string>;
-    struct Convertible {
-        operator List() const { return {"a", "b"}; }
-    };
-    static constexpr char text[] = "ab";
-    List list{"a", "b"};
-    const assign::Member forms[] = {
-        {"m", {"a", "b"}},
-        {"m", {{"a"}, {"b"}}},
-        {"m", {{text, text + 1}, {text + 1, text + 2}}},
-        {"m", {list.begin(), list.end()}},
-        {"m", list},
-        {"m", Convertible()},
-    };
-    for (const assign::Member &member : forms) {
-        EXPECT_EQ(member.topics, list);
-    }
-
-    assign::Member member{"m", {}};
-    member.topics = {"c"};
-    std::swap(list, member.topics);
-    EXPECT_EQ(testing::PrintToString(member), R"(Member("m", ["a", "b"], null))");
 }
 
 TEST(Released, HeadersAreAVector) {

@@ -78,8 +78,8 @@ func (l cppLister) spell(id string) string {
 	case "ArrayType":
 		return l.spell(n.Type) + "[]"
 	default:
-		// Each class is the released vector with a guard. released_test.cpp has the forms that it must take.
-		if (n.Name == "Headers" || n.Name == "Topics") && l.spell(n.Context) == "eventbroker::detail" {
+		// This class is the released vector with a guard. released_test.cpp has the forms that it must take.
+		if n.Name == "Headers" && l.spell(n.Context) == "eventbroker::detail" {
 			return l.spell(n.Children[0].Type)
 		}
 		if n.Context == "" || l.nodes[n.Context].Name == "::" {

@@ -16,47 +16,17 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/frame.hpp>
-#include <eventbroker/headers.hpp>
 #include <eventbroker/print.hpp>
 #include <eventbroker/words.hpp>
 
 #include <cstdint>
-#include <initializer_list>
 #include <map>
 #include <optional>
 #include <ostream>
 #include <string>
 #include <tuple>
-#include <type_traits>
 #include <utility>
 #include <vector>
-
-namespace eventbroker::detail {
-
-/// A std::vector<std::string> that refuses a pair of braces too many, as in {{"orders", "refunds"}}. See Headers.
-class Topics : public std::vector<std::string> {
-  public:
-    using std::vector<std::string>::vector;
-
-    Topics() = default;
-
-    Topics(vector topics) noexcept : vector(std::move(topics)) {}
-
-    template <typename List, typename = std::enable_if_t<std::is_convertible_v<List, vector> &&
-                                                         !std::is_base_of_v<vector, std::decay_t<List>>>>
-    Topics(List &&topics) : Topics(convert(std::forward<List>(topics))) {}
-
-    Topics(std::initializer_list<TwoStrings>) = delete; // write {"orders", "refunds"}
-
-  private:
-    static vector convert(vector topics) noexcept { return topics; }
-};
-
-inline std::ostream &operator<<(std::ostream &out, Printed<Topics> printed) {
-    return out << Printed<std::vector<std::string>>{printed.value};
-}
-
-} // namespace eventbroker::detail
 
 namespace eventbroker::assign {
 
@@ -81,7 +51,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicPartitions &owned)
 /// What a member sends when it joins a group: Kafka's ConsumerProtocolSubscription.
 struct Subscription {
     std::int16_t version = 0;
-    detail::Topics topics{};                         ///< a std::vector<std::string>
+    std::vector<std::string> topics{};
     std::optional<std::string> user_data{};          ///< any bytes
     std::vector<TopicPartitions> owned_partitions{}; ///< since version 1
     std::int32_t generation_id = -1;                 ///< since version 2; -1 if unknown
@@ -141,8 +111,8 @@ inline std::ostream &operator<<(std::ostream &out, const Assignment &a) {
 
 /// A member of a Kafka consumer group.
 struct Member {
-    std::string id{};                         ///< unique and not empty
-    detail::Topics topics{};                  ///< a std::vector<std::string>
+    std::string id{}; ///< unique and not empty
+    std::vector<std::string> topics{};
     std::optional<std::string> instance_id{}; ///< of a static member; unique and not empty
 };
 
