@@ -59,7 +59,7 @@ func fillOverfull(t *testing.T, b *event.Broker) {
 	service := must(b.Serve("overfull", "work", send, event.ServeOptions{Member: "m"}))
 	<-began
 	service.Stop(t.Context())
-	require.EqualValues(t, capacity+1, must(b.Inspect("overfull")).Retained)
+	require.Equal(t, capacity+1, must(b.Inspect("overfull")).Retained)
 }
 
 // convict returns the suspects and the returning records, before and after an operator has rejected one suspect.
