@@ -89,6 +89,7 @@ tables:
       - {what: "a pipeline: rate", ours: serve go cluster+bykey+pipeline+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pipeline+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a backlog: rate of the worker", ours: serve go cluster+bykey+backlog+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a backlog: rate of the other sender", ours: serve go cluster+bykey+backlog+pinned 1 -> other-time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> other-time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "a backlog in the sender's topic: rate", ours: serve go cluster+bykey+behind+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+behind+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
 
   # The same, but our sender has a connection of its own.
   - name: apart

@@ -30,9 +30,10 @@ import (
 //	QUEUE+batches           the same with a prefetch of 1,000; also in Python, after +bykey
 //	QUEUE+ids               with a new id for each record; only in Go
 //	QUEUE+retain            with a history of 4 MB, which is full after the warm-up; only in Go
-//	QUEUE+senders           with 16 threads that send; only in Go, like the next five
+//	QUEUE+senders           with 16 threads that send; only in Go, like the next six
 //	QUEUE+pipeline          through another topic, whose handler sends each record on
 //	QUEUE+backlog           with send_many, and then with sends to another topic until the workers have caught up
+//	QUEUE+behind            with send, and with send_many whenever the workers are about to catch up
 //	QUEUE+apart             the sender has a connection of its own
 //	QUEUE+pinned            as the last word, for cluster or jetstream: see pinned.go; COMMIT/ also chooses the replica
 //	QUEUE+distant           the same with a delay on every link
@@ -88,7 +89,7 @@ const (
 
 // ways has what each language knows behind a + of a queue.
 var ways = map[string][]string{
-	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable", "senders", "pipeline", "backlog", "apart", "pinned", "distant"},
+	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable", "senders", "pipeline", "backlog", "behind", "apart", "pinned", "distant"},
 	"cpp":    {"keys", "bykey"},
 	"java":   {"keys", "bykey"},
 	"python": {"keys", "bykey", "async", "batches", "durable", "dramatiq"},

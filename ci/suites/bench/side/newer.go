@@ -70,6 +70,8 @@ func serveInWays(connect func() *event.Broker, ways []string, workers int) sende
 			newSender = concurrently
 		case "backlog":
 			newSender = besideBacklog
+		case "behind":
+			newSender = behindBacklog
 		case "pipeline":
 			newSender = singlyTo(otherTopic)
 			forward(b, workers)
@@ -171,6 +173,26 @@ func besideBacklog(b *event.Broker, nextKey func() string) sender {
 		fill(payload, count)
 		for ; handled.Load() < end; others++ {
 			must(b.Send(ctx, otherTopic, payload, event.SendOptions{Key: nextKey(), Timeout: event.Forever}))
+		}
+	}
+}
+
+// behindBacklog keeps the workers behind, while it sends single records to their topic.
+func behindBacklog(b *event.Broker, nextKey func() string) sender {
+	const least = 20
+	fill := inBatches(b, nextKey)
+	sendSingly := singlyTo(topic)(b, nextKey)
+	sent := 0
+	return func(payload string, count int) {
+		for end := sent + count; sent < end; {
+			if sent-int(handled.Load()) < least {
+				batch := min(least, end-sent)
+				fill(payload, batch)
+				sent += batch
+			} else {
+				sendSingly(payload, 1)
+				sent++
+			}
 		}
 	}
 }
