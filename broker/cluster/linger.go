@@ -18,17 +18,19 @@ import (
 //
 // These rules bound what lingering can cost:
 //
-//   - Only workers of the send's topic linger. Any other call ends the wait.
-//   - They wait until half a round trip after the last send's answer. A send within that time is prompt.
+//   - Only workers of the send's topic linger, and only while their member has an idle worker. Otherwise a backlog
+//     would shrink more slowly, and the sender could outrun them. Any other call ends the wait.
+//   - They wait until half a round trip after the last send's answer, but at most maxLinger. A send within that time
+//     is prompt.
 //   - Prompt sends earn the credit for a wait in vain. So a lone record and a short burst never wait.
 //   - Only one send passes a call. Otherwise long sends, which fill a request each, could starve it.
 //
 // A replica does not linger, because a worker would then wait for a whole round trip of another connection.
 
 const (
-	maxLinger    = 100 * time.Millisecond // because a round trip may have included an outage
-	lateSendCost = 8                      // in prompt sends
-	maxCredit    = 4 * lateSendCost       // so that a busy sender may be late a few times
+	maxLinger    = time.Millisecond // enough for a tight loop in every language
+	lateSendCost = 8                // in prompt sends
+	maxCredit    = 4 * lateSendCost // so that a busy sender may be late a few times
 )
 
 // A linger decides whether a client's queue waits for a send. The client's lock guards it.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"strconv"
 	"testing"
 	"time"
@@ -22,7 +23,7 @@ func TestLinger_ASendAndAnAckShareAnEntry(t *testing.T) {
 		defer s.Stop(t.Context())
 		send := func(count int) {
 			for i := range count {
-				time.Sleep(roundTrip / 10) // so that the worker always calls first
+				time.Sleep(maxLinger / 2) // so that the worker always calls first
 				must(b.Send(t.Context(), "t", "", event.SendOptions{Key: strconv.Itoa(i)}))
 			}
 		}
@@ -39,6 +40,23 @@ func TestLinger_ASendAndAnAckShareAnEntry(t *testing.T) {
 	})
 }
 
+func TestLinger_ASenderDoesNotOutrunABusyWorker(t *testing.T) {
+	inPlainWorld(t, func(t *testing.T, w *world) {
+		b := must(Connect(t.Context(), distantTransport{&fakeTransport{world: w}}, 10, Options{}))
+		defer func() { _ = b.Close() }()
+		must(b.Create("t", 1))
+		s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error {
+			time.Sleep(roundTrip / 2)
+			return nil
+		}, event.ServeOptions{}))
+		defer s.Stop(t.Context())
+		for range 100 {
+			time.Sleep(maxLinger / 2)
+			require.NoError(t, errorOf(b.Send(t.Context(), "t", "", event.SendOptions{})))
+		}
+	})
+}
+
 func callWith(direction remote.Direction, topic string) *call {
 	return &call{flow: remote.Flow{Direction: direction, Topic: topic}}
 }
@@ -49,7 +67,7 @@ func lingerAfter(pattern string) *linger {
 	l := &linger{}
 	for _, kind := range "L" + pattern {
 		if kind == 'L' {
-			time.Sleep(roundTrip / 2)
+			time.Sleep(maxLinger)
 		}
 		l.answered(l.enqueue(nil, callWith(remote.In, "t")), roundTrip)
 	}
@@ -66,9 +84,9 @@ func TestLinger_WaitsOnlyForALikelySend(t *testing.T) {
 		queue []*call
 		want  time.Duration
 	}{
-		"a tight loop":             {tightLoop, []*call{next, next}, roundTrip / 2},
-		"a loop after lone sends":  {"LLL" + tightLoop, []*call{next}, roundTrip / 2},
-		"a loop that was late":     {longLoop + "LLL", []*call{next}, roundTrip / 2},
+		"a tight loop":             {tightLoop, []*call{next, next}, maxLinger},
+		"a loop after lone sends":  {"LLL" + tightLoop, []*call{next}, maxLinger},
+		"a loop that was late":     {longLoop + "LLL", []*call{next}, maxLinger},
 		"a loop that has ended":    {longLoop + "LLLL", []*call{next}, 0},
 		"short bursts":             {"....L....L....", []*call{next}, 0},
 		"a worker of other topics": {tightLoop, []*call{next, callWith(remote.Out, "u")}, 0},
@@ -98,10 +116,10 @@ func TestLinger_OnlyOneSendPassesACall(t *testing.T) {
 	})
 }
 
-func TestLinger_IsShortAfterAnOutage(t *testing.T) {
+func TestLinger_IsShorterNearTheServer(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		l := lingerAfter(tightLoop)
-		l.answered([]*call{callWith(remote.In, "t")}, time.Minute)
-		assert.Equal(t, maxLinger, l.remaining([]*call{callWith(remote.Out, "t")}))
+		l.answered([]*call{callWith(remote.In, "t")}, maxLinger)
+		assert.Equal(t, maxLinger/2, l.remaining([]*call{callWith(remote.Out, "t")}))
 	})
 }

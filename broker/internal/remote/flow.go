@@ -16,7 +16,7 @@ type Direction int
 const (
 	NoDirection Direction = iota
 	In                    // the call sends one record
-	Out                   // the call settles records, and takes the next records
+	Out                   // the call settles and takes records, for a member that has an idle worker
 )
 
 type flowKey struct{}

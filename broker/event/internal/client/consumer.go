@@ -197,6 +197,7 @@ func (c *Consumer) askNext(ctx context.Context, r *request, batch *base.Batch) e
 	}
 	r.home.Hurried = c.hurried
 	if c.Connection.file == nil {
+		r.isBusy = len(c.watching) == 0
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithCancel(ctx)
 		defer cancel()

@@ -19,6 +19,8 @@ type request struct {
 	protocol.Direct
 	home remote.Request // a cluster gets only a copy of its Call
 
+	isBusy bool // the call is for a member that has no idle worker
+
 	// Copies of the caller's arguments, which would otherwise move to the heap, also for a broker in memory.
 	options     base.SendOptions
 	settlements []base.Settlement
@@ -48,6 +50,7 @@ func (r *request) free() {
 	r.Next.Records = r.Next.Records[:0]
 	r.Call = protocol.Call{}
 	r.Sent = base.Sent{}
+	r.isBusy = false
 	r.options = base.SendOptions{}
 	r.home = remote.Request{Call: r.home.Call[:0]}
 	requests.Put(r)
@@ -100,7 +103,9 @@ func (n *Connection) do(ctx context.Context, op *protocol.Operation, r *request)
 	if op.MayInterrupt() {
 		defer n.interruptions.Add(1)
 	}
-	ctx = remote.WithFlow(ctx, remote.Flow{Direction: op.Direction(), Topic: r.Topic})
+	if !r.isBusy { // busy workers set the rate, so they must not wait for a send
+		ctx = remote.WithFlow(ctx, remote.Flow{Direction: op.Direction(), Topic: r.Topic})
+	}
 	return n.client.Call(ctx, encoded, keepTrying)
 }
 
