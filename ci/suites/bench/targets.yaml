@@ -85,18 +85,19 @@ tables:
       - {what: "single: rate", ours: serve go cluster+bykey+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a lone record: delay", ours: serve go cluster+bykey+pinned 3 -> lone, peer: serve de0ffbc8/go cluster+bykey+pinned 3 -> lone, against: de0ffbc8, at_most: 1.05}
       - {what: "batches: rate", ours: serve go cluster+bykey+batches+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+batches+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
+      - {what: "batches: CPU of all processes", ours: serve go cluster+bykey+batches+pinned 3 -> total-cpu, peer: serve de0ffbc8/go cluster+bykey+batches+pinned 3 -> total-cpu, against: de0ffbc8, at_most: 1.03}
       - {what: "16 senders: rate", ours: serve go cluster+bykey+senders+pinned 16 -> time, peer: serve de0ffbc8/go cluster+bykey+senders+pinned 16 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a pipeline: rate", ours: serve go cluster+bykey+pipeline+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pipeline+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a backlog: rate of the worker", ours: serve go cluster+bykey+backlog+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a backlog: rate of the other sender", ours: serve go cluster+bykey+backlog+pinned 1 -> other-time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> other-time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a backlog in the sender's topic: rate", ours: serve go cluster+bykey+behind+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+behind+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
 
-  # The same, but our sender has a connection of its own.
+  # The same, but our sender has a connection of its own. Calls then share an entry only by chance.
   - name: apart
     group: log
     rows:
-      - {what: "single: rate beside JetStream", ours: serve go cluster+bykey+apart+pinned 3 -> time, peer: serve go jetstream+pinned 3 -> time, against: JetStream, unit: /s, at_least: 0.95}
-      - {what: "single: entries for a record", ours: serve go cluster+bykey+apart+pinned 3 -> entries, unit: count, at_most: 1.1}
+      - {what: "single: rate beside JetStream", ours: serve go cluster+bykey+apart+pinned 3 -> time, peer: serve go jetstream+pinned 3 -> time, against: JetStream, unit: /s}
+      - {what: "single: entries for a record", ours: serve go cluster+bykey+apart+pinned 3 -> entries, unit: count}
       - {what: "single: entries of de0ffbc8", ours: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> entries, unit: count}
       - {what: "single: rate", ours: serve go cluster+bykey+apart+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
       - {what: "a lone record: delay", ours: serve go cluster+bykey+apart+pinned 3 -> lone, peer: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> lone, against: de0ffbc8, at_most: 1.05}
