@@ -72,7 +72,8 @@ tables:
       - {what: "in memory: CPU", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes memory+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.4}
       - {what: "in memory: CPU beside queue.Queue", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve python plain 3 -> cpu, against: queue.Queue}
       - {what: "in a file: CPU", ours: serve ctypes file+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes file+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.6}
-      - {what: "publish, poll and ack: CPU", ours: serve ctypes calls 1 -> cpu, peer: serve de0ffbc8/ctypes calls 1 -> cpu, against: de0ffbc8, at_most: 0.7}
+      - {what: "publish, poll and ack: CPU", ours: serve ctypes calls 1 -> cpu, peer: serve de0ffbc8/ctypes calls 1 -> cpu, against: de0ffbc8, at_most: 0.7,
+         reason: "These calls release the GIL, because programs repeat them until another thread has done its part."}
 
   # A send and an ack share an entry of the log, and other work must not pay for that. The sides are in Go, on three
   # servers on loopback. Each commit has its own client and replica. The sender and the workers share a connection.

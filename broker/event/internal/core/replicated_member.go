@@ -162,7 +162,7 @@ func (r *Replicated) Next(
 	t := c.topic.state
 	progress := t.progressCount
 	o.Now = r.orCallTime(o.Now)
-	// A call that only settles must pass a quarantine, because its records were handled already.
+	// A quarantine must not refuse a call that only settles, because its records were handled already.
 	if err := t.checkQuarantine(c.find(), len(settlements) > 0, o.Now.UnixMilli()); err != nil && maxRecords > 0 {
 		return base.NextResult{}, err
 	}
