@@ -89,7 +89,9 @@ func (tr tree) command(t *testing.T, name string, args ...string) *exec.Cmd {
 func (tr tree) run(t *testing.T, name string, args ...string) string {
 	t.Helper()
 	output, err := standardOutput(tr.command(t, name, args...))
-	require.NoError(t, err)
+	if err != nil {
+		t.Fatal(err) // testify would cut a long output, whose end has the cause
+	}
 	return output
 }
 
