@@ -99,6 +99,8 @@ func TestRecovery_ReplacingMachinesKeepsASoundCopy(t *testing.T) {
 	s.replica("--no-create")
 	s.leadSnapshots(damaged)
 
+	catchups := func() int { return strings.Count(sound.WholeOutput(), "EBS_orders' complete") }
+	before := catchups()
 	s.wipe(replaced)
 	s.await(func() error {
 		stuck := strings.Contains(damaged.WholeOutput(), "Error loading message for catchup")
@@ -107,6 +109,8 @@ func TestRecovery_ReplacingMachinesKeepsASoundCopy(t *testing.T) {
 	require.Error(t, s.proveCopy(replaced), "the operator would go on to the last sound copy")
 
 	s.leadSnapshots(sound)
+	// An earlier step-down could give the lead back to the damaged server, each time before the new one asks again.
+	s.await(func() error { return expect(catchups() > before, "the new server does not fetch from the sound one") })
 	s.await(func() error { return s.proveCopy(replaced) })
 	for _, next := range []*natstest.Server{damaged, sound} {
 		s.wipe(next)
