@@ -30,6 +30,7 @@ type process struct {
 	serving    context.Context // ends with a stop, or after the broker is closed
 	stop       context.CancelFunc
 	isEnding   atomic.Bool                // a crash or an exit has begun
+	killing    sync.WaitGroup             // counts a crash until it has cut the connection
 	closed     chan struct{}              // closed after the broker
 	names      sync.Map                   // has the name of each member as a key
 	deployment atomic.Pointer[deployment] // that replaces the process, or nil
@@ -51,6 +52,7 @@ func (s *simulation) supervise(stages ...stage) {
 		<-p.life.Done()
 		s.alive.Delete(p)
 		s.goroutines.Go(func() {
+			p.killing.Wait() // otherwise the broker could see a close, which counts no crash
 			if s.canCrash || s.ctx.Err() != nil {
 				_ = b.Close() // always nil
 			}
@@ -79,6 +81,8 @@ func (p *process) crash(killer *task) {
 	} else {
 		p.ledger.addCrash(p, killer, p.held())
 	}
+	p.killing.Add(1)
+	defer p.killing.Done()
 	p.die()
 	p.home.kill(p.broker)
 }
