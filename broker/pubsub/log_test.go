@@ -158,3 +158,32 @@ func TestLog_CountsTheMessagesThatArePublishedDuringClose(t *testing.T) {
 		require.Contains(t, strings.Join(log.take(), "\n"), fmt.Sprintf(" records=%d ", published.Load()))
 	}
 }
+
+func TestLog_DoesNotCountAHandlerThatFailsBecauseOfClose(t *testing.T) {
+	b := open(t, Options{Dispatcher: Lanes})
+	log := captureLog(t, b)
+	var last string
+	for i := range 5000 { // so that closing all topics takes a while
+		last = fmt.Sprint("t", i)
+		_, err := b.CreateTopic(last)
+		require.NoError(t, err)
+	}
+	begun := make(chan struct{})
+	begin := sync.OnceFunc(func() { close(begun) })
+	require.NoError(t, b.Subscribe(last, "a", func(context.Context, Message) (err error) {
+		begin()
+		for err == nil {
+			_, err = b.Offset(last, "a")
+		}
+		return err
+	}))
+	for range 3 {
+		_, err := b.Publish(last, "x")
+		require.NoError(t, err)
+	}
+	<-begun
+	require.NoError(t, b.Close())
+	logged := strings.Join(log.take(), "\n")
+	assert.Contains(t, logged, " records=2 ")
+	assert.NotContains(t, logged, "then=retry")
+}

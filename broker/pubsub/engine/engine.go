@@ -93,9 +93,8 @@ func (e *Engine) Pool() *Worker {
 func (e *Engine) Close() { e.closing.Do(e.close) }
 
 func (e *Engine) close() {
-	e.lost = notice.Unhandled{}
 	for _, t := range e.removeTopics() {
-		t.close(e.lost)
+		t.close()
 	}
 	if e.pool != nil {
 		e.pool.close()
@@ -103,11 +102,19 @@ func (e *Engine) close() {
 	e.calls.close() // last, because topics may begin calls until they are closed
 }
 
-// removeTopics marks the engine as closed and returns its topics.
+// removeTopics marks the engine and its topics as closed, counts the lost messages, and returns the topics.
 func (e *Engine) removeTopics() []*topic {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	topics := e.order
+	e.lost = notice.Unhandled{}
+	// All at one instant. Otherwise a handler could fail because of the close, and its message would count as waiting.
+	for _, t := range topics {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.countWaiting(e.lost)
+		t.closed = true
+	}
 	e.topics = nil
 	e.order = nil
 	e.closed = true

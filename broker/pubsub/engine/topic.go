@@ -392,12 +392,10 @@ func (t *topic) activeCursors() []*cursor {
 	return list
 }
 
-// close ends the topic, and adds its waiting messages to lost.
-func (t *topic) close(lost notice.Unhandled) {
+// close ends the subscriptions and the waits of a topic that is marked as closed.
+func (t *topic) close() {
 	t.mu.Lock()
 	defer t.unlockAndLog()
-	t.countWaiting(lost)
-	t.closed = true
 	t.wakePublishers()
 	for _, s := range t.subs {
 		s.close()
