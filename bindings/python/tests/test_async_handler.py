@@ -218,5 +218,8 @@ if {end == "exception"}:
     )
     retry = r'(?m)^handler failed: .* then=retry error="the handler returned False, not True"\n'
     logged = re.sub(retry, "", done.stderr)  # the pool may have begun before the end
+    if "records=2" in logged:  # the third message's handler was running, and fails after the close
+        given_up = "unhandled records were given up: by=close topic=t subscription=a records=1\n"
+        logged = logged.replace(given_up, "", 1)
     assert re.fullmatch(r"records were not handled: records=[23] groups=t/a\n", logged)
     assert done.returncode == 0
