@@ -42,7 +42,7 @@ type Engine struct {
 	warned  atomic.Bool // whether ReportUnhandled has returned messages
 	err     error       // the error of the journal's Close; set before Done
 
-	lost notice.Unhandled // the messages that were waiting when their topic was closed; written under closing
+	lost notice.Unhandled // the messages that were waiting at Close; written once, under mu and with closed
 
 	conflicts sync.Map // set of each conflict for which compare has returned a warning
 

@@ -46,8 +46,7 @@ func (e *Engine) ReportUnhandled() notice.Unhandled {
 			t.countWaiting(unhandled)
 		}
 	})
-	if err != nil {
-		e.Close() // waits until the first Close has counted all topics
+	if err != nil { // the engine is closed
 		unhandled = e.lost
 	}
 	if len(unhandled) > 0 && e.warned.Swap(true) {
