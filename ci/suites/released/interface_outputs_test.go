@@ -45,6 +45,11 @@ func TestInterface_Outputs(t *testing.T) {
 			l.listSearchAndLimits()
 			l.listClusterSalvage()
 		}
+		if levelOf(t, tr) >= 8 {
+			l.listKeyField()
+			l.listReturningRecord()
+			l.listCheckedCopy()
+		}
 		if tr != todaysTree(t) {
 			l.checkAllKeysAreListed()
 		}

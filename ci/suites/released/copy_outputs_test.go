@@ -1,0 +1,50 @@
+//go:build linux
+
+package released_test
+
+import (
+	"path/filepath"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+// These outputs exist since 87d3b2d.
+
+// listCheckedCopy checks a cluster on three servers, because check names the server only if there are several copies.
+func (l outputLister) listCheckedCopy() {
+	servers := natstest.New(l.t, 3, natstest.Options{})
+	l.startUntil(`INFO (ready)`, l.tree.build(l.t, commandFolder), "replica", "--server", servers.URL(), "--name", "copies")
+	cluster := servers.URL() + "/copies"
+	l.command("copy keys.db", cluster)
+	l.command("check --json", cluster) // the flag sets the name apart from the check of a single server
+	require.Contains(l.t, l.api, "eventbroker check --json .server", l.tree.name)
+}
+
+// listKeyField lists a send that takes the keys from the records.
+func (l outputLister) listKeyField() {
+	for _, line := range []string{
+		"create keys.db orders billing --like-at",
+		`send keys.db orders {"customer":"ann"} {"customer":7} --key-field customer`,
+		`send keys.db orders {"customer":"bob"} {"n":1} --key-field customer`,
+		`send keys.db orders {"customer":"bob"} --key-field customer --key k`,
+		"peek keys.db orders",
+	} {
+		l.command(line)
+	}
+}
+
+// listReturningRecord shows and rejects a record that keeps ending its worker.
+func (l outputLister) listReturningRecord() {
+	program := l.tree.buildAlone(l.t, todaysTree(l.t).path("ci/suites/released/testdata/returning/main.go"))
+	l.tree.run(l.t, program, filepath.Join(l.folder, "returning.db"))
+	for _, line := range []string{
+		"status returning.db --check",
+		"peek returning.db orders billing --pending",
+		"reject returning.db orders billing --partition 0 --offset 0",
+	} {
+		l.command(line)
+	}
+	require.Contains(l.t, l.api["eventbroker status returning.db --check .problems[].kind"], "string stuck", l.tree.name)
+}
