@@ -39,6 +39,7 @@ func TestPrograms_Found(t *testing.T) {
 		"b75652c": {"go": 6, "python": 30, "c": 3, "cpp": 4, "java": 5},
 		"d0a6287": {"go": 4, "python": 25, "c": 2, "cpp": 2, "java": 4},
 		"de0ffbc": {"go": 4, "python": 26, "c": 2, "cpp": 3, "java": 4},
+		"87d3b2d": {"go": 8, "python": 28, "c": 2, "cpp": 7, "java": 4},
 	}
 	var found []string
 	for _, release := range releaseTrees(t) {
