@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-const version = "0.5.0"
+const version = "0.6.0"
 
 // exitInterrupted is a shell's exit code for a program that was interrupted.
 const exitInterrupted = 130
