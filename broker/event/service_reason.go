@@ -1,6 +1,9 @@
 package event
 
 import (
+	"runtime/debug"
+	"sync"
+
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/internal/handler"
 )
@@ -14,13 +17,19 @@ func errorReason(err error) string {
 }
 
 // panicReason returns the reason for a panic with this text and value.
-func panicReason(text string, value any, stack panicStack) string {
-	place := stack.place()
-	_, function := splitFunction(place.Function)
-	return service.Reason{
-		Text: text, Cause: rootText(value), File: place.File, Line: place.Line, Function: function,
-	}.Format(MaxReason)
+func panicReason(text string, value any, stack handler.Stack) string {
+	reason := service.Reason{Text: text, Cause: rootText(value)}
+	reason.File, reason.Line, reason.Function = stack.Place(mainModule())
+	return reason.Format(MaxReason)
 }
+
+// mainModule returns the path of the program's module, or "" if it was built without modules.
+var mainModule = sync.OnceValue(func() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		return info.Main.Path
+	}
+	return ""
+})
 
 // rootText returns the text of the innermost error that the value wraps, or "" if it wraps none.
 func rootText(value any) string {

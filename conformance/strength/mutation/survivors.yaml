@@ -61,11 +61,6 @@ broker/event:
     isRejection: {survivors: 2, why: "gap: the exact limit of wrapped errors"}
     serviceMember.JoinWarning: {survivors: 1, why: "gap: the other groups in the warning about missed records"}
     serviceMember.TakeUnlogged: {survivors: 5, why: "gap: a dead letter that is gone, damaged, or directly behind another"}
-    captureStack: {survivors: 1, why: "the next frame is hidden anyway"}
-    panicStack.frames: {survivors: 2, why: "a stack has more than one frame"}
-    panicStack.place: {survivors: 2, why: "gap: a panic in a library that a program of another module calls"}
-    splitFunction: {survivors: 1, why: "no package's name begins with a dot"}
-    isWithin: {survivors: 2, why: "gap: a path that equals the root, or only begins like it"}
 
 broker/event/internal/base:
   functions:

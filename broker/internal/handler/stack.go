@@ -1,13 +1,11 @@
-package event
+package handler
 
 import (
 	"fmt"
 	"log/slog"
 	"runtime"
-	"runtime/debug"
 	"slices"
 	"strings"
-	"sync"
 )
 
 const (
@@ -15,17 +13,17 @@ const (
 	deepestStack = 100 // frames, as in Go's own traces
 )
 
-// A panicStack has the program counters of a panic, innermost first. It becomes text only if it is logged.
-type panicStack []uintptr
+// A Stack has the program counters of a panic, innermost first. It becomes text only if it is logged.
+type Stack []uintptr
 
-// captureStack returns the stack of the panic that its caller has recovered.
-func captureStack() panicStack {
+// CaptureStack returns the stack of the panic that its caller has recovered.
+func CaptureStack() Stack {
 	var counters [deepestStack]uintptr
-	const skipped = 3 // Callers, captureStack and the deferred function
+	const skipped = 3 // Callers, CaptureStack and the deferred function
 	return slices.Clone(counters[:runtime.Callers(skipped, counters[:])])
 }
 
-func (s panicStack) frames(yield func(runtime.Frame) bool) {
+func (s Stack) frames(yield func(runtime.Frame) bool) {
 	frames := runtime.CallersFrames(s)
 	for more := len(s) > 0; more; {
 		var frame runtime.Frame
@@ -37,7 +35,7 @@ func (s panicStack) frames(yield func(runtime.Frame) bool) {
 }
 
 // LogValue returns the frames as Go prints them, but without arguments and hidden frames.
-func (s panicStack) LogValue() slog.Value {
+func (s Stack) LogValue() slog.Value {
 	var text strings.Builder
 	for frame := range s.frames {
 		if !isHidden(frame) {
@@ -47,8 +45,14 @@ func (s panicStack) LogValue() slog.Value {
 	return slog.StringValue(text.String())
 }
 
-// place returns the innermost frame of the program's own module, or otherwise of the handler's package.
-func (s panicStack) place() runtime.Frame {
+// Place returns the innermost place in the module, or otherwise in the handler's package.
+func (s Stack) Place(module string) (file string, line int, function string) {
+	frame := s.findUser(module)
+	_, function = splitFunction(frame.Function)
+	return frame.File, frame.Line, function
+}
+
+func (s Stack) findUser(module string) runtime.Frame {
 	innermost := map[string]runtime.Frame{} // path of a package => its first frame
 	var outermost string
 	for frame := range s.frames {
@@ -59,7 +63,7 @@ func (s panicStack) place() runtime.Frame {
 			continue
 		}
 		outermost, _ = splitFunction(frame.Function)
-		if outermost == "main" || isWithin(outermost, mainModule()) {
+		if outermost == "main" || isWithin(outermost, module) {
 			return frame
 		}
 		if _, seen := innermost[outermost]; !seen {
@@ -74,14 +78,6 @@ func isHidden(frame runtime.Frame) bool {
 	path, _ := splitFunction(frame.Function)
 	return path == "runtime" || (isWithin(path, ownPackages) && !strings.HasSuffix(frame.File, "_test.go"))
 }
-
-// mainModule returns the path of the program's module, or "" if it was built without modules.
-var mainModule = sync.OnceValue(func() string {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		return info.Main.Path
-	}
-	return ""
-})
 
 // splitFunction splits a name such as "example.com/shop.(*Bank).Bill" after the path of its package.
 func splitFunction(full string) (path, name string) {
