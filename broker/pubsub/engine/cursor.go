@@ -1,7 +1,7 @@
 package engine
 
 import (
-	"slices"
+	"container/list"
 	"sort"
 	"strings"
 	"time"
@@ -20,10 +20,10 @@ type cursor struct {
 	deadLetters []DeadLetter // sorted by ID: those that are being redelivered come first
 	lastID      int64        // the highest ID that a dead letter of this cursor has had
 
-	members []*Subscription // in the order in which they subscribed; at most one, except for a group
-	turn    int             // index of the member that gets the next message
-	seeks   int             // number of seeks; a call that began before the last seek does not move the cursor (PS-09)
-	removed bool            // whether it was removed; outcomes then change nothing
+	members list.List     // of *Subscription, in the order in which they subscribed; at most one, except for a group
+	turn    *Subscription // the member that gets the next message; nil without members
+	seeks   int           // number of seeks; a call that began before the last seek does not move the cursor (PS-09)
+	removed bool          // whether it was removed; outcomes then change nothing
 
 	running *Delivery     // the call that is running and has not timed out, or nil
 	done    chan struct{} // closed when no message is left, to wake WaitIdle; nil if no call waits
@@ -50,12 +50,12 @@ func (c *cursor) hasRedelivery() bool {
 // hasMessage reports whether the cursor has a message, and a member that can get
 // it.
 func (c *cursor) hasMessage(log *offsetlog.Log[string]) bool {
-	return len(c.members) > 0 && (c.progress.Next < log.Next() || c.hasRedelivery())
+	return c.hasMembers() && (c.progress.Next < log.Next() || c.hasRedelivery())
 }
 
 // nextDelivery returns the next delivery. The caller has checked hasMessage.
 func (c *cursor) nextDelivery(log *offsetlog.Log[string]) *Delivery {
-	d := &Delivery{Topic: c.topic.name, cursor: c, to: c.members[c.turn], seeks: c.seeks}
+	d := &Delivery{Topic: c.topic.name, cursor: c, to: c.turn, seeks: c.seeks}
 	d.Tag = d.to.tag
 	if c.hasRedelivery() {
 		l := c.deadLetters[0]
@@ -160,21 +160,34 @@ func (c *cursor) changeToMove(offset int64) change {
 // rotate gives the turn to the next member after a call. If the member that had
 // the call has left, remove has already done so (PS-14).
 func (c *cursor) rotate(had *Subscription) {
-	if len(c.members) > 0 && c.members[c.turn] == had {
-		c.turn = (c.turn + 1) % len(c.members)
+	if c.turn != had {
+		return
+	}
+	next := had.inCursor.Next()
+	if next == nil {
+		next = c.members.Front()
+	}
+	c.turn = next.Value.(*Subscription)
+}
+
+func (c *cursor) hasMembers() bool { return c.turn != nil }
+
+// firstMember returns the member that has subscribed first. The caller has checked hasMembers.
+func (c *cursor) firstMember() *Subscription { return c.members.Front().Value.(*Subscription) }
+
+func (c *cursor) add(s *Subscription) {
+	s.inCursor = c.members.PushBack(s)
+	if c.turn == nil {
+		c.turn = s
 	}
 }
 
-func (c *cursor) add(s *Subscription) { c.members = append(c.members, s) }
-
 func (c *cursor) remove(s *Subscription) {
-	i := slices.Index(c.members, s)
-	c.members = slices.Delete(c.members, i, i+1)
-	if c.turn > i {
-		c.turn--
-	}
-	if c.turn >= len(c.members) {
-		c.turn = 0
+	c.rotate(s)
+	c.members.Remove(s.inCursor)
+	s.inCursor = nil
+	if c.members.Len() == 0 {
+		c.turn = nil
 	}
 }
 

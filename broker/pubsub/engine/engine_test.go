@@ -211,7 +211,7 @@ func TestBackoffTimerEndsOnlyItsOwnBackoff(t *testing.T) {
 		second := fail()
 		first.Reset(0)
 		synctest.Wait()
-		require.Same(t, second, e.topics["t"].subs[0].cursor.retryTimer)
+		require.Same(t, second, e.topics["t"].activeCursors()[0].retryTimer)
 	})
 }
 

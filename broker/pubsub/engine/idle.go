@@ -59,7 +59,7 @@ func (e *Engine) ReportUnhandled() notice.Unhandled {
 func (t *topic) countWaiting(unhandled notice.Unhandled) {
 	for _, c := range t.activeCursors() {
 		if n := c.waiting(); n > 0 {
-			unhandled[t.name+"/"+c.members[0].name] = n
+			unhandled[t.name+"/"+c.firstMember().name] = n
 		}
 	}
 }
@@ -89,7 +89,7 @@ func (e *Engine) backlog() (left backlog) {
 			}
 			if len(left.done) == 0 {
 				left.topic = t.name
-				left.name = c.members[0].name
+				left.name = c.firstMember().name
 				left.messages = n
 			}
 			if c.done == nil {
@@ -119,7 +119,7 @@ func count(n int, noun string) string {
 // unsettled returns how many messages of the log and redelivered dead letters the members of the cursor will
 // still get, or are handling.
 func (c *cursor) unsettled() int {
-	if len(c.members) == 0 {
+	if !c.hasMembers() {
 		return 0
 	}
 	log := &c.topic.log

@@ -78,8 +78,8 @@ func (t *topic) check() error {
 
 func (t *topic) checkSubscriptions() error {
 	blocking := 0
-	for _, s := range t.subs {
-		if t.byName[s.name] != s || t.cursors[s.cursor.id] != s.cursor || !slices.Contains(s.cursor.members, s) {
+	for s := range subscriptions(&t.subs) {
+		if t.byName[s.name] != s || t.cursors[s.cursor.id] != s.cursor || s.inTopic.Value != s || s.inCursor.Value != s {
 			return fmt.Errorf("subscription %s is not found by its name or in its cursor", s.name)
 		}
 		if s.cursor.policy == Block {
@@ -89,8 +89,8 @@ func (t *topic) checkSubscriptions() error {
 			return fmt.Errorf("subscription %s has a reason why it was disconnected", s.name)
 		}
 	}
-	if len(t.byName) != len(t.subs) || blocking != t.blocking {
-		return fmt.Errorf("%d subscriptions, %d by name; %d block, counted as %d", len(t.subs), len(t.byName), blocking,
+	if len(t.byName) != t.subs.Len() || blocking != t.blocking {
+		return fmt.Errorf("%d subscriptions, %d by name; %d block, counted as %d", t.subs.Len(), len(t.byName), blocking,
 			t.blocking)
 	}
 	return nil
@@ -126,19 +126,20 @@ func (c *cursor) checkDeadLetters(limit int) error {
 }
 
 func (t *topic) checkMembers(id CursorID, c *cursor) error {
-	if c.id != id || c.topic != t || c.removed || len(c.members) > 1 && !id.Group {
-		return fmt.Errorf("it has %d members and is %+v, removed: %v", len(c.members), c.id, c.removed)
+	listed := slices.Collect(subscriptions(&c.members))
+	if c.id != id || c.topic != t || c.removed || len(listed) > 1 && !id.Group {
+		return fmt.Errorf("it has %d members and is %+v, removed: %v", len(listed), c.id, c.removed)
 	}
-	if c.turn < 0 || c.turn > max(0, len(c.members)-1) {
-		return fmt.Errorf("the turn is that of member %d of %d", c.turn, len(c.members))
+	if (c.turn != nil || len(listed) > 0) && !slices.Contains(listed, c.turn) {
+		return errors.New("the turn is that of no member")
 	}
 	var members []*Subscription
-	for _, s := range t.subs {
+	for s := range subscriptions(&t.subs) {
 		if s.cursor == c {
 			members = append(members, s)
 		}
 	}
-	if !slices.Equal(members, c.members) || !id.Group && len(members) > 0 && members[0].name != id.Name {
+	if !slices.Equal(members, listed) || !id.Group && len(members) > 0 && members[0].name != id.Name {
 		return errors.New("its members are not its subscriptions in their order")
 	}
 	return nil
@@ -154,7 +155,7 @@ func (t *topic) checkTurn(c *cursor) error {
 			states++
 		}
 	}
-	someone := len(c.members) > 0
+	someone := c.members.Len() > 0
 	switch {
 	case !workers && (c.queued != nil || c.retryTimer != nil || c.idleIndex > 0):
 		return errors.New("it waits for a worker, but there are none")
@@ -232,7 +233,7 @@ func (t *topic) checkIdle(held map[*cursor]bool, running map[*queue]int) error {
 			return fmt.Errorf("cursor %+v is %d times in its queue", id, c.queued.times(c))
 		}
 	}
-	for _, s := range t.subs {
+	for s := range subscriptions(&t.subs) {
 		if s.lane != nil && (s.lane.running != running[s.lane] || s.lane.check() != nil) {
 			return fmt.Errorf("%d calls of the lane of %s run, counted as %d", running[s.lane], s.name, s.lane.running)
 		}

@@ -1,8 +1,8 @@
 package engine
 
 import (
+	"container/list"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -22,7 +22,7 @@ type topic struct {
 	mu       sync.Mutex // guards everything below, and every cursor
 	closed   bool
 	log      offsetlog.Log[string]
-	subs     []*Subscription // in the order in which they subscribed
+	subs     list.List // of *Subscription, in the order in which they subscribed
 	byName   map[string]*Subscription
 	cursors  map[CursorID]*cursor
 	reasons  map[string]string // by name: why the subscription was disconnected
@@ -31,18 +31,6 @@ type topic struct {
 	roomMade chan struct{}     // closed to wake waiting publishers; nil if none wait
 	warnings []*notice.Entry   // for unlockAndLog
 }
-
-// A Subscription is a subscription of a topic.
-type Subscription struct {
-	name   string
-	tag    any
-	cursor *cursor // its own or its group's cursor
-	lane   *queue  // queue of its worker with Lanes; nil with other dispatchers
-}
-
-// An Ender is a tag whose End method is called when its subscription ends. Locks
-// are held then, so End must neither wait nor call the engine.
-type Ender interface{ End() }
 
 func newTopic(e *Engine, name string, options TopicOptions) *topic {
 	return &topic{
@@ -89,7 +77,7 @@ func (t *topic) findBlocking() *Subscription {
 	if t.blocking == 0 {
 		return nil
 	}
-	for _, s := range t.subs {
+	for s := range subscriptions(&t.subs) {
 		if s.cursor.policy == Block && s.cursor.progress.Next <= t.log.Base() {
 			return s
 		}
@@ -110,7 +98,7 @@ func (t *topic) subscribe(s *Subscription, o SubscribeOptions) error {
 	c.policy = o.Policy
 	c.add(s)
 	s.cursor = c
-	t.subs = append(t.subs, s)
+	s.inTopic = t.subs.PushBack(s)
 	t.byName[s.name] = s
 	delete(t.reasons, s.name)
 	t.countBlocking(c, +1)
@@ -131,7 +119,7 @@ func (t *topic) cursorFor(name string, o SubscribeOptions) (*cursor, error) {
 	if c == nil {
 		return t.newCursor(id)
 	}
-	if len(c.members) > 0 && c.policy != o.Policy {
+	if c.hasMembers() && c.policy != o.Policy {
 		return nil, &broker.ArgumentError{Argument: "policy", Reason: `is not that of the group "` + id.Name + `"`}
 	}
 	return c, nil
@@ -190,11 +178,10 @@ func (t *topic) removeCursor(c *cursor, by string) error {
 // removeSubscription removes a subscription from the topic and from its cursor.
 func (t *topic) removeSubscription(s *Subscription) {
 	delete(t.byName, s.name)
-	i := slices.Index(t.subs, s)
-	t.subs = slices.Delete(t.subs, i, i+1)
+	t.subs.Remove(s.inTopic)
 	c := s.cursor
 	c.remove(s)
-	if len(c.members) == 0 {
+	if !c.hasMembers() {
 		t.removeIdle(c)
 		c.wakeWaiting()
 	}
@@ -207,15 +194,6 @@ func (t *topic) removeSubscription(s *Subscription) {
 	t.wakePublishers()
 }
 
-func (s *Subscription) close() {
-	if s.lane != nil {
-		s.lane.close()
-	}
-	if e, ok := s.tag.(Ender); ok {
-		e.End()
-	}
-}
-
 // disconnect removes a cursor, even a group's cursor, with its subscriptions
 // (PS-13).
 func (t *topic) disconnect(c *cursor) error {
@@ -223,7 +201,8 @@ func (t *topic) disconnect(c *cursor) error {
 		return err
 	}
 	reason := disconnectReason(c.progress.Next, t.log.Base())
-	for _, s := range slices.Clone(c.members) {
+	for c.hasMembers() {
+		s := c.firstMember()
 		t.removeSubscription(s)
 		t.reasons[s.name] = reason
 	}
@@ -234,7 +213,7 @@ func (t *topic) disconnect(c *cursor) error {
 // (PS-13).
 func (t *topic) applyPolicy(c *cursor) error {
 	switch {
-	case len(c.members) == 0 || c.hasRedelivery() || c.progress.Next >= t.log.Base():
+	case !c.hasMembers() || c.hasRedelivery() || c.progress.Next >= t.log.Base():
 		return nil
 	case c.policy == Disconnect:
 		return t.disconnect(c)
@@ -383,13 +362,13 @@ func (t *topic) wakePublishers() {
 // activeCursors returns the cursors that have members, in the order in which a drain
 // serves them: the order in which their first members subscribed (PS-05, PS-14).
 func (t *topic) activeCursors() []*cursor {
-	var list []*cursor
-	for _, s := range t.subs {
-		if s.cursor.members[0] == s {
-			list = append(list, s.cursor)
+	active := make([]*cursor, 0, len(t.cursors))
+	for s := range subscriptions(&t.subs) {
+		if s.inCursor.Prev() == nil {
+			active = append(active, s.cursor)
 		}
 	}
-	return list
+	return active
 }
 
 // close ends the subscriptions and the waits of a topic that is marked as closed.
@@ -397,7 +376,7 @@ func (t *topic) close() {
 	t.mu.Lock()
 	defer t.unlockAndLog()
 	t.wakePublishers()
-	for _, s := range t.subs {
+	for s := range subscriptions(&t.subs) {
 		s.close()
 	}
 	for _, c := range t.cursors {

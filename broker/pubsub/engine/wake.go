@@ -13,7 +13,7 @@ const (
 // the idle list otherwise. Without workers it does nothing, because a drain
 // finds the cursor itself.
 func (t *topic) wake(c *cursor) {
-	if !t.engine.hasWorkers() || t.closed || len(c.members) == 0 || c.busy || c.queued != nil || c.retryTimer != nil {
+	if !t.engine.hasWorkers() || t.closed || !c.hasMembers() || c.busy || c.queued != nil || c.retryTimer != nil {
 		return
 	}
 	if c.hasMessage(&t.log) {
@@ -44,7 +44,7 @@ func (t *topic) removeIdle(c *cursor) {
 }
 
 func (t *topic) queueOf(c *cursor) *queue {
-	if lane := c.members[c.turn].lane; lane != nil {
+	if lane := c.turn.lane; lane != nil {
 		return lane
 	}
 	return t.engine.pool
@@ -106,7 +106,7 @@ func (t *topic) stopBackoff(c *cursor) {
 func (t *topic) resumeAll() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, s := range t.subs {
+	for s := range subscriptions(&t.subs) {
 		t.resume(s.cursor)
 	}
 }
