@@ -66,7 +66,7 @@ type Message struct {
 // Options.HandlerTimeout.
 //
 // Failed attempts are logged to [log/slog.Default]: for each subscription, at most 10 retries and 10 dead letters
-// a minute.
+// a minute. The line for a panic has its stack.
 //
 // Calls share goroutines, so undo [runtime.LockOSThread] and profiler labels
 // before the handler returns.
@@ -204,7 +204,7 @@ func (b *Broker) subscribe(topic, name string, s *subscriber, o engine.Subscribe
 // Unsubscribe removes a subscription and returns true, or returns false if it
 // does not exist. It deletes the offset and the dead letters of the
 // subscription, but a group keeps its own. If a call of the handler is in
-// progress, its context is canceled; no other call begins. A warning counts the
+// progress, its context is canceled; no handler begins after that. A warning counts the
 // messages and dead letters that the subscription loses.
 //
 // It fails with [broker.ErrInvalidArgument] if a name is malformed, and with
@@ -264,9 +264,9 @@ func (b *Broker) Drain() (confirmed int, err error) {
 			return confirmed, err
 		}
 		if d != nil {
-			c := call{delivery: d}
-			c.run(0)
-			confirmed += c.confirmed()
+			var c call
+			c.runAll(d, 0)
+			confirmed += c.confirmed
 			saveErr = c.err
 		}
 		err = errors.Join(err, saveErr)

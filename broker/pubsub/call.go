@@ -2,9 +2,13 @@ package pubsub
 
 import (
 	"context"
+	"log/slog"
+	"math"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/handler"
+	"github.com/eventbroker/eventbroker/broker/notice"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
@@ -19,36 +23,52 @@ type subscriber struct {
 // End implements [engine.Ender]: it cancels the context of the handler.
 func (s *subscriber) End() { s.cancel() }
 
-// A call runs a handler for one delivery.
+func (s *subscriber) hasEnded() bool { return s.ctx.Err() != nil }
+
+// A call runs handlers for one delivery, and for those that follow at once.
 type call struct {
-	delivery *engine.Delivery
-	outcome  engine.Outcome
-	stays    bool  // whether the worker continues, set after the delivery is settled
-	err      error // the journal's error if it could not save the outcome
+	delivery  atomic.Pointer[engine.Delivery] // the current one; Close reads it
+	confirmed int                             // how many messages were confirmed and saved
+	stays     bool                            // whether the worker continues, set after the last delivery is settled
+	err       error                           // the journal's error if it could not save the outcome
 }
 
-// run calls the handler and settles the delivery. If the handler panics or calls
+// runAll calls handlers as long as they confirm and the next delivery is at hand.
+func (c *call) runAll(d *engine.Delivery, timeout time.Duration) {
+	for d != nil {
+		if c.delivery.Load() != d { // it is usually the same, and a store takes longer
+			c.delivery.Store(d)
+		}
+		d = c.run(d, timeout)
+	}
+}
+
+// run calls the handler and settles the delivery. It returns the next delivery, or nil. If the handler panics or calls
 // Goexit, the attempt has failed (PS-03).
-func (c *call) run(timeout time.Duration) {
-	c.outcome = engine.Failed
+func (c *call) run(d *engine.Delivery, timeout time.Duration) (next *engine.Delivery) {
+	outcome := engine.Failed
 	text := "the handler ended its goroutine"
-	defer func() { c.stays, c.err = c.delivery.Settle(c.outcome, text) }()
+	var stack []slog.Attr
+	defer func() {
+		if outcome == engine.Confirmed {
+			next, c.stays, c.err = d.Confirm(math.MaxInt)
+			if c.err == nil {
+				c.confirmed++
+			}
+			return
+		}
+		var warning *notice.Entry
+		c.stays, warning, c.err = d.SettleWithWarning(outcome, text)
+		warning.Log(stack...)
+	}()
 	defer func() {
 		if cause := recover(); cause != nil {
+			stack = []slog.Attr{slog.Any("stack", handler.CaptureStack())}
 			text = handler.PanicText(cause) // calls the user's String method, which may call Goexit
 		}
 	}()
-	var outcome engine.Outcome
-	outcome, text = c.delivery.Tag.(*subscriber).handle(c.delivery, timeout)
-	c.outcome = outcome
-}
-
-// confirmed returns 1 if the message was confirmed and the journal saved that.
-func (c *call) confirmed() int {
-	if c.outcome == engine.Confirmed && c.err == nil {
-		return 1
-	}
-	return 0
+	outcome, text = d.Tag.(*subscriber).handle(d, timeout)
+	return nil
 }
 
 // handle calls the filter and the handler.
@@ -57,7 +77,7 @@ func (s *subscriber) handle(d *engine.Delivery, timeout time.Duration) (engine.O
 		return engine.Failed, ""
 	}
 	m := Message{d.Topic, d.Offset, d.Payload, d.Attempt}
-	if s.filter != nil && !s.filter(m) {
+	if s.filter != nil && !s.hasEnded() && !s.filter(m) {
 		return engine.Filtered, ""
 	}
 	ctx := s.ctx
@@ -65,6 +85,9 @@ func (s *subscriber) handle(d *engine.Delivery, timeout time.Duration) (engine.O
 		limited, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
 		ctx = limited
+	}
+	if s.hasEnded() { // last, because the subscription may have ended since the delivery was taken (PS-08)
+		return engine.NotCalled, ""
 	}
 	if err := s.handler(ctx, m); err != nil {
 		return engine.Failed, err.Error()

@@ -134,7 +134,7 @@ func TestWaitIdleSaysWhatIsLeft_PS18(t *testing.T) {
 		record(t, b, test.name, nil)
 		publish(t, b, "x")
 		err := b.WaitIdle(ctx)
-		require.EqualError(t, err, test.want)
+		require.EqualError(t, err, test.want+"; with the synchronous dispatcher, call drain")
 		require.ErrorIs(t, err, broker.ErrTimedOut)
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 	}

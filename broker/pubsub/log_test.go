@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -57,6 +58,46 @@ func TestLog_HasFailedAttempts_PS20(t *testing.T) {
 		`level=WARN msg="handler failed" topic=t subscription=a offset=2 attempt=1 then=retry error=no`,
 		`level=WARN msg="handler failed" topic=t subscription=a offset=2 attempt=2 then="dead letter" error=no`,
 	}, log.take())
+}
+
+func TestLog_HasTheStackOfAPanicOnce_PS20(t *testing.T) {
+	b := open(t, Options{MaxAttempts: 2})
+	log := captureLog(t, b)
+	record(t, b, "a", func(context.Context, Message) error { panic("boom") })
+	publish(t, b, "x", "y")
+	drain(t, b)
+	drain(t, b)
+	lines := log.take()
+	require.Len(t, lines, 3)
+	assert.Regexp(t, `offset=0 attempt=1 then=retry error="panic: boom" stack=".*log_test.go:\d+`, lines[0])
+	assert.NotContains(t, lines[0], "call.go")
+	assert.NotContains(t, lines[1], "stack=")
+	assert.Regexp(t, `offset=1 .* stack=`, lines[2])
+	deadLetters, err := b.DeadLetters("t", "a")
+	require.NoError(t, err)
+	assert.Equal(t, "panic: boom", deadLetters[0].Error)
+}
+
+// The filter stands for any delay between the moment at which a delivery is taken and its handler.
+func TestNoHandlerBeginsAfterUnsubscribe_PS08(t *testing.T) {
+	withFakeClock(t, func(t *testing.T, o Options) {
+		b := open(t, o)
+		log := captureLog(t, b)
+		taken := make(chan struct{})
+		r := record(t, b, "a", nil, Where(func(Message) bool {
+			taken <- struct{}{}
+			<-taken
+			return true
+		}))
+		publish(t, b, "x")
+		<-taken
+		_, err := b.Unsubscribe("t", "a")
+		require.NoError(t, err)
+		close(taken)
+		synctest.Wait()
+		assert.Empty(t, r.String())
+		assert.Regexp(t, `^level=WARN msg="unhandled records were given up".* records=1\b`, strings.Join(log.take(), "\n"))
+	})
 }
 
 func TestLog_HasALimitForEachSubscription_PS20(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
@@ -13,11 +12,11 @@ import (
 // A worker is a goroutine that processes the deliveries of a lane or of the
 // pool.
 type worker struct {
-	broker  *Broker
-	source  *engine.Worker
-	current atomic.Pointer[engine.Delivery] // the delivery whose handler is running, or nil
-	ends    bool                            // whether it ends without a replacement
-	done    chan struct{}
+	broker *Broker
+	source *engine.Worker
+	call   call
+	ends   bool // whether it ends without a replacement
+	done   chan struct{}
 }
 
 // start starts a worker. The caller holds b.mu.
@@ -61,13 +60,11 @@ func (w *worker) serve() {
 	if d.Spare {
 		w.broker.startAnother(w.source)
 	}
-	w.current.Store(d)
-	c := call{delivery: d}
 	defer func() {
-		w.current.Store(nil)
-		w.ends = !c.stays
+		w.call.delivery.Store(nil)
+		w.ends = !w.call.stays
 	}()
-	c.run(w.broker.engine.Options().HandlerTimeout)
+	w.call.runAll(d, w.broker.engine.Options().HandlerTimeout)
 }
 
 func (w *worker) leave() {
@@ -82,7 +79,7 @@ func (w *worker) leave() {
 // when the engine is done: then no other handlers are running.
 func (b *Broker) waitForWorkers() (found bool) {
 	for _, w := range b.allWorkers() {
-		if d := w.current.Load(); d == nil || !d.TimedOut() {
+		if d := w.call.delivery.Load(); d == nil || !d.TimedOut() {
 			<-w.done
 			found = true
 		}

@@ -3,6 +3,7 @@ package pubsub
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -175,11 +176,33 @@ func TestTimedOutBeforeItsHandler_PS11(t *testing.T) {
 		require.NoError(t, err)
 		time.Sleep(time.Second)
 		synctest.Wait()
-		c := call{delivery: d}
-		c.run(time.Second)
+		var c call
+		c.run(d, time.Second)
 		require.True(t, d.Settled())
 		e.Close()
 		<-e.Done()
+	})
+}
+
+// A worker that goes on with the next message must not keep the other subscriptions waiting, and each message has the
+// whole timeout.
+func TestSubscriptionsOfAPoolTakeTurns_PS11(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := open(t, Options{Dispatcher: Pool, Workers: 1, HandlerTimeout: time.Second})
+		var order []string
+		subscribe := func(name string) {
+			record(t, b, name, func(_ context.Context, m Message) error {
+				time.Sleep(900 * time.Millisecond)
+				order = append(order, fmt.Sprint(name, m.Payload))
+				return nil
+			})
+		}
+		subscribe("a")
+		publish(t, b, "1", "2", "3")
+		subscribe("b")
+		publish(t, b, "4", "5", "6")
+		require.NoError(t, b.WaitIdle(t.Context()))
+		assert.Equal(t, "a1 b4 a2 b5 a3 b6 a4 a5 a6", strings.Join(order, " "))
 	})
 }
 

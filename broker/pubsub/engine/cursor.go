@@ -5,8 +5,6 @@ import (
 	"sort"
 	"strings"
 	"time"
-
-	"github.com/eventbroker/eventbroker/broker/internal/offsetlog"
 )
 
 // A cursor is the progress of a subscription or of a group in a topic (PS-14).
@@ -49,26 +47,49 @@ func (c *cursor) hasRedelivery() bool {
 
 // hasMessage reports whether the cursor has a message, and a member that can get
 // it.
-func (c *cursor) hasMessage(log *offsetlog.Log[string]) bool {
-	return c.hasMembers() && (c.progress.Next < log.Next() || c.hasRedelivery())
+func (c *cursor) hasMessage() bool {
+	return c.hasMembers() && (c.progress.Next < c.topic.log.Next() || c.hasRedelivery())
 }
 
-// nextDelivery returns the next delivery. The caller has checked hasMessage.
-func (c *cursor) nextDelivery(log *offsetlog.Log[string]) *Delivery {
-	d := &Delivery{Topic: c.topic.name, cursor: c, to: c.turn, seeks: c.seeks}
-	d.Tag = d.to.tag
+// nextMessage returns the message that comes next. The caller has checked hasMessage, and has applied the policy.
+func (c *cursor) nextMessage() (offset int64, payload string) {
 	if c.hasRedelivery() {
-		l := c.deadLetters[0]
-		d.deadLetterID = l.ID
-		d.Offset = l.Offset
-		d.Payload = l.Payload
-		d.Attempt = c.progress.Retries + 1
-		return d
+		return c.deadLetters[0].Offset, c.deadLetters[0].Payload
 	}
-	d.Offset = c.progress.Next
+	return c.progress.Next, *c.topic.log.At(c.progress.Next)
+}
+
+// nextSize returns the bytes of the topic's name and of the next payload.
+func (c *cursor) nextSize() int {
+	_, payload := c.nextMessage()
+	return len(c.topic.name) + len(payload)
+}
+
+// isBehind reports whether the cursor's next message has been removed, so that its policy applies (PS-13).
+func (c *cursor) isBehind() bool {
+	return c.hasMembers() && !c.hasRedelivery() && c.progress.Next < c.topic.log.Base()
+}
+
+// isAtHand reports whether the cursor has a message that fits into room, and needs no policy first.
+func (c *cursor) isAtHand(room int) bool {
+	return c.hasMessage() && !c.isBehind() && c.nextSize() <= room
+}
+
+// begin makes d the call with the next message, and marks the cursor as busy.
+func (c *cursor) begin(d *Delivery) {
+	d.cursor = c
+	d.to = c.turn
+	d.Tag = c.turn.tag
+	d.seeks = c.seeks
+	d.Offset, d.Payload = c.nextMessage()
 	d.Attempt = c.progress.Attempts + 1
-	d.Payload = *log.At(d.Offset)
-	return d
+	d.deadLetterID = noDeadLetter
+	if c.hasRedelivery() {
+		d.Attempt = c.progress.Retries + 1
+		d.deadLetterID = c.deadLetters[0].ID
+	}
+	c.busy = true
+	c.running = d
 }
 
 // A change is a change of a cursor. It is first saved in the journal and then

@@ -7,7 +7,7 @@ import (
 )
 
 // A Delivery is a message for a handler. The host calls the handler and then
-// [Delivery.Settle]. It must not change the fields.
+// [Delivery.Settle] or [Delivery.Confirm]. It must not change the fields.
 type Delivery struct {
 	Topic   string
 	Offset  int64
@@ -16,19 +16,29 @@ type Delivery struct {
 	Tag     any  // tag of the subscription
 	Spare   bool // whether the host must start another thread of the pool before it calls the handler
 
-	cursor       *cursor
-	to           *Subscription
-	deadLetterID int64 // ID of the dead letter that is redelivered, or noDeadLetter
-	seeks        int   // value of cursor.seeks when the call began
+	topic *topic
+	queue *queue // nil in a walk
+	walk  *Walk  // nil with workers
 
 	// Guarded by the topic's lock.
-	queue         *queue // nil in a walk
-	walk          *Walk  // nil with workers
+	cursor        *cursor
+	to            *Subscription
+	deadLetterID  int64 // ID of the dead letter that is redelivered, or noDeadLetter
+	seeks         int   // value of cursor.seeks when the call began
 	timeout       *time.Timer
 	timedOut      bool
 	settled       bool
 	turnContinues bool // whether the cursor may continue; set when settled or timed out
 }
+
+// A result says how a call has ended.
+type result struct {
+	outcome Outcome
+	text    string // of a failure, for the dead letter
+	reason  string // of a failure, for the log
+}
+
+func failure(text string) result { return result{Failed, text, text} }
 
 // Settle reports the outcome of the delivery; text is the error if it is
 // [Failed]. It returns false if the calling thread must end, because the pool
@@ -44,40 +54,113 @@ func (d *Delivery) Settle(outcome Outcome, text string) (stays bool, err error) 
 
 // SettleWithWarning is for bindings: it is [Delivery.Settle], but returns the warning, or nil, and logs nothing.
 func (d *Delivery) SettleWithWarning(outcome Outcome, text string) (stays bool, warning *notice.Entry, err error) {
-	t := d.cursor.topic
+	return d.settle(result{outcome, text, text})
+}
+
+// Fail is for bindings: it is [Delivery.SettleWithWarning] with [Failed]. The warning has the reason instead of the
+// text, so it can say more than the dead letter.
+func (d *Delivery) Fail(text, reason string) (stays bool, warning *notice.Entry, err error) {
+	return d.settle(result{Failed, text, reason})
+}
+
+func (d *Delivery) settle(r result) (stays bool, warning *notice.Entry, err error) {
+	t := d.topic
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if d.settled {
-		return true, nil, nil
+	if d.settled || d.timedOut {
+		return d.ignoreOutcome(), nil, nil
 	}
+	d.turnContinues, warning, err = t.settle(d, r)
+	d.end()
+	return true, warning, err
+}
+
+// Confirm is [Delivery.Settle] with [Confirmed]. It also returns the next delivery of the walk or worker, if that is
+// at hand and fits into room. If next is nil, call Next as usual. Confirm never waits for a message.
+//
+// next is usually d itself with other fields, so do not use d afterwards. Its field Spare is false, because a thread
+// that goes on leaves the pool as many idle threads as it had.
+func (d *Delivery) Confirm(room int) (next *Delivery, stays bool, err error) {
+	next, isEnded, stays, err := d.confirm(room)
+	if pool := d.topic.engine.pool; pool != nil && isEnded && err == nil {
+		// Other subscriptions have their turn. Errors can wait, because Next returns them again.
+		next, _ = (&Worker{d.topic.engine, pool}).take(&waitLimit{}, room)
+	}
+	return next, stays, err
+}
+
+// confirm returns d if it has become the next delivery. That takes one lock and no allocation, because the call keeps
+// its place in the counts of the queue and the engine. isEnded reports whether confirm has ended the call instead.
+func (d *Delivery) confirm(room int) (next *Delivery, isEnded, stays bool, err error) {
+	t := d.topic
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if d.settled || d.timedOut {
+		return nil, false, d.ignoreOutcome(), nil
+	}
+	d.turnContinues, _, err = t.settle(d, result{outcome: Confirmed})
+	isExpiring := d.timeout != nil && !d.timeout.Stop() // its timer waits for the lock, and would fail the next message
+	if err != nil || isExpiring || t.closed || !d.moveOn(room) {
+		d.end()
+		return nil, true, true, err
+	}
+	d.Spare = false
+	if d.timeout != nil {
+		d.timeout.Reset(t.engine.options.HandlerTimeout)
+	}
+	return d, false, true, nil
+}
+
+// moveOn makes d the next delivery of its walk or worker, if that belongs to the same topic and is at hand.
+func (d *Delivery) moveOn(room int) bool {
+	if d.walk != nil {
+		return d.walk.moveOn(room)
+	}
+	c := d.cursor
+	if !c.isAtHand(room) || d.topic.queueOf(c) != d.queue {
+		return false
+	}
+	if c.turn.lane == nil && !d.queue.isEmpty() { // in a pool, subscriptions take turns after each message
+		return false
+	}
+	c.begin(d)
+	return true
+}
+
+// end ends a call whose result is applied.
+func (d *Delivery) end() {
 	d.settled = true
-	if d.timedOut { // ignore the outcome
-		d.release()
-		return !d.queue.returnThread(), nil, nil
-	}
 	if d.timeout != nil {
 		d.timeout.Stop()
 	}
-	d.turnContinues, warning, err = t.settle(d, outcome, text)
 	d.release()
 	if d.queue != nil {
 		d.queue.endCall()
 	}
-	t.engine.calls.end()
-	return true, warning, err
+	d.topic.engine.calls.end()
+}
+
+// ignoreOutcome is for a delivery that is settled or has timed out. It reports whether the thread stays.
+func (d *Delivery) ignoreOutcome() (stays bool) {
+	if d.settled {
+		return true
+	}
+	d.settled = true
+	d.release()
+	return !d.queue.returnThread()
 }
 
 // Settled reports whether the delivery was settled.
 func (d *Delivery) Settled() bool {
-	d.cursor.topic.mu.Lock()
-	defer d.cursor.topic.mu.Unlock()
+	d.topic.mu.Lock()
+	defer d.topic.mu.Unlock()
 	return d.settled
 }
 
 // TimedOut reports whether the handler took longer than HandlerTimeout.
 func (d *Delivery) TimedOut() bool {
-	d.cursor.topic.mu.Lock()
-	defer d.cursor.topic.mu.Unlock()
+	d.topic.mu.Lock()
+	defer d.topic.mu.Unlock()
 	return d.timedOut
 }
 
@@ -102,7 +185,7 @@ func (d *Delivery) startTimeout(timeout time.Duration) {
 	if timeout > 0 {
 		d.timeout = time.AfterFunc(timeout, func() {
 			if warning, hasExpired := d.expire("the handler took longer than " + timeout.String()); hasExpired {
-				d.cursor.topic.engine.calls.endAfter(func() { warning.Log() })
+				d.topic.engine.calls.endAfter(func() { warning.Log() })
 			}
 		})
 	}
@@ -112,14 +195,14 @@ func (d *Delivery) startTimeout(timeout time.Duration) {
 // stays busy, and the thread is lost, until the handler returns. If the attempt
 // has expired, the caller must end its call. The warning may be nil.
 func (d *Delivery) expire(text string) (warning *notice.Entry, hasExpired bool) {
-	t := d.cursor.topic
+	t := d.topic
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if d.settled {
 		return nil, false
 	}
 	d.timedOut = true
-	d.turnContinues, warning, _ = t.settle(d, Failed, text) // if the journal fails, the message is offered again anyway
+	d.turnContinues, warning, _ = t.settle(d, failure(text)) // if the journal fails, the message is offered again anyway
 	d.queue.loseThread()
 	return warning, true
 }

@@ -407,8 +407,8 @@ type RoomError int
 func (e RoomError) Error() string { return "the delivery takes " + strconv.Itoa(int(e)) + " bytes" }
 
 func isRoomError(err error) bool {
-	var room RoomError
-	return errors.As(err, &room)
+	_, is := errors.AsType[RoomError](err) // errors.As would allocate
+	return is
 }
 
 func disconnectReason(next, earliest int64) string {

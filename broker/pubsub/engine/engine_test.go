@@ -182,13 +182,13 @@ func (e *ender) End() { *e++ }
 // If a thread stops waiting just when it is woken, another one is woken.
 func TestWakeUpIsNotLost(t *testing.T) {
 	q := newQueue(2, false)
-	_, _, first := q.tryTake()
-	_, _, second := q.tryTake()
+	_, _, first := q.tryTake(true)
+	_, _, second := q.tryTake(true)
 	q.push(&cursor{})
 	<-second
 	require.True(t, q.stopWaiting(second))
 	<-first
-	c, open, _ := q.tryTake()
+	c, open, _ := q.tryTake(true)
 	require.True(t, c != nil && open)
 }
 
@@ -239,4 +239,29 @@ func TestSettlingWakesAnotherThread(t *testing.T) {
 		_, err = second.Settle(Confirmed, "")
 		require.NoError(t, err)
 	})
+}
+
+// A timer that has fired waits for the topic's lock. It must not find the next message in its delivery.
+func TestConfirmLeavesADeliveryWhoseTimerHasFired(t *testing.T) {
+	e, err := New(Options{Dispatcher: Pool, HandlerTimeout: time.Hour})
+	require.NoError(t, err)
+	defer e.Close()
+	_, err = e.CreateTopic("t", TopicOptions{})
+	require.NoError(t, err)
+	_, err = e.Subscribe("t", "a", nil, SubscribeOptions{})
+	require.NoError(t, err)
+	for _, payload := range []string{"x", "y"} {
+		_, err = e.TryPublish("t", payload)
+		require.NoError(t, err)
+	}
+	d, err := e.Pool().Next(0, 100)
+	require.NoError(t, err)
+	d.timeout.Stop()
+	next, _, err := d.Confirm(100)
+	require.NoError(t, err)
+	_, hasExpired := d.expire("too late")
+	require.False(t, hasExpired)
+	require.Equal(t, "y", next.Payload)
+	_, err = next.Settle(Confirmed, "")
+	require.NoError(t, err)
 }

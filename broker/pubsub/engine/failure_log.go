@@ -17,10 +17,17 @@ type failureLog struct {
 	// The failures of this minute. They are counted apart, so that retries cannot hide a dead letter.
 	retries     int
 	deadLetters int
+
+	last loggedFailure // the next line leaves out its stack if it has the same failure
+}
+
+type loggedFailure struct {
+	offset int64
+	reason string
 }
 
 // describe counts a failed attempt, and returns its warning, or nil if the line is left out.
-func (l *failureLog) describe(d *Delivery, text string, isDeadLetter bool) *notice.Entry {
+func (l *failureLog) describe(d *Delivery, reason string, isDeadLetter bool) *notice.Entry {
 	if now := time.Now(); !now.Before(l.minuteEnd) {
 		*l = failureLog{minuteEnd: now.Add(time.Minute)}
 	}
@@ -44,7 +51,10 @@ func (l *failureLog) describe(d *Delivery, text string, isDeadLetter bool) *noti
 	if *failures == maxLines {
 		attributes = append(attributes, slog.String("detail", "more such lines are left out for up to a minute"))
 	}
+	logged := loggedFailure{d.Offset, validText(reason)}
+	isRepeated := logged == l.last
+	l.last = logged
 	// The error is last, because the C interface cuts a long line.
-	attributes = append(attributes, slog.String("error", validText(text)))
-	return &notice.Entry{Level: slog.LevelWarn, Message: "handler failed", Attributes: attributes}
+	attributes = append(attributes, slog.String("error", logged.reason))
+	return &notice.Entry{Level: slog.LevelWarn, Message: "handler failed", Attributes: attributes, OmitsStack: isRepeated}
 }

@@ -22,6 +22,9 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 		if errors.Is(over, context.DeadlineExceeded) {
 			over = ctxerr.Add(ctx, broker.ErrTimedOut)
 		}
+		if over != nil && !e.hasWorkers() {
+			return fmt.Errorf("%w: %s; with the synchronous dispatcher, call drain", over, left)
+		}
 		if over != nil {
 			return fmt.Errorf("%w: %s", over, left)
 		}

@@ -162,7 +162,7 @@ func (t *topic) checkTurn(c *cursor) error {
 	case workers && someone && states != 1, states > 1:
 		return fmt.Errorf("busy %v, queued %v, in backoff %v, idle index %d", c.busy, c.queued != nil,
 			c.retryTimer != nil, c.idleIndex)
-	case c.idleIndex > 0 && (!someone || c.hasMessage(&t.log)):
+	case c.idleIndex > 0 && (!someone || c.hasMessage()):
 		return errors.New("it is idle but has a message")
 	case c.queued != nil && someone && t.queueOf(c) != c.queued:
 		return errors.New("it is in the queue of another member's lane")

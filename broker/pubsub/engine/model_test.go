@@ -123,7 +123,7 @@ var (
 	topics   = rapid.SampledFrom([]string{"t", "u"})
 	names    = rapid.SampledFrom([]string{"a", "b", "c"})
 	policies = rapid.SampledFrom([]Policy{Drop, Drop, Drop, Disconnect, Block})
-	outcomes = rapid.SampledFrom([]Outcome{Confirmed, Failed, Failed, Filtered})
+	outcomes = rapid.SampledFrom([]Outcome{Confirmed, Confirmed, Failed, Failed, Failed, Filtered, NotCalled})
 	groupG   = "g"
 )
 
@@ -297,7 +297,48 @@ func (m *stateMachine) settle(t *rapid.T) {
 func (m *stateMachine) settleCall(t *rapid.T, call *naiveCall) {
 	m.calls = slices.DeleteFunc(m.calls, func(other *naiveCall) bool { return other == call })
 	outcome := outcomes.Draw(t, "outcome")
+	if outcome == Confirmed && rapid.IntRange(0, 3).Draw(t, "goes on") > 0 {
+		m.confirm(t, call)
+		return
+	}
 	stays, err := call.Settle(outcome, "failed in the test")
+	m.checkSettled(t, call, outcome, stays, err)
+	stays, err = call.Settle(Confirmed, "")
+	must(t, err)
+	same(t, true, stays, "settling twice does nothing")
+}
+
+// confirm checks that Confirm does the same as Settle, and then perhaps as Next.
+func (m *stateMachine) confirm(t *rapid.T, call *naiveCall) {
+	room := rapid.SampledFrom([]int{1, 1000, 1000, 1000}).Draw(t, "room")
+	d := call.Delivery
+	before := *d
+	call.Delivery = &before // because Confirm may change d
+	before.settled = true
+	isSaved := !call.late && call.of.topic.cursors[call.of.id] == call.of
+	m.journal.calls = nil
+	next, stays, err := d.Confirm(room)
+	m.checkSettled(t, call, Confirmed, stays, err)
+	if call.walk == nil {
+		if isSaved {
+			m.journal.calls = m.journal.calls[1:]
+		}
+		m.applyJournalCalls(t)
+	}
+	switch {
+	case next == nil:
+		next, stays, err = d.Confirm(room)
+		same(t, true, next == nil && stays && err == nil, "confirming twice does nothing")
+	case call.walk != nil:
+		expected, _, _ := call.walk.next(room, m.refused)
+		m.checkDelivery(t, expected, next)
+	default:
+		same(t, true, room > 1 && !next.Spare)
+		m.checkWork(t, next, m.waiting(func(c *naiveCursor) bool { return c.turn.lane == nil || c.turn == call.sub }))
+	}
+}
+
+func (m *stateMachine) checkSettled(t *rapid.T, call *naiveCall, outcome Outcome, stays bool, err error) {
 	kept := !failed(t, err)
 	if call.late {
 		same(t, true, kept, "outcomes after the timeout are ignored")
@@ -309,9 +350,6 @@ func (m *stateMachine) settleCall(t *rapid.T, call *naiveCall) {
 		same(t, true, call.late, "only a replaced thread must end")
 		m.threads--
 	}
-	stays, err = call.Settle(Confirmed, "")
-	must(t, err)
-	same(t, true, stays, "settling twice does nothing")
 }
 
 func (m *stateMachine) drain(t *rapid.T) {
@@ -425,14 +463,7 @@ func (m *stateMachine) work(t *rapid.T) {
 	if err != nil && ended() {
 		return // the policy ended the subscription in this call
 	}
-	var waiting []*naiveCursor
-	for _, topic := range m.model.topics {
-		for _, c := range topic.activeCursors() {
-			if m.model.free(c) && mayServe(c) {
-				waiting = append(waiting, c)
-			}
-		}
-	}
+	waiting := m.waiting(mayServe)
 	if room == 1 && len(waiting) > 0 {
 		same(t, true, isRoomError(err))
 		return
@@ -443,6 +474,18 @@ func (m *stateMachine) work(t *rapid.T) {
 		return
 	}
 	m.checkWork(t, d, waiting)
+}
+
+// waiting returns the cursors that wait for a worker, if this worker may serve them.
+func (m *stateMachine) waiting(mayServe func(*naiveCursor) bool) (waiting []*naiveCursor) {
+	for _, topic := range m.model.topics {
+		for _, c := range topic.activeCursors() {
+			if m.model.free(c) && mayServe(c) {
+				waiting = append(waiting, c)
+			}
+		}
+	}
+	return waiting
 }
 
 // applyJournalCalls applies the policy to the same cursors of the model as the engine

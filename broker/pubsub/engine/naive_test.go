@@ -211,8 +211,17 @@ func (c *naiveCursor) expected() naiveCall {
 // settle applies the outcome. kept is whether the journal has saved it.
 func (n *naive) settle(call *naiveCall, outcome Outcome, text string, kept bool) {
 	c := call.of
-	if slices.Contains(c.members, call.sub) {
+	isMember := slices.Contains(c.members, call.sub)
+	if isMember {
 		c.turn = c.memberAfter(call.sub)
+	}
+	if outcome == NotCalled {
+		if !isMember {
+			call.continues = true
+			return
+		}
+		outcome = Failed
+		text = "the handler does not exist any more"
 	}
 	switch {
 	case !kept:

@@ -49,6 +49,11 @@ const (
 	Confirmed Outcome = iota // the handler processed the message
 	Failed                   // the handler failed; the message is offered again or becomes a dead letter
 	Filtered                 // the filter of the subscription skipped the message
+
+	// NotCalled says that the host has not called the handler, because the subscription has ended since the delivery
+	// was taken. No attempt counts, and a group's next member gets the message. If the subscription still exists, the
+	// host has lost its handler, and the attempt has failed.
+	NotCalled
 )
 
 // Options of an engine. The zero value has the defaults. Options of package

@@ -50,8 +50,8 @@ func (q *queue) push(c *cursor) {
 // false if the queue is closed.
 func (q *queue) take(p *waitLimit) (c *cursor, open bool) {
 	for {
-		c, open, woken := q.tryTake()
-		if c != nil || !open {
+		c, open, woken := q.tryTake(p.limit > 0)
+		if woken == nil {
 			return c, open
 		}
 		select {
@@ -62,8 +62,8 @@ func (q *queue) take(p *waitLimit) (c *cursor, open bool) {
 	}
 }
 
-// tryTake returns a cursor, or a channel that is closed when there may be one.
-func (q *queue) tryTake() (c *cursor, open bool, woken chan struct{}) {
+// tryTake returns a cursor. Without one, a caller that waits gets a channel that is closed when there may be one.
+func (q *queue) tryTake(waits bool) (c *cursor, open bool, woken chan struct{}) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.closed {
@@ -76,9 +76,17 @@ func (q *queue) tryTake() (c *cursor, open bool, woken chan struct{}) {
 		q.running++
 		return c, true, nil
 	}
-	woken = make(chan struct{})
-	q.idle = append(q.idle, woken)
+	if waits {
+		woken = make(chan struct{})
+		q.idle = append(q.idle, woken)
+	}
 	return nil, true, woken
+}
+
+func (q *queue) isEmpty() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.ready.Len() == 0
 }
 
 // stopWaiting removes a waiting thread. If the thread has just been woken,

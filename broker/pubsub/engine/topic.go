@@ -213,7 +213,7 @@ func (t *topic) disconnect(c *cursor) error {
 // (PS-13).
 func (t *topic) applyPolicy(c *cursor) error {
 	switch {
-	case !c.hasMembers() || c.hasRedelivery() || c.progress.Next >= t.log.Base():
+	case !c.isBehind():
 		return nil
 	case c.policy == Disconnect:
 		return t.disconnect(c)
@@ -233,37 +233,42 @@ func (t *topic) offer(c *cursor, room int) (*Delivery, error) {
 	if err := t.applyPolicy(c); err != nil {
 		return nil, err
 	}
-	if !c.hasMessage(&t.log) {
+	if !c.hasMessage() {
 		return nil, nil
 	}
-	d := c.nextDelivery(&t.log)
-	if size := len(d.Topic) + len(d.Payload); size > room {
+	if size := c.nextSize(); size > room {
 		return nil, RoomError(size)
 	}
-	c.busy = true
-	c.running = d
+	d := &Delivery{Topic: t.name, topic: t}
+	c.begin(d)
 	t.engine.calls.begin()
 	return d, nil
 }
 
-// settle applies the outcome of a call and reports whether the turn continues. The warning may be nil.
-func (t *topic) settle(d *Delivery, outcome Outcome, text string) (continues bool, warning *notice.Entry, err error) {
+// settle applies the result of a call and reports whether the turn continues. The warning may be nil.
+func (t *topic) settle(d *Delivery, r result) (continues bool, warning *notice.Entry, err error) {
 	c := d.cursor
 	c.running = nil
 	defer c.wakeWaiting()
+	if r.outcome == NotCalled {
+		if d.to.inCursor == nil || t.closed {
+			return true, c.describeLostRetry(d), nil
+		}
+		r = failure("the handler does not exist any more") // offering the message again at once would never end
+	}
 	c.rotate(d.to)
-	ch, continues := c.changeAfter(d, outcome, text, t.engine.options.MaxAttempts)
+	ch, continues := c.changeAfter(d, r.outcome, r.text, t.engine.options.MaxAttempts)
 	if err := t.save(c, ch); err != nil {
 		return false, nil, err
 	}
-	if outcome == Confirmed {
+	if r.outcome == Confirmed {
 		c.backoff = 0
 	}
-	isCounted := outcome == Failed && !c.removed && d.seeks == c.seeks
+	isCounted := r.outcome == Failed && !c.removed && d.seeks == c.seeks
 	isDeadLetter := len(ch.add) > 0
 	if isCounted && (isDeadLetter || !t.closed) { // closing makes handlers fail, and no retry follows
-		warning = c.failures.describe(d, text, isDeadLetter)
-	} else if outcome == Failed {
+		warning = c.failures.describe(d, r.reason, isDeadLetter)
+	} else if r.outcome == Failed {
 		warning = c.describeLostRetry(d)
 	}
 	return continues, warning, nil

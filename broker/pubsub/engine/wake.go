@@ -16,7 +16,7 @@ func (t *topic) wake(c *cursor) {
 	if !t.engine.hasWorkers() || t.closed || !c.hasMembers() || c.busy || c.queued != nil || c.retryTimer != nil {
 		return
 	}
-	if c.hasMessage(&t.log) {
+	if c.hasMessage() {
 		t.removeIdle(c)
 		c.queued = t.queueOf(c)
 		c.queued.push(c)

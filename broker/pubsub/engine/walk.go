@@ -80,6 +80,28 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	return d, nil
 }
 
+// moveOn makes the last delivery, which is confirmed, the next one of the current topic. If that is not at hand, it
+// changes nothing and returns false.
+func (w *Walk) moveOn(room int) bool {
+	if w.ended {
+		return false
+	}
+	for i, c := range w.cursors {
+		isUsedByOther := i > 0 && c.busy
+		if isUsedByOther || !c.hasMessage() {
+			continue
+		}
+		if !c.isAtHand(room) {
+			return false
+		}
+		w.cursors[0].busy = false
+		w.cursors = w.cursors[i:]
+		c.begin(w.last)
+		return true
+	}
+	return false
+}
+
 // advance moves to the next topic.
 func (w *Walk) advance() bool {
 	if w.ended || len(w.topics) == 0 {
@@ -97,11 +119,10 @@ func (w *Walk) End() {
 		w.ended = true
 		return
 	}
-	c := w.last.cursor
-	c.topic.mu.Lock()
-	defer c.topic.mu.Unlock()
+	w.last.topic.mu.Lock()
+	defer w.last.topic.mu.Unlock()
 	if !w.ended && w.last.settled && w.last.turnContinues {
-		c.busy = false
+		w.last.cursor.busy = false
 	}
 	w.ended = true
 }

@@ -24,8 +24,16 @@ func (w *Worker) Threads() int { return w.queue.minThreads() }
 func (w *Worker) Next(timeout time.Duration, room int) (*Delivery, error) {
 	p := waitLimit{limit: timeout}
 	defer p.stop()
+	d, err := w.take(&p, room)
+	if d != nil {
+		d.Spare = w.queue.needsThread()
+	}
+	return d, err
+}
+
+func (w *Worker) take(p *waitLimit, room int) (*Delivery, error) {
 	for {
-		c, open := w.queue.take(&p)
+		c, open := w.queue.take(p)
 		if !open {
 			return nil, broker.ErrClosed
 		}
@@ -61,7 +69,6 @@ func (w *Worker) offer(c *cursor, room int) (*Delivery, error) {
 		return nil, t.requeue(c, err)
 	}
 	d.queue = w.queue
-	d.Spare = w.queue.needsThread()
 	d.startTimeout(w.engine.options.HandlerTimeout)
 	return d, nil
 }
