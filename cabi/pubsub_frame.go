@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/binary"
+	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
@@ -9,7 +10,8 @@ import (
 // deliverySize is sizeof(eb_pubsub_delivery).
 const deliverySize = 56
 
-func putDelivery(frame []byte, token uint64, d *engine.Delivery) {
+func putDelivery(buf unsafe.Pointer, token uint64, d *engine.Delivery) {
+	frame := unsafe.Slice((*byte)(buf), deliverySize+len(d.Topic)+len(d.Payload))
 	needsThread, _ := boolResult(d.Spare, nil)
 	putWords(frame, int64(token), int64(d.Tag.(uint64)), d.Offset, int64(d.Attempt), needsThread,
 		int64(len(d.Topic)), int64(len(d.Payload)))

@@ -12,7 +12,7 @@ static bool is_optional(const Function &f, const Parameter &p) {
 /* The text of a failure is never refused. */
 static bool takes_anything(const Function &f, const Parameter &p) {
     return p.name == "text" || p.name == "error" || (p.name == "reason" && f.kind() == "event service") ||
-           (f.name == "eb_event_reason" && p.name != "buf");
+           (p.name == "reason" && f.name == "eb_pubsub_fail") || (f.name == "eb_event_reason" && p.name != "buf");
 }
 
 static void check_refuses(const Function &f, const Arguments &valid, size_t i, int64_t value, const Parameter &p) {

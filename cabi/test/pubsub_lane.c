@@ -26,8 +26,11 @@ static void *run_lane(void *argument) {
             break;
         if (taken == 0)
             continue; /* no message within 100 ms */
-        handle(lane, d.text + d.header.topic_len, d.header.payload_len);
-        CHECK_EQ(eb_pubsub_settle(d.header.token, EB_PUBSUB_CONFIRMED, NULL, 0), 1);
+        do {
+            handle(lane, d.text + d.header.topic_len, d.header.payload_len);
+            taken = eb_pubsub_confirm(d.header.token, &d, sizeof d);
+        } while (taken == 2); /* d has the next delivery */
+        CHECK_EQ(taken, 1);
     }
     CHECK_EQ(taken, EB_CLOSED);
     CHECK_EQ(eb_pubsub_end(lane->worker), EB_OK);

@@ -1,12 +1,70 @@
 /* A walk: the program takes the deliveries of a drain one by one. */
 #include "check.h"
 
+#include <pthread.h>
+
 /* Takes the next delivery of the walk, which must have this offset, and returns its token. */
 static uint64_t take(uint64_t walk, int64_t offset) {
     struct delivery d;
     CHECK_EQ(eb_pubsub_next(walk, &d, sizeof d), 1);
     CHECK_EQ(d.header.offset, offset);
     return d.header.token;
+}
+
+/* Returns a walk over three messages of the members a and b of a group, whose cookies are 1 and 2. */
+static uint64_t walk_over_group(uint64_t broker) {
+    const eb_pubsub_subscription in_group = {sizeof in_group, S("g"), EB_PUBSUB_DROP, 0};
+    uint64_t walk = 0;
+    CHECK_EQ(eb_pubsub_subscribe(broker, S("t"), S("a"), 1, &in_group, NULL), EB_OK);
+    CHECK_EQ(eb_pubsub_subscribe(broker, S("t"), S("b"), 2, &in_group, NULL), EB_OK);
+    for (int i = 0; i < 3; i++)
+        CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), i);
+    CHECK_EQ(eb_pubsub_drain(broker, &walk), EB_OK);
+    return walk;
+}
+
+static void *confirm(void *argument) {
+    struct delivery *d = argument;
+    CHECK_EQ(eb_pubsub_confirm(d->header.token, d, sizeof *d), 2);
+    return NULL;
+}
+
+static void confirm_takes_the_next_delivery(void) {
+    struct delivery d;
+    pthread_t other;
+    const uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_SYNCHRONOUS, 1);
+    const uint64_t walk = walk_over_group(broker);
+    const uint64_t token = take(walk, 0);
+    CHECK_REFUSES(eb_pubsub_confirm(token, NULL, sizeof d), "buf");
+    CHECK_REFUSES(eb_pubsub_confirm(token, &d, -1), "cap");
+    CHECK_EQ(eb_pubsub_confirm(token, &d, sizeof d.header + 1), 1); /* the next one does not fit */
+    CHECK_EQ(eb_pubsub_confirm(token, &d, sizeof d), EB_CLOSED);
+
+    d.header.token = take(walk, 1);
+    CHECK_EQ(pthread_create(&other, NULL, confirm, &d), 0);
+    CHECK_EQ(pthread_join(other, NULL), 0);
+    CHECK(d.header.offset == 2 && d.header.cookie == 1);
+    CHECK_EQ(eb_pubsub_offset(broker, S("t"), S("a")), 2);
+    CHECK_EQ(eb_pubsub_close(broker, 0), EB_TIMED_OUT); /* the other thread is inside the handler, not this one */
+    CHECK_EQ(eb_pubsub_confirm(d.header.token, &d, sizeof d), 1);
+    CHECK_EQ(eb_pubsub_end(walk), EB_OK);
+    CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK);
+}
+
+static void a_handler_is_not_called(void) {
+    eb_log log;
+    const uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_SYNCHRONOUS, 1);
+    const uint64_t walk = walk_over_group(broker);
+    const uint64_t token = take(walk, 0);
+    CHECK_EQ(eb_pubsub_unsubscribe(broker, S("t"), S("a")), 1);
+    CHECK_EQ(eb_pubsub_settle_with_log(token, EB_PUBSUB_NOT_CALLED, NULL, 0, &log), 1);
+    CHECK_EQ(log.level, EB_LOG_NONE);
+
+    CHECK_EQ(eb_pubsub_settle_with_log(take(walk, 0), EB_PUBSUB_NOT_CALLED, NULL, 0, &log), 1); /* b still exists */
+    CHECK(strstr(log.text, "subscription=b offset=0 attempt=1") != NULL);
+    CHECK(strstr(log.text, "the handler does not exist any more") != NULL);
+    CHECK_EQ(eb_pubsub_end(walk), EB_OK);
+    CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK);
 }
 
 int main(void) {
@@ -23,7 +81,7 @@ int main(void) {
     CHECK_EQ(eb_pubsub_drain(broker, &inner), EB_OK);
     CHECK_EQ(eb_pubsub_next(inner, &d, sizeof d), 0); /* the outer walk serves the subscription */
     CHECK_EQ(eb_pubsub_next(inner, &d, sizeof d), EB_CLOSED);
-    CHECK_REFUSES(eb_pubsub_settle(token, EB_PUBSUB_FILTERED + 1, NULL, 0), "outcome");
+    CHECK_REFUSES(eb_pubsub_settle(token, EB_PUBSUB_NOT_CALLED + 1, NULL, 0), "outcome");
     CHECK_REFUSES(eb_pubsub_settle(token, INT64_C(1) << 32, NULL, 0), "outcome");
     CHECK_EQ(eb_pubsub_settle(token, EB_PUBSUB_CONFIRMED, NULL, 0), 1);
     CHECK_EQ(eb_pubsub_settle(token, EB_PUBSUB_CONFIRMED, NULL, 0), EB_CLOSED);
@@ -42,5 +100,7 @@ int main(void) {
     CHECK_EQ(eb_pubsub_settle(token, EB_PUBSUB_CONFIRMED, NULL, 0), 1);
     CHECK_EQ(eb_pubsub_next(outer, &d, sizeof d), EB_CLOSED);
     CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK);
+    confirm_takes_the_next_delivery();
+    a_handler_is_not_called();
     return 0;
 }

@@ -123,20 +123,34 @@ json read_whole_log(PubSubTarget &, const json &call, Span &) {
     return read_log(call);
 }
 
-/// Calls the handler for the delivery in the output. Returns whether this has confirmed the message.
-bool deliver(Output &output) {
-    const auto delivery = *output.read<eb_pubsub_delivery>();
-    std::string error;
-    const std::int64_t outcome = handle(delivery, output, error);
-    output.resize(0);
+/// Settles the delivery without eb_pubsub_confirm, and returns the status.
+std::int64_t settle(std::uint64_t token, std::int64_t outcome, const std::string &error) {
     const String why(error.empty() ? json() : json(error));
     std::unique_lock guard(settling, std::defer_lock);
     if (outcome == EB_PUBSUB_FAILED) {
         guard.lock();
     }
-    const std::int64_t status =
-        eb_pubsub_settle_with_log(delivery.token, outcome, why.data(), why.size(), Logged().entry());
-    return status >= 0 && outcome == EB_PUBSUB_CONFIRMED;
+    return eb_pubsub_settle_with_log(token, outcome, why.data(), why.size(), Logged().entry());
+}
+
+/// Calls the handlers for the delivery in the output, and for those that follow at once. Returns how many messages they
+/// have confirmed.
+std::int64_t deliver(Output &output) {
+    constexpr std::int64_t has_next = 2;
+    std::int64_t confirmed = 0;
+    for (std::int64_t status = has_next; status == has_next;) {
+        const auto delivery = *output.read<eb_pubsub_delivery>();
+        std::string error;
+        const std::int64_t outcome = handle(delivery, output, error);
+        output.resize(output.size());
+        // Some confirmations take the other function, so that the cases judge both.
+        const bool goes_on = outcome == EB_PUBSUB_CONFIRMED && delivery.offset % 3 != 2;
+        status = goes_on ? eb_pubsub_confirm(delivery.token, output.data(), output.size())
+                         : settle(delivery.token, outcome, error);
+        confirmed += status >= 0 && outcome == EB_PUBSUB_CONFIRMED;
+    }
+    output.resize(0);
+    return confirmed;
 }
 
 void Running::work(std::uint64_t worker) {

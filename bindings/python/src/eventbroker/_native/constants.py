@@ -8,7 +8,7 @@ if TYPE_CHECKING:
     from typing import Final
 
 ABI_MAJOR = 1
-ABI_MINOR = 5
+ABI_MINOR = 6
 MAX_KAFKA_NAME = 249
 EVENT_MAX_CAPACITY = 1000
 EVENT_MAX_PARTITIONS = 64
@@ -166,6 +166,7 @@ POLICY_NAMES: Final = ("drop", "disconnect", "block")
 PUBSUB_CONFIRMED = 0
 PUBSUB_FAILED = 1
 PUBSUB_FILTERED = 2
+PUBSUB_NOT_CALLED = 3
 
 # seconds, from broker/event/service
 SIGNAL_REPEAT: float = 1

@@ -14,7 +14,7 @@ abstract class Abi {
     abstract boolean needsLargerOutput(long result) throws Throwable;
 
     static final int ABI_MAJOR = 1;
-    static final int ABI_MINOR = 5;
+    static final int ABI_MINOR = 6;
     static final int OK = 0;
     static final int INVALID_ARGUMENT = -2;
     static final int CLOSED = -3;
@@ -128,6 +128,7 @@ abstract class Abi {
     static final int PUBSUB_CONFIRMED = 0;
     static final int PUBSUB_FAILED = 1;
     static final int PUBSUB_FILTERED = 2;
+    static final int PUBSUB_NOT_CALLED = 3;
 
     private static final MemorySegment eb_event_at = Library.function("eb_event_at");
     final long eventAt(String address, long options, long adopted, long broker) throws Throwable {
@@ -1349,6 +1350,22 @@ abstract class Abi {
     final long pubsubSettleWithLog(long outcome, String text, long log) throws Throwable {
         long result;
         do result = Libc.call(eb_pubsub_settle_with_log, handle(), outcome, copy("text", text), copiedLength(), log, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_pubsub_fail = Library.function("eb_pubsub_fail");
+    final long pubsubFail(String text, String reason, long log) throws Throwable {
+        long result;
+        do result = Libc.call(eb_pubsub_fail, handle(), copy("text", text), copiedLength(), copy("reason", reason), copiedLength(), log, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_pubsub_confirm = Library.function("eb_pubsub_confirm");
+    final long pubsubConfirm() throws Throwable {
+        long result;
+        do result = Libc.call(eb_pubsub_confirm, handle(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
