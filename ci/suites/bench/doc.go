@@ -4,5 +4,6 @@
 // Command compare measures the tables of targets.yaml, and writes some to the pages. It runs
 // Go benchmarks from this package and from the brokers, and the command experiment.
 // Command side is the program in Go that the experiment serve measures; each binding has such a
-// program in its folder bench. Command load is the client of the experiments with a large cluster.
+// program in its folder bench. Command fanout is the same for pub-sub. Command load is the client of the experiments
+// with a large cluster.
 package bench

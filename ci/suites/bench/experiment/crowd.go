@@ -47,7 +47,7 @@ type process struct {
 
 // startCrowd returns when all processes are ready. If traced is not empty, strace records these system calls.
 func startCrowd(path, language, queue string, senders, workers int, traced string) (*crowd, error) {
-	command, err := sideCommand(language)
+	command, err := programCommand("side", language)
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func names(count int) (_ figures, err error) {
 		return nil, err
 	}
 	defer c.stop()
-	command, err := sideCommand("go")
+	command, err := programCommand("side", "go")
 	if err != nil {
 		return nil, err
 	}

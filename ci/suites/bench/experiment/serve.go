@@ -104,9 +104,9 @@ func treeOf(language string) string {
 	return "."
 }
 
-// sideCommand returns the command of a language. With COMMIT/ before it, the side uses that commit,
-// and with earlier/ the commit of --against.
-func sideCommand(language string) ([]string, error) {
+// programCommand returns the command of the program side or fanout in a language. With COMMIT/ before the language,
+// a side uses that commit, and with earlier/ the commit of --against.
+func programCommand(program, language string) ([]string, error) {
 	tree, class := treeOf(language), "Newer"
 	if tree != "." {
 		class = "Side"
@@ -115,11 +115,11 @@ func sideCommand(language string) ([]string, error) {
 		"PYTHONPATH=" + tree + "/bindings/python/src:build/bench/python"}
 	switch language = filepath.Base(language); language {
 	case "go", "cpp":
-		return append(env, tree+"/build/bench/side-"+language), nil
+		return append(env, tree+"/build/bench/"+program+"-"+language), nil
 	case "python":
-		return append(env, "EVENTBROKER_PURE=0", "python3", "bindings/python/bench/side.py"), nil
+		return append(env, "EVENTBROKER_PURE=0", "python3", "bindings/python/bench/"+program+".py"), nil
 	case "ctypes":
-		return append(env, "EVENTBROKER_PURE=1", "python3", "bindings/python/bench/side.py"), nil
+		return append(env, "EVENTBROKER_PURE=1", "python3", "bindings/python/bench/"+program+".py"), nil
 	case "java": // the compiler's threads must stay, so that their CPU time can be left out
 		return append(env, "java", "--enable-native-access=ALL-UNNAMED", "-XX:-UseDynamicNumberOfCompilerThreads",
 			"--class-path", tree+"/build/bench/java", class), nil
@@ -139,7 +139,7 @@ func sideCommand(language string) ([]string, error) {
 //	slow-cpu, switches       the CPU time and the context switches for such a record
 //	lone                     the median delay of a record that finds the queue at rest
 func serve(path, language, queue string, workers int) (_ figures, err error) {
-	command, err := sideCommand(language)
+	command, err := programCommand("side", language)
 	if err != nil {
 		return nil, err
 	}

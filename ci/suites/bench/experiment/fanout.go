@@ -1,0 +1,41 @@
+package main
+
+import (
+	"errors"
+	"time"
+)
+
+// fanOut measures the figure cpu: the CPU time of a process for one delivery of pub-sub or another library.
+//
+// The process is the program fanout of the language. Its arguments are QUEUE SUBSCRIBERS, and it reads the same lines
+// as a side, but never pauses. It publishes STEP messages of 100 bytes and waits until all subscribers have handled
+// them, again and again until the duration is over. Then it prints the deliveries that were due since its start, the
+// deliveries that its handlers have counted, and 0. A topic retains 1,000 messages, so STEP is at most 1,000.
+// A QUEUE is one of:
+//
+//	drain              pub-sub with the synchronous dispatcher
+//	lanes, pool        pub-sub with this dispatcher, and wait_idle; not in C++
+//	plain              in Go a plain broker; in Python a queue.Queue and a thread for each subscriber
+//	watermill          gochannel, in Go
+//	blinker            a signal, in Python
+//	signals2           a signal of Boost, in C++
+func fanOut(language, queue, subscribers string, messages int) (_ figures, err error) {
+	command, err := programCommand("fanout", language)
+	if err != nil {
+		return nil, err
+	}
+	c, err := launch(append(command, queue, subscribers))
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, c.stop()) }()
+	s := &side{child: c}
+	if _, err := s.run(messages, 0, 200*time.Millisecond); err != nil { // the warm-up
+		return nil, err
+	}
+	r, err := s.run(messages, 0, time.Second)
+	if err != nil {
+		return nil, err
+	}
+	return figures{"cpu": r.cpu / r.records}, nil
+}
