@@ -1,5 +1,5 @@
 # The tables of ci/bench. It prints all of them. With --write, a table that has a page also replaces the text behind its
-# name there; such a table needs columns, because pages show no targets.
+# name there. Pages show no targets.
 #
 # A side is EXPERIMENT -> FIGURE, see compare/side.go. An experiment runs once in a round, in its own process.
 #
@@ -330,6 +330,22 @@ tables:
       - {what: "pub-sub, lanes: deliveries to 10 subscribers", ours: pubsub FanOut/lanes/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}
       - {what: "pub-sub, pool: deliveries to 10 subscribers", ours: pubsub FanOut/pool/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}
       - {what: "pub-sub: publish to a file, after 30,000 redeliveries", ours: pubsub PublishToFile/redelivered=30000 -> ns/op, peer: pubsub PublishToFile/redelivered=0 -> ns/op, against: before them, at_most: 1.5}
+
+  # The CPU time for one delivery; see experiment/fanout.go. The targets of Python's pool and of 1 × 1 are only aims.
+  - name: pubsub
+    page: broker/docs/performance.md
+    group: pubsub
+    rows:
+      - {what: "Go, drain, 10 × 100", ours: fanout go drain 10 100 -> cpu, peer: fanout go plain 10 100 -> cpu, against: a plain broker, at_most: 1.3}
+      - {what: "Go, lanes, 10 × 100", ours: fanout go lanes 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}
+      - {what: "Go, pool, 10 × 100", ours: fanout go pool 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}
+      - {what: "C++, drain, 10 × 100", ours: fanout cpp drain 10 100 -> cpu, peer: fanout cpp signals2 10 100 -> cpu, against: boost.signals2, at_most: 12}
+      - {what: "Python, drain, 10 × 100", ours: fanout python drain 10 100 -> cpu, peer: fanout python blinker 10 100 -> cpu, against: blinker, at_most: 0.8}
+      - {what: "Python, ctypes, drain, 10 × 100", ours: fanout ctypes drain 10 100 -> cpu, peer: fanout python blinker 10 100 -> cpu, against: blinker, at_most: 3.3}
+      - {what: "Python, lanes, 10 × 100", ours: fanout python lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 0.6}
+      - {what: "Python, ctypes, lanes, 10 × 100", ours: fanout ctypes lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.7}
+      - {what: "Python, pool, 10 × 100", ours: fanout python pool 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.5}
+      - {what: "Python, drain, 1 × 1", ours: fanout python drain 1 1 -> cpu, peer: fanout python blinker 1 1 -> cpu, against: blinker, at_most: 2}
 
   # N+N means N processes that send and N that serve, with one topic and one thread each, in order of keys. Together
   # they send 1,000 records a second, with random ones of 1,000 keys. After a warm-up, the CPU time of all processes

@@ -25,9 +25,15 @@ const (
 // allPages is the value of --only that chooses the tables that have a page.
 const allPages = "pages"
 
-// sizeGroup has the tables that a whole run leaves out, because they need much disk. They have a line of their own
-// about the run.
+// sizeGroup has the tables that a whole run leaves out, because they need much disk.
 const sizeGroup = "size"
+
+// pubSubGroup has the table of pub-sub.
+const pubSubGroup = "pubsub"
+
+// hasOwnRun reports whether the page has a separate line about the run of the group, so that --write can write the
+// group alone. Such a group has no rows of Java.
+func hasOwnRun(group string) bool { return group == sizeGroup || group == pubSubGroup }
 
 // options has the flags, which ci/bench --help explains.
 type options struct {
@@ -57,15 +63,15 @@ func main() {
 }
 
 func (o options) check() error {
-	hasWholePages := o.only == "" || o.only == allPages || o.only == sizeGroup
+	hasWholePages := o.only == "" || o.only == allPages || hasOwnRun(o.only)
 	switch {
 	case flag.NArg() > 0:
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
 	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
-		return errors.New("--write: needs a whole run, --only pages or --only size, without --match, --against and --smoke")
-	case o.write && o.noJava && o.only != sizeGroup:
+		return errors.New("--write: needs a whole run, or --only with pages, pubsub or size, without --match, --against and --smoke")
+	case o.write && o.noJava && !hasOwnRun(o.only):
 		return errors.New("--write: the rows of Java need JDK 22 or later")
 	}
 	return nil

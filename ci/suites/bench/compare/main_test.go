@@ -63,15 +63,36 @@ func TestSizeIsWrittenAlone(t *testing.T) {
 			require.NoError(t, err)
 			const run = "Measured with `ci/bench --made-up`"
 			assert.Equal(t, only != sizeGroup, strings.Contains(string(page), marker("run")+run))
+			assert.Equal(t, only != sizeGroup, strings.Contains(string(page), marker("run of pubsub")+run))
 			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), marker("run of size")+run))
 			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), "| **5 GB** | 810,000/s |"))
 		})
 	}
 }
 
+func TestPubSubIsWrittenAlone(t *testing.T) {
+	copyPages(t, 1)
+	read := func() (page, rest string) {
+		data, err := os.ReadFile(figuresFile)
+		require.NoError(t, err)
+		rest = string(data)
+		for _, name := range []string{"pubsub", "run of pubsub"} {
+			rest, err = between(rest, marker(name), "")
+			require.NoError(t, err)
+		}
+		return string(data), rest
+	}
+	_, before := read()
+	require.NoError(t, options{rounds: 1, saved: true, write: true, only: pubSubGroup, noJava: true}.run())
+	page, after := read()
+	assert.Equal(t, before, after)
+	assert.Contains(t, page, marker("run of pubsub")+"Measured with `ci/bench --made-up`")
+	assert.Contains(t, page, "| 1.2 µs | blinker | 1.2 µs | 1.00 |\n")
+}
+
 // Otherwise a table would keep its old figures below the date of a new run.
 func TestEveryMarkerHasATable(t *testing.T) {
-	written := map[string][]string{figuresFile: {marker("run"), marker("run of size")}} // page => markers
+	written := map[string][]string{figuresFile: {marker("run"), marker("run of size"), marker("run of pubsub")}} // page => markers
 	for _, table := range copyPages(t, 1).Tables {
 		written[table.Page] = append(written[table.Page], marker(table.Name))
 	}

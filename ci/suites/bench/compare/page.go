@@ -13,17 +13,22 @@ const lastMarker = "<!-- end -->\n"
 // marker returns the line before a generated part.
 func marker(name string) string { return "<!-- ci/bench: " + name + " -->\n" }
 
-// writePages replaces the tables that have a page, and the line about the run.
-func (r results) writePages(tables []table) error {
-	run := "run"
-	if tables[0].Group == sizeGroup {
-		run = "run of size"
-	}
-	err := writeBetween(figuresFile, marker(run), r.about()+"\n")
+// writePages replaces the tables that have a page, and the lines about their runs.
+func (r results) writePages(tables []table) (err error) {
+	runs := map[string]bool{}
 	for _, t := range tables {
-		if t.Page != "" {
-			err = errors.Join(err, writeBetween(t.Page, marker(t.Name), r.markdown(t)))
+		if t.Page == "" {
+			continue
 		}
+		err = errors.Join(err, writeBetween(t.Page, marker(t.Name), r.markdown(t)))
+		if hasOwnRun(t.Group) {
+			runs["run of "+t.Group] = true
+		} else {
+			runs["run"] = true
+		}
+	}
+	for run := range runs {
+		err = errors.Join(err, writeBetween(figuresFile, marker(run), r.about()+"\n"))
 	}
 	return err
 }

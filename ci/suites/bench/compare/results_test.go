@@ -52,6 +52,15 @@ func TestTableOfRatios(t *testing.T) {
 	assert.Equal(t, "\n- slow: The lock.\n", sample.reasons(ratios))
 }
 
+func TestPagesShowRatiosWithoutTargets(t *testing.T) {
+	ratios := table{Page: "a.md", Rows: []row{{What: "slow", Ours: "a -> x", Peer: "b -> x", Against: "b", AtMost: 0.49}}}
+	assert.Equal(t, `| | result | compared with | its result | ratio |
+| --- | --- | --- | --- | --- |
+| slow | 10 ns | b | 40 ns | 0.50 (0.25 to 1.00) |
+`, sample.markdown(ratios))
+	assert.Contains(t, sample.cells(ratios)[1], "≤ 0.49, MISSED")
+}
+
 func TestEmptyColumnsAreLeftOut(t *testing.T) {
 	assert.Equal(t, [][]string{{"", "result"}, {"A", "10.0 ns"}}, sample.cells(table{Rows: []row{{What: "A", Ours: "a -> x"}}}))
 }

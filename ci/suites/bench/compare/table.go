@@ -38,15 +38,19 @@ func (r results) cells(t table) [][]string {
 		return lines
 	}
 	lines := [][]string{{"", "result", "compared with", "its result", "ratio", "target"}}
+	digits := targetDigits
+	if t.Page != "" {
+		digits = figureDigits
+	}
 	for _, row := range t.Rows {
 		peer, ratio, target := "", "", row.target()
 		if row.Peer != "" {
-			peer, ratio = amount(r.Figures[row.Peer], row.Unit, targetDigits), r.figure(row).String()
+			peer, ratio = amount(r.Figures[row.Peer], row.Unit, digits), r.figure(row).String()
 		}
 		if !r.met(row) {
 			target += ", MISSED"
 		}
-		ours := amount(r.Figures[row.Ours], row.Unit, targetDigits)
+		ours := amount(r.Figures[row.Ours], row.Unit, digits)
 		lines = append(lines, []string{row.What, ours, row.Against, peer, ratio, target})
 	}
 	for c := len(lines[0]) - 1; c > 1; c-- {
@@ -125,7 +129,12 @@ func (r results) about() string {
 		r.Command, r.Commit, rounds, r.Date, r.Machine)
 }
 
+// markdown returns the table for a page, which shows no targets.
 func (r results) markdown(t table) string {
+	t.Rows = slices.Clone(t.Rows)
+	for i := range t.Rows {
+		t.Rows[i].AtMost, t.Rows[i].AtLeast = 0, 0
+	}
 	var b strings.Builder
 	for i, line := range r.cells(t) {
 		b.WriteString(strings.ReplaceAll("| "+strings.Join(line, " | ")+" |\n", "|  ", "| "))

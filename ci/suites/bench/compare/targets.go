@@ -108,8 +108,6 @@ func (t table) check(r row) error {
 		return errors.New("has two targets")
 	case t.Columns != nil && (r.Peer != "" || r.target() != ""):
 		return errors.New("has a peer or a target, but its table has columns")
-	case t.Page != "" && t.Columns == nil:
-		return errors.New("is on a page, but its table has no columns")
 	}
 	return nil
 }

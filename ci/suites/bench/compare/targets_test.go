@@ -40,7 +40,6 @@ func TestTargetsAreRefused(t *testing.T) {
 		"rows: [{ours: A -> x, at_most: 1, at_least: 1}]":             "has two targets",
 		"rows: [{ours: A -> x, at_mots: 1}]":                          "field at_mots not found",
 		"columns: [{side: '{} -> x'}], rows: [{ours: A, at_most: 1}]": "its table has columns",
-		"page: a.md, rows: [{ours: A -> x}]":                          "its table has no columns",
 	} {
 		path := filepath.Join(t.TempDir(), "targets.yaml")
 		require.NoError(t, os.WriteFile(path, []byte("tables: [{"+text+"}]"), 0o600))
