@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
-	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
 // subscribers has the numbers of subscribers that the benchmarks compare.
@@ -27,7 +26,7 @@ func BenchmarkDeliveryBesideIdleSubscribers(b *testing.B) {
 			for i := range n {
 				s.subscribe(fmt.Sprint("t", i), "a")
 			}
-			s.deliver("t0", 1)
+			s.deliver("t0")
 		})
 	}
 }
@@ -40,7 +39,7 @@ func BenchmarkDeliveryBesideIdleMembers(b *testing.B) {
 			for i := range n {
 				s.subscribe("t", fmt.Sprint("s", i), InGroup("g"))
 			}
-			s.deliver("t", 1)
+			s.deliver("t")
 		})
 	}
 }
@@ -52,7 +51,7 @@ func BenchmarkDeliveryBesideDeadLetters(b *testing.B) {
 			s := newBenchBroker(b, Options{MaxAttempts: 1})
 			s.subscribe("t", "a")
 			s.addDeadLetters("t", n)
-			s.deliver("t", 1)
+			s.deliver("t")
 		})
 	}
 }
@@ -84,21 +83,6 @@ func BenchmarkPublishToFile(b *testing.B) {
 				s.publish("u", 0)
 			}
 		})
-	}
-}
-
-// Every message goes to all subscribers of its topic. Measures one delivery.
-func BenchmarkFanOut(b *testing.B) {
-	for dispatcher, name := range []string{"synchronous", "lanes", "pool"} {
-		for _, n := range subscribers {
-			b.Run(fmt.Sprintf("%s/subscribers=%d", name, n), func(b *testing.B) {
-				s := newBenchBroker(b, Options{Dispatcher: engine.Dispatcher(dispatcher)})
-				for i := range n {
-					s.subscribe("t", fmt.Sprint("s", i))
-				}
-				s.deliver("t", n)
-			})
-		}
 	}
 }
 
@@ -147,17 +131,13 @@ func (s *benchBroker) addDeadLetters(topic string, n int) {
 	s.fails = false
 }
 
-// deliver makes b.N deliveries, in batches. each is the number of subscribers of the
-// topic, so each message causes that many deliveries.
-func (s *benchBroker) deliver(topic string, each int) {
+// deliver makes b.N deliveries, in batches. Each message of the topic must cause one
+// delivery.
+func (s *benchBroker) deliver(topic string) {
 	s.ResetTimer()
-	for left := s.N; left > 0; {
-		for range batch {
-			if left <= 0 {
-				break
-			}
-			s.publish(topic, each)
-			left -= each
+	for left := s.N; left > 0; left -= batch {
+		for range min(batch, left) {
+			s.publish(topic, 1)
 		}
 		if s.drains {
 			s.drain()

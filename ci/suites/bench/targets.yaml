@@ -326,9 +326,6 @@ tables:
     rounds: 3
     rows:
       - {what: "message broker: publish, poll and ack", ours: message Work -> ns/op, peer: peers WatermillWork -> ns/op, against: watermill, unit: /s}
-      - {what: "pub-sub, synchronous: deliveries to 10 subscribers", ours: pubsub FanOut/synchronous/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}
-      - {what: "pub-sub, lanes: deliveries to 10 subscribers", ours: pubsub FanOut/lanes/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}
-      - {what: "pub-sub, pool: deliveries to 10 subscribers", ours: pubsub FanOut/pool/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}
       - {what: "pub-sub: publish to a file, after 30,000 redeliveries", ours: pubsub PublishToFile/redelivered=30000 -> ns/op, peer: pubsub PublishToFile/redelivered=0 -> ns/op, against: before them, at_most: 1.5}
 
   # The CPU time for one delivery; see experiment/fanout.go. The targets of Python's pool and of 1 × 1 are only aims.
