@@ -265,7 +265,7 @@ func (b *Broker) Drain() (confirmed int, err error) {
 		}
 		if d != nil {
 			var c call
-			c.runAll(d, 0)
+			c.run(d, 0)
 			confirmed += c.confirmed
 			saveErr = c.err
 		}

@@ -33,33 +33,18 @@ type call struct {
 	err       error                           // the journal's error if it could not save the outcome
 }
 
-// runAll calls handlers as long as they confirm and the next delivery is at hand.
-func (c *call) runAll(d *engine.Delivery, timeout time.Duration) {
-	for d != nil {
-		if c.delivery.Load() != d { // it is usually the same, and a store takes longer
-			c.delivery.Store(d)
-		}
-		d = c.run(d, timeout)
-	}
-}
-
-// run calls the handler and settles the delivery. It returns the next delivery, or nil. If the handler panics or calls
+// run calls handlers as long as they confirm and the next delivery is at hand. If a handler panics or calls
 // Goexit, the attempt has failed (PS-03).
-func (c *call) run(d *engine.Delivery, timeout time.Duration) (next *engine.Delivery) {
+func (c *call) run(d *engine.Delivery, timeout time.Duration) {
 	outcome := engine.Failed
 	text := "the handler ended its goroutine"
 	var stack []slog.Attr
 	defer func() {
-		if outcome == engine.Confirmed {
-			next, c.stays, c.err = d.Confirm(math.MaxInt)
-			if c.err == nil {
-				c.confirmed++
-			}
-			return
+		if d != nil {
+			var warning *notice.Entry
+			c.stays, warning, c.err = d.SettleWithWarning(outcome, text)
+			warning.Log(stack...)
 		}
-		var warning *notice.Entry
-		c.stays, warning, c.err = d.SettleWithWarning(outcome, text)
-		warning.Log(stack...)
 	}()
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -67,8 +52,19 @@ func (c *call) run(d *engine.Delivery, timeout time.Duration) (next *engine.Deli
 			text = handler.PanicText(cause) // calls the user's String method, which may call Goexit
 		}
 	}()
-	outcome, text = d.Tag.(*subscriber).handle(d, timeout)
-	return nil
+	for d != nil {
+		if c.delivery.Load() != d { // it is usually the same, and a store takes longer
+			c.delivery.Store(d)
+		}
+		if other, why := d.Tag.(*subscriber).handle(d, timeout); other != engine.Confirmed {
+			outcome = other
+			text = why
+			return
+		}
+		if d, c.stays, c.err = d.Confirm(math.MaxInt); c.err == nil {
+			c.confirmed++
+		}
+	}
 }
 
 // handle calls the filter and the handler.

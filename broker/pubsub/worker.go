@@ -64,7 +64,7 @@ func (w *worker) serve() {
 		w.call.delivery.Store(nil)
 		w.ends = !w.call.stays
 	}()
-	w.call.runAll(d, w.broker.engine.Options().HandlerTimeout)
+	w.call.run(d, w.broker.engine.Options().HandlerTimeout)
 }
 
 func (w *worker) leave() {

@@ -75,58 +75,6 @@ func (d *Delivery) settle(r result) (stays bool, warning *notice.Entry, err erro
 	return true, warning, err
 }
 
-// Confirm is [Delivery.Settle] with [Confirmed]. It also returns the next delivery of the walk or worker, if that is
-// at hand and fits into room. If next is nil, call Next as usual. Confirm never waits for a message.
-//
-// next is usually d itself with other fields, so do not use d afterwards. Its field Spare is false, because a thread
-// that goes on leaves the pool as many idle threads as it had.
-func (d *Delivery) Confirm(room int) (next *Delivery, stays bool, err error) {
-	next, isEnded, stays, err := d.confirm(room)
-	if pool := d.topic.engine.pool; pool != nil && isEnded && err == nil {
-		// Other subscriptions have their turn. Errors can wait, because Next returns them again.
-		next, _ = (&Worker{d.topic.engine, pool}).take(&waitLimit{}, room)
-	}
-	return next, stays, err
-}
-
-// confirm returns d if it has become the next delivery. That takes one lock and no allocation, because the call keeps
-// its place in the counts of the queue and the engine. isEnded reports whether confirm has ended the call instead.
-func (d *Delivery) confirm(room int) (next *Delivery, isEnded, stays bool, err error) {
-	t := d.topic
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if d.settled || d.timedOut {
-		return nil, false, d.ignoreOutcome(), nil
-	}
-	d.turnContinues, _, err = t.settle(d, result{outcome: Confirmed})
-	isExpiring := d.timeout != nil && !d.timeout.Stop() // its timer waits for the lock, and would fail the next message
-	if err != nil || isExpiring || t.closed || !d.moveOn(room) {
-		d.end()
-		return nil, true, true, err
-	}
-	d.Spare = false
-	if d.timeout != nil {
-		d.timeout.Reset(t.engine.options.HandlerTimeout)
-	}
-	return d, false, true, nil
-}
-
-// moveOn makes d the next delivery of its walk or worker, if that belongs to the same topic and is at hand.
-func (d *Delivery) moveOn(room int) bool {
-	if d.walk != nil {
-		return d.walk.moveOn(room)
-	}
-	c := d.cursor
-	if !c.isAtHand(room) || d.topic.queueOf(c) != d.queue {
-		return false
-	}
-	if c.turn.lane == nil && !d.queue.isEmpty() { // in a pool, subscriptions take turns after each message
-		return false
-	}
-	c.begin(d)
-	return true
-}
-
 // end ends a call whose result is applied.
 func (d *Delivery) end() {
 	d.settled = true

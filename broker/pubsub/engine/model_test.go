@@ -317,7 +317,16 @@ func (m *stateMachine) confirm(t *rapid.T, call *naiveCall) {
 	before.settled = true
 	isSaved := !call.late && call.of.topic.cursors[call.of.id] == call.of
 	m.journal.calls = nil
+	isInMemory := rapid.Bool().Draw(t, "as in memory")
+	if isInMemory {
+		m.journal.failOn(0)
+		m.engine.options.Journal = nil // allows stepForward
+	}
 	next, stays, err := d.Confirm(room)
+	m.engine.options.Journal = m.journal
+	if isInMemory && isSaved && len(m.journal.calls) == 0 {
+		must(t, m.journal.Save(d.Topic, d.cursor.id, d.cursor.progress, nil, nil))
+	}
 	m.checkSettled(t, call, Confirmed, stays, err)
 	if call.walk == nil {
 		if isSaved {

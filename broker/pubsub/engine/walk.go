@@ -83,9 +83,6 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 // moveOn makes the last delivery, which is confirmed, the next one of the current topic. If that is not at hand, it
 // changes nothing and returns false.
 func (w *Walk) moveOn(room int) bool {
-	if w.ended {
-		return false
-	}
 	for i, c := range w.cursors {
 		isUsedByOther := i > 0 && c.busy
 		if isUsedByOther || !c.hasMessage() {
