@@ -98,7 +98,8 @@ TEST(Logger, GetsTheFailuresOfPubSub) {
         broker.publish("t", "x");
         broker.drain();
     }
-    EXPECT_EQ(lines, "handler failed: topic=t subscription=s offset=0 attempt=1 then=retry error=\"a\\nb\"");
+    EXPECT_EQ(lines, "handler failed: topic=t subscription=s offset=0 attempt=1 then=retry "
+                     "error=\"std::runtime_error: a\\nb\"");
 }
 
 TEST(Logger, GetsOneWarningForARetryAfterTheService) {

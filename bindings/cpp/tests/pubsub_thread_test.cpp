@@ -92,6 +92,27 @@ TEST_P(Workers, NoCallAfterUnsubscribe) { // PS-08
     }
 }
 
+// The filter stands for any delay between the moment at which a delivery is taken and its handler.
+TEST_P(Workers, NoHandlerBeginsAfterUnsubscribe) { // PS-08
+    Seen seen;
+    Event taken;
+    Event unsubscribed;
+    SubscribeOptions options;
+    options.filter = [&](const Message &) {
+        taken.set();
+        unsubscribed.wait();
+        return true;
+    };
+    PubSub broker = with_topic();
+    broker.subscribe("t", "n", seen.handler(), options);
+    broker.publish("t", "x");
+    taken.wait();
+    broker.unsubscribe("t", "n");
+    unsubscribed.set();
+    broker.close();
+    EXPECT_EQ(seen.payloads(), Payloads{});
+}
+
 TEST_P(Workers, CloseWaitsForHandlers) { // PS-08
     Event began;
     std::atomic<bool> ended{false};

@@ -377,6 +377,6 @@ bindings/cpp/include/eventbroker/delivery.hpp:
     to: '[&] { static std::recursive_mutex all; const std::lock_guard guard(all); return «»; }()'
   - {what: drain confirms what a filter skips, at: '«EB_PUBSUB_FILTERED»', to: EB_PUBSUB_CONFIRMED}
   - {what: drain confirms if a handler returns false, at: ': «EB_PUBSUB_FAILED»', to: EB_PUBSUB_CONFIRMED}
-  - {what: drain confirms if a handler throws, at: '«EB_PUBSUB_FAILED», error', to: EB_PUBSUB_CONFIRMED}
+  - {what: drain confirms if a handler throws, at: '«fail(frame, error.what())»', to: 'settle(frame, EB_PUBSUB_CONFIRMED, "")'}
   - {what: drain counts failed attempts, at: '+= «settled.confirmed»', to: 'true'}
   - {what: letter_errors lack what a handler throws, at: '«error.what()»', to: nullptr}

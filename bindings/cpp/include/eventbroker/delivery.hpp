@@ -2,14 +2,14 @@
 #pragma once
 
 #include <eventbroker.h>
+#include <eventbroker/argument.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/handler.hpp>
+#include <eventbroker/reason.hpp>
 
 #include <cstdint>
-#include <cstring>
 #include <exception>
 #include <memory>
-#include <stdexcept>
 #include <string>
 #include <utility>
 
@@ -56,11 +56,14 @@ inline std::int64_t call_subscriber(std::shared_ptr<const Subscriber> &&found, c
     const Inside inside;
     const std::shared_ptr<const Subscriber> subscriber = std::move(found);
     if (subscriber == nullptr) {
-        throw std::runtime_error("the handler does not exist any more");
+        return EB_PUBSUB_NOT_CALLED;
     }
     const Message message = delivery.message();
-    if (subscriber->filter && !subscriber->filter(message)) {
+    if (subscriber->filter && !subscriber->has_ended && !subscriber->filter(message)) {
         return EB_PUBSUB_FILTERED;
+    }
+    if (subscriber->has_ended) { // last, because unsubscribe may have returned since the delivery was taken (PS-08)
+        return EB_PUBSUB_NOT_CALLED;
     }
     return subscriber->handler(message) ? EB_PUBSUB_CONFIRMED : EB_PUBSUB_FAILED;
 }
@@ -68,30 +71,43 @@ inline std::int64_t call_subscriber(std::shared_ptr<const Subscriber> &&found, c
 /// The result of a delivery.
 struct Settled {
     bool confirmed = false;
-    std::int64_t status = 1; ///< result of eb_pubsub_settle
+    std::int64_t status = 1; ///< result of eb_pubsub_confirm or eb_pubsub_settle
+
+    /// Returns whether the frame has the next delivery.
+    [[nodiscard]] bool has_next() const noexcept { return status == 2; }
 };
 
-inline void settle(std::uint64_t token, std::int64_t outcome, const char *text, Settled &settled) noexcept {
-    const char *why = text == nullptr ? "" : text;
-    settled.status = eb_pubsub_settle(token, outcome, why, static_cast<std::int64_t>(std::strlen(why)));
-    settled.confirmed = outcome == EB_PUBSUB_CONFIRMED && settled.status >= 0;
+inline Settled settle(DeliveryFrame &frame, std::int64_t outcome, Text text) noexcept {
+    if (outcome == EB_PUBSUB_CONFIRMED) {
+        const std::int64_t status = eb_pubsub_confirm(frame->token, frame.data(), DeliveryFrame::size());
+        return {status >= 0, status};
+    }
+    return {false, eb_pubsub_settle(frame->token, outcome, text.data(), text.size())};
+}
+
+/// Settles the delivery as failed by the current exception. The log also gets its type and its cause.
+inline Settled fail(const DeliveryFrame &frame, const char *what) noexcept {
+    const Text text = what == nullptr ? "" : what;
+    const Reason reason(std::current_exception());
+    return {false, eb_pubsub_fail(frame->token, text.data(), text.size(), reason.text().data(), reason.text().size(),
+                                  nullptr)};
 }
 
 /// Settles the delivery with the outcome that call() returns, or as failed if call() throws (PS-03). It is also a
 /// failure if call() ends the thread, for example with pthread_exit. glibc does this with an exception, which must be
 /// rethrown, because glibc otherwise aborts the program.
 template <typename Call>
-void settle_with(std::uint64_t token, Settled &settled, Call call) {
+void settle_with(DeliveryFrame &frame, Settled &settled, Call call) {
     try {
-        settle(token, call(), "the handler returned false", settled); // the text is only used for a failure
+        settled = settle(frame, call(), "the handler returned false"); // the text is only used for a failure
     } catch (const std::exception &error) {
-        settle(token, EB_PUBSUB_FAILED, error.what(), settled);
+        settled = fail(frame, error.what());
     } catch (...) {
         if (std::current_exception() == nullptr) { // the thread ends
-            settle(token, EB_PUBSUB_FAILED, "the handler ended its thread", settled);
+            settled = settle(frame, EB_PUBSUB_FAILED, "the handler ended its thread");
             throw;
         }
-        settle(token, EB_PUBSUB_FAILED, "unknown exception", settled);
+        settled = fail(frame, "unknown exception");
     }
 }
 
@@ -123,16 +139,12 @@ inline bool is_file_error(std::int64_t status) noexcept {
 /// broker's file cannot be changed, it continues with the other subscriptions and throws the error at the end.
 inline std::int64_t drain(Walk &walk, Handlers &handlers) {
     DeliveryFrame frame;
-    Handlers::Taker taker(handlers);
     std::int64_t confirmed = 0;
     std::exception_ptr failure;
-    for (;;) {
-        taker.begin();
-        std::int64_t status = walk.next(frame);
-        std::shared_ptr<const Subscriber> subscriber = taker.end(status == 1 ? frame->cookie : 0);
+    for (Settled settled;;) {
+        std::int64_t status = settled.has_next() ? 1 : walk.next(frame);
         if (status == 1) {
-            Settled settled;
-            settle_with(frame->token, settled, [&] { return call_subscriber(std::move(subscriber), frame); });
+            settle_with(frame, settled, [&] { return call_subscriber(handlers.find(frame->cookie), frame); });
             confirmed += settled.confirmed;
             status = settled.status;
         } else if (!is_file_error(status)) {

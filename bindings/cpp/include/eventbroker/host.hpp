@@ -51,37 +51,44 @@ class Host : public std::enable_shared_from_this<Host> {
 
     [[nodiscard]] std::uint64_t broker() const noexcept { return broker_; }
 
-    void subscribe(Text topic, Text name, const std::shared_ptr<const Subscriber> &subscriber,
+    void subscribe(Text topic, Text name, const std::shared_ptr<Subscriber> &subscriber,
                    const eb_pubsub_subscription &options) {
         threads_.reap();
-        Handlers::Entries free;
+        std::shared_ptr<Subscriber> earlier; // destroyed without the lock
         const std::lock_guard registration(registration_);
-        if (lanes_) {
-            subscribe_lane(topic, name, subscriber, options);
-            return;
-        }
-        const auto entry = cookies_.try_emplace({topic.string(), name.string()}, 0).first;
+        const auto [entry, is_new] = by_name_.try_emplace({topic.string(), name.string()});
         try {
-            const std::uint64_t cookie = subscribe_cookie(topic, name, subscriber, options, free);
-            // Removes the handler of an earlier subscription with this name, which may have been disconnected.
-            handlers_.remove(std::exchange(entry->second, cookie), free);
+            if (lanes_) {
+                subscribe_lane(topic, name, subscriber, options);
+            } else {
+                handlers_.add(subscriber); // before subscribing, because a delivery may come at once
+                check(eb_pubsub_subscribe(broker_, topic.data(), topic.size(), name.data(), name.size(),
+                                          subscriber->cookie, &options, nullptr));
+            }
         } catch (...) {
-            if (entry->second == 0) {
-                cookies_.erase(entry);
+            handlers_.end(*subscriber);
+            if (is_new) {
+                by_name_.erase(entry);
             }
             throw;
+        }
+        earlier = std::exchange(entry->second, subscriber).lock();
+        if (earlier) { // its subscription was disconnected
+            handlers_.end(*earlier);
         }
     }
 
     bool unsubscribe(Text topic, Text name) {
-        Handlers::Entries free;
+        std::shared_ptr<Subscriber> subscriber; // destroyed without the lock
         const Key key(topic.string(), name.string());
         const std::lock_guard registration(registration_);
         const bool ended =
             check(eb_pubsub_unsubscribe(broker_, topic.data(), topic.size(), name.data(), name.size())) == 1;
-        if (const auto entry = cookies_.find(key); entry != cookies_.end()) {
-            handlers_.remove(entry->second, free);
-            cookies_.erase(entry);
+        if (const auto entry = by_name_.extract(key)) {
+            subscriber = entry.mapped().lock();
+        }
+        if (subscriber) {
+            handlers_.end(*subscriber);
         }
         return ended;
     }
@@ -129,17 +136,9 @@ class Host : public std::enable_shared_from_this<Host> {
 
     /// The memory of a thread. It is allocated before the thread starts, so that the caller gets std::bad_alloc.
     struct Workspace {
-        explicit Workspace(Handlers &handlers) : taker(handlers) {}
-
         DeliveryFrame frame;
-        Handlers::Taker taker;
         Settled settled; // the result of the last call
     };
-
-    /// How long a thread waits for a delivery, in milliseconds. Threads of a pool wake up regularly to destroy the
-    /// handlers of subscriptions that have ended.
-    static constexpr std::int64_t lane_wait = EB_PUBSUB_MAX_TIMEOUT;
-    static constexpr std::int64_t pool_wait = 1000;
 
     /// Starts the thread first, so that every subscription has one. If subscribing fails, the thread ends.
     void subscribe_lane(Text topic, Text name, const std::shared_ptr<const Subscriber> &subscriber,
@@ -150,23 +149,9 @@ class Host : public std::enable_shared_from_this<Host> {
                                   &lane->handle));
     }
 
-    std::uint64_t subscribe_cookie(Text topic, Text name, const std::shared_ptr<const Subscriber> &subscriber,
-                                   const eb_pubsub_subscription &options, Handlers::Entries &free) {
-        // Before subscribing, because a delivery may come at once.
-        const std::uint64_t cookie = handlers_.add(subscriber);
-        try {
-            check(eb_pubsub_subscribe(broker_, topic.data(), topic.size(), name.data(), name.size(), cookie, &options,
-                                      nullptr));
-        } catch (...) {
-            handlers_.remove(cookie, free);
-            throw;
-        }
-        return cookie;
-    }
-
     void start(std::shared_ptr<Worker> worker) {
         threads_.start([host = shared_from_this(), worker = std::move(worker),
-                        workspace = std::make_unique<Workspace>(handlers_)](Threads::Thread &thread) mutable {
+                        workspace = std::make_unique<Workspace>()](Threads::Thread &thread) mutable {
             host->work(thread, std::move(worker), std::move(workspace));
         });
     }
@@ -196,22 +181,22 @@ class Host : public std::enable_shared_from_this<Host> {
 
     /// Waits for a delivery and calls its handler. Returns false if the thread should end.
     bool serve(Threads::Thread &thread, Workspace &workspace, const std::shared_ptr<Worker> &worker) {
-        const bool lane = worker->subscriber != nullptr;
-        workspace.taker.begin();
-        const std::int64_t taken =
-            eb_pubsub_wait(worker->handle, lane ? lane_wait : pool_wait, workspace.frame.data(), DeliveryFrame::size());
-        // Before end(), because close() removes all handlers and then joins the threads that call no handler.
-        thread.calling = taken == 1;
-        std::shared_ptr<const Subscriber> subscriber = workspace.taker.end(taken == 1 ? workspace.frame->cookie : 0);
-        if (taken != 1) {
-            return taken == 0;
+        DeliveryFrame &frame = workspace.frame;
+        if (!workspace.settled.has_next()) {
+            const std::int64_t taken =
+                eb_pubsub_wait(worker->handle, EB_PUBSUB_MAX_TIMEOUT, frame.data(), DeliveryFrame::size());
+            if (taken != 1) {
+                return taken == 0;
+            }
         }
-        if (workspace.frame->start_worker == 1) {
+        // Before find(), because close() removes all handlers and then joins the threads that call no handler.
+        thread.calling = true;
+        if (frame->start_worker == 1) {
             start_another(worker);
         }
-        settle_with(workspace.frame->token, workspace.settled, [&] {
+        settle_with(frame, workspace.settled, [&] {
             const Calling calling(thread);
-            return call_subscriber(lane ? std::shared_ptr(worker->subscriber) : std::move(subscriber), workspace.frame);
+            return call_subscriber(worker->subscriber ? worker->subscriber : handlers_.find(frame->cookie), frame);
         });
         return workspace.settled.status != 0 || replaces_missing();
     }
@@ -244,8 +229,8 @@ class Host : public std::enable_shared_from_this<Host> {
     Threads threads_;
     std::atomic<int> missing_{0};
 
-    std::mutex registration_; // guards cookies_; held while a subscription begins or ends
-    std::map<Key, std::uint64_t> cookies_;
+    std::mutex registration_;                          // guards by_name_; held while a subscription begins or ends
+    std::map<Key, std::weak_ptr<Subscriber>> by_name_; // a lane or handlers_ owns the subscriber
 };
 
 } // namespace eventbroker::detail

@@ -227,15 +227,16 @@ class PubSub {
         const eb_pubsub_subscription given{sizeof given, group == nullptr ? nullptr : group->data(),
                                            group == nullptr ? 0 : static_cast<std::int64_t>(group->size()),
                                            static_cast<std::int64_t>(options.policy), options.filter ? 1 : 0};
-        host->subscribe(topic, name,
-                        std::make_shared<const detail::Subscriber>(
-                            detail::Subscriber{std::move(handler), std::move(options.filter)}),
-                        given);
+        const auto subscriber = std::make_shared<detail::Subscriber>();
+        subscriber->handler = std::move(handler);
+        subscriber->filter = std::move(options.filter);
+        host->subscribe(topic, name, subscriber, given);
     }
 
     /// Removes a subscription and returns true, or returns false if it does not exist. It deletes the offset and
     /// the dead letters of the subscription, but a group keeps its own. If the handler is running, it continues to
-    /// its end, and its result counts; no other call begins.
+    /// its end, and its result counts; no handler begins after that. unsubscribe() does not wait for the running
+    /// handler, and neither does wait_idle() afterwards. So let the handler own what it uses, by a std::shared_ptr.
     bool unsubscribe(Text topic, Text name) {
         validate(topic, name);
         const std::shared_ptr<detail::Host> host = host_;
