@@ -165,7 +165,7 @@ public final class PubSub implements AutoCloseable {
 
     /**
      * Removes a subscription with its offset and its dead letters, or returns false if it does not exist. A group keeps
-     * its offset and dead letters. A running handler continues to its end.
+     * its offset and dead letters. A running handler continues to its end, and no handler begins after that.
      */
     public boolean unsubscribe(String topic, String name) {
         return subscriptions.remove(topic, name);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
@@ -20,8 +21,10 @@ import java.util.function.Predicate;
 final class Subscriptions {
     private record Key(String topic, String name) {}
 
-    private record Subscription(long cookie, Predicate<PubSub.Message> filter, PubSub.Subscriber handler) {}
+    private record Subscription(
+            long cookie, Predicate<PubSub.Message> filter, PubSub.Subscriber handler, AtomicBoolean ended) {}
 
+    /** The subscription is null if it has ended. */
     private record Delivery(Subscription subscription, boolean startWorker, String topic, PubSub.Message message) {}
 
     /**
@@ -34,20 +37,19 @@ final class Subscriptions {
         boolean called; // whether the handler or its filter got the message
         int outcome;
         Throwable thrown; // what the handler has thrown, or null
+        Delivery next; // what the last confirmation has taken, until its handler is called
         volatile boolean dropped;
+
+        /** Begins a delivery, which has failed unless its handler says otherwise. */
+        void begin() {
+            outcome = Abi.PUBSUB_FAILED;
+            thrown = null;
+            called = false;
+        }
     }
 
-    /**
-     * A link in the chain of ended subscriptions. A subscription can end between the moment at which a thread takes its
-     * delivery and the search for its handler. So the thread holds the end of the chain while it takes, and searches
-     * from there. The garbage collector frees the links that no thread holds.
-     */
-    private static final class Ended {
-        Subscription subscription; // set before next
-        volatile Ended next;
-    }
-
-    private static final long WAIT = 10_000; // milliseconds after which an idle thread lets go of ended subscriptions
+    private static final long HAS_NEXT = 2; // a result of eb_pubsub_confirm
+    private static final long WAIT = 3_600_000; // milliseconds; the library wakes a thread that has something to do
     private static final long LOGGER_WAIT = 10_000; // milliseconds; the logger may need a lock of the caller of close
 
     // Whether the thread is in a handler. The library cannot tell that for a virtual thread.
@@ -67,7 +69,6 @@ final class Subscriptions {
     private final Lock lock = new ReentrantLock(); // guards all changes of the fields below
     private final Map<Key, Subscription> byName = new HashMap<>();
     private final Map<Long, Subscription> byCookie = new ConcurrentHashMap<>();
-    private volatile Ended lastEnded = new Ended();
     private long lastCookie;
 
     Subscriptions(Handle broker, boolean lanes) {
@@ -97,7 +98,7 @@ final class Subscriptions {
         lock.lock();
         long cookie = ++lastCookie;
         try {
-            var added = new Subscription(cookie, options.filter, handler);
+            var added = new Subscription(cookie, options.filter, handler, new AtomicBoolean());
             byCookie.put(cookie, added); // first, because a delivery may come at once
             lane.complete(broker.call(
                     Handle.numberFrom(c -> c.pubsubSubscribe(topic, name, cookie, options.write(c), c.output()))));
@@ -142,15 +143,17 @@ final class Subscriptions {
     private int drain(Slot slot) {
         int confirmed = 0;
         StorageException failure = null;
-        while (!Thread.currentThread().isInterrupted()) { // otherwise handlers that wait would use up their attempts
+        // An interrupt ends the loop, because handlers that wait would use up their attempts.
+        while (slot.next != null || !Thread.currentThread().isInterrupted()) {
             try {
                 Delivery delivery = take(slot.walk, Call::pubsubNext, slot);
                 if (delivery == null) {
                     break;
                 }
                 callHandler(delivery, slot);
+                boolean isConfirmed = slot.outcome == Abi.PUBSUB_CONFIRMED;
                 settle(slot);
-                confirmed += slot.outcome == Abi.PUBSUB_CONFIRMED ? 1 : 0;
+                confirmed += isConfirmed ? 1 : 0;
             } catch (StorageException e) {
                 failure = failure == null ? e : failure;
             } catch (IllegalStateException _) { // the broker was closed meanwhile
@@ -206,7 +209,7 @@ final class Subscriptions {
         var slot = new Slot();
         while (true) {
             try {
-                if (slot.token == 0) {
+                if (slot.token == 0 || slot.next != null) {
                     serve(worker, slot);
                 } else if (!settleOnWorker(slot) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
                     return;
@@ -239,28 +242,30 @@ final class Subscriptions {
         Thread.interrupted(); // otherwise the logger and the pauses for memory would be interrupted
     }
 
-    /** Returns the eb_pubsub_delivery that the call writes, or null. */
+    /** Returns the delivery that the last confirmation has taken, or otherwise the one that the call writes, or null. */
     private Delivery take(long source, Call.Body<Long> call, Slot slot) {
-        Ended since = lastEnded;
-        slot.outcome = Abi.PUBSUB_FAILED;
-        slot.thrown = null;
-        slot.called = false;
+        if (slot.next != null) {
+            Delivery next = slot.next;
+            slot.next = null;
+            return next;
+        }
+        slot.begin();
         return Call.run(source, c -> {
             if (call.apply(c) == 0) {
                 return null;
             }
             slot.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
-            return readOrWaitForMemory(c, since, slot);
+            return readOrWaitForMemory(c, slot);
         });
     }
 
     /**
      * Reads the delivery. If the heap is full, a thread of the broker waits, because giving up counts as an attempt.
      */
-    private Delivery readOrWaitForMemory(Call c, Ended since, Slot slot) {
+    private Delivery readOrWaitForMemory(Call c, Slot slot) {
         for (int pauses = 1; ; pauses = Math.min(2 * pauses, 32)) { // each try collects the garbage
             try {
-                return read(c.read().skip(8), since);
+                return read(c.read().skip(8));
             } catch (OutOfMemoryError e) {
                 if (slot.walk != 0 || broker.isClosed()) {
                     throw e;
@@ -275,8 +280,8 @@ final class Subscriptions {
         }
     }
 
-    private Delivery read(FrameReader in, Ended since) {
-        Subscription subscription = find(in.int64(), since);
+    private Delivery read(FrameReader in) {
+        Subscription subscription = byCookie.get(in.int64());
         long offset = in.int64();
         int attempt = (int) in.int64();
         boolean startWorker = in.int64() == 1;
@@ -288,12 +293,18 @@ final class Subscriptions {
 
     private static void callHandler(Delivery delivery, Slot slot) {
         Subscription subscription = delivery.subscription;
+        if (subscription == null || subscription.ended.get()) {
+            slot.outcome = Abi.PUBSUB_NOT_CALLED;
+            return;
+        }
         boolean nested = isInsideHandler();
         INSIDE_HANDLER.set(true);
         slot.called = true;
         try {
             if (subscription.filter != null && !subscription.filter.test(delivery.message)) {
                 slot.outcome = Abi.PUBSUB_FILTERED;
+            } else if (subscription.ended.get()) { // again, because unsubscribe may have returned meanwhile (PS-08)
+                slot.outcome = Abi.PUBSUB_NOT_CALLED;
             } else if (subscription.handler.onMessage(delivery.topic, delivery.message)) {
                 slot.outcome = Abi.PUBSUB_CONFIRMED;
             }
@@ -308,17 +319,42 @@ final class Subscriptions {
     }
 
     /** Reports the outcome, and returns whether the library still needs this thread. */
-    private static boolean settle(Slot slot) {
-        String text = slot.outcome == Abi.PUBSUB_FAILED ? describeFailure(slot) : null;
-        Throwable error = slot.thrown instanceof Error && slot.walk == 0 ? slot.thrown : null; // drain throws it
+    private boolean settle(Slot slot) {
+        boolean goesOn = !slot.dropped && !Thread.currentThread().isInterrupted();
         try {
-            boolean needed = Call.run(slot.token, c -> c.pubsubSettleWithLog(slot.outcome, text, c.log(error)) == 1);
-            slot.token = 0;
-            return needed;
+            return slot.outcome == Abi.PUBSUB_CONFIRMED && goesOn ? confirm(slot) : settleOnly(slot);
         } catch (RuntimeException e) { // the library has answered, so the token is used up
             slot.token = 0;
             throw e;
         }
+    }
+
+    /** Confirms the delivery, and takes the next one if the library has it at hand. */
+    private boolean confirm(Slot slot) {
+        return Call.run(slot.token, c -> {
+            long status = c.pubsubConfirm();
+            if (status == HAS_NEXT) {
+                slot.begin(); // before anything needs the heap, because the token now stands for the next message
+                slot.next = readOrWaitForMemory(c, slot);
+            } else {
+                slot.token = 0;
+            }
+            return status != 0;
+        });
+    }
+
+    private static boolean settleOnly(Slot slot) {
+        String text = slot.outcome == Abi.PUBSUB_FAILED ? describeFailure(slot) : null;
+        long status;
+        if (slot.thrown == null) {
+            status = Call.run(slot.token, c -> c.pubsubSettleWithLog(slot.outcome, text, c.log(null)));
+        } else {
+            String reason = Reason.of(slot.thrown);
+            Throwable shown = slot.thrown instanceof Error && slot.walk != 0 ? null : slot.thrown; // drain throws it
+            status = Call.run(slot.token, c -> c.pubsubFail(text, reason, c.log(shown)));
+        }
+        slot.token = 0;
+        return status == 1;
     }
 
     private boolean settleOnWorker(Slot slot) {
@@ -335,7 +371,7 @@ final class Subscriptions {
         }
     }
 
-    private static boolean settleOrLog(Slot slot) {
+    private boolean settleOrLog(Slot slot) {
         try {
             return settle(slot);
         } catch (StorageException e) {
@@ -354,20 +390,10 @@ final class Subscriptions {
         return slot.called ? "the handler did not return true" : "no heap or stack was left to call the handler";
     }
 
-    private Subscription find(long cookie, Ended since) {
-        Subscription found = byCookie.get(cookie);
-        for (Ended link = since; found == null || found.cookie != cookie; link = link.next) {
-            found = link.subscription;
-        }
-        return found;
-    }
-
-    private void forget(Subscription ended) {
-        if (ended != null) {
-            lastEnded.subscription = ended;
-            lastEnded.next = new Ended();
-            lastEnded = lastEnded.next;
-            byCookie.remove(ended.cookie);
+    private void forget(Subscription subscription) {
+        if (subscription != null) {
+            subscription.ended.set(true);
+            byCookie.remove(subscription.cookie);
         }
     }
 

@@ -6,6 +6,7 @@ import static io.github.eventbroker.Threads.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -148,11 +149,67 @@ class PubSubTest {
         broker.publish("t", "a");
         broker.waitIdle(HANG_LIMIT);
         broker.close();
-        assertEquals(
-                List.of("handler failed: topic=t subscription=s offset=0 attempt=1 then=\"dead letter\""
-                        + " error=\"java.lang.NoClassDefFoundError: a\\n\\x1b[2J\""),
-                warnings.with("NoClassDefFoundError"));
+        String start = "handler failed: topic=t subscription=s offset=0 attempt=1 then=\"dead letter\""
+                + " error=\"java.lang.NoClassDefFoundError: a\\n\\x1b[2J";
+        assertEquals(warnings.with("NoClassDefFoundError"), warnings.with(start));
+        assertEquals(1, warnings.with(start).size());
         assertTrue(warnings.await("NoClassDefFoundError").getThrown().getStackTrace().length > 0);
+    }
+
+    @Test
+    void theLogHasTheCauseOfAFailureAndOnceItsStack() throws Exception {
+        open(new PubSubOptions().maxAttempts(2));
+        broker.subscribe("t", "s", (_, _) -> {
+            throw new IllegalStateException("no price", new ArithmeticException("empty"));
+        });
+        broker.publish("t", "a");
+        broker.drain();
+        broker.drain();
+        String error = "java.lang.IllegalStateException: no price";
+        String reason = " error=\"" + error + "; caused by java.lang.ArithmeticException: empty";
+        assertInstanceOf(
+                IllegalStateException.class,
+                warnings.await("then=retry" + reason).getThrown());
+        assertNull(warnings.await("then=\"dead letter\"" + reason).getThrown());
+        assertEquals(error, broker.deadLetters("t", "s").getFirst().error());
+    }
+
+    /** The filter stands for any delay between the moment at which a delivery is taken and its handler. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SYNCHRONOUS", "LANES", "POOL"})
+    void noHandlerBeginsAfterUnsubscribe(String dispatcher) throws Exception {
+        open(with(dispatcher));
+        var handled = new AtomicInteger();
+        var options = new SubscribeOptions().filter(_ -> {
+            called.add(Thread.currentThread());
+            finish.acquireUninterruptibly();
+            return true;
+        });
+        broker.subscribe("t", "s", options, (_, _) -> handled.incrementAndGet() > 0);
+        broker.publish("t", "a");
+        var draining = start(false, broker::drain);
+        called.take();
+        broker.unsubscribe("t", "s");
+        finish.release();
+        assertEquals(0, draining.result());
+        broker.close();
+        assertEquals(0, handled.get());
+    }
+
+    @Test
+    void anInterruptEndsDrainBeforeTheNextMessage() {
+        open(new PubSubOptions());
+        broker.createTopic("all");
+        broker.subscribe("all", "s", (_, _) -> {
+            Thread.currentThread().interrupt();
+            return true;
+        });
+        broker.publish("all", "a");
+        broker.publish("all", "b");
+        int confirmed = broker.drain();
+        assertTrue(Thread.interrupted());
+        assertEquals(1, confirmed);
+        assertEquals(new PubSub.Status(true, 1, 0, 0, null), broker.status("all", "s"));
     }
 
     @Test
@@ -194,7 +251,7 @@ class PubSubTest {
     }
 
     @Test
-    void aDeliveryFindsItsHandlerAfterUnsubscribe() throws Exception {
+    void unsubscribeFromAGroupLosesNoMessage() throws Exception {
         open(with("POOL").maxAttempts(1));
         broker.createTopic("all");
         var handled = new AtomicInteger();
