@@ -52,6 +52,7 @@ chance_steps() {
     "$1" 3 native "kit test" "C++: members" cpp_members
 
     "$1" 50 python "kit venv" "Python: handlers" python_tests 0 tests/test_pubsub_thread.py
+    "$1" 5 python "kit venv" "Python: 10,000 rounds of unsubscribe" python_rounds 1 tests/test_pubsub_unsubscribe.py
     "$1" 5 python "kit venv" "Python: ends of a process" python_rounds 8 tests/test_exit.py
     "$1" 5 python "kit venv" "Python: 1,000 signals for run" python_tests 0 -m slow tests/test_run.py
     "$1" 3 python "kit venv" "Python: members" python_rounds 20 tests/test_churn.py

@@ -42,6 +42,7 @@ typedef struct {
     long long max_payload;                   /* of a broker; 0 if it is borrowed */
     long long max_record_size;               /* in bytes; in a Consumer 0 until the library has said it */
     char binary;                             /* whether payloads are bytes and not str */
+    char is_in_memory;                       /* whether a PubSub is known to have no file */
 } Owner;
 
 /* Arguments of a method, without self. */
@@ -86,7 +87,13 @@ typedef struct {
     X(eb_message_publish)            \
     X(eb_message_poll)               \
     X(eb_message_ack)                \
-    X(eb_message_nack)
+    X(eb_message_nack)               \
+    X(eb_pubsub_publish)             \
+    X(eb_pubsub_drain)               \
+    X(eb_pubsub_next)                \
+    X(eb_pubsub_confirm)             \
+    X(eb_pubsub_settle)              \
+    X(eb_pubsub_end)
 
 typedef struct {
 #define MEMBER(name) __typeof__(&name) name;
@@ -183,6 +190,10 @@ PyObject *make_position(PyObject *self, const eb_event_receipt *receipt);
 /* send_many.c: parts of EventBroker.send_many. */
 PyObject *encode_records(PyObject *self, const Call *call);
 PyObject *try_send_records(PyObject *self, const Call *call);
+
+/* pubsub.c */
+extern PyMethodDef pubsub_methods[];
+PyObject *deliver(PyObject *module, PyObject *args);
 
 /* event.c, topic.c, message.c */
 extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], member_methods[], message_methods[];

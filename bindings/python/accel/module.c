@@ -6,7 +6,7 @@
 #include <structmember.h> // after Python.h
 
 /* Raise it, also in _native/accelerate.py, if the package no longer works with an earlier accelerator. */
-#define VERSION 6
+#define VERSION 7
 
 /* Stands in for every function until connect. After a refusal, a method calls the Python method, which loads the
  * library. */
@@ -57,6 +57,7 @@ static PyMemberDef owner_members[] = {
     {"_max_payload", T_LONGLONG, offsetof(Owner, max_payload), 0, NULL},
     {"_max_record_size", T_LONGLONG, offsetof(Owner, max_record_size), 0, NULL},
     {"_binary", T_BOOL, offsetof(Owner, binary), 0, NULL},
+    {"_is_in_memory", T_BOOL, offsetof(Owner, is_in_memory), 0, NULL},
     {NULL, 0, 0, 0, NULL},
 };
 
@@ -66,7 +67,7 @@ static const struct {
 } classes[] = {
     {"eventbroker._accel.EventBroker", event_methods},     {"eventbroker._accel.Topic", topic_methods},
     {"eventbroker._accel.Consumer", consumer_methods},     {"eventbroker._accel.Member", member_methods},
-    {"eventbroker._accel.MessageBroker", message_methods},
+    {"eventbroker._accel.MessageBroker", message_methods}, {"eventbroker._accel.PubSub", pubsub_methods},
 };
 
 #define CLASSES (sizeof classes / sizeof *classes)
@@ -162,6 +163,7 @@ static int exec(PyObject *module) {
 
 static PyMethodDef functions[] = {
     {"connect", connect, METH_O, NULL},
+    {"deliver", deliver, METH_VARARGS, NULL},
     {"describe", describe, METH_VARARGS, NULL},
     {NULL, NULL, 0, NULL},
 };

@@ -12,6 +12,7 @@ from traceback import walk_stack
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._native import abi
+from eventbroker._native.constants import PUBSUB_CONFIRMED
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -130,12 +131,14 @@ def without_interrupted_attempts(stderr: str) -> str:
 
 
 def fail_first_settle(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
-    """Make the library report this status for the first result of a handler."""
-    settle = abi.pubsub_settle_with_log
+    """Make the library report this status for the first confirmation to a broker's file."""
+    confirm = abi.pubsub_confirm
     first = threading.Lock()
 
-    def fail_once(*arguments: Any) -> int:
-        settled: int = settle(*arguments)
-        return status if first.acquire(blocking=False) else settled
+    def fail_once(token: int, *buffer: Any) -> int:
+        if not first.acquire(blocking=False):
+            return int(confirm(token, *buffer))
+        abi.pubsub_settle(token, PUBSUB_CONFIRMED, None, 0)
+        return status
 
-    monkeypatch.setattr(abi, "pubsub_settle_with_log", fail_once)
+    monkeypatch.setattr(abi, "pubsub_confirm", fail_once)

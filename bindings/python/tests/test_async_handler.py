@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import re
 import threading
+import uuid
 import warnings
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -171,6 +172,33 @@ def test_a_handler_that_returns_none(dispatcher: Any) -> None:
     assert warning.category is RuntimeWarning
     assert str(warning.message).endswith("return True to confirm")
     assert (warning.filename, warning.lineno) == (__file__, forget.__code__.co_firstlineno)
+
+
+@pytest.mark.parametrize("has_file", [False, True])
+def test_an_async_handler_in_a_running_loop_gets_a_warning(has_file: bool, path: Path) -> None:
+    """With a file, asubscribe subscribes on a thread that has no event loop."""
+
+    def make_handler() -> Any:
+        async def handle(_: Message) -> bool:
+            return True
+
+        handle.__qualname__ = str(uuid.uuid4())  # each function gets its warning only once
+        return handle
+
+    async def main() -> None:
+        async with PubSub(dispatcher="lanes", path=path if has_file else None) as broker:
+            broker.create_topic("t")
+            await broker.asubscribe("t", "plain", lambda _: True)
+            with warnings.catch_warnings(record=True) as caught:
+                warnings.simplefilter("always")
+                broker.subscribe("t", "a", make_handler())
+                broker.subscriber("t", "b")(make_handler())
+                await broker.asubscribe("t", "c", make_handler())
+                await broker.asubscribe("t", "d", handler=make_handler())
+            assert [warning.filename for warning in caught] == [__file__] * 4
+            assert re.search("another event loop.*call_soon_threadsafe", str(caught[0].message))
+
+    asyncio.run(main())
 
 
 def leave_when_closed(broker: PubSub, slow: Slow) -> None:

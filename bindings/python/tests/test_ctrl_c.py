@@ -66,7 +66,8 @@ async def serve():
     async with b.aserve("empty", "h", handle) as service: await service.wait()
 async def wait_after_a_handler():
     with PubSub() as p:  # the package starts its own event loop
-        p.create_topic("t"); p.subscribe("t", "a", handle); p.publish("t", "x"); p.drain()
+        p.create_topic("t"); p.subscribe("t", "a", lambda m: handle(m))  # without the warning
+        p.publish("t", "x"); p.drain()
     await asyncio.Event().wait()
 
 def run(new_loop, main):

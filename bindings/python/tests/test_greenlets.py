@@ -96,7 +96,7 @@ def test_waits_let_other_greenlets_run(
         *[f"{refused} EventBroker.serve"] * 2,
     ]
     logged = 'handler failed: topic=t subscription=async offset=1 attempt=1 then="dead letter"'
-    assert (done.stderr, done.returncode) == (f'{logged} error="{error}"\n', 0)
+    assert (done.stderr, done.returncode) == (f'{logged} error="{error}"\n{error}\n', 0)
 
 
 RUN_IN_A_GREENLET = """

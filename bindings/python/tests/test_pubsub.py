@@ -6,13 +6,14 @@ The corpus proves when they are called.
 from __future__ import annotations
 
 import contextlib
+import functools
 import gc
 import threading
 import weakref
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, Collector, Slow, fail_first_settle
+from handlers import HANG, Collector, Slow, fail_first_settle, location
 
 from eventbroker import (
     ClosedError,
@@ -29,6 +30,7 @@ from eventbroker._native.constants import DAMAGED, DISK_FULL, STORAGE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
+    from pathlib import Path
 
 
 @pytest.fixture
@@ -36,6 +38,14 @@ def broker() -> Iterator[PubSub]:
     """A synchronous broker with a topic t."""
     with PubSub() as made:
         assert made.create_topic("t") is True
+        yield made
+
+
+@pytest.fixture
+def in_file(path: Path) -> Iterator[PubSub]:
+    """The same with a file, where the accelerator leaves all calls of the library to Python."""
+    with PubSub(path=path) as made:
+        made.create_topic("t")
         yield made
 
 
@@ -70,7 +80,7 @@ def test_only_true_confirms(broker: PubSub, returned: Any) -> None:
 def test_a_handler_that_cannot_be_called_is_logged(
     dispatcher: Any, caplog: pytest.LogCaptureFixture
 ) -> None:
-    handler: Any = lambda _topic, _message: True  # noqa: E731
+    handler: Any = lambda _topic, _offset, _payload: True  # noqa: E731
     with PubSub(dispatcher=dispatcher, max_attempts=2) as broker:
         broker.create_topic("t")
         broker.subscribe("t", "a", handler)
@@ -82,6 +92,47 @@ def test_a_handler_that_cannot_be_called_is_logged(
     first, last = sorted(caplog.messages)
     assert 'subscription=a offset=0 attempt=1 then=retry error="TypeError: ' in first
     assert 'attempt=2 then="dead letter" error="TypeError: ' in last
+
+
+@pytest.mark.parametrize("dispatcher", ["synchronous", "lanes", "pool"])
+def test_the_log_has_the_place_of_a_failure_and_once_its_traceback(
+    dispatcher: Any, caplog: pytest.LogCaptureFixture
+) -> None:
+    def price(tick: dict[str, int]) -> int:
+        return tick["price"]
+
+    with PubSub(dispatcher=dispatcher, max_attempts=2, workers=int(dispatcher == "pool")) as broker:
+        broker.create_topic("t")
+        broker.subscribe("t", "a", lambda message: price(message.json()) > 0)
+        publish(broker, "{}")
+        broker.drain()
+        broker.drain()
+        broker.wait_idle(HANG)
+        assert broker.dead_letters("t", "a") == [DeadLetter("t", 0, "{}", 2, "KeyError: 'price'")]
+    reason = f"error=\"KeyError: 'price'{location(price, 1)}\""
+    assert [line.endswith(reason) for line in caplog.messages] == [True, True]
+    assert [bool(record.exc_info) for record in caplog.records] == [True, False]
+    assert 'return tick["price"]' in caplog.text
+    assert "_pubsub/" not in caplog.text
+
+
+def test_a_failure_keeps_nothing_alive(broker: PubSub, caplog: pytest.LogCaptureFixture) -> None:
+    alive: list[weakref.ref[Owner]] = []
+
+    def fail(_: Message) -> bool:
+        local = Owner()
+        alive.append(weakref.ref(local))
+        raise ValueError
+
+    caplog.set_level("ERROR")  # a captured record would keep the traceback
+    broker.subscribe("t", "a", fail)
+    publish(broker, "x")
+    gc.disable()
+    try:
+        broker.drain()
+        assert [ref() for ref in alive] == [None]
+    finally:
+        gc.enable()
 
 
 def test_close_leaves_a_stuck_logger(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -112,7 +163,8 @@ def test_an_error_stays_text_in_the_log(broker: PubSub, caplog: pytest.LogCaptur
     publish(broker, '%s\n"\0\x1b')
     broker.drain()
     [line] = caplog.messages
-    assert line.endswith(r'error="ValueError: %s\n\"\x00\x1b"')
+    assert line.endswith(rf'error="ValueError: %s\n\"\x00\x1b{location(fail, 1)}"')
+    assert caplog.text.count('\n"') == 0
 
 
 class Mute(Exception):  # noqa: N818
@@ -200,6 +252,58 @@ def test_any_callable_is_a_handler(broker: PubSub) -> None:
     assert broker.drain() == 2
 
 
+def test_a_handler_that_requires_two_arguments_gets_the_topic(broker: PubSub) -> None:
+    """A handler that can be called with only the message gets only that (PS-03)."""
+    calls: list[tuple[object, ...]] = []
+
+    def note(*given: object) -> bool:
+        calls.append(given)
+        return True
+
+    def function(topic: str, message: Message, /, *, flag: bool = True) -> bool:
+        return note(topic, message) and flag
+
+    async def coroutine(topic: str, message: Message) -> bool:
+        return note(topic, message)
+
+    class Listener:
+        def __call__(self, topic: str, message: Message) -> bool:
+            return note(topic, message)
+
+    @functools.wraps(function)
+    def decorated(*given: Any) -> bool:
+        return function("supplied", *given)
+
+    message = Message("t", 0, "x", 1)
+    handlers: list[tuple[Any, tuple[object, ...]]] = [
+        (function, ("t", message)),
+        (coroutine, ("t", message)),
+        (Listener(), ("t", message)),
+        (Listener().__call__, ("t", message)),
+        (functools.partial(lambda _, t, m: note(t, m), 0), ("t", message)),
+        (functools.partial(function, "bound"), ("bound", message)),
+        (lambda m, default="default": note(m, default), (message, "default")),
+        (note, (message,)),
+        (decorated, ("supplied", message)),
+    ]
+    for n, (handler, _) in enumerate(handlers):
+        broker.subscribe("t", f"s{n}", handler, filter=bool if n % 2 else None)
+    publish(broker, "x")
+    assert broker.drain() == len(handlers)
+    assert calls == [expected for _, expected in handlers]
+
+
+def test_a_message_may_be_longer_than_the_ones_before() -> None:
+    given = Collector()
+    payloads = ["x", "y" * 5000, "x", "z" * 100_000]
+    with PubSub(max_payload=100_000) as broker:
+        broker.create_topic("t")
+        broker.subscribe("t", "a", given)
+        publish(broker, *payloads)
+        assert broker.drain() == 4
+    assert given.payloads == payloads
+
+
 def test_0_attempts_mean_no_limit() -> None:
     with PubSub(max_attempts=0) as broker:
         broker.create_topic("t")
@@ -218,8 +322,9 @@ UNSAVED = {
 
 @pytest.mark.parametrize("status", UNSAVED)
 def test_drain_serves_the_others_if_something_cannot_be_saved(
-    broker: PubSub, monkeypatch: pytest.MonkeyPatch, status: int
+    in_file: PubSub, monkeypatch: pytest.MonkeyPatch, status: int
 ) -> None:
+    broker = in_file
     given = Collector()
     others = Collector()
     broker.subscribe("t", "a", given)
@@ -239,10 +344,10 @@ def test_drain_serves_the_others_if_something_cannot_be_saved(
     assert (given.payloads, others.payloads) == (["x", "y"], ["x", "y"])
 
 
-def test_drain_ends_if_the_library_fails(broker: PubSub, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_drain_ends_if_the_library_fails(in_file: PubSub, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(abi, "pubsub_next", lambda *_: -5)
     with pytest.raises(InternalError):
-        broker.drain()
+        in_file.drain()
 
 
 def test_a_filter_may_return_any_object(broker: PubSub) -> None:
@@ -294,27 +399,6 @@ def test_drains_on_two_threads_share_the_work(broker: PubSub) -> None:
     slow.leave.set()
     thread.join(HANG)
     assert counts == [1]
-
-
-def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
-    broker: PubSub, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """The call began before another thread unsubscribed, so its confirmation counts (PS-08)."""
-    given = Collector()
-    broker.subscribe("t", "a", given)
-    publish(broker, "x", "y")
-    receive = abi.pubsub_next
-
-    def receive_and_unsubscribe(*arguments: Any) -> int:
-        status: int = receive(*arguments)
-        assert broker.unsubscribe("t", "a") is (status == 1)
-        return status
-
-    monkeypatch.setattr(abi, "pubsub_next", receive_and_unsubscribe)
-    assert broker.drain() == 1
-    assert given.payloads == ["x"]
-    assert broker._handlers is not None
-    assert not broker._handlers._subscribers
 
 
 def test_close_waits_for_a_call_on_another_thread(broker: PubSub) -> None:
@@ -411,7 +495,7 @@ def test_the_finalizer_of_a_handler_may_call_the_broker(broker: PubSub) -> None:
     broker.subscribe("t", "a", Chain(5))
     assert broker.unsubscribe("t", "a")
     assert broker._handlers is not None
-    assert not broker._handlers._subscribers
+    assert not broker._handlers.subscribers
 
 
 def test_a_forgotten_broker_is_closed_although_its_handler_refers_to_it() -> None:

@@ -70,15 +70,34 @@ b.drain()
 last = b.publish("t", "z")
 print(interruptions, b.drain(), b.offset("t", "a") == last + 1)
 b.close()
-print(len(b._handlers._subscribers), len(b._handlers.receiving))
+print(len(b._handlers.subscribers))
 """)
-    assert (done.stdout, done.returncode) == ("5000 1 True\n0 0\n", 0)
+    assert (done.stdout, done.returncode) == ("5000 1 True\n0\n", 0)
     assert without_interrupted_attempts(done.stderr) == ""
+
+
+@pytest.mark.parametrize("pure", ["0", "1"])
+def test_a_long_drain_lets_other_threads_run_and_ctrl_c_ends_it(
+    run_python: RunPython, pure: str
+) -> None:
+    """The handler runs no Python code, and Ctrl-C comes from a thread that needs the GIL."""
+    program = f"""{HEAD}
+b = PubSub(max_attempts=0)
+b.create_topic("t")
+for n in range(10_000): b.subscribe("t", f"s{{n}}", bool)
+for _ in range(100_000): b.publish("t", "x")
+interrupt_when(lambda _: b.offset("t", "s0") > 0)
+try: b.drain()
+except KeyboardInterrupt: print(b.offset("t", "s9999"))
+"""
+    done = run_python(program, EVENTBROKER_PURE=pure)
+    assert (done.stdout, done.returncode) == ("0\n", 0)
 
 
 @needs_sigalrm
 def test_ctrl_c_during_the_cleanup_after_ctrl_c_loses_nothing(run_python: RunPython) -> None:
-    done = run_python(f"""{HEAD}
+    done = run_python(
+        f"""{HEAD}
 b = PubSub(max_attempts=0)
 b.create_topic("t"); b.subscribe("t", "a", lambda m: True)
 def alarm(_, frame):
@@ -104,7 +123,9 @@ for n in range(500):
     if b.drain() != 1 or b.offset("t", "a") != last + 1: break
 else: print("fine")
 b.close()
-""")
+""",
+        EVENTBROKER_PURE="1",
+    )  # the accelerator cleans up in C
     assert (done.stdout, done.returncode) == ("fine\n", 0)
     assert without_interrupted_attempts(done.stderr) == ""
 
@@ -123,7 +144,7 @@ try: b.subscribe("t", "a", lambda m: True)
 except KeyboardInterrupt: print(b.status("t", "a").subscribed)
 threading.Thread.start = start
 b.close()
-print(threading.active_count(), len(b._handlers._subscribers))
+print(threading.active_count(), len(b._handlers.subscribers))
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("False\n1 0\n", "", 0)
 
@@ -200,7 +221,7 @@ while count < 300:
     b.publish("t", "x"); b.drain()
     assert b.offset("t", "outer") > 0
     b.unsubscribe("t", "outer")
-print(len(b._handlers._subscribers))
+print(len(b._handlers.subscribers))
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("0\n", "", 0)
 

@@ -20,6 +20,7 @@ from eventbroker._native.constants import DISK_FULL
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
+    from pathlib import Path
 
     from eventbroker._pubsub.pubsub import Dispatcher
 
@@ -134,21 +135,6 @@ def test_one_call_at_a_time_and_in_order(dispatcher: Dispatcher) -> None:
     assert {tuple(handler.confirmed) for handler in handlers} == {tuple(range(total))}
 
 
-def test_nothing_begins_after_unsubscribe_returned(broker: PubSub) -> None:
-    given = Collector()
-    for n in range(200):
-        count = len(given.messages)
-        broker.subscribe("t", "a", given)
-        broker.publish("t", "early")
-        broker.publish("t", "early")
-        if n % 2:
-            given.until(count + 1)
-        assert broker.unsubscribe("t", "a") is True
-        broker.publish("t", "late")
-    broker.close()
-    assert {*given.payloads} == {"early"}
-
-
 def test_subscriptions_come_and_go_while_messages_flow(dispatcher: Dispatcher) -> None:
     """Every delivery finds its handler, and no handler is kept."""
     stop = threading.Event()
@@ -180,32 +166,7 @@ def test_subscriptions_come_and_go_while_messages_flow(dispatcher: Dispatcher) -
         flows.join(HANG)
         assert counts.total() == 0
         assert broker._handlers is not None
-        eventually(lambda: not broker._handlers or not broker._handlers._subscribers)
-
-
-def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
-    dispatcher: Dispatcher, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """The call has begun. Without its handler it would fail, which counts in a group (PS-08)."""
-    given = Collector()
-    wait = abi.pubsub_wait
-
-    def wait_and_unsubscribe(*arguments: Any) -> int:
-        status: int = wait(*arguments)
-        if status == 1:
-            assert made.unsubscribe("t", "a") is True
-        return status
-
-    monkeypatch.setattr(abi, "pubsub_wait", wait_and_unsubscribe)
-    with PubSub(dispatcher=dispatcher) as made:
-        made.create_topic("t")
-        made.subscribe("t", "a", given, group="g")
-        made.publish("t", "x")
-        given.until(1)
-        eventually(lambda: made._handlers and not made._handlers._subscribers)
-        made.subscribe("t", "b", given, group="g")
-        made.wait_idle(HANG)
-        assert made.offset("t", "b") == 1
+        eventually(lambda: not broker._handlers or not broker._handlers.subscribers)
 
 
 def test_a_finalizer_may_close_the_broker_on_a_thread_of_its_own(
@@ -291,12 +252,12 @@ def test_system_exit_is_silent_and_a_broken_hook_does_no_harm(
 
 
 def test_a_full_disk_is_reported_and_the_thread_continues(
-    dispatcher: Dispatcher, monkeypatch: pytest.MonkeyPatch
+    dispatcher: Dispatcher, monkeypatch: pytest.MonkeyPatch, path: Path
 ) -> None:
     reported: list[threading.ExceptHookArgs] = []
     monkeypatch.setattr(threading, "excepthook", reported.append)
     fail_first_settle(monkeypatch, DISK_FULL)
-    with PubSub(dispatcher=dispatcher) as broker:
+    with PubSub(dispatcher=dispatcher, path=path) as broker:
         broker.create_topic("t")
         given = Collector()
         broker.subscribe("t", "a", given)
@@ -434,7 +395,7 @@ def test_a_lane_ends_with_its_subscription() -> None:
         slow.leave.set()
         eventually(lambda: broker_threads() == [])
         assert broker._handlers is not None
-        assert not broker._handlers._subscribers
+        assert not broker._handlers.subscribers
 
 
 def no_more_threads(monkeypatch: pytest.MonkeyPatch, after: int) -> None:
@@ -458,7 +419,7 @@ def test_without_threads_nothing_is_subscribed(monkeypatch: pytest.MonkeyPatch) 
             broker.subscribe("t", "a", Collector())
         assert broker.offset("t", "a") == -1
         assert broker._handlers is not None
-        assert not broker._handlers._subscribers
+        assert not broker._handlers.subscribers
 
 
 def test_without_threads_there_is_no_pool(monkeypatch: pytest.MonkeyPatch) -> None:

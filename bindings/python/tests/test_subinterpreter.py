@@ -199,7 +199,7 @@ def refused(call):
 lanes = PubSub(dispatcher="lanes")
 lanes.create_topic("t")
 refused(lambda: lanes.subscribe("t", "a", print))
-print(lanes.status("t", "a").subscribed, len(lanes._handlers._subscribers))
+print(lanes.status("t", "a").subscribed, len(lanes._handlers.subscribers))
 refused(lambda: PubSub(dispatcher="pool"))
 print("fine", flush=True)
 ''')

@@ -545,15 +545,16 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: pubsub backup bends the path, after: 'def backup(', at: 'encode_path("path", «path»)', to: 'f"{path}~"', test: tests/test_pubsub_path.py::test_a_backup}
 
 bindings/python/src/eventbroker/_pubsub/receiver.py:
-  - {what: drain counts failures, at: '«result.outcome == PUBSUB_CONFIRMED»', to: 'True'}
-
-bindings/python/src/eventbroker/_pubsub/handlers.py:
+  - {what: drain counts failures, at: 'return «confirmed», caller.settle(token, result)', to: confirmed + 1}
+  - {what: a pubsub handler confirms with throw, at: 'caller.settle(token, «error»)', to: 'NOT_CALLED._replace(outcome=0)'}
   - what: pubsub handlers share a lock, so a stuck handler holds up other threads
-    at: «self.handler(message)»
-    to: '((lock := vars(inspect).setdefault("lock", __import__("threading").RLock())).acquire(), «», lock.release())[1]'
-  - {what: a filter confirms what it rejects, at: 'Result(«PUBSUB_FILTERED»)', to: PUBSUB_CONFIRMED}
-  - {what: a pubsub handler confirms with throw, at: 'Result(«PUBSUB_FAILED», describe', to: PUBSUB_CONFIRMED}
-  - {what: a pubsub handler confirms with false, at: 'Result(«PUBSUB_FAILED», f"', to: PUBSUB_CONFIRMED}
+    at: «context.run(call, message)»
+    to: '((lock := vars(abi).setdefault("lock", __import__("threading").RLock())).acquire(), «», lock.release())[1]'
+
+bindings/python/src/eventbroker/_pubsub/subscriber.py:
+  - {what: a filter confirms what it rejects, at: 'return «_FILTERED»', to: 'True'}
+  - {what: a pubsub handler confirms with false, at: 'Unconfirmed(«PUBSUB_FAILED», f"', to: '0'}
+  - {what: a handler with two arguments gets another topic, at: 'partial(handler, «topic»)', to: topic + "x"}
 
 bindings/python/src/eventbroker/assign.py:
   - {what: decode_subscription takes empty user_data for null, at: '«reader.optional_octets()», owned', to: «» or None}
@@ -668,3 +669,9 @@ bindings/python/accel/message.c:
   - {what: fast message ack returns true always, at: '«status == 1»', to: '1', on: python-c}
   - {what: fast message ack does nack, at: '«library.eb_message_ack»,', to: library.eb_message_nack, on: python-c}
   - {what: fast message nack does ack, at: '«library.eb_message_nack»,', to: library.eb_message_ack, on: python-c}
+
+bindings/python/accel/pubsub.c:
+  - {what: fast pubsub publish returns 0 always, at: '? PyLong_FromLongLong(«offset»)', to: '0', on: python-c}
+  - {what: a fast pubsub handler gets attempt 1, at: '«delivery->attempt»', to: '1', on: python-c}
+  - {what: a fast pubsub handler gets offset 0, at: '«delivery->offset»', to: '0', on: python-c}
+  - {what: fast drain does not count the last confirmation, at: '+= «loop->status >= 0»', to: loop->status == HAS_NEXT, on: python-c}

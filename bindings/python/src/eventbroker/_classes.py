@@ -6,7 +6,7 @@ from ._event.event_broker import EventBroker
 from ._event.producer_record import ProducerRecord
 from ._event.topic import Consumer, Topic
 from ._message_broker import Delivery, MessageBroker
-from ._pubsub.handlers import Message
+from ._pubsub.message import Message
 from ._pubsub.pubsub import PubSub, Status
 from ._service.async_service import AsyncService
 from ._service.batches import Batch

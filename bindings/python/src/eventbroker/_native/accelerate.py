@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     _T = TypeVar("_T")
 
-_VERSION = 6  # as in accel/module.c
+_VERSION = 7  # as in accel/module.c
 
 
 def _load() -> ModuleType | None:
@@ -46,6 +46,8 @@ def _load() -> ModuleType | None:
 _module = _load()
 accelerated = _module is not None
 """Whether the accelerator is in use."""
+deliver: Callable[..., tuple[int, int]] | None = None if _module is None else _module.deliver
+"""The loop that calls the handlers of a PubSub; see accel/pubsub.c."""
 
 
 def accelerate(*result_types: type) -> Callable[[type[_T]], type[_T]]:
@@ -53,7 +55,7 @@ def accelerate(*result_types: type) -> Callable[[type[_T]], type[_T]]:
 
     result_types are the named tuples that these methods create: first the items that poll
     returns; then the two results of send and the items of send_many, or for a Consumer the items
-    and the result of next. A Member creates only a HeldRecord.
+    and the result of next. A Member creates only a HeldRecord, and a PubSub only a Message.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:

@@ -3,8 +3,8 @@
 A sender and its workers would otherwise pass the GIL on at each call, which takes longer than the
 call. Other threads still get their turn after the switch interval, as with any Python code.
 
-publish, poll and ack release the GIL. They cannot wait for room or for records, so programs repeat
-them until another thread has done its part.
+The event broker's publish, poll and ack release the GIL. They cannot wait for room or for records,
+so programs repeat them until another thread has done its part.
 """
 
 from functools import partial
@@ -16,6 +16,10 @@ LARGE_COPY = 32768  # a send of more bytes releases the GIL, as in accel/accel.h
 
 event_send_later = keep_gil(abi.event_send_later)
 event_service_next = keep_gil(abi.event_service_next)
+
+# Only for a PubSub without a file, where they never wait. Its handles take no NO_WAIT.
+pubsub_publish = keep_gil(abi.pubsub_publish)
+pubsub_confirm = keep_gil(abi.pubsub_confirm)
 
 # Call it before these functions. Until Python 3.13, the main thread notices a signal that a thread
 # of Go has received only when it takes the GIL, or in PyErr_CheckSignals. repr calls that function,

@@ -10,14 +10,16 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, TypeVar, overload
 
 from eventbroker._calls import broker_log, coroutines
-from eventbroker._calls.awaitable import awaitable, wait_in_slices
+from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
 from eventbroker._calls.background_call import arun
 from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import call_with_buffer, read_dead_letters, read_status
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.result import warn_about
 from eventbroker._calls.wait import SLICE, call_and_wait, this_thread
 from eventbroker._calls.worker import copy_for_thread
-from eventbroker._native import abi, log
+from eventbroker._native import abi, log, no_wait
+from eventbroker._native.accelerate import accelerate
 from eventbroker._native.constants import (
     DISPATCHER_NAMES,
     POLICY_NAMES,
@@ -27,6 +29,7 @@ from eventbroker._native.constants import (
     TIMED_OUT,
 )
 from eventbroker._native.ffi import check
+from eventbroker._native.lazy import current_loop
 from eventbroker._native.owner import Owner
 from eventbroker._native.structs import PubsubOptions, PubsubSubscription
 from eventbroker._values.argument import (
@@ -37,6 +40,7 @@ from eventbroker._values.argument import (
     check_int,
     encode,
     encode_path,
+    is_async,
     to_index,
     to_milliseconds,
 )
@@ -44,8 +48,11 @@ from eventbroker._values.payload import Payload
 from eventbroker._values.record import DeadLetter
 
 from . import pubsub_thread
-from .handlers import Filter, Handler, Handlers, Subscriber
+from .caller import Caller
+from .handlers import Handlers, of_broker
+from .message import Filter, Handler, Message
 from .receiver import INTERRUPTED, Receiver, drain
+from .subscriber import make_subscriber
 
 if TYPE_CHECKING:
     import os
@@ -55,6 +62,10 @@ Dispatcher: TypeAlias = Literal["synchronous", "lanes", "pool"]
 Policy: TypeAlias = Literal["drop", "disconnect", "block"]
 
 _DEFAULT_BLOCK_TIMEOUT = 1000  # ms
+_FOREIGN_LOOP = (
+    "runs in another event loop, where the queues, clients and locks of the running loop do not "
+    "work: subscribe a function that passes the message on with loop.call_soon_threadsafe"
+)
 
 _AnyHandler = TypeVar("_AnyHandler", bound="Handler[Any]")
 
@@ -74,15 +85,28 @@ class Status(NamedTuple):
     """Why the policy "disconnect" ended the subscription; otherwise empty."""
 
 
+def _warn_of_foreign_loop(handler: object) -> None:
+    if current_loop() and not coroutines.inside.get() and is_async(handler):
+        warn_about(handler, _FOREIGN_LOOP)
+
+
+async def _asubscribe(broker: PubSub[Any], subscribe: partial[None]) -> None:
+    """Warn here, because subscribe may run on a thread that has no event loop."""
+    for handler in (*subscribe.args[2:3], subscribe.keywords.get("handler")):
+        _warn_of_foreign_loop(handler)
+    await acall(broker, subscribe)
+
+
+@accelerate(Message)
 class PubSub(Broker[Payload]):
     """An in-process pub-sub broker that calls your handlers.
 
     A subscription gets every message published to its topic since it subscribed,
-    in order and at least once. A handler is a function that takes a Message and
-    returns True to confirm it. If it returns anything else or raises an exception,
-    the attempt has failed and the message is offered again. After max_attempts it
-    becomes a dead letter of the subscription. The other subscriptions are not
-    affected.
+    in order and at least once. A handler is a function that takes a Message, or the
+    topic and a Message, and returns True to confirm it. If it returns anything else or
+    raises an exception, the attempt has failed and the message is offered again. After
+    max_attempts it becomes a dead letter of the subscription. The other subscriptions
+    are not affected.
 
     The dispatcher decides which threads call the handlers:
 
@@ -92,7 +116,8 @@ class PubSub(Broker[Payload]):
 
     A handler may be an `async def`. All async handlers of the process run in one event loop, on a
     thread of the package, so they can share connections that one of them has opened. The thread
-    that calls the handler waits for it.
+    that calls the handler waits for it. The objects of your own event loop do not work there, so
+    subscribing such a handler inside that loop gives a RuntimeWarning.
 
     In asyncio, await the forms with an a in front, such as apublish and await_idle, which let other
     tasks run. If you cancel one, it may still take effect.
@@ -141,7 +166,8 @@ class PubSub(Broker[Payload]):
     _handlers: Handlers | None = None
     _lanes = False
     _has_threads = False
-    _may_have_file = True
+    _is_in_memory = False
+    _caller = Caller()  # of drain
     _block_timeout: float | None = None  # s; None means the block_timeout of the broker's owner
 
     @overload
@@ -245,14 +271,15 @@ class PubSub(Broker[Payload]):
         self._binary = binary
         self._lanes = options.dispatcher == PUBSUB_LANES
         self._has_threads = dispatcher != "synchronous"
-        self._may_have_file = path is not None
         self._block_timeout = options.block_timeout / 1000
         handle = c_uint64()
         try:
             check(abi.pubsub_new(byref(options), byref(handle)))
             self._handle = handle.value
             self._owned = handle.value
-            self._handlers = Handlers()
+            self._handlers = Handlers(self._owned, path is None)
+            self._for_drain = (self._handlers.subscribers, self._caller)  # of the accelerator
+            self._is_in_memory = path is None
             pubsub_thread.open_pubsubs.add(self._owned)
             self._finalizer = weakref.finalize(self, pubsub_thread.close_now, self._owned)
             self._finalizer.atexit = False  # _exit closes it at exit
@@ -342,8 +369,9 @@ class PubSub(Broker[Payload]):
         Args:
             topic: name of the topic.
             name: name of the subscription, which must be unique in the topic.
-            handler: function that takes a Message and returns True to confirm it. It is
-                called for one message at a time.
+            handler: function that takes a Message and returns True to confirm it. If it requires
+                two arguments, it gets the topic and the Message. It is called for one message at
+                a time.
             group: name of a group. Each message goes to one member of the group, in turn.
                 The group has one offset, which it keeps without members.
             filter: function that takes a Message and returns whether the handler should
@@ -364,13 +392,14 @@ class PubSub(Broker[Payload]):
         """
         handle, t, n = self._encode_subscription(topic, name)
         handlers = self._require_handlers()
-        subscriber = Subscriber(
+        subscriber = make_subscriber(
             t.decode(),
             check_handler("handler", handler),
             None if filter is None else check_function("filter", filter),
             self._binary,
             copy_for_thread() if self._has_threads else None,
         )
+        _warn_of_foreign_loop(handler)
         g = None if group is None else encode("group", group)
         options = PubsubSubscription(
             size=sizeof(PubsubSubscription),
@@ -396,7 +425,7 @@ class PubSub(Broker[Payload]):
                 finally:
                     pass
 
-        handlers.add(subscriber, subscribe, None if self._lanes else (t, n))
+        handlers.add(subscriber, subscribe, (t, n))
 
     def subscriber(
         self,
@@ -434,8 +463,8 @@ class PubSub(Broker[Payload]):
         """Remove a subscription.
 
         Its offset and dead letters are deleted, but not those of a group. If a call of the
-        handler is in progress, it finishes and its confirmation counts; no other call
-        begins.
+        handler is in progress, it finishes and its confirmation counts; unsubscribe does not wait
+        for it. No handler begins after unsubscribe has returned.
 
         Returns:
             True, or False if the subscription does not exist.
@@ -448,7 +477,8 @@ class PubSub(Broker[Payload]):
         def end() -> bool:
             return check(abi.pubsub_unsubscribe(handle, t, len(t), n, len(n))) == 1
 
-        return end() if self._handlers is None else self._handlers.remove((t, n), end)
+        handlers = of_broker.get(handle)  # also if this object has borrowed the broker
+        return end() if handlers is None else handlers.remove((t, n), end)
 
     def publish(self, topic: str, payload: Payload) -> int:
         """Append a payload to the topic's log and return its offset. It does not call handlers.
@@ -469,7 +499,7 @@ class PubSub(Broker[Payload]):
         t = encode("topic", topic)
         data = encode("payload", payload, self._binary)
         arguments = (handle, t, len(t), data, len(data))
-        status: int = abi.pubsub_publish(*arguments)
+        status = self._try_publish(arguments)
         if status == TIMED_OUT and not coroutines.inside.get():
             if self._block_timeout is None:
                 status = abi.pubsub_publish_wait(*arguments, -1)
@@ -501,10 +531,10 @@ class PubSub(Broker[Payload]):
         handle = self._handle or raise_closed()
         handlers = self._require_handlers()
         walk = c_uint64()
-        receiver = Receiver(weakref.ref(handlers), partial(abi.pubsub_next, walk))
+        receiver = Receiver(self._caller, partial(abi.pubsub_next, walk))
         try:
             check(abi.pubsub_drain(handle, byref(walk)))
-            return drain(receiver) if walk.value else 0
+            return drain(receiver, handlers) if walk.value else 0
         finally:
             # Another Ctrl-C may come here. Python raises KeyboardInterrupt when a Python function
             # starts or after a C function has returned. Here are only calls of C functions, so each
@@ -512,10 +542,7 @@ class PubSub(Broker[Payload]):
             try:
                 abi.pubsub_settle(receiver.token, *INTERRUPTED)
             finally:
-                try:
-                    abi.pubsub_end(walk)
-                finally:
-                    handlers.receiving.discard(receiver)
+                abi.pubsub_end(walk)
 
     def wait_idle(self, timeout: Duration | None = 10.0) -> None:
         """Wait until no subscription has a message left.
@@ -631,12 +658,12 @@ class PubSub(Broker[Payload]):
         """Do the same as publish for asyncio: other tasks run while this one waits."""
         if pubsub_thread.is_in_handler():
             return self.publish(topic, payload)
-        if not self._may_have_file:
+        if self._is_in_memory:
             await this_thread.budget.before_call()
             handle = self._handle or raise_closed()
             t = encode("topic", topic)
             data = encode("payload", payload, self._binary)
-            status = abi.pubsub_publish(handle, t, len(t), data, len(data))
+            status = self._try_publish((handle, t, len(t), data, len(data)))
             if status != TIMED_OUT:
                 return check(status)
         return await arun(
@@ -660,7 +687,7 @@ class PubSub(Broker[Payload]):
         return self.close() if pubsub_thread.is_in_handler() else await arun(self.close)
 
     acreate_topic = awaitable(create_topic)
-    asubscribe = awaitable(subscribe)
+    asubscribe = awaitable(subscribe, _asubscribe)
     aunsubscribe = awaitable(unsubscribe)
     aseek = awaitable(seek)
     aoffset = awaitable(offset)
@@ -670,7 +697,14 @@ class PubSub(Broker[Payload]):
     astatus = awaitable(status)
 
     def _may_wait(self) -> bool:
-        return self._may_have_file and not pubsub_thread.is_in_handler()
+        return not self._is_in_memory and not pubsub_thread.is_in_handler()
+
+    def _try_publish(self, arguments: tuple[int, bytes, int, bytes, int]) -> int:
+        """Publish without waiting for room, and return the library's status."""
+        if not self._is_in_memory or arguments[-1] > no_wait.LARGE_COPY:
+            return int(abi.pubsub_publish(*arguments))
+        no_wait.run_signal_handlers()
+        return no_wait.pubsub_publish(*arguments)
 
     def _encode_subscription(self, topic: str, name: str) -> tuple[int, bytes, bytes]:
         """Return the broker's handle and both names in UTF-8."""

@@ -18,30 +18,24 @@ from eventbroker._calls.thread import Thread
 from eventbroker._calls.wait import SLICE
 from eventbroker._native import abi, ffi
 from eventbroker._native.constants import CLOSED, TIMED_OUT
-from eventbroker._native.error import report
 from eventbroker._native.greenlets import require_threads
 
+from .caller import ThreadCaller
 from .receiver import Receiver
 
 if TYPE_CHECKING:
     import weakref
-    from collections.abc import Callable
-
-    from eventbroker._calls.buffer import Buffer
 
     from .handlers import Handlers
 
-_LANE_WAIT = 3_600_000  # ms: the library wakes a lane when there is something to do
+_WAIT = 3_600_000  # ms: the library wakes a thread when there is something to do
 _LOGGER_WAIT = 10  # seconds; a thread that logs a failure may need a lock of the caller of close
-_POOL_WAIT = 1_000  # ms: how soon an idle pool frees the handlers of ended subscriptions
 
 open_pubsubs: set[int] = set()  # handles that the interpreter's exit closes
 
 
 class WorkerThread(Thread):
     """A thread that receives deliveries and calls their handlers."""
-
-    busy = False  # running the user's code, which may take forever
 
     def __init__(self, broker: int, handlers: weakref.ref[Handlers]) -> None:
         """Create a thread without starting it.
@@ -55,11 +49,13 @@ class WorkerThread(Thread):
         )
         super().__init__(name="eventbroker-pubsub", daemon=True)
         self.broker = broker
+        self.caller = ThreadCaller()
         self._handlers = handlers
 
-    def _serve(self, wait: Callable[[Buffer, int], int]) -> None:
-        """Deliver until the thread has to end. The function wait receives the next delivery."""
-        receiver = Receiver(self._handlers, wait)
+    def _serve(self, worker: int) -> None:
+        """Deliver until the thread has to end."""
+        wait = partial(abi.pubsub_wait, worker, _WAIT)
+        receiver = Receiver(self.caller, wait)
         try:
             while self._receive(receiver):
                 pass
@@ -67,7 +63,7 @@ class WorkerThread(Thread):
             receiver.close()
 
     def _receive(self, receiver: Receiver) -> bool:
-        """Receive and deliver one message. Return False if the thread has to end."""
+        """Wait for a message, and deliver it. Return False if the thread has to end."""
         status = receiver.receive()
         if status == 1:
             return self._deliver(receiver)
@@ -76,26 +72,17 @@ class WorkerThread(Thread):
         return status != CLOSED
 
     def _deliver(self, receiver: Receiver) -> bool:
-        """Call the handler. Return False if the pool does not need this thread any more."""
-        self.busy = True
+        """Call the handlers. Return False if the pool does not need this thread any more."""
+        self.caller.busy = True
         if receiver.needs_thread:
             self._start_another()
-        result = receiver.call_handler()
-        if result.interrupt is not None:
-            self._report(result.interrupt)
-        self.busy = False
-        status = receiver.settle(result)
+        _, status = receiver.deliver(self._handlers())
         if status < CLOSED:
-            self._report(ffi.error_of(status))
+            self.caller.report(ffi.error_of(status))
         return status != 0
 
     def _start_another(self) -> None:
         """Start another thread for the pool."""
-
-    def _report(self, error: BaseException) -> None:
-        self.busy = True
-        report(error)
-        self.busy = False
 
 
 class Lane(WorkerThread):
@@ -112,7 +99,7 @@ class Lane(WorkerThread):
         worker = self.worker.get()
         try:
             if worker:
-                self._serve(partial(abi.pubsub_wait, worker, _LANE_WAIT))
+                self._serve(worker)
         finally:
             abi.pubsub_end(worker)
             if handlers := self._handlers():
@@ -173,7 +160,7 @@ class _PoolThread(WorkerThread):
     def run(self) -> None:
         """Deliver until the broker is closed or the pool does not need this thread any more."""
         try:
-            self._serve(partial(abi.pubsub_wait, self._pool.worker, _POOL_WAIT))
+            self._serve(self._pool.worker)
         finally:
             self._pool.remove_thread()
 
@@ -186,8 +173,8 @@ class _PoolThread(WorkerThread):
         except RuntimeError as error:
             self._pool.add_missing()
             if "at interpreter shutdown" not in str(error):  # at the exit, no thread is needed
-                self._report(error)
-        self.busy = True
+                self.caller.report(error)
+        self.caller.busy = True
 
 
 def begin_close(broker: int) -> int:
@@ -233,4 +220,4 @@ def find_ending(*earlier: threading.Thread) -> list[WorkerThread]:
     earlier, because threading.enumerate forgets a thread shortly before it has ended.
     """
     threads = [t for t in {*earlier, *threading.enumerate()} if isinstance(t, WorkerThread)]
-    return [thread for thread in threads if thread.is_alive() and not thread.busy]
+    return [thread for thread in threads if thread.is_alive() and not thread.caller.busy]

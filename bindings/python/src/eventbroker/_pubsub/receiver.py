@@ -2,34 +2,41 @@
 
 from __future__ import annotations
 
-from ctypes import byref, c_char, c_uint64
-from typing import TYPE_CHECKING
+from ctypes import addressof, c_char, c_uint64
+from typing import TYPE_CHECKING, Literal
 
-from eventbroker._calls.result import describe_error
-from eventbroker._native import abi, ffi, log
+from eventbroker._native import abi, accelerate, ffi, no_wait
 from eventbroker._native.constants import (
     BUFFER_TOO_SMALL,
     CLOSED,
     DAMAGED,
     DISK_FULL,
-    PUBSUB_CONFIRMED,
     PUBSUB_DEFAULT_PAYLOAD,
     PUBSUB_FAILED,
     PUBSUB_MAX_IDENTIFIER,
     STORAGE,
 )
-from eventbroker._native.structs import PUBSUB_DELIVERY_LAYOUT, Log
+from eventbroker._native.no_wait import run_signal_handlers
+from eventbroker._native.structs import PUBSUB_DELIVERY_LAYOUT
 
-from .handlers import IDLE, Handlers, Message, Result, Subscriber
+from .message import Message
+from .subscriber import NOT_CALLED
 
 if TYPE_CHECKING:
-    import weakref
     from collections.abc import Callable
 
     from eventbroker._calls.buffer import Buffer
 
+    from .caller import Caller
+    from .handlers import Handlers
+    from .subscriber import Subscriber, Unconfirmed
+
 INTERRUPTED = (PUBSUB_FAILED, b"interrupted", len(b"interrupted"))  # arguments of pubsub_settle
 _NOT_SAVED = (DAMAGED, DISK_FULL, STORAGE)
+_HAS_NEXT = 2  # a result of pubsub_confirm
+_HEAD_SIZE = PUBSUB_DELIVERY_LAYOUT.size
+_read_head = PUBSUB_DELIVERY_LAYOUT.unpack_from
+_new_tuple = tuple.__new__
 
 
 class Receiver:
@@ -38,82 +45,90 @@ class Receiver:
     It holds no handler while it waits, so that a forgotten broker can be collected.
     """
 
-    def __init__(
-        self, handlers: weakref.ref[Handlers], receive: Callable[[Buffer, int], int]
-    ) -> None:
+    def __init__(self, caller: Caller, receive: Callable[[Buffer, int], int]) -> None:
         """Begin without a delivery. The function receive writes the next one into a buffer."""
-        self.since: float = IDLE
-        self._handlers = handlers
+        self._caller = caller
         self._receive = receive
-        self._allocate(PUBSUB_DELIVERY_LAYOUT.size + PUBSUB_MAX_IDENTIFIER + PUBSUB_DEFAULT_PAYLOAD)
-        self._subscriber: Subscriber | None = None
-        self._entry = Log()
+        self._allocate(_HEAD_SIZE + PUBSUB_MAX_IDENTIFIER + PUBSUB_DEFAULT_PAYLOAD)
 
     def _allocate(self, size: int) -> None:
         self._buffer: Buffer = (c_char * size)()
         self.token = c_uint64.from_buffer(self._buffer)  # of the delivery; 0 if there is none
 
     def receive(self) -> int:
-        """Receive a delivery and look up its subscriber. Return 1, or the library's status."""
-        if not self._notify(Handlers.begin):
-            return CLOSED
-        try:
-            while (status := self._receive(self._buffer, len(self._buffer))) == BUFFER_TOO_SMALL:
-                self._allocate(abi.needed())
-            if status == 1 and (handlers := self._handlers()):
-                cookie = PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)[1]
-                self._subscriber = handlers.find(cookie)
-        finally:
-            self._notify(Handlers.finish)
+        """Receive a delivery. Return 1, or the library's status."""
+        while (status := self._receive(self._buffer, len(self._buffer))) == BUFFER_TOO_SMALL:
+            self._allocate(abi.needed())
         return status
-
-    def _notify(self, method: Callable[[Handlers, Receiver], None]) -> bool:
-        """Call the method, and return whether the broker still exists."""
-        if handlers := self._handlers():
-            method(handlers, self)
-        return handlers is not None
 
     @property
     def needs_thread(self) -> bool:
         """Whether the pool needs another thread during this call (PS-11)."""
-        return bool(PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)[4])
+        return bool(_read_head(self._buffer)[4])
 
-    def call_handler(self) -> Result:
-        """Call the handler with the message that was received."""
-        subscriber = self._subscriber
-        self._subscriber = None
-        if subscriber is None:
-            return Result(PUBSUB_FAILED, b"the handler does not exist any more")
-        head = PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)
-        _, _, offset, attempt, _, topic_size, size = head
-        start = PUBSUB_DELIVERY_LAYOUT.size + topic_size
-        data = self._buffer[start : start + size]
-        payload = data if subscriber.binary else data.decode()
-        try:
-            return subscriber.call(Message(subscriber.topic, offset, payload, attempt))
-        except BaseException as error:
-            return Result(PUBSUB_FAILED, describe_error(error), error)
+    def deliver(self, handlers: Handlers | None) -> tuple[int, int]:
+        """Call the handler of the delivery, and of each delivery that follows a confirmation.
 
-    def settle(self, result: Result) -> int:
-        """Report the result, and log its warning. Return 1, or the library's status."""
-        outcome, reason, _ = result
-        entry = self._entry
-        status: int = abi.pubsub_settle_with_log(
-            self.token, outcome, reason, len(reason), byref(entry)
-        )
+        Return how many messages were confirmed, and the library's status for the last one.
+        """
+        if handlers is None:  # the broker is garbage
+            result = (0, self._caller.settle(self.token.value, NOT_CALLED))
+        elif handlers.is_in_memory and accelerate.deliver is not None:
+            place = (addressof(self._buffer), len(self._buffer))
+            result = accelerate.deliver(handlers.subscribers, self._caller, Message, *place)
+        else:
+            result = self._deliver(handlers)
         self.token.value = 0
-        if entry.level:
-            log.write(entry.level, entry.text)
-        return status
+        return result
+
+    def _deliver(self, handlers: Handlers) -> tuple[int, int]:
+        """Do the same as the loop of accel/pubsub.c. Change both together."""
+        buffer = self._buffer
+        caller = self._caller
+        subscribers = handlers.subscribers
+        confirm = no_wait.pubsub_confirm if handlers.is_in_memory else abi.pubsub_confirm
+        token = self.token.value
+        arguments = (token, addressof(buffer), len(buffer))
+        confirmed = 0
+        status = _HAS_NEXT
+        while status == _HAS_NEXT:
+            caller.busy = True
+            try:
+                result = _call(subscribers, buffer)
+            except BaseException as error:
+                return confirmed, caller.settle(token, error)
+            if result is not True:
+                return confirmed, caller.settle(token, result)
+            caller.busy = False
+            status = confirm(*arguments)
+            confirmed += status >= 0
+        return confirmed, status
 
     def close(self) -> None:
         """Settle a delivery that an exception has left unsettled."""
-        self._notify(Handlers.finish)
         if self.token.value:
             abi.pubsub_settle(self.token, *INTERRUPTED)
 
 
-def drain(receiver: Receiver) -> int:
+def _call(subscribers: dict[int, Subscriber], buffer: Buffer) -> Literal[True] | Unconfirmed:
+    """Call the subscriber of the delivery in the buffer."""
+    _, cookie, offset, attempt, _, topic_size, size = _read_head(buffer)
+    if (subscriber := subscribers.get(cookie)) is None:
+        return NOT_CALLED
+    topic, binary, call, copy_context, ended, _ = subscriber
+    start = _HEAD_SIZE + topic_size
+    data = buffer[start : start + size]
+    message = _new_tuple(Message, (topic, offset, data if binary else data.decode(), attempt))
+    run_signal_handlers()
+    if copy_context is None:
+        returned = NOT_CALLED if ended else call(message)
+        return returned is True or subscriber.conclude(returned)
+    context = copy_context()
+    returned = NOT_CALLED if ended else context.run(call, message)
+    return returned is True or context.run(subscriber.conclude, returned)
+
+
+def drain(receiver: Receiver, handlers: Handlers) -> int:
     """Call the handlers of all deliveries and return how many messages were confirmed (PS-05).
 
     The caller cleans up after an exception, in a function without a loop: in some
@@ -124,11 +139,8 @@ def drain(receiver: Receiver) -> int:
     failure = None
     while (status := receiver.receive()) == 1 or status in _NOT_SAVED:
         if status == 1:
-            result = receiver.call_handler()
-            status = receiver.settle(result)
-            if result.interrupt is not None:
-                raise result.interrupt
-            confirmed += status == 1 and result.outcome == PUBSUB_CONFIRMED
+            count, status = receiver.deliver(handlers)
+            confirmed += count
         if status < 0:  # the message will be offered again; go on with the other subscriptions
             failure = ffi.error_of(status)
     if status != CLOSED:  # a handler may have closed the broker

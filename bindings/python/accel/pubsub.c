@@ -1,0 +1,215 @@
+/* pubsub.c - methods of a PubSub without a file, and the loop that calls its handlers. */
+#include "accel.h"
+
+enum { TOPIC, BINARY, CALL_HANDLER, COPY_CONTEXT, ENDED }; /* the first fields of a Subscriber */
+enum { HAS_NEXT = 2 };                                     /* a result of eb_pubsub_confirm */
+
+/* Other threads get the interpreter's lock only in Python code, and a handler may have none. So every nth message
+ * takes the way through Python. */
+#define LONGEST_TURN 1024
+
+/* The state of deliver_all. The references are borrowed, except for run. */
+typedef struct {
+    PyObject *subscribers; /* cookie => Subscriber */
+    PyObject *caller;      /* settles the deliveries that are not confirmed */
+    PyTypeObject *message_type;
+    PyObject *run; /* Context.run, or NULL until a subscriber needs it */
+    eb_pubsub_delivery *delivery;
+    int64_t size; /* of the buffer at delivery */
+    int64_t confirmed;
+    int64_t status; /* of the last settlement */
+} Loop;
+
+static PyObject *make_message(const Loop *loop, PyObject *subscriber) {
+    const eb_pubsub_delivery *delivery = loop->delivery;
+    const char *data = (const char *)(delivery + 1) + delivery->topic_len;
+    const int is_binary = PyTuple_GetItem(subscriber, BINARY) == Py_True;
+    return make_tuple(
+        loop->message_type, 4,
+        (PyObject *[]){
+            Py_NewRef(PyTuple_GetItem(subscriber, TOPIC)),
+            PyLong_FromLongLong(delivery->offset),
+            (is_binary ? PyBytes_FromStringAndSize : PyUnicode_FromStringAndSize)(data, delivery->payload_len),
+            PyLong_FromLongLong(delivery->attempt),
+        });
+}
+
+/* Returns a new context for a call of the subscriber, or None if it needs no context. */
+static PyObject *make_context(Loop *loop, PyObject *subscriber) {
+    PyObject *copy = PyTuple_GetItem(subscriber, COPY_CONTEXT);
+    if (copy == Py_None)
+        return Py_NewRef(Py_None);
+    PyObject *context = PyObject_CallNoArgs(copy);
+    if (context != NULL && loop->run == NULL) {
+        loop->run = PyObject_GetAttrString((PyObject *)Py_TYPE(context), "run");
+        if (loop->run == NULL)
+            Py_CLEAR(context);
+    }
+    return context;
+}
+
+static PyObject *run(const Loop *loop, PyObject *context, PyObject *function, PyObject *argument) {
+    return context == Py_None ? PyObject_CallFunctionObjArgs(function, argument, NULL)
+                              : PyObject_CallFunctionObjArgs(loop->run, context, function, argument, NULL);
+}
+
+/* Returns True or an Unconfirmed, or NULL after an exception. */
+static PyObject *call_subscriber(Loop *loop, PyObject *subscriber) {
+    PyObject *result = NULL;
+    PyObject *message = make_message(loop, subscriber);
+    PyObject *context = message == NULL ? NULL : make_context(loop, subscriber);
+    if (context != NULL && PyErr_CheckSignals() == 0) {
+        const int has_ended = PyList_Size(PyTuple_GetItem(subscriber, ENDED)) > 0;
+        result = has_ended ? PyObject_GetAttrString(loop->caller, "not_called")
+                           : run(loop, context, PyTuple_GetItem(subscriber, CALL_HANDLER), message);
+    }
+    if (result != NULL && (result != Py_True || (loop->confirmed + 1) % LONGEST_TURN == 0)) {
+        PyObject *returned = result;
+        PyObject *conclude = PyObject_GetAttrString(subscriber, "conclude");
+        result = conclude == NULL ? NULL : run(loop, context, conclude, returned);
+        Py_XDECREF(conclude);
+        Py_DECREF(returned);
+    }
+    Py_XDECREF(context);
+    Py_XDECREF(message);
+    return result;
+}
+
+/* Calls the subscriber of the delivery. The results are those of call_subscriber. */
+static PyObject *find_and_call(Loop *loop) {
+    PyObject *cookie = PyLong_FromUnsignedLongLong(loop->delivery->cookie);
+    if (cookie == NULL)
+        return NULL;
+    PyObject *subscriber = Py_XNewRef(PyDict_GetItem(loop->subscribers, cookie)); /* the handler may remove it */
+    Py_DECREF(cookie);
+    if (subscriber == NULL)
+        return PyObject_GetAttrString(loop->caller, "not_called");
+    PyObject *result = call_subscriber(loop, subscriber);
+    Py_DECREF(subscriber);
+    return result;
+}
+
+static PyObject *take_exception(void) {
+    PyObject *type, *value, *traceback;
+    PyErr_Fetch(&type, &value, &traceback);
+    PyErr_NormalizeException(&type, &value, &traceback);
+    if (traceback != NULL)
+        PyException_SetTraceback(value, traceback);
+    Py_XDECREF(type);
+    Py_XDECREF(traceback);
+    return value;
+}
+
+/* Lets the caller settle the delivery with a result of find_and_call, which it releases. Returns 0 after an exception.
+ */
+static int settle(Loop *loop, PyObject *result) {
+    if (result == NULL)
+        result = take_exception();
+    PyObject *status =
+        PyObject_CallMethod(loop->caller, "settle", "KO", (unsigned long long)loop->delivery->token, result);
+    Py_DECREF(result);
+    if (status == NULL)
+        return 0;
+    loop->status = PyLong_AsLongLong(status);
+    Py_DECREF(status);
+    return 1;
+}
+
+/* Does the same as Receiver._deliver; change both together. Returns 0 after an exception, which may leave the delivery
+ * unsettled. */
+static int deliver_all(Loop *loop) {
+    do {
+        PyObject *result = find_and_call(loop);
+        if (result != Py_True)
+            return settle(loop, result);
+        Py_DECREF(result);
+        loop->status = library.eb_pubsub_confirm(loop->delivery->token, loop->delivery, loop->size);
+        loop->confirmed += loop->status >= 0;
+    } while (loop->status == HAS_NEXT);
+    return 1;
+}
+
+/* deliver(subscribers, caller, Message, address, size) is Receiver.deliver for the delivery at the address. */
+PyObject *deliver(PyObject *module, PyObject *args) {
+    Loop loop = {0};
+    unsigned long long address;
+    long long size;
+    (void)module;
+    if (!PyArg_ParseTuple(args, "O!OO!KL", &PyDict_Type, &loop.subscribers, &loop.caller, &PyType_Type,
+                          &loop.message_type, &address, &size))
+        return NULL;
+    loop.delivery = (eb_pubsub_delivery *)(uintptr_t)address;
+    loop.size = size;
+    const int is_ok = deliver_all(&loop);
+    Py_XDECREF(loop.run);
+    /* close can return after the last confirmation, but it cannot see the flag before this thread runs Python code. */
+    if (!is_ok || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
+        return NULL;
+    return Py_BuildValue("LL", (long long)loop.confirmed, (long long)loop.status);
+}
+
+/* Makes the buffer of the loop this large. It is on the heap, because handlers can nest drains deeply. */
+static int allocate(Loop *loop, int64_t size) {
+    PyMem_Free(loop->delivery);
+    loop->delivery = PyMem_Malloc((size_t)size);
+    loop->size = size;
+    if (loop->delivery == NULL)
+        PyErr_NoMemory();
+    return loop->delivery != NULL;
+}
+
+/* Delivers all messages of the walk, and ends it. Returns 0 after an exception. */
+static int walk_through(PyObject *self, Loop *loop, uint64_t walk) {
+    static const char interrupted[] = "interrupted";
+    int is_ok = allocate(loop, sizeof *loop->delivery + EB_PUBSUB_MAX_IDENTIFIER + EB_PUBSUB_DEFAULT_PAYLOAD);
+    while (is_ok) {
+        const int64_t taken = library.eb_pubsub_next(walk, loop->delivery, loop->size);
+        if (taken == 0)
+            return 1; /* the library has ended the walk */
+        if (taken == EB_CLOSED)
+            break; /* a handler may have closed the broker */
+        if (taken == EB_BUFFER_TOO_SMALL) {
+            is_ok = allocate(loop, library.eb_needed());
+        } else if (taken < 0) {
+            Py_XDECREF(PyObject_CallMethod(self, "_check", "L", (long long)taken));
+            is_ok = 0;
+        } else if (!deliver_all(loop)) {
+            library.eb_pubsub_settle(loop->delivery->token, EB_PUBSUB_FAILED, interrupted, sizeof interrupted - 1);
+            is_ok = 0;
+        }
+    }
+    library.eb_pubsub_end(walk);
+    return is_ok;
+}
+
+METHOD(drain) {
+    CALL_UNLESS(!((Owner *)self)->is_in_memory || !has_positional(&call, 0));
+    uint64_t walk = 0;
+    Loop loop = {.message_type = RESULT_TYPE(self, 0)};
+    PyObject *state = PyObject_GetAttrString(self, "_for_drain");
+    if (state == NULL)
+        return NULL;
+    loop.subscribers = PyTuple_GetItem(state, 0);
+    loop.caller = PyTuple_GetItem(state, 1);
+    PyObject *result = NULL;
+    if (library.eb_pubsub_drain(HANDLE(self), &walk) != EB_OK)
+        result = call_python(self, &call, "drain");
+    else if (walk == 0 || walk_through(self, &loop, walk))
+        result = PyLong_FromLongLong(loop.confirmed);
+    PyMem_Free(loop.delivery);
+    Py_XDECREF(loop.run);
+    Py_DECREF(state);
+    return result;
+}
+
+METHOD(publish) {
+    CALL_UNLESS(!((Owner *)self)->is_in_memory);
+    int64_t offset = EB_INVALID_ARGUMENT;
+    Text topic, payload;
+    if (has_positional(&call, 2) && get_text(args[0], &topic) && get_payload(self, args[1], &payload))
+        UNLOCKED_IF(payload.size > LARGE_COPY,
+                    offset = library.eb_pubsub_publish(HANDLE(self), STRING(topic), STRING(payload)));
+    return offset >= 0 ? PyLong_FromLongLong(offset) : call_python(self, &call, "publish");
+}
+
+PyMethodDef pubsub_methods[] = {ENTRY("publish", publish), ENTRY("drain", drain), {NULL, NULL, 0, NULL}};

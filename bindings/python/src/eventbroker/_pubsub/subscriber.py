@@ -1,0 +1,117 @@
+"""Subscriber: how the functions of a subscription are called, and what their results mean."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
+
+from eventbroker._calls import coroutines
+from eventbroker._calls.result import warn_about
+from eventbroker._native.constants import PUBSUB_FAILED, PUBSUB_FILTERED, PUBSUB_NOT_CALLED
+from eventbroker._native.lazy import asyncio, inspect
+from eventbroker._values.argument import is_async
+
+if TYPE_CHECKING:
+    from collections.abc import Awaitable, Callable
+    from contextvars import Context
+
+    from .message import Filter, Message
+
+_RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
+
+
+class Unconfirmed(NamedTuple):
+    """The result of a call that has neither confirmed its message nor raised an exception."""
+
+    outcome: int
+    text: bytes = b""
+    """Why it failed."""
+
+
+NOT_CALLED = Unconfirmed(PUBSUB_NOT_CALLED)
+_FILTERED = Unconfirmed(PUBSUB_FILTERED)
+
+
+class Subscriber(NamedTuple):
+    """The functions of a subscription. accel/pubsub.c reads the first five fields by position."""
+
+    topic: str
+    binary: bool
+    """Whether payloads are bytes."""
+    call: Callable[[Message[Any]], object]
+    """Calls the filter and the handler."""
+    copy_context: Callable[[], Context] | None
+    """Returns the context of one call. None means the context of the caller of drain."""
+    ended: list[bool]
+    """Empty until the subscription ends. Check it last before a handler begins (PS-08)."""
+    handler: object
+
+    def conclude(self, returned: object) -> Literal[True] | Unconfirmed:
+        """Return True if what call has returned confirms the message (PS-03, PS-12).
+
+        It waits for an async handler, and raises its exception.
+        """
+        if returned is not True and inspect.isawaitable(returned):
+            returned = self._await(returned)
+        if returned is True:
+            return True
+        if type(returned) is Unconfirmed:
+            return returned
+        if returned is None:
+            warn_about(self.handler, _RETURNED_NONE)
+        shown = returned if returned is None or returned is False else type(returned).__qualname__
+        return Unconfirmed(PUBSUB_FAILED, f"the handler returned {shown}, not True".encode())
+
+    def _await(self, work: Awaitable[object]) -> object:
+        if not is_async(self.handler):  # it has begun, so it continues to its end
+            return coroutines.run(work)
+        is_admitted = True
+
+        def admit(_: object) -> bool:
+            nonlocal is_admitted
+            is_admitted = not self.ended  # other handlers may have blocked the event loop for long
+            return is_admitted
+
+        try:
+            return coroutines.run(work, admit)
+        except asyncio.CancelledError:
+            if is_admitted:
+                raise
+        return NOT_CALLED
+
+
+def make_subscriber(
+    topic: str,
+    handler: Callable[..., object],
+    accepts: Filter[Any] | None,
+    binary: bool,
+    context: Context | None,
+) -> Subscriber:
+    """Return a subscriber. Each call begins in a copy of the context, unless that is None."""
+    ended: list[bool] = []
+    call = partial(handler, topic) if _takes_topic(handler) else handler
+    if accepts is not None:
+        call = partial(_call_if_accepted, accepts, call, ended)
+    copy_context = None if context is None else context.copy
+    return Subscriber(topic, binary, call, copy_context, ended, handler)
+
+
+def _call_if_accepted(
+    accepts: Filter[Any], call: Callable[..., object], ended: list[bool], message: Message[Any]
+) -> object:
+    if not accepts(message):
+        return _FILTERED
+    return NOT_CALLED if ended else call(message)
+
+
+def _takes_topic(handler: Callable[..., object]) -> bool:
+    """Return whether the handler requires two positional arguments.
+
+    A decorator's own parameters count, because it may supply an argument of the function inside.
+    """
+    try:
+        parameters = inspect.signature(handler, follow_wrapped=False).parameters.values()
+    except Exception:  # some built-in functions have no signature, and a proxy may raise anything
+        return False
+    positional = [p for p in parameters if p.kind in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD)]
+    return sum(p.default is p.empty for p in positional) == len(("topic", "message"))
