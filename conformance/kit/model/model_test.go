@@ -101,10 +101,10 @@ topic t
 topic t: 2 messages
   group g: at 1, delivered 1 times, in flight, dead letters [0]
 `: message, `
-synchronous, 3 attempts, payloads of at most 1024 bytes
+synchronous
 topic t: messages 0 through 0
-  A: at 0, failed 1 times, drop, lost 0, dead letters [], again []
-  group g: at 1, failed 0 times, drop, lost 0, dead letters [], again [], members [B], next B
+  A: at 0, failed 1 times
+  group g: at 1, members [B], next B
 `: pubsub} {
 		assert.Equal(t, strings.TrimPrefix(want, "\n"), m.String())
 	}

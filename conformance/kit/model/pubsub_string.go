@@ -7,9 +7,17 @@ import (
 	"strings"
 )
 
+// String returns the state. It leaves out what has its default, so a case of the core shows only logs and positions.
 func (p *PubSub) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s, %d attempts, payloads of at most %d bytes\n", p.Dispatcher, p.MaxAttempts, p.MaxPayload)
+	b.WriteString(p.Dispatcher)
+	if p.MaxAttempts != DefaultMaxAttempts {
+		fmt.Fprintf(&b, ", %d attempts", p.MaxAttempts)
+	}
+	if p.MaxPayload != DefaultMaxPayload {
+		fmt.Fprintf(&b, ", payloads of at most %d bytes", p.MaxPayload)
+	}
+	b.WriteString("\n")
 	for _, t := range p.Topics {
 		fmt.Fprintf(&b, "topic %s: messages %d through %d\n", t.Name, earliestKept(t), t.End()-1)
 		b.WriteString(t.String())
@@ -48,8 +56,17 @@ func (c *PubSubCursor) members() string {
 }
 
 func (c *PubSubCursor) String() string {
-	return fmt.Sprintf("at %d, failed %d times, %s, lost %d, dead letters %d, again %d",
-		c.Next, c.Attempts, c.Policy, c.Lost, offsets(c.Parked), offsets(c.Again))
+	text := fmt.Sprint("at ", c.Next)
+	if c.Attempts > 0 {
+		text += fmt.Sprintf(", failed %d times", c.Attempts)
+	}
+	if c.Policy != drop || c.Lost > 0 {
+		text += fmt.Sprintf(", %s, lost %d", c.Policy, c.Lost)
+	}
+	if len(c.Parked)+len(c.Again) > 0 {
+		text += fmt.Sprintf(", dead letters %d, again %d", offsets(c.Parked), offsets(c.Again))
+	}
+	return text
 }
 
 func offsets(letters []*PubSubLetter) []int64 {
