@@ -134,6 +134,19 @@ broker/docs/troubleshooting.md:
     also:
     - |
       py - <<'END'
+      import asyncio
+      from eventbroker import PubSub
+      async def show(message):
+          return True
+      async def main():
+          async with PubSub(dispatcher="lanes") as broker:
+              broker.create_topic("prices")
+              await broker.asubscribe("prices", "screen", show)
+      asyncio.run(main())
+      raise SystemExit(1)
+      END
+    - |
+      py - <<'END'
       import threading
       from eventbroker import PubSub
       begun = threading.Event()
