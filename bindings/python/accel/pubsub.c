@@ -1,23 +1,26 @@
 /* pubsub.c - methods of a PubSub without a file, and the loop that calls its handlers. */
 #include "accel.h"
 
-enum { TOPIC, BINARY, CALL_HANDLER, COPY_CONTEXT, ENDED }; /* the first fields of a Subscriber */
-enum { HAS_NEXT = 2 };                                     /* a result of eb_pubsub_confirm */
+enum { TOPIC, BINARY, CALL_HANDLER, COPY_CONTEXT, ENDED, THREAD }; /* the first fields of a Subscriber */
+enum { HAS_NEXT = 2 };                                             /* a result of eb_pubsub_confirm */
 
 /* Other threads get the interpreter's lock only in Python code, and a handler may have none. So every nth message
  * takes the way through Python. */
 #define LONGEST_TURN 1024
 
-/* The state of deliver_all. The references are borrowed, except for run. */
+/* The state of deliver_all. The references are borrowed. */
 typedef struct {
     PyObject *subscribers; /* cookie => Subscriber */
     PyObject *caller;      /* settles the deliveries that are not confirmed */
     PyTypeObject *message_type;
-    PyObject *run; /* Context.run, or NULL until a subscriber needs it */
     eb_pubsub_delivery *delivery;
     int64_t size; /* of the buffer at delivery */
     int64_t confirmed;
     int64_t status; /* of the last settlement */
+
+    /* deliver_all owns these while it runs. */
+    PyObject *ident; /* of this thread */
+    PyObject *run;   /* Context.run, or NULL until a subscriber needs it */
 } Loop;
 
 static PyObject *make_message(const Loop *loop, PyObject *subscriber) {
@@ -58,10 +61,13 @@ static PyObject *call_subscriber(Loop *loop, PyObject *subscriber) {
     PyObject *result = NULL;
     PyObject *message = make_message(loop, subscriber);
     PyObject *context = message == NULL ? NULL : make_context(loop, subscriber);
+    PyObject *thread = PyTuple_GetItem(subscriber, THREAD);
     if (context != NULL && PyErr_CheckSignals() == 0) {
+        PyList_SetItem(thread, 0, Py_NewRef(loop->ident));
         const int has_ended = PyList_Size(PyTuple_GetItem(subscriber, ENDED)) > 0;
         result = has_ended ? PyObject_GetAttrString(loop->caller, "not_called")
                            : run(loop, context, PyTuple_GetItem(subscriber, CALL_HANDLER), message);
+        PyList_SetItem(thread, 0, PyLong_FromLong(0)); /* small numbers exist already, so this cannot fail */
     }
     if (result != NULL && (result != Py_True || (loop->confirmed + 1) % LONGEST_TURN == 0)) {
         PyObject *returned = result;
@@ -118,15 +124,21 @@ static int settle(Loop *loop, PyObject *result) {
 /* Does the same as Receiver._deliver; change both together. Returns 0 after an exception, which may leave the delivery
  * unsettled. */
 static int deliver_all(Loop *loop) {
-    do {
+    loop->ident = PyLong_FromUnsignedLong(PyThread_get_thread_ident());
+    int is_ok = loop->ident != NULL;
+    for (loop->status = HAS_NEXT; is_ok && loop->status == HAS_NEXT;) {
         PyObject *result = find_and_call(loop);
-        if (result != Py_True)
-            return settle(loop, result);
+        if (result != Py_True) {
+            is_ok = settle(loop, result);
+            continue;
+        }
         Py_DECREF(result);
         loop->status = library.eb_pubsub_confirm(loop->delivery->token, loop->delivery, loop->size);
         loop->confirmed += loop->status >= 0;
-    } while (loop->status == HAS_NEXT);
-    return 1;
+    }
+    Py_CLEAR(loop->ident);
+    Py_CLEAR(loop->run);
+    return is_ok;
 }
 
 /* deliver(subscribers, caller, Message, address, size) is Receiver.deliver for the delivery at the address. */
@@ -140,10 +152,8 @@ PyObject *deliver(PyObject *module, PyObject *args) {
         return NULL;
     loop.delivery = (eb_pubsub_delivery *)(uintptr_t)address;
     loop.size = size;
-    const int is_ok = deliver_all(&loop);
-    Py_XDECREF(loop.run);
     /* close can return after the last confirmation, but it cannot see the flag before this thread runs Python code. */
-    if (!is_ok || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
+    if (!deliver_all(&loop) || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
         return NULL;
     return Py_BuildValue("LL", (long long)loop.confirmed, (long long)loop.status);
 }
@@ -197,7 +207,6 @@ METHOD(drain) {
     else if (walk == 0 || walk_through(self, &loop, walk))
         result = PyLong_FromLongLong(loop.confirmed);
     PyMem_Free(loop.delivery);
-    Py_XDECREF(loop.run);
     Py_DECREF(state);
     return result;
 }

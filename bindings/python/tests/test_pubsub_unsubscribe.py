@@ -35,7 +35,7 @@ RACE = """
 import logging, sys, threading, time
 from eventbroker import PubSub
 logging.disable()
-# A forced switch can stop a handler that has begun before its first line, which would count here.
+# A forced switch can stop a handler at its entry, and unsubscribe waits for that only briefly.
 sys.setswitchinterval(600)
 
 def drain():
@@ -85,6 +85,32 @@ def test_rounds_of_publish_and_unsubscribe(
         f"DISPATCHER = {dispatcher!r}; ROUNDS = {ROUNDS}{RACE}", EVENTBROKER_PURE=pure
     )
     assert (done.stdout, done.stderr) == ("0 True\n", "")
+
+
+def test_unsubscribe_lets_a_call_of_another_thread_begin(
+    broker: PubSub, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Slow stands for a handler whose thread Python has stopped at its entry."""
+    slow = Slow()
+    pauses: list[float] = []
+
+    def pause(seconds: float) -> None:
+        pauses.append(seconds)
+        slow.leave.set()
+
+    monkeypatch.setattr("eventbroker._pubsub.subscriber._ENTRY_WAIT", 10 * HANG)
+    monkeypatch.setattr("eventbroker._pubsub.subscriber.sleep", pause)
+    broker.subscribe("t", "itself", lambda _: broker.unsubscribe("t", "itself"))
+    broker.subscribe("t", "idle", Collector())
+    broker.publish("t", "x")
+    broker.wait_idle(HANG)
+    broker.unsubscribe("t", "idle")
+    assert not pauses
+    broker.subscribe("t", "a", slow)
+    broker.publish("t", "x")
+    assert slow.entered.wait(HANG)
+    broker.unsubscribe("t", "a")
+    assert pauses
 
 
 @pytest.mark.parametrize("is_borrowed", [False, True])

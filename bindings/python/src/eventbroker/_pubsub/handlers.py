@@ -58,7 +58,8 @@ class Handlers:
         with self._lock:
             is_removed = unsubscribe()
             ended = self._end(name)
-        del ended
+        if ended is not None:
+            ended.wait_until_begun()
         return is_removed
 
     def clear(self) -> None:

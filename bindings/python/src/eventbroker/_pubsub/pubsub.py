@@ -463,8 +463,8 @@ class PubSub(Broker[Payload]):
         """Remove a subscription.
 
         Its offset and dead letters are deleted, but not those of a group. If a call of the
-        handler is in progress, it finishes and its confirmation counts; unsubscribe does not wait
-        for it. No handler begins after unsubscribe has returned.
+        handler is in progress, it finishes and its confirmation counts; unsubscribe waits for it at
+        most 10 ms. No handler begins after unsubscribe has returned.
 
         Returns:
             True, or False if the subscription does not exist.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from ctypes import addressof, c_char, c_uint64
+from threading import get_ident
 from typing import TYPE_CHECKING, Literal
 
 from eventbroker._native import abi, accelerate, ffi, no_wait
@@ -87,6 +88,7 @@ class Receiver:
         caller = self._caller
         subscribers = handlers.subscribers
         confirm = no_wait.pubsub_confirm if handlers.is_in_memory else abi.pubsub_confirm
+        ident = get_ident()
         token = self.token.value
         arguments = (token, addressof(buffer), len(buffer))
         confirmed = 0
@@ -94,7 +96,7 @@ class Receiver:
         while status == _HAS_NEXT:
             caller.busy = True
             try:
-                result = _call(subscribers, buffer)
+                result = _call(subscribers, buffer, ident)
             except BaseException as error:
                 return confirmed, caller.settle(token, error)
             if result is not True:
@@ -110,22 +112,30 @@ class Receiver:
             abi.pubsub_settle(self.token, *INTERRUPTED)
 
 
-def _call(subscribers: dict[int, Subscriber], buffer: Buffer) -> Literal[True] | Unconfirmed:
-    """Call the subscriber of the delivery in the buffer."""
+def _call(
+    subscribers: dict[int, Subscriber], buffer: Buffer, ident: int
+) -> Literal[True] | Unconfirmed:
+    """Call the subscriber of the delivery in the buffer, on the thread with this ident."""
     _, cookie, offset, attempt, _, topic_size, size = _read_head(buffer)
     if (subscriber := subscribers.get(cookie)) is None:
         return NOT_CALLED
-    topic, binary, call, copy_context, ended, _ = subscriber
+    topic, binary, call, copy_context, ended, thread, _ = subscriber
     start = _HEAD_SIZE + topic_size
     data = buffer[start : start + size]
     message = _new_tuple(Message, (topic, offset, data if binary else data.decode(), attempt))
+    context = None if copy_context is None else copy_context()
     run_signal_handlers()
-    if copy_context is None:
-        returned = NOT_CALLED if ended else call(message)
-        return returned is True or subscriber.conclude(returned)
-    context = copy_context()
-    returned = NOT_CALLED if ended else context.run(call, message)
-    return returned is True or context.run(subscriber.conclude, returned)
+    try:
+        thread[0] = ident
+        if ended:
+            return NOT_CALLED
+        returned = call(message) if context is None else context.run(call, message)
+    finally:
+        thread[0] = 0
+    if returned is True:
+        return True
+    conclude = subscriber.conclude
+    return conclude(returned) if context is None else context.run(conclude, returned)
 
 
 def drain(receiver: Receiver, handlers: Handlers) -> int:

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from functools import partial
+from threading import get_ident
+from time import monotonic, sleep
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.result import warn_about
 from eventbroker._native.constants import PUBSUB_FAILED, PUBSUB_FILTERED, PUBSUB_NOT_CALLED
+from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio, inspect
 from eventbroker._values.argument import is_async
 
@@ -17,6 +20,7 @@ if TYPE_CHECKING:
 
     from .message import Filter, Message
 
+_ENTRY_WAIT = 0.01  # s: twice Python's usual switch interval
 _RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
 
 
@@ -33,7 +37,7 @@ _FILTERED = Unconfirmed(PUBSUB_FILTERED)
 
 
 class Subscriber(NamedTuple):
-    """The functions of a subscription. accel/pubsub.c reads the first five fields by position."""
+    """The functions of a subscription. accel/pubsub.c reads the first six fields by position."""
 
     topic: str
     binary: bool
@@ -44,7 +48,22 @@ class Subscriber(NamedTuple):
     """Returns the context of one call. None means the context of the caller of drain."""
     ended: list[bool]
     """Empty until the subscription ends. Check it last before a handler begins (PS-08)."""
+    thread: list[int]
+    """Has one item: the ident of the thread that is in call, or 0."""
     handler: object
+
+    def wait_until_begun(self) -> None:
+        """Let a call that another thread has just made reach the first line of its handler.
+
+        Python can switch threads at the entry of a function. In a backlog, nearly every switch is
+        there, and the handler would seem to begin after unsubscribe. A thread that stays in the
+        call for longer than _ENTRY_WAIT is in a slow handler, which must hold up no caller (PS-21).
+        """
+        if self.thread[0] in (0, get_ident()) or find_greenlet_package():
+            return
+        end = monotonic() + _ENTRY_WAIT
+        while self.thread[0] and monotonic() < end:
+            sleep(_ENTRY_WAIT / 100)
 
     def conclude(self, returned: object) -> Literal[True] | Unconfirmed:
         """Return True if what call has returned confirms the message (PS-03, PS-12).
@@ -93,7 +112,7 @@ def make_subscriber(
     if accepts is not None:
         call = partial(_call_if_accepted, accepts, call, ended)
     copy_context = None if context is None else context.copy
-    return Subscriber(topic, binary, call, copy_context, ended, handler)
+    return Subscriber(topic, binary, call, copy_context, ended, [0], handler)
 
 
 def _call_if_accepted(
