@@ -161,6 +161,9 @@ func (b *Broker) State() ([]engine.KeptTopic, error) { return b.engine.State() }
 func (b *Broker) CreateTopic(topic string, options ...TopicOption) (bool, error) {
 	var o engine.TopicOptions
 	for _, set := range options {
+		if set == nil {
+			return false, b.refuseNil("option")
+		}
 		set(&o)
 	}
 	return b.engine.CreateTopic(topic, o)
@@ -178,10 +181,13 @@ func (b *Broker) Subscribe(topic, name string, handler Handler, options ...Subsc
 	s := &subscriber{handler: handler}
 	var o engine.SubscribeOptions
 	for _, set := range options {
+		if set == nil {
+			return b.refuseNil("option")
+		}
 		set(&o, s)
 	}
-	if handler == nil && !b.engine.Closed() {
-		return &broker.ArgumentError{Argument: "handler", Reason: "is nil"}
+	if handler == nil {
+		return b.refuseNil("handler")
 	}
 	s.ctx, s.cancel = context.WithCancel(b.ctx)
 	err := b.subscribe(topic, name, s, o)
@@ -189,6 +195,14 @@ func (b *Broker) Subscribe(topic, name string, handler Handler, options ...Subsc
 		s.cancel()
 	}
 	return err
+}
+
+// refuseNil returns the error for a nil argument. A closed broker is reported first.
+func (b *Broker) refuseNil(argument string) error {
+	if b.engine.Closed() {
+		return broker.ErrClosed
+	}
+	return &broker.ArgumentError{Argument: argument, Reason: "is nil"}
 }
 
 func (b *Broker) subscribe(topic, name string, s *subscriber, o engine.SubscribeOptions) error {

@@ -338,3 +338,10 @@ func TestUnknownTopicListsTheTopics(t *testing.T) {
 	assert.ErrorContains(t, err, `"order" does not exist; the topics are: orders`)
 	require.NoError(t, b.Close())
 }
+
+func TestNilOptionsAreRefused(t *testing.T) {
+	b := open(t, Options{})
+	_, err := b.CreateTopic("u", nil)
+	require.ErrorIs(t, err, broker.ErrInvalidArgument)
+	require.ErrorIs(t, b.Subscribe("t", "a", fail, nil), broker.ErrInvalidArgument)
+}

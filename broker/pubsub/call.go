@@ -33,7 +33,7 @@ type call struct {
 	err       error                           // the journal's error if it could not save the outcome
 }
 
-// run calls handlers as long as they confirm and the next delivery is at hand. If a handler panics or calls
+// run calls handlers as long as they confirm and the next delivery is ready. If a handler panics or calls
 // Goexit, the attempt has failed (PS-03).
 func (c *call) run(d *engine.Delivery, timeout time.Duration) {
 	outcome := engine.Failed

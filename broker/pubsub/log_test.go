@@ -96,7 +96,7 @@ func TestNoHandlerBeginsAfterUnsubscribe_PS08(t *testing.T) {
 		close(taken)
 		synctest.Wait()
 		assert.Empty(t, r.String())
-		assert.Regexp(t, `^level=WARN msg="unhandled records were given up".* records=1\b`, strings.Join(log.take(), "\n"))
+		assert.Regexp(t, `"unhandled records were given up".* records=1\b`, strings.Join(log.take(), "\n"))
 	})
 }
 

@@ -184,6 +184,24 @@ func TestTimedOutBeforeItsHandler_PS11(t *testing.T) {
 	})
 }
 
+func TestAGroupGetsTheMessageOfAMemberThatHasLeft_PS08(t *testing.T) {
+	b := open(t, Options{MaxAttempts: 1})
+	leaves := record(t, b, "leaves", nil, InGroup("g"))
+	stays := record(t, b, "stays", nil, InGroup("g"))
+	publish(t, b, "x")
+	walk, err := b.engine.Drain()
+	require.NoError(t, err)
+	d, err := walk.Next(100)
+	require.NoError(t, err)
+	d.Tag.(*subscriber).filter = func(Message) bool { return assert.Fail(t, "a filter is called") }
+	_, err = b.Unsubscribe("t", "leaves")
+	require.NoError(t, err)
+	new(call).run(d, 0)
+	walk.End()
+	assert.Equal(t, 1, drain(t, b))
+	assert.Equal(t, []string{"", "x1"}, []string{leaves.String(), stays.String()})
+}
+
 // A worker that goes on with the next message must not keep the other subscriptions waiting, and each message has the
 // whole timeout.
 func TestSubscriptionsOfAPoolTakeTurns_PS11(t *testing.T) {

@@ -68,11 +68,11 @@ static void check_handles(const Function &f, const std::map<std::string, uint64_
 /* With a smaller buffer than needed, the function does nothing, and eb_needed returns the exact size. The buffers are
  * on the heap, so that AddressSanitizer finds a byte that is written after their end. eb_event_poller_take needs no
  * exact size: it returns the other handles in the next call. service.c tests eb_event_service_batch, which needs a
- * loop, and results.c tests eb_event_problems. */
+ * loop, results.c tests eb_event_problems, and pubsub_walk.c tests eb_pubsub_confirm, which needs no room. */
 static void check_buffers(const Function &f, uint64_t handle) {
     const size_t last = f.parameters.size() - (f.parameters.back().name == "log" ? 2 : 1);
     if (f.parameters[last].name != "cap" || f.kind().empty() || f.name == "eb_event_poller_take" ||
-        f.name == "eb_event_service_batch" || f.name == "eb_event_problems")
+        f.name == "eb_event_service_batch" || f.name == "eb_event_problems" || f.name == "eb_pubsub_confirm")
         return;
     const int64_t unit = f.parameters[last - 1].name == "partitions" ? 4 : 1;
     int64_t needed = 1;

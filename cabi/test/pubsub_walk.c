@@ -53,6 +53,7 @@ static void confirm_takes_the_next_delivery(void) {
 
 static void a_handler_is_not_called(void) {
     eb_log log;
+    struct delivery d;
     const uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_SYNCHRONOUS, 1);
     const uint64_t walk = walk_over_group(broker);
     const uint64_t token = take(walk, 0);
@@ -60,9 +61,11 @@ static void a_handler_is_not_called(void) {
     CHECK_EQ(eb_pubsub_settle_with_log(token, EB_PUBSUB_NOT_CALLED, NULL, 0, &log), 1);
     CHECK_EQ(log.level, EB_LOG_NONE);
 
-    CHECK_EQ(eb_pubsub_settle_with_log(take(walk, 0), EB_PUBSUB_NOT_CALLED, NULL, 0, &log), 1); /* b still exists */
-    CHECK(strstr(log.text, "subscription=b offset=0 attempt=1") != NULL);
-    CHECK(strstr(log.text, "the handler does not exist any more") != NULL);
+    CHECK_EQ(eb_pubsub_next(walk, &d, sizeof d), 1);
+    CHECK(d.header.cookie == 2 && d.header.offset == 0 && d.header.attempt == 1);
+    CHECK_EQ(eb_pubsub_settle(d.header.token, EB_PUBSUB_NOT_CALLED, NULL, 0), 1);
+    CHECK_EQ(eb_pubsub_next(walk, &d, sizeof d), 0);       /* b still exists, so its turn ends */
+    CHECK_EQ(eb_pubsub_offset(broker, S("t"), S("b")), 0); /* the only attempt would have left a dead letter */
     CHECK_EQ(eb_pubsub_end(walk), EB_OK);
     CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK);
 }

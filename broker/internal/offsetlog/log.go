@@ -49,6 +49,15 @@ func (l *Log[T]) Append(entry T) int64 {
 	return offset
 }
 
+// Prepend adds an entry before the earliest one, which undoes a TrimFront.
+func (l *Log[T]) Prepend(entry T) {
+	if l.Len() == len(l.ring) {
+		l.resize(max(firstSize, 2*len(l.ring)))
+	}
+	l.base--
+	*l.slot(l.base) = entry
+}
+
 // At returns the entry at offset. The pointer is valid until the next Append,
 // TrimFront or Shrink. At panics if the log has no such entry.
 func (l *Log[T]) At(offset int64) *T {

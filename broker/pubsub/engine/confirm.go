@@ -1,15 +1,14 @@
 package engine
 
 // Confirm is [Delivery.Settle] with [Confirmed]. It also returns the next delivery of the walk or worker, if that is
-// at hand and fits into room. If next is nil, call Next as usual. Confirm never waits for a message.
+// ready and fits into room. If next is nil, call Next as usual. Confirm never waits for a message.
 //
 // next is usually d itself with other fields, so do not use d afterwards. Its field Spare is false, because a thread
 // that goes on leaves the pool as many idle threads as it had.
 func (d *Delivery) Confirm(room int) (next *Delivery, stays bool, err error) {
 	next, isEnded, stays, err := d.confirm(room)
 	if isEnded && err == nil && d.isInPool() {
-		// Other subscriptions have their turn. An error can wait, because Next returns it again.
-		next, _ = (&Worker{d.topic.engine, d.queue}).take(&waitLimit{}, room)
+		next = d.topic.engine.Pool().takeReady(room) // another subscription has its turn
 	}
 	return next, stays, err
 }
@@ -74,13 +73,13 @@ func (d *Delivery) stepForward(room int) bool {
 	return true
 }
 
-// moveOn makes the confirmed delivery the next one of its walk or worker, if that is at hand in the same topic.
+// moveOn makes the confirmed delivery the next one of its walk or worker, if that is ready in the same topic.
 func (d *Delivery) moveOn(room int) bool {
 	if d.walk != nil {
 		return d.walk.moveOn(room)
 	}
 	c := d.cursor
-	if !c.isAtHand(room) || d.topic.queueOf(c) != d.queue {
+	if !c.isReady(room) || d.topic.queueOf(c) != d.queue {
 		return false
 	}
 	c.begin(d)

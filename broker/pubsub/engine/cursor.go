@@ -70,8 +70,8 @@ func (c *cursor) isBehind() bool {
 	return c.hasMembers() && !c.hasRedelivery() && c.progress.Next < c.topic.log.Base()
 }
 
-// isAtHand reports whether the cursor has a message that fits into room, and needs no policy first.
-func (c *cursor) isAtHand(room int) bool {
+// isReady reports whether the cursor has a message that fits into room, and needs no policy first.
+func (c *cursor) isReady(room int) bool {
 	return c.hasMessage() && !c.isBehind() && c.nextSize() <= room
 }
 

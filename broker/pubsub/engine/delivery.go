@@ -150,7 +150,8 @@ func (d *Delivery) expire(text string) (warning *notice.Entry, hasExpired bool) 
 		return nil, false
 	}
 	d.timedOut = true
-	d.turnContinues, warning, _ = t.settle(d, failure(text)) // if the journal fails, the message is offered again anyway
+	// If the journal fails, the message is offered again anyway.
+	d.turnContinues, warning, _ = t.settle(d, failure(text))
 	d.queue.loseThread()
 	return warning, true
 }

@@ -265,3 +265,26 @@ func TestConfirmLeavesADeliveryWhoseTimerHasFired(t *testing.T) {
 	_, err = next.Settle(Confirmed, "")
 	require.NoError(t, err)
 }
+
+func TestConfirmLeavesALongMessageToNext_PS11(t *testing.T) {
+	e, err := New(Options{Dispatcher: Pool, Workers: 1})
+	require.NoError(t, err)
+	defer e.Close()
+	for _, payload := range []string{"x", "long"} {
+		_, err = e.CreateTopic(payload, TopicOptions{})
+		require.NoError(t, err)
+		_, err = e.Subscribe(payload, "a", nil, SubscribeOptions{})
+		require.NoError(t, err)
+		for range 2 {
+			_, err = e.TryPublish(payload, payload)
+			require.NoError(t, err)
+		}
+	}
+	d, err := e.Pool().Next(0, 2)
+	require.NoError(t, err)
+	next, _, err := d.Confirm(2)
+	require.NoError(t, err)
+	require.Nil(t, next)
+	_, err = e.Pool().Next(0, 2)
+	require.Equal(t, RoomError(8), err)
+}

@@ -56,5 +56,7 @@ func (l *failureLog) describe(d *Delivery, reason string, isDeadLetter bool) *no
 	l.last = logged
 	// The error is last, because the C interface cuts a long line.
 	attributes = append(attributes, slog.String("error", logged.reason))
-	return &notice.Entry{Level: slog.LevelWarn, Message: "handler failed", Attributes: attributes, OmitsStack: isRepeated}
+	return &notice.Entry{
+		Level: slog.LevelWarn, Message: "handler failed", Attributes: attributes, OmitsStack: isRepeated,
+	}
 }

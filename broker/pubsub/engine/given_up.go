@@ -41,7 +41,7 @@ func (c *cursor) countBefore(offset int64) int {
 	return messages
 }
 
-// describeLostRetry returns the warning for a failed or omitted call whose message will not come again, and otherwise nil.
+// describeLostRetry returns the warning for a failed or omitted call whose message will not come again, or nil.
 // The message has not become a dead letter.
 func (c *cursor) describeLostRetry(d *Delivery) *notice.Entry {
 	e := c.topic.engine

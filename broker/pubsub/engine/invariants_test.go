@@ -79,7 +79,8 @@ func (t *topic) check() error {
 func (t *topic) checkSubscriptions() error {
 	blocking := 0
 	for s := range subscriptions(&t.subs) {
-		if t.byName[s.name] != s || t.cursors[s.cursor.id] != s.cursor || s.inTopic.Value != s || s.inCursor.Value != s {
+		isListed := s.inTopic.Value == s && s.inCursor.Value == s
+		if t.byName[s.name] != s || t.cursors[s.cursor.id] != s.cursor || !isListed {
 			return fmt.Errorf("subscription %s is not found by its name or in its cursor", s.name)
 		}
 		if s.cursor.policy == Block {
@@ -90,8 +91,8 @@ func (t *topic) checkSubscriptions() error {
 		}
 	}
 	if len(t.byName) != t.subs.Len() || blocking != t.blocking {
-		return fmt.Errorf("%d subscriptions, %d by name; %d block, counted as %d", t.subs.Len(), len(t.byName), blocking,
-			t.blocking)
+		return fmt.Errorf("%d subscriptions, %d by name; %d block, counted as %d", t.subs.Len(), len(t.byName),
+			blocking, t.blocking)
 	}
 	return nil
 }

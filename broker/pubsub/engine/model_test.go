@@ -328,12 +328,6 @@ func (m *stateMachine) confirm(t *rapid.T, call *naiveCall) {
 		must(t, m.journal.Save(d.Topic, d.cursor.id, d.cursor.progress, nil, nil))
 	}
 	m.checkSettled(t, call, Confirmed, stays, err)
-	if call.walk == nil {
-		if isSaved {
-			m.journal.calls = m.journal.calls[1:]
-		}
-		m.applyJournalCalls(t)
-	}
 	switch {
 	case next == nil:
 		next, stays, err = d.Confirm(room)

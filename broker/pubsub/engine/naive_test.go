@@ -212,16 +212,12 @@ func (c *naiveCursor) expected() naiveCall {
 func (n *naive) settle(call *naiveCall, outcome Outcome, text string, kept bool) {
 	c := call.of
 	isMember := slices.Contains(c.members, call.sub)
+	if outcome == NotCalled {
+		call.continues = !isMember
+		return
+	}
 	if isMember {
 		c.turn = c.memberAfter(call.sub)
-	}
-	if outcome == NotCalled {
-		if !isMember {
-			call.continues = true
-			return
-		}
-		outcome = Failed
-		text = "the handler does not exist any more"
 	}
 	switch {
 	case !kept:

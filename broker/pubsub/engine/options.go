@@ -50,9 +50,9 @@ const (
 	Failed                   // the handler failed; the message is offered again or becomes a dead letter
 	Filtered                 // the filter of the subscription skipped the message
 
-	// NotCalled says that the host has not called the handler, because the subscription has ended since the delivery
-	// was taken. No attempt counts, and a group's next member gets the message. If the subscription still exists, the
-	// host has lost its handler, and the attempt has failed.
+	// NotCalled says that the host has not called the handler, usually because the subscription has ended since the
+	// delivery was taken. No attempt counts, and a group's next member gets the message. If the subscription still
+	// exists, it gets the message again as after a failure.
 	NotCalled
 )
 

@@ -46,6 +46,13 @@ func (q *queue) push(c *cursor) {
 	q.wake()
 }
 
+// putBack makes a cursor that was just taken the first one again.
+func (q *queue) putBack(c *cursor) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.ready.Prepend(c)
+}
+
 // take removes and returns the first cursor, or nil if none comes in time. open is
 // false if the queue is closed.
 func (q *queue) take(p *waitLimit) (c *cursor, open bool) {

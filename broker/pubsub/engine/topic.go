@@ -239,10 +239,15 @@ func (t *topic) offer(c *cursor, room int) (*Delivery, error) {
 	if size := c.nextSize(); size > room {
 		return nil, RoomError(size)
 	}
+	return t.newDelivery(c), nil
+}
+
+// newDelivery begins a call with the cursor's next message.
+func (t *topic) newDelivery(c *cursor) *Delivery {
 	d := &Delivery{Topic: t.name, topic: t}
 	c.begin(d)
 	t.engine.calls.begin()
-	return d, nil
+	return d
 }
 
 // settle applies the result of a call and reports whether the turn continues. The warning may be nil.
@@ -251,10 +256,8 @@ func (t *topic) settle(d *Delivery, r result) (continues bool, warning *notice.E
 	c.running = nil
 	defer c.wakeWaiting()
 	if r.outcome == NotCalled {
-		if d.to.inCursor == nil || t.closed {
-			return true, c.describeLostRetry(d), nil
-		}
-		r = failure("the handler does not exist any more") // offering the message again at once would never end
+		hasLeft := d.to.inCursor == nil // otherwise offering the message again at once might never end
+		return hasLeft, c.describeLostRetry(d), nil
 	}
 	c.rotate(d.to)
 	ch, continues := c.changeAfter(d, r.outcome, r.text, t.engine.options.MaxAttempts)

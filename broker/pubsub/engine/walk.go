@@ -80,7 +80,7 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	return d, nil
 }
 
-// moveOn makes the last delivery, which is confirmed, the next one of the current topic. If that is not at hand, it
+// moveOn makes the last delivery, which is confirmed, the next one of the current topic. If that is not ready, it
 // changes nothing and returns false.
 func (w *Walk) moveOn(room int) bool {
 	for i, c := range w.cursors {
@@ -88,7 +88,7 @@ func (w *Walk) moveOn(room int) bool {
 		if isUsedByOther || !c.hasMessage() {
 			continue
 		}
-		if !c.isAtHand(room) {
+		if !c.isReady(room) {
 			return false
 		}
 		w.cursors[0].busy = false

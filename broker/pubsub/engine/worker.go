@@ -24,16 +24,8 @@ func (w *Worker) Threads() int { return w.queue.minThreads() }
 func (w *Worker) Next(timeout time.Duration, room int) (*Delivery, error) {
 	p := waitLimit{limit: timeout}
 	defer p.stop()
-	d, err := w.take(&p, room)
-	if d != nil {
-		d.Spare = w.queue.needsThread()
-	}
-	return d, err
-}
-
-func (w *Worker) take(p *waitLimit, room int) (*Delivery, error) {
 	for {
-		c, open := w.queue.take(p)
+		c, open := w.queue.take(&p)
 		if !open {
 			return nil, broker.ErrClosed
 		}
@@ -42,6 +34,7 @@ func (w *Worker) take(p *waitLimit, room int) (*Delivery, error) {
 		}
 		d, err := w.offer(c, room)
 		if d != nil {
+			d.Spare = w.queue.needsThread()
 			return d, nil
 		}
 		w.queue.endCall()
@@ -49,6 +42,26 @@ func (w *Worker) take(p *waitLimit, room int) (*Delivery, error) {
 			return nil, err
 		}
 	}
+}
+
+// takeReady returns the delivery of the first cursor in the queue. If that is not ready, it changes nothing and returns
+// nil. Then Next reports that the room is too small, which a host must learn: otherwise the message would wait as long
+// as other subscriptions have messages.
+func (w *Worker) takeReady(room int) *Delivery {
+	c, _, _ := w.queue.tryTake(false)
+	if c == nil {
+		return nil
+	}
+	t := c.topic
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.closed || !c.isReady(room) {
+		w.queue.putBack(c)
+		w.queue.endCall()
+		return nil
+	}
+	c.queued = nil
+	return w.adopt(t.newDelivery(c))
 }
 
 // offer returns the next delivery of a cursor that was taken from the queue. It
@@ -68,7 +81,12 @@ func (w *Worker) offer(c *cursor, room int) (*Delivery, error) {
 	if d == nil {
 		return nil, t.requeue(c, err)
 	}
+	return w.adopt(d), nil
+}
+
+// adopt makes a new delivery this worker's.
+func (w *Worker) adopt(d *Delivery) *Delivery {
 	d.queue = w.queue
 	d.startTimeout(w.engine.options.HandlerTimeout)
-	return d, nil
+	return d
 }
