@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 final class Reason {
     private static final int LONGEST_CHAIN = 100; // because getCause may return a new exception each time
     private static final String OWN = Reason.class.getPackageName() + ".";
+    private static final List<String> CALLERS = List.of("forEach", "callHandler");
     private static final StackTraceElement NOWHERE = new StackTraceElement("", "", "", 0);
 
     // The beginning of a class's name that says whose it is: "com.acme.", "uk.co.acme.", "io.github.ann." or "shop.".
@@ -96,13 +97,13 @@ final class Reason {
         return NOWHERE;
     }
 
-    /** Returns the outermost frame inside the service or loop that is neither ours nor Java's, or null. */
+    /** Returns the outermost frame inside the service, loop or drain that is neither ours nor Java's, or null. */
     private static StackTraceElement handler(Throwable thrown) {
         StackTraceElement outermost = null;
         for (StackTraceElement frame : thrown.getStackTrace()) {
             String module = Objects.requireNonNullElse(frame.getModuleName(), "");
             boolean isOwn = isOwn(frame);
-            if (isOwn && frame.getMethodName().equals("forEach")) { // the rest is outside the loop
+            if (isOwn && CALLERS.contains(frame.getMethodName())) { // the rest is outside the loop or the drain
                 break;
             }
             if (!isOwn && !module.startsWith("java.") && !module.startsWith("jdk.")) {

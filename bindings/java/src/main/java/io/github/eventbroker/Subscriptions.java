@@ -329,7 +329,7 @@ final class Subscriptions {
         }
     }
 
-    /** Confirms the delivery, and takes the next one if the library has it at hand. */
+    /** Confirms the delivery, and takes the next one if the library has it ready. */
     private boolean confirm(Slot slot) {
         return Call.run(slot.token, c -> {
             long status = c.pubsubConfirm();

@@ -68,6 +68,20 @@ class ReasonTest {
     }
 
     @Test
+    void pubSubLogsTheSameReason() throws Exception {
+        try (var pubSub = new PubSub()) {
+            pubSub.createTopic("t");
+            pubSub.subscribe("t", "s", (_, message) -> {
+                Billing.bill(message);
+                return true;
+            });
+            pubSub.publish("t", "a");
+            pubSub.drain();
+        }
+        warnings.await("then=retry error=\"" + REASON + "\"");
+    }
+
+    @Test
     void thePlaceIsOutsideLibraries() {
         serve(Billing::callLibrary);
         assertEquals("org.opentest4j.AssertionFailedError: no; at Billing.java:19 in callLibrary", reason());
