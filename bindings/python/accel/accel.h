@@ -42,7 +42,6 @@ typedef struct {
     long long max_payload;                   /* of a broker; 0 if it is borrowed */
     long long max_record_size;               /* in bytes; in a Consumer 0 until the library has said it */
     char binary;                             /* whether payloads are bytes and not str */
-    char is_in_memory;                       /* whether a PubSub is known to have no file */
 } Owner;
 
 /* Arguments of a method, without self. */
@@ -107,6 +106,7 @@ extern Library library;
 int has_positional(const Call *call, Py_ssize_t count);
 int get_integer(PyObject *object, int64_t *value);
 int get_text(PyObject *object, Text *value);
+int get_bytes(PyObject *object, Text *value);
 int get_payload(PyObject *self, PyObject *object, Text *value);
 Py_ssize_t get_length(PyObject *object);
 PyObject *get_item(PyObject *sequence, Py_ssize_t i);
@@ -192,8 +192,7 @@ PyObject *encode_records(PyObject *self, const Call *call);
 PyObject *try_send_records(PyObject *self, const Call *call);
 
 /* pubsub.c */
-extern PyMethodDef pubsub_methods[];
-PyObject *deliver(PyObject *module, PyObject *args);
+extern PyMethodDef pubsub_functions[];
 
 /* event.c, topic.c, message.c */
 extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], member_methods[], message_methods[];

@@ -24,10 +24,12 @@ int get_text(PyObject *object, Text *value) {
     return value->data != NULL;
 }
 
-int get_payload(PyObject *self, PyObject *object, Text *value) {
-    if (!((Owner *)self)->binary)
-        return get_text(object, value);
+int get_bytes(PyObject *object, Text *value) {
     return PyBytes_CheckExact(object) && PyBytes_AsStringAndSize(object, (char **)&value->data, &value->size) == 0;
+}
+
+int get_payload(PyObject *self, PyObject *object, Text *value) {
+    return ((Owner *)self)->binary ? get_bytes(object, value) : get_text(object, value);
 }
 
 /* Returns the number of items, or -1 if the object is neither a list nor a tuple. */

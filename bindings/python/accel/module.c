@@ -57,7 +57,6 @@ static PyMemberDef owner_members[] = {
     {"_max_payload", T_LONGLONG, offsetof(Owner, max_payload), 0, NULL},
     {"_max_record_size", T_LONGLONG, offsetof(Owner, max_record_size), 0, NULL},
     {"_binary", T_BOOL, offsetof(Owner, binary), 0, NULL},
-    {"_is_in_memory", T_BOOL, offsetof(Owner, is_in_memory), 0, NULL},
     {NULL, 0, 0, 0, NULL},
 };
 
@@ -67,7 +66,7 @@ static const struct {
 } classes[] = {
     {"eventbroker._accel.EventBroker", event_methods},     {"eventbroker._accel.Topic", topic_methods},
     {"eventbroker._accel.Consumer", consumer_methods},     {"eventbroker._accel.Member", member_methods},
-    {"eventbroker._accel.MessageBroker", message_methods}, {"eventbroker._accel.PubSub", pubsub_methods},
+    {"eventbroker._accel.MessageBroker", message_methods},
 };
 
 #define CLASSES (sizeof classes / sizeof *classes)
@@ -158,12 +157,11 @@ static int exec(PyObject *module) {
             return -1;
     if (add_type(module, &held_spec) < 0 || PyModule_AddIntMacro(module, VERSION) < 0)
         return -1;
-    return add_function_names(module);
+    return PyModule_AddFunctions(module, pubsub_functions) < 0 ? -1 : add_function_names(module);
 }
 
 static PyMethodDef functions[] = {
     {"connect", connect, METH_O, NULL},
-    {"deliver", deliver, METH_VARARGS, NULL},
     {"describe", describe, METH_VARARGS, NULL},
     {NULL, NULL, 0, NULL},
 };

@@ -1,11 +1,15 @@
-/* pubsub.c - methods of a PubSub without a file, and the loop that calls its handlers. */
+/*
+ * pubsub.c - functions for a PubSub without a file, and the loop that calls its handlers.
+ *
+ * They are no methods of a base class, because a released program may derive a class from PubSub and another C type.
+ */
 #include "accel.h"
 
 enum { TOPIC, BINARY, CALL_HANDLER, COPY_CONTEXT, ENDED, THREAD }; /* the first fields of a Subscriber */
 enum { HAS_NEXT = 2 };                                             /* a result of eb_pubsub_confirm */
 
-/* Other threads get the interpreter's lock only in Python code, and a handler may have none. So every nth message
- * takes the way through Python. */
+/* Other threads get the interpreter's lock only in Python code, and a handler may have none. So the loop calls
+ * Subscriber.conclude at least once for this many messages. */
 #define LONGEST_TURN 1024
 
 /* The state of deliver_all. The references are borrowed. */
@@ -16,7 +20,8 @@ typedef struct {
     eb_pubsub_delivery *delivery;
     int64_t size; /* of the buffer at delivery */
     int64_t confirmed;
-    int64_t status; /* of the last settlement */
+    int64_t status;     /* of the last settlement */
+    int is_interrupted; /* whether a signal handler has raised an exception, which is no failure of a handler */
 
     /* deliver_all owns these while it runs. */
     PyObject *ident; /* of this thread */
@@ -62,7 +67,8 @@ static PyObject *call_subscriber(Loop *loop, PyObject *subscriber) {
     PyObject *message = make_message(loop, subscriber);
     PyObject *context = message == NULL ? NULL : make_context(loop, subscriber);
     PyObject *thread = PyTuple_GetItem(subscriber, THREAD);
-    if (context != NULL && PyErr_CheckSignals() == 0) {
+    loop->is_interrupted = context != NULL && PyErr_CheckSignals() < 0;
+    if (context != NULL && !loop->is_interrupted) {
         PyList_SetItem(thread, 0, Py_NewRef(loop->ident));
         const int has_ended = PyList_Size(PyTuple_GetItem(subscriber, ENDED)) > 0;
         result = has_ended ? PyObject_GetAttrString(loop->caller, "not_called")
@@ -129,7 +135,7 @@ static int deliver_all(Loop *loop) {
     for (loop->status = HAS_NEXT; is_ok && loop->status == HAS_NEXT;) {
         PyObject *result = find_and_call(loop);
         if (result != Py_True) {
-            is_ok = settle(loop, result);
+            is_ok = !loop->is_interrupted && settle(loop, result);
             continue;
         }
         Py_DECREF(result);
@@ -141,19 +147,26 @@ static int deliver_all(Loop *loop) {
     return is_ok;
 }
 
-/* deliver(subscribers, caller, Message, address, size) is Receiver.deliver for the delivery at the address. */
-PyObject *deliver(PyObject *module, PyObject *args) {
-    Loop loop = {0};
-    unsigned long long address;
-    long long size;
+/* Reads the arguments subscribers, caller and Message, and expects this many in all. Returns 0 after an exception. */
+static int begin(Loop *loop, PyObject *const *args, Py_ssize_t count, Py_ssize_t expected) {
+    if (count != expected || !PyDict_Check(args[0]) || !PyType_Check(args[2])) {
+        PyErr_BadArgument();
+        return 0;
+    }
+    *loop = (Loop){.subscribers = args[0], .caller = args[1], .message_type = (PyTypeObject *)args[2]};
+    return 1;
+}
+
+/* pubsub_deliver(subscribers, caller, Message, address, size) is Receiver.deliver for the delivery at the address. */
+static PyObject *pubsub_deliver(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
-    if (!PyArg_ParseTuple(args, "O!OO!KL", &PyDict_Type, &loop.subscribers, &loop.caller, &PyType_Type,
-                          &loop.message_type, &address, &size))
+    Loop loop;
+    if (!begin(&loop, args, count, 5))
         return NULL;
-    loop.delivery = (eb_pubsub_delivery *)(uintptr_t)address;
-    loop.size = size;
+    loop.delivery = PyLong_AsVoidPtr(args[3]);
+    loop.size = PyLong_AsLongLong(args[4]);
     /* close can return after the last confirmation, but it cannot see the flag before this thread runs Python code. */
-    if (!deliver_all(&loop) || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
+    if (PyErr_Occurred() || !deliver_all(&loop) || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
         return NULL;
     return Py_BuildValue("LL", (long long)loop.confirmed, (long long)loop.status);
 }
@@ -168,57 +181,58 @@ static int allocate(Loop *loop, int64_t size) {
     return loop->delivery != NULL;
 }
 
-/* Delivers all messages of the walk, and ends it. Returns 0 after an exception. */
-static int walk_through(PyObject *self, Loop *loop, uint64_t walk) {
-    static const char interrupted[] = "interrupted";
+/* Delivers all messages of the walk, and ends it. Returns what pubsub_drain returns. */
+static PyObject *walk_through(Loop *loop, uint64_t walk) {
+    int64_t taken = 1;
     int is_ok = allocate(loop, sizeof *loop->delivery + EB_PUBSUB_MAX_IDENTIFIER + EB_PUBSUB_DEFAULT_PAYLOAD);
-    while (is_ok) {
-        const int64_t taken = library.eb_pubsub_next(walk, loop->delivery, loop->size);
-        if (taken == 0)
-            return 1; /* the library has ended the walk */
-        if (taken == EB_CLOSED)
-            break; /* a handler may have closed the broker */
+    while (is_ok && (taken == 1 || taken == EB_BUFFER_TOO_SMALL)) {
+        taken = library.eb_pubsub_next(walk, loop->delivery, loop->size);
         if (taken == EB_BUFFER_TOO_SMALL) {
             is_ok = allocate(loop, library.eb_needed());
-        } else if (taken < 0) {
-            Py_XDECREF(PyObject_CallMethod(self, "_check", "L", (long long)taken));
-            is_ok = 0;
-        } else if (!deliver_all(loop)) {
-            library.eb_pubsub_settle(loop->delivery->token, EB_PUBSUB_FAILED, interrupted, sizeof interrupted - 1);
+        } else if (taken == 1 && !deliver_all(loop)) {
+            library.eb_pubsub_settle(loop->delivery->token, EB_PUBSUB_NOT_CALLED, NULL, 0); /* if it is unsettled */
             is_ok = 0;
         }
     }
-    library.eb_pubsub_end(walk);
-    return is_ok;
+    if (taken != 0) /* otherwise the library has ended the walk */
+        library.eb_pubsub_end(walk);
+    PyMem_Free(loop->delivery);
+    const int has_failed = taken != 0 && taken != EB_CLOSED; /* a handler may have closed the broker */
+    return is_ok ? PyLong_FromLongLong(has_failed ? taken : loop->confirmed) : NULL;
 }
 
-METHOD(drain) {
-    CALL_UNLESS(!((Owner *)self)->is_in_memory || !has_positional(&call, 0));
+/* pubsub_drain(subscribers, caller, Message, handle) returns how many messages were confirmed, or a status. */
+static PyObject *pubsub_drain(PyObject *module, PyObject *const *args, Py_ssize_t count) {
+    (void)module;
+    Loop loop;
     uint64_t walk = 0;
-    Loop loop = {.message_type = RESULT_TYPE(self, 0)};
-    PyObject *state = PyObject_GetAttrString(self, "_for_drain");
-    if (state == NULL)
+    if (!begin(&loop, args, count, 4) || PyErr_CheckSignals() < 0)
         return NULL;
-    loop.subscribers = PyTuple_GetItem(state, 0);
-    loop.caller = PyTuple_GetItem(state, 1);
-    PyObject *result = NULL;
-    if (library.eb_pubsub_drain(HANDLE(self), &walk) != EB_OK)
-        result = call_python(self, &call, "drain");
-    else if (walk == 0 || walk_through(self, &loop, walk))
-        result = PyLong_FromLongLong(loop.confirmed);
-    PyMem_Free(loop.delivery);
-    Py_DECREF(state);
-    return result;
+    const int64_t status = library.eb_pubsub_drain(PyLong_AsUnsignedLongLongMask(args[3]), &walk);
+    return walk == 0 ? PyLong_FromLongLong(status) : walk_through(&loop, walk);
 }
 
-METHOD(publish) {
-    CALL_UNLESS(!((Owner *)self)->is_in_memory);
+/* pubsub_publish(handle, binary, topic, payload) returns the offset. After a negative result, nothing has changed. */
+static PyObject *pubsub_publish(PyObject *module, PyObject *const *args, Py_ssize_t count) {
+    (void)module;
+    int64_t handle;
     int64_t offset = EB_INVALID_ARGUMENT;
     Text topic, payload;
-    if (has_positional(&call, 2) && get_text(args[0], &topic) && get_payload(self, args[1], &payload))
+    if (PyErr_CheckSignals() < 0)
+        return NULL;
+    if (count == 4 && get_integer(args[0], &handle) && get_text(args[2], &topic) &&
+        (args[1] == Py_True ? get_bytes : get_text)(args[3], &payload))
         UNLOCKED_IF(payload.size > LARGE_COPY,
-                    offset = library.eb_pubsub_publish(HANDLE(self), STRING(topic), STRING(payload)));
-    return offset >= 0 ? PyLong_FromLongLong(offset) : call_python(self, &call, "publish");
+                    offset = library.eb_pubsub_publish((uint64_t)handle, STRING(topic), STRING(payload)));
+    return PyLong_FromLongLong(offset);
 }
 
-PyMethodDef pubsub_methods[] = {ENTRY("publish", publish), ENTRY("drain", drain), {NULL, NULL, 0, NULL}};
+#define FUNCTION_ENTRY(name) \
+    { #name, (PyCFunction)(void (*)(void))(name), METH_FASTCALL, NULL }
+
+PyMethodDef pubsub_functions[] = {
+    FUNCTION_ENTRY(pubsub_publish),
+    FUNCTION_ENTRY(pubsub_drain),
+    FUNCTION_ENTRY(pubsub_deliver),
+    {NULL, NULL, 0, NULL},
+};

@@ -126,7 +126,7 @@ class Slow:
 
 def without_interrupted_attempts(stderr: str) -> str:
     """Remove the warnings of a PubSub about the attempts that Ctrl-C has failed."""
-    line = r"(?m)^(eventbroker: )?handler failed: .* error=(KeyboardInterrupt|interrupted)\n"
+    line = r"(?m)^(eventbroker: )?handler failed: .* error=KeyboardInterrupt\n"
     return re.sub(line, "", stderr)
 
 

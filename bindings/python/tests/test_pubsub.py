@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import functools
 import gc
+import inspect
 import threading
 import weakref
 from typing import TYPE_CHECKING, Any
@@ -270,6 +271,8 @@ def test_a_handler_that_requires_two_arguments_gets_the_topic(broker: PubSub) ->
         def __call__(self, topic: str, message: Message) -> bool:
             return note(topic, message)
 
+    vars(function)["__signature__"] = inspect.signature(function)  # as some decorators do
+
     @functools.wraps(function)
     def decorated(*given: Any) -> bool:
         return function("supplied", *given)
@@ -302,6 +305,14 @@ def test_a_message_may_be_longer_than_the_ones_before() -> None:
         publish(broker, *payloads)
         assert broker.drain() == 4
     assert given.payloads == payloads
+
+
+def test_a_subclass_may_also_derive_from_a_type_in_c() -> None:
+    class Registry(PubSub, dict[str, int]):
+        pass
+
+    with Registry() as broker:
+        assert broker.publish("t", "x") == -1
 
 
 def test_0_attempts_mean_no_limit() -> None:

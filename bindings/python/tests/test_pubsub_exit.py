@@ -95,6 +95,30 @@ except KeyboardInterrupt: print(b.offset("t", "s9999"))
 
 
 @needs_sigalrm
+@pytest.mark.parametrize("pure", ["0", "1"])
+def test_a_signal_between_two_handlers_ends_drain_and_costs_no_attempt(
+    run_python: RunPython, pure: str
+) -> None:
+    program = f"""{HEAD}
+b = PubSub(max_attempts=1)
+b.create_topic("t")
+names = [f"s{{n}}" for n in range(10_000)]
+for name in names: b.subscribe("t", name, bool)
+for _ in range(100_000): b.publish("t", "x")
+def alarm(_, frame):
+    if frame.f_code.co_name in ("handle", "conclude") or b.offset("t", "s0") == 0:
+        signal.setitimer(signal.ITIMER_REAL, 1e-3)
+    else: raise TimeoutError
+signal.signal(signal.SIGALRM, alarm)
+signal.setitimer(signal.ITIMER_REAL, 1e-3)
+try: b.drain()
+except TimeoutError: print(any(b.dead_letters("t", name) for name in names))
+"""
+    done = run_python(program, EVENTBROKER_PURE=pure)
+    assert (done.stdout, done.stderr, done.returncode) == ("False\n", "", 0)
+
+
+@needs_sigalrm
 def test_ctrl_c_during_the_cleanup_after_ctrl_c_loses_nothing(run_python: RunPython) -> None:
     done = run_python(
         f"""{HEAD}

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
 import os
 import sys
 import threading
+from contextvars import Context
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -92,25 +94,24 @@ def test_unsubscribe_lets_a_call_of_another_thread_begin(
 ) -> None:
     """Slow stands for a handler whose thread Python has stopped at its entry."""
     slow = Slow()
-    pauses: list[float] = []
+    pausing: list[threading.Thread] = []
 
-    def pause(seconds: float) -> None:
-        pauses.append(seconds)
-        slow.leave.set()
-
-    monkeypatch.setattr("eventbroker._pubsub.subscriber._ENTRY_WAIT", 10 * HANG)
-    monkeypatch.setattr("eventbroker._pubsub.subscriber.sleep", pause)
+    monkeypatch.setattr(
+        "eventbroker._pubsub.subscriber.sleep", lambda _: pausing.append(threading.current_thread())
+    )
     broker.subscribe("t", "itself", lambda _: broker.unsubscribe("t", "itself"))
     broker.subscribe("t", "idle", Collector())
     broker.publish("t", "x")
     broker.wait_idle(HANG)
     broker.unsubscribe("t", "idle")
-    assert not pauses
+    assert not pausing
     broker.subscribe("t", "a", slow)
     broker.publish("t", "x")
     assert slow.entered.wait(HANG)
-    broker.unsubscribe("t", "a")
-    assert pauses
+    assert asyncio.run(broker.aunsubscribe("t", "a"))
+    slow.leave.set()
+    assert pausing
+    assert threading.current_thread() not in pausing  # the event loop goes on
 
 
 @pytest.mark.parametrize("is_borrowed", [False, True])
@@ -142,10 +143,17 @@ def test_a_subscription_may_end_after_its_subscriber_was_found(broker: PubSub) -
     given = Collector()
     broker.subscribe("t", "a", given)
     assert broker._handlers is not None
-    [subscriber] = broker._handlers.subscribers.values()
-    subscriber.ended.append(True)
+    subscribers = broker._handlers.subscribers
+    [cookie] = subscribers
+
+    def copy_context() -> Context:
+        broker.unsubscribe("t", "a")
+        return Context()
+
+    subscribers[cookie] = subscribers[cookie]._replace(copy_context=copy_context)
     broker.publish("t", "x")
     broker.wait_idle(HANG)
+    broker.close()
     assert given.messages == []
 
 
@@ -163,8 +171,9 @@ def test_a_subscription_may_end_during_its_filter(
     assert given.messages == []
 
 
+@pytest.mark.parametrize("is_wrapped", [False, True])
 def test_an_async_handler_may_wait_for_the_event_loop(
-    broker: PubSub, monkeypatch: pytest.MonkeyPatch
+    broker: PubSub, is_wrapped: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     slow = Slow()
     leaves = Collector()
@@ -178,6 +187,9 @@ def test_an_async_handler_may_wait_for_the_event_loop(
     async def handle(message: Message) -> Any:
         return leaves(message)
 
+    def wrap(message: Message) -> Any:
+        return handle(message)
+
     def announce_and_run(*given: Any) -> Any:
         is_waiting.set()
         return run(*given)
@@ -187,7 +199,7 @@ def test_an_async_handler_may_wait_for_the_event_loop(
     broker.publish("other", "x")
     assert slow.entered.wait(HANG)
     monkeypatch.setattr(coroutines, "run", announce_and_run)
-    broker.subscribe("t", "leaves", handle, group="g")
+    broker.subscribe("t", "leaves", wrap if is_wrapped else handle, group="g")
     broker.subscribe("t", "stays", stays, group="g")
     broker.publish("t", "x")
     assert is_waiting.wait(HANG)

@@ -548,7 +548,7 @@ bindings/python/src/eventbroker/_pubsub/receiver.py:
   - {what: drain counts failures, at: 'return «confirmed», caller.settle(token, result)', to: confirmed + 1}
   - {what: a pubsub handler confirms with throw, at: 'caller.settle(token, «error»)', to: 'NOT_CALLED._replace(outcome=0)'}
   - what: pubsub handlers share a lock, so a stuck handler holds up other threads
-    at: «context.run(call, message)»
+    at: «subscriber.handle(message, ident)»
     to: '((lock := vars(abi).setdefault("lock", __import__("threading").RLock())).acquire(), «», lock.release())[1]'
 
 bindings/python/src/eventbroker/_pubsub/subscriber.py:
@@ -671,7 +671,7 @@ bindings/python/accel/message.c:
   - {what: fast message nack does ack, at: '«library.eb_message_nack»,', to: library.eb_message_ack, on: python-c}
 
 bindings/python/accel/pubsub.c:
-  - {what: fast pubsub publish returns 0 always, at: '? PyLong_FromLongLong(«offset»)', to: '0', on: python-c}
+  - {what: fast pubsub publish returns 0 always, at: 'return PyLong_FromLongLong(«offset»)', to: 'offset < 0 ? offset : 0', on: python-c}
   - {what: a fast pubsub handler gets attempt 1, at: '«delivery->attempt»', to: '1', on: python-c}
   - {what: a fast pubsub handler gets offset 0, at: '«delivery->offset»', to: '0', on: python-c}
   - {what: fast drain does not count the last confirmation, at: '+= «loop->status >= 0»', to: loop->status == HAS_NEXT, on: python-c}

@@ -2,8 +2,9 @@
 
 The extension has fast methods for some classes of the package. A fast method
 handles correct arguments; in all other cases it calls the method written in
-Python, so that results and errors are the same. EVENTBROKER_PURE=1 turns the
-accelerator off. A free-threaded Python never uses it.
+Python, so that results and errors are the same. PubSub calls functions of the
+extension instead. EVENTBROKER_PURE=1 turns the accelerator off. A free-threaded
+Python never uses it.
 """
 
 from __future__ import annotations
@@ -43,11 +44,9 @@ def _load() -> ModuleType | None:
     return _accel
 
 
-_module = _load()
-accelerated = _module is not None
+accelerator = _load()
+accelerated = accelerator is not None
 """Whether the accelerator is in use."""
-deliver: Callable[..., tuple[int, int]] | None = None if _module is None else _module.deliver
-"""The loop that calls the handlers of a PubSub; see accel/pubsub.c."""
 
 
 def accelerate(*result_types: type) -> Callable[[type[_T]], type[_T]]:
@@ -55,18 +54,18 @@ def accelerate(*result_types: type) -> Callable[[type[_T]], type[_T]]:
 
     result_types are the named tuples that these methods create: first the items that poll
     returns; then the two results of send and the items of send_many, or for a Consumer the items
-    and the result of next. A Member creates only a HeldRecord, and a PubSub only a Message.
+    and the result of next. A Member creates only a HeldRecord.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:
-        return kind if _module is None else _add_fast_methods(_module, kind, result_types)
+        return kind if accelerator is None else _add_fast_methods(accelerator, kind, result_types)
 
     return decorate
 
 
 def replace(kind: type[_T]) -> type[_T]:
     """Decorate a class that has only slots. The accelerator has a class with the same name."""
-    return kind if _module is None else getattr(_module, kind.__name__)
+    return kind if accelerator is None else getattr(accelerator, kind.__name__)
 
 
 def _add_fast_methods(

@@ -10,7 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, TypeVar, overload
 
 from eventbroker._calls import broker_log, coroutines
-from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
+from eventbroker._calls.awaitable import acall, acall_in_executor, awaitable, wait_in_slices
 from eventbroker._calls.background_call import arun
 from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import call_with_buffer, read_dead_letters, read_status
@@ -19,7 +19,7 @@ from eventbroker._calls.result import warn_about
 from eventbroker._calls.wait import SLICE, call_and_wait, this_thread
 from eventbroker._calls.worker import copy_for_thread
 from eventbroker._native import abi, log, no_wait
-from eventbroker._native.accelerate import accelerate
+from eventbroker._native.accelerate import accelerator
 from eventbroker._native.constants import (
     DISPATCHER_NAMES,
     POLICY_NAMES,
@@ -97,7 +97,12 @@ async def _asubscribe(broker: PubSub[Any], subscribe: partial[None]) -> None:
     await acall(broker, subscribe)
 
 
-@accelerate(Message)
+async def _aunsubscribe(broker: PubSub[Any], unsubscribe: partial[bool]) -> bool:
+    """Use an executor thread even in memory, because unsubscribe may pause for a handler."""
+    make_call = acall if pubsub_thread.is_in_handler() else acall_in_executor
+    return await make_call(broker, unsubscribe)
+
+
 class PubSub(Broker[Payload]):
     """An in-process pub-sub broker that calls your handlers.
 
@@ -278,7 +283,6 @@ class PubSub(Broker[Payload]):
             self._handle = handle.value
             self._owned = handle.value
             self._handlers = Handlers(self._owned, path is None)
-            self._for_drain = (self._handlers.subscribers, self._caller)  # of the accelerator
             self._is_in_memory = path is None
             pubsub_thread.open_pubsubs.add(self._owned)
             self._finalizer = weakref.finalize(self, pubsub_thread.close_now, self._owned)
@@ -463,8 +467,8 @@ class PubSub(Broker[Payload]):
         """Remove a subscription.
 
         Its offset and dead letters are deleted, but not those of a group. If a call of the
-        handler is in progress, it finishes and its confirmation counts; unsubscribe waits for it at
-        most 10 ms. No handler begins after unsubscribe has returned.
+        handler is in progress, it finishes and its confirmation counts; unsubscribe waits for it
+        only about 10 ms. No handler begins after unsubscribe has returned.
 
         Returns:
             True, or False if the subscription does not exist.
@@ -496,6 +500,10 @@ class PubSub(Broker[Payload]):
             TimedOutError: the topic is still full.
         """
         handle = self._handle or raise_closed()
+        if self._is_in_memory and accelerator is not None:
+            offset: int = accelerator.pubsub_publish(handle, self._binary, topic, payload)
+            if offset >= 0:
+                return offset
         t = encode("topic", topic)
         data = encode("payload", payload, self._binary)
         arguments = (handle, t, len(t), data, len(data))
@@ -530,6 +538,9 @@ class PubSub(Broker[Payload]):
         """
         handle = self._handle or raise_closed()
         handlers = self._require_handlers()
+        if self._is_in_memory and accelerator is not None:
+            subscribers = handlers.subscribers
+            return check(accelerator.pubsub_drain(subscribers, self._caller, Message, handle))
         walk = c_uint64()
         receiver = Receiver(self._caller, partial(abi.pubsub_next, walk))
         try:
@@ -688,7 +699,7 @@ class PubSub(Broker[Payload]):
 
     acreate_topic = awaitable(create_topic)
     asubscribe = awaitable(subscribe, _asubscribe)
-    aunsubscribe = awaitable(unsubscribe)
+    aunsubscribe = awaitable(unsubscribe, _aunsubscribe)
     aseek = awaitable(seek)
     aoffset = awaitable(offset)
     adead_letters = awaitable(dead_letters)

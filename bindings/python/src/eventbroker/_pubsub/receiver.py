@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from ctypes import addressof, c_char, c_uint64
 from threading import get_ident
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING
 
-from eventbroker._native import abi, accelerate, ffi, no_wait
+from eventbroker._native import abi, ffi, no_wait
+from eventbroker._native.accelerate import accelerator
 from eventbroker._native.constants import (
     BUFFER_TOO_SMALL,
     CLOSED,
     DAMAGED,
     DISK_FULL,
     PUBSUB_DEFAULT_PAYLOAD,
-    PUBSUB_FAILED,
     PUBSUB_MAX_IDENTIFIER,
+    PUBSUB_NOT_CALLED,
     STORAGE,
 )
 from eventbroker._native.no_wait import run_signal_handlers
@@ -30,9 +31,9 @@ if TYPE_CHECKING:
 
     from .caller import Caller
     from .handlers import Handlers
-    from .subscriber import Subscriber, Unconfirmed
 
-INTERRUPTED = (PUBSUB_FAILED, b"interrupted", len(b"interrupted"))  # arguments of pubsub_settle
+# Arguments of pubsub_settle after an exception outside the handler, which costs no attempt.
+INTERRUPTED = (PUBSUB_NOT_CALLED, None, 0)
 _NOT_SAVED = (DAMAGED, DISK_FULL, STORAGE)
 _HAS_NEXT = 2  # a result of pubsub_confirm
 _HEAD_SIZE = PUBSUB_DELIVERY_LAYOUT.size
@@ -72,11 +73,12 @@ class Receiver:
 
         Return how many messages were confirmed, and the library's status for the last one.
         """
+        result: tuple[int, int]
         if handlers is None:  # the broker is garbage
             result = (0, self._caller.settle(self.token.value, NOT_CALLED))
-        elif handlers.is_in_memory and accelerate.deliver is not None:
+        elif handlers.is_in_memory and accelerator is not None:
             place = (addressof(self._buffer), len(self._buffer))
-            result = accelerate.deliver(handlers.subscribers, self._caller, Message, *place)
+            result = accelerator.pubsub_deliver(handlers.subscribers, self._caller, Message, *place)
         else:
             result = self._deliver(handlers)
         self.token.value = 0
@@ -95,12 +97,21 @@ class Receiver:
         status = _HAS_NEXT
         while status == _HAS_NEXT:
             caller.busy = True
+            _, cookie, offset, attempt, _, topic_size, size = _read_head(buffer)
+            if (subscriber := subscribers.get(cookie)) is None:
+                return confirmed, caller.settle(token, NOT_CALLED)
+            start = _HEAD_SIZE + topic_size
+            data = buffer[start : start + size]
+            payload = data if subscriber.binary else data.decode()
+            message = _new_tuple(Message, (subscriber.topic, offset, payload, attempt))
+            run_signal_handlers()  # before the try, because their exception is the caller's
             try:
-                result = _call(subscribers, buffer, ident)
+                result = subscriber.handle(message, ident)
             except BaseException as error:
                 return confirmed, caller.settle(token, error)
             if result is not True:
                 return confirmed, caller.settle(token, result)
+            del subscriber  # while busy, because finalizers may run any code
             caller.busy = False
             status = confirm(*arguments)
             confirmed += status >= 0
@@ -110,32 +121,6 @@ class Receiver:
         """Settle a delivery that an exception has left unsettled."""
         if self.token.value:
             abi.pubsub_settle(self.token, *INTERRUPTED)
-
-
-def _call(
-    subscribers: dict[int, Subscriber], buffer: Buffer, ident: int
-) -> Literal[True] | Unconfirmed:
-    """Call the subscriber of the delivery in the buffer, on the thread with this ident."""
-    _, cookie, offset, attempt, _, topic_size, size = _read_head(buffer)
-    if (subscriber := subscribers.get(cookie)) is None:
-        return NOT_CALLED
-    topic, binary, call, copy_context, ended, thread, _ = subscriber
-    start = _HEAD_SIZE + topic_size
-    data = buffer[start : start + size]
-    message = _new_tuple(Message, (topic, offset, data if binary else data.decode(), attempt))
-    context = None if copy_context is None else copy_context()
-    run_signal_handlers()
-    try:
-        thread[0] = ident
-        if ended:
-            return NOT_CALLED
-        returned = call(message) if context is None else context.run(call, message)
-    finally:
-        thread[0] = 0
-    if returned is True:
-        return True
-    conclude = subscriber.conclude
-    return conclude(returned) if context is None else context.run(conclude, returned)
 
 
 def drain(receiver: Receiver, handlers: Handlers) -> int:

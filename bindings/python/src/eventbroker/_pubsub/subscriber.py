@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 from threading import get_ident
-from time import monotonic, sleep
+from time import sleep
+from types import FunctionType, MethodType
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from eventbroker._calls import coroutines
@@ -20,7 +21,9 @@ if TYPE_CHECKING:
 
     from .message import Filter, Message
 
-_ENTRY_WAIT = 0.01  # s: twice Python's usual switch interval
+_PAUSES = 10
+_PAUSE = 0.001  # s
+_TOPIC_AND_MESSAGE = 2  # arguments
 _RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
 
 
@@ -52,18 +55,34 @@ class Subscriber(NamedTuple):
     """Has one item: the ident of the thread that is in call, or 0."""
     handler: object
 
+    def handle(self, message: Message[Any], ident: int) -> Literal[True] | Unconfirmed:
+        """Call the filter and the handler on this thread, which has the ident."""
+        _, _, call, copy_context, ended, thread, _ = self
+        context = None if copy_context is None else copy_context()
+        try:
+            thread[0] = ident
+            if ended:
+                return NOT_CALLED
+            returned = call(message) if context is None else context.run(call, message)
+        finally:
+            thread[0] = 0
+        if returned is True:
+            return True
+        return self.conclude(returned) if context is None else context.run(self.conclude, returned)
+
     def wait_until_begun(self) -> None:
         """Let a call that another thread has just made reach the first line of its handler.
 
         Python can switch threads at the entry of a function. In a backlog, nearly every switch is
-        there, and the handler would seem to begin after unsubscribe. A thread that stays in the
-        call for longer than _ENTRY_WAIT is in a slow handler, which must hold up no caller (PS-21).
+        there, and the handler would seem to begin after unsubscribe. The wait is short, because a
+        slow handler must hold up no caller (PS-21). It counts pauses and not time, because other
+        threads may get the GIL first.
         """
-        if self.thread[0] in (0, get_ident()) or find_greenlet_package():
+        if self.thread[0] == get_ident() or find_greenlet_package():
             return
-        end = monotonic() + _ENTRY_WAIT
-        while self.thread[0] and monotonic() < end:
-            sleep(_ENTRY_WAIT / 100)
+        for _ in range(_PAUSES):
+            if self.thread[0]:
+                sleep(_PAUSE)
 
     def conclude(self, returned: object) -> Literal[True] | Unconfirmed:
         """Return True if what call has returned confirms the message (PS-03, PS-12).
@@ -82,7 +101,9 @@ class Subscriber(NamedTuple):
         return Unconfirmed(PUBSUB_FAILED, f"the handler returned {shown}, not True".encode())
 
     def _await(self, work: Awaitable[object]) -> object:
-        if not is_async(self.handler):  # it has begun, so it continues to its end
+        # A lambda often only wraps a coroutine. If it has unsubscribed itself, it expects the rest.
+        is_wrapper = inspect.iscoroutine(work) and not self.ended
+        if not is_wrapper and not is_async(self.handler):
             return coroutines.run(work)
         is_admitted = True
 
@@ -108,7 +129,7 @@ def make_subscriber(
 ) -> Subscriber:
     """Return a subscriber. Each call begins in a copy of the context, unless that is None."""
     ended: list[bool] = []
-    call = partial(handler, topic) if _takes_topic(handler) else handler
+    call = partial(handler, topic) if _count_required(handler) == _TOPIC_AND_MESSAGE else handler
     if accepts is not None:
         call = partial(_call_if_accepted, accepts, call, ended)
     copy_context = None if context is None else context.copy
@@ -123,14 +144,19 @@ def _call_if_accepted(
     return NOT_CALLED if ended else call(message)
 
 
-def _takes_topic(handler: Callable[..., object]) -> bool:
-    """Return whether the handler requires two positional arguments.
+def _count_required(handler: Callable[..., object]) -> int:
+    """Return how many positional arguments the handler requires, or at most 0 if that is unknown.
 
     A decorator's own parameters count, because it may supply an argument of the function inside.
+    So this reads a function's code, and not its signature, which functools.wraps may have copied.
     """
+    if type(handler) is MethodType:
+        return _count_required(handler.__func__) - 1
+    if type(handler) is FunctionType:
+        return handler.__code__.co_argcount - len(handler.__defaults__ or ())
     try:
         parameters = inspect.signature(handler, follow_wrapped=False).parameters.values()
     except Exception:  # some built-in functions have no signature, and a proxy may raise anything
-        return False
+        return 0
     positional = [p for p in parameters if p.kind in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD)]
-    return sum(p.default is p.empty for p in positional) == len(("topic", "message"))
+    return sum(p.default is p.empty for p in positional)
