@@ -1,7 +1,7 @@
 /*
  * pubsub.c - functions for a PubSub without a file, and the loop that calls its handlers.
  *
- * They are no methods of a base class, because a released program may derive a class from PubSub and another C type.
+ * They are not methods of a base class, because a released program may derive a class from PubSub and another C type.
  */
 #include "accel.h"
 
@@ -112,8 +112,7 @@ static PyObject *take_exception(void) {
     return value;
 }
 
-/* Lets the caller settle the delivery with a result of find_and_call, which it releases. Returns 0 after an exception.
- */
+/* Lets the caller settle with a result of find_and_call, and releases that result. Returns 0 after an exception. */
 static int settle(Loop *loop, PyObject *result) {
     if (result == NULL)
         result = take_exception();

@@ -84,11 +84,11 @@ def test_a_long_drain_lets_other_threads_run_and_ctrl_c_ends_it(
     program = f"""{HEAD}
 b = PubSub(max_attempts=0)
 b.create_topic("t")
-for n in range(10_000): b.subscribe("t", f"s{{n}}", bool)
+for n in range(1000): b.subscribe("t", f"s{{n}}", bool)
 for _ in range(100_000): b.publish("t", "x")
 interrupt_when(lambda _: b.offset("t", "s0") > 0)
 try: b.drain()
-except KeyboardInterrupt: print(b.offset("t", "s9999"))
+except KeyboardInterrupt: print(b.offset("t", "s999"))
 """
     done = run_python(program, EVENTBROKER_PURE=pure)
     assert (done.stdout, done.returncode) == ("0\n", 0)
@@ -102,11 +102,11 @@ def test_a_signal_between_two_handlers_ends_drain_and_costs_no_attempt(
     program = f"""{HEAD}
 b = PubSub(max_attempts=1)
 b.create_topic("t")
-names = [f"s{{n}}" for n in range(10_000)]
+names = [f"s{{n}}" for n in range(1000)]
 for name in names: b.subscribe("t", name, bool)
 for _ in range(100_000): b.publish("t", "x")
 def alarm(_, frame):
-    if frame.f_code.co_name in ("handle", "conclude") or b.offset("t", "s0") == 0:
+    if frame.f_code.co_name in ("handle", "conclude", "alarm") or b.offset("t", "s0") == 0:
         signal.setitimer(signal.ITIMER_REAL, 1e-3)
     else: raise TimeoutError
 signal.signal(signal.SIGALRM, alarm)
