@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strconv"
 	"sync"
 	"testing"
 
@@ -83,6 +84,29 @@ func BenchmarkPublishToFile(b *testing.B) {
 				s.publish("u", 0)
 			}
 		})
+	}
+}
+
+// An Unsubscribe must cost the same with any number of subscribers, also in a group.
+func BenchmarkUnsubscribe(b *testing.B) {
+	for kind, options := range map[string][]SubscribeOption{"alone": nil, "group": {InGroup("g")}} {
+		for _, n := range []int{10_000, 100_000} {
+			b.Run(fmt.Sprintf("%s/subscribers=%d", kind, n), func(b *testing.B) {
+				s := newBenchBroker(b, Options{})
+				for i := 0; b.Loop(); i = (i + 1) % n {
+					if i == 0 {
+						b.StopTimer()
+						for k := range n {
+							s.subscribe("t", strconv.Itoa(k), options...)
+						}
+						b.StartTimer()
+					}
+					if _, err := s.broker.Unsubscribe("t", strconv.Itoa(i)); err != nil {
+						b.Fatal(err)
+					}
+				}
+			})
+		}
 	}
 }
 
