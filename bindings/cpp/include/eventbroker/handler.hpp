@@ -7,11 +7,11 @@
 #include <cstdint>
 #include <functional>
 #include <iomanip>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <ostream>
 #include <string>
+#include <unordered_map>
 #include <utility>
 
 namespace eventbroker {
@@ -87,7 +87,7 @@ class Handlers {
     }
 
   private:
-    using Subscribers = std::map<std::uint64_t, std::shared_ptr<const Subscriber>>;
+    using Subscribers = std::unordered_map<std::uint64_t, std::shared_ptr<const Subscriber>>;
 
     std::mutex mutex_; // guards all members
     Subscribers subscribers_;

@@ -12,10 +12,10 @@
 #include <atomic>
 #include <cstdint>
 #include <exception>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
+#include <unordered_map>
 #include <utility>
 
 namespace eventbroker::detail {
@@ -56,7 +56,7 @@ class Host : public std::enable_shared_from_this<Host> {
         threads_.reap();
         std::shared_ptr<Subscriber> earlier; // destroyed without the lock
         const std::lock_guard registration(registration_);
-        const auto [entry, is_new] = by_name_.try_emplace({topic.string(), name.string()});
+        const auto [entry, is_new] = by_name_.try_emplace(key_of(topic, name));
         try {
             if (lanes_) {
                 subscribe_lane(topic, name, subscriber, options);
@@ -80,7 +80,7 @@ class Host : public std::enable_shared_from_this<Host> {
 
     bool unsubscribe(Text topic, Text name) {
         std::shared_ptr<Subscriber> subscriber; // destroyed without the lock
-        const Key key(topic.string(), name.string());
+        const std::string key = key_of(topic, name);
         const std::lock_guard registration(registration_);
         const bool ended =
             check(eb_pubsub_unsubscribe(broker_, topic.data(), topic.size(), name.data(), name.size())) == 1;
@@ -132,7 +132,8 @@ class Host : public std::enable_shared_from_this<Host> {
     }
 
   private:
-    using Key = std::pair<std::string, std::string>; // topic and name
+    /// The caller has validated the names, so neither has a slash.
+    static std::string key_of(Text topic, Text name) { return topic.string() + '/' + name.string(); }
 
     /// The memory of a thread. It is allocated before the thread starts, so that the caller gets std::bad_alloc.
     struct Workspace {
@@ -229,8 +230,8 @@ class Host : public std::enable_shared_from_this<Host> {
     Threads threads_;
     std::atomic<int> missing_{0};
 
-    std::mutex registration_;                          // guards by_name_; held while a subscription begins or ends
-    std::map<Key, std::weak_ptr<Subscriber>> by_name_; // a lane or handlers_ owns the subscriber
+    std::mutex registration_; // guards by_name_; held while a subscription begins or ends
+    std::unordered_map<std::string, std::weak_ptr<Subscriber>> by_name_; // a lane or handlers_ owns the subscriber
 };
 
 } // namespace eventbroker::detail
