@@ -224,6 +224,28 @@ func TestSubscriptionsOfAPoolTakeTurns_PS11(t *testing.T) {
 	})
 }
 
+// The second message follows the first one at once, and its handler hangs.
+func TestAMessageThatFollowsAtOnceMakesRoomAndTimesOut_PS11_PS13(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o := Options{Dispatcher: Pool, HandlerTimeout: time.Minute, BlockTimeout: time.Hour, MaxAttempts: 1}
+		b := open(t, o, Retain(2))
+		hang := make(chan struct{})
+		defer close(hang)
+		record(t, b, "a", func(_ context.Context, m Message) error {
+			time.Sleep(time.Second)
+			if m.Offset == 1 {
+				<-hang
+			}
+			return nil
+		}, WithPolicy(Block))
+		start := time.Now()
+		publish(t, b, "1", "2", "3")
+		assert.Equal(t, time.Second, time.Since(start))
+		publish(t, b, "4")
+		assert.Equal(t, time.Second+time.Minute, time.Since(start))
+	})
+}
+
 // A group has one call at a time, even if its members have different workers.
 func TestGroupTakesTurns_PS10_PS14(t *testing.T) {
 	withFakeClock(t, func(t *testing.T, o Options) {

@@ -250,7 +250,7 @@ func TestConfirmLeavesADeliveryWhoseTimerHasFired(t *testing.T) {
 	require.NoError(t, err)
 	_, err = e.Subscribe("t", "a", nil, SubscribeOptions{})
 	require.NoError(t, err)
-	for _, payload := range []string{"x", "y"} {
+	for _, payload := range []string{"x", "y", "z"} {
 		_, err = e.TryPublish("t", payload)
 		require.NoError(t, err)
 	}
@@ -262,8 +262,10 @@ func TestConfirmLeavesADeliveryWhoseTimerHasFired(t *testing.T) {
 	_, hasExpired := d.expire("too late")
 	require.False(t, hasExpired)
 	require.Equal(t, "y", next.Payload)
-	_, err = next.Settle(Confirmed, "")
+	e.Close()
+	next, _, err = next.Confirm(100)
 	require.NoError(t, err)
+	require.Nil(t, next, "a closed engine has no deliveries")
 }
 
 func TestConfirmLeavesALongMessageToNext_PS11(t *testing.T) {
