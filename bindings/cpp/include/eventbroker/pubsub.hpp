@@ -33,6 +33,11 @@
 #include <utility>
 #include <vector>
 
+// Released programs may rely on these.
+#include <algorithm>
+#include <list>
+#include <map>
+
 namespace eventbroker {
 
 /// Decides which threads call the handlers.
