@@ -139,7 +139,7 @@ def test_a_failure_keeps_nothing_alive(broker: PubSub, caplog: pytest.LogCapture
 def test_close_leaves_a_stuck_logger(monkeypatch: pytest.MonkeyPatch) -> None:
     logging, closed = threading.Event(), threading.Event()
 
-    def write(_level: int, text: bytes) -> None:
+    def write(_level: int, text: bytes, _error: object = None) -> None:
         if text.startswith(b"handler failed"):
             logging.set()
             closed.wait(HANG)
