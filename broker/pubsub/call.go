@@ -25,7 +25,7 @@ func (s *subscriber) End() { s.cancel() }
 
 func (s *subscriber) hasEnded() bool { return s.ctx.Err() != nil }
 
-// A call runs handlers for one delivery, and for those that follow at once.
+// A call runs the handler of a delivery, and of each delivery that a confirmation returns.
 type call struct {
 	delivery  atomic.Pointer[engine.Delivery] // the current one; Close reads it
 	confirmed int                             // how many messages were confirmed and saved

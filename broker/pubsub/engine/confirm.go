@@ -73,7 +73,7 @@ func (d *Delivery) stepForward(room int) bool {
 	return true
 }
 
-// moveOn makes the confirmed delivery the next one of its walk or worker, if that is ready in the same topic.
+// moveOn reuses the confirmed delivery for the next message. It returns false if the topic has no message ready.
 func (d *Delivery) moveOn(room int) bool {
 	if d.walk != nil {
 		return d.walk.moveOn(room)

@@ -38,8 +38,6 @@ type result struct {
 	reason  string // of a failure, for the log
 }
 
-func failure(text string) result { return result{Failed, text, text} }
-
 // Settle reports the outcome of the delivery; text is the error if it is
 // [Failed]. It returns false if the calling thread must end, because the pool
 // has replaced it. It logs a failed attempt, unless the subscription has had too many.
@@ -151,7 +149,7 @@ func (d *Delivery) expire(text string) (warning *notice.Entry, hasExpired bool) 
 	}
 	d.timedOut = true
 	// If the journal fails, the message is offered again anyway.
-	d.turnContinues, warning, _ = t.settle(d, failure(text))
+	d.turnContinues, warning, _ = t.settle(d, result{Failed, text, text})
 	d.queue.loseThread()
 	return warning, true
 }

@@ -80,8 +80,8 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	return d, nil
 }
 
-// moveOn makes the last delivery, which is confirmed, the next one of the current topic. If that is not ready, it
-// changes nothing and returns false.
+// moveOn reuses the confirmed delivery for the walk's next message in the current topic. If that message is not ready,
+// it changes nothing and returns false.
 func (w *Walk) moveOn(room int) bool {
 	for i, c := range w.cursors {
 		isUsedByOther := i > 0 && c.busy

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// String returns the state. It leaves out what has its default, so a case of the core shows only logs and positions.
+// String returns the state. It omits default values, so a case of the core shows only logs and positions.
 func (p *PubSub) String() string {
 	var b strings.Builder
 	b.WriteString(p.Dispatcher)

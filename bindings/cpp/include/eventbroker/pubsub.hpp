@@ -241,7 +241,7 @@ class PubSub {
     /// Removes a subscription and returns true, or returns false if it does not exist. It deletes the offset and
     /// the dead letters of the subscription, but a group keeps its own. If the handler is running, it continues to
     /// its end, and its result counts; no handler begins after that. unsubscribe() does not wait for the running
-    /// handler, and neither does wait_idle() afterwards. So let the handler own what it uses, by a std::shared_ptr.
+    /// handler, and a later wait_idle() may not either. So capture the handler's objects as std::shared_ptr.
     bool unsubscribe(Text topic, Text name) {
         validate(topic, name);
         const std::shared_ptr<detail::Host> host = host_;
