@@ -281,6 +281,6 @@ def _go_files(sources: Path) -> Iterator[Path]:
     """Yield the files that the library and the program are built from."""
     yield from (sources / name for name in ("go.mod", "go.sum", "cabi/symbols.txt"))
     page = (f"broker/admin/web/**/*.{kind}" for kind in ("html", "css", "js", "svg"))
-    go = ("broker/**/*.go", "cabi/**/*.go")
+    go = ("broker/**/*.go", "cabi/**/*.go", "cabi/**/*.s")
     for pattern in (*go, "cabi/*.c", "cabi/*.h", "cabi/*.map", *page):
         yield from (f for f in sorted(sources.glob(pattern)) if not f.name.endswith("_test.go"))

@@ -19,15 +19,6 @@ import (
 	"strings"
 )
 
-// runtimeSettings adapts Go to the program's signals.
-//
-// asyncpreemptoff keeps Go from sending SIGURG to the threads that run Go code, which include the program's threads.
-// With it, a Python program hangs less often after a SIGTERM. But Python can still miss a signal that comes just before
-// its main thread sleeps, also without this library.
-//
-// gcshrinkstackoff keeps the room for signal handlers that shim_go_grow_stack has made.
-const runtimeSettings = "-X=runtime.godebugDefault=asyncpreemptoff=1,gcshrinkstackoff=1"
-
 func main() {
 	debug := flag.Bool("g", false, "keep the symbols and the debug information")
 	target := flag.String("target", "", "build for this `GOOS/GOARCH`; an empty part stands for this machine's")
@@ -95,7 +86,7 @@ func build(folder, strip string, flags []string) error {
 	// Git refuses a checkout that belongs to another user.
 	args := []string{
 		"build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false", "-mod=readonly",
-		"-ldflags=-buildid= " + runtimeSettings + " " + strip + ` -extldflags "` + linker + `"`,
+		"-ldflags=-buildid= " + strip + ` -extldflags "` + linker + `"`,
 		"-o", filepath.Join(work, target.library),
 	}
 	if err := goCommand(sources, slices.Concat(args, flags, []string{"."})...).Run(); err != nil {
