@@ -70,6 +70,7 @@ func connect[Broker any](
 	open connector[Broker], url, name string, o *C.eb_connect_options, handle *C.uint64_t,
 ) (result C.int64_t) {
 	defer recoverPanic(&result)
+	refreshEnvironment()
 	common, err := readOptions(o.max_payload, o.binary, o.kafka_limits, o.max_bytes)
 	var kept keptStrings
 	url = kept.add("url", url)

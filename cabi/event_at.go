@@ -19,6 +19,7 @@ func shim_go_event_at(
 	address string, o C.eb_at_options, adopted *C.eb_event_options, handle *C.uint64_t,
 ) (result C.int64_t) {
 	defer recoverPanic(&result)
+	refreshEnvironment()
 	var warnings connectionLog
 	var kept keptStrings
 	address = kept.add("address", address)

@@ -10,6 +10,9 @@ import (
 // maxPath is the length in bytes of the longest path: 32,767 characters of UTF-16, each with up to 3 bytes in UTF-8.
 const maxPath = 3 * 32767
 
+// refreshEnvironment does nothing, because on Windows Go keeps no copy of the environment.
+func refreshEnvironment() {}
+
 // writeStandardError avoids os.Stderr. If the program has redirected its standard error, that handle is closed, and
 // its number may belong to another file. Only a console gets an os.File, which converts UTF-8: closing one for a pipe
 // would cancel the writes of other threads.

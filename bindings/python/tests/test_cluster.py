@@ -89,6 +89,17 @@ def hasty(cluster: Cluster) -> Iterator[EventBroker]:
         yield connected
 
 
+def test_at_takes_the_servers_from_the_current_environment(
+    cluster: Cluster, broker: EventBroker, refusing: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("NATS_URL", refusing)
+    with pytest.raises(UnreachableError):
+        EventBroker.at("nats:///n", timeout=SOON)
+    monkeypatch.setenv("NATS_URL", cluster.url)
+    with EventBroker.at("nats:///n", timeout=NEVER) as second:
+        assert second.publish("t", 0, "b") == 1
+
+
 def insist(call: Callable[[], Any]) -> Any:
     """Repeat a call with a short timeout, because a busy machine looks like an outage."""
     end = time.monotonic() + HANG
