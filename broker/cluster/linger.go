@@ -21,7 +21,7 @@ import (
 //   - Only workers of the send's topic linger, and only while their member has an idle worker. Otherwise a backlog
 //     would shrink more slowly, and the sender could outrun them. Any other call ends the wait.
 //   - They wait until half a round trip after the last send's answer, but at most maxLinger. A send within that time
-//     is prompt.
+//     is prompt. A wait in vain can still last a millisecond, because an idle Go process rounds shorter timers up.
 //   - Prompt sends earn the credit for a wait in vain. So a lone record and a short burst never wait.
 //   - Only one send passes a call. Otherwise long sends, which fill a request each, could starve it.
 //
