@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "shim.h"
+#include "shim_unix.h"
 
 static pid_t process; /* that wants the warning; a forked child does not */
 static int done[2];   /* a pipe whose writing end is closed when the warning is written */
@@ -20,10 +20,8 @@ static void *report(void *unused) {
 /* Reports on another thread and waits at most a second, because a signal handler may have called exit() in the middle
  * of a call of the library. */
 static void report_at_exit(void) {
-    pthread_t thread;
-    if (getpid() != process || pipe(done) != 0 || pthread_create(&thread, NULL, report, NULL) != 0)
+    if (getpid() != process || pipe(done) != 0 || !shim_start_thread(report))
         return;
-    pthread_detach(thread);
     poll(&(struct pollfd){.fd = done[0], .events = POLLIN}, 1, 1000);
 }
 

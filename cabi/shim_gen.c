@@ -755,11 +755,6 @@ int64_t eb_event_service_supervise(uint64_t service, int64_t slice_ms, int64_t *
     return shim_go_event_service_supervise(service, slice_ms, (int64_t *)delivery, log);
 }
 
-int64_t eb_event_service_stop(uint64_t service) {
-    SHIM_ENTER();
-    return shim_go_event_service_stop(service);
-}
-
 int64_t eb_event_service_running(uint64_t service) {
     SHIM_ENTER();
     return shim_go_event_service_running(service);
@@ -770,12 +765,6 @@ int64_t eb_event_service_wait(uint64_t service, uint64_t thread, int64_t until, 
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
     return shim_go_event_service_wait(service, SHIM_THREAD(thread), until, timeout_ms, caller, caller_delivery, log);
-}
-
-int64_t eb_event_service_waiter(uint64_t service, uint64_t thread, int64_t until, int64_t timeout_ms, uint64_t caller, int64_t caller_delivery, uint64_t *waiter) {
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_service_check, service, "waiter", shim_check_pointer(waiter, 8));
-    return shim_go_event_service_waiter(service, SHIM_THREAD(thread), until, timeout_ms, caller, caller_delivery, (uint64_t *)waiter);
 }
 
 int64_t eb_event_waiter_wait(uint64_t waiter, int64_t slice_ms, eb_log *log) {
@@ -803,11 +792,6 @@ int64_t eb_event_run_waiter(const uint64_t *services, int64_t count, uint64_t ca
     SHIM_CHECK_ARGUMENT("count", shim_check_size(count));
     SHIM_CHECK_ARGUMENT("waiter", shim_check_pointer(waiter, 8));
     return shim_go_event_run_waiter((uint64_t *)services, count, caller, caller_delivery, (uint64_t *)waiter);
-}
-
-int64_t eb_event_waiter_stop(uint64_t waiter) {
-    SHIM_ENTER();
-    return shim_go_event_waiter_stop(waiter);
 }
 
 int64_t eb_event_waiter_failed(uint64_t waiter) {

@@ -22,17 +22,13 @@
 #define CLOCK_MONOTONIC_COARSE CLOCK_MONOTONIC /* macOS */
 #endif
 
-static int lacks_flag(const struct sigaction *action) {
-    return action->sa_handler != SIG_DFL && action->sa_handler != SIG_IGN && !(action->sa_flags & SA_ONSTACK);
-}
-
 /* Writes the action back with the flag. The system has no compare-and-swap for actions, so the
  * write may replace a newer action of the program. The next round then restores that action. */
 static void add_flag(int signal, struct sigaction action) {
     struct sigaction expected = action;
     struct sigaction replaced;
     for (;;) {
-        if (lacks_flag(&action))
+        if (shim_lacks_flag(&action))
             action.sa_flags |= SA_ONSTACK;
         if (sigaction(signal, &action, &replaced) != 0)
             return;
@@ -46,49 +42,46 @@ static void add_flag(int signal, struct sigaction action) {
 static void adapt_handler(int signal) {
     static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER; /* admits one thread to add_flag */
     struct sigaction action;
-    if (sigaction(signal, NULL, &action) != 0 || !lacks_flag(&action))
+    if (sigaction(signal, NULL, &action) != 0 || !shim_lacks_flag(&action))
         return;
     pthread_mutex_lock(&writing);
-    if (sigaction(signal, NULL, &action) == 0 && lacks_flag(&action))
+    if (sigaction(signal, NULL, &action) == 0 && shim_lacks_flag(&action))
         add_flag(signal, action);
     pthread_mutex_unlock(&writing);
 }
 
-#if defined __linux__ && defined __x86_64__
-/* Checks the signals of profilers, and others that can reach the threads of Go. SIGCHLD can do so only under
- * ThreadSanitizer, which keeps a handler from changing its thread's mask. */
-static void adapt_handlers(void) {
-    static const int exposed[] = {SIGPROF, SIGVTALRM, SIGCHLD, SIGURG, SIGXFSZ};
-    for (size_t i = 0; i < sizeof exposed / sizeof *exposed; i++)
-        adapt_handler(exposed[i]);
-}
-#else
-/* On macOS, the threads of Go block no signals. On ARM, Go writes below the stack pointer for one instruction, so even
- * a large stack is not always safe. */
-static void adapt_handlers(void) {
-    for (int signal = 1; signal < NSIG; signal++)
-        adapt_handler(signal);
+#ifndef __linux__
+/* On macOS, the threads of Go block no signals. */
+int shim_needs_signal_stack(int signal) {
+    (void)signal;
+    return 1;
 }
 #endif
+
+static void adapt_handlers(void) {
+    for (int signal = 1; signal < NSIG; signal++)
+        if (shim_needs_signal_stack(signal))
+            adapt_handler(signal);
+}
 
 /* Go also runs while the program makes no calls, for example to collect garbage. */
 static void *watch(void *unused) {
     for (;;) {
+#ifdef __linux__
+        shim_serve_stops();
+#else
         sleep(1);
+#endif
         adapt_handlers();
     }
     return unused;
 }
 
-/* The thread blocks all signals, so that it takes none away from the program. */
+_Atomic pid_t shim_watched_process;
+
 static void start_watch(void) {
-    sigset_t all, callers;
-    pthread_t thread;
-    sigfillset(&all);
-    pthread_sigmask(SIG_BLOCK, &all, &callers);
-    if (pthread_create(&thread, NULL, watch, NULL) == 0)
-        pthread_detach(thread);
-    pthread_sigmask(SIG_SETMASK, &callers, NULL);
+    if (shim_start_thread(watch))
+        shim_watched_process = getpid();
 }
 
 void shim_adapt_handlers(void) {

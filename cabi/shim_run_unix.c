@@ -178,7 +178,9 @@ int shim_check_signals(void) {
 }
 
 #ifdef __linux__
-static char watch_ends;
+/* The first of shim_watch_sigint and shim_end_sigint_watch to come leaves IDLE, and the watch returns to it. */
+enum { IDLE, WAITING, ENDED };
+static int watch_state;
 
 /* Catches a SIGINT that system() would drop, and reports whether it has. */
 static int catch_in_system(void) {
@@ -192,6 +194,28 @@ static int catch_in_system(void) {
     return is_caught;
 }
 
+static int has_ended(void) { return __atomic_load_n(&watch_state, __ATOMIC_SEQ_CST) == ENDED; }
+
+/* Gives a signal that the thread has waited for to its handler, or to a debugger. */
+static void pass_on(int number) {
+    sigset_t one;
+    sigemptyset(&one);
+    sigaddset(&one, number);
+    pthread_sigmask(SIG_UNBLOCK, &one, NULL);
+    raise(number);
+    pthread_sigmask(SIG_BLOCK, &one, NULL);
+}
+
+/* Takes the SIGURG that ends the watch, because a debugger would stop at it. */
+static void wait_for_end(const sigset_t *awaited) {
+    int number;
+    do {
+        number = sigwaitinfo(awaited, NULL);
+        if ((number == SIGINT && !catch_in_system()) || (number == SIGURG && !has_ended()))
+            pass_on(number);
+    } while (number != SIGURG || !has_ended());
+}
+
 /* Linux offers a signal to the main thread first, and keeps even an ignored signal if that thread waits for it.
  * SIGURG wakes the thread, because the library owns that signal. */
 void shim_watch_sigint(void) {
@@ -203,21 +227,16 @@ void shim_watch_sigint(void) {
     if (watching)
         sigaddset(&awaited, SIGINT);
     pthread_sigmask(SIG_BLOCK, &awaited, NULL);
-    while (!__atomic_exchange_n(&watch_ends, 0, __ATOMIC_SEQ_CST)) {
-        const int number = sigwaitinfo(&awaited, NULL);
-        if (number == -1 || (number == SIGINT && catch_in_system()))
-            continue;
-        pthread_sigmask(SIG_UNBLOCK, &awaited, NULL);
-        raise(number); /* for its handler, or for a debugger */
-        pthread_sigmask(SIG_BLOCK, &awaited, NULL);
-    }
+    if (__atomic_exchange_n(&watch_state, WAITING, __ATOMIC_SEQ_CST) != ENDED)
+        wait_for_end(&awaited);
+    __atomic_store_n(&watch_state, IDLE, __ATOMIC_SEQ_CST);
     watching = 0;
     pthread_sigmask(SIG_SETMASK, &mask, NULL);
 }
 
 void shim_end_sigint_watch(uint64_t thread) {
-    __atomic_store_n(&watch_ends, 1, __ATOMIC_SEQ_CST);
-    pthread_kill((pthread_t)thread, SIGURG);
+    if (__atomic_exchange_n(&watch_state, ENDED, __ATOMIC_SEQ_CST) == WAITING)
+        pthread_kill((pthread_t)thread, SIGURG);
 }
 #else
 void shim_watch_sigint(void) {}

@@ -17,9 +17,29 @@ uint64_t shim_thread(void) { return (uintptr_t)pthread_self(); }
 
 void *shim_thread_data(void) { return pthread_getspecific(thread_data); }
 
-void shim_set_thread_data(void *data) {
-    if (pthread_setspecific(thread_data, data) != 0)
-        free(data);
+static void forget(void *data) { munmap(data, SHIM_THREAD_DATA_SIZE); }
+
+/* Avoids malloc, because a stop may fail in a signal handler. */
+void shim_create_thread_data(void) {
+    void *data = mmap(NULL, SHIM_THREAD_DATA_SIZE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (data != MAP_FAILED && pthread_setspecific(thread_data, data) != 0)
+        forget(data);
+}
+
+int shim_start_thread(void *(*function)(void *)) {
+    sigset_t all, callers;
+    pthread_t thread;
+    sigfillset(&all);
+    pthread_sigmask(SIG_BLOCK, &all, &callers);
+#ifdef __linux__
+    const int error = __real_pthread_create(&thread, NULL, function, NULL);
+#else
+    const int error = pthread_create(&thread, NULL, function, NULL);
+#endif
+    pthread_sigmask(SIG_SETMASK, &callers, NULL);
+    if (error == 0)
+        pthread_detach(thread);
+    return error == 0;
 }
 
 sigset_t shim_ending_signals(void) {
@@ -96,7 +116,7 @@ __attribute__((constructor)) static void start(void) {
 #endif
     *alive = 1;
     pthread_atfork(NULL, NULL, in_child);
-    pthread_key_create(&thread_data, free);
+    pthread_key_create(&thread_data, forget);
 }
 
 int shim_enter(void) {

@@ -2,7 +2,9 @@
 #ifndef EB_SHIM_UNIX_H
 #define EB_SHIM_UNIX_H
 
+#include <pthread.h>
 #include <signal.h>
+#include <sys/types.h>
 
 #include "shim.h"
 
@@ -11,16 +13,35 @@
 void shim_hold(int descriptor);
 void shim_release(int descriptor);
 
-/* A variable of each thread that a signal handler may read, because no access allocates memory. */
-#define SHIM_THREAD_LOCAL __thread __attribute__((tls_model("initial-exec")))
+/* Starts a detached thread, and reports whether it has. The thread blocks all signals, so that it takes none away from
+ * the program. */
+int shim_start_thread(void *(*function)(void *));
+
+static inline int shim_lacks_flag(const struct sigaction *action) {
+    return action->sa_handler != SIG_DFL && action->sa_handler != SIG_IGN && !(action->sa_flags & SA_ONSTACK);
+}
+
+/* Reports whether a handler of the signal needs SA_ONSTACK, because it might otherwise run on a small stack of Go. */
+int shim_needs_signal_stack(int signal);
 
 /* Adds SA_ONSTACK to the signal handlers that need it, at most once per tick of a coarse clock. */
 void shim_adapt_handlers(void);
 
-/* Gives the calling thread a stack in Go that has room for signal handlers. Only Linux has this function. */
-void shim_prepare_thread(void);
+/* The process in which shim_adapt_handlers has started its thread, or 0. */
+extern _Atomic pid_t shim_watched_process;
 
 /* Returns the signals that end shim_sleep: SIGINT and SIGTERM, unless they are blocked or ignored. */
 sigset_t shim_ending_signals(void);
+
+#ifdef __linux__
+/* Gives the calling thread a stack in Go that has room for signal handlers. */
+void shim_prepare_thread(void);
+
+/* Waits at most a second for stops from other threads, and carries them out. */
+void shim_serve_stops(void);
+
+/* The system's pthread_create. Within the library, that name is for the threads of Go. */
+int __real_pthread_create(pthread_t *, const pthread_attr_t *, void *(*)(void *), void *);
+#endif
 
 #endif

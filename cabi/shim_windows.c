@@ -33,7 +33,8 @@ uint64_t shim_thread(void) { return GetCurrentThreadId(); }
 
 void *shim_thread_data(void) { return FlsGetValue(thread_data); }
 
-void shim_set_thread_data(void *data) {
+void shim_create_thread_data(void) {
+    void *data = calloc(1, SHIM_THREAD_DATA_SIZE);
     if (!FlsSetValue(thread_data, data))
         free(data);
 }

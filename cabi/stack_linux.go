@@ -1,10 +1,11 @@
 package main
 
-// #cgo LDFLAGS: -Wl,--wrap=pthread_create -Wl,--wrap=pthread_setspecific
+// #cgo LDFLAGS: -Wl,--wrap=pthread_create -Wl,--wrap=pthread_getattr_np -Wl,--wrap=pthread_setspecific
 import "C"
 
 // shim_go_grow_stack enlarges the stack of the calling thread's goroutine to 128 KB, so that it has room for the
-// program's signal handlers; see shim_signals_linux.c. The stack keeps that size, because buildlib turns shrinking off.
+// program's signal handlers; see shim_signals_linux.c. The stack keeps that size, because package godebug turns
+// shrinking off.
 //
 // The argument is always false. The frame is reserved anyway, and takes no memory as long as nothing writes to it.
 //

@@ -9,6 +9,7 @@ import "C"
 import (
 	"encoding/binary"
 	"math"
+	"sync"
 	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -34,8 +35,13 @@ func closeInChildren(descriptor uintptr, held bool) {
 	}
 }
 
-// writeStandardError avoids os.Stderr, which would end the process on a broken pipe.
-func writeStandardError(text string) { _, _ = syscall.Write(syscall.Stderr, []byte(text)) }
+// writeStandardError survives a broken pipe. So it avoids os.Stderr, and the caller's thread, where SIGPIPE has the
+// action that the program has chosen. On Linux, the threads of Go block that signal.
+func writeStandardError(text string) {
+	var write sync.WaitGroup
+	write.Go(func() { _, _ = syscall.Write(syscall.Stderr, []byte(text)) })
+	write.Wait()
+}
 
 // signalThrough returns a function that makes an eventfd or a pipe readable.
 func signalThrough(fd int64) (func(), error) {

@@ -12,14 +12,8 @@
 #include <sys/mman.h>
 #include <sys/wait.h>
 
-/* The library handles only the last one. */
-static const int signals[] = {SIGINT, SIGTERM, SIGALRM, SIGHUP, SIGCHLD, SIGUSR1, SIGPIPE};
-enum { SIGNALS = sizeof signals / sizeof *signals, UNTOUCHED = SIGNALS - 1 };
-
 static volatile sig_atomic_t caught;
 static char *page;
-
-static void handle(int signal) { caught = signal; }
 
 /* Makes the page writable and lets the program repeat the write, like a garbage collector. */
 static void open_page(int signal, siginfo_t *info, void *context) {
@@ -42,28 +36,6 @@ static void load(const char *path) {
 static void check_same(const sigset_t *got, const sigset_t *want) {
     for (int s = 1; s < NSIG; s++)
         CHECK_EQ(sigismember(got, s), sigismember(want, s));
-}
-
-/* The library adds SA_ONSTACK and changes nothing else. */
-static void handlers(const char *path) {
-    struct sigaction before[SIGNALS], now;
-    for (int i = 0; i < SIGNALS; i++) {
-        struct sigaction action = {.sa_handler = handle, .sa_flags = i % 2 == 0 ? SA_RESTART : 0};
-        CHECK_EQ(sigaddset(&action.sa_mask, SIGWINCH), 0);
-        CHECK_EQ(sigaction(signals[i], &action, NULL), 0);
-        CHECK_EQ(sigaction(signals[i], NULL, &before[i]), 0);
-    }
-    load(path);
-    for (int i = 0; i < UNTOUCHED; i++) {
-        CHECK_EQ(sigaction(signals[i], NULL, &now), 0);
-        CHECK(now.sa_handler == handle);
-        CHECK_EQ(now.sa_flags, before[i].sa_flags | SA_ONSTACK);
-        check_same(&now.sa_mask, &before[i].sa_mask);
-    }
-    for (int i = 0; i < SIGNALS; i++) {
-        CHECK_EQ(raise(signals[i]), 0);
-        CHECK_EQ(caught, signals[i]);
-    }
 }
 
 static void fault(const char *path) {
@@ -128,7 +100,6 @@ static int run(void (*test)(const char *), const char *path) {
 
 int main(int count, char **arguments) {
     CHECK_EQ(count, 2);
-    CHECK_EQ(run(handlers, arguments[1]), 0);
     CHECK_EQ(run(fault, arguments[1]), 0);
     CHECK_EQ(run(ignored, arguments[1]), 0);
     CHECK_EQ(run(awaited, arguments[1]), 0);

@@ -1,4 +1,4 @@
-// eventbroker::run: signals, and the forms of its arguments. The corpus has the rules of all languages.
+// Signals for run and stop, and the forms of the arguments of run. The corpus has the rules of all languages.
 #include "seen.hpp"
 #include "throws.hpp"
 
@@ -7,7 +7,10 @@
 #include <atomic>
 #include <csignal>
 #include <cstdlib>
+#include <fstream>
 #include <iostream>
+#include <string>
+#include <thread>
 #include <vector>
 
 namespace {
@@ -76,6 +79,53 @@ TEST_F(Run, ReturnsAfterASignalAndRestoresTheHandler) {
         EXPECT_EXIT(signal_during_a_handler(broker, serve("b"), signal), testing::ExitedWithCode(0),
                     "^(eventbroker: (serving|run waits)[^\n]*\n)*acknowledged=1 members=0 own_signals=0 restored=1$");
     }
+}
+#endif
+
+#if defined __linux__ && !defined __SANITIZE_THREAD__ // which runs no handler while its thread is in the library
+/// Calls stop() of the object in a signal handler, when the thread that has created it sleeps in the library.
+template <typename Stopped>
+class StopBySignal {
+  public:
+    explicit StopBySignal(Stopped &stopped) {
+        stopped_ = &stopped;
+        before_ = std::signal(SIGTERM, [](int) { static_cast<void>(stopped_->stop()); });
+        sender_ = std::thread([thread = pthread_self(), id = gettid()] {
+            EXPECT_TRUE(eventually([&] { return sleeps(id); }));
+            pthread_kill(thread, SIGTERM);
+        });
+    }
+
+    ~StopBySignal() {
+        sender_.join();
+        std::signal(SIGTERM, before_);
+    }
+
+  private:
+    static bool sleeps(pid_t thread) {
+        std::string status;
+        std::getline(std::ifstream("/proc/self/task/" + std::to_string(thread) + "/stat"), status);
+        return status.find(") S ") != std::string::npos;
+    }
+
+    static inline Stopped *stopped_ = nullptr;
+    void (*before_)(int) = nullptr;
+    std::thread sender_;
+};
+
+TEST_F(Run, ASignalHandlerStopsALoop) {
+    auto records = broker.consume("t", "a");
+    const StopBySignal stop(records);
+    for (const auto &record : records) {
+        ADD_FAILURE() << record.payload;
+    }
+}
+
+TEST_F(Run, ASignalHandlerStopsAServiceThatIsAwaited) {
+    Service service = serve("a");
+    const StopBySignal stop(service);
+    service.wait();
+    EXPECT_FALSE(service.running());
 }
 #endif
 

@@ -65,6 +65,9 @@ class Service {
     ///
     /// If a cluster does not answer or a file stays locked, it waits until the timeout, or without a timeout for a few
     /// seconds.
+    ///
+    /// To stop at SIGINT and SIGTERM, use run(). On Linux, a signal handler that interrupts wait() or another call of
+    /// the library may call stop(), which then returns at once.
     std::vector<HeldRecord> stop(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         return wait_until(EB_EVENT_UNTIL_STOPPED, timeout);
     }

@@ -68,11 +68,17 @@ class Workers : public std::enable_shared_from_this<Workers> {
 
     /// Waits like eb_event_service_wait. Returns the records of late handlers, or throws the failure of the service.
     std::vector<HeldRecord> wait(eb_event_until until, std::int64_t timeout) {
-        struct Waiter {
+        std::uint64_t opened = 0;
+        const std::int64_t status =
+            eb_event_service_waiter(handle(), 0, until, timeout, current_service, current_delivery, &opened);
+        if (status == EB_WOULD_WAIT) { // a stop in a signal handler
+            return {};
+        }
+        check(status);
+        const struct Waiter {
             ~Waiter() { eb_event_waiter_close(handle); }
-            std::uint64_t handle = 0;
-        } waiter;
-        check(eb_event_service_waiter(handle(), 0, until, timeout, current_service, current_delivery, &waiter.handle));
+            std::uint64_t handle;
+        } waiter{opened};
         std::int64_t result = EB_EVENT_AGAIN;
         while (result == EB_EVENT_AGAIN) {
             result = check(eb_event_waiter_wait(waiter.handle, -1, Log().entry()));
