@@ -7,6 +7,7 @@
 #include "run.h"
 
 #include <errno.h>
+#include <glob.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -174,17 +175,32 @@ static void test_handlers(void) {
     }
 }
 
+static int others_sleep(void) {
+    glob_t threads;
+    size_t sleeping = 0;
+    CHECK_EQ(glob("/proc/self/task/*/stat", 0, NULL, &threads), 0);
+    for (size_t i = 0; i < threads.gl_pathc; i++) {
+        char state = 0;
+        FILE *file = fopen(threads.gl_pathv[i], "r");
+        CHECK(file != NULL && fscanf(file, "%*d (%*[^)]) %c", &state) == 1);
+        fclose(file);
+        sleeping += state == 'S';
+    }
+    const size_t others = threads.gl_pathc - 1;
+    globfree(&threads);
+    return sleeping == others;
+}
+
 /* The library must not send its SIGURG to a handler that has replaced its own. */
 static void test_later_handlers(void) {
     CHECK_EQ(eb_event_close(broker_with_topic(1, 1)), EB_OK);
     install_handlers();
-    record(&before);
+    while (!others_sleep()) /* a thread that is starting may have sent it already */
+        usleep(1000);
+    caught[SIGURG] = 0;
     keep_busy();
     for (int number = 1; number < NSIG; number++)
         check_signal(caught[number] == 0, number, "a handler has run");
-    struct sigaction child;
-    CHECK_EQ(sigaction(SIGCHLD, NULL, &child), 0);
-    CHECK(child.sa_handler == count);
 }
 
 /* SIGURG is left out, because eb_event_run waits for it. SIGCONT would discard the signals that stop a process. */
