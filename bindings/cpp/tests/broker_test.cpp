@@ -14,7 +14,6 @@ namespace broker_test {
 
 namespace fs = std::filesystem;
 using eventbroker::Broker;
-using eventbroker::EventBroker;
 using eventbroker::HeldRecord;
 using eventbroker::Logger;
 using Level = Logger::Level;
@@ -26,20 +25,12 @@ constexpr bool compiles(Call) {
     return std::is_invocable_v<Call, Broker &>;
 }
 
-TEST(Broker, RefusesTooManyBraces) {
-    EXPECT_TRUE(COMPILES(b.send("t", "x", {"k", {{"trace", "abc"}, {"user", "ann"}}})));
-    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{{"trace", "abc"}, {"user", "ann"}}}})));
-    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{{"trace", "abc"}}}})));
-    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{{"trace", "abc"}, "ann"}}})));
-    EXPECT_FALSE(COMPILES(b.send("t", "x", {"k", {{"users", {"ann", "bob"}}}})));
-
-    EXPECT_TRUE(COMPILES(b.EventBroker::send("t", "x", {"k", {{"trace", "abc"}}})));
-    EXPECT_FALSE(COMPILES(b.EventBroker::send("t", "x", {"k", {{{"trace", "abc"}, {"user", "ann"}}}})));
-
+TEST(Broker, RefusesTooManyBracesAroundARecord) {
     EXPECT_TRUE(COMPILES(b.send_many("t", {{"a book", "ann", {{"trace", "abc"}}}})));
     EXPECT_FALSE(COMPILES(b.send_many("t", {{{"a book", "ann"}}})));
-    EXPECT_FALSE(COMPILES(b.send_many("t", {{"a book", "ann", {{{"trace", "abc"}, {"user", "ann"}}}}})));
 }
+
+static_assert(std::is_same_v<decltype(Broker::SendOptions::headers), std::vector<eventbroker::Header>>);
 
 constexpr auto consumes = [](auto &&b) -> decltype(void(std::forward<decltype(b)>(b).consume("t", "g"))) {};
 static_assert(std::is_invocable_v<decltype(consumes), Broker &> && !std::is_invocable_v<decltype(consumes), Broker>);

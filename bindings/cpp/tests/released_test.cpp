@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <any>
 #include <cstdint>
 #include <functional>
 #include <type_traits>
@@ -89,6 +90,42 @@ TEST(Released, HeadersAreAVector) {
     EXPECT_EQ(chosen, List{header});
     record.headers = list;
     EXPECT_EQ(record.headers.size(), 2U);
+}
+
+template <typename Element>
+std::size_t count_elements(const std::vector<Element> &list) {
+    return list.size();
+}
+
+template <template <typename...> class List, typename... Arguments>
+std::size_t count_in_any_list(const List<Arguments...> &list) {
+    return list.size();
+}
+
+template <typename Holder>
+void use_exact_type_of_headers(Holder holder) {
+    using List = std::vector<Header>;
+    List Holder::*const member = &Holder::headers;
+    List other{{"a", "b"}};
+    const auto choose = [&](bool own) {
+        if (own) {
+            return holder.headers;
+        }
+        return other;
+    };
+    EXPECT_EQ(std::exchange(holder.*member, other), List());
+    EXPECT_EQ(choose(true), choose(false));
+    EXPECT_EQ(count_elements(holder.headers), 1U);
+    EXPECT_EQ(count_in_any_list(holder.headers), 1U);
+    EXPECT_EQ(std::vector({holder.headers, other}).size(), 2U);
+    EXPECT_EQ(std::any_cast<List>(std::any(holder.headers)), other);
+    const detail::Headers &named = holder.headers;
+    EXPECT_EQ(&named, &holder.headers);
+}
+
+TEST(Released, HeadersHaveExactlyTheTypeOfAVector) {
+    use_exact_type_of_headers(SendOptions());
+    use_exact_type_of_headers(ProducerRecord("a"));
 }
 
 TEST(Released, MethodsHaveAnAddress) {

@@ -25,6 +25,11 @@
 //
 // A release is a commit in releases.txt, even without a tag.
 //
+// # A type of 87d3b2d4 that was corrected
+//
+// In that release, the C++ fields headers had a class that was derived from std::vector<Header>. They have the type of
+// the earlier releases, and the name of that class is an alias.
+//
 // # Results of d0a62878 that were corrected
 //
 // In that release, a late group or an outdated dead letter decided the state of find (EX-55), and redeliver and discard

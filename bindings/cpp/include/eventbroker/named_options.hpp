@@ -7,7 +7,6 @@
 
 #include <eventbroker/argument.hpp>
 #include <eventbroker/attributes.hpp>
-#include <eventbroker/headers.hpp>
 #include <eventbroker/held_record.hpp>
 #include <eventbroker/order.hpp>
 #include <eventbroker/send_options.hpp>
@@ -28,8 +27,8 @@ struct SendOptions {
     /// Any string that says what the record is about. The records of a key are handled in order.
     std::optional<Key> key{};
 
-    /// Data beside the payload, for example {{"traceparent", trace}}.
-    Headers headers{}; // before id, so that a misplaced {"name", "value"} does not compile
+    /// Data beside the payload, for example {{"traceparent", trace}}. A third pair of braces reads out of bounds.
+    std::vector<Header> headers{}; // before id, so that a misplaced {"name", "value"} does not compile
 
     /// Any string of at most 256 bytes. If the topic remembers the id, the record is a duplicate, and nothing changes.
     std::optional<Key> id{};

@@ -25,16 +25,16 @@ namespace eventbroker {
 ///     broker.send_with_receipt("mails", ProducerRecord("pay").set_id("reminder-17").set_delay(24h).set_replace());
 class ProducerRecord {
   public:
-    ProducerRecord(std::string its_payload, Key its_key = {}, detail::Headers its_headers = {})
+    ProducerRecord(std::string its_payload, Key its_key = {}, std::vector<Header> its_headers = {})
         : payload(std::move(its_payload)), key(std::move(its_key)), headers(std::move(its_headers)) {}
 
     /// Copies any other string that Text accepts. Throws std::invalid_argument for a null const char *.
     template <typename String, typename = std::enable_if_t<std::is_convertible_v<const String &, Text>>>
-    ProducerRecord(const String &its_payload, Key its_key = {}, detail::Headers its_headers = {})
+    ProducerRecord(const String &its_payload, Key its_key = {}, std::vector<Header> its_headers = {})
         : ProducerRecord(copy(its_payload), std::move(its_key), std::move(its_headers)) {}
 
     /// Refuses a pair of braces too many, as in send_many("orders", {{{"a book", "ann"}}}).
-    ProducerRecord(detail::TwoStrings, Key = {}, detail::Headers = {}) = delete;
+    ProducerRecord(detail::TwoStrings, Key = {}, std::vector<Header> = {}) = delete;
 
     /// Sets the id: at most 256 bytes of UTF-8, or "" for none. If the topic remembers the id, the record is a
     /// duplicate, and sending it changes nothing. Throws std::invalid_argument for a null const char *.
@@ -90,7 +90,7 @@ class ProducerRecord {
 
     std::string payload;
     Key key;
-    detail::Headers headers;
+    std::vector<Header> headers;
     std::optional<Integer> partition;
     std::optional<Time> time;
 

@@ -5,7 +5,6 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/attributes.hpp>
 #include <eventbroker/error.hpp>
-#include <eventbroker/headers.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/words.hpp>
 
@@ -42,8 +41,8 @@ struct SendOptions {
     /// producer chooses. If the key is empty, the partitions take turns.
     Key key{};
 
-    /// Data beside the payload, for example {{"traceparent", trace}}.
-    detail::Headers headers{};
+    /// Data beside the payload, for example {{"traceparent", trace}}. A third pair of braces reads out of bounds.
+    std::vector<Header> headers{};
 
     /// Replaces the choice by key.
     std::optional<Integer> partition = std::nullopt;
