@@ -59,6 +59,7 @@ set(others
     error_test.cpp
     file_test.cpp
     owner_test.cpp
+    sigpipe_test.cpp
     hidden_test.cpp)
 if(EVENTBROKER_SANITIZE MATCHES "thread") # the other tests use only one thread
   set(others "")

@@ -3,6 +3,7 @@
 
 #include <eventbroker.h>
 #include <eventbroker/log_queue.hpp>
+#include <eventbroker/system.hpp>
 
 #include <algorithm>
 #include <cstdint>
@@ -17,6 +18,7 @@ inline void print_entry(const eb_log &entry) noexcept {
     char line[prefix.size() + EB_LOG_SIZE];
     char *end = std::copy_n(entry.text, entry.len, std::copy(prefix.begin(), prefix.end(), line));
     *end++ = '\n';
+    const SigpipeGuard guard;
     try {
         std::cerr.write(line, end - line);
     } catch (...) { // there is no other place to report the error

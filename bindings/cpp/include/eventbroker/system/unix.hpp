@@ -1,7 +1,10 @@
-/// unix.hpp - shared libraries and processes on Linux and macOS.
+/// unix.hpp - shared libraries, processes and signals on Linux and macOS.
 #pragma once
 
 #include <unistd.h>
+
+#include <csignal>
+#include <ctime>
 
 /// Marks a definition that all shared libraries of a program share, also with -fvisibility=hidden.
 #define EVENTBROKER_VISIBLE [[gnu::visibility("default")]]
@@ -17,5 +20,37 @@ class Process {
   private:
     pid_t id_ = ::getpid();
 };
+
+#ifdef __APPLE__
+/// Does nothing, because macOS sends SIGPIPE to the whole process. The library's handler discards it there.
+struct [[maybe_unused]] SigpipeGuard {};
+#else
+/// While it exists, this thread's write to a pipe without a reader fails, but raises no SIGPIPE. It cannot cover what
+/// stays in a buffer: after std::ios::sync_with_stdio(false), exit() repeats a failed write to std::cerr.
+class SigpipeGuard {
+  public:
+    SigpipeGuard() noexcept {
+        sigemptyset(&sigpipe_);
+        sigaddset(&sigpipe_, SIGPIPE);
+        ::pthread_sigmask(SIG_BLOCK, &sigpipe_, &mask_);
+        sigset_t pending;
+        was_pending_ = ::sigpending(&pending) == 0 && sigismember(&pending, SIGPIPE) == 1;
+    }
+    SigpipeGuard(const SigpipeGuard &) = delete;
+    SigpipeGuard &operator=(const SigpipeGuard &) = delete;
+    ~SigpipeGuard() {
+        if (!was_pending_) { // otherwise the signal is the program's, and a write's signal merges with it
+            const std::timespec no_wait{};
+            ::sigtimedwait(&sigpipe_, nullptr, &no_wait);
+        }
+        ::pthread_sigmask(SIG_SETMASK, &mask_, nullptr);
+    }
+
+  private:
+    sigset_t sigpipe_;
+    sigset_t mask_; // of the thread, before the guard
+    bool was_pending_;
+};
+#endif
 
 } // namespace eventbroker::detail

@@ -12,4 +12,7 @@ class Process {
     [[nodiscard]] bool is_forked() const noexcept { return false; }
 };
 
+/// Does nothing, because Windows has no SIGPIPE.
+struct [[maybe_unused]] SigpipeGuard {};
+
 } // namespace eventbroker::detail
