@@ -11,6 +11,13 @@
 #include <utility>
 #include <vector>
 
+// Programs may forward-declare the classes. An inline namespace around them would make these names ambiguous.
+namespace eventbroker {
+class EventBroker;
+class Service;
+struct Header;
+} // namespace eventbroker
+
 namespace {
 
 using namespace eventbroker;

@@ -2,11 +2,14 @@ package pages_test
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
+
+const cppVersionHeader = "bindings/cpp/include/eventbroker/system/unix.hpp"
 
 // cabi/eventbroker.h defines the version, and CMake reads it there. Other files repeat
 // it.
@@ -22,6 +25,11 @@ func TestVersion(t *testing.T) {
 		"CHANGELOG.md":                                "## [" + version[1] + "]",
 	} {
 		assert.True(t, regexp.MustCompile("(?m)^"+regexp.QuoteMeta(line)).MatchString(read(t, name)), "%s lacks %s", name, line)
+	}
+	symbols := regexp.MustCompile(`\bv\d+_\d+_\d+\b`).FindAllString(read(t, cppVersionHeader), -1)
+	assert.NotEmpty(t, symbols, cppVersionHeader)
+	for _, symbol := range symbols {
+		assert.Equal(t, "v"+strings.ReplaceAll(version[1], ".", "_"), symbol, cppVersionHeader)
 	}
 	installed := regexp.MustCompile(`(?:eventbroker-|eventbroker:|eventbroker</artifactId>\s*<version>|/v|TAG v)(\d+\.\d+\.\d+)`)
 	for _, page := range []string{

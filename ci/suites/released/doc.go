@@ -9,6 +9,8 @@
 //     defaults. Go's interface is compared with aliases resolved, so a type may move behind an alias.
 //   - The JSON keys and exit codes of eventbroker remain, and so do its routes and metrics and those of the replica.
 //   - The programs on its pages build with this tree and print the same, also with its own binding and today's library.
+//   - A C++ program with its headers loads a plugin with today's, and the other way round. Before de0ffbc8, today's
+//     module needs hidden visibility, and only ci/released --all tests that.
 //   - Its adapters for dramatiq and Watermill keep their names and options, and exchange messages with today's.
 //   - Its case files, Go adapter and JSON report work with today's conform.
 //   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.

@@ -42,6 +42,8 @@ type cppNode struct {
 	Access   string    `xml:"access,attr"`
 	Init     string    `xml:"init,attr"`
 	Default  string    `xml:"default,attr"`
+	Size     string    `xml:"size,attr"`
+	Offset   string    `xml:"offset,attr"`
 	Const    bool      `xml:"const,attr"`
 	Static   bool      `xml:"static,attr"`
 	Explicit bool      `xml:"explicit,attr"`
@@ -57,6 +59,13 @@ type cppLister struct {
 }
 
 func listCpp(t *testing.T, tr tree) api {
+	l, namespace := parseCpp(t, tr)
+	l.declare("eventbroker", namespace)
+	return l.api
+}
+
+// parseCpp returns a lister with the nodes of the tree's headers, and the namespace eventbroker.
+func parseCpp(t *testing.T, tr tree) (cppLister, cppNode) {
 	headers, err := filepath.Glob(tr.path("bindings/cpp/include/eventbroker/*.hpp"))
 	require.NoError(t, err)
 	source := temporaryFile(t, "all.cpp", `#include "`+strings.Join(headers, "\"\n#include \"")+"\"\n")
@@ -70,8 +79,7 @@ func listCpp(t *testing.T, tr tree) api {
 	for _, n := range document.Children {
 		l.nodes[n.ID] = n
 	}
-	l.declare("eventbroker", document.Children[0])
-	return l.api
+	return l, document.Children[0]
 }
 
 // spell returns the name of a type, without aliases.

@@ -41,8 +41,9 @@ count_cpp() {
     find "$work" -name '*.gcda' -delete
     run_corpus cpp=build/reach/cpp/adapter-cpp
     gcov --stdout --branch-probabilities --demangled-names "$work/all.o" "$work"/CMakeFiles/cpp.dir/Unity/*.o |
-        sed -En "s/^function eventbroker::(assign::)?((($classes)::)?\w+(\[abi:\w+\])?\([^{]*) called ([0-9]+) .*/\8 \2/p" |
-        sed -E 's/(eventbroker|detail)::|\[abi:\w+\]//g; s/^([0-9]+ \w+)::/\1./'
+        sed -E 's/\bv[0-9]+_[0-9]+_[0-9]+::|\[abi:\w+\]//g' |
+        sed -En "s/^function eventbroker::(assign::)?((($classes)::)?\w+\([^{]*) called ([0-9]+) .*/\7 \2/p" |
+        sed -E 's/(eventbroker|detail):://g; s/^([0-9]+ \w+)::/\1./'
 }
 
 count_java() {

@@ -57,6 +57,12 @@ class Batch {
 /// The range that Records::batches returns. It keeps the member in its group, even if the Records are destroyed.
 class Batches {
   public:
+    EVENTBROKER_VERSIONED Batches(const Batches &) = default;
+    EVENTBROKER_VERSIONED Batches(Batches &&) = default;
+    EVENTBROKER_VERSIONED Batches &operator=(const Batches &) = default;
+    EVENTBROKER_VERSIONED Batches &operator=(Batches &&) = default;
+    EVENTBROKER_VERSIONED ~Batches() = default;
+
     struct End {};
 
     /// The state of one loop: it holds one batch. `for` needs nothing but these methods.
@@ -64,13 +70,13 @@ class Batches {
       public:
         Iterator(const Iterator &) = delete;
         Iterator &operator=(const Iterator &) = delete;
-        ~Iterator() { detail::leave_loop(batch_.service_, batch_.number_, exceptions_); }
+        EVENTBROKER_VERSIONED ~Iterator() { detail::leave_loop(batch_.service_, batch_.number_, exceptions_); }
 
         const Batch &operator*() const noexcept { return batch_; }
         const Batch *operator->() const noexcept { return &batch_; }
 
         /// Acknowledges the batch and waits for the next one.
-        Iterator &operator++() {
+        EVENTBROKER_VERSIONED Iterator &operator++() {
             do {
                 more_ = detail::await_step(timeout_, [this](std::int64_t left) {
                     return eb_event_service_next_batch(batch_.service_, 0, batch_.number_, size_, wait_, left, -1,
@@ -85,14 +91,14 @@ class Batches {
       private:
         friend Batches;
 
-        explicit Iterator(const Batches &batches)
+        EVENTBROKER_VERSIONED explicit Iterator(const Batches &batches)
             : member_(batches.member_), size_(batches.size_), wait_(batches.wait_), timeout_(batches.timeout_),
               batch_(member_->handle) {
             ++*this;
         }
 
         /// Reads the records, and returns false if they were taken away. Without memory, it gives them back.
-        bool read() {
+        EVENTBROKER_VERSIONED bool read() {
             try {
                 batch_.records_ = detail::with_buffer<eb_event_consumer_record>(
                     [this](eb_event_consumer_record *frame, std::int64_t size) {
@@ -116,7 +122,7 @@ class Batches {
     };
 
     /// Waits for the first batch.
-    Iterator begin() { return Iterator(*this); }
+    EVENTBROKER_VERSIONED Iterator begin() { return Iterator(*this); }
     [[nodiscard]] End end() const noexcept { return {}; }
 
   private:

@@ -148,7 +148,8 @@ class Broker : public EventBroker {
     ///
     /// Throws std::system_error if the system has no thread left.
     template <typename Handler>
-    [[nodiscard]] Service serve(Text topic, Text group, Handler handler, ServeOptions options = {}) & {
+    EVENTBROKER_VERSIONED [[nodiscard]] Service serve(Text topic, Text group, Handler handler,
+                                                      ServeOptions options = {}) & {
         static_assert(std::is_invocable_v<Handler &, const HeldRecord &>, "a handler takes a const HeldRecord &");
         static_assert(std::is_void_v<std::invoke_result_t<Handler &, const HeldRecord &>>,
                       "the handler's result would be dropped: return nothing, throw to fail, and wait for a future");
@@ -156,7 +157,7 @@ class Broker : public EventBroker {
     }
 
     /// Joins the group as a new member, and returns a loop over its records. EventBroker::consume describes it.
-    [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) & {
+    EVENTBROKER_VERSIONED [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) & {
         return EventBroker::consume(topic, group, detail::plain_options(options));
     }
 

@@ -667,7 +667,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// record.retry_because(error.what()).
     ///
     /// ConsumeOptions::handler_timeout needs a thread, so consume() then throws std::system_error if none is left.
-    [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) {
+    EVENTBROKER_VERSIONED [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) {
         return Records(handle(), topic, group, options);
     }
 
@@ -682,7 +682,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// record at a time, so create more partitions than workers.
     ///
     /// Throws std::system_error if the system has no thread left.
-    [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler, ServeOptions options = {}) {
+    EVENTBROKER_VERSIONED [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler,
+                                                      ServeOptions options = {}) {
         return Service(
             std::make_shared<detail::Workers>(handle(), topic, group, std::move(handler), std::move(options)));
     }

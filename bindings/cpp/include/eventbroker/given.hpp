@@ -2,6 +2,7 @@
 #pragma once
 
 #include <eventbroker/order.hpp>
+#include <eventbroker/system.hpp>
 
 #include <cstdint>
 

@@ -29,14 +29,15 @@ namespace eventbroker {
 ///
 /// The function also runs during exit(), so it should own what it uses, for example in a std::shared_ptr.
 ///
-/// Calls from another DLL bypass the Logger. Calls from a plugin bypass it unless you link the program with -rdynamic.
+/// Calls from another DLL bypass the Logger, and so do calls that were compiled with another version of these headers.
+/// Calls from a plugin bypass it unless you link the program with -rdynamic.
 class Logger {
   public:
     enum class Level { info, warning, error };
 
     /// Throws std::invalid_argument if the function is empty or another Logger exists, and std::system_error if the
     /// system has no thread left.
-    [[nodiscard]] explicit Logger(std::function<void(Level, std::string_view)> function) {
+    EVENTBROKER_VERSIONED [[nodiscard]] explicit Logger(std::function<void(Level, std::string_view)> function) {
         detail::require_abi(eb_abi_version());
         if (!function) {
             detail::refuse("logger", "is empty");
@@ -62,7 +63,7 @@ class Logger {
 
     /// Waits until the function has got all lines. If it needs more than 5 seconds for a line, for example because the
     /// caller holds its lock, that call goes on in the background, and the lines that are left go to standard error.
-    ~Logger() { end(); }
+    EVENTBROKER_VERSIONED ~Logger() { end(); }
 
   private:
     static Level level_of(const eb_log &entry) noexcept {
@@ -74,7 +75,7 @@ class Logger {
     }
 
     /// The function and the one thread that calls it. That thread shares them, because it may outlive the Logger.
-    struct Writer {
+    struct EVENTBROKER_VERSIONED Writer {
         std::function<void(Level, std::string_view)> function;
         detail::Threads threads;
 
@@ -87,7 +88,7 @@ class Logger {
         }
     };
 
-    void end() noexcept {
+    EVENTBROKER_VERSIONED void end() noexcept {
         if (reader_.is_forked()) {
             reader_.forget();
             writer_->threads.forget();

@@ -1,6 +1,8 @@
 /// print.hpp - prints strings, times, lists and optional values.
 #pragma once
 
+#include <eventbroker/system.hpp>
+
 #include <chrono>
 #include <cstdint>
 #include <iomanip>

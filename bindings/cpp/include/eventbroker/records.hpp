@@ -70,6 +70,7 @@ class Records {
   public:
     Records(const Records &) = delete;
     Records &operator=(const Records &) = delete;
+    EVENTBROKER_VERSIONED ~Records() = default;
 
     /// Ends all loops: a loop that waits at once, the others when their bodies have finished. The records of these
     /// bodies are acknowledged. Any thread may call it, and on Linux also a signal handler.
@@ -81,7 +82,7 @@ class Records {
     ///
     /// The end of the body, `break` and an exception do to all unsettled records what they do to one. But if a batch of
     /// several records fails, none becomes a dead letter: each is delivered again in a batch of its own.
-    [[nodiscard]] Batches batches(Integer size, std::chrono::milliseconds wait = {}) {
+    EVENTBROKER_VERSIONED [[nodiscard]] Batches batches(Integer size, std::chrono::milliseconds wait = {}) {
         return {member_, size.value("size"), wait.count(), timeout_};
     }
 
@@ -119,13 +120,13 @@ class Records {
     };
 
     /// Waits for the first record.
-    Iterator begin() { return Iterator(*member_, timeout_); }
+    EVENTBROKER_VERSIONED Iterator begin() { return Iterator(*member_, timeout_); }
     [[nodiscard]] End end() const noexcept { return {}; }
 
   private:
     friend EventBroker;
 
-    Records(std::uint64_t broker, Text topic, Text group, const ConsumeOptions &options)
+    EVENTBROKER_VERSIONED Records(std::uint64_t broker, Text topic, Text group, const ConsumeOptions &options)
         : member_(std::make_shared<detail::Member>(
               broker, topic, group, options, /*workers=*/1, /*prefetch=*/0,
               EB_EVENT_LOOP | (options.handler_timeout.count() != 0 ? EB_EVENT_SUPERVISED : 0))),

@@ -28,14 +28,14 @@ namespace eventbroker {
 /// It stops no service if it throws closed_error for a Service that was moved, or timed_out_error because a handler has
 /// called it and would wait for itself.
 template <typename... More, typename = std::enable_if_t<(std::is_convertible_v<const More &, const Service &> && ...)>>
-void run(const Service &service, const More &...more) {
+EVENTBROKER_VERSIONED void run(const Service &service, const More &...more) {
     detail::Workers::run({detail::workers_of(service), detail::workers_of(more)...});
 }
 
 /// Does the same for a container of services, such as std::vector<Service>. Throws std::invalid_argument if it is
 /// empty.
 template <typename Services, typename = decltype(detail::workers_of(*std::begin(std::declval<const Services &>())))>
-void run(const Services &services) {
+EVENTBROKER_VERSIONED void run(const Services &services) {
     std::vector<std::shared_ptr<detail::Workers>> all;
     for (const Service &service : services) {
         all.push_back(detail::workers_of(service));

@@ -48,15 +48,15 @@ inline std::shared_ptr<Workers> workers_of(const Service &service);
 /// Any number of threads may use the same object. But do not move or destroy it during another call.
 class Service {
   public:
-    Service(Service &&other) noexcept = default;
-    Service &operator=(Service &&other) noexcept {
+    EVENTBROKER_VERSIONED Service(Service &&other) noexcept = default;
+    EVENTBROKER_VERSIONED Service &operator=(Service &&other) noexcept {
         if (this != &other) {
             end();
             workers_ = std::move(other.workers_);
         }
         return *this;
     }
-    ~Service() { end(); }
+    EVENTBROKER_VERSIONED ~Service() { end(); }
 
     /// Takes no more records, waits until the running handlers and callbacks have finished, and leaves the group.
     /// Records that wait remain in the group; see drain(). If handlers need longer than the timeout, up to 24 h, it
@@ -80,12 +80,13 @@ class Service {
     /// It stops earlier if the time is over, if the service has ended, or if full dead letters block all remaining
     /// records. It then prints to std::cerr how many records are left. If that is because the service has failed, it
     /// throws the reason, like wait(), unless the topic or group was deleted before the call.
-    std::vector<HeldRecord> drain(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
+    EVENTBROKER_VERSIONED std::vector<HeldRecord>
+    drain(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         return wait_until(EB_EVENT_UNTIL_DRAINED, timeout);
     }
 
     /// Does the same as stop() without a limit of time, and never throws.
-    void close() noexcept {
+    EVENTBROKER_VERSIONED void close() noexcept {
         if (const std::shared_ptr<detail::Workers> workers = workers_) {
             workers->close();
         }
@@ -96,7 +97,7 @@ class Service {
     /// was removed, or its group or topic deleted, and timed_out_error if workers + 64 overdue handlers were
     /// running. After the timeout, up to 24 h, it throws timed_out_error, too. By default, there is no limit of time.
     /// If stop() or drain() has given up, it waits at most a second for the late handlers, and does not time out.
-    void wait(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
+    EVENTBROKER_VERSIONED void wait(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         wait_until(EB_EVENT_UNTIL_ENDED, timeout);
     }
 
@@ -104,13 +105,13 @@ class Service {
     /// on_assigned or on_revoked has thrown since the last call, it throws the first such exception at once, so that a
     /// test fails early; for an overdue handler it throws timed_out_error. If the service has failed, it throws the
     /// reason, like wait().
-    void wait_idle(std::chrono::milliseconds timeout = std::chrono::seconds(10)) {
+    EVENTBROKER_VERSIONED void wait_idle(std::chrono::milliseconds timeout = std::chrono::seconds(10)) {
         require_workers();
         wait_until(EB_EVENT_UNTIL_IDLE, timeout);
     }
 
     /// Returns whether the service takes records: it has not stopped or failed, and its broker is open.
-    [[nodiscard]] bool running() const noexcept {
+    EVENTBROKER_VERSIONED [[nodiscard]] bool running() const noexcept {
         return workers_ && eb_event_service_running(workers_->handle()) == 1;
     }
 
@@ -120,20 +121,21 @@ class Service {
 
     explicit Service(std::shared_ptr<detail::Workers> &&workers) : workers_(std::move(workers)) { workers_->start(); }
 
-    void require_workers() const {
+    EVENTBROKER_VERSIONED void require_workers() const {
         if (!workers_) {
             throw closed_error("the service was moved");
         }
     }
 
-    std::vector<HeldRecord> wait_until(eb_event_until until, std::optional<std::chrono::milliseconds> timeout) {
+    EVENTBROKER_VERSIONED std::vector<HeldRecord> wait_until(eb_event_until until,
+                                                             std::optional<std::chrono::milliseconds> timeout) {
         const std::int64_t limit = detail::check_timeout(timeout);
         const std::shared_ptr<detail::Workers> workers = workers_; // a handler may destroy this object meanwhile
         return workers ? workers->wait(until, limit) : std::vector<HeldRecord>();
     }
 
     /// Does not change workers_, because handlers that are still running may call methods.
-    void end() noexcept {
+    EVENTBROKER_VERSIONED void end() noexcept {
         if (const std::shared_ptr<detail::Workers> workers = workers_) {
             workers->end();
         }

@@ -1,6 +1,8 @@
 /// watching.hpp - what the results that can grow have in common.
 #pragma once
 
+#include <eventbroker/system.hpp>
+
 #include <chrono>
 #include <cstdint>
 #include <optional>

@@ -6,8 +6,24 @@
 #include <csignal>
 #include <ctime>
 
-/// Marks a definition that all shared libraries of a program share, also with -fvisibility=hidden.
+/// Marks a definition that all shared libraries of a program share, also with -fvisibility=hidden. In detail, only
+/// libraries with the same version of the headers share it.
 #define EVENTBROKER_VISIBLE [[gnu::visibility("default")]]
+
+/// Puts the version into the symbol of a function. The loader keeps one definition of each symbol for all modules of a
+/// process, so the code of another release could otherwise run on this release's objects.
+///
+/// Mark each function outside detail that uses a smart pointer to an object of detail, or calls a marked function.
+/// The public classes themselves cannot have the version, because programs may forward-declare them.
+#define EVENTBROKER_VERSIONED [[gnu::abi_tag("v0_6_0")]]
+
+// Puts the version into all symbols of detail: each later "namespace detail" extends this one. So every header must
+// include system.hpp, directly or not, before it opens that namespace.
+namespace eventbroker {
+inline namespace v0_6_0 {
+namespace detail {}
+} // namespace v0_6_0
+} // namespace eventbroker
 
 namespace eventbroker::detail {
 

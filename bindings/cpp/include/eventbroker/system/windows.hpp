@@ -1,8 +1,9 @@
 /// windows.hpp - DLLs and processes on Windows.
 #pragma once
 
-/// Has no effect: each DLL has its own definitions, and the type of an exception is compared by name.
+/// Have no effect: each DLL has its own definitions, and the type of an exception is compared by name.
 #define EVENTBROKER_VISIBLE
+#define EVENTBROKER_VERSIONED
 
 namespace eventbroker::detail {
 
