@@ -13,7 +13,7 @@ import (
 )
 
 // sameLayoutsSince is the first release whose public C++ classes have today's layouts. Modules from this release on
-// share a process without -fvisibility=hidden. install.md names its version.
+// share a process without hidden visibility. install.md names its version.
 const sameLayoutsSince = "de0ffbc"
 
 func releasesWithSameLayouts(t *testing.T) []tree {
@@ -34,15 +34,18 @@ func compileModule(t *testing.T, tr tree, flags ...string) string {
 // cppModules has the paths of a host and a plugin that were built alike.
 type cppModules struct{ host, plugin string }
 
-func compileModules(t *testing.T, tr tree, visibility string) cppModules {
-	flag := "-fvisibility=" + visibility
-	return cppModules{compileModule(t, tr, flag, "-DHOST", "-rdynamic"), compileModule(t, tr, flag, "-shared")}
+func compileModules(t *testing.T, tr tree, flags ...string) cppModules {
+	return cppModules{
+		host:   compileModule(t, tr, append([]string{"-DHOST", "-rdynamic"}, flags...)...),
+		plugin: compileModule(t, tr, append([]string{"-shared"}, flags...)...),
+	}
 }
 
 func TestModules_Run(t *testing.T) {
 	t.Parallel()
 	sameLayouts, today := releasesWithSameLayouts(t), todaysTree(t)
-	visible, hidden := compileModules(t, today, "default"), compileModules(t, today, "hidden")
+	// Without the second flag, GCC exports some templates, such as the one that destroys the elements of a vector.
+	visible, hidden := compileModules(t, today), compileModules(t, today, "-fvisibility=hidden", "-fvisibility-inlines-hidden")
 	check := func(t *testing.T, a, b cppModules, scene, want string) {
 		t.Helper()
 		for _, pair := range []cppModules{{a.host, b.plugin}, {b.host, a.plugin}} {
@@ -59,7 +62,7 @@ func TestModules_Run(t *testing.T) {
 		}
 		t.Run(release.name, func(t *testing.T) {
 			t.Parallel()
-			released := compileModules(t, release, "default")
+			released := compileModules(t, release)
 			for scene, want := range map[string]string{"objects": "ok", "containers": "ok", "error": "closed"} {
 				check(t, released, hidden, scene, want)
 			}

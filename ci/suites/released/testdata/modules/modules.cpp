@@ -96,31 +96,30 @@ static void run_scene(const std::string &scene) {
 
 #ifdef HOST
 
-// The arguments are the path of the plugin, and the scenes.
-int main(int count, char **arguments) {
+// The arguments are the path of the plugin, and the scene.
+int main(int, char **arguments) {
     void *plugin = dlopen(arguments[1], RTLD_NOW);
     assert(plugin != nullptr);
     const auto run_in_plugin = reinterpret_cast<void (*)(const char *)>(dlsym(plugin, "run_in_plugin"));
-    for (const std::string &scene : std::vector<std::string>(arguments + 2, arguments + count)) {
-        try {
-            if (scene == "error") {
-                run_in_plugin("error");
+    const std::string scene = arguments[2];
+    try {
+        if (scene == "error") {
+            run_in_plugin("error");
 #ifdef HAS_LOGGER
-            } else if (scene == "two-loggers") {
-                const Logger logger(drop_line);
-                run_in_plugin("objects");
+        } else if (scene == "two-loggers") {
+            const Logger logger(drop_line);
+            run_in_plugin("objects");
 #endif
-            } else {
-                run_scene(scene);
-                run_in_plugin(scene.c_str());
-                run_scene(scene);
-            }
-            std::cout << "ok\n";
-        } catch (const closed_error &) {
-            std::cout << "closed\n";
-        } catch (const std::invalid_argument &error) {
-            std::cout << error.what() << '\n';
+        } else {
+            run_scene(scene);
+            run_in_plugin(scene.c_str());
+            run_scene(scene);
         }
+        std::cout << "ok\n";
+    } catch (const closed_error &) {
+        std::cout << "closed\n";
+    } catch (const std::invalid_argument &error) {
+        std::cout << error.what() << '\n';
     }
 }
 
