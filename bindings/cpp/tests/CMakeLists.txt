@@ -105,15 +105,13 @@ if(EVENTBROKER_SANITIZE)
   include("${repository}/cabi/test/deliberate.cmake")
 else() # tests for which sanitizers are useless
   # Each header compiles without the others, included twice, as C++17 and C++23. ci/prove builds this target.
-  # system.hpp after it fails if the header has opened the namespace detail without the version.
   add_custom_target(headers_alone)
   file(GLOB headers RELATIVE "${PROJECT_SOURCE_DIR}/include" CONFIGURE_DEPENDS
        "${PROJECT_SOURCE_DIR}/include/eventbroker/*.hpp")
   foreach(standard 17 23)
     foreach(header IN LISTS headers)
       string(MAKE_C_IDENTIFIER "alone_${header}_${standard}" target)
-      file(CONFIGURE OUTPUT ${target}.cpp CONTENT
-           "#include <${header}>\n#include <${header}>\n#include <eventbroker/system.hpp>\n")
+      file(CONFIGURE OUTPUT ${target}.cpp CONTENT "#include <${header}>\n#include <${header}>\n")
       add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${target}.cpp")
       add_dependencies(headers_alone ${target})
       target_link_libraries(${target} PRIVATE eventbroker::eventbroker)

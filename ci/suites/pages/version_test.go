@@ -26,7 +26,7 @@ func TestVersion(t *testing.T) {
 	} {
 		assert.True(t, regexp.MustCompile("(?m)^"+regexp.QuoteMeta(line)).MatchString(read(t, name)), "%s lacks %s", name, line)
 	}
-	symbols := regexp.MustCompile(`\bv\d+_\d+_\d+\b`).FindAllString(read(t, cppVersionHeader), -1)
+	symbols := regexp.MustCompile(`v\d+_\d+_\d+\b`).FindAllString(read(t, cppVersionHeader), -1)
 	assert.NotEmpty(t, symbols, cppVersionHeader)
 	for _, symbol := range symbols {
 		assert.Equal(t, "v"+strings.ReplaceAll(version[1], ".", "_"), symbol, cppVersionHeader)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -73,6 +74,7 @@ func parseCpp(t *testing.T, tr tree) (cppLister, cppNode) {
 		"-std=c++17", "-fsized-deallocation", "-w", "-Icabi", "-Ibindings/cpp/include", source, "-o", source+".xml")
 	data, err := os.ReadFile(source + ".xml")
 	require.NoError(t, err)
+	data = regexp.MustCompile(`detail_v\d+_\d+_\d+`).ReplaceAll(data, []byte("detail"))
 	var document cppNode
 	require.NoError(t, xml.Unmarshal(data, &document))
 	l := cppLister{map[string]cppNode{}, api{}}

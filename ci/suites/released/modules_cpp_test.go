@@ -85,7 +85,7 @@ func TestModules_Symbols(t *testing.T) {
 	var (
 		ours      = regexp.MustCompile(`^_ZZ?N[KRO]*11eventbroker`)
 		marked    = regexp.MustCompile(fmt.Sprintf(`B%d%s`, len(version), version))
-		ownsState = regexp.MustCompile(`^_ZNK?St\d+_*(shared|unique)_ptr\w*?IK?N11eventbroker\d+` + version + `6detail`)
+		ownsState = regexp.MustCompile(`^_ZNK?St\d+_*(shared|unique)_ptr\w*?IK?N11eventbroker\d+detail`)
 	)
 	object := compileModule(t, today, "-c", "-fkeep-inline-functions", "-include", "eventbroker/message.hpp", "-include", "eventbroker/assign.hpp")
 	var unmarked []string
@@ -102,7 +102,7 @@ func TestModules_Symbols(t *testing.T) {
 	}
 	require.True(t, slices.ContainsFunc(functions, marked.MatchString), "no symbol has the version %s", version)
 	assert.ElementsMatch(t, []string{"eventbroker::Records::stop", "eventbroker::Service::stop"}, unmarked,
-		"these functions need EVENTBROKER_VERSIONED")
+		"these functions need EVENTBROKER_VERSIONED or EVENTBROKER_DETAIL")
 }
 
 // The functions that the compiler writes for a public class, and those of std::vector, cannot have a version.

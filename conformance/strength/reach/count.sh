@@ -41,7 +41,7 @@ count_cpp() {
     find "$work" -name '*.gcda' -delete
     run_corpus cpp=build/reach/cpp/adapter-cpp
     gcov --stdout --branch-probabilities --demangled-names "$work/all.o" "$work"/CMakeFiles/cpp.dir/Unity/*.o |
-        sed -E 's/\bv[0-9]+_[0-9]+_[0-9]+::|\[abi:\w+\]//g' |
+        sed -E 's/_v[0-9]+_[0-9]+_[0-9]+|\[abi:\w+\]//g' |
         sed -En "s/^function eventbroker::(assign::)?((($classes)::)?\w+\([^{]*) called ([0-9]+) .*/\7 \2/p" |
         sed -E 's/(eventbroker|detail):://g; s/^([0-9]+ \w+)::/\1./'
 }

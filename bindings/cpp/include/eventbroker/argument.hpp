@@ -70,9 +70,9 @@ class Integer {
 
 class Time;
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 inline std::int64_t not_before_ms(const std::optional<Time> &not_before);
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 
 /// A time. You can pass any time_point of std::chrono::system_clock; parts of a millisecond are cut off. Only
 /// not_before is rounded up, so that no record is due early.
@@ -86,7 +86,7 @@ class Time {
     [[nodiscard]] constexpr std::chrono::milliseconds since_1970() const noexcept { return since_1970_; }
 
   private:
-    friend std::int64_t detail::not_before_ms(const std::optional<Time> &not_before);
+    friend std::int64_t EVENTBROKER_DETAIL::not_before_ms(const std::optional<Time> &not_before);
 
     static constexpr std::chrono::milliseconds limit{std::int64_t{1} << 62};
 
@@ -104,7 +104,7 @@ class Time {
     bool is_cut_; ///< whether a time from 1970 on has lost a part of a millisecond
 };
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Returns the argument not_before_ms of the C interface.
 inline std::int64_t not_before_ms(const std::optional<Time> &not_before) {
@@ -150,5 +150,5 @@ inline std::int64_t check_timeout(std::optional<std::chrono::milliseconds> timeo
     return timeout ? check_time("timeout", *timeout).count() : -1;
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

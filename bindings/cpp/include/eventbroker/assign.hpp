@@ -142,7 +142,7 @@ using Assigned = std::map<std::string, std::map<std::string, std::vector<std::in
 
 } // namespace eventbroker::assign
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 inline void write(WordWriter &frame, const std::vector<assign::TopicPartitions> &list) {
     frame.list(list, [&](const assign::TopicPartitions &owned) {
@@ -187,7 +187,7 @@ inline std::string encode(Function<void> function, const WordWriter &frame) {
     });
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL
 
 namespace eventbroker::assign {
 

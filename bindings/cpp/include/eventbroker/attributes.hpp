@@ -20,14 +20,14 @@
 
 namespace eventbroker {
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 class RecordBuffer;
 
 /// The encoded attributes, in the layout that eb_event_send describes.
 struct AttributesFrame {
     std::string_view bytes;
 };
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 
 /// A header of a record. A record may have several headers with the same name.
 struct Header {
@@ -124,12 +124,12 @@ inline std::ostream &operator<<(std::ostream &out, const Attributes &attributes)
     return (id.empty() ? out : out << ", id=" << detail::Printed{id}) << ")";
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Ends the text of a record: adds its attributes, if it has any.
 inline std::ostream &print_end(std::ostream &out, const Attributes &attributes) {
     return (attributes.empty() ? out : out << ", " << attributes) << ")";
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -35,7 +35,7 @@ namespace eventbroker {
 
 class Topic;
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// An atomic number that can be moved.
 struct MovableNumber : std::atomic<std::int64_t> {
@@ -47,7 +47,7 @@ struct MovableNumber : std::atomic<std::int64_t> {
     }
 };
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 
 /// A handle for a member of a group, returned by Topic::consumer or Topic::join. Its methods work like the methods of
 /// EventBroker, but do not look up the names again; only next() has no counterpart there. You can use a Consumer while

@@ -92,7 +92,7 @@ struct Rebalance {
     std::vector<std::int32_t> assigned; ///< now belong to this member
 };
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Appends the partitions whose bits are set to the list, and returns it.
 inline std::vector<std::int32_t> partitions_of(std::uint64_t set, std::vector<std::int32_t> list = {}) {
@@ -124,5 +124,5 @@ inline std::vector<ConsumerRecord> read_records(Text topic, const eb_event_consu
     });
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -34,7 +34,7 @@ inline std::ostream &operator<<(std::ostream &out, const DelayedRecord &d) {
                << ")";
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Returns the records in a buffer that eb_event_delayed has written.
 inline std::vector<DelayedRecord> read_delayed(Text topic, const eb_event_delayed_record *frame, std::int64_t count) {
@@ -47,5 +47,5 @@ inline std::vector<DelayedRecord> read_delayed(Text topic, const eb_event_delaye
     });
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -13,7 +13,7 @@
 #include <string>
 #include <utility>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The number of handlers and filters that this thread is running, in all shared libraries of the program.
 EVENTBROKER_VISIBLE inline thread_local int handlers_entered = 0;
@@ -163,4 +163,4 @@ inline std::int64_t drain(Walk &walk, Handlers &handlers) {
     return confirmed;
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -15,7 +15,7 @@ namespace eventbroker {
 /// Deprecated: use DeadLetter.
 using Letter = DeadLetter;
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Base class of Topic with its deprecated methods.
 class DeprecatedTopic : public Handle<eb_event_topic_close> {
@@ -46,5 +46,5 @@ class DeprecatedConsumer : public Handle<eb_event_consumer_close> {
     using Handle::Handle;
 };
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -98,7 +98,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicDescription &topic
                << ")";
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Reads the frame that eb_event_topics and eb_event_groups write.
 inline std::vector<std::string> read_names(const std::int64_t *words, std::int64_t) {
@@ -123,5 +123,5 @@ inline TopicDescription read_description(const std::int64_t *words, std::int64_t
     return {frame.list(partition), frame.list(group)};
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -57,7 +57,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicDetails &topic) {
                << detail::Printed{topic.groups} << ")";
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Reads the frame that eb_event_details writes.
 inline TopicDetails read_details(const std::int64_t *words, std::int64_t) {
@@ -69,5 +69,5 @@ inline TopicDetails read_details(const std::int64_t *words, std::int64_t) {
     return {frame.number(), std::chrono::milliseconds(frame.number()), frame.list(group)};
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -106,7 +106,7 @@ class EVENTBROKER_VISIBLE unknown_outcome_error : public std::runtime_error {
     using std::runtime_error::runtime_error;
 };
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Returns the message of the last call that failed in this thread. If there is none, describes the status.
 inline std::string message(std::int64_t status) {
@@ -168,5 +168,5 @@ inline void require_abi(std::int64_t version) {
     }
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

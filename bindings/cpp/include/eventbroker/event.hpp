@@ -51,12 +51,12 @@
 
 namespace eventbroker {
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 /// It has default visibility, because GCC otherwise warns about EventBroker with -fvisibility-inlines-hidden.
 EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcept {
     close_and_print(broker, [broker] { eb_event_close(broker); });
 }
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 
 /// An event broker in memory, in a file or on a cluster. A topic consists of partitions, which are bounded logs. Each
 /// consumer group gets every record of its topic, and its members divide the work among them. A group keeps its

@@ -57,7 +57,7 @@ inline std::ostream &operator<<(std::ostream &out, const Failure &failure) {
     return numbers;
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Returns the failures in a buffer that eb_event_failures or eb_event_failures_after has written.
 inline std::vector<Failure> read_failures(Text topic, const eb_event_failure *frame, std::int64_t count) {
@@ -68,5 +68,5 @@ inline std::vector<Failure> read_failures(Text topic, const eb_event_failure *fr
     });
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Memory for count values of a simple type, which are not initialized. It needs no allocation for up to Small values.
 template <typename Value, std::size_t Small>
@@ -58,4 +58,4 @@ std::vector<Value> read_frame(const Header *frame, std::int64_t count, Make make
     return values;
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

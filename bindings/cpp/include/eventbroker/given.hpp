@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The field `given` of ServeOptions, ConsumeOptions and JoinOptions.
 ///
@@ -36,4 +36,4 @@ std::int64_t order_of(const Options &options) {
     return static_cast<std::int64_t>(omitted ? default_order : options.order);
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

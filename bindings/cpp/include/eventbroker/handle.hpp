@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// A function of the C interface that creates a broker.
 template <typename Options>
@@ -220,4 +220,4 @@ class Owner : public Handle<Close> {
     std::int64_t payload_limit_ = EB_EVENT_MAX_PAYLOAD;
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

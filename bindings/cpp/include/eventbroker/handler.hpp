@@ -43,7 +43,7 @@ using Handler = std::function<bool(const Message &)>;
 /// Returns whether the handler should get the message. If the filter throws, the attempt has failed.
 using Filter = std::function<bool(const Message &)>;
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// The functions of a subscription. A call that has begun may go on after the subscription has ended.
 struct Subscriber {
@@ -94,5 +94,5 @@ class Handlers {
     std::uint64_t next_cookie_ = std::uint64_t{1} << 63;
 };
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -29,7 +29,7 @@
 
 namespace eventbroker {
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 class RecordBuffer;
 }
 
@@ -106,7 +106,7 @@ inline std::ostream &operator<<(std::ostream &out, const HeldRecord &record) {
     return detail::print_end(out, record.attributes);
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Repeats next(left) while it returns EB_EVENT_AGAIN, with what is left of the timeout in milliseconds; -1 means no
 /// limit. Returns false if the loop is over.
@@ -205,5 +205,5 @@ class RecordBuffer {
     HeldRecord record_;
 };
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

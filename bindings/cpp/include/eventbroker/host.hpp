@@ -18,7 +18,7 @@
 #include <unordered_map>
 #include <utility>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// A worker of the C interface, for a lane or the pool. Its threads share this object.
 struct Worker {
@@ -234,4 +234,4 @@ class Host : public std::enable_shared_from_this<Host> {
     std::unordered_map<std::string, std::weak_ptr<Subscriber>> by_name_; // a lane or handlers_ owns the subscriber
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

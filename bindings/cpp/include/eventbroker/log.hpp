@@ -10,7 +10,7 @@
 #include <iostream>
 #include <string_view>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Writes the line in one piece, because other threads may print, too. It allocates no memory.
 inline void print_entry(const eb_log &entry) noexcept {
@@ -66,4 +66,4 @@ void close_and_print(std::uint64_t broker, Close close) noexcept {
 inline const bool reports_at_exit =
     eb_abi_version() / 65536 == EB_ABI_MAJOR && eb_abi_version() % 65536 >= 1 && eb_report_unhandled_at_exit() == EB_OK;
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

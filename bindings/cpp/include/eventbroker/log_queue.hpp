@@ -13,7 +13,7 @@
 #include <new>
 #include <thread>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The entries for the Logger. A call of the library never runs the Logger's function itself, because its thread may
 /// hold a lock that the function needs.
@@ -129,4 +129,4 @@ EVENTBROKER_VISIBLE inline LogQueue &log_queue() noexcept {
     return *queue;
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <string>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Owns a service of the C interface. The destructor leaves the group.
 struct Member {
@@ -79,4 +79,4 @@ struct Member {
     Threads supervisor;           ///< at most one thread
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

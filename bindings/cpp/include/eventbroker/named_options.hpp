@@ -20,7 +20,7 @@
 #include <vector>
 
 // The structs are not nested in Broker, because its methods could then not have {} as a default argument.
-namespace eventbroker::detail::named {
+namespace eventbroker::EVENTBROKER_DETAIL::named {
 
 /// Options of Broker::send.
 struct SendOptions {
@@ -128,4 +128,4 @@ struct JoinOptions {
     std::optional<std::chrono::milliseconds> hand_over{};
 };
 
-} // namespace eventbroker::detail::named
+} // namespace eventbroker::EVENTBROKER_DETAIL::named

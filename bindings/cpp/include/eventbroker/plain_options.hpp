@@ -8,7 +8,7 @@
 
 #include <utility>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Converts the options that every member has. An omitted option keeps its initial value; see Given.
 template <typename Plain, typename Named>
@@ -57,4 +57,4 @@ inline JoinOptions plain_options(const named::JoinOptions &options) {
     return plain;
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Prints a value, for example "text", 17, ["a", "b"] or null.
 template <typename Value>
@@ -77,4 +77,4 @@ std::ostream &operator<<(std::ostream &out, Printed<std::vector<Value>> printed)
     return out << (printed.value.empty() ? "[]" : "]");
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -11,7 +11,7 @@
 #include <exception>
 #include <typeinfo>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The type and the text of an exception, for example "std::runtime_error: no credit", and the same for the innermost
 /// exception that is nested in it. It works without memory and without RTTI.
@@ -82,4 +82,4 @@ class Reason {
     Line text_;
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -32,7 +32,7 @@ inline std::ostream &operator<<(std::ostream &out, const Receipt &receipt) {
                << (receipt.duplicate ? ", duplicate)" : ")");
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 inline Receipt read_receipt(const eb_event_receipt &written) noexcept {
     return {written.partition, written.offset, written.duplicate == 1};
@@ -51,5 +51,5 @@ std::vector<Receipt> read_receipts(std::size_t count, Write write) {
     return receipts;
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

@@ -59,7 +59,7 @@ inline std::ostream &operator<<(std::ostream &out, const BrokerPosition &positio
     return out << "BrokerPosition(" << position.partition << ", " << position.offset << ")";
 }
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Returns the partitions that join(partitions, room) writes.
 template <typename Join>
@@ -90,5 +90,5 @@ std::vector<BrokerRecord> poll_records(Text topic, Poll poll, Retry retry) {
     });
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

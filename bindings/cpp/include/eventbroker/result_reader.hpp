@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Reads a frame that may have fewer or more fields than this version knows.
 class ResultReader {
@@ -88,4 +88,4 @@ auto read_results(const std::int64_t *words, std::int64_t bytes) {
     return frame.list([&] { return Read(frame.frame()); });
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

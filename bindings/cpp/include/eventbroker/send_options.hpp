@@ -65,7 +65,7 @@ struct SendOptions {
 /// The offset that send() returns for a delayed record.
 inline constexpr std::int64_t delayed_offset = EB_EVENT_DELAYED;
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 /// Returns the argument partition of the C interface.
 inline std::int64_t check_partition(const std::optional<Integer> &partition) {
@@ -118,5 +118,5 @@ BrokerPosition send(const Options &options, Function function) {
     return {chosen, offset};
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

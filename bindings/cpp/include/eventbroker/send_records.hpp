@@ -19,7 +19,7 @@
 #include <string>
 #include <vector>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Returns the partition of a record of a batch, or -1 for any.
 inline std::int64_t partition_of(const ProducerRecord &record, std::size_t index) {
@@ -123,4 +123,4 @@ std::vector<BrokerPosition> send_many(const std::vector<ProducerRecord> &records
     return positions;
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -15,14 +15,14 @@
 
 namespace eventbroker {
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 
 EVENTBROKER_VISIBLE inline void cancel_sender(std::uint64_t sender) noexcept {
     std::int64_t offset = 0;
     eb_event_sender_stop(sender, &offset);
 }
 
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 
 /// A record from EventBroker::start_send, or a batch from start_send_many. The broker publishes it as soon as there is
 /// room. If it still waits, stop() cancels it:

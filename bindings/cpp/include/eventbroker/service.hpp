@@ -28,9 +28,9 @@ namespace eventbroker {
 class EventBroker;
 class Service;
 
-namespace detail {
+namespace EVENTBROKER_DETAIL {
 inline std::shared_ptr<Workers> workers_of(const Service &service);
-} // namespace detail
+} // namespace EVENTBROKER_DETAIL
 
 /// Threads that call a handler with the records of a topic, returned by EventBroker::serve. They share one member of
 /// the group. The destructor calls close(), so what the handler refers to must live at least as long as the Service.
@@ -117,7 +117,7 @@ class Service {
 
   private:
     friend EventBroker;
-    friend std::shared_ptr<detail::Workers> detail::workers_of(const Service &service);
+    friend std::shared_ptr<detail::Workers> EVENTBROKER_DETAIL::workers_of(const Service &service);
 
     explicit Service(std::shared_ptr<detail::Workers> &&workers) : workers_(std::move(workers)) { workers_->start(); }
 
@@ -145,7 +145,7 @@ class Service {
 };
 
 /// Shares the workers, because a handler may destroy the Service during run().
-inline std::shared_ptr<detail::Workers> detail::workers_of(const Service &service) {
+inline std::shared_ptr<detail::Workers> EVENTBROKER_DETAIL::workers_of(const Service &service) {
     service.require_workers();
     return service.workers_;
 }

@@ -11,7 +11,7 @@
 #include <thread>
 #include <utility>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The threads that a broker has started and not joined.
 class Threads {
@@ -124,4 +124,4 @@ class Threads {
     bool ending_ = false;
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The private base of a struct that may get more fields. It forbids aggregate initialization and structured bindings,
 /// because a new field would break them.
@@ -22,4 +22,4 @@ inline OptionalTime optional_time(std::int64_t since_1970) {
     return since_1970 == 0 ? OptionalTime() : OptionalTime(std::in_place, std::chrono::milliseconds(since_1970));
 }
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Returns the number of words for a number of bytes.
 constexpr std::size_t words_of(std::size_t bytes) { return (bytes + 7) / 8; }
@@ -143,4 +143,4 @@ class WordReader {
     const std::int64_t *next_;
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

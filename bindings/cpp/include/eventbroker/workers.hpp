@@ -23,7 +23,7 @@
 #include <utility>
 #include <vector>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The service to which this thread belongs, and the delivery that it handles, in all shared libraries of the program.
 EVENTBROKER_VISIBLE inline thread_local std::uint64_t current_service = 0;
@@ -315,4 +315,4 @@ class Workers : public std::enable_shared_from_this<Workers> {
     std::exception_ptr crash_;   // the exception that has ended the service, for EB_EVENT_CRASHED
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -7,7 +7,7 @@
 #include <exception>
 #include <typeinfo>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// Returns the type of the exception that the caller has caught, or null if it is unknown. The argument is that
 /// exception, or null if it is no std::exception.
@@ -31,4 +31,4 @@ class TypeName {
     char *plain_;
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

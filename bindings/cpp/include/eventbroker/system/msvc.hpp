@@ -5,7 +5,7 @@
 #include <exception>
 #include <typeinfo>
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 inline const std::type_info *caught_type([[maybe_unused]] const std::exception *caught) noexcept {
 #ifdef _CPPRTTI
@@ -31,4 +31,4 @@ class TypeName {
     const char *name_; // null without memory
 };
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

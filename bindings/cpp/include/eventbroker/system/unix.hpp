@@ -17,15 +17,18 @@
 /// The public classes themselves cannot have the version, because programs may forward-declare them.
 #define EVENTBROKER_VERSIONED [[gnu::abi_tag("v0_6_0")]]
 
-// Puts the version into all symbols of detail: each later "namespace detail" extends this one. So every header must
-// include system.hpp, directly or not, before it opens that namespace.
+/// The namespace that holds the names of detail. Open it instead of detail, so that their symbols have the version.
+/// The generated readers need not, because they have the version from their parameter's type.
+#define EVENTBROKER_DETAIL detail_v0_6_0
+
 namespace eventbroker {
-inline namespace v0_6_0 {
-namespace detail {}
-} // namespace v0_6_0
+namespace EVENTBROKER_DETAIL {}
+namespace detail {
+using namespace EVENTBROKER_DETAIL;
+}
 } // namespace eventbroker
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The process that has created this object.
 class Process {
@@ -69,4 +72,4 @@ class SigpipeGuard {
 };
 #endif
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL

@@ -4,8 +4,9 @@
 /// Have no effect: each DLL has its own definitions, and the type of an exception is compared by name.
 #define EVENTBROKER_VISIBLE
 #define EVENTBROKER_VERSIONED
+#define EVENTBROKER_DETAIL detail
 
-namespace eventbroker::detail {
+namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The process that has created this object.
 class Process {
@@ -16,4 +17,4 @@ class Process {
 /// Does nothing, because Windows has no SIGPIPE.
 struct [[maybe_unused]] SigpipeGuard {};
 
-} // namespace eventbroker::detail
+} // namespace eventbroker::EVENTBROKER_DETAIL
