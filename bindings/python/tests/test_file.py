@@ -30,6 +30,7 @@ from eventbroker import (
 )
 from eventbroker._calls import background_call
 from eventbroker._calls.background_call import BackgroundCall
+from eventbroker._calls import short_call
 from eventbroker._native import abi
 
 if TYPE_CHECKING:
@@ -279,8 +280,8 @@ def test_the_accelerator_does_not_repeat_a_call_that_has_waited(
     with open_hasty(path) as hasty:
         consumer = hasty.topic("t").consumer("g", "m")
         with locked(path):
-            for name in ("event_publish", "event_consumer_next"):
-                monkeypatch.delattr(abi, name)  # which the Python methods need
+            monkeypatch.delattr(abi, "event_consumer_next")  # the Python methods need these two
+            monkeypatch.delattr(short_call.event_publish, "without_gil")
             with pytest.raises(TimedOutError, match="holds the lock"):
                 hasty.publish("t", 0, "b")
             with pytest.raises(UnknownOutcomeError):

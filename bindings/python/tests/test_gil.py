@@ -1,4 +1,4 @@
-"""With ctypes, a plain send and the steps of workers keep the GIL, but never while they wait."""
+"""With ctypes, short calls and the steps of workers keep the GIL, but never while they wait."""
 
 from __future__ import annotations
 
@@ -18,7 +18,8 @@ from handlers import HANG, Slow, eventually, functions_of
 from marks import needs_unix
 from test_file import locked
 
-from eventbroker import EventBroker, FullError, accelerated
+from eventbroker import EventBroker, FullError, MessageBroker, accelerated
+from eventbroker._calls import short_call
 from eventbroker._native import no_wait
 from eventbroker._native.system import system
 
@@ -107,15 +108,82 @@ def test_a_loop_of_calls_starves_no_thread() -> None:
     with EventBroker(2, max_payload=2 * no_wait.LARGE_COPY) as broker:
         broker.create("t", 1)
         broker.create("u", 1)
-        broker.join("t", "g", "m")
         broker.send_many("t", ["x", "x"])
         check_other_threads_run(send_in_vain)
-        check_other_threads_run(lambda: broker.publish("t", 0, "x"))
-        check_other_threads_run(lambda: broker.poll("t", "g", "m", 1))
         with broker.consume("u", "g") as records:
             loop = iter(records)
             check_other_threads_run(lambda: send_and_take("x" * no_wait.LARGE_COPY))
             check_other_threads_run(lambda: send_and_take("x"), interval=0.005)
+
+
+@needs_ctypes
+@needs_gil
+@pytest.mark.alone
+def test_the_specified_calls_keep_the_gil() -> None:
+    with EventBroker(1) as events, MessageBroker(2) as messages:
+        events.create("t", 1)
+        events.join("t", "g", "m")
+        messages.create_topic("t")
+        with counting_turns() as turns:
+            for offset in range(COUNT):
+                assert events.publish("t", 0, "x") == messages.publish("t", "x") == offset
+                for settle in (events.retry, events.ack):
+                    assert events.poll("t", "g", "m", 1)
+                    assert settle("t", "g", "m", 0, offset)
+                for attempt, answer in enumerate((messages.nack, messages.ack), 1):
+                    assert messages.poll("t", "g")
+                    assert answer("t", "g", offset, attempt)
+            assert not turns
+
+
+@needs_ctypes
+def test_a_call_in_vain_releases_the_gil() -> None:
+    """The switch interval is longer than the test, so only the call can let another thread run."""
+
+    def publish_in_vain() -> None:
+        with pytest.raises(FullError):
+            messages.publish("t", "x" * 1000)
+
+    with EventBroker(1) as events, MessageBroker(1, max_bytes=1) as messages:
+        events.create("t", 1)
+        events.join("t", "g", "m")
+        messages.create_topic("t")
+        check_other_threads_run(lambda: events.poll("t", "g", "m", 1))
+        check_other_threads_run(lambda: messages.poll("t", "g"))
+        events.publish("t", 0, "x")
+        messages.publish("t", "x")
+        check_other_threads_run(lambda: events.publish("t", 0, "x"))
+        check_other_threads_run(publish_in_vain)
+
+
+@needs_ctypes
+def test_a_large_copy_releases_the_gil(monkeypatch: pytest.MonkeyPatch) -> None:
+    def poll_and_retry() -> None:
+        [record] = broker.poll("t", "g", "m", 1)
+        broker.retry("t", "g", "m", 0, record.offset)
+
+    large = "x" * (no_wait.LARGE_COPY + 1)
+    with EventBroker(2, max_payload=len(large)) as broker:
+        broker.create("t", 1)
+        broker.join("t", "g", "m")
+        broker.publish("t", 0, large)
+        check_other_threads_run(poll_and_retry)
+        monkeypatch.delattr(short_call.event_publish, "with_gil")  # a loop would fill the partition
+        assert broker.publish("t", 0, large) == 1
+
+
+@needs_ctypes
+def test_the_specified_calls_release_the_gil_for_a_file(
+    path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for function in (short_call.event_publish, short_call.event_poll, short_call.event_ack):
+        monkeypatch.delattr(function, "with_gil")
+    with EventBroker.open(path) as broker:
+        broker.create("t", 1)
+        broker.join("t", "g", "m")
+        assert broker.publish("t", 0, "x") == 0
+        assert broker.poll("t", "g", "m", 1) == [("t", 0, 0, "x")]
+        assert broker.ack("t", "g", "m", 0, 0)
 
 
 def check_waits_release_the_gil(broker: EventBroker, outage: AbstractContextManager[None]) -> None:
@@ -171,8 +239,11 @@ def test_a_call_notices_the_signal_of_a_foreign_thread(broker: EventBroker) -> N
 
     c = ctypes.PyDLL(None)
     broker.send("t", "x")
+    broker.join("t", "other", "m")
+    calls = [partial(broker.send, "t", "x"), partial(broker.poll, "t", "other", "m", 1)]
+    calls.append(partial(broker.ack, "t", "other", "m", 0, 0))
     with broker.consume("t", "g") as records:
-        for call in (partial(broker.send, "t", "x"), iter(records).__next__):
+        for call in (*calls, iter(records).__next__):
             with pytest.raises(KeyboardInterrupt):
                 signal_and_call(call)
 

@@ -150,12 +150,13 @@ bindings/python/src/eventbroker/_event/low_level.py:
   - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
   - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
-  - {what: publish cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
-  - {what: publish returns 0 if full, at: '«call(abi.event_publish, handle, t, len(t), p, data, len(data))»', to: 'max(«», 0)'}
-  - {what: poll returns the group as topic, at: 'arguments, «t».decode()', to: g}
+  - {what: publish cuts payload, at: 'size = «len(data)»', to: 'len(data.partition(b"\0")[0])'}
+  - {what: publish returns 0 if full, at: '«event_publish.call(handle, first, (data, word(size)), size)»', to: 'max(«», 0)'}
+  - {what: poll returns the group as topic, at: 'first[«1»].decode()', to: '3'}
+  - {what: poll swaps partition and offset, at: '«(name, partition, offset, payload)»', to: '(name, offset, partition, payload)'}
   - {what: async poll drops max_records, at: 'self.poll, topic, group, member, «max_records»)', to: 'min(«», 1)', on: python-async}
-  - {what: ack does retry, at: '_settle(«abi.event_ack»,', to: abi.event_retry}
-  - {what: retry does ack, at: '_settle(«abi.event_retry»,', to: abi.event_ack}
+  - {what: ack does retry, at: '_settle(«event_ack»,', to: event_retry}
+  - {what: retry does ack, at: '_settle(«event_retry»,', to: event_ack}
   - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
   - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
   - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
@@ -345,7 +346,7 @@ bindings/python/src/eventbroker/_values/rules.py:
   - {what: join_with max_backoff is twice as long, at: '«to_milliseconds("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
 
 bindings/python/src/eventbroker/_calls/buffer.py:
-  - {what: poll swaps partition and offset, at: '«(topic, partition, offset, payload)»', to: '(topic, offset, partition, payload)'}
+  - {what: poll by handle swaps partition and offset, at: '«(topic, partition, offset, payload)»', to: '(topic, offset, partition, payload)', on: python-handles}
   - {what: next returns the offset as partition, at: 'ConsumerRecord(topic, «partition»,', to: offset}
   - {what: poll returns binary payloads as text, at: 'heads[2::3], «binary»)', to: 'False'}
   - {what: failures swaps reason and member, at: '*«texts»,', to: '«»[::-1]'}
@@ -507,9 +508,9 @@ bindings/python/src/eventbroker/_message_broker.py:
   - {what: async message connect drops max_attempts, at: '"max_attempts": «max_attempts»', to: None, test: tests/test_options.py::test_connect}
   - {what: async message connect drops binary, at: '"binary": «binary»', to: 'False', test: tests/test_options.py::test_connect}
   - {what: async message connect drops options, at: '"binary": binary, **«options»', to: '{}', test: tests/test_options.py::test_connect}
-  - {what: message publish cuts payload, at: 'data, «len(data)»)', to: 'len(data.partition(b"\0")[0])'}
-  - {what: message ack does nack, at: '«abi.message_ack»', to: abi.message_nack}
-  - {what: message nack does ack, at: '«abi.message_nack»', to: abi.message_ack}
+  - {what: message publish cuts payload, at: 'size = «len(data)»', to: 'len(data.partition(b"\0")[0])'}
+  - {what: message ack does nack, at: '_settle(«message_ack»,', to: message_nack}
+  - {what: message nack does ack, at: '_settle(«message_nack»,', to: message_ack}
 
 bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: pubsub swaps lanes and pool, at: 'dispatcher, «DISPATCHER_NAMES»)', to: '("synchronous", "pool", "lanes")'}

@@ -11,7 +11,13 @@ from weakref import WeakValueDictionary
 from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
 from eventbroker._calls.background_call import call, needs_executor, run
 from eventbroker._calls.broker import Broker, raise_closed
-from eventbroker._calls.buffer import poll_records
+from eventbroker._calls.short_call import (
+    ShortCall,
+    event_ack,
+    event_poll,
+    event_publish,
+    event_retry,
+)
 from eventbroker._calls.wait import call_and_wait, get_slice
 from eventbroker._native import abi
 from eventbroker._native.constants import (
@@ -20,7 +26,7 @@ from eventbroker._native.constants import (
     EVENT_MAX_PAYLOAD,
     TIMED_OUT,
 )
-from eventbroker._native.ffi import check
+from eventbroker._native.ffi import check, word
 from eventbroker._native.structs import EventRules
 from eventbroker._values.argument import (
     Duration,
@@ -34,7 +40,7 @@ from eventbroker._values.argument import (
 from eventbroker._values.batch import encode_messages, encode_positions, encode_settlement
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
-from eventbroker._values.record import BrokerRecord  # noqa: TC001 - for typing.get_type_hints
+from eventbroker._values.record import BrokerRecord
 from eventbroker._values.rules import OMITTED_DURATION, OMITTED_ORDER, encode_order, encode_rules
 from eventbroker._values.start import encode_start
 
@@ -47,6 +53,8 @@ if TYPE_CHECKING:
     from eventbroker._values.consumer_record import ConsumerRecord, Settlement
     from eventbroker._values.rules import Order
     from eventbroker._values.start import Start
+
+_new_tuple = tuple.__new__
 
 
 class EventBroker(Broker[Payload]):
@@ -175,10 +183,10 @@ class EventBroker(Broker[Payload]):
                 longer than max_payload.
         """
         handle = self._handle or raise_closed()
-        t = encode("topic", topic)
-        p = check_int("partition", partition)
+        first = event_publish.prepare(handle, topic, "", "", partition)
         data = encode("payload", payload, self._binary)
-        return call(abi.event_publish, handle, t, len(t), p, data, len(data))
+        size = len(data)
+        return event_publish.call(handle, first, (data, word(size)), size)
 
     def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
         """Low-level: publish up to 1,024 payloads atomically.
@@ -229,12 +237,12 @@ class EventBroker(Broker[Payload]):
             undo = partial(give_back, partial(self.retry, topic, group, member))
             poll = self._get_public_class().poll
             return run(partial(poll, self, topic, group, member, max_records), undo)
-        t = encode("topic", topic)
-        g = encode("group", group)
-        m = encode("member", member)
-        limit = check_int("max_records", max_records)
-        arguments = (handle, t, len(t), g, len(g), m, len(m), limit)
-        return poll_records(abi.event_poll, arguments, t.decode(), self._binary)
+        first = event_poll.prepare(handle, topic, group, member, max_records)
+        name = first[1].decode()  # topic may be of a subclass of str
+        records = []  # a comprehension and the constructor would each add a call
+        for offset, partition, payload in event_poll.poll(handle, first, self._binary):
+            records.append(_new_tuple(BrokerRecord, (name, partition, offset, payload)))
+        return records
 
     async def apoll(
         self, topic: str, group: str, member: str, max_records: int
@@ -257,7 +265,7 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic or the partition does not exist, a name is malformed,
                 or the offset is negative.
         """
-        return self._settle(abi.event_ack, topic, group, member, partition, offset)
+        return self._settle(event_ack, topic, group, member, partition, offset)
 
     def ack_many(
         self, topic: str, group: str, member: str, positions: Iterable[tuple[int, int]]
@@ -299,11 +307,11 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic or the partition does not exist, a name is malformed,
                 or the offset is negative.
         """
-        return self._settle(abi.event_retry, topic, group, member, partition, offset)
+        return self._settle(event_retry, topic, group, member, partition, offset)
 
     def _settle(
         self,
-        function: Callable[..., int],
+        function: ShortCall,
         topic: str,
         group: str,
         member: str,
@@ -311,12 +319,8 @@ class EventBroker(Broker[Payload]):
         offset: int,
     ) -> bool:
         handle = self._handle or raise_closed()
-        t = encode("topic", topic)
-        g = encode("group", group)
-        m = encode("member", member)
-        p = check_int("partition", partition)
-        o = check_int("offset", offset)
-        return call(function, handle, t, len(t), g, len(g), m, len(m), p, o) == 1
+        first = function.prepare(handle, topic, group, member, partition)
+        return function.call(handle, first, (word(check_int("offset", offset)),)) == 1
 
     def settle_with(
         self,

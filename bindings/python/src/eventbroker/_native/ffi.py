@@ -1,7 +1,7 @@
 """Finds and loads libeventbroker, and turns its statuses into exceptions.
 
 The import finds and checks the file. The first call loads it, so that a process can fork until
-then. ctypes releases the interpreter's lock during each call, except those of no_wait.py.
+then. ctypes releases the interpreter's lock during each call, except as no_wait.py says.
 """
 
 from __future__ import annotations
@@ -74,6 +74,7 @@ _FORKED_MESSAGE = (
 
 # ctypes converts an int to a pointer in half the time, and passes both alike if their sizes agree.
 _INT64 = c_void_p if sizeof(c_void_p) == sizeof(c_int64) else c_int64
+word: Callable[[int], object] = _INT64.from_param  # converts an argument; it cuts it to 64 bits
 
 # Any other status is an InternalError.
 _EXCEPTIONS: dict[int, type[Exception]] = {
@@ -284,9 +285,17 @@ def function(
 
 def keep_gil(original: Any) -> Callable[..., int]:
     """Return a copy of a function that keeps the interpreter's lock. Handles must be ints."""
-    name = next(name for name, known in _functions if known is original)
     kinds = [_INT64 if kind is c_uint64 else kind for kind in original.argtypes]
-    return function(name, *kinds, keeps_gil=True)
+    return function(_find_name(original), *kinds, keeps_gil=True)
+
+
+def take_words(original: Any, *, keeps_gil: bool) -> Callable[..., int]:
+    """Return a copy of a function that converts nothing. Pass each integer n as word(n)."""
+    return function(_find_name(original), keeps_gil=keeps_gil)
+
+
+def _find_name(original: Any) -> str:
+    return next(name for name, known in _functions if known is original)
 
 
 _last_cause = function("eb_last_cause")

@@ -3,8 +3,7 @@
 A sender and its workers would otherwise pass the GIL on at each call, which takes longer than the
 call. Other threads still get their turn after the switch interval, as with any Python code.
 
-The event broker's publish, poll and ack release the GIL. They cannot wait for room or for records,
-so programs repeat them until another thread has done its part.
+For a broker in memory, the functions of _calls/short_call.py keep the GIL, too.
 """
 
 from functools import partial
@@ -12,7 +11,7 @@ from functools import partial
 from . import abi
 from .ffi import keep_gil
 
-LARGE_COPY = 32768  # a send of more bytes releases the GIL, as in accel/accel.h
+LARGE_COPY = 32768  # a call that copies more bytes releases the GIL, as in accel/accel.h
 
 event_send_later = keep_gil(abi.event_send_later)
 event_service_next = keep_gil(abi.event_service_next)
