@@ -8,7 +8,9 @@ from enum import IntEnum
 from typing import Any
 
 import pytest
+from test_short_call import Impostor
 
+from eventbroker._native import abi
 from eventbroker.assign import Assignment, Member, Subscription, TopicPartitions, range_assign
 
 OWNED = [TopicPartitions("a", [1]), TopicPartitions("é", [2, -3])]
@@ -34,6 +36,42 @@ def test_a_long_message_is_read_whole() -> None:
     value = Subscription(3, [f"topic-{n}" for n in range(20_000)], b"\1" * 200_000, owned, 0, "é")
     assert Subscription.decode(value.encode()) == value
     assert range_assign({"t": 1_000_000}, [MEMBER]) == {"m": {"t": [*range(1_000_000)]}}
+
+
+@pytest.mark.parametrize(("members", "partitions"), [(1, 100_000), (200, 200), (200, 1)])
+def test_the_library_assigns_once(
+    members: int, partitions: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def assign(*arguments: Any) -> int:
+        results.append(original(*arguments))
+        return results[-1]
+
+    original = abi.assign_range
+    results: list[int] = []
+    monkeypatch.setattr(abi, "assign_range", assign)
+    topics = [f"t{n}" for n in range(30)]
+    group = [Member(f"m{n}", topics) for n in range(members)]
+    assert len(range_assign(dict.fromkeys(topics, partitions), group)) == members
+    assert len(results) == 1
+
+
+def test_a_result_may_be_larger_than_expected(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("eventbroker.assign._MAX_EXPECTED", 0)
+    assert range_assign({"t": 1000}, [MEMBER]) == {"m": {"t": [*range(1000)]}}
+
+
+def test_names_of_any_length_are_read() -> None:
+    counts = {"é" * (n // 2) + "\0" * (n % 2): n + 1 for n in range(20)}
+    owned = {topic: [*range(count)] for topic, count in counts.items()}
+    assert range_assign(counts, [Member("m", [*counts]), Member("n", [])]) == {"m": owned, "n": {}}
+
+
+def test_subclasses_of_str_count_by_their_value() -> None:
+    members = [MEMBER, Member("n", [Impostor("u")])]
+    assert range_assign({"t": 1, "u": 1}, members) == {"m": {"t": [0]}, "n": {"u": [0]}}
+    owned = [TopicPartitions("t", [1]), TopicPartitions(Impostor("u"), [1])]
+    decoded = Assignment.decode(Assignment(0, owned).encode())
+    assert [one.topic for one in decoded.partitions] == ["t", "u"]
 
 
 @pytest.mark.parametrize("kind", [bytes, bytearray, memoryview, Disguise])
@@ -93,6 +131,12 @@ FIELDS: list[tuple[dict[str, Any], type[Exception], str]] = [
     ({"version": True}, TypeError, "version must be int, not bool"),
     ({"generation_id": 1.0}, TypeError, "generation_id must be int, not float"),
     ({"topics": ["a", b"a"]}, TypeError, "topics[1] must be str, not bytes"),
+    ({"topics": ["a", "\ud800"]}, ValueError, "topics[1] has a lone surrogate"),
+    (
+        {"owned_partitions": [TopicPartitions("\ud800", [1])]},
+        ValueError,
+        "owned_partitions[0].topic has a lone surrogate",
+    ),
     ({"rack_id": 5}, TypeError, "rack_id must be str, not int"),
     ({"owned_partitions": [("a", [1])]}, TypeError, "owned_partitions[0] must be TopicPartitions"),
 ]

@@ -561,7 +561,7 @@ bindings/python/src/eventbroker/assign.py:
   - {what: decode_subscription takes empty user_data for null, at: '«reader.optional_octets()», owned', to: «» or None}
   - {what: a subscription has generation_id 0 by default, at: 'generation_id: int = «-1»', to: '0', test: tests/test_values.py::test_subscription}
   - {what: decode_assignment takes empty user_data for null, at: '«reader.optional_octets()», )', to: «» or None}
-  - {what: encode_assignment sorts partitions, at: '«of_topic.partitions»)', to: sorted(«»)}
+  - {what: encode_assignment sorts partitions, at: 'of_topic.topic, «of_topic.partitions»)', to: sorted(«»)}
 
 bindings/python/accel/record.c:
   - {what: fast send drops key, at: 'add_text(frame, «&key»)', to: '&(Text){"", 0}', on: python-c}

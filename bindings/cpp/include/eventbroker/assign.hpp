@@ -19,6 +19,7 @@
 #include <eventbroker/print.hpp>
 #include <eventbroker/words.hpp>
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -162,10 +163,22 @@ inline assign::Assigned read_assigned(const std::int64_t *words, std::int64_t) {
         auto &owned = assigned[frame.string()];
         frame.each([&] {
             std::string topic = frame.string();
-            owned.emplace(std::move(topic), frame.int32s());
+            owned.emplace_hint(owned.end(), std::move(topic), frame.int32s()); // the topics are sorted
         });
     });
     return assigned;
+}
+
+/// Returns the bytes that the result of eb_assign_range is expected to need, at most. The result repeats the frame's
+/// names, each with a length and padding, and has 4 bytes for each partition.
+inline std::int64_t estimate_assigned(const WordWriter &frame,
+                                      const std::map<std::string, std::int64_t> &partitions_by_topic) {
+    constexpr std::int64_t max_expected = 10'000'000;
+    std::int64_t partitions = 0;
+    for (const auto &topic_and_count : partitions_by_topic) {
+        partitions += std::clamp<std::int64_t>(topic_and_count.second, 0, max_expected - partitions);
+    }
+    return 2 * frame.size() + 4 * partitions;
 }
 
 /// A function of the C interface that converts its input.
@@ -249,6 +262,14 @@ inline Assigned range_assign(const std::map<std::string, std::int64_t> &partitio
         frame.nullable_string(member.instance_id);
         frame.strings(member.topics);
     });
+    // A buffer that is too small would cost a second assignment.
+    const std::int64_t words = detail::estimate_assigned(frame, partitions_by_topic) / 8 + 1;
+    detail::Scratch<std::int64_t, 1024> buffer(static_cast<std::size_t>(words));
+    detail::require_abi(eb_abi_version());
+    const std::int64_t size = eb_assign_range(frame.data(), frame.size(), buffer.data(), 8 * words);
+    if (size != EB_BUFFER_TOO_SMALL) {
+        return detail::read_assigned(buffer.data(), detail::check(size));
+    }
     return detail::convert(eb_assign_range, frame.data(), frame.size(), detail::read_assigned);
 }
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from struct import error as struct_error
 from struct import pack, unpack_from
 from typing import TYPE_CHECKING
 
@@ -14,6 +16,15 @@ _WORD = 8
 _NULL = -1
 
 
+class _Encodings(dict[str, bytes]):
+    """Maps a string to its words. The members of a group mostly name the same topics."""
+
+    def __missing__(self, value: str) -> bytes:
+        data = value.encode()
+        words = self[value] = pack("<q", len(data)) + data + bytes(-len(data) % _WORD)
+        return words
+
+
 class WordWriter:
     """Writes the parts of an argument into a frame and checks their types.
 
@@ -24,6 +35,7 @@ class WordWriter:
         """Begin an empty frame for the argument with this name."""
         self._argument = argument
         self._parts: list[bytes] = []
+        self._encodings = _Encodings()  # never larger than the frame
 
     def frame(self) -> bytes:
         """Return the frame."""
@@ -52,11 +64,30 @@ class WordWriter:
         """Write a string in UTF-8."""
         self.octets(encode(self.name(part), value))
 
-    def texts(self, part: str, values: Sequence[str]) -> None:
-        """Write a list of strings."""
+    def texts(self, part: str, values: Sequence[str], owner: str = "") -> None:
+        """Write a list of strings. In an error, owner follows the part and the index."""
         self.count(len(values))
+        if {*map(type, values)} == {str}:  # other types may define equality
+            with suppress(UnicodeEncodeError):  # the loop names the wrong string
+                self._parts.append(b"".join(map(self._encodings.__getitem__, values)))
+                return
         for i, value in enumerate(values):
-            self.text(f"{part}[{i}]", value)
+            self.text(f"{part}[{i}]{owner}", value)
+
+    def try_pair(self, text: str, values: Sequence[int]) -> bool:
+        """Do the same as text and int32s if all values are exactly right, or return False.
+
+        That takes less time, because only an error needs the names of the parts.
+        """
+        if type(text) is not str or {*map(type, values)} != {int}:
+            return False
+        count = len(values)
+        try:
+            numbers = pack(f"<q{count}i{count % 2 * 4}x", count, *values)
+            self._parts.append(self._encodings[text] + numbers)
+        except (struct_error, UnicodeEncodeError):
+            return False
+        return True
 
     def optional_text(self, part: str, value: str | None) -> None:
         """Write a string in UTF-8, or null."""
@@ -123,6 +154,26 @@ class WordReader:
     def texts(self) -> tuple[str, ...]:
         """Read a list of strings."""
         return tuple(self.text() for _ in range(self.number()))
+
+    def int32s_by_text(self) -> dict[str, list[int]]:
+        """Read a list of pairs of a string and integers of 32 bits.
+
+        It does the same as text and int32s in less time, because it calls no method.
+        """
+        count = self.number()
+        frame = self._frame
+        halves = memoryview(frame).cast("i")  # of the words; a length fits the first half
+        at = self._at // 4
+        found = {}
+        for _ in range(count):
+            start, length = 4 * at + _WORD, halves[at]
+            text = frame[start : start + length].decode()
+            at += 4 + (length + 7) // _WORD * 2  # two lengths, and the padded string between them
+            length = halves[at - 2]
+            found[text] = halves[at : at + length].tolist()
+            at += length + length % 2
+        self._at = 4 * at
+        return found
 
     def optional_text(self) -> str | None:
         """Read a string, or None for null."""
