@@ -19,11 +19,12 @@ class PlainBroker {
         std::string payload;
     };
 
-    /// Creates a topic with one partition, and a group with one member.
-    PlainBroker(std::size_t capacity, const std::string &topic, const std::string &group, const std::string &member)
+    /// Creates a topic with a partition for each member, and a group with these sorted members.
+    PlainBroker(std::size_t capacity, const std::string &topic, const std::string &group,
+                const std::vector<std::string> &members)
         : capacity_(capacity) {
-        topics_[topic].logs.resize(1);
-        topics_[topic].groups[group] = Group{{member}, {Position{}}};
+        topics_[topic].logs.resize(members.size());
+        topics_[topic].groups[group] = Group{members, std::vector<Position>(members.size())};
     }
 
     long publish(const std::string &topic, std::size_t partition, const std::string &payload) {

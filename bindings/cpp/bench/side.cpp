@@ -108,22 +108,48 @@ template <typename Send>
     });
 }
 
+/// Returns names whose first is member. Up to 9 of them are sorted, so the one at index p owns partition p.
+std::vector<std::string> name_members(int count) {
+    std::vector<std::string> members;
+    for (int i = 1; i <= count; ++i) {
+        members.push_back("m" + std::to_string(i));
+    }
+    return members;
+}
+
+/// Divides each step among a thread for each member. The first thread is the sender's own.
 template <typename Broker>
-[[noreturn]] void call_by_names(Broker &b) {
-    answer_singly([&](const std::string &payload) {
-        (void)b.publish(topic, 0, payload);
-        for (const auto &record : b.poll(topic, group, member, 1)) {
-            handle(record.payload);
-            b.ack(topic, group, member, 0, record.offset);
+[[noreturn]] void call_by_names(Broker &b, const std::vector<std::string> &members) {
+    const int threads = static_cast<int>(members.size());
+    answer([&](const std::string &payload, int count) {
+        const auto send = [&](int p) {
+            for (int left = (count + p) / threads; left > 0; --left) {
+                (void)b.publish(topic, p, payload);
+                for (const auto &record : b.poll(topic, group, members[p], 1)) {
+                    handle(record.payload);
+                    b.ack(topic, group, members[p], p, record.offset);
+                }
+            }
+        };
+        std::vector<std::thread> others;
+        for (int p = 1; p < threads; ++p) {
+            others.emplace_back(send, p);
+        }
+        send(0);
+        for (std::thread &other : others) {
+            other.join();
         }
     });
 }
 
-/// Publishes, polls and acknowledges each record on the sender's thread.
-[[noreturn]] void calls(bool with_handles) {
+/// Publishes, polls and acknowledges each record on one thread.
+[[noreturn]] void calls(bool with_handles, int threads) {
+    const std::vector<std::string> members = name_members(threads);
     EventBroker b(capacity);
-    b.create(topic, 1);
-    b.join(topic, group, member);
+    b.create(topic, threads);
+    for (const std::string &name : members) {
+        b.join(topic, group, name);
+    }
     if (with_handles) {
         eventbroker::Topic orders = b.topic(topic);
         eventbroker::Consumer billing = orders.consumer(group, member);
@@ -135,7 +161,7 @@ template <typename Broker>
             }
         });
     }
-    call_by_names(b);
+    call_by_names(b, members);
 }
 
 /// Sends records without keys to a service in memory.
@@ -188,11 +214,11 @@ int main(int argc, char **argv) {
         plain(workers);
     }
     if (queue == "calls" || queue == "handles") {
-        calls(queue == "handles");
+        calls(queue == "handles", workers);
     }
     if (queue == "plain-calls") {
-        PlainBroker b(capacity, topic, group, member);
-        call_by_names(b);
+        PlainBroker b(capacity, topic, group, name_members(workers));
+        call_by_names(b, name_members(workers));
     }
     if (queue == "memory") {
         serve(workers);

@@ -7,7 +7,7 @@ import threading
 from collections import deque
 from typing import NamedTuple
 
-from load import CAPACITY, PARTITIONS
+from load import CAPACITY
 
 MAX_PAYLOAD = 1024
 MAX_RECORDS = 64
@@ -25,26 +25,26 @@ class Record(NamedTuple):
 
 
 class _Group:
-    def __init__(self, member: str) -> None:
-        self.owners = [member] * PARTITIONS
-        self.committed = [0] * PARTITIONS
-        self.in_flight = [False] * PARTITIONS
+    def __init__(self, members: list[str], partitions: int) -> None:
+        self.owners = [members[p % len(members)] for p in range(partitions)]
+        self.committed = [0] * partitions
+        self.in_flight = [False] * partitions
 
 
 class _Topic:
-    def __init__(self, groups: dict[str, _Group]) -> None:
-        self.logs: list[deque[str]] = [deque() for _ in range(PARTITIONS)]
-        self.first = [0] * PARTITIONS  # the offset of each log's first payload
+    def __init__(self, groups: dict[str, _Group], partitions: int) -> None:
+        self.logs: list[deque[str]] = [deque() for _ in range(partitions)]
+        self.first = [0] * partitions  # the offset of each log's first payload
         self.groups = groups
 
 
 class PlainBroker:
     """A broker in plain Python."""
 
-    def __init__(self, topic: str, group: str, member: str) -> None:
-        """Creates a topic, and a group with one member."""
+    def __init__(self, topic: str, group: str, members: list[str], partitions: int) -> None:
+        """Creates a topic, and a group with these sorted members."""
         self._lock = threading.Lock()
-        self._topics = {topic: _Topic({group: _Group(member)})}
+        self._topics = {topic: _Topic({group: _Group(members, partitions)}, partitions)}
 
     def publish(self, topic: str, partition: int, payload: str) -> int:
         """Returns the offset, or -1 if the partition is full."""

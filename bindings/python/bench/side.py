@@ -21,8 +21,6 @@ if TYPE_CHECKING:
 
     from eventbroker import EventBroker, HeldRecord, ProducerRecord
 
-MEMBER = "m1"
-
 keys = cycle([f"customer-{i}" for i in range(1000)])
 
 
@@ -104,25 +102,42 @@ async def aserve(broker: EventBroker[str], ways: list[str], workers: int) -> Non
         await answer_async(send_many if "batches" in ways else send_singly)
 
 
-def by_names(broker: EventBroker[str] | PlainBroker) -> Sender:
-    """Returns a sender that publishes, polls and acknowledges each record."""
+def by_names(broker: EventBroker[str] | PlainBroker, members: list[str]) -> Sender:
+    """Returns a sender that divides the count among a thread for each member.
+
+    The first thread is the sender's own. Each publishes, polls and acknowledges its records.
+    """
+    from threading import Thread
+
+    def work(partition: int, payload: str, count: int) -> None:
+        member = members[partition]
+        for _ in range((count + partition) // len(members)):
+            broker.publish(TOPIC, partition, payload)
+            (record,) = broker.poll(TOPIC, GROUP, member, 1)
+            handle(record.payload)
+            broker.ack(TOPIC, GROUP, member, partition, record.offset)
 
     def send(payload: str, count: int) -> None:
-        for _ in range(count):
-            broker.publish(TOPIC, 0, payload)
-            (record,) = broker.poll(TOPIC, GROUP, MEMBER, 1)
-            handle(record.payload)
-            broker.ack(TOPIC, GROUP, MEMBER, 0, record.offset)
+        others = [Thread(target=work, args=(p, payload, count)) for p in range(1, len(members))]
+        for other in others:
+            other.start()
+        work(0, payload, count)
+        for other in others:
+            other.join()
 
     return send
 
 
-def calls(with_handles: bool) -> None:
-    """Publishes, polls and acknowledges each record on the sender's thread."""
-    broker = open_broker("memory:", [])
-    broker.join(TOPIC, GROUP, MEMBER)
+def calls(with_handles: bool, members: list[str], partitions: int) -> None:
+    """Publishes, polls and acknowledges each record on one thread."""
+    from eventbroker import EventBroker
+
+    broker = EventBroker(CAPACITY)
+    broker.create(TOPIC, partitions)
+    for member in members:
+        broker.join(TOPIC, GROUP, member)
     orders = broker.topic(TOPIC)
-    billing = orders.consumer(GROUP, MEMBER)
+    billing = orders.consumer(GROUP, members[0])
 
     def by_handles(payload: str, count: int) -> None:
         for _ in range(count):
@@ -131,18 +146,20 @@ def calls(with_handles: bool) -> None:
             handle(record.payload)
             billing.ack(0, record.offset)
 
-    answer(by_handles if with_handles else by_names(broker))
+    answer(by_handles if with_handles else by_names(broker, members))
 
 
 def main(queue: str, workers: int, place: str) -> None:
     """Runs the queue."""
     home, *ways = queue.split("+")
+    members = [f"m{i + 1}" for i in range(workers)]  # up to 9 are sorted, so each owns its index
+    partitions = max(PARTITIONS, workers)
     if home in {"calls", "handles"}:
-        calls(with_handles=home == "handles")
+        calls(home == "handles", members, partitions)
     elif home == "plain-calls":
         from plain_broker import PlainBroker
 
-        answer(by_names(PlainBroker(TOPIC, GROUP, MEMBER)))
+        answer(by_names(PlainBroker(TOPIC, GROUP, members, partitions), members))
     elif home not in {"memory", "file", "cluster"} or "dramatiq" in ways:
         import peers
 

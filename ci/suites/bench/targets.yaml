@@ -72,8 +72,7 @@ tables:
       - {what: "in memory: CPU", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes memory+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.4}
       - {what: "in memory: CPU beside queue.Queue", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve python plain 3 -> cpu, against: queue.Queue}
       - {what: "in a file: CPU", ours: serve ctypes file+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes file+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.6}
-      - {what: "publish, poll and ack: CPU", ours: serve ctypes calls 1 -> cpu, peer: serve de0ffbc8/ctypes calls 1 -> cpu, against: de0ffbc8, at_most: 0.7,
-         reason: "These calls release the GIL, because programs repeat them until another thread has done its part."}
+      - {what: "publish, poll and ack: CPU", ours: serve ctypes calls 1 -> cpu, peer: serve de0ffbc8/ctypes calls 1 -> cpu, against: de0ffbc8, at_most: 0.7}
 
   # A send and an ack share an entry of the log, and other work must not pay for that. The sides are in Go, on three
   # servers on loopback. Each commit has its own client and replica. The sender and the workers share a connection.
@@ -295,21 +294,31 @@ tables:
       - {what: Python, ours: python}
       - {what: "Python, ctypes", ours: ctypes}
 
+  # The CPU time for publish, poll and ack of one record; see experiment/serve.go. Load hides what threads cost each other.
   - name: plain-brokers
     page: broker/docs/performance.md
-    group: core
-    rounds: 3
-    columns:
-      - {title: CPU, side: "serve {} 1 -> cpu"}
+    group: specified
     rows:
-      - {what: "**Go**", ours: go calls}
-      - {what: "Go: a plain broker", ours: go plain-calls}
-      - {what: "**C++**", ours: cpp calls}
-      - {what: "C++: a plain broker", ours: cpp plain-calls}
-      - {what: "**Java**", ours: java calls}
-      - {what: "**Python**", ours: python calls}
-      - {what: "**Python, ctypes**", ours: ctypes calls}
-      - {what: "Python: a plain broker", ours: python plain-calls}
+      - {what: "Go, 1 thread", ours: serve go calls 1 -> cpu, peer: serve go plain-calls 1 -> cpu, against: a plain broker}
+      - {what: "Go, 2 threads", ours: serve go calls 2 -> cpu, peer: serve go plain-calls 2 -> cpu, against: a plain broker}
+      - {what: "Go, 8 threads", ours: serve go calls 8 -> cpu, peer: serve go plain-calls 8 -> cpu, against: a plain broker}
+      - {what: "C++, 1 thread", ours: serve cpp calls 1 -> cpu, peer: serve cpp plain-calls 1 -> cpu, against: a plain broker}
+      - {what: "C++, 2 threads", ours: serve cpp calls 2 -> cpu, peer: serve cpp plain-calls 2 -> cpu, against: a plain broker}
+      - {what: "C++, 8 threads", ours: serve cpp calls 8 -> cpu, peer: serve cpp plain-calls 8 -> cpu, against: a plain broker}
+      - {what: "Java, 1 thread", ours: serve java calls 1 -> cpu}
+      - {what: "Python, 1 thread", ours: serve python calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: a plain broker}
+      - {what: "Python, 2 threads", ours: serve python calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: a plain broker}
+      - {what: "Python, 8 threads", ours: serve python calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: a plain broker}
+      - {what: "Python, ctypes, 1 thread", ours: serve ctypes calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: a plain broker, at_most: 1.6}
+      - {what: "Python, ctypes, 2 threads", ours: serve ctypes calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: a plain broker, at_most: 0.5}
+      - {what: "Python, ctypes, 8 threads", ours: serve ctypes calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: a plain broker, at_most: 0.5}
+
+  # The CPU time for one call; see experiment/assign.go.
+  - name: range-assignment
+    page: broker/docs/performance.md
+    group: specified
+    rows:
+      - {what: "Python, 1,000 members", ours: assign ours 1000 -> cpu, peer: assign kafka-python 1000 -> cpu, against: kafka-python, at_most: 1.6}
 
   # In Go, as the numbers of groups, partitions and threads grow.
   - name: growth

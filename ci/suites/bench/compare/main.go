@@ -31,9 +31,14 @@ const sizeGroup = "size"
 // pubSubGroup has the table of pub-sub.
 const pubSubGroup = "pubsub"
 
+// specifiedGroup has the tables of the specified calls: publish, poll and ack, and range assignment.
+const specifiedGroup = "specified"
+
 // hasOwnRun reports whether the page has a separate line about the run of the group, so that --write can write the
-// group alone. Such a group has no rows of Java.
-func hasOwnRun(group string) bool { return group == sizeGroup || group == pubSubGroup }
+// group alone.
+func hasOwnRun(group string) bool {
+	return group == sizeGroup || group == pubSubGroup || group == specifiedGroup
+}
 
 // options has the flags, which ci/bench --help explains.
 type options struct {
@@ -70,8 +75,8 @@ func (o options) check() error {
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
 	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
-		return errors.New("--write: needs a whole run, or --only with pages, pubsub or size, without --match, --against and --smoke")
-	case o.write && o.noJava && !hasOwnRun(o.only):
+		return errors.New("--write: needs a whole run, or --only with pages, specified, pubsub or size, without --match, --against and --smoke")
+	case o.write && o.noJava && o.only != sizeGroup && o.only != pubSubGroup:
 		return errors.New("--write: the rows of Java need JDK 22 or later")
 	}
 	return nil

@@ -92,7 +92,7 @@ func TestPubSubIsWrittenAlone(t *testing.T) {
 
 // Otherwise a table would keep its old figures below the date of a new run.
 func TestEveryMarkerHasATable(t *testing.T) {
-	written := map[string][]string{figuresFile: {marker("run"), marker("run of size"), marker("run of pubsub")}} // page => markers
+	written := map[string][]string{figuresFile: {marker("run"), marker("run of size"), marker("run of pubsub"), marker("run of specified")}} // page => markers
 	for _, table := range copyPages(t, 1).Tables {
 		written[table.Page] = append(written[table.Page], marker(table.Name))
 	}

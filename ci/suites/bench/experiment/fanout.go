@@ -19,21 +19,26 @@ import (
 //	watermill          gochannel, in Go
 //	blinker            a signal, in Python
 //	signals2           a signal of Boost, in C++
-func fanOut(language, queue, subscribers string, messages int) (_ figures, err error) {
-	command, err := programCommand("fanout", language)
+func fanOut(language, queue, subscribers string, messages int) (figures, error) {
+	return measureCPU("fanout", language, messages, queue, subscribers)
+}
+
+// measureCPU returns the figure cpu of a program that answers like a side. It runs for a second, after a warm-up.
+func measureCPU(program, language string, step int, args ...string) (_ figures, err error) {
+	command, err := programCommand(program, language)
 	if err != nil {
 		return nil, err
 	}
-	c, err := launch(append(command, queue, subscribers))
+	c, err := launch(append(command, args...))
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.stop()) }()
 	s := &side{child: c}
-	if _, err := s.run(messages, 0, 200*time.Millisecond); err != nil { // the warm-up
+	if _, err := s.run(step, 0, 200*time.Millisecond); err != nil {
 		return nil, err
 	}
-	r, err := s.run(messages, 0, time.Second)
+	r, err := s.run(step, 0, time.Second)
 	if err != nil {
 		return nil, err
 	}

@@ -3,6 +3,7 @@
 //
 //	serve LANGUAGE QUEUE WORKERS   send and serve, or another queue; see serve.go
 //	fanout LANGUAGE QUEUE N M      CPU for a delivery of pub-sub to N subscribers, M messages at a time; see fanout.go
+//	assign LIBRARY MEMBERS         CPU for a range assignment in Python; see assign.go
 //	entries WORKERS                the entries in the log of a cluster for a record; see entries.go
 //	work FILE PROCESSES            cpu, time and longest for publish, poll and ack
 //	syncs FILE PROCESSES           syncs for these three calls
@@ -98,6 +99,8 @@ func experiment(path string, args []string) (figures, error) {
 			return serve(path, args[1], args[2], n)
 		case len(args) == 5 && args[0] == "fanout":
 			return fanOut(args[1], args[2], args[3], n)
+		case len(args) == 3 && args[0] == "assign":
+			return rangeAssign(args[1], args[2])
 		case len(args) == 4 && crowdExperiments[args[0]] != nil:
 			return crowdExperiments[args[0]](path, args[1], args[2], max(min(n, 2), scaled(n)))
 		case len(args) == 2 && args[0] == "entries":

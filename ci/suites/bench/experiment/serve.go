@@ -42,8 +42,9 @@ import (
 //	QUEUE+async             with asyncio, for example asend and aserve; only in Python
 //	QUEUE+durable           a file with sync for sends, or Redis with appendfsync always
 //	QUEUE+dramatiq          an actor of dramatiq on a file or on Redis; only in Python
-//	calls, handles          publish, poll and ack in memory, without workers
-//	plain-calls             the same with a plain broker that has one lock; not in Java
+//	calls, handles          publish, poll and ack in memory; for calls, WORKERS threads share each step and the topic,
+//	                        each with its own member and partition; at most 9, and in Java only 1
+//	plain-calls             the same as calls with a plain broker that has one lock; not in Java
 //	plain                   the queue of the standard library, for 6,000 records
 //	another library         see side/newer.go, and side.py of the binding
 //
@@ -81,6 +82,7 @@ func scheduleOf(ways ...string) schedule {
 
 const (
 	floodStep   = 100
+	sharedStep  = 80_000 // for threads that share a step: each runs for several of Python's switch intervals
 	floodTime   = 400 * time.Millisecond
 	batchesTime = 1500 * time.Millisecond // so that the last 6,000 records count little, and Redis syncs meanwhile
 	trickleTime = 600 * time.Millisecond
@@ -104,7 +106,7 @@ func treeOf(language string) string {
 	return "."
 }
 
-// programCommand returns the command of the program side or fanout in a language. With COMMIT/ before the language,
+// programCommand returns the command of a program, such as side, in a language. With COMMIT/ before the language,
 // a side uses that commit, and with earlier/ the commit of --against.
 func programCommand(program, language string) ([]string, error) {
 	tree, class := treeOf(language), "Newer"
@@ -167,6 +169,9 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 	}
 	defer func() { err = errors.Join(err, c.stop()) }()
 	s := &side{child: c, schedule: scheduleOf(words[1:]...)}
+	if strings.HasSuffix(queue, "calls") && workers > 1 {
+		s.step = scaled(sharedStep)
+	}
 	if _, err := s.run(1, 0, 0); err != nil {
 		return nil, err
 	}

@@ -38,18 +38,19 @@ type plainRecord struct {
 var errInvalid = errors.New("invalid argument")
 
 // plainCalls does the same as calls with a plainBroker.
-func plainCalls() sender {
-	billing := &plainGroup{[]string{member}, []int64{0}, []bool{false}}
-	orders := &plainTopic{make([]plainLog, 1), map[string]*plainGroup{group: billing}}
+func plainCalls(threads int) sender {
+	members := nameMembers(threads)
+	billing := &plainGroup{members, make([]int64, threads), make([]bool, threads)}
+	orders := &plainTopic{make([]plainLog, threads), map[string]*plainGroup{group: billing}}
 	b := &plainBroker{topics: map[string]*plainTopic{topic: orders}}
-	return func(payload string, count int) {
+	return share(threads, func(p int, payload string, count int) {
 		for range count {
-			must(b.publish(topic, 0, payload))
-			r := must(b.poll(topic, group, member, 1))[0]
+			must(b.publish(topic, p, payload))
+			r := must(b.poll(topic, group, members[p], 1))[0]
 			handle(r.payload)
-			must(b.ack(topic, group, member, 0, r.offset))
+			must(b.ack(topic, group, members[p], p, r.offset))
 		}
-	}
+	})
 }
 
 func isName(name string) bool {

@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"fmt"
+	"sync"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 )
@@ -25,11 +27,11 @@ func open(queue string, workers int, place string) sender {
 	case "file":
 		return serve(openFile(place), event.ServeOptions{Workers: workers})
 	case "calls":
-		return calls()
+		return calls(workers)
 	case "handles":
 		return handles()
 	case "plain-calls":
-		return plainCalls()
+		return plainCalls(workers)
 	case "plain":
 		return channel(workers)
 	}
@@ -52,22 +54,44 @@ func serve(b *event.Broker, o event.ServeOptions) sender {
 	}
 }
 
-// calls publishes, polls and acknowledges each record on the sender's goroutine.
-func calls() sender {
-	b := openMemory()
-	must(b.Create(topic, 1))
-	must(b.Join(topic, group, member))
-	return func(payload string, count int) {
+// calls publishes, polls and acknowledges each record on one goroutine. Each goroutine has a member and a partition.
+func calls(threads int) sender {
+	b, members := openMemory(), nameMembers(threads)
+	must(b.Create(topic, threads))
+	for _, m := range members {
+		must(b.Join(topic, group, m))
+	}
+	return share(threads, func(p int, payload string, count int) {
 		for range count {
-			must(b.Publish(topic, 0, payload))
-			r := must(b.Poll(topic, group, member, 1))[0]
+			must(b.Publish(topic, p, payload))
+			r := must(b.Poll(topic, group, members[p], 1))[0]
 			handle(r.Payload)
-			must(b.Ack(topic, group, member, 0, r.Offset))
+			must(b.Ack(topic, group, members[p], p, r.Offset))
 		}
+	})
+}
+
+// nameMembers returns names whose first is member. Up to 9 of them are sorted, so the one at index p owns partition p.
+func nameMembers(count int) (members []string) {
+	for i := range count {
+		members = append(members, fmt.Sprint("m", i+1))
+	}
+	return members
+}
+
+// share returns a sender that divides the count among goroutines. The first is the sender's own.
+func share(threads int, send func(thread int, payload string, count int)) sender {
+	return func(payload string, count int) {
+		var others sync.WaitGroup
+		for i := 1; i < threads; i++ {
+			others.Go(func() { send(i, payload, (count+i)/threads) })
+		}
+		send(0, payload, count/threads)
+		others.Wait()
 	}
 }
 
-// handles does the same as calls, without looking up names.
+// handles does the same as calls with one thread, without looking up names.
 func handles() sender {
 	b := openMemory()
 	must(b.Create(topic, 1))
