@@ -28,9 +28,8 @@ from eventbroker import (
     UnknownOutcomeError,
     accelerated,
 )
-from eventbroker._calls import background_call
+from eventbroker._calls import background_call, short_call
 from eventbroker._calls.background_call import BackgroundCall
-from eventbroker._calls import short_call
 from eventbroker._native import abi
 
 if TYPE_CHECKING:

@@ -240,8 +240,11 @@ def test_a_call_notices_the_signal_of_a_foreign_thread(broker: EventBroker) -> N
     c = ctypes.PyDLL(None)
     broker.send("t", "x")
     broker.join("t", "other", "m")
-    calls = [partial(broker.send, "t", "x"), partial(broker.poll, "t", "other", "m", 1)]
-    calls.append(partial(broker.ack, "t", "other", "m", 0, 0))
+    calls: list[Callable[[], object]] = [
+        partial(broker.send, "t", "x"),
+        partial(broker.poll, "t", "other", "m", 1),
+        partial(broker.ack, "t", "other", "m", 0, 0),
+    ]
     with broker.consume("t", "g") as records:
         for call in (*calls, iter(records).__next__):
             with pytest.raises(KeyboardInterrupt):

@@ -37,7 +37,8 @@ class Impostor(str):
         return hash("t")
 
 
-NAMES = ["t", "u", Impostor("u"), Impostor("t"), "", "t\0", "\ud800", "t" * 300, b"t", [], None]
+NAMES: list[Any] = ["t", "u", Impostor("u"), Impostor("t"), "", "t\0", "\ud800", "t" * 300]
+NAMES += [b"t", [], None]
 NUMBERS = [1, 0, True, 1.0, Number.ONE, -1, 2**32 + 1, 2**64 + 1, [], None]
 PAYLOADS = ["ä\0", b"\xff\0", "", bytearray(b"b"), "\ud800", 1, None]
 PAYLOADS += [one * size for one in ("x", b"x") for size in (LARGE_COPY + 1, 2 * LARGE_COPY + 1)]
