@@ -131,6 +131,13 @@ python_types() {
     done
 }
 
+# pyright_pages checks the Python programs of the pages.
+pyright_pages() {
+    install_node
+    add_to_venv 'pyright[nodejs]==1.1.414'
+    EVENTBROKER_PYRIGHT=$build/venv/bin/pyright go_test -count=1 -run '^TestPyright$' ./ci/suites/pages
+}
+
 npm_folder=$build/tools/npm
 
 # install_npm_packages PACKAGE@VERSION...: makes these packages the content of $npm_folder.

@@ -117,8 +117,8 @@ TYPE_CHECKING = False  # importing typing takes long
 if TYPE_CHECKING:
     from . import assign
     from ._classes import *  # noqa: F403
-    from ._classes import arun as arun
-    from ._classes import run as run
+    from ._service.run import arun as arun
+    from ._service.run import run as run
 
 # ruff: noqa: F405
 __all__ = [
@@ -221,7 +221,7 @@ def _import(name: str) -> object:
 
         _finish_imports()
         _set_modules(vars(_classes))
-        for known in _classes.__all__:
+        for known in (*_classes.__all__, *_FUNCTIONS):
             globals().setdefault(known, getattr(_classes, known))  # a test may have replaced it
     return globals()[name]
 

@@ -12,7 +12,7 @@ from ._service.async_service import AsyncService
 from ._service.batches import Batch
 from ._service.held_record import HeldRecord
 from ._service.records import Batches, Records
-from ._service.run import arun, run
+from ._service.run import arun, run  # noqa: F401 - the package takes them from here
 from ._service.service import Service
 from ._values.consumer_record import (
     ConsumerRecord,
@@ -43,6 +43,7 @@ from ._values.results import (
     TopicStatus,
 )
 
+# Without arun and run. Pyright hides what `import *` brings and the __all__ of the package lacks.
 __all__ = [
     "AsyncService",
     "Batch",
@@ -84,6 +85,4 @@ __all__ = [
     "TopicDetails",
     "TopicHistory",
     "TopicStatus",
-    "arun",
-    "run",
 ]

@@ -17,7 +17,7 @@ broker/docs/cluster.md:
     prints: 'true'
 
 broker/docs/cluster-operations.md:
-  - starts: url = ",".join
+  - starts: import os
     skip: it needs three servers with certificates
 
 broker/docs/command.md:

@@ -12,6 +12,6 @@ for _ in range(2):  # the second consumer continues after the first
     consumer = Consumer({"group.id": "billing", "auto.offset.reset": "earliest"})
     consumer.subscribe(["orders.created"])
     polled = consumer.poll(-1)
-    if polled.error() is None:
+    if polled and polled.error() is None:
         print(polled.key(), polled.value(), polled.headers())
     consumer.close()
