@@ -152,11 +152,9 @@ bindings/python/src/eventbroker/_event/low_level.py:
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
   - {what: publish cuts payload, at: 'size = «len(data)»', to: 'len(data.partition(b"\0")[0])'}
   - {what: publish returns 0 if full, at: '«event_publish.call(handle, first, (data, word(size)), size)»', to: 'max(«», 0)'}
-  - {what: poll returns the group as topic, at: 'first[«1»].decode()', to: '3'}
-  - {what: poll swaps partition and offset, at: '«(name, partition, offset, payload)»', to: '(name, offset, partition, payload)'}
   - {what: async poll drops max_records, at: 'self.poll, topic, group, member, «max_records»)', to: 'min(«», 1)', on: python-async}
-  - {what: ack does retry, at: '_settle(«event_ack»,', to: event_retry}
-  - {what: retry does ack, at: '_settle(«event_retry»,', to: event_ack}
+  - {what: ack does retry, at: '«event_ack».call(', to: event_retry}
+  - {what: retry does ack, at: '«event_retry».call(', to: event_ack}
   - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
   - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
   - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
@@ -346,11 +344,16 @@ bindings/python/src/eventbroker/_values/rules.py:
   - {what: join_with max_backoff is twice as long, at: '«to_milliseconds("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
 
 bindings/python/src/eventbroker/_calls/buffer.py:
-  - {what: poll by handle swaps partition and offset, at: '«(topic, partition, offset, payload)»', to: '(topic, offset, partition, payload)', on: python-handles}
+  - {what: poll swaps partition and offset, at: '«(topic, partition, offset, payload)»', to: '(topic, offset, partition, payload)'}
+  - {what: poll of one record swaps partition and offset, at: 'fields = «(topic, partition, offset, data if binary else data.decode())»',
+     to: '(topic, offset, partition, «»[3])'}
   - {what: next returns the offset as partition, at: 'ConsumerRecord(topic, «partition»,', to: offset}
   - {what: poll returns binary payloads as text, at: 'heads[2::3], «binary»)', to: 'False'}
   - {what: failures swaps reason and member, at: '*«texts»,', to: '«»[::-1]'}
   - {what: pubsub dead_letters loses error, at: '«buffer[middle:end].decode()»', to: '""'}
+
+bindings/python/src/eventbroker/_calls/short_call.py:
+  - {what: poll returns the group as topic, at: 'first[«1»].decode()', to: '3'}
 
 bindings/python/src/eventbroker/_calls/broker.py:
   - {what: reopen forgets that the file is binary, at: '«limits.binary == 1»', to: options.binary == 1, on: python-file}

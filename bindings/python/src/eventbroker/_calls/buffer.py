@@ -96,10 +96,7 @@ def poll_records(
         buffer, place = free
         while (count := call(*arguments + place)) == BUFFER_TOO_SMALL:
             buffer, place = _allocate_needed()
-        records = []  # a comprehension and the constructor would each add a call
-        for offset, partition, payload in read_records(buffer, check(count), binary):
-            records.append(_new_tuple(BrokerRecord, (topic, partition, offset, payload)))
-        return records
+        return read_broker_records(buffer, check(count), topic, binary)
     finally:
         _free_buffers.append(free)
 
@@ -112,6 +109,21 @@ def _allocate(size: int) -> tuple[Buffer, _Place]:
 def _allocate_needed() -> tuple[Buffer, _Place]:
     """Return a buffer for the result that did not fit. It may be very large, so do not keep it."""
     return _allocate(needed() * 5 // 4)  # other threads may add records before the next call
+
+
+def read_broker_records(
+    buffer: Buffer, count: int, topic: str, binary: bool
+) -> list[BrokerRecord[Any]]:
+    """Return the records that a poll of an EventBroker takes."""
+    if count == 1:  # the most frequent case, in less time
+        offset, partition, length = _read_head(buffer)
+        data = buffer[_HEAD_SIZE : _HEAD_SIZE + length]
+        fields = (topic, partition, offset, data if binary else data.decode())
+        return [_new_tuple(BrokerRecord, fields)]
+    records = []  # a comprehension and the constructor would each add a call
+    for offset, partition, payload in read_records(buffer, count, binary):
+        records.append(_new_tuple(BrokerRecord, (topic, partition, offset, payload)))
+    return records
 
 
 def read_records(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, int, Any]]:

@@ -7,7 +7,7 @@ converted arguments: the result of ShortCall.prepare, then bytes, and word(n) fo
 from __future__ import annotations
 
 from ctypes import addressof, c_char
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, MAX_KAFKA_NAME
@@ -16,11 +16,12 @@ from eventbroker._native.no_wait import LARGE_COPY, run_signal_handlers
 from eventbroker._values.argument import check_int, encode
 
 from .background_call import call
-from .buffer import Buffer, call_with_buffer, read_records
+from .buffer import Buffer, call_with_buffer
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+_T = TypeVar("_T")
 Arguments: TypeAlias = tuple[Any, ...]
 
 # The arguments of prepare => its result. Names that are too long to be valid stay out.
@@ -74,8 +75,9 @@ class ShortCall:
                 return result
         return call(self._call_without_gil, handle, first + rest)
 
-    def poll(self, handle: int, first: Arguments, binary: bool) -> list[tuple[int, int, Any]]:
-        """Add a buffer to the arguments, and return what read_records finds there."""
+    def poll(self, handle: int, first: Arguments, read: Callable[..., _T], binary: bool) -> _T:
+        """Add a buffer to the arguments, and return read(buffer, count, topic, binary)."""
+        topic = first[1].decode()  # the caller's may be of a subclass of str
         if handle < CONNECTED:
             run_signal_handlers()
             try:
@@ -85,10 +87,10 @@ class ShortCall:
                 free = buffer, (word(addressof(buffer)), word(LARGE_COPY))
             try:
                 if (count := self.with_gil(*first + free[1])) > 0:
-                    return read_records(free[0], count, binary)
+                    return read(free[0], count, topic, binary)
             finally:
                 _free_buffers.append(free)
-        return call_with_buffer(self._call_without_gil, (handle, first), read_records, binary)
+        return call_with_buffer(self._call_without_gil, (handle, first), read, topic, binary)
 
     def _call_without_gil(self, _handle: int, arguments: Arguments, *place: int) -> int:
         """Make the call. call and call_with_buffer choose the thread by the first argument."""

@@ -11,13 +11,8 @@ from weakref import WeakValueDictionary
 from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
 from eventbroker._calls.background_call import call, needs_executor, run
 from eventbroker._calls.broker import Broker, raise_closed
-from eventbroker._calls.short_call import (
-    ShortCall,
-    event_ack,
-    event_poll,
-    event_publish,
-    event_retry,
-)
+from eventbroker._calls.buffer import read_broker_records
+from eventbroker._calls.short_call import event_ack, event_poll, event_publish, event_retry
 from eventbroker._calls.wait import call_and_wait, get_slice
 from eventbroker._native import abi
 from eventbroker._native.constants import (
@@ -40,7 +35,7 @@ from eventbroker._values.argument import (
 from eventbroker._values.batch import encode_messages, encode_positions, encode_settlement
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
-from eventbroker._values.record import BrokerRecord
+from eventbroker._values.record import BrokerRecord  # noqa: TC001 - for typing.get_type_hints
 from eventbroker._values.rules import OMITTED_DURATION, OMITTED_ORDER, encode_order, encode_rules
 from eventbroker._values.start import encode_start
 
@@ -53,8 +48,6 @@ if TYPE_CHECKING:
     from eventbroker._values.consumer_record import ConsumerRecord, Settlement
     from eventbroker._values.rules import Order
     from eventbroker._values.start import Start
-
-_new_tuple = tuple.__new__
 
 
 class EventBroker(Broker[Payload]):
@@ -238,11 +231,7 @@ class EventBroker(Broker[Payload]):
             poll = self._get_public_class().poll
             return run(partial(poll, self, topic, group, member, max_records), undo)
         first = event_poll.prepare(handle, topic, group, member, max_records)
-        name = first[1].decode()  # topic may be of a subclass of str
-        records = []  # a comprehension and the constructor would each add a call
-        for offset, partition, payload in event_poll.poll(handle, first, self._binary):
-            records.append(_new_tuple(BrokerRecord, (name, partition, offset, payload)))
-        return records
+        return event_poll.poll(handle, first, read_broker_records, self._binary)
 
     async def apoll(
         self, topic: str, group: str, member: str, max_records: int
@@ -265,7 +254,9 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic or the partition does not exist, a name is malformed,
                 or the offset is negative.
         """
-        return self._settle(event_ack, topic, group, member, partition, offset)
+        handle = self._handle or raise_closed()
+        first = event_ack.prepare(handle, topic, group, member, partition)
+        return event_ack.call(handle, first, (word(check_int("offset", offset)),)) == 1
 
     def ack_many(
         self, topic: str, group: str, member: str, positions: Iterable[tuple[int, int]]
@@ -307,20 +298,9 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic or the partition does not exist, a name is malformed,
                 or the offset is negative.
         """
-        return self._settle(event_retry, topic, group, member, partition, offset)
-
-    def _settle(
-        self,
-        function: ShortCall,
-        topic: str,
-        group: str,
-        member: str,
-        partition: int,
-        offset: int,
-    ) -> bool:
         handle = self._handle or raise_closed()
-        first = function.prepare(handle, topic, group, member, partition)
-        return function.call(handle, first, (word(check_int("offset", offset)),)) == 1
+        first = event_retry.prepare(handle, topic, group, member, partition)
+        return event_retry.call(handle, first, (word(check_int("offset", offset)),)) == 1
 
     def settle_with(
         self,
