@@ -89,8 +89,9 @@ def hasty(cluster: Cluster) -> Iterator[EventBroker]:
         yield connected
 
 
+@pytest.mark.usefixtures("broker")
 def test_at_takes_the_servers_from_the_current_environment(
-    cluster: Cluster, broker: EventBroker, refusing: str, monkeypatch: pytest.MonkeyPatch
+    cluster: Cluster, refusing: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("NATS_URL", refusing)
     with pytest.raises(UnreachableError):
