@@ -2,16 +2,39 @@
 
 package main
 
-// #ifdef __APPLE__
-// #include <crt_externs.h>
-// static char **environment(void) { return *_NSGetEnviron(); }
-// #else
-// extern char **environ;
-// static char **environment(void) { return environ; }
-// #endif
+/*
+#include <stdlib.h>
+#include <unistd.h>
+#ifdef __APPLE__
+#include <crt_externs.h>
+#define environ (*_NSGetEnviron())
+#else
+extern char **environ;
+#endif
+
+// Returns a copy of the array environ, or NULL without memory. setenv on another thread frees no text, but may move the
+// array, and the old one then has garbage.
+static char **copy_environ(size_t *count) {
+    char **copy = NULL;
+    for (size_t room = 256;; room += room / 2) {
+        free(copy);
+        if ((copy = malloc(room * sizeof *copy)) == NULL)
+            return NULL;
+        char **const array = __atomic_load_n(&environ, __ATOMIC_SEQ_CST);
+        size_t n = 0;
+        while (array != NULL && n < room && (copy[n] = __atomic_load_n(&array[n], __ATOMIC_SEQ_CST)) != NULL)
+            n++;
+        *count = n;
+        usleep(200); // setenv frees the old array before it changes environ
+        if (n < room && __atomic_load_n(&environ, __ATOMIC_SEQ_CST) == array)
+            return copy;
+    }
+}
+*/
 import "C"
 
 import (
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -20,8 +43,8 @@ import (
 )
 
 var (
-	startEnvironment = os.Environ()
-	refreshing       sync.Mutex
+	unchanged  = byName(os.Environ()) // the variables that have had no other value since the library was loaded
+	refreshing sync.Mutex
 )
 
 // os.Setenv and os.Unsetenv pass each change on to C through these, unless they are nil. Go keeps both names for
@@ -36,12 +59,17 @@ var (
 // The environment belongs to the program, whose other threads may be using it.
 func init() { setInC, unsetInC = nil, nil }
 
-// refreshEnvironment updates Go's copy of the environment, which is from the start of the process. A variable that the
-// program has removed has its value from the start, because the program may only be hiding a password.
+// refreshEnvironment updates Go's copy of the environment. An unchanged variable keeps its value if the program removes
+// it, because the program may only be hiding a password.
 func refreshEnvironment() {
 	refreshing.Lock()
 	defer refreshing.Unlock()
-	wanted := byName(slices.Concat(programsEnvironment(), startEnvironment))
+	wanted := byName(programsEnvironment())
+	maps.DeleteFunc(unchanged, func(name, old string) bool {
+		value, exists := wanted[name]
+		return exists && value != old
+	})
+	maps.Copy(wanted, unchanged)
 	for name := range byName(os.Environ()) {
 		if _, stays := wanted[name]; !stays {
 			_ = os.Unsetenv(name) // never fails
@@ -55,14 +83,14 @@ func refreshEnvironment() {
 }
 
 func programsEnvironment() []string {
-	var entries []string
-	// The pointers are copied first, because setenv on another thread may free their array, but frees no text.
-	texts := make([]*C.char, 0, 256)
-	for next := C.environment(); next != nil && *next != nil; {
-		texts = append(texts, *next)
-		next = (**C.char)(unsafe.Add(unsafe.Pointer(next), unsafe.Sizeof(*next)))
+	var count C.size_t
+	texts := C.copy_environ(&count)
+	if texts == nil {
+		panic("no memory for a copy of the environment")
 	}
-	for _, text := range texts {
+	defer C.free(unsafe.Pointer(texts))
+	var entries []string
+	for _, text := range unsafe.Slice(texts, count) {
 		entries = append(entries, C.GoString(text))
 	}
 	return entries

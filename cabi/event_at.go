@@ -6,6 +6,7 @@ import "C"
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
@@ -19,7 +20,9 @@ func shim_go_event_at(
 	address string, o C.eb_at_options, adopted *C.eb_event_options, handle *C.uint64_t,
 ) (result C.int64_t) {
 	defer recoverPanic(&result)
-	refreshEnvironment()
+	if strings.Contains(address, "://") { // only a cluster needs it, and another thread may be changing it
+		refreshEnvironment()
+	}
 	var warnings connectionLog
 	var kept keptStrings
 	address = kept.add("address", address)

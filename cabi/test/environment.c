@@ -49,6 +49,10 @@ static void test_connect(void) {
 static void test_without_variable_at_start(void) {
     static char entry[64];
     check_at(NAME " is not set");
+    for (int i = 0; i < 1000; i++) { /* more than the library's first copy has room for */
+        snprintf(entry, sizeof entry, "FILLER_%d", i);
+        CHECK_EQ(setenv(entry, "", 1), 0);
+    }
     for (int i = 0; i < 2; i++) {
         const struct url url = refusing_server();
         snprintf(entry, sizeof entry, NAME "=%s", url.text);
@@ -63,11 +67,26 @@ static void test_without_variable_at_start(void) {
 static void test_with_variable_at_start(const char *at_start) {
     const struct url later = refusing_server();
     check_at(at_start);
-    CHECK_EQ(setenv(NAME, later.text, 1), 0);
-    check_at(later.text);
     CHECK_EQ(unsetenv(NAME), 0);
     check_at(at_start);
     CHECK(getenv(NAME) == NULL);
+    CHECK_EQ(setenv(NAME, later.text, 1), 0);
+    check_at(later.text);
+    CHECK_EQ(unsetenv(NAME), 0);
+    check_at(NAME " is not set");
+}
+
+/* The array is like one that setenv on another thread has just freed. */
+static void test_memory_reads_no_variable(void) {
+    extern char **environ;
+    char **const original = environ;
+    char *garbage[] = {(char *)8, NULL};
+    uint64_t broker = 0;
+    environ = garbage;
+    const int64_t status = eb_event_at(S("memory:"), NULL, NULL, &broker);
+    environ = original;
+    CHECK_EQ(status, EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
 /* The program starts itself again for each environment. */
@@ -79,6 +98,7 @@ int main(int count, char **arguments) {
         const struct url url = refusing_server();
         test_without_variable_at_start();
         test_connect();
+        test_memory_reads_no_variable();
         CHECK_EQ(setenv(NAME, url.text, 1), 0);
         execl(arguments[0], arguments[0], url.text, (char *)NULL);
     } else {
