@@ -101,8 +101,7 @@ func TestModules_Symbols(t *testing.T) {
 		}
 	}
 	require.True(t, slices.ContainsFunc(functions, marked.MatchString), "no symbol has the version %s", version)
-	assert.ElementsMatch(t, []string{"eventbroker::Records::stop", "eventbroker::Service::stop"}, unmarked,
-		"these functions need EVENTBROKER_VERSIONED or EVENTBROKER_DETAIL")
+	assert.Empty(t, unmarked, "these functions need EVENTBROKER_VERSIONED or EVENTBROKER_DETAIL")
 }
 
 // The functions that the compiler writes for a public class, and those of std::vector, cannot have a version.

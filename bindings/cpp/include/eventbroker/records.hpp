@@ -74,7 +74,7 @@ class Records {
 
     /// Ends all loops: a loop that waits at once, the others when their bodies have finished. The records of these
     /// bodies are acknowledged. Any thread may call it, and on Linux also a signal handler.
-    void stop() noexcept { eb_event_service_stop(member_->handle); }
+    EVENTBROKER_VERSIONED void stop() noexcept { eb_event_service_stop(member_->handle); }
 
     /// Returns a loop whose body gets 1 through size records at a time; size is at most 64. A batch has at most one
     /// record of each partition, or of each key with Order::key. After its first record, the loop waits at most for

@@ -66,9 +66,11 @@ class Service {
     /// If a cluster does not answer or a file stays locked, it waits until the timeout, or without a timeout for a few
     /// seconds.
     ///
-    /// To stop at SIGINT and SIGTERM, use run(). On Linux, a signal handler that interrupts wait() or another call of
-    /// the library may call stop(), which then returns at once.
-    std::vector<HeldRecord> stop(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
+    /// To stop at SIGINT and SIGTERM, use run(). On Linux, stop() returns at once in a signal handler that interrupts
+    /// wait() or another call of the library. If the signal interrupts your own code, it waits as usual, and so hangs
+    /// if a record's handler needs a lock of that code, for example in printf.
+    EVENTBROKER_VERSIONED std::vector<HeldRecord>
+    stop(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         return wait_until(EB_EVENT_UNTIL_STOPPED, timeout);
     }
 

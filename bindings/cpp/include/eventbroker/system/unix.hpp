@@ -3,8 +3,11 @@
 
 #include <unistd.h>
 
-#include <csignal>
-#include <ctime>
+#ifdef __linux__
+#include <sys/syscall.h>
+#endif
+
+#include <cstdint>
 
 /// Marks a definition that all shared libraries of a program share, also with -fvisibility=hidden. In detail, only
 /// libraries with the same version of the headers share it.
@@ -40,35 +43,41 @@ class Process {
     pid_t id_ = ::getpid();
 };
 
-#ifdef __APPLE__
+#ifndef __linux__
 /// Does nothing, because macOS sends SIGPIPE to the whole process. The library's handler discards it there.
 struct [[maybe_unused]] SigpipeGuard {};
 #else
 /// While it exists, this thread's write to a pipe without a reader fails, but raises no SIGPIPE. It cannot cover what
 /// stays in a buffer: after std::ios::sync_with_stdio(false), exit() repeats a failed write to std::cerr.
+///
+/// It calls the kernel directly, because <csignal> would take names from programs, such as kill and signal.
 class SigpipeGuard {
   public:
     SigpipeGuard() noexcept {
-        sigemptyset(&sigpipe_);
-        sigaddset(&sigpipe_, SIGPIPE);
-        ::pthread_sigmask(SIG_BLOCK, &sigpipe_, &mask_);
-        sigset_t pending;
-        was_pending_ = ::sigpending(&pending) == 0 && sigismember(&pending, SIGPIPE) == 1;
+        ::syscall(SYS_rt_sigprocmask, block, &sigpipe, &mask_, sizeof(Signals));
+        ::syscall(SYS_rt_sigpending, &pending_, sizeof(Signals));
     }
     SigpipeGuard(const SigpipeGuard &) = delete;
     SigpipeGuard &operator=(const SigpipeGuard &) = delete;
     ~SigpipeGuard() {
-        if (!was_pending_) { // otherwise the signal is the program's, and a write's signal merges with it
-            const std::timespec no_wait{};
-            ::sigtimedwait(&sigpipe_, nullptr, &no_wait);
+        if ((pending_ & sigpipe) == 0) { // otherwise the signal is the program's, and a write's signal merges with it
+            const std::int64_t no_wait[2] = {};
+            ::syscall(SYS_rt_sigtimedwait, &sigpipe, nullptr, no_wait, sizeof(Signals));
         }
-        ::pthread_sigmask(SIG_SETMASK, &mask_, nullptr);
+        if ((mask_ & sigpipe) == 0) {
+            ::syscall(SYS_rt_sigprocmask, unblock, &sigpipe, nullptr, sizeof(Signals));
+        }
     }
 
   private:
-    sigset_t sigpipe_;
-    sigset_t mask_; // of the thread, before the guard
-    bool was_pending_;
+    using Signals = std::uint64_t; // a bit for each
+
+    static constexpr Signals sigpipe = Signals{1} << (13 - 1);
+    static constexpr long block = 0;
+    static constexpr long unblock = 1;
+
+    Signals mask_ = 0; // of the thread, before the guard
+    Signals pending_ = 0;
 };
 #endif
 

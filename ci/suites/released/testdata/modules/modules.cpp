@@ -22,6 +22,8 @@
 
 using namespace eventbroker;
 
+[[maybe_unused]] static bool kill, signal; // the headers do not include <csignal>
+
 #ifdef HAS_LOGGER
 static void drop_line(Logger::Level, std::string_view) {}
 #endif
