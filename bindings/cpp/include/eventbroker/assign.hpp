@@ -173,12 +173,12 @@ inline assign::Assigned read_assigned(const std::int64_t *words, std::int64_t) {
 /// names, each with a length and padding, and has 4 bytes for each partition.
 inline std::int64_t estimate_assigned(const WordWriter &frame,
                                       const std::map<std::string, std::int64_t> &partitions_by_topic) {
-    constexpr std::int64_t max_expected = 10'000'000;
+    constexpr std::int64_t max_expected = 10'000'000; // the library refuses more partitions, so they get no memory
     std::int64_t partitions = 0;
     for (const auto &topic_and_count : partitions_by_topic) {
-        partitions += std::clamp<std::int64_t>(topic_and_count.second, 0, max_expected - partitions);
+        partitions += std::clamp<std::int64_t>(topic_and_count.second, 0, max_expected + 1 - partitions);
     }
-    return 2 * frame.size() + 4 * partitions;
+    return 2 * frame.size() + (partitions <= max_expected ? 4 * partitions : 0);
 }
 
 /// A function of the C interface that converts its input.

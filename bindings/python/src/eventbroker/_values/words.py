@@ -162,7 +162,7 @@ class WordReader:
         """
         count = self.number()
         frame = self._frame
-        halves = memoryview(frame).cast("i")  # of the words; a length fits the first half
+        halves = memoryview(frame).cast("i")  # of little-endian words; a length fits the first
         at = self._at // 4
         found = {}
         for _ in range(count):
