@@ -20,12 +20,12 @@ func shim_go_event_at(
 	address string, o C.eb_at_options, adopted *C.eb_event_options, handle *C.uint64_t,
 ) (result C.int64_t) {
 	defer recoverPanic(&result)
-	if strings.Contains(address, "://") { // only a cluster needs it, and another thread may be changing it
-		refreshEnvironment()
-	}
 	var warnings connectionLog
 	var kept keptStrings
 	address = kept.add("address", address)
+	if strings.Contains(address, "://") { // only a cluster needs variables, and another thread may be changing them
+		refreshEnvironment()
+	}
 	binary, wrongBinary := readSwitch("binary", o.binary)
 	options := eventbroker.Options{
 		Capacity:    int(o.capacity_per_partition),

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, MAX_KAFKA_NAME
-from eventbroker._native.ffi import address, take_words, word
+from eventbroker._native.ffi import pointer, take_words, word
 from eventbroker._native.no_wait import LARGE_COPY, run_signal_handlers
 from eventbroker._values.argument import check_int, encode
 
@@ -84,7 +84,7 @@ class ShortCall:
                 free = _free_buffers.pop()
             except IndexError:
                 buffer = (c_char * LARGE_COPY)()  # a larger result fails, and so releases the GIL
-                free = buffer, (address(addressof(buffer)), word(LARGE_COPY))
+                free = buffer, (pointer(addressof(buffer)), word(LARGE_COPY))
             try:
                 if (count := self.with_gil(*first + free[1])) > 0:
                     return read(free[0], count, topic, binary)
@@ -95,7 +95,7 @@ class ShortCall:
     def _call_without_gil(self, _handle: int, arguments: Arguments, *place: int) -> int:
         """Make the call. call and call_with_buffer choose the thread by the first argument."""
         if place:
-            arguments += (address(place[0]), word(place[1]))
+            arguments += (pointer(place[0]), word(place[1]))
         return self.without_gil(*arguments)
 
 

@@ -75,7 +75,7 @@ _FORKED_MESSAGE = (
 # ctypes converts an int to a pointer in half the time, and passes both alike if their sizes agree.
 _INT64 = c_void_p if sizeof(c_void_p) == sizeof(c_int64) else c_int64
 word: Callable[[int], object] = _INT64.from_param  # converts an argument; it cuts it to 64 bits
-address: Callable[[int], object] = c_void_p.from_param
+pointer: Callable[[int], object] = c_void_p.from_param
 
 # Any other status is an InternalError.
 _EXCEPTIONS: dict[int, type[Exception]] = {
