@@ -23,7 +23,8 @@ func shim_go_event_at(
 	var warnings connectionLog
 	var kept keptStrings
 	address = kept.add("address", address)
-	if strings.Contains(address, "://") { // only a cluster needs variables, and another thread may be changing them
+	// Only a cluster needs variables, and another thread may be changing them.
+	if kept.err == nil && strings.Contains(address, "://") {
 		refreshEnvironment()
 	}
 	binary, wrongBinary := readSwitch("binary", o.binary)
