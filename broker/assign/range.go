@@ -31,7 +31,7 @@ func Range(partitionsByTopic map[string]int, members []Member) (map[string]map[s
 	}
 	assigned := make(map[string]map[string][]int32, len(members)) // member => topic => partitions
 	for _, m := range members {
-		assigned[m.ID] = make(map[string][]int32)
+		assigned[m.ID] = make(map[string][]int32, min(len(m.Topics), len(partitionsByTopic)))
 	}
 	for topic, owners := range subscribers(partitionsByTopic, members) {
 		for i, partitions := range ranges(partitionsByTopic[topic], len(owners)) {
