@@ -91,7 +91,7 @@ func TestModules_Symbols(t *testing.T) {
 	var unmarked []string
 	functions := strings.Split(today.run(t, "readelf", "--relocs", "--wide", object), "\n\n") // each has its own section
 	for _, code := range functions {
-		names := submatches(`'\.rela?\.text\.(\w+)`, code)
+		names := submatches(`'\.rel.?\.text\.(\w+)`, code)
 		if len(names) == 0 || !ours.MatchString(names[0]) || strings.Contains(names[0], version) {
 			continue
 		}
