@@ -84,23 +84,6 @@ def call_with_buffer(
         _free_buffers.append(free)
 
 
-def poll_records(
-    call: Callable[..., int], arguments: tuple[object, ...], topic: str, binary: bool
-) -> list[BrokerRecord[Any]]:
-    """Do the same as call_with_buffer for a poll, in less time, and always on this thread."""
-    try:
-        free = _free_buffers.pop()
-    except IndexError:
-        free = _allocate(_SIZE)
-    try:
-        buffer, place = free
-        while (count := call(*arguments + place)) == BUFFER_TOO_SMALL:
-            buffer, place = _allocate_needed()
-        return read_broker_records(buffer, check(count), topic, binary)
-    finally:
-        _free_buffers.append(free)
-
-
 def _allocate(size: int) -> tuple[Buffer, _Place]:
     buffer = (c_char * size)()
     return buffer, (addressof(buffer), size)

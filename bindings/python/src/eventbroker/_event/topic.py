@@ -12,7 +12,12 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from eventbroker._calls.awaitable import acall, awaitable
 from eventbroker._calls.background_call import arun, call, needs_executor, run
 from eventbroker._calls.broker import raise_closed
-from eventbroker._calls.buffer import make_buffer, poll_records, read_consumer_records
+from eventbroker._calls.buffer import (
+    call_with_buffer,
+    make_buffer,
+    read_broker_records,
+    read_consumer_records,
+)
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import call_and_wait, get_slice, slices, this_thread, to_deadline
@@ -323,7 +328,9 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         if self._handle >= CONNECTED and needs_executor(self._handle):
             return run(partial(self.poll, max_records), partial(give_back, self._get_clone().retry))
         arguments = (self._handle or self._raise_closed(), check_int("max_records", max_records))
-        return poll_records(abi.event_consumer_poll, arguments, self._name, self._binary)
+        return call_with_buffer(
+            abi.event_consumer_poll, arguments, read_broker_records, self._name, self._binary
+        )
 
     def ack(self, partition: int, offset: int) -> bool:
         """Acknowledge a record that poll returned. See EventBroker.ack."""
