@@ -91,7 +91,7 @@ static void submit(struct request *request) {
     wake(&has_requests);
 }
 
-/* Returns the answer, or EB_OK if there is none yet. */
+/* Returns the status of the stop, or EB_OK if the other thread has not finished it yet. */
 static int64_t take_answer(struct request *request) {
     if (__atomic_exchange_n(&request->state, ABANDONED, __ATOMIC_SEQ_CST) != ANSWERED)
         return EB_OK;

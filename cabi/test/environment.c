@@ -76,7 +76,7 @@ static void test_with_variable_at_start(const char *at_start) {
     check_at(NAME " is not set");
 }
 
-/* The array is like one that setenv on another thread has just freed. */
+/* The invalid pointer imitates an environ that setenv on another thread has just freed. */
 static void test_memory_reads_no_variable(void) {
     extern char **environ;
     char **const original = environ;

@@ -104,7 +104,7 @@ func TestModules_Symbols(t *testing.T) {
 	assert.Empty(t, unmarked, "these functions need EVENTBROKER_VERSIONED or EVENTBROKER_DETAIL")
 }
 
-// The functions that the compiler writes for a public class, and those of std::vector, cannot have a version.
+// Public classes must keep their layouts, because the symbols of their implicit functions and of std::vector have no version.
 func TestModules_Layouts(t *testing.T) {
 	t.Parallel()
 	releases := releasesWithSameLayouts(t)
@@ -134,7 +134,7 @@ func cppLayouts(t *testing.T, tr tree) map[string]string {
 	return layouts
 }
 
-// fields returns the names and offsets of the fields in one of our classes, also in its bases and in those fields.
+// fields returns the name and offset of each field in one of our classes. It includes inherited and nested fields.
 func (l cppLister) fields(id string) (text string) {
 	n := l.nodes[id]
 	if slices.Contains([]string{"Typedef", "ElaboratedType", "CvQualifiedType"}, n.XMLName.Local) {
