@@ -426,6 +426,8 @@ func stepOf(s surface.System) object {
 		}
 		seen[op.Returns] = true
 		if op.Name == "calls_of" {
+			pair := &surface.Tuple{Fields: surface.Received.Fields[:2]}
+			results = append(results, describe(value(surface.List{Of: pair}, returned), "calls_of without attempts."))
 			results = append(results, describe(array(ref("string"), nil), "Deprecated: only the payloads of calls_of."))
 		}
 	}

@@ -31,10 +31,15 @@ func TestRun_FormsOfCallsOf(t *testing.T) {
 		"[[0, x, 1]]": {ok, ok},
 		"[[0, x, 2]]": {failed, ok},
 		"[[0, z, 1]]": {failed, failed},
+		"[[0, x]]":    {ok, ok},
+		"[[1, x]]":    {failed, ok},
+		"[[0, z]]":    {failed, failed},
 		"[x]":         {ok, ok},
 		"[z]":         {failed, failed},
 		"[x, x]":      {failed, failed},
 		"[]":          {failed, failed},
+
+		"[{for: i, from: 0, to: 0, each: [[$(i), x]]}]": {ok, ok},
 	} {
 		for i, name := range []string{"long-form", "short-form"} {
 			code, out, stderr := conform(t, "run", callsOf(t, result), stub(name), "--json=-")

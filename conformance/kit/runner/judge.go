@@ -42,8 +42,8 @@ func JudgeIn(profiles profile.Selection, c *corpus.Case, r adapter.Response, err
 	for i, step := range c.Steps {
 		want := adapter.Result{Value: step.Returns, Error: native(step.Raises, errors)}
 		got := r.Results[0][i]
-		if step.HasShortForm() {
-			got.Value = corpus.ShortForm(step.Call.Op, got.Value)
+		if step.Call.Op == corpus.CallsOf {
+			got.Value = corpus.InFormOf(step.Returns, got.Value)
 		}
 		if op, _ := system.FindAny(step.Call.Op); got.Error == "" {
 			got.Value = inFormOfCase(c.System, op, got.Value, want.Value, errors)
