@@ -124,7 +124,7 @@ cases:
       - {call: [calls_of, u, B], returns: [[0, from-t, 1]]}
 
   - id: pubsub-drain-takes-what-a-handler-publishes-to-its-own-topic
-    spec: [PS-05]
+    spec: [PS-05, PS-21]
     why: subscriptions that were served before get the new message in the next drain
     new: []
     steps:
@@ -141,7 +141,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, m0, 1], [1, m1, 1]]}
 
   - id: pubsub-drain-follows-a-chain-of-publishes
-    spec: [PS-05]
+    spec: [PS-05, PS-21]
     why: handlers can publish messages for other handlers
     new: []
     steps:

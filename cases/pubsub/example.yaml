@@ -2,7 +2,7 @@
 system: pubsub
 cases:
   - id: pubsub-example-of-the-description
-    spec: [PS-01, PS-02, PS-04, PS-05, PS-06]
+    spec: [PS-01, PS-02, PS-04, PS-05, PS-06, PS-21]
     why: a message that fails with one subscription is offered again only to that subscription
     new: []
     steps:
@@ -43,7 +43,7 @@ cases:
       - {call: [unsubscribe, orders, billing], returns: false}
 
   - id: pubsub-example-of-a-replay
-    spec: [PS-09, PS-02]
+    spec: [PS-09, PS-02, PS-21]
     why: a new subscription gets older messages only after a seek
     new: []
     steps:

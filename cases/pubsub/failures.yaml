@@ -59,7 +59,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, a, 1], [0, a, 2]]}
 
   - id: pubsub-failure-leaves-the-others-alone
-    spec: [PS-06]
+    spec: [PS-06, PS-21]
     why: a failure must not affect other subscriptions
     new: []
     steps:
@@ -111,7 +111,7 @@ cases:
       - {call: [calls_of, u, C], returns: [[0, b, 1]]}
 
   - id: pubsub-failure-behind-work-of-the-handler-keeps-the-work
-    spec: [PS-03, PS-06]
+    spec: [PS-03, PS-06, PS-21]
     why: what a handler did with the broker stays done, even if the message then fails
     new: []
     steps:
@@ -125,7 +125,7 @@ cases:
       - {call: [calls_of, u, B], returns: [[0, x, 1], [1, z, 1]]}
 
   - id: pubsub-failure-offered-before-what-was-published-since
-    spec: [PS-06, PS-04]
+    spec: [PS-06, PS-04, PS-21]
     why: the failed message comes before newer ones
     new: []
     steps:
@@ -155,7 +155,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, b, 1], [2, c, 1], [2, c, 2]]}
 
   - id: pubsub-failures-of-different-messages-do-not-add-up
-    spec: [PS-06]
+    spec: [PS-06, PS-21]
     why: each message fails once, and is then confirmed
     new: []
     steps:

@@ -12,7 +12,7 @@ cases:
       - {call: [publish, t, c], returns: 2}
 
   - id: pubsub-publish-of-the-same-payload-twice-is-two-messages
-    spec: [PS-01, PS-05]
+    spec: [PS-01, PS-05, PS-21]
     why: equal payloads are different messages
     new: []
     steps:
@@ -24,7 +24,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, a, 1]]}
 
   - id: pubsub-publish-to-an-absent-topic-is-minus-1
-    spec: [PS-01]
+    spec: [PS-01, PS-21]
     why: an unknown topic is no error, and publish must not create it
     new: []
     steps:
@@ -120,7 +120,7 @@ cases:
       - {call: [publish, t, {repeat: x, times: 1024}], returns: -1}
 
   - id: pubsub-handler-gets-the-payload-unchanged
-    spec: [PS-01, PS-03]
+    spec: [PS-01, PS-03, PS-21]
     why: a payload may have blanks or be empty, and a name may be long
     new: []
     steps:
@@ -132,7 +132,7 @@ cases:
       - {call: [calls_of, t, {repeat: a, times: 64}], returns: [[0, "", 1], [1, " é€\n", 1]]}
 
   - id: pubsub-payload-keeps-nul-emoji-and-its-length
-    spec: [PS-01, PS-03]
+    spec: [PS-01, PS-03, PS-21]
     why: a payload may have any character, and 1,024 bytes
     new: []
     steps:

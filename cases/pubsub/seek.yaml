@@ -2,7 +2,7 @@
 system: pubsub
 cases:
   - id: pubsub-seek-back-replays
-    spec: [PS-09]
+    spec: [PS-09, PS-21]
     why: all messages from the offset on are delivered again
     new: []
     steps:
@@ -434,7 +434,7 @@ cases:
       - {call: [drain], returns: 0}
 
   - id: pubsub-seek-to-messages-that-all-have-confirmed
-    spec: [PS-01, PS-09]
+    spec: [PS-01, PS-09, PS-21]
     why: a topic without retain keeps messages that all subscriptions have confirmed
     new: []
     steps:

@@ -2,7 +2,7 @@
 system: pubsub
 cases:
   - id: pubsub-subscribe-starts-at-the-end
-    spec: [PS-02, PS-04]
+    spec: [PS-02, PS-04, PS-21]
     why: a new subscription only gets new messages
     new: []
     steps:
@@ -69,7 +69,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, a, 1]]}
 
   - id: pubsub-subscribe-names-are-exact
-    spec: [PS-02]
+    spec: [PS-02, PS-21]
     why: subscriptions are found by their whole name, and case matters
     new: []
     steps:

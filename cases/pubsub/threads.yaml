@@ -2,6 +2,9 @@
 # These cases hold for any dispatcher with threads, also for a pool of two, and for one that delivers only after a drain.
 # A gate that is open from the beginning counts calls. No case waits more than three times, so that a wrong broker fails
 # at a step, and not at the timeout of the case.
+#
+# The kit adds a case with threads for each synchronous case of this folder that names PS-21; see deriveLanes in
+# conformance/kit/corpus.
 system: pubsub
 cases:
   - id: pubsub-threads-stuck-handler-holds-up-no-publisher
@@ -323,17 +326,140 @@ cases:
       - {call: [calls_of, u, C], returns: [{for: i, from: 0, to: 199, each: [[$(i), x, 1]]}]}
       - {call: [publish, u, x], returns: 200}
 
+  - id: pubsub-threads-offset-stays-at-a-failed-message
+    spec: [PS-04, PS-21]
+    why: a failure moves the position neither past its message nor back to a confirmed one
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{match: m1, times: 1, ret: false}, {match: m1, do: [[gate, a]]}]], returns: null}
+      - {for: i, from: 0, to: 2, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [offset, t, A], returns: 1}
+
+  # B's call comes after A's handler has ended. So the next call of A has had its chance by then.
+  - id: pubsub-threads-failed-message-ends-with-its-subscription
+    spec: [PS-08, PS-21]
+    why: a call that fails after unsubscribe is not repeated
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [open, ended], returns: null}
+      - {call: [subscribe, t, A, [{times: 1, do: [[gate, a], [gate, ended]], ret: false}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [unsubscribe, t, A], returns: true}
+      - {call: [open, a], returns: null}
+      - {call: [reached, ended, 1], returns: null}
+      - {call: [subscribe, t, B, [{times: 2, ret: false}, {do: [[gate, b]]}]], returns: null}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1]]}
+
+  - id: pubsub-threads-old-call-does-not-move-a-new-subscription
+    spec: [PS-10, PS-08, PS-02, PS-21]
+    why: the handler of an ended subscription confirms its message, while a new one has the same name
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{do: [[gate, old]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, old, 1], returns: null}
+      - {call: [unsubscribe, t, A], returns: true}
+      - {call: [subscribe, t, A, [{match: m3, do: [[gate, new]]}]], returns: null}
+      - {call: [publish, t, m2], returns: 2}
+      - {call: [open, old], returns: null}
+      - {call: [publish, t, m3], returns: 3}
+      - {call: [drain], returns: 0}
+      - {call: [reached, new, 1], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1], [2, m2, 1], [3, m3, 1]]}
+      - {call: [unsubscribe, t, A], returns: true}
+
+  - id: pubsub-threads-handler-calls-the-broker-beside-a-stuck-one
+    spec: [PS-03, PS-08, PS-21]
+    why: a handler may end a stuck subscription, create a topic, subscribe and publish
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{do: [[gate, a]]}]], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - call: [subscribe, t, B, [{do: [[unsubscribe, t, A], [create_topic, u], [subscribe, u, C, [{do: [[gate, c]]}]], [publish, u, x]]}]]
+        returns: null
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, c, 1], returns: null}
+      - {call: [calls_of, u, C], returns: [[0, x, 1]]}
+      - {call: [unsubscribe, t, A], returns: false}
+
+  - id: pubsub-threads-seek-is-not-lost-to-a-failure
+    spec: [PS-09, PS-21]
+    why: a call fails during a seek or just before it; either way, the older message comes, and then the failed one
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [subscribe, t, A, [{match: m0, do: [[gate, b]]}, {times: 1, do: [[gate, a]], ret: false}]], returns: null}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [open, a], returns: null}
+      - {call: [seek, t, A, 0], returns: true}
+      - {call: [drain], returns: 0}
+      - {call: [reached, b, 1], returns: null}
+
+  - id: pubsub-threads-seek-moves-only-its-subscription
+    spec: [PS-09, PS-04, PS-21]
+    why: neither another subscription of the topic nor one with the same name gets an older message
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [open, end], returns: null}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [publish, u, m0], returns: 0}
+      - {call: [subscribe, t, A, [{match: m1, do: [[gate, end]]}]], returns: null}
+      - {call: [subscribe, t, B, [{match: m1, do: [[gate, end]]}]], returns: null}
+      - {call: [subscribe, u, A, [{match: m1, do: [[gate, end]]}]], returns: null}
+      - {call: [seek, t, A, 0], returns: true}
+      - {call: [publish, t, m1], returns: 1}
+      - {call: [publish, u, m1], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [reached, end, 3], returns: null}
+      - {call: [calls_of, t, A], returns: [[0, m0, 1], [1, m1, 1]]}
+      - {call: [calls_of, t, B], returns: [[1, m1, 1]]}
+      - {call: [calls_of, u, A], returns: [[1, m1, 1]]}
+
+  # The last thread waits for the others, and then for the handlers. Each payload must be at the offset that its
+  # publisher has got, and B must begin at an instant during its subscribe.
   - id: concurrent-pubsub-offsets-are-distinct-and-consecutive
-    spec: [PS-21, PS-01]
-    why: publishers must get different offsets without gaps
+    spec: [PS-21, PS-01, PS-02]
+    why: publishers must get different offsets without gaps, and subscribers must get each payload at its offset
     new: [{dispatcher: lanes}]
     before:
       - {call: [create_topic, t], returns: true}
+      - {call: [open, published], returns: null}
+      - {call: [open, delivered], returns: null}
+      - {call: [subscribe, t, A, [{match: last, do: [[gate, delivered]]}]], returns: null}
     threads:
-      - [{for: i, from: 1, to: 50, each: [[publish, t, a]]}]
-      - [{for: i, from: 1, to: 50, each: [[publish, t, b]]}]
-      - [{for: i, from: 1, to: 50, each: [[publish, t, c]]}]
-      - [{for: i, from: 1, to: 50, each: [[publish, t, d]]}]
+      - [{for: i, from: 1, to: 45, each: [[publish, t, a$(i)]]}, [gate, published]]
+      - [{for: i, from: 1, to: 45, each: [[publish, t, b$(i)]]}, [gate, published]]
+      - [{for: i, from: 1, to: 45, each: [[publish, t, c$(i)]]}, [gate, published]]
+      - - {for: i, from: 1, to: 20, each: [[publish, t, d$(i)]]}
+        - [subscribe, t, B, [{match: last, do: [[gate, delivered]]}]]
+        - {for: i, from: 21, to: 45, each: [[publish, t, d$(i)]]}
+        - [reached, published, 3]
+        - [publish, t, last]
+        - [drain]
+        - [reached, delivered, 2]
+        - [calls_of, t, A]
+        - [calls_of, t, B]
     rounds: 200
     check: linearizable
 

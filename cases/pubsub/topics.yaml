@@ -12,7 +12,7 @@ cases:
       - {call: [create_topic, u], returns: true}
 
   - id: pubsub-duplicate-create-keeps-the-log
-    spec: [PS-01]
+    spec: [PS-01, PS-21]
     why: a second create_topic must not remove messages
     new: []
     steps:
@@ -91,7 +91,7 @@ cases:
       - {call: [publish, t, a], returns: 0}
 
   - id: pubsub-topic-is-found-by-its-exact-name
-    spec: [PS-01]
+    spec: [PS-01, PS-21]
     why: topics are found by their whole name, and case matters
     new: []
     steps:
@@ -104,7 +104,7 @@ cases:
       - {call: [publish, ORDERS, a], returns: 0}
 
   - id: pubsub-topics-count-their-offsets-by-themselves
-    spec: [PS-01]
+    spec: [PS-01, PS-21]
     why: each topic has its own offsets
     new: []
     steps:

@@ -12,7 +12,7 @@ cases:
       - {call: [unsubscribe, t, A], returns: false}
 
   - id: pubsub-unsubscribe-of-what-is-absent-is-false
-    spec: [PS-08]
+    spec: [PS-08, PS-21]
     why: an unknown topic or subscription is no error
     new: []
     steps:
@@ -81,7 +81,7 @@ cases:
       - {call: [calls_of, t, B], returns: [[0, a, 1], [1, b, 1]]}
 
   - id: pubsub-unsubscribe-itself-and-throw
-    spec: [PS-08, PS-06]
+    spec: [PS-08, PS-06, PS-21]
     why: an exception after unsubscribe changes nothing
     new: []
     steps:
@@ -326,7 +326,7 @@ cases:
       - {call: [calls_of, t, B], returns: []}
 
   - id: pubsub-unsubscribe-leaves-the-name-on-another-topic
-    spec: [PS-08]
+    spec: [PS-08, PS-21]
     why: the subscription with the same name on another topic still gets messages
     new: []
     steps:
@@ -339,7 +339,7 @@ cases:
       - {call: [drain], returns: 1}
 
   - id: pubsub-handler-replaces-its-own-subscription
-    spec: [PS-10, PS-08, PS-02]
+    spec: [PS-10, PS-08, PS-02, PS-21]
     why: the new subscription begins at the end, and the old one's confirmation does not move it
     new: []
     steps:

@@ -14,7 +14,7 @@ import (
 )
 
 // Load reads the cases of all files *.yaml and *.yml in a folder tree, in the order of the
-// files' names, and adds those with wrong arguments. It passes over hidden files and folders, and
+// files' names, and adds those for lanes and wrong arguments. It passes over hidden files and folders, and
 // editors' backups. Any other file with a similar name, such as a.yaml.txt, is an error, because its
 // cases would be missed. So is a corpus without cases. The error joins a [*Problem] for each mistake.
 func Load(fsys fs.FS) ([]Case, error) {
@@ -44,6 +44,7 @@ func load(fsys fs.FS, isNeeded func(name string) bool) ([]Case, error) {
 		problems = append(problems, err)
 		return nil
 	})
+	cases = append(cases, deriveLanes(cases)...)
 	derived := deriveWrongArguments(cases)
 	problems = append(problems, err, checkIDs(slices.Concat(cases, derived)))
 	if err := errors.Join(problems...); err != nil {

@@ -77,7 +77,8 @@ func (r *reader) readCase(n *yaml.Node, system surface.System) Case {
 	case fields["threads"] != nil:
 		r.absent(fields, "a case with threads", "steps")
 		r.concurrent(&c, n, fields, system)
-		if slices.ContainsFunc(surface.UnmodelledFeatures, func(feature string) bool { return r.needed[feature] }) {
+		isUnmodelled := func(feature string) bool { return r.needed[feature] && feature != surface.PubSubThreads }
+		if slices.ContainsFunc(surface.UnmodelledFeatures, isUnmodelled) {
 			r.fail(n.Line, "a case with threads may only call operations of the reference model")
 		}
 		if system.Name == "pubsub" { // a hello without "serial" may speak only for the event broker

@@ -40,7 +40,8 @@ func LoadSelected(fsys fs.FS, patterns []string) ([]Case, error) {
 	cases, err := load(fsys, func(name string) bool {
 		text, err := fs.ReadFile(fsys, name)
 		// The ids and clauses of derived cases stand in no file.
-		if err != nil || len(patterns) == 0 || bytes.Contains(text, []byte(wrongArguments)) {
+		hasDerived := bytes.Contains(text, []byte(wrongArguments)) || bytes.Contains(text, []byte(lanesClause))
+		if err != nil || len(patterns) == 0 || hasDerived {
 			return true
 		}
 		return slices.ContainsFunc(patterns, func(pattern string) bool { return mayMatch(text, pattern) })

@@ -45,6 +45,7 @@ const (
 	HalfDone          = "batch seen half done"
 	GaveUpEarly       = "gave up early"
 	SentTwice         = "id sent twice"
+	WrongDeliveries   = "deliveries contradict the results of publish"
 	NoOrder           = "no order of the calls"
 )
 

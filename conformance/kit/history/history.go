@@ -66,8 +66,7 @@ var ErrUntimed = errors.New(`the adapter returns no times of calls: it must reco
 // Check returns an error unless [Judge] can judge the histories of the script.
 func (s Script) Check() error { return checkCalls(s.System, slices.Concat(s.lists()...)...) }
 
-// checkCalls returns an error unless the system has histories that allow these calls. In pubsub, no result may
-// depend on when the handlers run.
+// checkCalls returns an error unless the system has histories that allow these calls.
 func checkCalls(system string, calls ...corpus.Call) error {
 	if slices.Contains(Systems, system) {
 		return nil
@@ -75,22 +74,7 @@ func checkCalls(system string, calls ...corpus.Call) error {
 	if system != "pubsub" {
 		return errors.New("there are no histories of " + system)
 	}
-	if slices.ContainsFunc(calls, dependsOnHandlers) {
-		return errors.New("a history of pubsub may only have create_topic, publish, subscribe and unsubscribe, without options and rules")
-	}
-	return nil
-}
-
-func dependsOnHandlers(c corpus.Call) bool {
-	switch c.Op {
-	case "publish", "unsubscribe":
-		return false
-	case "create_topic":
-		return len(c.Args) > 1
-	case "subscribe":
-		return !wire.Equal(c.Args[2:], []any{[]any{}})
-	}
-	return true
+	return checkPubSub(calls)
 }
 
 // Request returns the request that runs the script.

@@ -49,7 +49,9 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 		return Judgement{Illegal, a, op.topic(), h.Ops[i : i+1], nil}, nil
 	}
 	verdict := Linearizable
-	for _, topic := range h.withoutRefusals().byTopic() {
+	searched := h.withoutRefusals()
+	searched.Ops = slices.DeleteFunc(searched.Ops, Op.readsCalls)
+	for _, topic := range searched.byTopic() {
 		switch topic.check(topic.Ops, nil, limit) {
 		case porcupine.Illegal:
 			return topic.blame(limit), nil
@@ -57,7 +59,10 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 			verdict = Unknown
 		}
 	}
-	return Judgement{Verdict: verdict}, nil
+	if verdict == Unknown {
+		return Judgement{Verdict: Unknown}, nil
+	}
+	return h.judgeDeliveries(), nil
 }
 
 // blame explains an illegal history of one topic.

@@ -104,7 +104,7 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 		o.Detail = fmt.Sprintf("before the threads, step %d: %s instead of %s", d.Step+1, h.Ops[d.Step], expected(o.Case.Before[d.Step]))
 		return false
 	}
-	judgeHistory(o, round, h, response.Overlap)
+	judgeHistory(o, round, h.WithoutWaits(), response.Overlap)
 	return o.Verdict != Fail
 }
 

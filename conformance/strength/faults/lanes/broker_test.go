@@ -33,12 +33,14 @@ type topic struct {
 	log           []string
 	subscriptions []*subscription
 	lane          semaphore // for a fault
+	taken         int64     // offsets that publishers have taken, for a fault
 }
 
 type subscription struct {
 	name     string
 	handler  func(offset int64, payload string) error
 	next     int64
+	seeks    int // so that a call notices one
 	isActive bool
 	lane     semaphore
 }
@@ -98,8 +100,19 @@ func (b *broker) createTopic(name string) bool {
 func (b *broker) publish(name, payload string) int64 {
 	leave := b.enter()
 	t := b.topics[name]
+	if t == nil {
+		leave()
+		return -1
+	}
 	offset := int64(len(t.log))
 	b.yieldIf(publishRaces)
+	if b.fault == payloadsAreSwapped {
+		offset = t.taken
+		t.taken++
+		b.mu.Unlock()
+		time.Sleep(instant * time.Duration(2-offset%2))
+		b.mu.Lock()
+	}
 	t.log = append(t.log, payload)
 	leave()
 	if b.publishWakes || b.fault == publishCallsHandlers {
@@ -112,6 +125,9 @@ func (b *broker) subscribe(topicName, name string, handler func(int64, string) e
 	defer b.enter()()
 	t := b.topics[topicName]
 	s := &subscription{name: name, handler: handler, next: int64(len(t.log)), isActive: true, lane: make(semaphore, 1)}
+	if b.fault == lanesBeginAtZero {
+		s.next = 0
+	}
 	if b.fault == lanePerTopic {
 		s.lane = t.lane
 	}
@@ -125,6 +141,9 @@ func (b *broker) subscribe(topicName, name string, handler func(int64, string) e
 
 // find requires the lock.
 func (b *broker) find(topic, name string) *subscription {
+	if b.topics[topic] == nil {
+		return nil
+	}
 	for _, s := range b.topics[topic].subscriptions {
 		if s.name == name {
 			return s
@@ -153,7 +172,12 @@ func (b *broker) unsubscribe(topic, name string) bool {
 
 func (b *broker) seek(topic, name string, offset int64) bool {
 	defer b.enter()()
-	b.find(topic, name).next = offset
+	for _, s := range b.topics[topic].subscriptions {
+		if s.name == name || b.fault == seekMovesAll {
+			s.next = offset
+			s.seeks++
+		}
+	}
 	return true
 }
 
@@ -212,18 +236,39 @@ func (b *broker) deliver(t *topic, s *subscription) bool {
 	if b.fault == offsetMovesFirst {
 		s.next++
 	}
+	if b.skips(t, offset) {
+		s.next++
+		return true
+	}
+	seeks := s.seeks
 	err := b.call(s, offset, t.log[offset])
+	if s.seeks != seeks {
+		return true
+	}
 	s.next = offset
+	for _, other := range t.subscriptions {
+		if other != s && other.name == s.name && b.fault == positionHasOnlyAName {
+			other.next = offset + 1
+		}
+	}
 	switch {
 	case err == nil || b.fault == failureIsSkipped:
 		s.next++
 		return true
 	case errors.Is(err, errThrown) && b.fault == exceptionEndsTheLane:
 		s.isActive = false
+	case !s.isActive && b.fault == retryIgnoresTheEnd:
+		_ = b.call(s, offset, t.log[offset])
 	case b.fault == retriesKeepTheThread:
 		return b.backOff()
 	}
 	return false
+}
+
+// skips reports whether a fault loses the message. It requires the lock.
+func (b *broker) skips(t *topic, offset int64) bool {
+	isRepeat := offset > 0 && t.log[offset] == t.log[offset-1]
+	return (t.log[offset] == "" && b.fault == emptyPayloadIsLost) || (isRepeat && b.fault == repeatsAreSkipped)
 }
 
 // backOff requires the lock, and frees it for a second. It reports whether the broker is still open.

@@ -40,6 +40,13 @@ const (
 	publishRaces         fault = "Concurrent publishers get the same offset."
 	createRaces          fault = "Two threads create the same topic."
 	subscribeRaces       fault = "One of two concurrent subscriptions is lost."
+	payloadsAreSwapped   fault = "publish takes its offset first, and appends its payload later."
+	emptyPayloadIsLost   fault = "A lane takes an empty payload for no message."
+	repeatsAreSkipped    fault = "A lane skips a payload that equals the previous one."
+	lanesBeginAtZero     fault = "A new subscription gets the whole log."
+	positionHasOnlyAName fault = "The last call of an ended subscription moves a new one with its name."
+	retryIgnoresTheEnd   fault = "A failed message is offered again after unsubscribe."
+	seekMovesAll         fault = "seek moves all subscriptions of the topic."
 )
 
 func TestRightBrokersPass(t *testing.T) {
@@ -56,12 +63,14 @@ func TestTheCoreCatchesEachFault(t *testing.T) {
 		{fault: oneLane, pool: 1}, {fault: lanePerTopic}, {fault: sixteenLanes}, {fault: tasksWaitInThePool, pool: 8},
 		{fault: retriesKeepTheThread, pool: 4}, {fault: twoCallsAtATime}, {fault: offsetMovesFirst},
 		{fault: failureIsSkipped}, {fault: exceptionEndsTheLane}, {fault: unsubscribeIsLate}, {fault: unsubscribeWaits},
-		{fault: publishRaces}, {fault: createRaces}, {fault: subscribeRaces},
+		{fault: publishRaces}, {fault: createRaces}, {fault: subscribeRaces}, {fault: payloadsAreSwapped},
+		{fault: emptyPayloadIsLost}, {fault: repeatsAreSkipped}, {fault: lanesBeginAtZero},
+		{fault: positionHasOnlyAName}, {fault: retryIgnoresTheEnd}, {fault: seekMovesAll},
 	} {
 		outcomes := run(t, d).Outcomes
 		i := slices.IndexFunc(outcomes, runner.Outcome.Red)
 		if assert.NotEqual(t, -1, i, "No case of the core fails with this fault: %s", d.fault) {
-			t.Log(d.fault, outcomes[i].Case.ID, outcomes[i].Verdict)
+			t.Log(d.fault, outcomes[i].Case.ID, outcomes[i].Verdict, outcomes[i].Detail)
 		}
 	}
 }
