@@ -78,10 +78,9 @@ type mutateFlags struct {
 // A sourceFolder has the source of a system or a home, with its subfolders.
 type sourceFolder struct{ system, folder string }
 
-// mutated has the folder of each system. The pub-sub broker is missing, because most of it
-// is about time and threads, which the sequential cases cannot test.
+// mutated has the folder of each system.
 var mutated = []sourceFolder{
-	{"event", "broker/event"}, {"message", "broker/message"}, {"assign", "broker/assign"},
+	{"event", "broker/event"}, {"message", "broker/message"}, {"pubsub", "broker/pubsub"}, {"assign", "broker/assign"},
 }
 
 // homes have no cases of their own, and all their source is exempt.

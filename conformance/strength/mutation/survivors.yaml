@@ -396,3 +396,6 @@ broker/message:
   files:
     copy.go: {why: it copies a broker between clusters, tests: [broker/admin/transfer]}
     remote.go: {why: it carries calls to a cluster, tests: [broker/cluster]}
+
+broker/pubsub/disk:
+  package: {why: no adapter opens a file of pub-sub, tests: [broker/pubsub/disk]}
