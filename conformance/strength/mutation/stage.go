@@ -59,8 +59,8 @@ type session interface {
 }
 
 // limits begins a line for the shell. It limits memory and the size of files, because a mutant may allocate
-// or write without end.
-const limits = "ulimit -v 8000000; ulimit -f 2000000; "
+// or write without end. With the usual stacks, the 1,024 threads of the largest pool would exceed that memory.
+const limits = "ulimit -s 2048; ulimit -v 8000000; ulimit -f 2000000; "
 
 // withSession calls use with a session on a mutant. Its temporary files are removed even if a process is killed.
 func (s *stage) withSession(ctx context.Context, mutant int, marks string, use func(session) error) error {
