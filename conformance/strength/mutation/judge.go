@@ -192,7 +192,11 @@ func (r Result) due(fate Fate, err error) error {
 
 // panicking returns a mutant that panics in the function that every case calls.
 func (j *Judge) panicking() (Mutant, error) {
-	files, err := filepath.Glob(filepath.Join(j.Root, j.Folder, "*.go"))
+	folder := filepath.Join(j.Root, j.Folder)
+	if _, err := os.Stat(filepath.Join(folder, "engine")); err == nil { // C calls the engine of pub-sub directly
+		folder = filepath.Join(folder, "engine")
+	}
+	files, err := filepath.Glob(filepath.Join(folder, "*.go"))
 	if err != nil {
 		return Mutant{}, err
 	}
