@@ -109,7 +109,16 @@ static void blocking(void) {
     CHECK_EQ(eb_pubsub_end(worker), EB_OK);
 }
 
+static void without_a_pool(void) {
+    uint64_t worker = 7;
+    uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1);
+    CHECK_EQ(eb_pubsub_pool(broker, &worker), 0);
+    CHECK_EQ(worker, 0);
+    CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK);
+}
+
 int main(void) {
+    without_a_pool();
     time_out();
     closing();
     blocking();
