@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
 	"runtime/debug"
 	"syscall"
-	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
@@ -18,18 +16,12 @@ import (
 
 const version = "0.6.0"
 
-// exitInterrupted is a shell's exit code for a program that was interrupted.
-const exitInterrupted = 130
-
 func main() {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(400) // otherwise collecting garbage takes a third of the time for reading the cases
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, stop) }) // a later Ctrl-C ends the program at once
-	code := execute(ctx, os.Args[1:], os.Stdout, os.Stderr)
-	stop()
-	os.Exit(code)
+	ctx, stdout, stderr := interruptible()
+	os.Exit(execute(ctx, os.Args[1:], stdout, stderr))
 }
 
 // An exit ends the program with this exit code and no further message.
@@ -56,6 +48,8 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	cmd, err := root.ExecuteContextC(ctx)
 	var code exit
 	switch {
+	case errors.Is(context.Cause(ctx), syscall.EPIPE):
+		return exitClosedPipe
 	case ctx.Err() != nil:
 		cmd.PrintErrln("conform: interrupted")
 		return exitInterrupted

@@ -206,7 +206,6 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		run.Reports = withoutUnused(run.Reports)
 	}
 	run.Exit = runner.Exit(run.Reports, run.Stale)
-	// The files come first, because a closed pipe on standard output ends the program.
 	if err := errors.Join(f.files.writeRun(run, f.cases), report.Text(stdout, run, f.verbose)); err != nil {
 		return err
 	}
