@@ -51,7 +51,7 @@ try_go() {
     follows console broker/README.md
     printed 'billed book'
     tries broker/README.md 'go doc github.com/eventbroker/eventbroker/broker/event'
-    tries $install_page 'go install -C "$EVENTBROKER" ./broker/cmd/eventbroker'
+    tries $install_page 'go install -C "$EVENTBROKER" -buildvcs=false ./broker/cmd/eventbroker'
     "$GOPATH/bin/eventbroker" --version
 }
 
@@ -59,6 +59,13 @@ try_tutorial() {
     follows sh broker/docs/tutorial.md
     ./shop 1 ann book
     "$GOPATH/bin/eventbroker" find shop.db orders order-1
+}
+
+# Git refuses a checkout that another user owns, and Go asks Git for the commit unless a flag says otherwise.
+try_foreign_checkout() {
+    export GOENV=off GOFLAGS='' GIT_TEST_ASSUME_DIFFERENT_OWNER=1 GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+    ! git -C "$EVENTBROKER" status 2>/dev/null || die 'Git accepts the checkout'
+    runs "$(grep -rhoE --include='*.md' 'go install -C [^`&]*' "$EVENTBROKER")"
 }
 
 try_watermill() {
