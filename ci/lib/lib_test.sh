@@ -162,16 +162,17 @@ a_failed_build_leaves_no_old_report() (
     echo 'build_kit() { false; }' >>"$work/ci/lib/kit.sh"
     mkdir -p "$work/project/cases"
     cd "$work/project"
-    for file in cases/old.json old.xml linked known.txt cases/a.yaml 'my adapter.py'; do
-        echo old >"$file"
+    install -D -t "$work/conformance/cmd/conform" "$checkout/conformance/cmd/conform/report_starts.txt"
+    cp "$checkout/ci/suites/released/testdata/cb97c13/reports/report.json" cases/old.json
+    for file in old.xml linked summary; do
+        cp "$checkout/ci/suites/released/testdata/87d3b2d/reports/report.json" "$file"
     done
+    echo 'import sys' >adapter.py
     ln -s linked link
-    ln known.txt hard
     copied conform --junit old.xml --help
-    ! copied conform --cases cases --known-failing=known.txt --adapter "a=python3 'my adapter.py'" \
-        --json hard --html cases/a.yaml --badge 'my adapter.py' --markdown /dev/fd/3 3>>linked || fail 'the build passes'
-    ! copied conform --cases --json cases/a.yaml || fail 'the build passes'
-    for file in old.xml hard cases/a.yaml 'my adapter.py' linked; do
+    ! GITHUB_STEP_SUMMARY=summary copied conform --adapter 'a=python3 -m adapter' --json adapter.py \
+        --markdown summary --html /dev/fd/3 3>>linked || fail 'the build passes'
+    for file in old.xml adapter.py summary linked; do
         [[ -s $file ]] || fail "ci/conform destroys $file"
     done
     ! copied conform --cases cases --json cases/old.json --junit=old.xml --html link || fail 'the build passes'

@@ -80,8 +80,7 @@ func checkCommand() *cobra.Command {
 			if err := f.together(cmd.Flags().Changed, patterns); err != nil {
 				return err
 			}
-			inputs := slices.Concat([]string{f.file}, corpusInputs(f.cases), adapterInputs(f.targets.adapters...))
-			if err := f.files.prepare(cmd, inputs...); err != nil {
+			if err := f.files.prepare(cmd, f.file); err != nil {
 				return err
 			}
 			if f.file != "" {

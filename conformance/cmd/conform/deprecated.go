@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -27,8 +26,8 @@ func (p *scorePage) check(f *mutateFlags) error {
 	if p.file != "" && (f.sample > 0 || len(f.systems) > 0 || len(f.paths) > 0) {
 		return errors.New("--score: the page is about all changes of all systems, so --sample, --system and --path are not allowed")
 	}
-	if info, err := os.Stat(p.file); err == nil && isAmong(info, mutateInputs()) {
-		return fmt.Errorf("--score: %s is an input of the command", p.file)
+	if err := checkOverwrite(p.file); err != nil {
+		return fmt.Errorf("--score: %w", err)
 	}
 	return nil
 }
@@ -67,5 +66,5 @@ func (p *scorePage) write() error {
 	for _, m := range p.survivors {
 		fmt.Fprintf(&b, "- `%s`: %s\n", m, m.Reason)
 	}
-	return replaceFile(p.file, []byte(b.String()))
+	return writeReport(p.file, []byte(b.String()))
 }

@@ -115,6 +115,7 @@ func TestMutate_Score(t *testing.T) {
 	require.NoError(t, page.write())
 	written, err := os.ReadFile(page.file)
 	require.NoError(t, err)
+	assert.NoError(t, checkOverwrite(page.file))
 	assert.Contains(t, string(written), "\n| event | 4 | 2 | 1 | 1 | 1 (25.0 %) | 100.0 % |\n")
 	assert.Contains(t, string(written), "\n- `a.go:7 f: 8 => 9`: the table grows\n")
 }

@@ -31,7 +31,7 @@ func explainCommand() *cobra.Command {
 				return errors.New("a CASE is missing: conform list shows all cases")
 			}
 			cases, err := selectCases(folder, patterns)
-			if err := errors.Join(err, files.prepare(cmd, corpusInputs(folder)...)); err != nil {
+			if err := errors.Join(err, files.prepare(cmd)); err != nil {
 				return err
 			}
 			if files.needsDocument() {

@@ -82,8 +82,8 @@ func (f *reportFiles) needsDocument() bool { return f.html+f.json+f.markdown+f.b
 // isStdout also accepts /dev/stdout, because opening it again would empty a file that it is redirected to.
 func isStdout(name string) bool { return name == "-" || name == "/dev/stdout" }
 
-// prepare returns an error if a file cannot be written, or would overwrite another report or one
-// of the inputs. So a wrong path fails before the run. It leaves all files as they are. If a report
+// prepare returns an error if a file cannot be written, or is no report, or is also named by another flag or
+// among the inputs. So a wrong path fails before the run. It leaves all files as they are. If a report
 // goes to standard output, it sends the command's other output to standard error.
 func (f *reportFiles) prepare(cmd *cobra.Command, inputs ...string) error {
 	taken := slices.Clone(inputs)
@@ -109,6 +109,9 @@ func (f *reportFiles) prepare(cmd *cobra.Command, inputs ...string) error {
 		}
 		if isAmong(info, taken) {
 			return fmt.Errorf("--%s: another argument names the file %s, too", file.flag, file.name)
+		}
+		if err := checkOverwrite(file.name); err != nil {
+			return fmt.Errorf("--%s: %w", file.flag, err)
 		}
 		taken = append(taken, file.name)
 	}
@@ -160,33 +163,7 @@ func (f *reportFiles) writeFile(name string, write func(io.Writer) error) error 
 	if err := write(&b); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	return replaceFile(name, b.Bytes())
-}
-
-// replaceFile writes a new file and renames it, so that a kill or a full disk leaves no half report.
-// It writes in place to a link, a pipe or a device, and if the folder does not allow the new file.
-func replaceFile(name string, data []byte) error {
-	const mode = 0o666
-	old, _ := os.Lstat(name) // nil for a new file
-	if old != nil && !old.Mode().IsRegular() {
-		return os.WriteFile(name, data, mode)
-	}
-	file, err := os.OpenFile(fmt.Sprintf("%s.%d.tmp", name, os.Getpid()), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
-	if err != nil {
-		return os.WriteFile(name, data, mode)
-	}
-	defer func() { _ = os.Remove(file.Name()) }() // it is gone after the rename
-	if old != nil {
-		_ = file.Chmod(old.Mode()) // some file systems have no modes
-	}
-	_, err = file.Write(data)
-	if err := errors.Join(err, file.Close()); err != nil {
-		return err
-	}
-	if os.Rename(file.Name(), name) != nil { // for example, a container has mounted the file
-		return os.WriteFile(name, data, mode)
-	}
-	return nil
+	return writeReport(name, b.Bytes())
 }
 
 func origin() report.Origin {

@@ -5,16 +5,14 @@ import (
 	"encoding/json"
 	"io"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/spf13/cobra"
 )
 
-// emptyOldReports empties the files that the command is to write, so that no end of the program leaves an earlier
+// emptyOldReports empties the reports that the command is to replace, so that no end of the program leaves an earlier
 // run's results there, not even a kill. Emptying keeps their links and modes for the new reports. It returns the files.
 func emptyOldReports(root *cobra.Command, args []string) (emptied []string) {
 	cmd, args := cutCommand(root, args)
@@ -24,11 +22,11 @@ func emptyOldReports(root *cobra.Command, args []string) (emptied []string) {
 	reports, inputs := filesNamed(cmd, args)
 	for _, name := range reports {
 		info, err := os.Stat(name)
-		if err != nil || !info.Mode().IsRegular() || streamName.MatchString(name) || isAmong(info, inputs) {
+		if err != nil || !info.Mode().IsRegular() || isAmong(info, inputs) || checkOverwrite(name) != nil {
 			continue
 		}
-		// If the flag lacks its value, it has taken an input.
-		if corpus.IsCaseFile(filepath.Base(name)) || (cmd.Name() == "diff" && mayBeInputOfDiff(name, len(inputs))) {
+		// If the flag lacks its value, it has taken another flag, or an input of diff.
+		if isStream(name) || strings.HasPrefix(name, "-") || (cmd.Name() == "diff" && mayBeInputOfDiff(name, len(inputs))) {
 			continue
 		}
 		// A file that must not be written stays. For that file, prepare reports the error.
@@ -67,9 +65,6 @@ func cutCommand(root *cobra.Command, args []string) (*cobra.Command, []string) {
 // parser of flags, because that stops at the first mistake.
 func filesNamed(cmd *cobra.Command, args []string) (reports map[string]string, inputs []string) {
 	reports = map[string]string{}
-	if cmd.Name() == "mutate" {
-		inputs = mutateInputs()
-	}
 	flag, hasFlags := "", true
 	for _, word := range args {
 		hasFlags = hasFlags && word != "--"
@@ -79,14 +74,9 @@ func filesNamed(cmd *cobra.Command, args []string) (reports map[string]string, i
 				continue
 			}
 		}
-		switch {
-		case hasFlags && writesReport(cmd, flag):
+		if hasFlags && writesReport(cmd, flag) {
 			reports[flag] = word
-		case flag == "cases":
-			inputs = append(inputs, corpusInputs(word)...)
-		case flag == "adapter":
-			inputs = append(inputs, adapterInputs(word)...)
-		default:
+		} else {
 			inputs = append(inputs, word)
 		}
 		flag = ""
@@ -102,10 +92,6 @@ func writesReport(cmd *cobra.Command, name string) bool {
 	_, found := flag.Annotations[reportAnnotation]
 	return found
 }
-
-// streamName matches the names of open files, such as a log to which standard error is redirected. It also matches a
-// flag in place of a name.
-var streamName = regexp.MustCompile(`^(-|/dev/std|/dev/fd/|/proc/)`)
 
 // mayBeInputOfDiff reports whether a file has JSON, even damaged JSON. A report of diff counts only if the command
 // has fewer than two inputs.

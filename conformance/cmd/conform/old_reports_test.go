@@ -13,6 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These are the beginnings of reports.
+const (
+	oldDiff = `{"format": 1, "title": "old", "diff": {}}`
+	oldPage = "### ✅ 1 of 1 judged case passed\n\n| surface | passed | failed |"
+)
+
 // inFolderWith changes into a new folder with these files.
 func inFolderWith(t *testing.T, files map[string]string) {
 	t.Chdir(t.TempDir())
@@ -38,19 +44,19 @@ func TestOldReports_AreGoneAfterAnEarlyEnd(t *testing.T) {
 		"explain --html old",
 		"mutate --score old",
 	} {
-		inFolderWith(t, map[string]string{"old": `{"diff": {}}`, "broken.yaml": "["})
+		inFolderWith(t, map[string]string{"old": oldDiff, "broken.yaml": "["})
 		code, _, _ := conform(t, strings.Fields(line)...)
 		assert.Equal(t, runner.ExitUsage, code, line)
 		assert.NoFileExists(t, "old", line)
 	}
 
-	inFolderWith(t, map[string]string{"old": "<!doctype html>"})
+	inFolderWith(t, map[string]string{"old": oldPage})
 	conform(t, "diff", "missing", "--html", "old")
 	assert.NoFileExists(t, "old")
 }
 
 func TestOldReports_OtherFilesStay(t *testing.T) {
-	const damaged = "{\n<<<<<<< HEAD"
+	const damaged = `{"format": 1, "title": "old",` + "\n<<<<<<< HEAD"
 	for _, line := range []string{
 		"run --json kept --help",
 		"run -h --json kept",
@@ -61,11 +67,10 @@ func TestOldReports_OtherFilesStay(t *testing.T) {
 		"run --json -",
 		"run --misspelt-failing kept --json kept",
 		"diff --html kept other",
-		"explain --json a.yaml",
 		"run --cases --json a.yaml",
 		"diff --html changes other",
 	} {
-		files := map[string]string{"kept": damaged, "-": damaged, "a.yaml": damaged, "changes": `{"diff": {}}`}
+		files := map[string]string{"kept": damaged, "-": damaged, "a.yaml": failingCase, "changes": oldDiff}
 		inFolderWith(t, files)
 		conform(t, strings.Fields(line)...)
 		for name, content := range files {
@@ -76,11 +81,11 @@ func TestOldReports_OtherFilesStay(t *testing.T) {
 
 // A kill gives the program no time, so the file must be empty before the run.
 func TestOldReports_AreEmptyDuringTheRun(t *testing.T) {
-	inFolderWith(t, map[string]string{"old": "green", "cases/a.yaml": failingCase})
+	inFolderWith(t, map[string]string{"old": oldPage, "cases/a.yaml": failingCase})
 	before, err := os.Stat("old")
 	require.NoError(t, err)
 	code, _, _ := interrupted(t, "old", 1, "run", "--cases=cases", "--junit=old", "--timeout=1h",
-		`--adapter=mine=echo started>>o"l"d && `+adaptertest.Line("hangs"))
+		`--adapter=mine=echo started>>old && `+adaptertest.Line("hangs"))
 	assert.Equal(t, exitInterrupted, code)
 	assert.Regexp(t, `^started\s+$`, contents(t, "old"))
 	after, err := os.Stat("old")
@@ -89,52 +94,12 @@ func TestOldReports_AreEmptyDuringTheRun(t *testing.T) {
 }
 
 func TestOldReports_Links(t *testing.T) {
-	inFolderWith(t, map[string]string{"linked": "green", "copy": "green"})
+	inFolderWith(t, map[string]string{"linked": oldPage, "copy": oldPage})
 	textfiletest.Symlink(t, "linked", "soft")
 	require.NoError(t, os.Link("copy", "hard"))
 	conform(t, "run", "--json=soft", "--html=hard", "--no-such-flag")
 	assert.Empty(t, contents(t, "soft"))
 	assert.NoFileExists(t, "hard")
-	assert.Equal(t, "green", contents(t, "copy"))
+	assert.Equal(t, oldPage, contents(t, "copy"))
 }
 
-func TestInputs_AreNeverOverwritten(t *testing.T) {
-	const comment = "# kept\n"
-	files := map[string]string{
-		"known": comment, "history": comment, "my adapter": comment,
-		"cases/below/a.yaml": failingCase, "cases/CONTRACT.md": comment, "cases/strict.md": comment,
-	}
-	adapter := `--adapter=mine=sh "my adapter"`
-	for _, tc := range []struct {
-		input string
-		args  []string
-	}{
-		{"known", []string{"run", "--cases=cases", "--known-failing", "known", adapter}},
-		{"my adapter", []string{"run", "--cases=cases", adapter}},
-		{"my adapter", []string{"check", adapter}},
-		{"history", []string{"check", "--history=history"}},
-		{"cases/below/a.yaml", []string{"run", "--cases=cases", adapter}},
-		{"cases/below/a.yaml", []string{"check", "--cases=cases", adapter, "*"}},
-		{"cases/below/a.yaml", []string{"explain", "--cases=cases/below/a.yaml", "*"}},
-		{"cases/CONTRACT.md", []string{"explain", "--cases=cases", "*"}},
-		{"cases/strict.md", []string{"explain", "--cases=cases", "*"}},
-		{"known", []string{"diff", "history", "known"}},
-	} {
-		inFolderWith(t, files)
-		require.NoError(t, os.Link(tc.input, "hard"))
-		textfiletest.Symlink(t, tc.input, "soft")
-		for _, name := range []string{tc.input, "hard", "soft"} {
-			code, _, stderr := conform(t, append(tc.args, "--json", name)...)
-			assert.Equal(t, runner.ExitUsage, code, tc)
-			assert.Contains(t, stderr, "--json: another argument names the file "+name, tc)
-			assert.Equal(t, files[tc.input], contents(t, name), tc)
-		}
-	}
-}
-
-func TestInputs_AReportMayLieAmongTheCases(t *testing.T) {
-	inFolderWith(t, map[string]string{"a.yaml": failingCase, "strict.md": "old"})
-	_, _, stderr := conform(t, "run", "--cases=.", stub("faithful"), "--markdown=strict.md")
-	assert.Empty(t, stderr)
-	assert.Contains(t, contents(t, "strict.md"), "judged case")
-}

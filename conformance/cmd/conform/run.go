@@ -168,8 +168,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	if err != nil {
 		return err
 	}
-	inputs := slices.Concat([]string{f.known}, corpusInputs(f.cases), adapterInputs(f.targets.adapters...))
-	if err := f.files.prepare(cmd, inputs...); err != nil {
+	if err := f.files.prepare(cmd, f.known); err != nil {
 		return err
 	}
 	ctx, stdout := cmd.Context(), cmd.OutOrStdout()
