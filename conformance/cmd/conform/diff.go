@@ -9,8 +9,10 @@ import (
 	"github.com/spf13/cobra"
 )
 
-const diffLong = `Compare two reports that run or check wrote with --json. Results belong together
-if they have the same case and the same surface name.
+const diffLong = `Compare two reports that run or check wrote with --json. The old one may also be
+from run --write-baseline. Results belong together if they have the same case
+and the same surface name. If the list of known failures had a case as flaky,
+the case is neither newly failing nor mended.
 
   newly failing   fails now, and did not fail before or is new; or returned a
                   wrong result before, and crashes or times out now; or failed

@@ -42,7 +42,7 @@ func readInput(name string, warnings io.Writer) ([]byte, error) {
 // reportFiles are the flags that ask for reports.
 type reportFiles struct {
 	html, json, markdown, badge, junit string
-	commit                             string
+	baseline, commit                   string
 
 	stdout io.Writer // for the report that goes to standard output; nil if there is no such report
 }
@@ -87,7 +87,10 @@ func isStdout(name string) bool { return name == "-" || name == "/dev/stdout" }
 // goes to standard output, it sends the command's other output to standard error.
 func (f *reportFiles) prepare(cmd *cobra.Command, inputs ...string) error {
 	taken := slices.Clone(inputs)
-	for _, file := range []struct{ flag, name string }{{"html", f.html}, {"json", f.json}, {"markdown", f.markdown}, {"badge", f.badge}, {"junit", f.junit}} {
+	for _, file := range []struct{ flag, name string }{
+		{"html", f.html}, {"json", f.json}, {"markdown", f.markdown}, {"badge", f.badge}, {"junit", f.junit},
+		{"write-baseline", f.baseline},
+	} {
 		switch {
 		case file.name == "":
 			continue
@@ -139,6 +142,7 @@ func (f *reportFiles) write(d *report.Document) error {
 // writeRun writes the reports of a run of the cases in a folder.
 func (f *reportFiles) writeRun(run report.Run, folder string) error {
 	err := f.writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
+	err = errors.Join(err, f.writeFile(f.baseline, func(w io.Writer) error { return report.Baseline(w, run, version) }))
 	if !f.needsDocument() {
 		return err
 	}

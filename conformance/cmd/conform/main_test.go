@@ -46,7 +46,7 @@ func TestHelp_EveryCommandHasAnExample(t *testing.T) {
 func TestHelp_NamesCasesOfTheCorpus(t *testing.T) {
 	all, err := builtInCases()
 	require.NoError(t, err)
-	patterns := regexp.MustCompile(`\b[a-z]+-\*|\b[a-z]+(-[a-z]+){3,}`).FindAllString(allHelp(), -1)
+	patterns := regexp.MustCompile(`\b([a-z]+-)+\*|\b[a-z]+(-[a-z]+){3,}`).FindAllString(allHelp(), -1)
 	assert.NotEmpty(t, patterns)
 	for _, p := range patterns {
 		_, err := corpus.Select(all, []string{p})

@@ -102,4 +102,3 @@ func TestOldReports_Links(t *testing.T) {
 	assert.NoFileExists(t, "hard")
 	assert.Equal(t, oldPage, contents(t, "copy"))
 }
-

@@ -77,7 +77,7 @@ func TestRecipe(t *testing.T) {
 			right, onlyCore := answering(0, 1), answering(0, 0) // the attempt belongs to an extension
 			reports := map[string][]byte{}
 			for _, adapter := range []string{right, onlyCore} {
-				runJob(t, recipe, adapter)
+				runJob(t, strings.Replace(recipe, "--json", "--write-baseline", 1), adapter)
 				reports[adapter] = []byte(contents(t, "new.json"))
 			}
 			for _, tc := range []struct {

@@ -80,11 +80,24 @@ The list of known failures has four columns, separated by blanks:
 
   # case                           surface  verdict  reason
   retry-of-the-delivery-in-flight  mine     fail     retry loses the delivery
+  pubsub-threads-*                 mine     flaky    messages have no order
 
-The case is an id or SYSTEM/ID, the verdict is fail, crash or timeout, and the
-reason is the rest of the line. These cases still run. The exit code is 5 if one
-of them passes or fails in another way, or if an entry matches no case or
-appears twice. An entry for a case of an earlier version only gets a warning.
+The case is an id or SYSTEM/ID, with * and ? as in a shell. A pattern stands for
+each of its cases that applies to the surface. A line with an id wins over a
+pattern, and a pattern over later patterns. The verdict is fail, crash, timeout,
+or flaky, which accepts these three and a pass. The reason is the rest of the
+line. Listed cases still run. The exit code is 5 if one of them has another
+verdict, or if a line has no case that is left to it. A line for a case of an
+earlier version only gets a warning.
+
+--write-known-failing writes or updates such a list, and the run uses it. To
+find flaky cases, it repeats the cases for about a minute on each surface. A
+case is flaky if its result varies, or if it fails with threads. Comments,
+reasons and lines that are still right stay. So do flaky lines: remove them when
+you have fixed the broker. If a rare failure was missed, run the command again.
+
+--write-baseline writes a short JSON report for 'conform diff'. It has no times
+and no details, and it has a flaky case as failed, even if the case has passed.
 
 Exit codes. If several apply, the first in the order 2, 4, 1, 5, 3 wins:
 
@@ -100,6 +113,8 @@ const runExample = `  conform run
   conform run --surface go --surface python 'retry-*'
   conform run --adapter mine='python3 my_adapter.py' --profile core
   conform run --adapter mine='python3 my_adapter.py' --known-failing known.txt
+  conform run --adapter mine=./adapter --write-known-failing known.txt
+  conform run --adapter mine=./adapter --write-baseline main.json
   conform run --cases ./my-cases --adapter mine=./adapter --junit report.xml
   conform run --adapter mine=./adapter --html report.html --json report.json
   conform run --surface go --fail-fast
@@ -111,7 +126,7 @@ type runFlags struct {
 	require  []string
 	cases    string
 	shuffle  string
-	known    string
+	known    knownFlags
 	rounds   int
 	share    bool
 	all      bool
@@ -136,13 +151,15 @@ func runCommand() *cobra.Command {
 	addCases(flags, &f.cases)
 	flags.StringVar(&f.shuffle, "shuffle", "", "run the cases in a random order; a `SEED` repeats an order")
 	flags.Lookup("shuffle").NoOptDefVal = "chance"
-	flags.StringVar(&f.known, "known-failing", "", "`FILE` with a list of known failures")
+	f.known.add(flags)
 	flags.BoolVar(&f.failFast, "fail-fast", false, "stop each surface at its first failure that is not known")
 	flags.IntVar(&f.rounds, "rounds", 0, "repeat each concurrent case `N` times instead of as often as it says; fewer rounds find fewer races")
 	flags.BoolVar(&f.share, "share-rounds", false, "divide the rounds of each concurrent case among this project's surfaces, and count them")
 	flags.BoolVar(&f.all, "all-rounds", false, "make all rounds on every surface, in spite of --share-rounds")
 	flags.BoolVar(&f.progress, "progress", false, "show on standard error how many cases are done")
 	f.files.addRunFlags(flags)
+	// It is no flag of a report, because a baseline must outlast a run that ends early.
+	flags.StringVar(&f.files.baseline, "write-baseline", "", "write only what diff needs to this `FILE`; equal results give equal bytes")
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "show a line for every case, and all failures in detail")
 	return cmd
 }
@@ -155,20 +172,12 @@ type plan struct {
 	options  runner.Options
 }
 
-// ids returns the ids of the whole corpus.
-func (p plan) ids() (ids []string) {
-	for _, c := range p.all {
-		ids = append(ids, c.ID)
-	}
-	return ids
-}
-
 func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	p, err := f.plan(patterns, cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}
-	if err := f.files.prepare(cmd, f.known); err != nil {
+	if err := f.files.prepare(cmd, f.known.file()); err != nil {
 		return err
 	}
 	ctx, stdout := cmd.Context(), cmd.OutOrStdout()
@@ -198,8 +207,13 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	for i, s := range p.surfaces {
 		s.CheckRequired(&run.Reports[i], ofProfiles)
 	}
+	if f.known.written != "" {
+		if p.options.Known, err = f.known.write(ctx, p, run.Reports, cmd.ErrOrStderr()); err != nil {
+			return err
+		}
+	}
 	known, retired := runner.SplitRetired(p.options.Known, p.all)
-	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids(), f.targets.names()), retired
+	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.all, f.targets.names()), retired
 	runner.MarkAliases(p.options.Known, run.Reports)
 	if f.targets.areDefault() {
 		run.Reports = withoutUnused(run.Reports)
@@ -246,7 +260,7 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 	}
 	p.options.FirstFailure, p.options.Locate = f.failFast, true
 	p.options.ShareRounds = f.share && !f.all && f.rounds == 0
-	if p.options.Known, err = f.readKnown(warnings); err != nil {
+	if p.options.Known, err = f.known.read(warnings); err != nil {
 		return p, err
 	}
 	requirable := slices.Concat(surface.SystemNames(), surface.Features, []string{surface.Threads})
@@ -261,6 +275,9 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 		s := t.surface(f.targets.timeout, f.targets.profiles)
 		s.Require = f.require
 		p.surfaces = append(p.surfaces, s)
+	}
+	if f.known.written != "" {
+		p.options = p.options.ExpectingAll(p.surfaces...)
 	}
 	all, err := loadCases(f.cases)
 	if err != nil {
@@ -280,21 +297,6 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 		p.cases, err = inProfiles(p.cases, f.targets.profiles)
 	}
 	return p, err
-}
-
-func (f *runFlags) readKnown(warnings io.Writer) ([]runner.Known, error) {
-	if f.known == "" {
-		return nil, nil
-	}
-	data, err := readInput(f.known, warnings)
-	if err != nil {
-		return nil, err
-	}
-	list, err := runner.ParseKnown(string(data))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", f.known, err)
-	}
-	return list, nil
 }
 
 func (f *runFlags) order() (runner.Options, error) {

@@ -129,9 +129,6 @@ func surfaceOf(run Run, r runner.Report) Surface {
 		if o.Verdict.Failed() || incomplete(o) {
 			result.Again = run.Again(r.Surface, o.Case)
 		}
-		if o.Profile() != o.Case.Profile {
-			result.Profile = o.Profile().String()
-		}
 		if o.Verdict.Failed() {
 			result.Hint = HintFor(o, r)
 		}
@@ -145,13 +142,23 @@ func surfaceOf(run Run, r runner.Report) Surface {
 	return s
 }
 
-func resultOf(o runner.Outcome) Result {
-	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(Sentence(o)), Micros: new(o.Took.Microseconds())}
-	r.OldFields = OldFields{o.Case.Spec, timeline.Clip(textfile.Printable(o.Detail))}
-	r.Stderr = printableText(o.Stderr)
+// verdictOf returns a result without details.
+func verdictOf(o runner.Outcome) Result {
+	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Flaky: o.ListedAsFlaky()}
 	if known(o) {
 		r.Known = o.Known.Reason
 	}
+	if o.Profile() != o.Case.Profile {
+		r.Profile = o.Profile().String()
+	}
+	return r
+}
+
+func resultOf(o runner.Outcome) Result {
+	r := verdictOf(o)
+	r.Sentence, r.Micros = timeline.Clip(Sentence(o)), new(o.Took.Microseconds())
+	r.OldFields = OldFields{o.Case.Spec, timeline.Clip(textfile.Printable(o.Detail))}
+	r.Stderr = printableText(o.Stderr)
 	if t := o.Histories; t != nil && t.Histories > 0 {
 		r.Histories = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())
 	}

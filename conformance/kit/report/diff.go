@@ -66,7 +66,8 @@ func (d *Document) Compare(old *Document) error {
 	isWorse := func(k key) bool {
 		was, now := before[k], after[k]
 		endsAdapter := now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
-		return (now.Verdict.Failed() && !was.Verdict.Failed()) || endsAdapter || failsEarlierProfile(was, now)
+		isNew := now.Verdict.Failed() && !was.Verdict.Failed()
+		return !was.Flaky && (isNew || endsAdapter || failsEarlierProfile(was, now))
 	}
 	add := func(k key, kind Kind, sentence string) {
 		d.Diff.Changes = append(d.Diff.Changes, Change{k.name, k.surface, kind, sentence})
@@ -78,8 +79,8 @@ func (d *Document) Compare(old *Document) error {
 			add(k, Gone, cmp.Or(now.Sentence, "Not in the new report."))
 			causes.add(k.surface, cmp.Or(now.countsFor, before[k].countsFor), now.Verdict == runner.NotApplicable)
 			d.Exit = runner.ExitIncomplete
-		case was.Verdict.Failed() && now.Verdict == runner.Pass:
-			add(k, Mended, "Before: "+was.Sentence)
+		case was.Verdict.Failed() && now.Verdict == runner.Pass && !was.Flaky && !now.Flaky:
+			add(k, Mended, "Before: "+cmp.Or(was.Sentence, string(was.Verdict)+".")) // a baseline has no sentences
 		}
 	}
 	newlyKnown := 0
@@ -156,7 +157,8 @@ func (d *Document) resultsByKey() map[key]profiledResult {
 func failsEarlierProfile(was, now profiledResult) bool {
 	from, _ := profile.Find(was.countsFor) // without a name it is the core, so no profile is earlier
 	to, found := profile.Find(now.countsFor)
-	if !found || to >= from || !was.Verdict.Failed() || !now.Verdict.Failed() {
+	alwaysFails := func(r profiledResult) bool { return r.Verdict.Failed() && !r.Flaky }
+	if !found || to >= from || !alwaysFails(was) || !alwaysFails(now) {
 		return false
 	}
 	return to == profile.Core || (was.Profile != "" && now.Profile == "")

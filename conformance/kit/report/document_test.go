@@ -97,9 +97,11 @@ func TestSchema(t *testing.T) {
 	require.NoError(t, err)
 	d := report.NewDocument(broken(), report.Origin{}, nil)
 	require.NoError(t, d.Compare(document(failing(adapter.Result{}))))
-	var instance any
-	require.NoError(t, json.Unmarshal([]byte(written(t, d.JSON)), &instance))
-	assert.NoError(t, resolved.Validate(instance))
+	for _, text := range []string{written(t, d.JSON), baseline(t, broken().Reports...)} {
+		var instance any
+		require.NoError(t, json.Unmarshal([]byte(text), &instance))
+		assert.NoError(t, resolved.Validate(instance))
+	}
 }
 
 // loosen allows new fields. It also removes null from the types, because a report omits such fields.

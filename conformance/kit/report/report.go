@@ -149,7 +149,7 @@ func incomplete(o runner.Outcome) bool    { return o.Verdict == runner.Incomplet
 func passed(o runner.Outcome) bool        { return o.Verdict == runner.Pass }
 func judged(o runner.Outcome) bool        { return o.Verdict.Judged() }
 func notApplicable(o runner.Outcome) bool { return o.Verdict == runner.NotApplicable }
-func known(o runner.Outcome) bool         { return o.Known != nil && o.Known.Verdict == o.Verdict }
+func known(o runner.Outcome) bool         { return o.FailedAsListed() }
 
 func plural(n int, one, many string) string {
 	if n == 1 {

@@ -37,6 +37,18 @@ func SplitRetired(list []Known, cases []corpus.Case) (current []Known, warnings 
 	return current, warnings
 }
 
+// withoutRetired returns a list without the entries for retired cases, and with each alias replaced by its case.
+func withoutRetired(list []Known, cases []corpus.Case) []Known {
+	list = slices.Clone(list)
+	for i, entry := range list {
+		if n := slices.IndexFunc(cases, func(c corpus.Case) bool { return slices.Contains(c.Aliases, entry.Case) }); n >= 0 {
+			list[i].Case = cases[n].ID
+		}
+	}
+	list, _ = SplitRetired(list, cases)
+	return list
+}
+
 // MarkAliases marks the failures that the list has only under an alias of their case.
 func MarkAliases(list []Known, reports []Report) {
 	for _, r := range reports {
@@ -45,7 +57,7 @@ func MarkAliases(list []Known, reports []Report) {
 				continue
 			}
 			isListed := func(k Known) bool {
-				return k.Surface == r.Surface && k.Verdict == o.Verdict && slices.Contains(o.Case.Aliases, k.Case)
+				return k.Surface == r.Surface && k.accepts(o.Verdict) && slices.Contains(o.Case.Aliases, k.Case)
 			}
 			if i := slices.IndexFunc(list, isListed); i >= 0 {
 				r.Outcomes[n].Known = &list[i]

@@ -4,26 +4,55 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // A Known is an entry of the list of known failures.
 type Known struct {
 	System  string // "" if the entry has only the id
-	Case    string
+	Case    string // an id, or a pattern
 	Surface string
-	Verdict Verdict // fail, crash or timeout
+	Verdict Verdict // fail, crash, timeout or flaky
 	Reason  string
 	Line    int
 }
 
+func (k *Known) isPattern() bool { return strings.ContainsAny(k.Case, "*?[") }
+
+// matches ignores the system of an entry for one case, so that [Compare] can name that mistake.
+func (k *Known) matches(c *corpus.Case) bool {
+	if !k.isPattern() {
+		return k.Case == c.ID
+	}
+	matched, _ := path.Match(k.Case, c.ID) // parseEntry has checked the pattern
+	return matched && (k.System == "" || k.System == c.System)
+}
+
+func (k *Known) accepts(v Verdict) bool { return k.Verdict == v || (k.Verdict == Flaky && v.Judged()) }
+
+// entryFor returns the entry with the id of the case, otherwise the first pattern that matches it, otherwise nil.
+func entryFor(list []Known, c *corpus.Case, surface string) (found *Known) {
+	for i := range list {
+		switch k := &list[i]; {
+		case k.Surface != surface:
+		case k.Case == c.ID:
+			return k
+		case found == nil && k.matches(c):
+			found = k
+		}
+	}
+	return found
+}
+
 // ParseKnown reads a list of known failures. Each line has a case, a surface, a verdict
-// and a reason, separated by blanks. The case is ID or SYSTEM/ID. The reason is the rest of the line,
-// also after a #. Empty lines and lines that begin with # are ignored.
+// and a reason, separated by blanks. The case is ID or SYSTEM/ID, and the ID may be a pattern. The reason is the rest
+// of the line, also after a #. Empty lines and lines that begin with # are ignored.
 func ParseKnown(text string) ([]Known, error) {
 	var list []Known
 	lines := textfile.NewLines(strings.NewReader(text), len(text))
@@ -52,12 +81,15 @@ func parseEntry(text string) (Known, error) {
 		return Known{}, fmt.Errorf("%.200q is not a case, a surface, a verdict and a reason", text)
 	}
 	verdict := Verdict(strings.ToLower(words[2])) // reports print it in upper case
-	if !verdict.Failed() {
-		return Known{}, fmt.Errorf("the verdict must be fail, crash or timeout, not %.40q, in %.200q", words[2], text)
+	if !verdict.Failed() && verdict != Flaky {
+		return Known{}, fmt.Errorf("the verdict must be fail, crash, timeout or flaky, not %.40q, in %.200q", words[2], text)
 	}
 	entry := Known{Case: words[0], Surface: words[1], Verdict: verdict, Reason: strings.Join(words[3:], " ")}
 	if system, id, _ := strings.Cut(entry.Case, "/"); id != "" && slices.Contains(surface.SystemNames(), system) {
 		entry.System, entry.Case = system, id
+	}
+	if _, err := path.Match(entry.Case, ""); err != nil {
+		return Known{}, fmt.Errorf("%.200q: %w", words[0], err)
 	}
 	return entry, nil
 }
@@ -72,60 +104,82 @@ func (s Stale) String() string {
 	return textfile.Printable(fmt.Sprintf("line %d: %s on %s (%s): %s", s.Known.Line, s.Known.Case, s.Known.Surface, s.Known.Verdict, s.Why))
 }
 
-// Compare marks the outcomes that the list contains, and returns the entries that are
-// wrong. It ignores entries for cases and surfaces that exist but did not run.
-func Compare(list []Known, reports []Report, cases, surfaces []string) []Stale {
+// Compare marks the outcomes that the list contains, and returns the entries that are wrong. It ignores entries for
+// cases and surfaces that exist but did not run. cases is the whole corpus.
+func Compare(list []Known, reports []Report, cases []corpus.Case, surfaces []string) []Stale {
+	contradicting := mark(list, reports)
 	var stale []Stale
-	seen := map[[2]string]int{} // case and surface => line
-	for i, entry := range list {
-		key := [2]string{entry.Case, entry.Surface}
-		why := fmt.Sprintf("is also on line %d", seen[key])
-		if seen[key] == 0 {
-			seen[key] = entry.Line
-			why = mark(&list[i], reports, cases, surfaces)
+	for i := range list {
+		entry := &list[i]
+		why := misplaced(list, entry, cases, surfaces)
+		if why == "" {
+			why = entry.disprovedBy(contradicting[entry])
 		}
 		if why != "" {
-			stale = append(stale, Stale{entry, why})
+			stale = append(stale, Stale{*entry, why})
 		}
 	}
 	return stale
 }
 
-// mark returns what is wrong with an entry, or "".
-func mark(entry *Known, reports []Report, cases, surfaces []string) string {
-	switch {
-	case !slices.Contains(cases, entry.Case):
-		return "there is no such case"
-	case !slices.Contains(surfaces, entry.Surface):
-		return "there is no such surface"
-	}
-	outcome := find(reports, entry.Case, entry.Surface)
-	if outcome == nil || outcome.Verdict == Incomplete {
-		return ""
-	}
-	if entry.System != "" && entry.System != outcome.Case.System {
-		return "its system is " + outcome.Case.System + ", not " + entry.System
-	}
-	outcome.Known = entry
-	switch outcome.Verdict {
-	case entry.Verdict:
-		return ""
-	case Pass:
-		return "passes now: remove this line"
-	}
-	return "its verdict is now " + string(outcome.Verdict)
-}
-
-func find(reports []Report, id, surface string) *Outcome {
+// mark gives the outcomes their entries. It returns the outcomes that contradict each entry.
+func mark(list []Known, reports []Report) map[*Known][]Outcome {
+	contradicting := map[*Known][]Outcome{}
 	for _, r := range reports {
-		if r.Surface != surface {
-			continue
-		}
-		for i := range r.Outcomes {
-			if r.Outcomes[i].Case.ID == id {
-				return &r.Outcomes[i]
+		for i, o := range r.Outcomes {
+			entry := entryFor(list, o.Case, r.Surface)
+			if entry == nil || o.Verdict == Incomplete || (o.Verdict == NotApplicable && entry.isPattern()) {
+				continue
+			}
+			isOfSystem := entry.System == "" || entry.System == o.Case.System
+			if isOfSystem {
+				r.Outcomes[i].Known = entry
+			}
+			if !isOfSystem || !entry.accepts(o.Verdict) {
+				contradicting[entry] = append(contradicting[entry], o)
 			}
 		}
 	}
-	return nil
+	return contradicting
+}
+
+const noSuchCase = "there is no such case"
+
+// misplaced returns why an entry of the list can never apply, or "".
+func misplaced(list []Known, entry *Known, cases []corpus.Case, surfaces []string) string {
+	var other *Known
+	for i := range cases {
+		if !entry.matches(&cases[i]) {
+			continue
+		}
+		if !slices.Contains(surfaces, entry.Surface) {
+			return "there is no such surface"
+		}
+		if other = entryFor(list, &cases[i], entry.Surface); other == entry {
+			return ""
+		}
+	}
+	switch {
+	case other == nil:
+		return noSuchCase
+	case entry.isPattern():
+		return fmt.Sprintf("all its cases are on other lines, such as line %d, and the first pattern wins", other.Line)
+	}
+	return fmt.Sprintf("is also on line %d", other.Line)
+}
+
+// disprovedBy describes the outcomes that contradict the entry. It returns "" if there are none.
+func (k *Known) disprovedBy(outcomes []Outcome) string {
+	if len(outcomes) == 0 {
+		return ""
+	}
+	switch o := outcomes[0]; {
+	case k.isPattern():
+		return fmt.Sprintf("is wrong for %d of its cases; for example, the verdict of %s is %s", len(outcomes), o.Case.ID, o.Verdict)
+	case k.System != "" && k.System != o.Case.System:
+		return "its system is " + o.Case.System + ", not " + k.System
+	case o.Verdict == Pass:
+		return "passes now: remove this line"
+	}
+	return "its verdict is now " + string(outcomes[0].Verdict)
 }

@@ -24,31 +24,36 @@ func TestParseKnown(t *testing.T) {
 func TestParseKnown_Refuses(t *testing.T) {
 	for text, reason := range map[string]string{
 		"a go fail\n":             "line 1: \"a go fail\" is not a case, a surface, a verdict and a reason",
-		"\na go pass because\n":   `line 2: the verdict must be fail, crash or timeout, not "pass"`,
-		"a go incomplete because": "must be fail, crash or timeout",
+		"\na go pass because\n":   `line 2: the verdict must be fail, crash, timeout or flaky, not "pass"`,
+		"a[ go fail r":            `line 1: "a[": syntax error in pattern`,
+		"a go incomplete because": "must be fail, crash, timeout or flaky",
 	} {
 		_, err := runner.ParseKnown(text)
 		assert.ErrorContains(t, err, reason)
 	}
 }
 
-// outcomes returns the reports of a run with one case for each verdict. Two more cases
-// exist.
-func outcomes() []runner.Report {
-	report := runner.Report{Surface: "go"}
-	for id, verdict := range map[string]runner.Verdict{
-		"bad": runner.Fail, "dead": runner.Crash, "good": runner.Pass,
-		"null": runner.NotApplicable, "late": runner.Incomplete,
-	} {
-		report.Outcomes = append(report.Outcomes, runner.Outcome{Case: &corpus.Case{System: "event", ID: id}, Verdict: verdict})
-	}
-	return []runner.Report{report}
+func outcomeOf(id string, verdict runner.Verdict) runner.Outcome {
+	c := corpus.Case{System: "event", ID: id, Aliases: []string{id + "-copy"}, Spec: []string{"EB-01"}, Why: "the\nrule"}
+	return runner.Outcome{Case: &c, Verdict: verdict}
 }
 
-var (
-	allCases    = []string{"bad", "dead", "good", "null", "late", "unselected"}
-	allSurfaces = []string{"go", "python"}
-)
+// outcomes returns the reports of a run with one case for each verdict. Two more cases exist.
+func outcomes() []runner.Report {
+	return []runner.Report{{Surface: "go", Outcomes: []runner.Outcome{
+		outcomeOf("bad", runner.Fail), outcomeOf("dead", runner.Crash), outcomeOf("good", runner.Pass),
+		outcomeOf("null", runner.NotApplicable), outcomeOf("late", runner.Incomplete),
+	}}}
+}
+
+func allCases() (cases []corpus.Case) {
+	for _, id := range []string{"bad", "dead", "good", "null", "late", "unselected", "racy"} {
+		cases = append(cases, *outcomeOf(id, "").Case)
+	}
+	return cases
+}
+
+var allSurfaces = []string{"go", "python"}
 
 func TestCompare(t *testing.T) {
 	for text, why := range map[string]string{
@@ -69,8 +74,21 @@ func TestCompare(t *testing.T) {
 		"late go fail r":                     "",
 		"bad go fail r\nbad go fail r":       "is also on line 1",
 		"bad go fail r\nbad go crash r":      "is also on line 1",
+
+		"bad go flaky r\ndead go flaky r\ngood go flaky r": "",
+		"null go flaky r":                "its verdict is now not applicable",
+		"* go flaky r":                   "",
+		"event/b* go fail r":             "",
+		"*l* go fail r":                  "", // its cases do not apply, have no result, or did not run
+		"*ad go fail r\ndead go crash r": "",
+		"b* go fail r\n*ad go crash r":   "",
+		"*d go fail r":                   "is wrong for 2 of its cases; for example, the verdict of dead is crash",
+		"g* go fail r":                   "is wrong for 1 of its cases; for example, the verdict of good is pass",
+		"* go flaky r\nb* go fail r":     "all its cases are on other lines, such as line 1, and the first pattern wins",
+		"message/b* go fail r":           "there is no such case",
+		"b* pyhton fail r":               "there is no such surface",
 	} {
-		stale := runner.Compare(parseKnown(t, text), outcomes(), allCases, allSurfaces)
+		stale := runner.Compare(parseKnown(t, text), outcomes(), allCases(), allSurfaces)
 		if why == "" {
 			assert.Empty(t, stale, text)
 			continue
@@ -94,10 +112,12 @@ func TestExit_KnownFailures(t *testing.T) {
 			}
 		}
 		reports[0].Outcomes = kept
-		return runner.Exit(reports, runner.Compare(parseKnown(t, text), reports, allCases, allSurfaces))
+		return runner.Exit(reports, runner.Compare(parseKnown(t, text), reports, allCases(), allSurfaces))
 	}
 	assert.Equal(t, runner.ExitFailed, exit("", "bad", "good"))
 	assert.Equal(t, runner.ExitOK, exit("bad go fail r", "bad", "good"))
+	assert.Equal(t, runner.ExitOK, exit("* go flaky r", "bad", "dead", "good"))
+	assert.Equal(t, runner.ExitFailed, exit("b* go flaky r\n* python flaky r", "bad", "dead"))
 	assert.Equal(t, runner.ExitStale, exit("good go fail r", "good"))
 	assert.Equal(t, runner.ExitStale, exit("dead go fail r", "dead", "good"), "a crash hides behind no fail")
 	assert.Equal(t, runner.ExitFailed, exit("good go fail r", "bad", "good"), "a failure comes before a stale entry")

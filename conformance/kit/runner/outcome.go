@@ -19,6 +19,9 @@ const (
 	Timeout       Verdict = "timeout"
 	NotApplicable Verdict = "not applicable" // the surface lacks something that the case needs
 	Incomplete    Verdict = "incomplete"     // there is no result
+
+	// Flaky is only for the list of known failures. It says that the case may pass, or fail in any way.
+	Flaky Verdict = "flaky"
 )
 
 // Verdicts lists the verdicts in the order of reports.
@@ -53,6 +56,16 @@ func (o Outcome) Profile() profile.Profile { return max(o.Case.Profile, o.reache
 
 // Red reports whether the case failed and is not in the list of known failures.
 func (o Outcome) Red() bool { return o.Verdict.Failed() && o.Known == nil }
+
+// FailedAsListed reports whether the case failed, and the list of known failures has its verdict.
+func (o Outcome) FailedAsListed() bool {
+	return o.Verdict.Failed() && o.Known != nil && o.Known.accepts(o.Verdict)
+}
+
+// ListedAsFlaky reports whether the case has a result that the list of known failures leaves to chance.
+func (o Outcome) ListedAsFlaky() bool {
+	return o.Verdict.Judged() && o.Known != nil && o.Known.Verdict == Flaky
+}
 
 // WrongStep returns the index of the step that failed, crashed or hung, or [Constructor]. It returns
 // nil if the step is unknown.

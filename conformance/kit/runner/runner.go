@@ -145,7 +145,9 @@ func (s *Session) all(ctx context.Context, outcomes []Outcome, order []int, o Op
 
 // knows reports whether the case is in the list of known failures of the surface.
 func (o Options) knows(c *corpus.Case, surface string) bool {
-	return slices.ContainsFunc(o.Known, func(k Known) bool { return slices.Contains(c.IDs(), k.Case) && k.Surface == surface })
+	return slices.ContainsFunc(o.Known, func(k Known) bool {
+		return k.Surface == surface && (k.matches(c) || slices.Contains(c.Aliases, k.Case))
+	})
 }
 
 // Request returns the request for a sequential case.

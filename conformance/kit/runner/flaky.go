@@ -1,0 +1,105 @@
+package runner
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+)
+
+// Limits of the search for flaky cases on one surface. Each case runs at least leastRuns times, even if time is up.
+const (
+	leastRuns     = 3
+	mostRuns      = 1000
+	timeForTrials = time.Minute
+)
+
+// ExpectingAll returns options with which no failure stops a surface, or starts a search for its step.
+func (o Options) ExpectingAll(surfaces ...Surface) Options {
+	o.Known = nil
+	for _, s := range surfaces {
+		o.Known = append(o.Known, Known{Case: "*", Surface: s.Name, Verdict: Flaky})
+	}
+	return o
+}
+
+// FindFlaky repeats the cases of a report, and returns a copy in which some have the verdict [Flaky]:
+//
+//   - cases whose verdict or wrong result varies. A result that varies may be right by chance.
+//   - cases that fail with threads. They may pass after any number of failures, and each failure may take seconds.
+//
+// If the adapter breaks, the copy has the error.
+func FindFlaky(ctx context.Context, s Surface, r Report) Report {
+	r.Outcomes = slices.Clone(r.Outcomes)
+	var trials []*trial
+	for i, o := range r.Outcomes {
+		if o.Verdict.Failed() && hasThreads(o.Case) {
+			r.Outcomes[i].Verdict = Flaky
+		}
+		trials = append(trials, &trial{Outcome: &r.Outcomes[i], runs: 1, spent: o.Took})
+	}
+	deadline := time.Now().Add(timeForTrials)
+	for r.Broken == nil {
+		trials = slices.DeleteFunc(trials, (*trial).isOver)
+		batch := nextBatch(trials, time.Until(deadline))
+		if len(batch) == 0 {
+			break
+		}
+		cases := make([]corpus.Case, len(batch))
+		for i, t := range batch {
+			cases[i] = *t.Case
+		}
+		again := Run(ctx, []Surface{s}, cases, Options{}.ExpectingAll(s))[0]
+		for i, t := range batch {
+			t.add(again.Outcomes[i])
+		}
+		r.Broken, r.Stderr = again.Broken, again.Stderr
+	}
+	return r
+}
+
+func hasThreads(c *corpus.Case) bool {
+	return isConcurrent(c) || slices.Contains(c.Needs, surface.PubSubThreads) || slices.Contains(c.Needs, surface.Services)
+}
+
+// A trial counts the runs of one case.
+type trial struct {
+	*Outcome // of the first run
+
+	runs  int
+	spent time.Duration
+}
+
+func (t *trial) add(again Outcome) {
+	t.runs++
+	t.spent += again.Took
+	a, b := t.Divergence, again.Divergence
+	varies := a != nil && b != nil && (a.Step != b.Step || !same(a.Got, b.Got))
+	if again.Verdict.Judged() && (again.Verdict != t.Verdict || varies) {
+		t.Verdict = Flaky
+	}
+}
+
+func (t *trial) isOver() bool {
+	if t.Verdict == Crash || t.Verdict == Timeout { // each run needs a new adapter
+		return t.runs >= leastRuns
+	}
+	return !t.Verdict.Judged() || t.runs >= mostRuns
+}
+
+// nextBatch returns each trial as often as it is to run. The trials get equal shares of the time that is left. A batch
+// at most doubles the runs, so that a flaky case drops out early.
+func nextBatch(trials []*trial, left time.Duration) (batch []*trial) {
+	for n := range mostRuns {
+		for _, t := range trials {
+			share := left / time.Duration(len(trials))
+			fits := time.Duration(n+1)*t.spent/time.Duration(t.runs) < share
+			if n < min(t.runs, mostRuns-t.runs) && (fits || t.runs+n < leastRuns) {
+				batch = append(batch, t)
+			}
+		}
+	}
+	return batch
+}
