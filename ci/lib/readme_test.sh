@@ -112,7 +112,7 @@ try_python_and_kit() {
     echo 'from eventbroker import EventBroker as Broker' >mybroker.py
     readme python conformance/ADAPTERS.md | sed s/mybroker.Refused/builtins.ValueError/ >my_adapter.py
     follows console conformance/README.md
-    "$GOPATH/bin/conform" run --profile core --adapter mine='python3 my_adapter.py' --json main.json
+    "$GOPATH/bin/conform" run --profile core --adapter mine='python3 my_adapter.py' --write-baseline main.json
     rm "$GOPATH/bin/conform" # a job installs its own
     GITHUB_STEP_SUMMARY=summary.md follows sh conformance/README.md
     [[ -s summary.md ]] || die 'the job wrote no summary'

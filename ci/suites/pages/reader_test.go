@@ -70,9 +70,8 @@ func TestReaders_KnownFailures(t *testing.T) {
 	for _, text := range readBy(t, "known") {
 		known, err := runner.ParseKnown(text)
 		assert.NoError(t, err)
-		require.Len(t, known, 1)
-		_, err = corpus.Select(all, []string{known[0].Case})
-		assert.NoError(t, err)
+		require.NotEmpty(t, known)
+		assert.Empty(t, runner.Compare(known, nil, all, []string{"mine"}))
 	}
 }
 
