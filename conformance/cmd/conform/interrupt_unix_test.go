@@ -32,7 +32,8 @@ func startProcess(t *testing.T, line string, stdout io.Writer, words ...string) 
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = alive.Close() })
 	adapter := fmt.Sprintf(`--adapter=mine=mkdir "$%s"; sleep 600 & echo >&3; %s`, surface.FolderVariable, line)
-	p := process{exec.CommandContext(t.Context(), words[0], append(words[1:], "--timeout=1h", adapter)...), t.TempDir(), alive}
+	cmd := exec.CommandContext(t.Context(), words[0], append(words[1:], "--timeout=1h", adapter)...)
+	p := process{cmd, t.TempDir(), alive}
 	p.Env, p.Stdout, p.ExtraFiles = append(p.Environ(), "TMPDIR="+p.folders), stdout, []*os.File{held}
 	require.NoError(t, p.Start())
 	require.NoError(t, held.Close())

@@ -63,7 +63,7 @@ func (f *knownFlags) load(warnings io.Writer) (string, []runner.Known, error) {
 	list, err := runner.ParseKnown(string(data))
 	switch {
 	case err != nil && f.written != "":
-		return "", nil, fmt.Errorf("--write-known-failing: %s exists and is no list of known failures: %w", f.written, err)
+		return "", nil, fmt.Errorf("%s exists and is no list of known failures: %w", f.written, err)
 	case err != nil:
 		return "", nil, fmt.Errorf("%s: %w", f.given, err)
 	}
@@ -72,7 +72,9 @@ func (f *knownFlags) load(warnings io.Writer) (string, []runner.Known, error) {
 
 // write finds the flaky cases of the reports, updates the file, and returns its list. If an adapter is broken or
 // breaks now, its report says so, and the file stays as it is.
-func (f *knownFlags) write(ctx context.Context, p plan, reports []runner.Report, notices io.Writer) ([]runner.Known, error) {
+func (f *knownFlags) write(
+	ctx context.Context, p plan, reports []runner.Report, notices io.Writer,
+) ([]runner.Known, error) {
 	isBroken := func(r runner.Report) bool { return r.Broken != nil }
 	findings := slices.Clone(reports)
 	for i, s := range p.surfaces {

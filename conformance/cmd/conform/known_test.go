@@ -16,10 +16,12 @@ const passingCase = "  - {id: two, spec: [EB-01], why: b, new: [1], steps: [{cal
 func TestWriteKnown_MakesTheRunGreen(t *testing.T) {
 	inFolderWith(t, map[string]string{"a.yaml": failingCase + passingCase})
 	run := func(adapter string, flags ...string) int {
-		code, _, _ := conform(t, append([]string{"run", "--cases=.", "--adapter=mine=" + adaptertest.Line(adapter)}, flags...)...)
+		args := []string{"run", "--cases=.", "--adapter=mine=" + adaptertest.Line(adapter)}
+		code, _, _ := conform(t, append(args, flags...)...)
 		return code
 	}
-	assert.Equal(t, runner.ExitOK, run("faithful", "--write-known-failing=known", "--write-baseline=main.json", "--fail-fast"))
+	code := run("faithful", "--write-known-failing=known", "--write-baseline=main.json", "--fail-fast")
+	assert.Equal(t, runner.ExitOK, code)
 	assert.Regexp(t, "^# .*\none +mine +fail +EB-01: because\n$", contents(t, "known"))
 
 	first := contents(t, "main.json")
@@ -47,7 +49,7 @@ func TestWriteKnown_ChangesNothingAfterAnError(t *testing.T) {
 		"--write-known-failing=known":                     "known is not written, because an adapter is broken",
 		"--write-baseline=script":                         "--write-baseline: script exists and is no report",
 	} {
-		code, _, stderr := conform(t, append([]string{"run", "--cases=.", stub("status-3")}, strings.Fields(flags)...)...)
+		code, _, stderr := conform(t, append(strings.Fields("run --cases=. "+flags), stub("status-3"))...)
 		assert.NotEqual(t, runner.ExitOK, code, flags)
 		assert.Contains(t, stderr, reason)
 		entries, err := os.ReadDir(".")
@@ -62,7 +64,8 @@ func TestWriteKnown_ChangesNothingAfterAnError(t *testing.T) {
 func TestWriteKnown_InterruptedWhileRepeating(t *testing.T) {
 	inFolderWith(t, map[string]string{"a.yaml": failingCase})
 	line := `(cd again && ` + adaptertest.Line("hangs") + ") || (mkdir again && " + adaptertest.Line("faithful") + ")"
-	code, _, stderr := interrupted(t, "log", 2, "run", "--cases=.", "--timeout=1h", "--write-known-failing=known", started("mine", "log", "("+line+")"))
+	code, _, stderr := interrupted(t, "log", 2, "run", "--cases=.", "--timeout=1h", "--write-known-failing=known",
+		started("mine", "log", "("+line+")"))
 	assert.Equal(t, exitInterrupted, code)
 	assert.NotContains(t, stderr, "broken")
 	assert.NoFileExists(t, "known")

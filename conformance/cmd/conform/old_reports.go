@@ -22,11 +22,12 @@ func emptyOldReports(root *cobra.Command, args []string) (emptied []string) {
 	reports, inputs := filesNamed(cmd, args)
 	for _, name := range reports {
 		info, err := os.Stat(name)
-		if err != nil || !info.Mode().IsRegular() || isAmong(info, inputs) || checkOverwrite(name) != nil {
+		isReport := err == nil && info.Mode().IsRegular() && !isStream(name) && checkOverwrite(name) == nil
+		if !isReport || isAmong(info, inputs) {
 			continue
 		}
 		// If the flag lacks its value, it has taken another flag, or an input of diff.
-		if isStream(name) || strings.HasPrefix(name, "-") || (cmd.Name() == "diff" && mayBeInputOfDiff(name, len(inputs))) {
+		if strings.HasPrefix(name, "-") || (cmd.Name() == "diff" && mayBeInputOfDiff(name, len(inputs))) {
 			continue
 		}
 		// A file that must not be written stays. For that file, prepare reports the error.

@@ -28,7 +28,8 @@ func TestStreams_GetTheReportAtTheirEnd(t *testing.T) {
 	t.Setenv("GITHUB_STEP_SUMMARY", "summary")
 	log, err := os.OpenFile("log", os.O_WRONLY|os.O_APPEND, 0)
 	require.NoError(t, err)
-	_, _, stderr := conform(t, "run", "--cases=.", stub("faithful"), "--markdown=summary", fmt.Sprint("--badge=/dev/fd/", log.Fd()))
+	_, _, stderr := conform(t, "run", "--cases=.", stub("faithful"), "--markdown=summary",
+		fmt.Sprint("--badge=/dev/fd/", log.Fd()))
 	require.NoError(t, log.Close())
 	assert.Empty(t, stderr)
 	assert.Regexp(t, "^kept\n<svg", contents(t, "log"))

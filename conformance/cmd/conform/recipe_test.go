@@ -97,7 +97,8 @@ func TestRecipe(t *testing.T) {
 				{"the whole job is killed", right, signalling("KILL", "-$JOB_PID"), recipeCase, killed, ""},
 			} {
 				for name, data := range map[string][]byte{
-					"main.json": reports[tc.main], "new.json": reports[tc.main], "diff.html": []byte(oldPage), "cases/a.yaml": []byte(tc.cases),
+					"main.json": reports[tc.main], "new.json": reports[tc.main], "diff.html": []byte(oldPage),
+					"cases/a.yaml": []byte(tc.cases),
 				} {
 					require.NoError(t, os.WriteFile(name, data, 0o600))
 				}

@@ -159,7 +159,8 @@ func runCommand() *cobra.Command {
 	flags.BoolVar(&f.progress, "progress", false, "show on standard error how many cases are done")
 	f.files.addRunFlags(flags)
 	// It is no flag of a report, because a baseline must outlast a run that ends early.
-	flags.StringVar(&f.files.baseline, "write-baseline", "", "write only what diff needs to this `FILE`; equal results give equal bytes")
+	flags.StringVar(&f.files.baseline, "write-baseline", "",
+		"write only what diff needs to this `FILE`; equal results give equal bytes")
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "show a line for every case, and all failures in detail")
 	return cmd
 }

@@ -30,7 +30,9 @@ func Baseline(w io.Writer, run Run, version string) error {
 			s.Cases = append(s.Cases, verdictOf(o))
 			if name := nameOf(o.Case); !seen[name] {
 				seen[name] = true
-				d.Cases = append(d.Cases, Case{Name: name, Spec: o.Case.Spec, Profile: o.Case.Profile.String(), Calls: o.Case.Calls()})
+				d.Cases = append(d.Cases, Case{
+					Name: name, Spec: o.Case.Spec, Profile: o.Case.Profile.String(), Calls: o.Case.Calls(),
+				})
 			}
 		}
 		s.Profiles = run.profilesOf(r)

@@ -107,7 +107,7 @@ type Result struct {
 	Name
 	Verdict   runner.Verdict `json:"verdict"`
 	Known     string         `json:"known,omitempty" jsonschema:"The reason in the list of known failures, if the case failed as listed."`
-	Flaky     bool           `json:"flaky,omitempty" jsonschema:"The list of known failures says that the case passes or fails by chance."`
+	Flaky     bool           `json:"flaky,omitempty" jsonschema:"The case is listed as flaky: it may pass or fail."`
 	Sentence  string         `json:"sentence,omitempty" jsonschema:"Why the case did not pass."`
 	Anomaly   string         `json:"anomaly,omitempty" jsonschema:"What is wrong in a history, in a few words."`
 	Histories string         `json:"histories,omitempty" jsonschema:"How many histories of a concurrent case were checked."`

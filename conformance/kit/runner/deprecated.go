@@ -41,7 +41,8 @@ func SplitRetired(list []Known, cases []corpus.Case) (current []Known, warnings 
 func withoutRetired(list []Known, cases []corpus.Case) []Known {
 	list = slices.Clone(list)
 	for i, entry := range list {
-		if n := slices.IndexFunc(cases, func(c corpus.Case) bool { return slices.Contains(c.Aliases, entry.Case) }); n >= 0 {
+		hasAlias := func(c corpus.Case) bool { return slices.Contains(c.Aliases, entry.Case) }
+		if n := slices.IndexFunc(cases, hasAlias); n >= 0 {
 			list[i].Case = cases[n].ID
 		}
 	}

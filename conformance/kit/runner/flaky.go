@@ -61,7 +61,8 @@ func FindFlaky(ctx context.Context, s Surface, r Report) Report {
 }
 
 func hasThreads(c *corpus.Case) bool {
-	return isConcurrent(c) || slices.Contains(c.Needs, surface.PubSubThreads) || slices.Contains(c.Needs, surface.Services)
+	callsHandlers := slices.Contains(c.Needs, surface.PubSubThreads) || slices.Contains(c.Needs, surface.Services)
+	return callsHandlers || isConcurrent(c)
 }
 
 // A trial counts the runs of one case.

@@ -82,7 +82,8 @@ func parseEntry(text string) (Known, error) {
 	}
 	verdict := Verdict(strings.ToLower(words[2])) // reports print it in upper case
 	if !verdict.Failed() && verdict != Flaky {
-		return Known{}, fmt.Errorf("the verdict must be fail, crash, timeout or flaky, not %.40q, in %.200q", words[2], text)
+		return Known{}, fmt.Errorf("the verdict must be fail, crash, timeout or flaky, not %.40q, in %.200q",
+			words[2], text)
 	}
 	entry := Known{Case: words[0], Surface: words[1], Verdict: verdict, Reason: strings.Join(words[3:], " ")}
 	if system, id, _ := strings.Cut(entry.Case, "/"); id != "" && slices.Contains(surface.SystemNames(), system) {
@@ -175,7 +176,8 @@ func (k *Known) disprovedBy(outcomes []Outcome) string {
 	}
 	switch o := outcomes[0]; {
 	case k.isPattern():
-		return fmt.Sprintf("is wrong for %d of its cases; for example, the verdict of %s is %s", len(outcomes), o.Case.ID, o.Verdict)
+		return fmt.Sprintf("is wrong for %d of its cases; for example, the verdict of %s is %s",
+			len(outcomes), o.Case.ID, o.Verdict)
 	case k.System != "" && k.System != o.Case.System:
 		return "its system is " + o.Case.System + ", not " + k.System
 	case o.Verdict == Pass:

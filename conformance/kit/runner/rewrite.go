@@ -37,7 +37,8 @@ func RewriteKnown(text string, reports []Report, cases []corpus.Case) (string, e
 		}
 		for _, k := range list {
 			if k.Line == i+1 && (n < 0 || k != old[n]) {
-				fmt.Fprintf(&b, "%-60s  %s  %-7s  %s\n", strings.TrimPrefix(k.System+"/"+k.Case, "/"), k.Surface, k.Verdict, k.Reason)
+				name := strings.TrimPrefix(k.System+"/"+k.Case, "/")
+				fmt.Fprintf(&b, "%-60s  %s  %-7s  %s\n", name, k.Surface, k.Verdict, k.Reason)
 			}
 		}
 	}
@@ -64,7 +65,8 @@ func mend(old []Known, r Report, cases []corpus.Case, end int) []Known {
 			case entry != nil && !entry.isPattern():
 				entry.Verdict = o.Verdict
 			default:
-				added := Known{Case: o.Case.ID, Surface: r.Surface, Verdict: o.Verdict, Reason: reasonFor(o.Case), Line: end}
+				added := Known{Case: o.Case.ID, Surface: r.Surface, Verdict: o.Verdict}
+				added.Reason, added.Line = reasonFor(o.Case), end
 				if before := entryFor(old, o.Case, r.Surface); before != nil {
 					added.Reason, added.Line = before.Reason, before.Line
 				}

@@ -16,7 +16,8 @@ func TestRewriteKnown(t *testing.T) {
 		racy   = "racy go flaky EB-01: the rule\n"
 		others = dead + racy
 		all    = bad + others
-		kept   = "# mine\n\nunselected go fail r\nlate go fail r\nmisspelt go fail r\ngood python fail r\ngood go flaky r\n"
+		kept   = "# mine\n\nunselected go fail r\nlate go fail r\nmisspelt go fail r\n" +
+			"good python fail r\ngood go flaky r\n"
 	)
 	findings := outcomes()
 	findings[0].Outcomes = append(findings[0].Outcomes, outcomeOf("racy", runner.Flaky))
