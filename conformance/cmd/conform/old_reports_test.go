@@ -81,7 +81,7 @@ func TestOldReports_OtherFilesStay(t *testing.T) {
 
 // A kill gives the program no time, so the file must be empty before the run.
 func TestOldReports_AreEmptyDuringTheRun(t *testing.T) {
-	inFolderWith(t, map[string]string{"old": oldPage, "cases/a.yaml": failingCase})
+	inFolderWith(t, map[string]string{"old": oldDiff, "cases/a.yaml": failingCase})
 	before, err := os.Stat("old")
 	require.NoError(t, err)
 	code, _, _ := interrupted(t, "old", 1, "run", "--cases=cases", "--junit=old", "--timeout=1h",
