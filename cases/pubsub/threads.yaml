@@ -3,8 +3,8 @@
 # A gate that is open from the beginning counts calls. No case waits more than three times, so that a wrong broker fails
 # at a step, and not at the timeout of the case.
 #
-# The kit adds a case with threads for each synchronous case of this folder that names PS-21; see deriveLanes in
-# conformance/kit/corpus.
+# The kit adds a case with threads for each synchronous case of this folder that names PS-21; see "Limits of cases"
+# in conformance/PROTOCOL.md.
 system: pubsub
 cases:
   - id: pubsub-threads-stuck-handler-holds-up-no-publisher

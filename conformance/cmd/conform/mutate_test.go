@@ -22,6 +22,7 @@ func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
 		"broker/event/a.go":               source,
 		"broker/event/internal/core/b.go": source,
 		"broker/message/c.go":             source,
+		"broker/pubsub/engine/h.go":       source,
 		"broker/assign/d.go":              source,
 		"broker/assign/e.go":              source,
 	}))
@@ -37,7 +38,7 @@ func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
 		}
 		return files
 	}
-	assert.Len(t, files(), 5)
+	assert.Len(t, files(), 6)
 	assert.Equal(t, []string{"broker/event/a.go"}, files("./broker/event/"))
 	assert.Equal(t, []string{"broker/event/internal/core/b.go", "broker/assign/e.go"}, files("broker/assign/e.go", "broker/event/internal/core"))
 

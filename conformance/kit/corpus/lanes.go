@@ -22,11 +22,8 @@ const (
 )
 
 // deriveLanes returns a case with threads for each synchronous case that names the clause of lanes, and moves
-// that clause to the new case. As in any case with threads, the author must see to it that no result depends on timing:
-//
-//   - Only one handler makes calls, and it ends no other subscription.
-//   - No message fails three times.
-//   - A seek goes back by at least two messages, unless the subscription has had no call.
+// that clause to the new case. As in any case with threads, the author must see to it that no result depends on
+// timing. PROTOCOL.md has the rules for that, in "Limits of cases".
 func deriveLanes(cases []Case) (derived []Case) {
 	for i := range cases {
 		c := &cases[i]
