@@ -3,11 +3,15 @@ package main
 import (
 	"context"
 	"sync"
+	"sync/atomic"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
 )
 
 // gates hold up the handlers of a case.
 type gates struct {
-	over context.Context // opens all gates when it ends
+	over   context.Context // opens all gates when it ends
+	gaveUp atomic.Bool     // a step reached has failed, so the later ones fail at once
 
 	mu     sync.Mutex // guards byName and the arrivals
 	byName map[string]*gate
@@ -45,7 +49,14 @@ func (g *gates) pass(name string) error {
 }
 
 func (g *gates) reached(name string, count int) error {
-	return eventually(&g.mu, func() bool { return g.find(name).arrivals >= count })
+	if g.gaveUp.Load() {
+		return gocall.Misuse("the adapter has already waited in vain")
+	}
+	err := eventually(&g.mu, func() bool { return g.find(name).arrivals >= count })
+	if err != nil {
+		g.gaveUp.Store(true)
+	}
+	return err
 }
 
 func (g *gates) open(name string) error {

@@ -11,6 +11,7 @@ abstract class GateTarget extends Target {
 
     final CompletableFuture<Void> ended = new CompletableFuture<>(); // opens all gates
     private final Map<String, Gate> gates = new ConcurrentHashMap<>();
+    private volatile boolean gaveUp; // reached has failed, so it fails at once from now on
 
     GateTarget(AutoCloseable broker) {
         super(broker);
@@ -22,7 +23,10 @@ abstract class GateTarget extends Target {
     }
 
     public void reached(String name, int arrivals) {
-        Waits.require("the gate " + name, () -> gateOf(name).arrivals.get() >= arrivals);
+        if (gaveUp || !Waits.await(() -> gateOf(name).arrivals.get() >= arrivals)) {
+            gaveUp = true;
+            throw new UnsupportedOperationException("the adapter has waited in vain for the gate " + name);
+        }
     }
 
     public void open(String name) {

@@ -24,7 +24,8 @@ final class Waits {
         return List.copyOf(list);
     }
 
-    private static boolean await(BooleanSupplier condition) {
+    /** Waits until the condition holds, and returns false after the limit. */
+    static boolean await(BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start > LIMIT.toNanos()) {

@@ -25,8 +25,9 @@ class Gates {
     json reached(const json &call) {
         const auto is_reached = [&] { return arrivals_[call.at(1)] >= call.at(2).get<std::int64_t>(); };
         std::unique_lock guard(mutex_);
-        changed_.wait_for(guard, wait_timeout, [&] { return ended_ || is_reached(); });
-        if (!is_reached()) {
+        changed_.wait_for(guard, wait_timeout, [&] { return ended_ || gave_up_ || is_reached(); });
+        gave_up_ = gave_up_ || !is_reached();
+        if (gave_up_) {
             throw Misuse("waited in vain: " + call.dump());
         }
         return nullptr;
@@ -50,6 +51,7 @@ class Gates {
     std::mutex mutex_; // guards the rest
     std::condition_variable changed_;
     bool ended_ = false;
+    bool gave_up_ = false; // reached has failed, so it fails at once from now on
     std::map<json, std::int64_t> arrivals_;
     std::set<json> open_;
 };

@@ -17,6 +17,7 @@ class Gates:
         self._arrivals: dict[str, int] = defaultdict(int)
         self._opened = defaultdict[str, Any](forms.new_event)
         self._ended = False
+        self._gave_up = False
 
     def arrive(self, gate: str) -> Any:
         """Count an arrival, and return the event that is set when the gate opens."""
@@ -31,8 +32,10 @@ class Gates:
         await forms.result_of(self.arrive(gate).wait())
 
     async def reached(self, gate: str, count: int) -> None:
-        """Wait for that many arrivals."""
-        await log.require(lambda: self._arrivals.get(gate, 0) >= count)
+        """Wait for that many arrivals. After one failure, fail at once."""
+        if self._gave_up or not await log.wait_for(lambda: self._arrivals.get(gate, 0) >= count):
+            self._gave_up = True
+            raise AssertionError(log.IN_VAIN)
 
     async def open(self, gate: str) -> None:
         """Let all arrivals pass, also later ones."""
