@@ -18,6 +18,8 @@ type Divergence struct {
 	Step int // index of the step, or Constructor
 	Want adapter.Result
 	Got  adapter.Result
+
+	Handled []Handled // if the step is pub-sub's reached
 }
 
 // Judge compares the results of a sequential case, and returns nil if they are as
@@ -33,7 +35,7 @@ func JudgeIn(profiles profile.Selection, c *corpus.Case, r adapter.Response, err
 		got = *r.New
 	}
 	if want.Error != got.Error {
-		return &Divergence{Constructor, want, got}
+		return &Divergence{Step: Constructor, Want: want, Got: got}
 	}
 	if got.Error != "" {
 		return nil
@@ -50,7 +52,7 @@ func JudgeIn(profiles profile.Selection, c *corpus.Case, r adapter.Response, err
 			want.Value, got.Value = profiles.Comparable(op.Name, want.Value), profiles.Comparable(op.Name, got.Value)
 		}
 		if !same(want, got) {
-			return &Divergence{i, want, got}
+			return &Divergence{Step: i, Want: want, Got: got}
 		}
 	}
 	return nil

@@ -26,21 +26,21 @@ const maxLogRepeats = 10
 
 // askSteps sends a sequential case. An adapter counts all entries for the step log, so entries that the step does not
 // judge can end its wait too early. The case then runs again, and that step also waits for these entries.
-func (s *Session) askSteps(ctx context.Context, c *corpus.Case) (adapter.Response, error) {
+func (s *Session) askSteps(ctx context.Context, c *corpus.Case) (adapter.Response, map[int][]Handled, error) {
 	request := Request(0, c)
 	for repeats := 0; ; repeats++ {
 		s.asked++
 		request.ID = s.asked
-		response, err := s.adapter.Do(ctx, request)
+		response, handled, err := s.doAndWatch(ctx, c, request)
 		if err != nil || repeats == maxLogRepeats {
-			return response, err
+			return response, handled, err
 		}
 		wrong := JudgeIn(s.surface.Profiles, c, response, s.Report.Hello.Errors)
 		if wrong == nil || wrong.Step == Constructor {
-			return response, nil
+			return response, handled, nil
 		}
 		if !extendWait(c.System, &request.Threads[0][wrong.Step], c.Steps[wrong.Step], response.Results[0][wrong.Step].Value) {
-			return response, nil
+			return response, handled, nil
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -32,6 +33,9 @@ type Options struct {
 	FirstFailure bool // stop the surface at its first failure, except those in Known
 	Locate       bool // run some cases again to find the step that crashed or hung
 	Known        []Known
+
+	// NeverGiveUp runs every case in spite of timeouts and long waits, as if all failures were known.
+	NeverGiveUp bool
 
 	// ShareRounds divides the rounds of each concurrent case among the project's surfaces. Any other
 	// surface makes all rounds.
@@ -107,6 +111,11 @@ func judgeAll(ctx context.Context, s Surface, cases []corpus.Case, order []int, 
 		session.rounds = rounds
 		session.all(ctx, outcomes, concurrent, o)
 	}
+	for i, outcome := range outcomes {
+		if outcome.Detail == notReached && session.Report.Broken == nil { // otherwise the hello may be missing
+			outcomes[i] = session.withoutRunning(outcome.Case)
+		}
+	}
 	if o.Locate && session.Report.Broken == nil {
 		locate(ctx, s, outcomes, o)
 	}
@@ -128,12 +137,18 @@ func split(cases []corpus.Case, order []int) (sequential, concurrent []int) {
 // all runs some of the cases and closes the session. It reports whether to continue
 // with others.
 func (s *Session) all(ctx context.Context, outcomes []Outcome, order []int, o Options) bool {
+	s.mayFail = func(c *corpus.Case) bool { return o.NeverGiveUp || o.knows(c, s.Report.Surface) }
 	stop := false
 	for _, n := range order {
 		if s.Over() || stop {
 			break
 		}
-		outcomes[n] = s.Judge(ctx, outcomes[n].Case)
+		c := outcomes[n].Case
+		if !usesGates(c) || s.waited(outcomes) < MaxWait {
+			outcomes[n] = s.Judge(ctx, c)
+		} else if outcomes[n] = s.withoutRunning(c); outcomes[n].Verdict == Incomplete {
+			outcomes[n].Detail = WaitedTooLong
+		}
 		if o.Progress != nil {
 			o.Progress()
 		}
@@ -141,6 +156,24 @@ func (s *Session) all(ctx context.Context, outcomes []Outcome, order []int, o Op
 	}
 	s.Close(ctx)
 	return !s.Over() && !stop
+}
+
+// MaxWait ends the cases on pub-sub's threads when their unexpected failures have taken this long together. That is
+// three failed steps reached, or one timeout. The failures need not be in a row, because a broker that fails only
+// some of these cases would also take minutes.
+const MaxWait = 20 * time.Second
+
+// WaitedTooLong is the detail of the cases that did not run because of [MaxWait].
+const WaitedTooLong = "not reached, because earlier cases with threads failed after long waits"
+
+// waited returns the time that counts for [MaxWait].
+func (s *Session) waited(outcomes []Outcome) (sum time.Duration) {
+	for _, o := range outcomes {
+		if o.Verdict.Failed() && usesGates(o.Case) && !s.mayFail(o.Case) {
+			sum += o.Took
+		}
+	}
+	return sum
 }
 
 // knows reports whether the case is in the list of known failures of the surface.

@@ -127,6 +127,15 @@ func TestRun_NotApplicable(t *testing.T) {
 	assert.Equal(t, runner.ExitOK, exit)
 }
 
+func TestRun_CasesAfterTheFirstFailureMayNotApply(t *testing.T) {
+	elsewhere := caseOf("elsewhere", true)
+	elsewhere.System = "other"
+	cases := []corpus.Case{caseOf("a", false), caseOf("b", true), elsewhere}
+	options := runner.Options{FirstFailure: true}
+	report := runner.Run(t.Context(), []runner.Surface{surfaceOf(truthful())}, cases, options)[0]
+	assert.Equal(t, []runner.Verdict{runner.Fail, runner.Incomplete, runner.NotApplicable}, verdicts(report))
+}
+
 // A run without results is not green.
 func TestRun_NothingJudgedIsNotGreen(t *testing.T) {
 	null := caseOf("null", true)

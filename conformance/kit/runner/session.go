@@ -14,7 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
-// MaxTimeouts is how many timeouts in a row end the run of a surface.
+// MaxTimeouts is how many timeouts in a row end the run of a surface. Expected failures do not count.
 const MaxTimeouts = 3
 
 // A Session runs one case after the other on one surface. It must be closed, and
@@ -29,6 +29,8 @@ type Session struct {
 
 	script func(*corpus.Case, int, []string) history.Script // see Options
 	rounds func(*corpus.Case) int                           // returns this surface's share of the rounds; nil means all
+
+	mayFail func(*corpus.Case) bool // reports whether a failure is expected; nil means that none is
 }
 
 // Open starts the adapter, so that one that cannot be started is noticed even without
@@ -107,22 +109,8 @@ func (s *Session) broke(err error) {
 
 // Judge runs a case.
 func (s *Session) Judge(ctx context.Context, c *corpus.Case) Outcome {
-	o := Outcome{Case: c, Verdict: Incomplete, Detail: notReached}
-	if missing := lacks(s.Report.Hello, c); missing != "" {
-		o.Verdict, o.Detail = NotApplicable, "needs "+missing
-		o.Lacks = missing
-		if missing == surface.Threads {
-			o.Detail += `, but the hello has "serial": true`
-		}
-		return o
-	}
-	if c.IsRandom() && !s.surface.Profiles.HasRandomCalls(c.System, s.Report.Hello.Features) {
-		o.Verdict, o.Detail = NotApplicable, "needs a feature of "+s.surface.Profiles.String()
-		return o
-	}
-	if own := s.surface.Own; own != nil && own.SerialSends && onlySends(c) {
-		o.Verdict, o.Detail = NotApplicable, "its threads only send, and the sends of this surface do not overlap"
-		o.Lacks = surface.Threads
+	o := s.withoutRunning(c)
+	if o.Verdict == NotApplicable {
 		return o
 	}
 	if s.adapter == nil {
@@ -132,6 +120,24 @@ func (s *Session) Judge(ctx context.Context, c *corpus.Case) Outcome {
 		began := time.Now()
 		s.carryOut(ctx, &o)
 		o.Took = time.Since(began)
+	}
+	return o
+}
+
+// withoutRunning returns the outcome of a case that has not run: it is not applicable, or incomplete.
+func (s *Session) withoutRunning(c *corpus.Case) Outcome {
+	o := Outcome{Case: c, Verdict: NotApplicable, Lacks: lacks(s.Report.Hello, c)}
+	switch own := s.surface.Own; {
+	case o.Lacks == surface.Threads:
+		o.Detail = "needs " + o.Lacks + `, but the hello has "serial": true`
+	case o.Lacks != "":
+		o.Detail = "needs " + o.Lacks
+	case c.IsRandom() && !s.surface.Profiles.HasRandomCalls(c.System, s.Report.Hello.Features):
+		o.Detail = "needs a feature of " + s.surface.Profiles.String()
+	case own != nil && own.SerialSends && onlySends(c):
+		o.Detail, o.Lacks = "its threads only send, and the sends of this surface do not overlap", surface.Threads
+	default:
+		o.Verdict, o.Detail = Incomplete, notReached
 	}
 	return o
 }
@@ -158,7 +164,7 @@ func onlySends(c *corpus.Case) bool {
 
 // judgeSteps runs a sequential case.
 func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
-	response, err := s.askSteps(ctx, o.Case)
+	response, handled, err := s.askSteps(ctx, o.Case)
 	if err != nil {
 		s.lost(o, err)
 		return
@@ -174,6 +180,7 @@ func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
 		return
 	}
 	o.Verdict = Fail
+	o.Divergence.Handled = handled[o.Divergence.Step]
 	if JudgeIn(profile.Selection{c.Profile}, c, response, natives) == nil { // only an extension's part of a result is wrong
 		o.reached = s.surface.Profiles.Last(c.System)
 	}
@@ -188,7 +195,9 @@ func (s *Session) lost(o *Outcome, err error) {
 		o.Verdict, s.timeouts = Crash, 0
 	case errors.As(err, &timeout):
 		o.Verdict = Timeout
-		s.timeouts++
+		if s.mayFail == nil || !s.mayFail(o.Case) {
+			s.timeouts++
+		}
 		s.Report.GaveUp = s.timeouts == MaxTimeouts
 	default:
 		o.Detail = "the adapter broke the protocol"
