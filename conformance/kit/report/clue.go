@@ -79,12 +79,16 @@ func exactSymptom(o runner.Outcome) []string {
 	}
 	var how string
 	switch path, wanted, _ := difference(d.Want.Value, d.Got.Value); {
+	case stalled(o):
+		how = " waits in vain for a handler"
 	case d.Got.Error != "" && d.Want.Error != "":
 		how = " fails with the wrong error"
 	case d.Got.Error != "":
 		how = " fails unexpectedly"
 	case d.Want.Error != "":
 		how = " does not fail although it should"
+	case isReordered(*d):
+		how = " returns the right items in the wrong order"
 	case lastField.MatchString(path) && wanted != absent: // the name of an extra field comes from the adapter
 		how = " returns a wrong " + lastField.FindStringSubmatch(path)[1]
 	case shortValue.MatchString(wire.Format(d.Got.Value)):

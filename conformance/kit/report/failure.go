@@ -15,10 +15,15 @@ import (
 
 // Limits of what is shown. A case may have a thousand steps.
 const (
-	mostSteps  = 30
-	mostState  = 40 // lines
-	mostStderr = 20 // lines
+	mostSteps   = 30
+	mostState   = 40  // lines
+	mostStderr  = 20  // lines
+	mostHandled = 400 // characters
 )
+
+// drainRule is a sentence of PROTOCOL.md. If an adapter ignores it, a correct broker fails at the step reached.
+const drainRule = "While `reached` waits, call `drain` every few milliseconds, " +
+	"unless your broker delivers and retries by itself."
 
 // Failure describes a case that failed on one or more surfaces.
 func Failure(surface string, o runner.Outcome, next Next) string {
@@ -26,6 +31,9 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 	fmt.Fprintf(&b, "%s\n  %s\n", headline(surface, o), about(o.Case))
 	switch {
 	case o.Divergence != nil:
+		if o.Verdict == runner.Timeout {
+			fmt.Fprintf(&b, "  %s; with fewer steps, the case has this wrong result:\n", o.Detail)
+		}
 		writeDivergence(&b, o.Case, *o.Divergence)
 	case o.Illegal != nil:
 		fmt.Fprintf(&b, "  %s", Details(o))
@@ -66,6 +74,15 @@ func writeDivergence(b *strings.Builder, c *corpus.Case, d runner.Divergence) {
 	writeBeside(b, d)
 	if d.Got.Message != "" {
 		fmt.Fprintf(b, "  message    %s\n", textfile.Printable(d.Got.Message))
+	}
+	if isReordered(d) {
+		b.WriteString("  the items are right, but the order is wrong\n")
+	}
+	for _, h := range d.Handled {
+		fmt.Fprintf(b, "  then       %s → %s\n", h.Query, cutOff(wire.Format(h.Calls), mostHandled))
+	}
+	if d.Handled != nil {
+		fmt.Fprintf(b, "  the protocol says: %q\n", drainRule)
 	}
 	if d.Step != runner.Constructor && c.IsModelled() {
 		writeModel(b, c, d.Step)

@@ -15,11 +15,12 @@ type failure struct {
 
 // weigh returns the failure of a case with its weight, which is high if the failure has few possible
 // causes: the case is short, fails early, and has few clauses and features. Generated cases weigh
-// little, because one bug in their common steps makes all of them fail. A history is the hardest to read.
-func weigh(c *Case, wrongStep int, history bool) failure {
+// little, because one bug in their common steps makes all of them fail. An indirect failure, such as a
+// history or a wait in vain, is the hardest to read.
+func weigh(c *Case, wrongStep int, indirect bool) failure {
 	weight := math.Pow(float64((1+c.Calls+wrongStep)*(1+len(c.Needs))), -2) / float64(len(c.Spec))
 	switch {
-	case history:
+	case indirect:
 		weight = 0
 	case c.Copy:
 		weight /= 100

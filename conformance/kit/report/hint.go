@@ -1,12 +1,15 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // Hint names the profile of a failure, and says that the other profiles leave it out. A profile is a part of the
@@ -37,6 +40,31 @@ func withoutFailures(r runner.Report) profile.Selection {
 		}
 	}
 	return only(profile.All(), func(p profile.Profile) bool { return p == profile.Core || ran[p] && !failed[p] })
+}
+
+// writeLacks writes a line with the features whose lack has left out cases, the most frequent first. It ignores the
+// cases of systems that a surface lacks.
+func writeLacks(b *strings.Builder, reports []runner.Report) {
+	counts := map[string]int{}
+	for _, r := range reports {
+		for _, o := range r.Outcomes {
+			if o.Lacks != "" && o.Lacks != o.Case.System {
+				counts[o.Lacks]++
+			}
+		}
+	}
+	byCount := func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) }
+	var parts []string
+	for _, feature := range slices.SortedFunc(maps.Keys(counts), byCount) {
+		part := plural(counts[feature], "needs ", "need ") + feature
+		if feature == surface.Threads {
+			part += " (concurrent calls)"
+		}
+		parts = append(parts, part)
+	}
+	if parts != nil {
+		fmt.Fprintf(b, "\ncases left out for lack of a feature: %s", strings.Join(parts, ", "))
+	}
 }
 
 // writeAdvice writes a line for each surface that has passed the core, and has failed in an extension.

@@ -52,7 +52,9 @@ func TestProfiles_AFailedExtensionLeavesTheCorePassed(t *testing.T) {
 	assert.Equal(t, hint, d.Surfaces[0].Cases[1].Hint)
 	assert.Regexp(t, `(?s)>core: pass<.*>strict: fail<`, written(t, d.Badge))
 	assert.Contains(t, written(t, d.Markdown), "- core: `pass`\n- strict: `fail on mine; pass on other`\n")
-	assert.Regexp(t, `(?s)`+hint+`.*on mine \(profile strict\)\n.*\nstrict +2/4 +fail on mine; pass on other\n.*\nonly extensions failed on mine; --profile core leaves them out\nFAILED`, text(t, runOf(runner.ExitFailed, r, other), false))
+	assert.Regexp(t, `(?s)`+hint+`.*on mine \(profile strict\): .*\n.*\nstrict +2/4 +fail on mine; pass on other`+
+		`\n.*\nonly extensions failed on mine; --profile core leaves them out\nFAILED`,
+		text(t, runOf(runner.ExitFailed, r, other), false))
 }
 
 func TestCompare_AnAliasIsNotGone(t *testing.T) {

@@ -43,7 +43,7 @@ func (run Run) next(r runner.Report, o runner.Outcome) Next {
 }
 
 // inFull is how many failures of a surface are shown with all details, each of another
-// clause. The others get one line each.
+// clause and cause. The others get one line each.
 const inFull = 10
 
 // Text writes the failures, the verdicts of the profiles, a matrix of surfaces and systems, and one line about the
@@ -59,9 +59,7 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	for _, s := range run.Retired {
 		fmt.Fprintf(&b, "WARNING  list of known failures, %s\n", s)
 	}
-	if said := b.String(); said != "" && !strings.HasSuffix(said, "\n\n") {
-		b.WriteByte('\n')
-	}
+	endParagraph(&b)
 	failed := func(r runner.Report) bool { return r.Count(runner.Outcome.Red) > 0 }
 	if run.Show != "" && slices.ContainsFunc(run.Reports, failed) {
 		fmt.Fprintf(&b, "to see a whole case: %s CASE\n\n", run.Show)
@@ -72,6 +70,7 @@ func Text(w io.Writer, run Run, verbose bool) error {
 		writeProfiles(&b, run)
 		b.WriteByte('\n')
 		writeMatrix(&b, run.Reports, cell)
+		writeLacks(&b, run.Reports)
 		writeAdvice(&b, run)
 		fmt.Fprintf(&b, "\n%s\n", Sum(run))
 	}
@@ -85,20 +84,14 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 			fmt.Fprintf(b, "%s%s\n", headline(r.Surface, o), reason(o))
 		}
 	}
-	var failures []failure
-	outcomes := map[Name]runner.Outcome{}
-	for _, o := range only(r.Outcomes, runner.Outcome.Red) {
-		failures = append(failures, weigh(new(factsOf(o.Case)), length(o), o.Illegal != nil))
-		outcomes[nameOf(o.Case)] = o
+	writeFailures(b, run, r, verbose)
+	if text := clue(r.Outcomes); text != "" {
+		fmt.Fprintf(b, "CLUE for %s: %s\n", r.Surface, text)
 	}
-	for i, group := range groupFailures(failures) {
-		full := 0
-		if verbose {
-			full = len(group.Cases)
-		} else if i < inFull {
-			full = 1
-		}
-		writeGroup(b, run, r, group, outcomes, full)
+	if n := r.Count(func(o runner.Outcome) bool { return o.Detail == runner.WaitedTooLong }); n > 0 {
+		fmt.Fprintf(b, "GAVE UP on the threads of %s, because failures had waited for over %v: %s did not run; "+
+			"'conform doctor' tells whether the adapter is at fault\n",
+			r.Surface, runner.MaxWait, plural(n, "case", "cases"))
 	}
 	if r.GaveUp {
 		fmt.Fprintf(b, "GAVE UP on %s after %d timeouts in a row: %s\n",
@@ -109,23 +102,79 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 	}
 }
 
-// writeGroup writes failures of one clause: the first ones in full, and a line for each of
-// the others.
-func writeGroup(b *strings.Builder, run Run, r runner.Report, g Group, outcomes map[Name]runner.Outcome, full int) {
-	if len(g.Cases) > 1 && full > 0 {
-		fmt.Fprintf(b, "%s: %d failures\n\n", g.Clause, len(g.Cases))
+// writeFailures writes the unexpected failures by clause. Of each clause, it shows in full the first failure whose
+// cause is new. It also shows the first wrong order and the first wait in vain, because most cases with threads have
+// the same clause.
+func writeFailures(b *strings.Builder, run Run, r runner.Report, verbose bool) {
+	var failures []failure
+	outcomes := map[Name]runner.Outcome{}
+	for _, o := range only(r.Outcomes, runner.Outcome.Red) {
+		failures = append(failures, weigh(new(factsOf(o.Case)), length(o), o.Illegal != nil || stalled(o)))
+		outcomes[nameOf(o.Case)] = o
 	}
-	for _, name := range g.Cases[:full] {
-		b.WriteString(Failure(r.Surface, outcomes[name], run.next(r, outcomes[name])))
+	shown := map[string]bool{} // causes
+	for _, group := range groupFailures(failures) {
+		var full, others []runner.Outcome
+		for _, name := range group.Cases {
+			o := outcomes[name]
+			isNew := len(shown) < inFull && !shown[cause(o)]
+			isDue := full == nil || cause(o) == causeOrder || cause(o) == causeStall
+			if verbose || (isNew && isDue) {
+				full = append(full, o)
+				shown[cause(o)] = true
+			} else {
+				others = append(others, o)
+			}
+		}
+		writeGroup(b, run, r, group.Clause, full, others)
 	}
-	for _, name := range g.Cases[full:] {
-		b.WriteString(headline(r.Surface, outcomes[name]))
-		if p := outcomes[name].Profile(); p != profile.Core {
+}
+
+const (
+	causeStall = "handlers do not arrive"
+	causeOrder = "handlers get their calls in the wrong order"
+)
+
+// cause returns the same text for failures that probably have one cause, for example if an operation fails with the
+// same error and message. Each other failure has a text of its own.
+func cause(o runner.Outcome) string {
+	switch d := o.Divergence; {
+	case stalled(o):
+		return causeStall
+	case d != nil && isReordered(*d) && wrongOperation(o) == "calls_of":
+		return causeOrder
+	case d != nil && d.Got.Error != "":
+		return fmt.Sprintf("%s: %s: %s", wrongOperation(o), d.Got.Error, d.Got.Message)
+	}
+	return nameOf(o.Case).String()
+}
+
+// writeGroup writes failures of one clause: some in full, and a line for each of the others.
+func writeGroup(b *strings.Builder, run Run, r runner.Report, clause string, full, others []runner.Outcome) {
+	if full != nil {
+		endParagraph(b)
+	}
+	if n := len(full) + len(others); n > 1 && full != nil {
+		fmt.Fprintf(b, "%s: %d failures\n\n", clause, n)
+	}
+	for _, o := range full {
+		b.WriteString(Failure(r.Surface, o, run.next(r, o)))
+	}
+	for _, o := range others {
+		b.WriteString(headline(r.Surface, o))
+		if p := o.Profile(); p != profile.Core {
 			fmt.Fprintf(b, " (profile %s)", p)
 		}
-		b.WriteByte('\n')
+		fmt.Fprintf(b, ": %s\n", textfile.Printable(Sentence(o)))
 	}
-	if full > 0 && full < len(g.Cases) {
+	if full != nil {
+		endParagraph(b)
+	}
+}
+
+// endParagraph adds an empty line, unless the text is empty or ends with one.
+func endParagraph(b *strings.Builder) {
+	if said := b.String(); said != "" && !strings.HasSuffix(said, "\n\n") {
 		b.WriteByte('\n')
 	}
 }

@@ -248,10 +248,12 @@ func TestText_FailuresAreGroupedByClause(t *testing.T) {
 FAIL  event/short on python
   retry .*python short
 
-FAIL  event/retry-keeps-the-offset on python
+FAIL  event/retry-keeps-the-offset on python: Step 3 \(join\) should return \[0\], but returned true\.
 
 FAIL  event/alone on python
   retry .*python alone
+
+CLUE for python: In 2 of 3 failing cases, create wrongly returns true\.
 
 to see a whole case: conform show CASE
 

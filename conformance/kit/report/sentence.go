@@ -17,6 +17,8 @@ import (
 // Sentence says why a case did not pass.
 func Sentence(o runner.Outcome) string {
 	switch {
+	case stalled(o):
+		return stallSentence(o)
 	case o.Divergence != nil:
 		return fmt.Sprintf("%s %s.", capital(stepName(o.Case, o.Divergence.Step)), contrast(*o.Divergence))
 	case o.Fatal != nil:
@@ -32,6 +34,16 @@ func Sentence(o runner.Outcome) string {
 		return ""
 	}
 	return capital(textfile.Printable(o.Detail)) + "."
+}
+
+// stalled reports whether the case failed at pub-sub's step reached.
+func stalled(o runner.Outcome) bool { return o.Divergence != nil && o.Divergence.Handled != nil }
+
+func stallSentence(o runner.Outcome) string {
+	d := o.Divergence
+	args, first := o.Case.Steps[d.Step].Call.Args, d.Handled[0]
+	return fmt.Sprintf("%s did not see arrival %s at the gate %s; %s returned %s.", capital(stepName(o.Case, d.Step)),
+		wire.Format(args[1]), wire.Format(args[0]), first.Query, inSentence(wire.Format(first.Calls)))
 }
 
 func stepName(c *corpus.Case, step int) string {
@@ -79,7 +91,24 @@ func contrast(d runner.Divergence) string {
 			should += " in result" + inSentence(path)
 		}
 	}
+	if isReordered(d) {
+		did += ": the order is wrong"
+	}
 	return fmt.Sprintf("should %s, but %s", should, did)
+}
+
+// isReordered reports whether the result is a list with the expected items in another order.
+func isReordered(d runner.Divergence) bool {
+	sorted := func(value any) (texts []string) {
+		items, _ := value.([]any)
+		for _, item := range items {
+			texts = append(texts, wire.Format(item))
+		}
+		slices.Sort(texts)
+		return texts
+	}
+	want := sorted(d.Want.Value)
+	return len(want) > 1 && slices.Equal(want, sorted(d.Got.Value))
 }
 
 // mostValue is the length up to which a sentence has whole values instead of their difference.
