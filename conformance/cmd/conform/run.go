@@ -50,7 +50,7 @@ failures come first. For the simplest failure of each clause, conform shows:
   - the command that runs only this case again
   - for surfaces of this project, the command that prints it as a program
 
-Other failures get one line each, and so does every failure after ten clauses.
+Other failures get one sentence each, also those whose cause has been shown.
 --verbose shows all in full. 'conform show CASE' prints a whole case. With
 --html, conform also writes a page with a timeline of every case.
 
@@ -63,9 +63,10 @@ surfaces ran, and passed, one line replaces the verdicts and the counts of n/a;
 --verbose and --profile show them.
 
 If an adapter crashes, or does not answer in time, it is started again for the
-next case. After %d timeouts in a row, the surface gets no more cases. At the
-end, conform runs the shortest of these cases again with more and more steps, to
-find the step that crashes or hangs.
+next case. After %d timeouts in a row, the surface gets no more cases. Those on
+pub-sub's threads end when their failures have waited for %v together. Known
+failures do not count. At the end, conform runs the shortest cases that crashed
+or hung again with more and more steps, to find the step.
 
 Concurrent cases take most of the time. With --share-rounds, this project's
 surfaces divide the rounds of each case, and each makes at least %d. That finds
@@ -141,7 +142,7 @@ func runCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "run [PATTERN...]",
 		Short:   "run the cases on each surface",
-		Long:    fmt.Sprintf(runLong, runner.MaxTimeouts, runner.LeastRounds),
+		Long:    fmt.Sprintf(runLong, runner.MaxTimeouts, runner.MaxWait, runner.LeastRounds),
 		Example: runExample,
 		RunE:    f.run,
 	}
