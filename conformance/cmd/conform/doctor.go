@@ -25,7 +25,10 @@ Unicode, long lines, 64-bit integers, threads, the order of answers, the exit.
 Run it before 'conform run'. Without --surface and --adapter, it checks all
 adapters of this project. With --profile core, it makes only calls of the core.
 
-The exit code is 0 if there are no mistakes, 1 if there are some, and 4 if an
+With the feature pubsub_threads, it also checks the gates. A line that begins
+with BROKER instead of FAULT is probably a fault of the broker's threads.
+
+The exit code is 0 if there are no faults, 1 if there are some, and 4 if an
 adapter could not be started or sent no hello.`,
 		Example: `  conform doctor --adapter mine='python3 my_adapter.py'
   conform doctor --surface python`,
@@ -66,7 +69,11 @@ func examine(ctx context.Context, t target, timeout time.Duration, profiles prof
 			continue
 		}
 		code = runner.ExitFailed
-		fmt.Fprintf(&b, "  FAULT  %s: %s\n", textfile.Printable(f.About), textfile.Printable(f.Fault))
+		label := "FAULT"
+		if f.InBroker {
+			label = "BROKER"
+		}
+		fmt.Fprintf(&b, "  %-6s %s: %s\n", label, textfile.Printable(f.About), textfile.Printable(f.Fault))
 		if hint := report.Hint(f.Profile, f.Profile.Before(f.System)); hint != "" {
 			fmt.Fprintf(&b, "         %s; if your broker has this profile:\n", hint)
 		}

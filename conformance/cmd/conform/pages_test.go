@@ -17,6 +17,44 @@ import (
 
 // doctor finds no mistake in the adapter of ADAPTERS.md.
 func TestPages_AdapterIsWell(t *testing.T) {
+	exit, out, _ := conform(t, "doctor", "--adapter", adapterOfThePage(t))
+	assert.Equal(t, runner.ExitOK, exit, out)
+}
+
+// The broker stores None as a payload. The adapter must declare null_strings, otherwise this case would not run.
+func TestPages_AdapterPassesNull(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "null.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(`
+system: event
+cases:
+  - id: null-payload
+    spec: [EB-05]
+    why: null is no payload
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, null], raises: invalid_argument}
+`), 0o600))
+	exit, out, _ := conform(t, "run", "--cases", file, "--adapter", adapterOfThePage(t),
+		"--require", "long_integers,wide_integers")
+	assert.Equal(t, runner.ExitFailed, exit, out)
+	assert.Contains(t, out, "  expected   error mybroker.Refused\n  actual     0\n")
+}
+
+// The example for pub-sub passes the core, also with threads.
+func TestPages_PubSubExample(t *testing.T) {
+	example := "mine=" + surface.Python + " -B " + quote(filepath.FromSlash("../../adapters/pubsub/adapter.py"))
+	exit, out, _ := conform(t, "doctor", "--profile", "core", "--adapter", example)
+	assert.Equal(t, runner.ExitOK, exit, out)
+	assert.Contains(t, out, "  ok     the gates open at the end of a request\n")
+	exit, out, _ = conform(t, "run", "--profile", "core", "--adapter", example, "--rounds", "10",
+		"--require", "pubsub_threads,threads")
+	assert.Equal(t, runner.ExitOK, exit, out)
+}
+
+// adapterOfThePage returns the value of --adapter for the adapter of ADAPTERS.md.
+func adapterOfThePage(t *testing.T) string {
+	t.Helper()
 	page, err := os.ReadFile("../../ADAPTERS.md")
 	require.NoError(t, err)
 	_, code, found := strings.Cut(string(page), "```python\n")
@@ -29,9 +67,7 @@ func TestPages_AdapterIsWell(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "mybroker.py"), broker, 0o600))
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "my_adapter.py"), []byte(code), 0o600))
 
-	line := surface.Python + " -B " + quote(filepath.Join(folder, "my_adapter.py"))
-	exit, out, _ := conform(t, "doctor", "--adapter", "mine="+line)
-	assert.Equal(t, runner.ExitOK, exit, out)
+	return "mine=" + surface.Python + " -B " + quote(filepath.Join(folder, "my_adapter.py"))
 }
 
 var update = flag.Bool("update", false, "write the operations into conformance/PROTOCOL.md, and the adapters' lists")

@@ -17,6 +17,8 @@ type Finding struct {
 	Fault string // "" if there is none
 	Fix   string // how to fix the fault
 
+	InBroker bool // the fault is probably not the adapter's
+
 	// Of the calls that have shown the fault.
 	System  string
 	Profile profile.Profile
@@ -85,6 +87,9 @@ func (x *examination) checks(ctx context.Context, hello Hello) []Finding {
 		"return the full name of the type of each error, not always the same name",
 		func() error { return x.adapter.probeErrors(ctx) }))
 	findings = append(findings, x.reportShortForm(ctx)...)
+	if hello.Has("pubsub") && hello.Has(surface.PubSubThreads) {
+		findings = append(findings, x.checkLanes(ctx)...)
+	}
 	hasThreads := func(system string) bool { return profile.OfThreads(system) <= x.profiles.Last(system) }
 	if !hello.Serial && (slices.ContainsFunc(hello.Systems, hasThreads) || hello.Has(surface.PubSubThreads)) {
 		findings = append(findings, x.check(ctx, "threads make calls at the same time",
