@@ -78,14 +78,14 @@ var lanesChecks = []lanesCheck{
 		about: "a closed gate holds up only its handler",
 		calls: `["open","b"], ["subscribe","t","s",[{"do":[["gate","a"],["create_topic","u"],["gate","b"]]}]],
 			["publish","t","x"], ["drain"], ["reached","a",1],
-			["drain"], ["create_topic","u"], ["open","a"], ["reached","b",1]`,
+			["publish","t","y"], ["drain"], ["create_topic","u"], ["open","a"], ["reached","b",2]`,
 		judge: func(results []Result) *diagnosis {
 			switch {
 			case !is(results[4], nil):
 				return &diagnosis{fault: "reached did not see an arrival at a closed gate", fix: fixGates}
-			case !is(results[6], true):
+			case !is(results[7], true):
 				return &diagnosis{fault: "the handler passed a closed gate", fix: fixGates}
-			case !is(results[8], nil):
+			case !is(results[9], nil):
 				return &diagnosis{fault: "the handler did not go on after open", fix: fixGates}
 			}
 			return nil

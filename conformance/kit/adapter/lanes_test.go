@@ -1,6 +1,7 @@
 package adapter_test
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"strings"
@@ -42,8 +43,10 @@ func TestLanes_TellsTheAdapterFromTheBroker(t *testing.T) {
 		t.Skip("slow")
 	}
 	const submit = "self._pool.submit(self._turn, topic, subscription)"
+	const waits = submit + ".result()"
 	for _, tc := range []struct {
 		old, wrong      string
+		instead         string // of submit, so that the result does not depend on timing
 		check           int
 		fault           string
 		hangs, inBroker bool
@@ -52,23 +55,25 @@ func TestLanes_TellsTheAdapterFromTheBroker(t *testing.T) {
 		{old: "self.opened.add(gate)", wrong: "pass", fault: "a gate blocks although it is open", hangs: true},
 		{old: `options == {"dispatcher": "lanes"}`, wrong: "False", check: 1, fault: "drain returned 1 instead of 0"},
 		{old: submit, wrong: "pass", check: 1, fault: "the handler was never called", inBroker: true},
-		{old: "self.call(*step)", wrong: "pass", check: 1, fault: "reached did not see its arrival"},
-		{old: "self.ended or gate in self.opened", wrong: "True", check: 2, fault: "the handler passed a closed gate"},
-		{old: submit, wrong: submit + ".result()", check: 2, fault: "stuck handler", hangs: true, inBroker: true},
+		{old: "< count:", wrong: "< 0:", instead: "pass", check: 1, fault: "reached returned before"},
+		{old: "self.call(*step)", wrong: "pass", instead: waits, check: 1, fault: "did not see its arrival"},
+		{old: "self.ended or gate in self.opened", wrong: "True", instead: waits, check: 2, fault: "passed a closed"},
+		{old: submit, wrong: waits, check: 2, fault: "stuck handler", hangs: true, inBroker: true},
 		{old: "self.ended = True", wrong: "pass", check: 3, fault: "a handler still waits at its gate", hangs: true},
 		{old: "            self.broker.drain()\n", check: 4, fault: "it came only after another drain"},
 		{old: "if succeeded and", wrong: "if", check: 4, fault: "it did not even come", hangs: true, inBroker: true},
 	} {
 		t.Run(tc.fault, func(t *testing.T) {
 			t.Parallel()
-			patient := started(t, changedExample(t, tc.old, tc.wrong))
+			changes := []string{tc.old, tc.wrong, submit, cmp.Or(tc.instead, submit)}
+			patient := started(t, changedExample(t, changes...))
 			for earlier := range tc.check {
 				fault, _ := patient.CheckLanes(t.Context(), earlier)
 				assert.Empty(t, fault, earlier)
 			}
 			require.NoError(t, patient.Close(t.Context()))
 
-			hasty := started(t, changedExample(t, tc.old, tc.wrong, "WAIT = 8", "WAIT = 1"))
+			hasty := started(t, changedExample(t, append(changes, "WAIT = 8", "WAIT = 0.2")...))
 			defer func() { _ = hasty.Close(t.Context()) }()
 			if tc.hangs {
 				hasty.SetTimeout(200 * time.Millisecond)

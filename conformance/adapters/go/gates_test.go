@@ -1,0 +1,19 @@
+package main
+
+import (
+	"testing"
+	"time"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
+	"github.com/stretchr/testify/assert"
+)
+
+func TestGates_OnlyTheFirstFailureWaits(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		reached := gateOperations(t.Context())["reached"].(func(string, int) error)
+		began := time.Now()
+		assert.Error(t, reached("a", 1))
+		assert.Error(t, reached("b", 1))
+		assert.Equal(t, waitTimeout, time.Since(began))
+	})
+}
