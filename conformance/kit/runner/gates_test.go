@@ -111,12 +111,10 @@ func TestGates_GivesUpOnlyOnThreads(t *testing.T) {
 	assert.Equal(t, runner.WaitedTooLong, r.Outcomes[5].Detail)
 }
 
-func TestGates_ExpectedFailuresDoNotCount(t *testing.T) {
+func TestGates_KnownFailuresDoNotCount(t *testing.T) {
 	cases := slices.Repeat([]corpus.Case{waitsAt("never", 4)}, 5) // each times out
-	for _, o := range []runner.Options{{NeverGiveUp: true}, {Known: []runner.Known{{Case: "never", Surface: "fake"}}}} {
-		r, _ := runGated(t, nil, o, cases...)
-		assert.Equal(t, slices.Repeat([]runner.Verdict{runner.Timeout}, 5), verdicts(r))
-	}
+	r, _ := runGated(t, nil, runner.Options{Known: []runner.Known{{Case: "never", Surface: "fake"}}}, cases...)
+	assert.Equal(t, slices.Repeat([]runner.Verdict{runner.Timeout}, 5), verdicts(r))
 }
 
 func TestGates_FindsTheCauseOfAHangWithinAMinute(t *testing.T) {

@@ -34,9 +34,6 @@ type Options struct {
 	Locate       bool // run some cases again to find the step that crashed or hung
 	Known        []Known
 
-	// NeverGiveUp runs every case in spite of timeouts and long waits, as if all failures were known.
-	NeverGiveUp bool
-
 	// ShareRounds divides the rounds of each concurrent case among the project's surfaces. Any other
 	// surface makes all rounds.
 	ShareRounds bool
@@ -137,7 +134,7 @@ func split(cases []corpus.Case, order []int) (sequential, concurrent []int) {
 // all runs some of the cases and closes the session. It reports whether to continue
 // with others.
 func (s *Session) all(ctx context.Context, outcomes []Outcome, order []int, o Options) bool {
-	s.mayFail = func(c *corpus.Case) bool { return o.NeverGiveUp || o.knows(c, s.Report.Surface) }
+	s.mayFail = func(c *corpus.Case) bool { return o.knows(c, s.Report.Surface) }
 	stop := false
 	for _, n := range order {
 		if s.Over() || stop {

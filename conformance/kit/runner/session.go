@@ -14,7 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
-// MaxTimeouts is how many timeouts in a row end the run of a surface. Expected failures do not count.
+// MaxTimeouts is how many timeouts in a row end the run of a surface. Known failures do not count.
 const MaxTimeouts = 3
 
 // A Session runs one case after the other on one surface. It must be closed, and
@@ -30,7 +30,7 @@ type Session struct {
 	script func(*corpus.Case, int, []string) history.Script // see Options
 	rounds func(*corpus.Case) int                           // returns this surface's share of the rounds; nil means all
 
-	mayFail func(*corpus.Case) bool // reports whether a failure is expected; nil means that none is
+	mayFail func(*corpus.Case) bool // reports whether a failure is known; nil means that none is
 }
 
 // Open starts the adapter, so that one that cannot be started is noticed even without
