@@ -115,6 +115,17 @@ func TestDrainWithAFailingJournal_PS15(t *testing.T) {
 	require.Equal(t, "z1 z1", good.String(), "z is offered again, as the same attempt")
 }
 
+func TestDrainReportsAnOutcomeThatWasNotSaved_PS15(t *testing.T) {
+	j := &faultyJournal{}
+	b := open(t, Options{Journal: j})
+	record(t, b, "a", nil)
+	publish(t, b, "x")
+	j.full.Store(true)
+	_, err := b.Drain()
+	require.ErrorIs(t, err, broker.ErrDiskFull)
+	j.full.Store(false)
+}
+
 // If the journal fails, a worker continues and retries later.
 func TestWorkersWithAFailingJournal_PS11_PS15(t *testing.T) {
 	withFakeClock(t, func(t *testing.T, o Options) {

@@ -22,6 +22,18 @@ cases:
       - {call: [drain], returns: 0}
       - {call: [wait_idle], returns: null}
 
+  - id: pubsub-wait-idle-behind-an-idle-subscription
+    spec: [PS-18]
+    why: the first subscription of the topic has no message left, but the second has one
+    needs: [wait_idle]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, B, [{ret: false}]], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [wait_idle], raises: timed_out}
+
   - id: pubsub-wait-idle-until-the-last-attempt
     spec: [PS-18, PS-07]
     why: a failed message is left until it is a dead letter
