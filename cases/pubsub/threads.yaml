@@ -7,6 +7,24 @@
 # in conformance/PROTOCOL.md.
 system: pubsub
 cases:
+  # The simplest case comes first, because few cases with threads run after failures that have waited.
+  - id: pubsub-threads-messages-arrive-in-order
+    spec: [PS-21, PS-03]
+    why: each handler gets the messages of its topic in order, with the name of that topic
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [open, g], returns: null}
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, t, A, [{do: [[gate, g]]}]], returns: null}
+      - {call: [subscribe, u, B, [{do: [[gate, g]]}]], returns: null}
+      - {call: [publish, u, x], returns: 0}
+      - {for: i, from: 0, to: 9, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [drain], returns: 0}
+      - {call: [reached, g, 11], returns: null}
+      - {call: [calls_of, t, A], returns: [{for: i, from: 0, to: 9, each: [[$(i), m$(i), 1]]}]}
+      - {call: [calls_of, u, B], returns: [[0, x, 1]]}
+
   - id: pubsub-threads-stuck-handler-holds-up-no-publisher
     spec: [PS-21, PS-01]
     why: publish, drain and create_topic return while a handler is stuck, and the handler later gets every message
@@ -231,6 +249,18 @@ cases:
       - {call: [drain], returns: 0}
       - {call: [reached, a, 70], returns: null}
 
+  - id: pubsub-threads-ended-subscriptions-use-up-no-pool
+    spec: [PS-21, PS-08]
+    why: a subscription that ends during a call costs the pool no thread and no permit
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [open, a], returns: null}
+      - {for: i, from: 1, to: 70, each: [{call: [subscribe, t, A$(i), [{do: [[unsubscribe, t, A$(i)], [gate, a]]}]], returns: null}]}
+      - {call: [publish, t, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 70], returns: null}
+
   - id: pubsub-threads-failing-handlers-hold-up-no-other
     spec: [PS-21]
     why: handlers that fail for ever keep no thread of a pool, and the other subscription gets each message once
@@ -302,6 +332,28 @@ cases:
       - {call: [drain], returns: 0}
       - {call: [reached, new, 1], returns: null}
       - {call: [calls_of, t, A], returns: [[0, m0, 1], [2, m2, 1]]}
+
+  - id: pubsub-threads-lane-outlasts-its-name-on-another-topic
+    spec: [PS-08, PS-02, PS-21]
+    why: unsubscribe does not end the running lane of the same name on another topic
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [open, a], returns: null}
+      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, u, A, [{do: [[gate, a]]}]], returns: null}
+      - {call: [publish, u, m0], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [reached, a, 1], returns: null}
+      - {call: [unsubscribe, t, A], returns: true}
+      - for: i
+        from: 1
+        to: 2
+        each:
+          - {call: [publish, u, m$(i)], returns: $(i)}
+          - {call: [drain], returns: 0}
+          - {call: [reached, a, $(i+1)], returns: null}
 
   - id: pubsub-threads-handlers-publish-at-the-same-time
     spec: [PS-21, PS-01, PS-03]

@@ -326,7 +326,7 @@ cases:
       - {call: [calls_of, t, B], returns: []}
 
   - id: pubsub-unsubscribe-leaves-the-name-on-another-topic
-    spec: [PS-08, PS-21]
+    spec: [PS-08]
     why: the subscription with the same name on another topic still gets messages
     new: []
     steps:
