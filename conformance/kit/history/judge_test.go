@@ -325,3 +325,12 @@ func TestText_LongHistories(t *testing.T) {
 	assert.Contains(t, j.Text(), "  state of the reference model:\n    capacity 2")
 	assert.Equal(t, 1, strings.Count(j.Text(), "  → thread"))
 }
+
+func TestText_ShowsAWrongCallThatBeganEarly(t *testing.T) {
+	j := history.Judgement{Verdict: history.Illegal}
+	for i := range int64(50) {
+		j.Prefix = append(j.Prefix, history.Op{Thread: 1, From: 2*i + 1, To: 2*i + 2})
+	}
+	j.Prefix = append(j.Prefix, history.Op{Thread: 2, To: 200})
+	assert.Contains(t, j.Text(), "… 20 earlier calls\n  → thread 2")
+}

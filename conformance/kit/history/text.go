@@ -21,8 +21,10 @@ func (j Judgement) Text() string {
 	slices.SortStableFunc(lines, func(a, b Op) int { return cmp.Compare(a.From, b.From) })
 	var b strings.Builder
 	if cut := len(lines) - mostCalls; cut > 0 {
-		fmt.Fprintf(&b, "       … %d earlier calls\n", cut)
-		lines = lines[cut:]
+		// The call that returned last stays, even if it began long before the others.
+		kept := slices.DeleteFunc(slices.Clone(lines[:cut]), func(op Op) bool { return !op.same(j.last()) })
+		fmt.Fprintf(&b, "       … %d earlier calls\n", cut-len(kept))
+		lines = append(kept, lines[cut:]...)
 	}
 	zero := lines[0].From
 	for _, op := range lines {
@@ -34,10 +36,12 @@ func (j Judgement) Text() string {
 	return b.String()
 }
 
+func (j Judgement) last() Op { return j.Prefix[len(j.Prefix)-1] }
+
 // line shows one call. An arrow marks the last one to return.
 func (j Judgement) line(op Op, zero int64) string {
 	marker, thread := " ", fmt.Sprintf("thread %d", op.Thread)
-	if op.same(j.Prefix[len(j.Prefix)-1]) {
+	if op.same(j.last()) {
 		marker = "→"
 	}
 	if op.Thread == 0 {

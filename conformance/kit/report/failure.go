@@ -82,7 +82,7 @@ func writeDivergence(b *strings.Builder, c *corpus.Case, d runner.Divergence) {
 		fmt.Fprintf(b, "  then       %s → %s\n", h.Query, cutOff(wire.Format(h.Calls), mostHandled))
 	}
 	if d.Handled != nil {
-		fmt.Fprintf(b, "  the protocol says: %q\n", drainRule)
+		fmt.Fprintf(b, "  unless doctor passes, check the adapter; the protocol says: %q\n", drainRule)
 	}
 	if d.Step != runner.Constructor && c.IsModelled() {
 		writeModel(b, c, d.Step)

@@ -127,6 +127,10 @@ func TestGates_FindsTheCauseOfAHangWithinAMinute(t *testing.T) {
 	assert.Equal(t, new(1), first(has("publish"), waitsAt("a", 200)).Fatal)
 	assert.Equal(t, new(2), first(nil, waitsAt("never", 4)).WrongStep(), "the waits add up to a timeout")
 
+	long := waitsAt("a", 200)
+	long.Steps = append(long.Steps, step("gate", "done"))
+	assert.Equal(t, new(202), first(has("gate"), long).Fatal)
+
 	leavesGatesClosed := func(calls []corpus.Call) bool { return has("reached")(calls) && !has("open")(calls) }
 	o := first(leavesGatesClosed, waitsAt("a", 200))
 	assert.Nil(t, o.WrongStep())

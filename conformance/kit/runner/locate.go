@@ -90,6 +90,12 @@ func (s *Session) locateAtGates(ctx context.Context, o *Outcome) {
 			return
 		}
 	}
+	if last := len(steps) - 1; last >= maxSearchSteps && steps[last].Call.Op == "gate" { // it waits without a limit
+		if again, _ := run(last); again.Verdict == Pass {
+			o.Fatal = &last
+		}
+		return
+	}
 	if len(withOpenGates(steps)) == len(steps) {
 		return
 	}
