@@ -397,5 +397,58 @@ broker/message:
     copy.go: {why: it copies a broker between clusters, tests: [broker/admin/transfer]}
     remote.go: {why: it carries calls to a cluster, tests: [broker/cluster]}
 
+broker/pubsub:
+  functions:
+    Broker.CreateTopic: {survivors: 1, why: callers ignore the result after an error}
+    Broker.Subscribe: {survivors: 1, why: it only frees a context}
+    Broker.Drain: {survivors: 1, why: "gap: a handler whose context would end after 1 ns"}
+    subscriber.handle: {survivors: 3, why: "no timeout is 1 ns, and without one, no call times out"}
+    worker.serve: {survivors: 1, why: it only frees memory}
+    Broker.waitForWorkers: {survivors: 3, why: "gap: Close waits for the end of idle goroutines"}
+
 broker/pubsub/disk:
   package: {why: no adapter opens a file of pub-sub, tests: [broker/pubsub/disk]}
+
+broker/pubsub/engine:
+  functions:
+    Delivery.confirm: {survivors: 3, why: "gap: the field Spare after a confirmation; callers ignore the other two results"}
+    Delivery.keepsThread: {survivors: 1, why: "the general way gives the same results, more slowly"}
+    Delivery.stepForward: {survivors: 3, why: "the general way gives the same results, and a back-off of 1 ns counts as none"}
+    Delivery.moveOn: {survivors: 2, why: "the general way gives the same results, more slowly"}
+    cursor.isReady: {survivors: 1, why: "the general way gives the same results, more slowly"}
+    cursor.changeAfter: {survivors: 1, why: the ids of dead letters only need to ascend}
+    cursor.apply: {survivors: 1, why: it only frees memory}
+    validText: {survivors: 1, why: a text of exactly the limit stays whole either way}
+    Delivery.Settle: {survivors: 1, why: "gap: its warning; the broker and the bindings log it themselves"}
+    Delivery.end: {survivors: 1, why: it only frees a timer}
+    Delivery.startTimeout: {survivors: 1, why: no timeout is 1 ns}
+    Progress.WithLetters: {survivors: 3, why: "gap: a journal in which only some redeliveries are marked"}
+    markingJournal.unmark: {survivors: 2, why: "gap: a journal that keeps the lists that it has returned"}
+    markingJournal.Save: {survivors: 1, why: it only frees memory}
+    marks: {survivors: 1, why: "gap: a change that redelivers nothing new"}
+    New: {survivors: 1, why: no timeout is 1 ns}
+    Engine.removeTopics: {survivors: 2, why: it only frees memory}
+    cursor.describeRemoval: {survivors: 2, why: "gap: the count in the warning while a redelivery runs"}
+    cursor.describeLostRetry: {survivors: 4, why: "gap: the count of dead letters in the warning, and a failure before Close"}
+    topic.logDrop: {survivors: 1, why: "gap: the warning for the rest of a minute"}
+    topic.flushDrops: {survivors: 1, why: it only frees a timer}
+    Engine.ReportUnhandled: {survivors: 1, why: "gap: a report after an empty one"}
+    topic.countWaiting: {survivors: 1, why: "gap: the warning for exactly one message"}
+    cursor.unsettled: {survivors: 1, why: "gap: the count in the error of WaitIdle after a seek"}
+    queue.take: {survivors: 2, why: a wait of at most 1 ns ends at once}
+    queue.tryTake: {survivors: 1, why: it only frees memory}
+    queue.wake: {survivors: 2, why: a thread that wakes in vain waits again}
+    Engine.checkLimits: {survivors: 2, why: "gap: a stored name or dead letter that needs an option"}
+    Engine.compare: {survivors: 1, why: "gap: which call gets the warning"}
+    topic.state: {survivors: 1, why: it only saves allocations}
+    topic.append: {survivors: 1, why: it only frees memory}
+    topic.removeCursor: {survivors: 2, why: "gap: the warning for skipped messages at the end; the timer of a removed cursor wakes nothing"}
+    topic.settle: {survivors: 1, why: a back-off of 1 ns counts as none}
+    topic.seek: {survivors: 1, why: only a change of the count matters}
+    topic.waitForRoom: {survivors: 1, why: a wait of 1 ns ends at once}
+    waitLimit.stop: {survivors: 1, why: it only frees a timer}
+    topic.removeIdle: {survivors: 1, why: it only frees memory}
+    topic.wakeAll: {survivors: 1, why: it only frees memory}
+    topic.backOff: {survivors: 3, why: the needless timer wakes nothing}
+    topic.stopBackoff: {survivors: 1, why: a timer that has been replaced does nothing}
+    Walk.moveOn: {survivors: 6, why: "the general way gives the same results, more slowly"}
