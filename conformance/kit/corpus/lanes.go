@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -19,25 +20,31 @@ const (
 const (
 	callsGate   = "calls" // is open, and counts the calls of all handlers
 	lastPayload = "last"  // ends each log, and every handler confirms it
+
+	maxLaneCalls = 10_000 // stops handlers that would keep each other busy for ever
 )
 
 // deriveLanes returns a case with threads for each synchronous case that names the clause of lanes, and moves
 // that clause to the new case. As in any case with threads, the author must see to it that no result depends on
 // timing. PROTOCOL.md has the rules for that, in "Limits of cases".
-func deriveLanes(cases []Case) (derived []Case) {
+func deriveLanes(cases []Case) (derived []Case, _ error) {
 	for i := range cases {
 		c := &cases[i]
 		isSynchronous := c.System == "pubsub" && c.Options == nil && len(c.Needs) == 0 && len(c.Steps) > 0
 		if isSynchronous && len(c.Spec) > 1 && slices.Contains(c.Spec, lanesClause) {
 			c.Spec = slices.DeleteFunc(c.Spec, func(clause string) bool { return clause == lanesClause })
-			derived = append(derived, c.onLanes())
+			onLanes, err := c.onLanes()
+			if err != nil {
+				return nil, err
+			}
+			derived = append(derived, onLanes)
 		}
 	}
-	return derived
+	return derived, nil
 }
 
 // onLanes returns a case that makes the same calls on threads, and then compares what each handler has got.
-func (c Case) onLanes() Case {
+func (c Case) onLanes() (Case, error) {
 	m, _ := model.NewPubSub(nil, nil)
 	s := &lanesScript{model: m}
 	s.steps = []Step{{Call: Call{"open", []any{callsGate}}}}
@@ -45,12 +52,17 @@ func (c Case) onLanes() Case {
 		s.translate(step.Call)
 	}
 	s.finish()
+	if s.handlerCalls() > maxLaneCalls {
+		reason := fmt.Sprintf("case %s names %s, but on lanes its handlers get more than %d calls",
+			c.ID, lanesClause, maxLaneCalls)
+		return Case{}, &Problem{c.File, c.Line, reason}
+	}
 	others := slices.DeleteFunc(slices.Clone(c.Spec), func(clause string) bool { return clause == drainClause })
 	c.Spec = append([]string{lanesClause}, others...)
 	c.Why = "with threads, the calls of " + c.ID + " give each subscription the same messages"
 	c.ID = "pubsub-threads-" + strings.TrimPrefix(c.ID, "pubsub-")
 	c.Options, c.Needs, c.Steps = profile.Lanes, []string{surface.PubSubThreads}, s.steps
-	return c
+	return c, nil
 }
 
 // A lanesScript collects steps for a broker with threads. Its model delivers everything after each call. A broker may
@@ -89,7 +101,7 @@ func (s *lanesScript) add(call Call) {
 		call.Args = s.counting(call.Args)
 	}
 	s.steps = append(s.steps, Answer(s.model, call))
-	for before := -1; before != s.handlerCalls(); {
+	for before := -1; before != s.handlerCalls() && s.handlerCalls() <= maxLaneCalls; {
 		before = s.handlerCalls()
 		Answer(s.model, Call{Op: "drain"})
 	}
@@ -150,7 +162,9 @@ func (s *lanesScript) finish() {
 	s.wait()
 	for _, topic := range s.model.Topics {
 		for _, name := range slices.Sorted(maps.Keys(topic.Calls)) {
-			s.add(Call{CallsOf, []any{topic.Name, name}})
+			step := Answer(s.model, Call{CallsOf, []any{topic.Name, name}})
+			step.Returns = profile.Selection{profile.Core}.Comparable(CallsOf, step.Returns)
+			s.steps = append(s.steps, step)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -30,6 +31,14 @@ func TestLoad_DerivesACaseForLanes(t *testing.T) {
 	assert.Equal(t, []string{
 		"offset t s", "publish t x", "drain", "reached calls 2", "unsubscribe t s", "publish t last", "calls_of t s",
 	}, calls)
+	assert.Equal(t, "[[0, x], [0, x]]", wire.Format(derived.Steps[len(derived.Steps)-1].Returns))
+}
+
+func TestLoad_RefusesHandlersThatNeverEndOnLanes(t *testing.T) {
+	_, err := corpus.Load(files("a.yaml", `{system: pubsub, cases: [{id: a, spec: [PS-05, PS-21], why: b, steps: [
+		{call: [create_topic, t], returns: true}, {call: [subscribe, t, s, [{do: [[publish, t, x]]}]], returns: null},
+		{call: [publish, t, x], returns: 0}]}]}`))
+	assert.ErrorContains(t, err, "a.yaml:1: case a names PS-21, but on lanes its handlers get more than 10000 calls")
 }
 
 // A case leaves the core if a result depends on the limit of attempts.

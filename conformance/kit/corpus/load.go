@@ -44,9 +44,10 @@ func load(fsys fs.FS, isNeeded func(name string) bool) ([]Case, error) {
 		problems = append(problems, err)
 		return nil
 	})
-	cases = append(cases, deriveLanes(cases)...)
+	onLanes, lanesErr := deriveLanes(cases)
+	cases = append(cases, onLanes...)
 	derived := deriveWrongArguments(cases)
-	problems = append(problems, err, checkIDs(slices.Concat(cases, derived)))
+	problems = append(problems, err, lanesErr, checkIDs(slices.Concat(cases, derived)))
 	if err := errors.Join(problems...); err != nil {
 		return nil, err
 	}

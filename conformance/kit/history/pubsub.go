@@ -33,8 +33,9 @@ func checkPubSub(calls []corpus.Call) error {
 		return !awaitsHandlers || (!isWait(c.Op) && c.Op != corpus.CallsOf)
 	}
 	if slices.ContainsFunc(calls, isRefused) {
-		return errors.New("a history of pubsub may only have create_topic, publish, subscribe, and either unsubscribe " +
-			"or calls_of with drain, reached and gates; it has no options, and its rules may only use gates")
+		return errors.New("a history of pubsub may only have create_topic, publish, subscribe and unsubscribe, " +
+			"without options; calls_of, drain and gates need both reached and calls_of, and no unsubscribe; " +
+			"a rule may only use gates")
 	}
 	return nil
 }
@@ -112,7 +113,7 @@ func firstDifference(want, got []any) string {
 	for i := range max(len(want), len(got)) {
 		switch {
 		case i == len(got):
-			return fmt.Sprintf("ends after %d calls, but %s was published", i, wire.Short(want[i]))
+			return fmt.Sprintf("lacks %s, and all later messages", wire.Short(want[i]))
 		case i == len(want):
 			return fmt.Sprintf("has %s after the last message", wire.Short(got[i]))
 		case !wire.Equal(want[i], got[i]):

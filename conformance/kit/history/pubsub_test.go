@@ -25,7 +25,7 @@ func TestJudge_DeliveriesOfPubSub(t *testing.T) {
 		{[]any{c, b}, "should have [1, b] in result[0], but has [2, c]"},
 		{[]any{"c", "b"}, "should have b in result[0], but has c"},
 		{[]any{b, c, c}, "has [2, c] after the last message"},
-		{[]any{}, "ends after 0 calls, but [2, c] was published"},
+		{[]any{}, "lacks [2, c], and all later messages"},
 	} {
 		h := history.History{System: "pubsub", Options: profile.Lanes, Ops: []history.Op{
 			made(true, "create_topic", "t"), made(0, "publish", "t", "a"), made(1, "publish", "t", "b"),
