@@ -11,7 +11,7 @@ import (
 
 const diffLong = `Compare two reports that run or check wrote with --json. The old one may also be
 from run --write-baseline. Results belong together if they have the same case
-and the same surface name. If the list of known failures had a case as flaky,
+and the same surface name. While the list of known failures has a case as flaky,
 the case is neither newly failing nor mended.
 
   newly failing   fails now, and did not fail before or is new; or returned a

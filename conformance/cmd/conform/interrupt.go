@@ -16,6 +16,10 @@ const (
 	exitClosedPipe  = 141
 )
 
+// timeToEnd limits the time after a signal. A command may be blocked, for example in reading a named pipe, and a
+// closed terminal sends no second signal.
+const timeToEnd = 10 * time.Second
+
 // interruptible returns a context that a signal or a closed pipe cancels, and the program's output streams. Without
 // it, the program would end at once. Adapters would then keep running, because each has its own process group.
 func interruptible() (ctx context.Context, stdout, stderr io.Writer) {
@@ -24,7 +28,10 @@ func interruptible() (ctx context.Context, stdout, stderr io.Writer) {
 		signals = append(signals, syscall.SIGHUP)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)
-	context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, stop) }) // a later Ctrl-C ends the program at once
+	context.AfterFunc(ctx, func() {
+		time.AfterFunc(time.Second, stop) // a later Ctrl-C ends the program at once
+		time.AfterFunc(timeToEnd, func() { os.Exit(exitInterrupted) })
+	})
 
 	// SIGPIPE must not cancel, because a write to a crashed adapter raises it, too. It must not be ignored either,
 	// because adapters would inherit that.

@@ -27,6 +27,7 @@ func TestWriteKnown_MakesTheRunGreen(t *testing.T) {
 	first := contents(t, "main.json")
 	assert.Equal(t, runner.ExitOK, run("faithful", "--known-failing=known", "--write-baseline=main.json", "--shuffle"))
 	assert.Equal(t, runner.ExitUsage, run("faithful", "--write-baseline=main.json", "no-such-case"))
+	assert.Equal(t, runner.ExitBroken, run("status-3", "--write-baseline=main.json"))
 	assert.Equal(t, first, contents(t, "main.json"))
 
 	assert.Equal(t, runner.ExitFailed, run("careless", "--known-failing=known", "--json=new.json"))
@@ -36,7 +37,7 @@ func TestWriteKnown_MakesTheRunGreen(t *testing.T) {
 }
 
 func TestWriteKnown_ChangesNothingAfterAnError(t *testing.T) {
-	files := map[string]string{"a.yaml": failingCase, "script": "import sys\n", "known": "one status-3 crash r\n"}
+	files := map[string]string{"a.yaml": failingCase, "script": "import sys\n", "empty": "", "known": "one status-3 crash r\n"}
 	inFolderWith(t, files)
 	for flags, reason := range map[string]string{
 		"--write-known-failing=script":                    "script exists and is no list of known failures: line 1",
@@ -47,6 +48,7 @@ func TestWriteKnown_ChangesNothingAfterAnError(t *testing.T) {
 		"--write-known-failing=new --json=new":            "--json: another argument names the file",
 		"--write-known-failing=new no-such-case":          "matches no case",
 		"--write-known-failing=known":                     "known is not written, because an adapter is broken",
+		"--json=empty no-such-case":                       "matches no case",
 		"--write-baseline=script":                         "--write-baseline: script exists and is no report",
 	} {
 		code, _, stderr := conform(t, append(strings.Fields("run --cases=. "+flags), stub("status-3"))...)

@@ -22,7 +22,8 @@ func emptyOldReports(root *cobra.Command, args []string) (emptied []string) {
 	reports, inputs := filesNamed(cmd, args)
 	for _, name := range reports {
 		info, err := os.Stat(name)
-		isReport := err == nil && info.Mode().IsRegular() && !isStream(name) && checkOverwrite(name) == nil
+		hasContent := err == nil && info.Mode().IsRegular() && info.Size() > 0
+		isReport := hasContent && !isStream(name) && checkOverwrite(name) == nil
 		if !isReport || isAmong(info, inputs) {
 			continue
 		}

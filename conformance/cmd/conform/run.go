@@ -64,9 +64,10 @@ surfaces ran, and passed, one line replaces the verdicts and the counts of n/a;
 
 If an adapter crashes, or does not answer in time, it is started again for the
 next case. After %d timeouts in a row, the surface gets no more cases. Those on
-pub-sub's threads end when their failures have waited for %v together. Known
-failures do not count. At the end, conform runs the shortest cases that crashed
-or hung again with more and more steps, to find the step.
+pub-sub's threads end when their failures have waited for %v together, except
+with --json or --write-baseline. Known failures do not count. At the end,
+conform runs the shortest cases that crashed or hung again with more and more
+steps, to find the step.
 
 Concurrent cases take most of the time. With --share-rounds, this project's
 surfaces divide the rounds of each case, and each makes at least %d. That finds
@@ -91,11 +92,12 @@ line. Listed cases still run. The exit code is 5 if one of them has another
 verdict, or if a line has no case that is left to it. A line for a case of an
 earlier version only gets a warning.
 
---write-known-failing writes or updates such a list, and the run uses it. To
-find flaky cases, it repeats the cases for about a minute on each surface. A
-case is flaky if its result varies, or if it fails with threads. Comments,
-reasons and lines that are still right stay. So do flaky lines: remove them when
-you have fixed the broker. If a rare failure was missed, run the command again.
+--write-known-failing writes or updates such a list, and the run uses it. It
+waits for each case that hangs. To find flaky cases, it then repeats the others
+for about a minute on each surface. A case is flaky if it hangs, fails with
+threads, or has varying results. Comments, reasons and lines that are still
+right stay. So do flaky lines: remove them when you have fixed the broker. If a
+rare failure was missed, run the command again.
 
 --write-baseline writes a short JSON report for 'conform diff'. It has no times
 and no details, and it has a flaky case as failed, even if the case has passed.
@@ -194,7 +196,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	// The kit demands the features of this project's surfaces, so their profiles say nothing that the exit code does not.
 	run.Brief = len(f.targets.adapters) == 0 && !f.verbose && !cmd.Flags().Changed("profile")
 	run.CountRounds = f.share || f.all
-	if f.progress {
+	if f.progress || f.known.written != "" { // each case that hangs then takes its whole timeout
 		run.Reports = p.runWithProgress(ctx, cmd.ErrOrStderr())
 	} else {
 		run.Reports = runner.Run(ctx, p.surfaces, p.cases, p.options)
@@ -221,6 +223,10 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		run.Reports = withoutUnused(run.Reports)
 	}
 	run.Exit = runner.Exit(run.Reports, run.Stale)
+	if run.Exit == runner.ExitBroken && f.files.baseline != "" {
+		cmd.PrintErrf("%s is not written, because an adapter is broken\n", f.files.baseline)
+		f.files.baseline = ""
+	}
 	if err := errors.Join(f.files.writeRun(run, f.cases), report.Text(stdout, run, f.verbose)); err != nil {
 		return err
 	}
@@ -261,6 +267,7 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 		return p, fmt.Errorf("--rounds: %d is negative", f.rounds)
 	}
 	p.options.FirstFailure, p.options.Locate = f.failFast, true
+	p.options.Complete = f.files.json != "" || f.files.baseline != ""
 	p.options.ShareRounds = f.share && !f.all && f.rounds == 0
 	if p.options.Known, err = f.known.read(warnings); err != nil {
 		return p, err

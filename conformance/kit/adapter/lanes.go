@@ -147,7 +147,8 @@ func (x *examination) checkLanes(ctx context.Context) (findings []Finding) {
 
 // run returns an error if the adapter has ended, and a diagnosis if the check knows the reason of a fault.
 func (c lanesCheck) run(ctx context.Context, a *Adapter) (*diagnosis, error) {
-	response, err := a.Do(ctx, requestOf(300, "pubsub", `[[{"dispatcher":"lanes"}], ["create_topic","t"], `+c.calls+`]`))
+	request := requestOf(300, "pubsub", `[[{"dispatcher":"lanes"}], ["create_topic","t"], `+c.calls+`]`)
+	response, err := a.Do(ctx, request)
 	var timeout *Timeout
 	switch {
 	case errors.As(err, &timeout):
@@ -156,6 +157,12 @@ func (c lanesCheck) run(ctx context.Context, a *Adapter) (*diagnosis, error) {
 		return nil, err
 	case response.New != nil:
 		return &diagnosis{fault: "the constructor returned " + response.New.text(), fix: fixLanes}, nil
+	}
+	for i, result := range response.Results[0] {
+		op := request.Threads[0][i].Op
+		if result.Error != "" && (op == "create_topic" || op == "subscribe" || op == "publish") {
+			return &diagnosis{fault: op + " returned " + result.text(), fix: "with threads, too, this call must succeed"}, nil
+		}
 	}
 	return c.judge(response.Results[0][1:]), nil
 }

@@ -54,6 +54,7 @@ func TestLanes_TellsTheAdapterFromTheBroker(t *testing.T) {
 		{old: `"calls_of", "gate"`, wrong: `"calls_of"`, fault: "gate returned KeyError"},
 		{old: "self.opened.add(gate)", wrong: "pass", fault: "a gate blocks although it is open", hangs: true},
 		{old: `options == {"dispatcher": "lanes"}`, wrong: "False", check: 1, fault: "drain returned 1 instead of 0"},
+		{old: "(topic, name, handle)", wrong: "(topic, handle)", check: 1, fault: "subscribe returned TypeError"},
 		{old: submit, wrong: "pass", check: 1, fault: "the handler was never called", inBroker: true},
 		{old: "< count:", wrong: "< 0:", instead: "pass", check: 1, fault: "reached returned before"},
 		{old: "self.call(*step)", wrong: "pass", instead: waits, check: 1, fault: "did not see its arrival"},

@@ -60,7 +60,7 @@ func TestBaseline_DiffFindsTheSame(t *testing.T) {
 
 func TestCompare_AFlakyCaseChangesNothing(t *testing.T) {
 	for _, was := range []string{"pp", "fp", "cp"} {
-		for _, now := range []runner.Report{flaky("pp"), flaky("fp"), flaky("cp"), verdicts("pp"), verdicts("cp")} {
+		for _, now := range []runner.Report{flaky("pp"), flaky("fp"), flaky("cp"), verdicts("pp")} {
 			for _, old := range []*report.Document{document(flaky(was)), readBaseline(t, flaky(was))} {
 				d := document(now)
 				require.NoError(t, d.Compare(old))
@@ -70,7 +70,11 @@ func TestCompare_AFlakyCaseChangesNothing(t *testing.T) {
 		}
 	}
 
-	d := document(flaky("pp"))
+	d := document(verdicts("fp"))
+	require.NoError(t, d.Compare(readBaseline(t, flaky("pp"))))
+	assert.Equal(t, runner.ExitFailed, d.Exit, "the case has left the list")
+
+	d = document(flaky("pp"))
 	require.NoError(t, d.Compare(document(verdicts("fp"))))
 	assert.Empty(t, d.Diff.Changes, "a pass by chance mends nothing")
 

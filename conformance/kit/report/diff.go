@@ -65,9 +65,12 @@ func (d *Document) Compare(old *Document) error {
 	}
 	isWorse := func(k key) bool {
 		was, now := before[k], after[k]
+		if was.Flaky { // it counts again as soon as it has left the list
+			return now.red()
+		}
 		endsAdapter := now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
 		isNew := now.Verdict.Failed() && !was.Verdict.Failed()
-		return !was.Flaky && (isNew || endsAdapter || failsEarlierProfile(was, now))
+		return isNew || endsAdapter || failsEarlierProfile(was, now)
 	}
 	add := func(k key, kind Kind, sentence string) {
 		d.Diff.Changes = append(d.Diff.Changes, Change{k.name, k.surface, kind, sentence})

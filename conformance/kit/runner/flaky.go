@@ -28,14 +28,14 @@ func (o Options) ExpectingAll(surfaces ...Surface) Options {
 // FindFlaky repeats the cases of a report, and returns a copy in which some have the verdict [Flaky]:
 //
 //   - cases whose verdict or wrong result varies. A result that varies may be right by chance.
-//   - cases that fail with threads. They may pass after any number of failures, and each failure may take seconds.
+//   - cases that hang, or fail with threads. They may pass after any number of failures, and each failure takes long.
 //
 // If the adapter breaks, the copy has the error.
 func FindFlaky(ctx context.Context, s Surface, r Report) Report {
 	r.Outcomes = slices.Clone(r.Outcomes)
 	var trials []*trial
 	for i, o := range r.Outcomes {
-		if o.Verdict.Failed() && hasThreads(o.Case) {
+		if o.Verdict == Timeout || (o.Verdict.Failed() && hasThreads(o.Case)) {
 			r.Outcomes[i].Verdict = Flaky
 		}
 		trials = append(trials, &trial{Outcome: &r.Outcomes[i], runs: 1, spent: o.Took})
@@ -84,7 +84,7 @@ func (t *trial) add(again Outcome) {
 }
 
 func (t *trial) isOver() bool {
-	if t.Verdict == Crash || t.Verdict == Timeout { // each run needs a new adapter
+	if t.Verdict == Crash { // each run needs a new adapter
 		return t.runs >= leastRuns
 	}
 	return !t.Verdict.Judged() || t.runs >= mostRuns

@@ -56,7 +56,7 @@ func TestFindFlaky(t *testing.T) {
 		"it always crashes":       {nil, always(&adapter.Crash{}), runner.Crash, 4},
 		"it fails rarely":         {threads, once(true, 900, false), runner.Flaky, 1000},
 		"it passes rarely":        {nil, once(false, 7, true), runner.Flaky, 8},
-		"it hangs at first":       {nil, once(true, 1, &adapter.Timeout{}), runner.Flaky, 2},
+		"it hangs at first":       {nil, once(true, 1, &adapter.Timeout{}), runner.Flaky, 1},
 		"its wrong result varies": {nil, once(false, 2, "other"), runner.Flaky, 2},
 		"it fails with threads":   {threads, always(false), runner.Flaky, 1},
 		"it is slow":              {nil, taking(time.Second), runner.Pass, 61},

@@ -109,6 +109,9 @@ func TestGates_GivesUpOnlyOnThreads(t *testing.T) {
 		runner.Incomplete, runner.Pass, runner.NotApplicable,
 	}, verdicts(r))
 	assert.Equal(t, runner.WaitedTooLong, r.Outcomes[5].Detail)
+
+	r, _ = runGated(t, nil, runner.Options{Complete: true}, bad, bad, bad, good)
+	assert.Equal(t, runner.Pass, r.Outcomes[3].Verdict)
 }
 
 func TestGates_KnownFailuresDoNotCount(t *testing.T) {

@@ -32,6 +32,7 @@ type Options struct {
 	Seed         uint64
 	FirstFailure bool // stop the surface at its first failure, except those in Known
 	Locate       bool // run some cases again to find the step that crashed or hung
+	Complete     bool // ignore MaxWait, because diff needs a result for each case
 	Known        []Known
 
 	// ShareRounds divides the rounds of each concurrent case among the project's surfaces. Any other
@@ -141,7 +142,7 @@ func (s *Session) all(ctx context.Context, outcomes []Outcome, order []int, o Op
 			break
 		}
 		c := outcomes[n].Case
-		if !usesGates(c) || s.waited(outcomes) < MaxWait {
+		if !usesGates(c) || o.Complete || s.waited(outcomes) < MaxWait {
 			outcomes[n] = s.Judge(ctx, c)
 		} else if outcomes[n] = s.withoutRunning(c); outcomes[n].Verdict == Incomplete {
 			outcomes[n].Detail = WaitedTooLong
