@@ -134,7 +134,11 @@ func define(definitions object, t surface.Type, side side) {
 			define(definitions, f.Type, side)
 		}
 	case *surface.Options:
-		definitions[definition(t, side)] = optionsOf(t.Fields)
+		options := optionsOf(t.Fields)
+		if surface.MayBeEmpty(t) {
+			delete(options, "minProperties")
+		}
+		definitions[definition(t, side)] = options
 		for _, f := range t.Fields {
 			define(definitions, f.Type, side)
 		}
@@ -404,6 +408,9 @@ func callOf(s surface.System) object {
 			elements = append(elements, describe(argument(p.Type), p.Name))
 		}
 		required := 1 + surface.Required(op.Params)
+		if n := len(op.Params); n > 0 && surface.MayBeEmpty(op.Params[n-1].Type) {
+			required--
+		}
 		if len(op.Options) > 0 {
 			elements = append(elements, optionsOf(op.Options))
 		}

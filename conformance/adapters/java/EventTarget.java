@@ -41,7 +41,7 @@ final class EventTarget extends ServiceTarget {
             return Reflection.call(consumer(arguments.subList(0, 3)), operation, arguments.subList(3, count));
         }
         if (byHandle && operation.equals("publish")) {
-            return Reflection.call(topic(arguments.getFirst()), operation, arguments.subList(1, count));
+            return Reflection.call(topic(arguments.getFirst()), form(operation, arguments), arguments.subList(1, count));
         }
         return super.call(operation, arguments);
     }
@@ -69,15 +69,21 @@ final class EventTarget extends ServiceTarget {
         if (fields.has("id")) {
             return sendBy("sendWithReceipt", topic, fields, Arguments.string(payload), options);
         }
-        return payload.isJsonObject()
-                ? sendBy("sendBytes", topic, fields, Arguments.bytes(payload), options)
-                : sendBy("send", topic, fields, Arguments.string(payload), options);
+        String method = payload.isJsonObject() ? "sendBytes" : "send";
+        Object value = payload.isJsonObject() ? Arguments.bytes(payload) : Arguments.string(payload);
+        return fields.keySet().isEmpty()
+                ? sendBy(method, topic, fields, value)
+                : sendBy(method, topic, fields, value, options);
     }
 
     public Object sendMany(JsonElement topic, List<JsonObject> items, JsonObject options) throws Exception {
         var records = new ArrayList<ProducerRecord>();
         for (JsonObject fields : items) {
-            records.add(set(new ProducerRecord(Arguments.string(fields.get("payload"))), fields, "payload"));
+            JsonElement payload = fields.get("payload");
+            ProducerRecord record = payload.isJsonObject()
+                    ? ProducerRecord.ofBytes(Arguments.bytes(payload))
+                    : new ProducerRecord(Arguments.string(payload));
+            records.add(set(record, fields, "payload"));
         }
         boolean hasIds = items.stream().anyMatch(fields -> fields.has("id"));
         return sendBy(hasIds ? "sendManyWithReceipts" : "sendMany", topic, options, records);
@@ -115,6 +121,12 @@ final class EventTarget extends ServiceTarget {
         return now == null
                 ? broker.settleWith(topic, group, member, settlement, reason)
                 : broker.settleWith(topic, group, member, settlement, reason, now);
+    }
+
+    public Object delayed(String topic, Instant afterDue, long afterSequence, int maxRecords) {
+        return afterDue.equals(Instant.EPOCH) && afterSequence == 0
+                ? broker.delayed(topic, maxRecords)
+                : broker.delayed(topic, afterDue, afterSequence, maxRecords);
     }
 
     public int redeliver(String topic, String group, long[] deliveries) {

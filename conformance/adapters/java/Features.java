@@ -66,6 +66,7 @@ final class Features {
             "key_progress",
             "steady_find",
             "long_repairs",
+            "send_defaults",
             "services",
             "close_warning",
             "cancellation",

@@ -16,7 +16,12 @@ class Target {
 
     Object call(String operation, List<JsonElement> arguments) throws Exception {
         Object receiver = Reflection.has(getClass(), operation, arguments.size()) ? this : broker;
-        return Reflection.call(receiver, operation, arguments);
+        return Reflection.call(receiver, form(operation, arguments), arguments);
+    }
+
+    /** Returns the name of the method that a program would call for these arguments. */
+    static String form(String operation, List<JsonElement> arguments) {
+        return operation.equals("publish") && arguments.getLast().isJsonObject() ? "publish_bytes" : operation;
     }
 
     public List<String> log(int count) {

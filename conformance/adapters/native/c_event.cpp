@@ -224,7 +224,8 @@ bool is_delayed(const json &fields) { return fields.contains("delay") || fields.
 /// Adds the time, the key and the headers among the fields.
 void add_attributes(std::string &frame, const json &fields) {
     const json headers = fields.value("headers", json::array());
-    add(frame, {std::max(integer(fields.at("time")), EB_EVENT_NOW + 1)}); // only C has a number for the current time
+    // Only C has a number for the current time, so a case with that number gets its invalid neighbour.
+    add(frame, {fields.contains("time") ? std::max(integer(fields["time"]), EB_EVENT_NOW + 1) : EB_EVENT_NOW});
     add_text(frame, fields.value("key", json("")));
     add(frame, {static_cast<std::int64_t>(headers.size())});
     for (const json &header : headers) {
@@ -243,7 +244,9 @@ std::int64_t number_or(const json &fields, const char *name, std::int64_t missin
 json send_arguments(const json &call) {
     const json &options = call.at(3);
     std::string attributes;
-    add_attributes(attributes, options);
+    if (options.contains("time") || options.contains("key") || options.contains("headers")) {
+        add_attributes(attributes, options);
+    }
     json arguments = {number_or(options, "partition", -1), call.at(2), attributes, number_or(options, "timeout", 0)};
     if (is_delayed(options)) {
         arguments.insert(arguments.end() - 1, {options.value("delay", json(0)), options.value("not_before", json(0))});

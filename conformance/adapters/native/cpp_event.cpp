@@ -134,7 +134,9 @@ using Instant = std::chrono::time_point<std::chrono::system_clock, milliseconds>
 /// Reads the members that SendOptions and ProducerRecord share.
 template <typename Record>
 static void read_attributes(const json &value, Record &record) {
-    record.time = Instant(milliseconds(integer(value.at("time"))));
+    if (value.contains("time")) {
+        record.time = Instant(milliseconds(integer(value["time"])));
+    }
     if (value.contains("key")) {
         record.key = String(value["key"]).bytes();
     }
@@ -165,23 +167,52 @@ static milliseconds read_duration(const json &fields, const char *name) {
     return milliseconds(fields.value(name, std::int64_t{0}));
 }
 
+/// No case can wait for an hour, so this timeout stands for no limit.
+constexpr std::chrono::hours no_limit(1);
+
+/// Returns the timeout among the options of send or send_many.
+static std::optional<milliseconds> read_timeout(const json &fields) {
+    const milliseconds timeout = read_duration(fields, "timeout");
+    return timeout == no_limit ? std::nullopt : std::optional(timeout);
+}
+
+/// Calls a function with the timeout among the options, or without an argument if they have none.
+template <typename Function>
+static auto with_timeout(const json &fields, Span &span, Function function) {
+    const std::optional<milliseconds> timeout = read_timeout(fields);
+    const bool is_given = fields.contains("timeout");
+    return span.measure([&] { return is_given ? function(timeout) : function(); });
+}
+
 static SendOptions read_send_options(const json &fields) {
     SendOptions options;
     read_attributes(fields, options);
-    options.delay = read_duration(fields, "delay");
+    if (fields.contains("delay")) {
+        options.delay = read_duration(fields, "delay");
+    }
     options.not_before = read_not_before(fields);
-    read_option(fields, "timeout", options.timeout);
+    if (fields.contains("timeout")) {
+        options.timeout = read_timeout(fields);
+    }
     return options;
 }
 
 static ProducerRecord read_producer_record(const json &payload, const json &fields) {
     ProducerRecord record{TextArgument(payload)};
     read_attributes(fields, record);
-    record.set_id(TextArgument(fields.value("id", json(""))));
-    record.set_delay(read_duration(fields, "delay"));
-    record.set_not_before(read_not_before(fields));
-    record.set_replace(fields.value("replace", false));
-    record.set_latest(fields.value("latest", false));
+    for (const auto &[name, value] : fields.items()) {
+        if (name == "id") {
+            record.set_id(TextArgument(value));
+        } else if (name == "delay") {
+            record.set_delay(read_duration(fields, "delay"));
+        } else if (name == "not_before") {
+            record.set_not_before(read_not_before(fields));
+        } else if (name == "replace") {
+            value == true ? record.set_replace() : record.set_replace(false);
+        } else if (name == "latest") {
+            value == true ? record.set_latest() : record.set_latest(false);
+        }
+    }
     return record;
 }
 
@@ -193,25 +224,37 @@ static std::vector<ProducerRecord> read_producer_records(const json &list) {
     return records;
 }
 
-static json send_to(Topic &target, const json &call, Span &span) {
+/// Sends through a Topic, or through an EventBroker with the name of a topic.
+template <typename Target, typename... Name>
+static json send_to(Target &target, const json &call, Span &span, const Name &...topic) {
     const json &fields = call.at(3);
     if (uses_ids(fields)) {
         const ProducerRecord record = read_producer_record(call.at(2), fields);
-        const milliseconds timeout = read_duration(fields, "timeout");
-        return span.measure([&] { return target.send_with_receipt(record, timeout); });
+        return with_timeout(fields, span,
+                            [&](auto... timeout) { return target.send_with_receipt(topic..., record, timeout...); });
     }
     const TextArgument payload(call.at(2));
     const SendOptions options = read_send_options(fields);
-    return span.measure([&] { return target.send(payload, options); });
+    return span.measure(
+        [&] { return fields.empty() ? target.send(topic..., payload) : target.send(topic..., payload, options); });
 }
 
-static json send_many_to(Topic &target, const json &call, Span &span) {
+template <typename Target, typename... Name>
+static json send_many_to(Target &target, const json &call, Span &span, const Name &...topic) {
     const std::vector<ProducerRecord> records = read_producer_records(call.at(2));
-    const milliseconds timeout = read_duration(call.at(3), "timeout");
     if (std::any_of(call[2].begin(), call[2].end(), uses_ids)) {
-        return span.measure([&] { return target.send_many_with_receipts(records, timeout); });
+        return with_timeout(call.at(3), span, [&](auto... timeout) {
+            return target.send_many_with_receipts(topic..., records, timeout...);
+        });
     }
-    return span.measure([&] { return target.send_many(records, timeout); });
+    return with_timeout(call.at(3), span,
+                        [&](auto... timeout) { return target.send_many(topic..., records, timeout...); });
+}
+
+/// Waits for the timeout among the options. The sender's next call reports whether it has found room.
+static Sender await(Sender sender, const json &fields) {
+    static_cast<void>(sender.wait_for(read_duration(fields, "timeout")));
+    return sender;
 }
 
 static milliseconds read(const json &value, As<milliseconds>) { return milliseconds(integer(value)); }
@@ -285,7 +328,9 @@ class Connection : public Broker {
 
     Taken next(Text topic, Text group, Text member, const std::vector<Settlement> &settlements, Integer max_records,
                milliseconds timeout) {
-        return find(topic, group, member).next(settlements, max_records, timeout);
+        Consumer &consumer = find(topic, group, member);
+        return timeout == no_limit ? consumer.next(settlements, max_records)
+                                   : consumer.next(settlements, max_records, timeout);
     }
 
     std::nullptr_t wait_idle(Text topic, Text group) {
@@ -396,9 +441,17 @@ json join_with(Broker &broker, const json &call, Span &span) {
     return span.measure([&] { return broker.join_with(topic, group, member, options); });
 }
 
+/// C++ has three ways to send. The topic way1 chooses the methods of EventBroker, and way2 a Sender.
 json send(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), payload(call.at(2));
     const json &fields = call.at(3);
+    if (call[1] == "way1") {
+        return send_to<EventBroker>(broker, call, span, topic);
+    }
+    if (call[1] == "way2" && !uses_ids(fields)) {
+        return span.measure(
+            [&] { return await(broker.start_send(topic, payload, read_send_options(fields)), fields).stop(); });
+    }
     Broker::SendOptions options;
     read_attributes(fields, options);
     read_option(fields, "id", options.id);
@@ -406,17 +459,29 @@ json send(Broker &broker, const json &call, Span &span) {
     options.not_before = read_not_before(fields);
     options.replace = fields.value("replace", options.replace);
     options.latest = fields.value("latest", options.latest);
-    read_option(fields, "timeout", options.timeout);
-    return span.measure([&] { return broker.send(topic, payload, options); });
+    if (fields.contains("timeout")) {
+        options.timeout = read_timeout(fields);
+    }
+    return span.measure(
+        [&] { return fields.empty() ? broker.send(topic, payload) : broker.send(topic, payload, options); });
 }
 
+/// The topic chooses the way, as in send.
 json send_many(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1));
+    if (call[1] == "way1") {
+        return send_many_to<EventBroker>(broker, call, span, topic);
+    }
     const std::vector<ProducerRecord> records = read_producer_records(call.at(2));
-    std::optional<milliseconds> timeout;
-    read_option(call.at(3), "timeout", timeout);
-    return span.measure(
-        [&] { return timeout ? broker.send_many(topic, records, timeout) : broker.send_many(topic, records); });
+    if (call[1] == "way2") {
+        const auto start = [&] { return broker.start_send_many(topic, records); };
+        if (std::any_of(call[2].begin(), call[2].end(), uses_ids)) {
+            return span.measure([&] { return await(start(), call.at(3)).stop_with_receipts(); });
+        }
+        return span.measure([&] { return await(start(), call.at(3)).stop_many(); });
+    }
+    return with_timeout(call.at(3), span,
+                        [&](auto... timeout) { return broker.send_many(topic, records, timeout...); });
 }
 
 /// Selects the overload of redeliver and discard that takes delivery numbers.

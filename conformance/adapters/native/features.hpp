@@ -67,6 +67,7 @@ inline const char *const features[] = {
     "key_progress",
     "steady_find",
     "long_repairs",
+    "send_defaults",
     "services",
     "close_warning",
     "batches",

@@ -63,6 +63,7 @@ FEATURES = (
     "key_progress",
     "steady_find",
     "long_repairs",
+    "send_defaults",
     "services",
     "close_warning",
     "batches",

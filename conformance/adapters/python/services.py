@@ -15,6 +15,7 @@ from forms import ASYNC, AsyncFunction, result_of
 from gates import Gates
 from log import IN_VAIN, require
 from threads import attempt
+from times import to_duration
 
 import eventbroker
 from eventbroker import Batch, EventBroker, HeldRecord, Records
@@ -103,7 +104,7 @@ class Steps:
                 self._case.loops[name] = records
                 if self._case.ending:
                     records.stop()
-                items = records if size is None else records.batches(size, to_seconds(wait))
+                items = records if size is None else records.batches(size, to_duration(wait))
                 async for item in forms.adapt(items):
                     batch = item if isinstance(item, Batch) else None
                     for record in batch or [item]:
@@ -201,7 +202,7 @@ class Steps:
 
     async def settle(self, outcome: str, backoff: int, reason: str | None = None) -> Any:
         has_backoff = outcome == "retry" or (outcome == "release" and backoff != 0)
-        arguments = [to_seconds(backoff)] if has_backoff else []
+        arguments = [to_duration(backoff)] if has_backoff else []
         arguments += [] if reason is None else [reason]
         return await forms.invoke(self._record, outcome, *arguments)
 
@@ -220,7 +221,7 @@ class Steps:
         return "" if value is None else f"{value!r} is not None"
 
     async def batch(self) -> list[Any]:
-        return [payload.decode(record.payload) for record in self._batch]
+        return [payload.read(record) for record in self._batch]
 
     async def settle_batch(self, outcome: str, reason: str | None = None) -> None:
         arguments = [] if outcome == "ack" or reason is None else [reason]
@@ -255,7 +256,7 @@ class Steps:
 
     async def _wait(self, name: str, method: str, limit: int | None) -> Any:
         is_default = limit is None and method != "wait_idle"
-        arguments = [] if is_default else [to_seconds(limit)]
+        arguments = [] if is_default else [to_duration(limit)]
         return await result_of(getattr(await self._service(name), method)(*arguments))
 
     def _make_handler(self, name: str, rules: list[Rule]) -> AsyncFunction:
@@ -264,7 +265,7 @@ class Steps:
         left = [rule.get("times", float("inf")) for rule in rules]
 
         async def handle(record: HeldRecord, batch: Batch | None = None) -> Any:
-            value = payload.decode(record.payload)
+            value = payload.read(record)
             chosen = {}
             with case.lock:
                 case.calls[name].append([record.partition, record.offset, value, record.attempt])
@@ -302,11 +303,6 @@ def has_workers() -> bool:
 
 
 def to_options(given: Any) -> dict[str, Any]:
-    """Return a copy of the options with times in seconds."""
+    """Return a copy of the options with durations as a program writes them."""
     times = ("backoff", "max_backoff", "hand_over", "timeout", "handler_timeout", "retry_for")
-    return {name: to_seconds(one) if name in times else one for name, one in dict(given).items()}
-
-
-def to_seconds(milliseconds: Any) -> Any:
-    """Convert a time of the protocol, unless its type is wrong."""
-    return milliseconds / 1000 if type(milliseconds) is int else milliseconds
+    return {name: to_duration(one) if name in times else one for name, one in dict(given).items()}

@@ -164,6 +164,9 @@ func (v *values) add(t surface.Type) {
 		form = v.fields(t)
 	case *surface.Options:
 		form = "`{" + strings.Join(v.names(t.Fields, `"`), ", ") + "}`, at least one of these"
+		if surface.MayBeEmpty(t) {
+			form += ", or none with `" + surface.SendDefaults + "`"
+		}
 	case *surface.Choice:
 		for i, value := range t.Values {
 			if i > 0 {

@@ -70,6 +70,9 @@ func (r *reader) options(n *yaml.Node, what string, known []surface.Param) map[s
 }
 
 func (r *reader) arguments(line int, of string, nodes []*yaml.Node, params []surface.Param) []any {
+	if last := len(params) - 1; len(nodes) == last && surface.MayBeEmpty(params[last].Type) {
+		nodes = append(slices.Clone(nodes), &yaml.Node{Kind: yaml.MappingNode, Line: line})
+	}
 	if len(nodes) < surface.Required(params) || len(nodes) > len(params) {
 		r.fail(line, "%s takes (%s), %d arguments are given", of, strings.Join(names(params), ", "), len(nodes))
 		return nil

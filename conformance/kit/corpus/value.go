@@ -52,7 +52,10 @@ func (r *reader) value(n *yaml.Node, t surface.Type, side side) any {
 	case *surface.Struct:
 		return r.structure(n, t, side)
 	case *surface.Options:
-		options := r.options(n, t.Name, t.Fields)
+		options := map[string]any{}
+		if isEmpty := n.Kind == yaml.MappingNode && len(n.Content) == 0; !isEmpty || !surface.MayBeEmpty(t) {
+			options = r.options(n, t.Name, t.Fields)
+		}
 		for _, feature := range t.Features(options) {
 			r.need(feature)
 		}

@@ -112,8 +112,8 @@ func simplerFields(params []surface.Param, object map[string]any, mayLeaveOut bo
 	return objects
 }
 
-// mustStay reports whether the field is the time of a send, because the result is otherwise
-// unknown; the payload, which each record of a batch has; or the limit of a rule that makes calls,
+// mustStay reports whether the field is the time of a send, because an adapter may need
+// it; the payload, which each record of a batch has; or the limit of a rule that makes calls,
 // because a handler that seeks back would otherwise never end.
 func mustStay(name string, object map[string]any) bool {
 	return name == "time" || name == "payload" || name == "times" && object["do"] != nil

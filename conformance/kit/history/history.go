@@ -139,7 +139,7 @@ func onlyWith(features []string, t surface.Type, value any) any {
 	case *surface.Options:
 		given := maps.Clone(value.(map[string]any))
 		maps.DeleteFunc(given, func(name string, option any) bool {
-			return !containsAll(features, t.Features(map[string]any{name: option}))
+			return !containsAll(features, t.Features(map[string]any{"time": given["time"], name: option}))
 		})
 		return given
 	}

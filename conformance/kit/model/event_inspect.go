@@ -84,7 +84,7 @@ func (g *EventGroup) inspect(topic *EventTopic, name string) map[string]any {
 	return map[string]any{
 		"name": name, "order": g.Order(), "members": names(g.Members),
 		"lag": lag, "in_flight": details["in_flight"], "retrying": details["retrying"], "dead_letters": int64(len(g.DeadLetters)),
-		"oldest": earliest(times), "since": earliest(since),
+		"oldest": timeValue(earliest(times)), "since": earliest(since),
 		"acknowledged": g.Counters.Acknowledged, "failed": g.Counters.Failed, "reason": g.Counters.Reason, "failed_at": g.Counters.FailedAt,
 	}
 }

@@ -18,8 +18,8 @@ const noPartition = -1
 // topic. The limit max_payload also applies to the key, the headers and the id (EX-15, EX-35).
 func (e *Event) validateSend(c *eventCall, value any) error {
 	options, is := value.(map[string]any)
-	if !is || options["time"] == nil {
-		return errors.New("send: the options have no time, so the result cannot be known")
+	if !is {
+		return errors.New("send: the options are no map")
 	}
 	c.partition = noPartition
 	if partition, given := options["partition"]; given {
@@ -30,7 +30,7 @@ func (e *Event) validateSend(c *eventCall, value any) error {
 	if _, err := integer("timeout", cmp.Or[any](options["timeout"], int64(0)), e.Rules.Timeout); err != nil {
 		return err
 	}
-	time, err := integer("time", options["time"], e.Rules.Now)
+	time, err := integer("time", cmp.Or[any](options["time"], Now), e.Rules.Now)
 	if err != nil {
 		return err
 	}
@@ -49,6 +49,9 @@ func (e *Event) validateSend(c *eventCall, value any) error {
 		return err
 	}
 	fields := map[string]any{"time": time, "key": textValue(c.key), "headers": append([]any{}, headers...)}
+	if options["time"] == nil {
+		fields["time"] = surface.Set()
+	}
 	if c.id != "" {
 		fields["id"] = c.id
 		size += 8 + inWords(c.id)

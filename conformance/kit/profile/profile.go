@@ -44,7 +44,7 @@ var table = [...]struct {
 		"send", surface.SendMany, surface.Order, surface.RestingFronts, surface.Details, surface.Delay, surface.NotBefore,
 		surface.Delayed, surface.EndDelay, surface.ID, surface.Replace, surface.Latest, surface.BatchOptions,
 		surface.Cancel, surface.CancelKeepingID, surface.SetIDWindow, surface.Forget, surface.RedeliveredIDs,
-		surface.KeyProgress,
+		surface.KeyProgress, surface.SendDefaults,
 	}},
 	Admin: {"admin", "event: pausing, rejecting, the history, watching", []string{
 		surface.Pause, surface.Resume, surface.IsPaused, surface.RetryNow, surface.RetryRecordNow, surface.Reject,

@@ -40,13 +40,12 @@ var (
 	}}
 	Header = &Tuple{"header", []Param{{"name", String}, {"value", Text}}}
 
-	// SendOptions always have a time. Otherwise it would be the current one, which no case
-	// can know.
+	// SendOptions without a time need [SendDefaults].
 	SendOptions = &Options{"send options", []Param{
 		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time}, {Delay, Time}, {NotBefore, Time},
 		{ID, String}, {Replace, Bool}, {Latest, Bool},
 	}}
-	// ProducerRecord is a record of send_many. It always has a payload, and a time like SendOptions.
+	// ProducerRecord is a record of send_many. It always has a payload. Without a time, it needs [SendDefaults].
 	ProducerRecord = &Options{"producer record", []Param{
 		payload, {"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32},
 		{ID, String}, {Delay, Time}, {NotBefore, Time}, {Replace, Bool}, {Latest, Bool},

@@ -72,8 +72,16 @@ func (o *Options) Features(given map[string]any) (features []string) {
 	if o == ProducerRecord && len(features) > 0 {
 		features = append(features, BatchOptions)
 	}
+	lacksTime := (o == SendOptions || o == ProducerRecord) && given["time"] == nil
+	if given != nil && (lacksTime || (MayBeEmpty(o) && len(given) == 0)) {
+		features = append(features, SendDefaults)
+	}
 	return features
 }
+
+// MayBeEmpty reports whether a last argument of this type may be an empty map. A case may then leave it out, but an
+// adapter always gets the map.
+func MayBeEmpty(t Type) bool { return t == SendOptions || t == SendManyOptions }
 
 // Required returns how many arguments a call needs. It may leave out a last one that is an [Extra].
 func Required(params []Param) int {
@@ -146,6 +154,7 @@ const (
 	Replace      = "replace"       // the option replace exists
 	Latest       = "latest"        // the option latest exists
 	BatchOptions = "batch_options" // a record of send_many has send's options for ids and delays
+	SendDefaults = "send_defaults" // a record may lack its time, and send and send_many may have no option
 	Cancel       = "cancel"        // the operation cancel exists
 	SetIDWindow  = "set_id_window" // the operation set_id_window exists
 )
@@ -217,7 +226,7 @@ var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, R
 var OperationFeatures = slices.Concat(
 	operationFeatures(), optionFeatures,
 	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs, KeyProgress},
-	[]string{SteadyFind, LongRepairs},
+	[]string{SteadyFind, LongRepairs, SendDefaults},
 )
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be

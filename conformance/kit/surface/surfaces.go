@@ -26,7 +26,7 @@ type Surface struct {
 
 // Surfaces lists the surfaces in the order of the reports.
 var Surfaces = []Surface{
-	inGo, inC, inPython, inAccelerated, inAsync, inCpp, inJava,
+	inGo, inC, inPython, inAccelerated, inAsync, asyncByCtypes(), inCpp, inJava,
 	byHandles(inGo), byHandles(inC), byHandles(inPython), byHandles(inAccelerated), byHandles(inAsync), byHandles(inCpp), byHandles(inJava),
 	onFile(),
 }
@@ -112,6 +112,13 @@ var (
 func accelerated() Surface {
 	s := inPython.with("python-c", true)
 	s.Env = []string{"EVENTBROKER_PURE=0"}
+	return s
+}
+
+// asyncByCtypes returns the surface for asyncio without the accelerator.
+func asyncByCtypes() Surface {
+	s := inAsync.with("python-async-ctypes", true)
+	s.Env = nil
 	return s
 }
 
