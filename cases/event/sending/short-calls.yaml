@@ -16,11 +16,11 @@ cases:
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [join, t, g, m], returns: [0, 1]}
-      - {call: [send, t, a], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, '{"n":2}'], returns: {partition: 0, offset: 0}}
       - {call: [send, t, '{"n":1,"é":[true,null,1.5]}', {key: ann}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c], returns: {partition: 1, offset: 0}}
       - {call: [send_many, t, [{payload: d}, {payload: e}]], returns: [{partition: 0, offset: 2}, {partition: 1, offset: 1}]}
-      - {call: [poll, t, g, m, 9], returns: [{topic: t, partition: 0, offset: 0, payload: a}, {topic: t, partition: 1, offset: 0, payload: c}]}
+      - {call: [poll, t, g, m, 9], returns: [{topic: t, partition: 0, offset: 0, payload: '{"n":2}'}, {topic: t, partition: 1, offset: 0, payload: c}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
       - {call: [ack, t, g, m, 1, 0], returns: true}
       - {call: [next, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: '{"n":1,"é":[true,null,1.5]}', attempt: 1, delivery: 1, attributes: {time: {set: true}, key: ann, headers: []}}, {topic: t, partition: 1, offset: 1, payload: e, attempt: 1, delivery: 2, attributes: {time: {set: true}, key: "", headers: []}}]}}

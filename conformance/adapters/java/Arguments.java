@@ -2,8 +2,12 @@ package adapter;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.github.eventbroker.Assign.Member;
+import io.github.eventbroker.Assign.Subscription;
 import io.github.eventbroker.BrokerOptions;
 import io.github.eventbroker.Bytes;
+import io.github.eventbroker.Consumer.Settlement;
+import io.github.eventbroker.ConsumerRecord;
 import java.lang.reflect.Executable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -87,8 +91,24 @@ final class Arguments {
             case ParameterizedType p when p.getRawType() == List.class -> list(p.getActualTypeArguments()[0], json);
             case ParameterizedType p -> map(p.getActualTypeArguments()[1], json.getAsJsonObject());
             case Class<?> c when c.isEnum() -> constant(c, string(json));
-            case Class<?> c when c.isRecord() -> Reflection.construct(c, components(c, json));
+            case Class<?> c when c.isRecord() -> shorten(Reflection.construct(c, components(c, json)));
             default -> options((Class<?>) type, json.getAsJsonObject());
+        };
+    }
+
+    /** Makes the value again with a shorter constructor, if one fits. For a settlement, only an even delivery does. */
+    private static Object shorten(Object value) {
+        return switch (value) {
+            case Member m when m.instanceId() == null -> new Member(m.id(), m.topics());
+            case Subscription s when s.equals(new Subscription(0, s.topics(), null, List.of(), -1, null)) ->
+                new Subscription(s.topics());
+            case Settlement s when s.delivery() % 2 == 0 -> {
+                var record = new ConsumerRecord("", s.partition(), 0, "", 0, s.delivery(), null);
+                yield Duration.ZERO.equals(s.rest())
+                        ? new Settlement(record, s.outcome())
+                        : new Settlement(record, s.outcome(), s.rest());
+            }
+            default -> value;
         };
     }
 

@@ -41,7 +41,8 @@ final class EventTarget extends ServiceTarget {
             return Reflection.call(consumer(arguments.subList(0, 3)), operation, arguments.subList(3, count));
         }
         if (byHandle && operation.equals("publish")) {
-            return Reflection.call(topic(arguments.getFirst()), form(operation, arguments), arguments.subList(1, count));
+            Topic topic = topic(arguments.getFirst());
+            return Reflection.call(topic, form(operation, arguments), arguments.subList(1, count));
         }
         return super.call(operation, arguments);
     }

@@ -117,7 +117,9 @@ record Main(boolean handles, boolean virtual) {
             return openAt(arguments.getFirst().getAsInt(), fields);
         }
         if (System.getenv("CONFORM_FILE") != null) {
-            return (EventBroker) Reflection.callStatic(EventBroker.class, "open", arguments);
+            boolean hasOptions = !arguments.getLast().equals(new JsonObject());
+            return (EventBroker)
+                    Reflection.callStatic(EventBroker.class, "open", hasOptions ? arguments : arguments.subList(0, 1));
         }
         String url = System.getenv("CONFORM_CLUSTER_URL");
         if (url == null) {

@@ -36,7 +36,8 @@ final class PubSubTarget extends GateTarget {
         Arguments.setWithLimits(options, fields);
         boolean threads =
                 fields.has("dispatcher") && !fields.get("dispatcher").equals(new JsonPrimitive("synchronous"));
-        return new PubSubTarget(new PubSub(options), Duration.ofMinutes(threads ? 1 : 0));
+        PubSub broker = fields.keySet().isEmpty() ? new PubSub() : new PubSub(options);
+        return new PubSubTarget(broker, Duration.ofMinutes(threads ? 1 : 0));
     }
 
     public boolean createTopic(String topic, Map<String, Integer> options) {

@@ -115,8 +115,19 @@ static std::vector<BrokerPosition> read(const json &value, As<std::vector<Broker
     return positions;
 }
 
+/// Makes the settlement from a record if its delivery is even, so that the cases judge both constructors.
 static Settlement read(const json &s, As<Settlement>) {
-    return {integer(s.at(0)), integer(s.at(1)), static_cast<Outcome>(outcome(s.at(2))), milliseconds(integer(s.at(3)))};
+    const std::int64_t partition = integer(s.at(0)), delivery = integer(s.at(1));
+    const auto with_outcome = [&](auto... of) {
+        const auto how = static_cast<Outcome>(outcome(s.at(2)));
+        if (s.at(3) != 0) {
+            return Settlement(of..., how, milliseconds(integer(s[3])));
+        }
+        return how == Outcome::ack ? Settlement(of...) : Settlement(of..., how);
+    };
+    const ConsumerRecord record{"", static_cast<std::int32_t>(partition), 0, "", 0, delivery};
+    return delivery % 2 == 0 && record.partition == partition ? with_outcome(record)
+                                                              : with_outcome(partition, delivery);
 }
 
 static std::vector<Settlement> read(const json &value, As<std::vector<Settlement>>) {
@@ -131,9 +142,9 @@ static std::vector<std::int64_t> read(const json &value, As<std::vector<std::int
 
 using Instant = std::chrono::time_point<std::chrono::system_clock, milliseconds>;
 
-/// Reads the members that SendOptions and ProducerRecord share.
-template <typename Record>
-static void read_attributes(const json &value, Record &record) {
+/// Reads the members that both types of SendOptions share with a ProducerRecord.
+template <typename Options>
+static void read_attributes(const json &value, Options &record) {
     if (value.contains("time")) {
         record.time = Instant(milliseconds(integer(value["time"])));
     }
@@ -198,8 +209,14 @@ static SendOptions read_send_options(const json &fields) {
 }
 
 static ProducerRecord read_producer_record(const json &payload, const json &fields) {
-    ProducerRecord record{TextArgument(payload)};
-    read_attributes(fields, record);
+    SendOptions given;
+    read_attributes(fields, given);
+    const TextArgument content(payload);
+    ProducerRecord record = fields.contains("key") || fields.contains("headers")
+                                ? ProducerRecord(content, given.key, given.headers)
+                                : ProducerRecord(content);
+    record.partition = given.partition;
+    record.time = given.time;
     for (const auto &[name, value] : fields.items()) {
         if (name == "id") {
             record.set_id(TextArgument(value));
@@ -300,6 +317,9 @@ EventBroker open_file(const json &arguments) {
 EventBroker open_broker(const json &arguments) {
     if (in_file()) {
         return open_file(arguments);
+    }
+    if (arguments.size() == 1 && cluster_url() == nullptr) {
+        return EventBroker(integer(arguments[0]));
     }
     auto options = broker_limits<ConnectOptions>(arguments);
     options.lease = std::chrono::hours(1);

@@ -18,7 +18,10 @@ namespace adapter {
 
 struct MessageTarget : eventbroker::MessageBroker {
     explicit MessageTarget(const json &arguments)
-        : MessageBroker(integer(arguments.at(0)), broker_limits<Options>(arguments), max_bytes(arguments)) {}
+        : MessageBroker(
+              arguments.size() == 1
+                  ? MessageBroker(integer(arguments[0]))
+                  : MessageBroker(integer(arguments.at(0)), broker_limits<Options>(arguments), max_bytes(arguments))) {}
 };
 
 static const Operations<MessageTarget> message_operations = {

@@ -92,11 +92,8 @@ struct PubSubTarget : Received, FailureLog, PubSub {
 };
 
 json create_topic(PubSubTarget &broker, const json &call, Span &) {
-    TopicOptions options;
-    if (call.size() > 2) {
-        options.retain = call[2].value("retain", options.retain);
-    }
-    return broker.create_topic(TextArgument(call.at(1)), options);
+    const TextArgument topic(call.at(1));
+    return call.size() > 2 ? broker.create_topic(topic, {call[2].at("retain")}) : broker.create_topic(topic);
 }
 
 json subscribe(PubSubTarget &broker, const json &call, Span &span);
@@ -169,12 +166,11 @@ json subscribe(PubSubTarget &broker, const json &call, Span &) {
             return subscriber.accepts(m.topic, m.offset, text(m.payload), m.attempt);
         };
     }
-    broker.subscribe(
-        TextArgument(call.at(1)), TextArgument(call.at(2)),
-        [subscriber](const Message &m) mutable {
-            return subscriber.handle(m.topic, m.offset, text(m.payload), m.attempt);
-        },
-        options);
+    const TextArgument topic(call.at(1)), name(call.at(2));
+    const auto handler = [subscriber](const Message &m) mutable {
+        return subscriber.handle(m.topic, m.offset, text(m.payload), m.attempt);
+    };
+    given.empty() ? broker.subscribe(topic, name, handler) : broker.subscribe(topic, name, handler, options);
     return nullptr;
 }
 

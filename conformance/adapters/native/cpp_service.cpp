@@ -24,7 +24,7 @@ Record convert(const HeldRecord &held) {
                     return reason ? held.retry_because(milliseconds(backoff), *reason)
                                   : held.retry(milliseconds(backoff));
                 case EB_EVENT_REJECT: return reason ? held.reject_because(*reason) : held.reject();
-                case EB_EVENT_RELEASE: return held.release(milliseconds(backoff));
+                case EB_EVENT_RELEASE: return backoff == 0 ? held.release() : held.release(milliseconds(backoff));
                 case EB_EVENT_FAIL: return reason ? held.retry_because(*reason) : held.retry();
                 case EB_EVENT_KEEP: return !held.revoked();
                 default: throw Misuse("a record has no method for this outcome");
@@ -65,10 +65,10 @@ class CppService : public Started {
         handler_destroyed_.wait();
     }
 
-    json stop(Limit limit) override { return fields(service_.stop(timeout(limit))); }
-    json drain(Limit limit) override { return fields(service_.drain(timeout(limit))); }
+    json stop(Limit limit) override { return fields(limit ? service_.stop(timeout(limit)) : service_.stop()); }
+    json drain(Limit limit) override { return fields(limit ? service_.drain(timeout(limit)) : service_.drain()); }
     void wait_idle(Limit limit) override { limit ? service_.wait_idle(*timeout(limit)) : service_.wait_idle(); }
-    void wait(Limit limit) override { service_.wait(timeout(limit)); }
+    void wait(Limit limit) override { limit ? service_.wait(timeout(limit)) : service_.wait(); }
     void close() override { service_.close(); }
     bool running() override { return service_.running(); }
 
@@ -133,7 +133,8 @@ void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
         }
     });
     if (const json batches = job.options.value("batches", json()); !batches.is_null()) {
-        for (const Batch &batch : records->batches(integer(batches.at(0)), milliseconds(integer(batches.at(1))))) {
+        const std::int64_t size = integer(batches.at(0)), wait = integer(batches.at(1));
+        for (const Batch &batch : wait == 0 ? records->batches(size) : records->batches(size, milliseconds(wait))) {
             if (!job.batch_handler(convert(batch))) {
                 break;
             }

@@ -7,6 +7,14 @@ from typing import Any
 
 from eventbroker.assign import Assignment, Member, Subscription, TopicPartitions, range_assign
 
+DEFAULTS: dict[str, Any] = {
+    "user_data": None,
+    "owned_partitions": [],
+    "generation_id": -1,
+    "rack_id": None,
+    "instance_id": None,
+}
+
 
 async def new() -> AbstractAsyncContextManager[None]:
     """Return a context manager in place of a broker."""
@@ -20,14 +28,19 @@ async def call(_: object, operation: str, *arguments: Any) -> Any:
     return OPERATIONS[operation](*arguments)
 
 
-def _make_subscription(fields: dict[str, Any]) -> Subscription:
+def _make(kind: Callable[..., Any], fields: dict[str, Any]) -> Any:
+    """Call a constructor without the fields that have their default."""
+    return kind(**{name: one for name, one in fields.items() if DEFAULTS.get(name, ...) != one})
+
+
+def _make_subscription(fields: dict[str, Any]) -> Any:
     owned = [TopicPartitions(**of_topic) for of_topic in fields["owned_partitions"]]
-    return Subscription(**{**fields, "owned_partitions": owned})
+    return _make(Subscription, {**fields, "owned_partitions": owned})
 
 
-def _make_assignment(fields: dict[str, Any]) -> Assignment:
+def _make_assignment(fields: dict[str, Any]) -> Any:
     owned = [TopicPartitions(**of_topic) for of_topic in fields["partitions"]]
-    return Assignment(**{**fields, "partitions": owned})
+    return _make(Assignment, {**fields, "partitions": owned})
 
 
 OPERATIONS: dict[str, Callable[..., Any]] = {
@@ -35,5 +48,5 @@ OPERATIONS: dict[str, Callable[..., Any]] = {
     "encode_subscription": lambda fields: _make_subscription(fields).encode(),
     "decode_assignment": lambda data: asdict(Assignment.decode(data)),
     "encode_assignment": lambda fields: _make_assignment(fields).encode(),
-    "range_assign": lambda counts, members: range_assign(counts, [Member(**m) for m in members]),
+    "range_assign": lambda counts, group: range_assign(counts, [_make(Member, m) for m in group]),
 }

@@ -1,50 +1,57 @@
-"""Runs the adapter for Python, and counts the calls of the binding's public methods for count.sh.
+"""Runs the adapter for Python, and records for count.sh which lines of the binding run."""
 
-It wraps the methods, because most forms for asyncio share their code, so that a profiler cannot
-tell them apart.
-"""
-
-import functools
-import inspect
 import os
 import runpy
+import sys
+import threading
+from collections.abc import Iterator
+from importlib.machinery import ExtensionFileLoader, ModuleSpec
 from pathlib import Path
+from types import CodeType, FrameType
 from typing import Any
 
-from eventbroker import Consumer, EventBroker, MessageBroker, PubSub, Topic, assign
+PACKAGE = Path("bindings/python/src/eventbroker")
+ran: set[tuple[str, int]] = set()  # file and line
 
-calls: dict[str, int] = {}
+
+def trace(frame: FrameType, event: str, _: object) -> Any:
+    """Record a line, and follow only the functions of the binding."""
+    file = frame.f_code.co_filename
+    if event == "line":
+        ran.add((file, frame.f_lineno))
+    return trace if "/src/eventbroker/" in file else None
 
 
-def count_calls(owner: Any, name: str) -> None:
-    """Replace a function or a method with one that also counts its calls."""
-    found = inspect.getattr_static(owner, name)
-    is_static = isinstance(found, classmethod | staticmethod)
-    function = found.__func__ if is_static else found
-    if not inspect.isfunction(function):
-        return
-    key = f"{owner.__name__.rpartition('.')[2]}.{name}()"
-    calls[key] = 0
+def find_lines(code: CodeType, name: str = "") -> Iterator[tuple[int, str]]:
+    """Yield each line of code inside a function, with the name of the outermost function."""
+    for inner in code.co_consts:
+        if isinstance(inner, CodeType):
+            is_function = inner.co_flags & 1  # CO_OPTIMIZED, which the body of a class lacks
+            yield from find_lines(inner, name or (inner.co_name if is_function else ""))
+    for _, _, line in code.co_lines():
+        if name and line and line != code.co_firstlineno:
+            yield line, name
 
-    @functools.wraps(function)
-    def counting(*arguments: Any, **options: Any) -> Any:
-        calls[key] += 1
-        return function(*arguments, **options)
 
-    setattr(owner, name, type(found)(counting) if is_static else counting)
+def load_accelerator(folder: Path) -> None:
+    """Let the binding import the accelerator with counters in place of its own."""
+    name = "eventbroker._accel"
+    loader = ExtensionFileLoader(name, str(folder / "_accel.abi3.so"))
+    sys.modules[name] = loader.create_module(ModuleSpec(name, loader, origin=loader.path))
+    loader.exec_module(sys.modules[name])
 
 
 def main() -> None:
-    """Answer the kit until the input ends, and then write the counts."""
-    classes = (EventBroker, Topic, Consumer, MessageBroker, PubSub)
-    for owner in (*classes, assign.Subscription, assign.Assignment):
-        for name in dir(owner):
-            if not name.startswith("_"):
-                count_calls(owner, name)
-    count_calls(assign, "range_assign")
+    """Answer the kit until the input ends, and then write the lines."""
+    folder = Path(os.environ["REACH_FOLDER"])
+    load_accelerator(folder)
+    threading.settrace(trace)
+    sys.settrace(trace)
     runpy.run_path("conformance/adapters/python", run_name="__main__")
-    lines = [f"{count} {key}\n" for key, count in calls.items()]
-    Path(os.environ["REACH_FOLDER"], f"{os.getpid()}.txt").write_text("".join(lines), "utf-8")
+    with (folder / f"{os.getpid()}.txt").open("w", encoding="utf-8") as out:
+        for file in PACKAGE.rglob("*.py"):
+            for line, name in find_lines(compile(file.read_text("utf-8"), file, "exec")):
+                print(int((str(file.absolute()), line) in ran), file, line, name, file=out)
 
 
 main()
