@@ -1,5 +1,8 @@
 """Runs the adapter for Python, and records for count.sh which lines of the binding run."""
 
+import functools
+import importlib
+import inspect
 import os
 import runpy
 import sys
@@ -12,6 +15,7 @@ from typing import Any
 
 PACKAGE = Path("bindings/python/src/eventbroker")
 ran: set[tuple[str, int]] = set()  # file and line
+calls: dict[str, int] = {}  # by the line that count.sh prints for a method without code of its own
 
 
 def trace(frame: FrameType, event: str, _: object) -> Any:
@@ -26,11 +30,27 @@ def find_lines(code: CodeType, name: str = "") -> Iterator[tuple[int, str]]:
     """Yield each line of code inside a function, with the name of the outermost function."""
     for inner in code.co_consts:
         if isinstance(inner, CodeType):
-            is_function = inner.co_flags & 1  # CO_OPTIMIZED, which the body of a class lacks
+            is_function = inner.co_flags & inspect.CO_OPTIMIZED  # the body of a class lacks it
             yield from find_lines(inner, name or (inner.co_name if is_function else ""))
     for _, _, line in code.co_lines():
         if name and line and line != code.co_firstlineno:
             yield line, name
+
+
+def count_calls(kind: type, name: str) -> None:
+    """Count the calls of a method that shares its code with others, as the forms for asyncio do."""
+    function = vars(kind)[name]
+    if not inspect.isfunction(function) or function.__code__.co_name == name:
+        return
+    key = f"{os.path.relpath(function.__code__.co_filename)} 0 {kind.__name__}.{name}"
+    calls[key] = 0
+
+    @functools.wraps(function)
+    def counting(*arguments: Any, **options: Any) -> Any:
+        calls[key] += 1
+        return function(*arguments, **options)
+
+    setattr(kind, name, counting)
 
 
 def load_accelerator(folder: Path) -> None:
@@ -47,8 +67,15 @@ def main() -> None:
     load_accelerator(folder)
     threading.settrace(trace)
     sys.settrace(trace)
+    binding = importlib.import_module("eventbroker")
+    public = ("EventBroker", "Topic", "Consumer", "MessageBroker", "PubSub")
+    for kind in {base for name in public for base in getattr(binding, name).__mro__}:
+        for name in [name for name in vars(kind) if not name.startswith("_")]:
+            count_calls(kind, name)
     runpy.run_path("conformance/adapters/python", run_name="__main__")
     with (folder / f"{os.getpid()}.txt").open("w", encoding="utf-8") as out:
+        for key, count in calls.items():
+            print(count, key, file=out)
         for file in PACKAGE.rglob("*.py"):
             for line, name in find_lines(compile(file.read_text("utf-8"), file, "exec")):
                 print(int((str(file.absolute()), line) in ran), file, line, name, file=out)

@@ -19,26 +19,16 @@ run_corpus() {
         --adapter "$1-file=build/bin/adapter-go --file $2" "${ids[@]}" >&2
 }
 
-# gcov_lines FILE...: prints the lines of the bindings in gcov's data.
-gcov_lines() {
-    gcov --stdout --branch-probabilities --demangled-names "$@" | awk -v root="$root/" '
-        /^ +-: +0:Source:/ { sub(/.*:Source:/, ""); file = index($0, root) == 1 ? substr($0, length(root) + 1) : $0 }
-        /^function / {
-            gsub(/\[abi:[a-z0-9]+\]/, "")
-            while (gsub(/<[^<>]*>/, ""));
-            match($0, /[A-Za-z0-9_~=!+*-]+(\(| called)/)
-            name = substr($0, RSTART, RLENGTH)
-            sub(/[( ].*/, "", name)
-        }
-        file ~ /^bindings/ && /^ *([0-9]+\*?|#####|=====): *[0-9]+:/ { split($0, part, ":"); print part[1] + 0, file, part[2] + 0, name }'
-}
+gcov_lines() { gcov --stdout --json-format "$@" | python3 "$here/gcov.py"; }
 
 count_python() {
-    local adapter="python3 $here/count.py" source
+    local adapter="python3 $here/count.py" headers source
+    headers=$(python3 -c 'import sysconfig; print(sysconfig.get_path("include"))')
     for source in bindings/python/accel/*.c; do
-        gcc --coverage -fPIC -Icabi "$(python3-config --includes | cut -d ' ' -f 1)" -c "$root/$source" -o "$work/${source##*/}.o"
+        gcc --coverage -fPIC -Icabi -isystem "$headers" -c "$source" -o "$work/${source##*/}.o"
     done
     gcc --coverage -shared "$work"/*.o -o "$work/_accel.abi3.so"
+    export PYTHONPATH=$root/bindings/python/src
     EVENTBROKER_PURE=1 run_corpus python "$adapter"
     EVENTBROKER_PURE=1 run_corpus python-async-ctypes "$adapter --async"
     EVENTBROKER_PURE=0 run_corpus python-c "$adapter"
@@ -54,7 +44,8 @@ count_cpp() {
         cmake --build "$work" --target adapter-cpp
         # The adapter has only the inline functions that it uses. This object has all, and never runs.
         printf '#include <eventbroker/%s.hpp>\n' broker message pubsub assign >"$work/all.cpp"
-        g++ -std=c++17 --coverage -fkeep-inline-functions -Ibindings/cpp/include -Icabi -c "$work/all.cpp" -o "$work/all.o"
+        g++ -std=c++17 --coverage -fkeep-inline-functions -Ibindings/cpp/include -Icabi \
+            -c "$work/all.cpp" -o "$work/all.o"
     } >&2
     run_corpus cpp "$work/adapter-cpp"
     gcov_lines "$work/all.o" "$work"/CMakeFiles/cpp.dir/Unity/*.o
@@ -65,7 +56,8 @@ count_java() {
     at_least 24 java --version || die 'only JDK 24 and later can rewrite classes'
     cp -R build/adapter-java "$work/classes"
     javac -d "$work/classes" "$here/Count.java"
-    java -cp "$work/classes" Count "$work"/classes/io/github/eventbroker/*.class
+    # Abi is generated, and has a method for each function of the library.
+    find "$work/classes/io" -name '*.class' ! -name 'Abi*' -exec java -cp "$work/classes" Count {} +
     run_corpus java "java --enable-native-access=ALL-UNNAMED -cp $work/classes:$GSON_JAR adapter.Main"
     cat "$work"/*.txt
 }

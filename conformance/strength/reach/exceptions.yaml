@@ -1,47 +1,95 @@
-# The methods that no adapter calls, by the beginning of their signature, each with a test of the binding.
+# Code that no case can run, under the name of a test for it. reach describes each gap as "FILE FUNCTION: CODE", and a
+# text excuses each gap that contains it. Prefer a condition to a function or a file, which also excuses new paths there.
 python:
-  Consumer.ack_many(: test_batches_are_atomic
-  Consumer.anext_rebalance(: test_async_rebalance
-  Consumer.next_rebalance(: test_rebalances
-  Topic.ajoin(: test_tasks_run_while_a_stopped_process_holds_the_lock
-  Topic.join(: test_rebalances
-  Topic.publish_many(: test_batches_are_atomic
-  PubSub.acreate_topic(: test_tasks_run_while_a_pubsub_waits
-  PubSub.adrain(: test_async_pubsub
-  PubSub.apublish(: test_async_pubsub
-  PubSub.asubscribe(: test_tasks_run_while_a_pubsub_waits
-  PubSub.await_idle(: test_async_idle
-  PubSub.adead_letters(: test_async_pubsub
-  PubSub.aoffset(: test_async_pubsub
-  PubSub.aredeliver(: test_async_pubsub
-  PubSub.aseek(: test_async_pubsub
-  PubSub.astatus(: test_async_pubsub
-  PubSub.aunsubscribe(: test_async_pubsub
+  # Calls that are no operations of the kit
+  test_batches_are_atomic: [deprecated.py]
+  test_rebalances: [next_rebalance, "topic.py join:", Topic.ajoin]
+  test_a_key_keeps_its_order_across_retries: [dramatiq.py]
+  test_service: ["service.py adrain:", "service.py await_idle:", "worker.py copy_for_thread:", "base_service.py running:"]
+  test_a_batch_is_a_sequence_of_any_size: ["batches.py __getitem__:"]
+  test_a_later_field_is_no_item_of_the_tuple: [results.py history]
+  # Values that the protocol cannot express
+  test_not_a_str: [hint.py, "argument.py type_error:", "argument.py _shorten:", "send_many.py _name_record:"]
+  test_lists_are_copied: ["argument.py copy_bytes:"]
+  test_subclasses_of_str_count_by_their_value: ["words.py int32s:", "words.py texts: for"]
+  test_at: [PathLike]
+  test_options: [handler_timeout is None]
+  test_what_follows_a_text_that_is_too_long_is_not_copied: [size > EVENT_MAX_PAYLOAD]
+  test_a_result_may_be_larger_than_expected: [abi.assign_range, return EB_BUFFER_TOO_SMALL]
+  test_a_key_that_changes_is_logged_once: ["json_payload.py _check_keys:"]
+  test_the_error_says_which_record_is_not_json: ["json_payload.py _describe:"]
+  test_every_argument_may_be_named: [return call_python(]
+  test_results_have_the_hash_of_their_fields: [convert_tuple, "buffer.c make_tuple:"]
+  test_any_callable_is_a_handler: ["subscriber.py _count_required:", "subscriber.py conclude:", is_async_def]
+  test_serve_warns_once_of_returned_work: [_calls/result.py, finish_in_thread]
+  test_an_async_handler: [coroutines., is_in_handler(), "caller.py settle:"]
+  test_the_location_is_outside_libraries: [_calls/reason.py]
+  # Threads, tasks, signals and processes
+  test_the_first_call_loads_the_library: [_native/, __init__.py]
+  test_a_child_of_multiprocessing_creates_a_broker_and_closes_it_at_its_exit: [_exit.py]
+  test_ctrl_c_ends_calls_and_loses_no_record:
+    [needs_executor(, background_call.py, "sending.py _send_or_cancel:", a signal has prevented it]
+  test_an_interrupted_wait_gives_its_records_back: [get_taken(, "if counts and counts[0] > 0"]
+  test_repeats_of_a_signal: [_service/signals.py, _service/run.py]
+  test_an_idle_wait_makes_no_calls: [_calls/sleep.py, "member.py repeat:"]
+  test_waits_let_other_greenlets_run: [_calls/wait.py]
+  test_a_publish_wakes_a_task: [poller.py, time_budget.py]
+  test_a_send_is_withdrawn: [cancellation.py, shield.py, def withdraw(), "sending.py _withdraw:"]
+  test_cancels_and_sends_of_other_ids_go_together: # the concurrent cases on python-async-file run these, too
+    [send_queue.py, merged_batch.py, ordered_call.py, MergedBatch(, needs_room_by, "sending.py batch_kind:",
+     "sending.py max_batch_size:", "frame.py _skip_short_record:", _make_publish]
+  test_close_returns_after_its_entry_and_the_thread: [broker_log.py]
+  test_a_kept_iterator_keeps_no_record:
+    [__del__, GeneratorExit, "iter__: def", "records.py _get_holder:", "records.py _make_slot:"]
+  test_a_cancelled_task_leaves_its_records_to_the_next_loop:
+    ["member.py close:", "member.py succeed:", "member.py try_ack:", "batches.py _read:", "topic.py _of:"]
+  test_a_loop_ends_during_an_outage: [_is_cluster_loop]
+  test_handlers_do_not_drain_another_service: [_announce_stop(]
+  test_a_service_whose_loop_does_not_run: [self._loop.is_closed(), self._loop is not]
+  test_the_end_of_the_loop_gives_the_records_back: [_is_aborted, "task_service.py _on_arrival:", _on_task_done]
+  test_subscriptions_come_and_go_while_messages_flow: [NOT_CALLED, not_called]
+  test_a_handler_that_exceeds_the_time_out_has_failed: [pubsub_thread.py, "receiver.py close:"]
+  test_drain_serves_the_others_if_something_cannot_be_saved: ["receiver.py drain:"]
+  test_a_borrower_waits_in_publish_as_long_as_the_owner: [self._block_timeout is None]
+  test_tasks_run_while_a_pubsub_waits: [return await arun(]
 
 cpp:
-  Consumer.next(std::vector<Settlement, std::allocator<Settlement> > const&, Integer): Timeouts
-  Consumer.next_rebalance(: NextRebalance
-  DeprecatedConsumer.ack_many(: BatchesByHandle
-  DeprecatedTopic.publish_many(: BatchesByHandle
-  EventBroker.send(: Timeouts
-  EventBroker.send_many(: SendManyKeepsEachOption
-  EventBroker.start_send(: StartSend
-  EventBroker.start_send_many(: StartSendMany
-  Topic.join(: TopicJoins
+  BatchesByHandle: [deprecated.hpp]
+  NextRebalance: [next_rebalance]
+  TopicJoins: ["topic.hpp join:"]
+  Connect: [Owner &&owner]
+  ABorrowerDoesNotCallHandlers: ["pubsub.hpp PubSub:", "pubsub.hpp close:"]
+  RestoresTheState: [options.path]
+  BatchesOutliveTheirRecords: [batches.hpp operator]
+  IteratorGivesItsRecordBack: [records.hpp operator]
+  AnyTimePointIsAStart: [saturate]
+  RefusesWrongOptions: ["number(WordWriter::null)", number(null)]
+  ZeroIsNotTheDefault: [partition_count && count == 0]
+  Errors: [error.hpp]
+  AReasonHasTheRootOfNestedExceptions: [reason.hpp, itanium.hpp]
+  FailedPollGivesRecordsBack: [eb_event_retry(]
+  long-lists-of-members-and-topics: [eb_assign_range] # shows that the first buffer is large enough
+  ForkedChildThrowsForLoopsAndServices: [is_forked(), "threads.hpp forget:"]
+  ASignalHandlerStopsALoop: [a stop in a signal handler, "held_record.hpp await_step:"]
+  EndsIfAHandlerOrACallbackDestroysIt: ["workers.hpp end:", "threads.hpp start:"]
+  NoHandlerBeginsAfterUnsubscribe: [EB_PUBSUB_NOT_CALLED]
+  DrainContinuesAfterAFullDisk: ["delivery.hpp drain:"]
+  ReplacesLateThreads: [start_another(, replaces_missing]
+  GetsEveryKindOfEntry: [logger.hpp, log_queue.hpp]
 
 java:
-  Consumer.nextRebalance(: aConsumerKnowsItsPartitions
-  EventBroker.delayed(String, int): timesAreRoundedUp
-  EventBroker.publishBytes(: everyBrokerCarriesBytes
-  EventBroker.send(String, String): anInterruptedLoopTakesNoLaterRecord
-  EventBroker.sendBytes(: everyBrokerCarriesBytes
-  EventBroker.sendMany(String, List): nullIsNoId
-  MessageBroker.publishBytes(: everyBrokerCarriesBytes
-  PubSub.publishBytes(: everyBrokerCarriesBytes
-  Topic.join(: aConsumerKnowsItsPartitions
-  Topic.publishBytes(: everyBrokerCarriesBytes
-  Topic.sendBytes(: everyBrokerCarriesBytes
-  Topic.sendMany(List): itNeedsNoTimeout
-  Topic.sendManyWithReceipts(List): everyMethodReturnsTheFirstResultForADuplicate
-  EventBroker.sendManyWithReceipts(String, List): everyMethodReturnsTheFirstResultForADuplicate
-  Topic.send(String): everyMethodReturnsTheFirstResultForADuplicate
+  aConsumerKnowsItsPartitions: [Rebalance, "Topic.java join:"]
+  atTakesAPath: [at(Path]
+  aBorrowedBrokerPublishesButCallsNoHandlers: [private PubSub(, private MessageBroker(, if (borrowed]
+  aPublisherGivesUpAfterTheBlockTimeout: [turn.tryLock(]
+  aParallelStreamDoesNotAcknowledgeAhead: [spliterator()]
+  statuses: [BrokerException.java]
+  explainsWhyItCannotLoad: [Library.java, Platform.java, Darwin.java, Windows.java]
+  theExitLosesNoEntry: [Log.java]
+  aReasonHasItsRootAndPlace: [Reason.java, EscapedException.java]
+  lambdasAndMethodReferencesWarnOnce: [DroppedFutures.java]
+  anInterruptEndsEveryWait: [interrupt(), isInterrupted(), new Interruption(]
+  aVirtualThreadWaitsInTheLibraryInSlices: [Wait.java, Poller]
+  aForgottenLoopLeavesAfterItsRecord: [only for the garbage collector, the loop was closed between]
+  noHandlerBeginsAfterUnsubscribe: [PUBSUB_NOT_CALLED]
+  aPoolReplacesAThreadThatIsLate: ["Subscriptions.java serve:", "Subscriptions.java work:", settleDropped]

@@ -1,12 +1,13 @@
-// Command reach checks that the corpus runs each public method of a binding that carries a modelled operation.
+// Command reach checks that the corpus runs each path through a binding.
 //
-// The package faults shows that the cases notice a bent value. That protects only the methods that an
-// adapter calls. After ci/conform, in the root of the checkout:
+// The package faults shows that the cases notice a bent value. That protects only the code that runs, and a short path
+// runs only if an adapter makes the call for it. After ci/conform, in the root of the checkout:
 //
 //	go run ./conformance/strength/reach python|cpp|java
 //
-// A method carries an operation if its name contains the operation's name, as sendBytes and asend do.
-// exceptions.yaml names a test of the binding for each method that no adapter calls.
+// Each line must run if a case enters its function, or a condition that may call it, or if the function's name contains
+// an operation's name, as sendBytes and asend do. That includes private functions and Python's accelerator. Only lines
+// that raise or handle an error need no case. For all others that no case runs, exceptions.yaml names a test.
 package main
 
 import (
@@ -17,11 +18,9 @@ import (
 	"maps"
 	"os"
 	"os/exec"
-	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"gopkg.in/yaml.v3"
 )
 
@@ -36,7 +35,7 @@ func main() {
 }
 
 func run(args []string) error {
-	var exceptions map[string]map[string]string // language => beginning of a method => test
+	var exceptions map[string]map[string][]string // language => test => texts
 	if err := yaml.Unmarshal(exceptionsFile, &exceptions); err != nil {
 		return err
 	}
@@ -45,9 +44,10 @@ func run(args []string) error {
 	}
 	language := args[0]
 	ctx := context.Background()
-	for _, test := range exceptions[language] {
-		if err := exec.CommandContext(ctx, "git", "grep", "--quiet", "--word-regexp", test, "--", "bindings/"+language).Run(); err != nil {
-			return fmt.Errorf("exceptions.yaml: cannot find the test %s in the binding: %w", test, err)
+	for test := range exceptions[language] {
+		grep := exec.CommandContext(ctx, "git", "grep", "--quiet", "-w", test, "--", "bindings/"+language, "cases")
+		if err := grep.Run(); err != nil {
+			return fmt.Errorf("exceptions.yaml: cannot find the test %s: %w", test, err)
 		}
 	}
 	cmd := exec.CommandContext(ctx, "conformance/strength/reach/count.sh", language)
@@ -56,69 +56,42 @@ func run(args []string) error {
 	if err != nil {
 		return fmt.Errorf("count.sh: %w", err)
 	}
-	ran := readCounts(string(counts))
-	if err := check(ran, exceptions[language]); err != nil {
+	functions, err := readFunctions(string(counts), os.DirFS("."))
+	if err != nil {
 		return err
 	}
-	fmt.Printf("%s: each of %d methods runs in a case, or has an exception\n", language, len(ran))
+	texts := slices.Concat(slices.Collect(maps.Values(exceptions[language]))...)
+	if err := check(findGaps(functions), texts); err != nil {
+		return err
+	}
+	fmt.Printf("%s: each path runs in a case, or has an exception\n", language)
 	return nil
 }
 
-// readCounts reports for each method that carries an operation whether it has run.
-func readCounts(counts string) map[string]bool {
-	ran := map[string]bool{}
-	for line := range strings.Lines(counts) {
-		calls, method, _ := strings.Cut(strings.TrimSpace(line), " ")
-		if carriesOperation(method) {
-			ran[method] = ran[method] || calls != "0"
-		}
-	}
-	return ran
-}
-
-var (
-	methodName = regexp.MustCompile(`^(?:(\w+)\.)?(\w+)\(`)
-	capital    = regexp.MustCompile(`[A-Z]`)
-)
-
-func carriesOperation(method string) bool {
-	parts := methodName.FindStringSubmatch(method)
-	if parts == nil { // a constructor or a lambda
-		return false
-	}
-	class := strings.ToLower(parts[1])
-	name := strings.ToLower(capital.ReplaceAllString(parts[2], "_$0"))
-	for _, system := range surface.Systems {
-		for _, op := range system.Operations {
-			isInName := strings.Contains("_"+name+"_", "_"+op.Name+"_") || strings.HasPrefix(name+"_", "a"+op.Name+"_")
-			if isInName || op.Name == name+"_"+class { // as in Subscription.decode
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// check demands an exception for each method that has not run, and such a method for each exception.
-func check(ran map[string]bool, exceptions map[string]string) error {
+// check demands an exception for each gap. An exception without a gap is no error, because some lines run by chance.
+func check(gaps []gap, exceptions []string) error {
 	var problems []error
 	needed := map[string]bool{}
-	for _, method := range slices.Sorted(maps.Keys(ran)) {
+	for _, g := range gaps {
 		isExempt := false
-		for beginning := range exceptions {
-			if !ran[method] && strings.HasPrefix(method, beginning) {
-				needed[beginning] = true
+		for _, text := range exceptions {
+			if strings.Contains(g.text, text) {
+				needed[text] = true
 				isExempt = true
 			}
 		}
-		if !ran[method] && !isExempt {
-			problems = append(problems, fmt.Errorf("no case runs %s; let the adapter call it, or name its test in exceptions.yaml", method))
+		if !isExempt {
+			problems = append(problems, fmt.Errorf("no case runs line %d of %s", g.line, g.text))
 		}
 	}
-	for _, beginning := range slices.Sorted(maps.Keys(exceptions)) {
-		if !needed[beginning] {
-			problems = append(problems, fmt.Errorf("the cases run %s, or it is gone; remove it from exceptions.yaml", beginning))
+	for _, text := range exceptions {
+		if !needed[text] {
+			fmt.Printf("this run did not need the exception %q\n", text)
 		}
+	}
+	if problems != nil {
+		hint := errors.New("let a case and the adapter take each path, or name its test in exceptions.yaml")
+		problems = append(problems, hint)
 	}
 	return errors.Join(problems...)
 }
