@@ -100,9 +100,10 @@ final class Arguments {
     private static Object shorten(Object value) {
         return switch (value) {
             case Member m when m.instanceId() == null -> new Member(m.id(), m.topics());
-            case Subscription s when s.equals(new Subscription(0, s.topics(), null, List.of(), -1, null)) ->
-                new Subscription(s.topics());
-            case Settlement s when s.delivery() % 2 == 0 -> {
+            case Subscription s
+            when s.equals(new Subscription(0, s.topics(), null, List.of(), -1, null)) -> new Subscription(s.topics());
+            case Settlement s
+            when s.delivery() % 2 == 0 -> {
                 var record = new ConsumerRecord("", s.partition(), 0, "", 0, s.delivery(), null);
                 yield Duration.ZERO.equals(s.rest())
                         ? new Settlement(record, s.outcome())

@@ -1,11 +1,12 @@
 # Code that no case can run, under the name of a test for it. reach describes each gap as "FILE FUNCTION: CODE", and a
-# text excuses each gap that contains it. Prefer a condition to a function or a file, which also excuses new paths there.
+# text excuses each gap that contains it. Prefer a condition: a function or a file also excuses its future paths.
 python:
   # Calls that are no operations of the kit
   test_batches_are_atomic: [deprecated.py]
   test_rebalances: [next_rebalance, "topic.py join:", Topic.ajoin]
   test_a_key_keeps_its_order_across_retries: [dramatiq.py]
-  test_service: ["service.py adrain:", "service.py await_idle:", "worker.py copy_for_thread:", "base_service.py running:"]
+  test_service:
+    ["service.py adrain:", "service.py await_idle:", "worker.py copy_for_thread:", "base_service.py running:"]
   test_a_batch_is_a_sequence_of_any_size: ["batches.py __getitem__:"]
   test_a_later_field_is_no_item_of_the_tuple: [results.py history]
   # Values that the protocol cannot express

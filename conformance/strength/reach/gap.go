@@ -54,7 +54,7 @@ var (
 	chooses   = regexp.MustCompile(`\b(else|and|or)\b|\?|&&|\|\||^: `)
 	capital   = regexp.MustCompile(`[A-Z]`)
 	handles   = regexp.MustCompile(`^(\} )?(except|catch)\b`)
-	raises    = regexp.MustCompile(`\b(raise|throw|rethrow_exception|refuse|_?raise_closed|Py_CLEAR|PyErr_\w+)\b|return NULL`)
+	raises    = regexp.MustCompile(`\b(_?raise(_closed)?|throw|rethrow_\w+|refuse|Py_CLEAR|PyErr_\w+|return NULL)\b`)
 	returns   = regexp.MustCompile(`\breturn ([^NP]|Py[^E])`)
 	hasNoCode = regexp.MustCompile(`^[\s})\];]*$|: \.\.\.$|\(\) \{\}$|\brecord \w+\(.*\{$`) // or only declares
 )

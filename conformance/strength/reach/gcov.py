@@ -11,7 +11,7 @@ from typing import Any
 def name_lines(path: str, functions: list[Any]) -> dict[int, str]:
     """Return the name of the outermost function at each line, as the source spells it."""
     source = Path(path).read_text("utf-8").splitlines()
-    names = {}
+    names: dict[int, str] = {}
     for function in sorted(functions, key=lambda one: -one["start_line"]):
         first = function["start_line"]
         found = re.search(r"(?<=METHOD\()\w+|(?!METHOD)\b\w+(?=[^\w\s]*\()", source[first - 1])
@@ -28,7 +28,7 @@ def main() -> None:
                 names = name_lines(path, file["functions"])
                 for line in file["lines"]:
                     number = line["line_number"]
-                    print(line["count"], path, number, names.get(number, "?"))
+                    sys.stdout.write(f"{line['count']} {path} {number} {names.get(number, '?')}\n")
 
 
 main()
