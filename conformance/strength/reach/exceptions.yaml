@@ -9,6 +9,7 @@ python:
     ["service.py adrain:", "service.py await_idle:", "worker.py copy_for_thread:", "base_service.py running:"]
   test_a_batch_is_a_sequence_of_any_size: ["batches.py __getitem__:"]
   test_a_later_field_is_no_item_of_the_tuple: [results.py history]
+  test_both_paths_agree: [__repr__, format_record]
   # Values that the protocol cannot express
   test_not_a_str: [hint.py, "argument.py type_error:", "argument.py _shorten:", "send_many.py _name_record:"]
   test_lists_are_copied: ["argument.py copy_bytes:"]
@@ -92,5 +93,6 @@ java:
   anInterruptEndsEveryWait: [interrupt(), isInterrupted(), new Interruption(]
   aVirtualThreadWaitsInTheLibraryInSlices: [Wait.java, Poller]
   aForgottenLoopLeavesAfterItsRecord: [only for the garbage collector, the loop was closed between]
+  overdueHandlersAreInterruptedAndTheirThreadsFreed: ["Service.java replace:"]
   noHandlerBeginsAfterUnsubscribe: [PUBSUB_NOT_CALLED]
   aPoolReplacesAThreadThatIsLate: ["Subscriptions.java serve:", "Subscriptions.java work:", settleDropped]
