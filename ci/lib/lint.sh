@@ -50,9 +50,11 @@ go_lint() { # MODULE [PACKAGE]...
     cd "$1" || return
     local -x GOGC=800 GOMEMLIMIT=4GiB # more memory, less processor time
     # The shared cache is faster, but has the paths of other checkouts. If such a checkout is gone, its
-    # nolint comments are, too. So only a run with a cache of this checkout can fail the step.
+    # nolint comments are, too. So only a run with a cache of this checkout can fail the step. With -trimpath,
+    # Go's cache would also give it cgo's output with the paths of another checkout.
     "$lint" run --allow-parallel-runners "${packages[@]:-./...}" &>/dev/null ||
-        GOLANGCI_LINT_CACHE=$build/golangci-lint "$lint" run --allow-parallel-runners "${packages[@]:-./...}"
+        GOLANGCI_LINT_CACHE=$build/golangci-lint GOFLAGS="${GOFLAGS-} -trimpath=false" \
+            "$lint" run --allow-parallel-runners "${packages[@]:-./...}"
     go mod tidy -diff
 }
 
