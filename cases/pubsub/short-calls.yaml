@@ -30,3 +30,12 @@ cases:
       - {call: [unsubscribe, awaited, A], returns: true}
       - {call: [unsubscribe, awaited, A], returns: false}
       - {call: [calls_of, awaited, A], returns: [[0, '{"n":1}', 1], [1, "é", 1], [0, '{"n":1}', 1], [1, "é", 1]]}
+
+  - id: pubsub-drain-counts-a-long-turn
+    spec: [PS-05]
+    why: a binding may interrupt a turn after 1,024 messages, but the drain counts all
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, [{times: 1024, do: [[publish, t, x]]}]], returns: null}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [drain], returns: 1025}

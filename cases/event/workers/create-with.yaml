@@ -24,3 +24,11 @@ cases:
       - {call: [create_with, t, {groups: [{for: i, from: 0, to: 1024, each: [g]}]}], raises: invalid_argument}
       - {call: [create_with, t, {partition_count: 64, groups: [{for: i, from: 1, to: 1023, each: [g]}, last]}], returns: true}
       - {call: [groups, t], returns: [g, last]}
+
+  - id: create-with-only-a-count
+    spec: [EX-51]
+    why: a count without groups gives the topic that many partitions
+    new: [9]
+    steps:
+      - {call: [create_with, t, {partition_count: 3}], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2]}

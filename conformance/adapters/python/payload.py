@@ -26,7 +26,7 @@ def encode(value: Any) -> Any:
 
 def parse_json(value: Any) -> Any:
     """Return the dict that a program would pass as json= to get this payload, or None."""
-    if not (isinstance(value, str) and value.startswith('{"')):
+    if not (isinstance(value, str) and value.startswith(('{"', "{}"))):
         return None
     try:
         parsed = json.loads(value)
