@@ -17,8 +17,9 @@ var reportStarts string
 
 // checkOverwrite returns an error if a report would destroy a file that is not blank and is no report of conform.
 func checkOverwrite(name string) error {
-	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() || isStream(name) {
-		return nil // if the file cannot be written, the writer reports that
+	info, _ := os.Stat(name) // nil for a new file; if the file cannot be written, the writer reports that
+	if info == nil || !info.Mode().IsRegular() || isStream(name) {
+		return nil
 	}
 	file, err := os.Open(name)
 	if err != nil {
