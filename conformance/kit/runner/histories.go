@@ -175,8 +175,8 @@ func (t Tally) verdict(rounds int) (Verdict, string) {
 	case t.unknown > 0:
 		return Incomplete, fmt.Sprintf("%d of %d histories took longer than %v to check; are the times of the calls in nanoseconds?", t.unknown, t.Histories, searchLimit)
 	case t.apart(rounds):
-		return Incomplete, fmt.Sprintf("only %d of %d calls overlapped, less than %g %% of those in %d histories",
-			t.Overlap, t.Calls, LeastOverlap, rounds)
+		return Incomplete, fmt.Sprintf("only %d of %d calls overlapped, less than %g %% of those in %d histories; "+
+			`use more idle cores, or declare "serial": true`, t.Overlap, t.Calls, LeastOverlap, rounds)
 	}
 	return Pass, ""
 }
