@@ -413,7 +413,7 @@ broker/pubsub/engine:
   functions:
     Delivery.confirm: {survivors: 3, why: "gap: the field Spare after a confirmation; callers ignore the other two results"}
     Delivery.keepsThread: {survivors: 1, why: "the general way gives the same results, more slowly"}
-    Delivery.stepForward: {survivors: 3, why: "the general way gives the same results, and a back-off of 1 ns counts as none"}
+    Delivery.stepForward: {survivors: 4, why: the general way gives the same results; a back-off of 1 ns is like none}
     Delivery.moveOn: {survivors: 2, why: "the general way gives the same results, more slowly"}
     cursor.isReady: {survivors: 1, why: "the general way gives the same results, more slowly"}
     cursor.changeAfter: {survivors: 1, why: the ids of dead letters only need to ascend}
@@ -443,6 +443,7 @@ broker/pubsub/engine:
     topic.state: {survivors: 1, why: it only saves allocations}
     topic.append: {survivors: 1, why: it only frees memory}
     topic.removeCursor: {survivors: 2, why: "gap: the warning for skipped messages at the end; the timer of a removed cursor wakes nothing"}
+    topic.removeSubscription: {survivors: 1, why: a worker skips a cursor that is in its queue twice}
     topic.settle: {survivors: 1, why: a back-off of 1 ns counts as none}
     topic.seek: {survivors: 1, why: only a change of the count matters}
     topic.waitForRoom: {survivors: 1, why: a wait of 1 ns ends at once}
