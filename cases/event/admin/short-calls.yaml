@@ -130,3 +130,20 @@ cases:
           - {call: [seek_to, way$(i), g, 8796093022250], returns: 0}
           - {call: [seek_to, way$(i), g, 1700000000250], returns: 7}
           - {call: [history, way$(i)], returns: {duration: 86400250, max_bytes: 4096, records: 7, bytes: 511, oldest: [0, 0, 0, 0, 0, 0, 0, 0, 0], since: {set: true}}}
+
+  - id: short-sends-keep-their-text
+    spec: [EX-15, EX-31]
+    why: blanks, an empty JSON object and the order of its keys stay
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, '{"z":1,"a":2}'], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, '{}'], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, " a\n"], returns: {partition: 0, offset: 2}}
+      - {call: [send, t, b, {key: " "}], returns: {partition: 0, offset: 3}}
+      - call: [peek, t, "", 0, 0, 9]
+        returns:
+          - {topic: t, partition: 0, offset: 0, payload: '{"z":1,"a":2}', attempt: 0, delivery: 0, attributes: {time: {set: true}, key: "", headers: []}}
+          - {topic: t, partition: 0, offset: 1, payload: '{}', attempt: 0, delivery: 0, attributes: {time: {set: true}, key: "", headers: []}}
+          - {topic: t, partition: 0, offset: 2, payload: " a\n", attempt: 0, delivery: 0, attributes: {time: {set: true}, key: "", headers: []}}
+          - {topic: t, partition: 0, offset: 3, payload: b, attempt: 0, delivery: 0, attributes: {time: {set: true}, key: " ", headers: []}}

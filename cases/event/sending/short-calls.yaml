@@ -25,23 +25,6 @@ cases:
       - {call: [ack, t, g, m, 1, 0], returns: true}
       - {call: [next, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: '{"n":1,"é":[true,null,1.5]}', attempt: 1, delivery: 1, attributes: {time: {set: true}, key: ann, headers: []}}, {topic: t, partition: 1, offset: 1, payload: e, attempt: 1, delivery: 2, attributes: {time: {set: true}, key: "", headers: []}}]}}
 
-  - id: short-sends-keep-their-text
-    spec: [EX-15, EX-31]
-    why: blanks, an empty JSON object and the order of its keys stay
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [send, t, '{"z":1,"a":2}'], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, '{}'], returns: {partition: 0, offset: 1}}
-      - {call: [send, t, " a\n"], returns: {partition: 0, offset: 2}}
-      - {call: [send, t, b, {key: " "}], returns: {partition: 0, offset: 3}}
-      - call: [peek, t, "", 0, 0, 9]
-        returns:
-          - {topic: t, partition: 0, offset: 0, payload: '{"z":1,"a":2}', attempt: 0, delivery: 0, attributes: {time: {set: true}, key: "", headers: []}}
-          - {topic: t, partition: 0, offset: 1, payload: '{}', attempt: 0, delivery: 0, attributes: {time: {set: true}, key: "", headers: []}}
-          - {topic: t, partition: 0, offset: 2, payload: " a\n", attempt: 0, delivery: 0, attributes: {time: {set: true}, key: "", headers: []}}
-          - {topic: t, partition: 0, offset: 3, payload: b, attempt: 0, delivery: 0, attributes: {time: {set: true}, key: " ", headers: []}}
-
   - id: short-delays-keep-their-days
     spec: [EX-27, EX-40]
     why: a delay of two hours ends before one of a day
