@@ -87,7 +87,7 @@ var mutated = []sourceFolder{
 var homes = []sourceFolder{{"cluster", "broker/cluster"}, {"file", "broker/file"}}
 
 // testsElsewhere has the other packages whose tests count for a system. Those of eventbroker check warnings and advice,
-// which no case can see. Only those of disk restore a pub-sub broker from a file.
+// which no case can see. Only the tests of disk restore a pub-sub broker from a file.
 var testsElsewhere = map[string][]string{"event": {"broker/eventbroker"}, "pubsub": {"broker/pubsub/disk"}}
 
 func mutateCommand() *cobra.Command {

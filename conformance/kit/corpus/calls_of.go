@@ -10,9 +10,11 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// CallsOf is the step that returns what the handlers of pubsub have got. Each item of its result has one of three forms:
-// [offset, payload, attempt] is the long form, the core has [offset, payload], and the deprecated short form is only
-// the payload. The kit compares the parts that the case has.
+// CallsOf is the step that returns the calls of a handler. The kit compares the parts that the case has:
+//
+//   - [offset, payload, attempt] is the long form of an item.
+//   - [offset, payload] is the form of the core.
+//   - The payload alone is the short form, which is deprecated.
 const CallsOf = "calls_of"
 
 // pair is an item of calls_of in the form of the core.
@@ -49,7 +51,7 @@ func InFormOf(example, result any) any {
 	case partsOf(example) == 1:
 		return ShortForm(CallsOf, result)
 	case partsOf(example) == len(pair.Fields):
-		return profile.Selection{profile.Core}.Comparable(CallsOf, result)
+		return profile.WithoutAttempts(result)
 	}
 	return result
 }

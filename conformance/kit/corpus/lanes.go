@@ -163,7 +163,7 @@ func (s *lanesScript) finish() {
 	for _, topic := range s.model.Topics {
 		for _, name := range slices.Sorted(maps.Keys(topic.Calls)) {
 			step := Answer(s.model, Call{CallsOf, []any{topic.Name, name}})
-			step.Returns = profile.Selection{profile.Core}.Comparable(CallsOf, step.Returns)
+			step.Returns = profile.WithoutAttempts(step.Returns)
 			s.steps = append(s.steps, step)
 		}
 	}

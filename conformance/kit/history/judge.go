@@ -76,7 +76,7 @@ func (h History) blame(limit time.Duration) Judgement {
 		return Judgement{Illegal, h.explain(prefix, pending, limit), h.Ops[0].topic(), prefix, pending}
 	}
 	j := judge(func(Op) bool { return false })
-	if j.Prefix[len(j.Prefix)-1].changedNothing() {
+	if j.last().changedNothing() {
 		if other := judge(Op.changedNothing); other.Anomaly.Name == DeliveredTwice {
 			return other
 		}

@@ -53,7 +53,7 @@ func hasEffect(rule any) bool {
 func isWait(op string) bool { return slices.Contains([]string{"gate", "open", "reached", "drain"}, op) }
 
 // WithoutWaits leaves out the calls that have only waited for handlers. They would seem to overlap with all others.
-// If reached has given up, calls_of shows what is missing.
+// It also leaves out a step reached that has failed, because calls_of shows the missing messages.
 func (h History) WithoutWaits() History {
 	h.Ops = slices.DeleteFunc(slices.Clone(h.Ops), func(o Op) bool {
 		return o.Call.Op == "reached" || (isWait(o.Call.Op) && o.Error == "")
@@ -70,7 +70,7 @@ func (h History) judgeDeliveries() Judgement {
 		if !op.readsCalls() {
 			continue
 		}
-		got, _ := profile.Selection{profile.Core}.Comparable(corpus.CallsOf, op.Value).([]any)
+		got, _ := profile.WithoutAttempts(op.Value).([]any)
 		want := corpus.InFormOf(got, h.due(op, len(got))).([]any)
 		if words := firstDifference(want, got); words != "" {
 			a := Anomaly{Name: WrongDeliveries, Words: op.Call.String() + " " + words}

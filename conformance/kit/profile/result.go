@@ -10,14 +10,15 @@ import (
 func (s Selection) Comparable(op string, result any) any {
 	switch {
 	case op == "calls_of" && !s.Has(Subscriptions):
-		return withoutAttempts(result)
+		return WithoutAttempts(result)
 	case op == "decode_subscription" && !s.Has(Kafka):
 		return withoutLaterFields(result)
 	}
 	return result
 }
 
-func withoutAttempts(result any) any {
+// WithoutAttempts returns a result of calls_of in the form of the core.
+func WithoutAttempts(result any) any {
 	calls, is := result.([]any)
 	if !is {
 		return result

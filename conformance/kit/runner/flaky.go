@@ -61,8 +61,7 @@ func FindFlaky(ctx context.Context, s Surface, r Report) Report {
 }
 
 func hasThreads(c *corpus.Case) bool {
-	callsHandlers := slices.Contains(c.Needs, surface.PubSubThreads) || slices.Contains(c.Needs, surface.Services)
-	return callsHandlers || isConcurrent(c)
+	return usesGates(c) || slices.Contains(c.Needs, surface.Services) || isConcurrent(c)
 }
 
 // A trial counts the runs of one case.

@@ -53,7 +53,7 @@ func (s *Session) doAndWatch(
 	for i := range steps {
 		results[i] = rest[0]
 		for j := range handled[i] {
-			handled[i][j].Calls = s.surface.Profiles.Comparable("calls_of", rest[1+j].Value)
+			handled[i][j].Calls = s.surface.Profiles.Comparable(corpus.CallsOf, rest[1+j].Value)
 		}
 		rest = rest[1+len(handled[i]):]
 	}
@@ -68,7 +68,7 @@ func queriesFor(gate any, steps []corpus.Call) []corpus.Call {
 		if step.Op != "subscribe" {
 			continue
 		}
-		query := corpus.Call{Op: "calls_of", Args: step.Args[:2]}
+		query := corpus.Call{Op: corpus.CallsOf, Args: step.Args[:2]}
 		if slices.Contains(gatesIn("gate", step.Args), gate) {
 			withGate = append(withGate, query)
 		} else {

@@ -150,7 +150,7 @@ func (s *Session) all(ctx context.Context, outcomes []Outcome, order []int, o Op
 		if o.Progress != nil {
 			o.Progress()
 		}
-		stop = o.FirstFailure && outcomes[n].Verdict.Failed() && !o.knows(outcomes[n].Case, s.Report.Surface)
+		stop = o.FirstFailure && outcomes[n].Verdict.Failed() && !s.mayFail(c)
 	}
 	s.Close(ctx)
 	return !s.Over() && !stop
