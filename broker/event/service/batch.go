@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -20,6 +19,8 @@ const (
 
 // batches is the state of a loop over batches (SV-20). The number of its first delivery identifies a batch.
 type batches struct {
+	state *state // its lock guards the rest
+
 	used    bool
 	held    map[int64][]*Delivery // the batches that workers hold, by number
 	partial []*partialBatch       // incomplete batches that no call has; the earliest deadline is first
@@ -54,8 +55,8 @@ func (s *Service) CheckBatches(size int, wait time.Duration) error {
 
 // Batch returns the batch with this number, or nil if no worker holds it.
 func (s *Service) Batch(number int64) []*Delivery {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
 	return s.batches.held[number]
 }
 
@@ -65,28 +66,23 @@ func (d *Delivery) BatchNumber() int64 { return cmp.Or(d.first, d.Delivery) }
 // NextBatch is [Service.Next] for up to size records. When it has one, it waits for the others at most for wait, which
 // may take several calls with a slice. [Service.CheckBatches] must have succeeded.
 func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, slice time.Duration) Step {
-	s.mu.Lock()
-	if s.phase < joined {
-		s.mu.Unlock()
+	s.state.mu.Lock()
+	if !s.state.life.hasJoined() {
+		s.state.mu.Unlock()
 		return Step{End: true, Err: errNotJoined}
 	}
-	s.calls++
+	s.state.holdings.beginCall()
 	s.batches.used = true
 	for _, entry := range s.batches.retries {
-		s.addNotice(Notice{Entry: entry})
+		s.state.addNotice(Notice{Entry: entry})
 	}
 	s.batches.retries = nil
 	finished := s.dropBatch(last)
-	var p *partialBatch
-	if len(s.batches.partial) > 0 {
-		p = s.batches.partial[0]
-		s.batches.partial = s.batches.partial[1:]
-		p.timer.Stop()
-	}
-	s.mu.Unlock()
+	p := s.batches.takePartial()
+	s.state.mu.Unlock()
 
-	if holdings := s.holdings(thread); holdings != nil {
-		defer s.takeOver(holdings)()
+	if outer := s.siblings.heldBy(thread, s); outer != nil { // as in next
+		defer s.takeOver(outer)()
 	}
 	began := time.Now()
 	done := settlements(finished, Ack, "")
@@ -101,11 +97,11 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 		p = &partialBatch{records: records, until: time.Now().Add(wait)}
 		done = nil
 	}
-	_, _ = s.sendSettlements(s.taking, done)
+	_, _ = s.settler.sendAll(s.state.taking, done)
 	// The end of a slice only lets the binding look for interrupts. It must not shorten the batch, so the next call
 	// goes on with the same records and deadline.
-	if !s.gather(p, size, slice, began) {
-		s.locked(func() { s.keepPartial(p) })
+	if !p.gather(s.state.taking, s.member, size, slice, began) {
+		s.state.locked(func() { s.batches.keepPartial(p) })
 		return s.endNext(Step{})
 	}
 	return s.holdBatch(thread, p, size)
@@ -114,13 +110,13 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 // beginBatch carries out the settlements, and waits for the first records of a batch. Without records, it returns the
 // step with which the call ends.
 func (s *Service) beginBatch(done []Settlement, size int, timeout, slice time.Duration) ([]Record, Step) {
-	if len(done) == 0 && s.isStopping() {
+	if len(done) == 0 && s.state.isStopping() {
 		return nil, Step{End: true}
 	}
 	wait, sliced := shorter(timeout, slice)
-	_, records, err := s.member.NextBatch(s.taking, done, size, false, wait)
+	_, records, err := s.member.NextBatch(s.state.taking, done, size, false, wait)
 	if errors.Is(err, broker.ErrDamaged) { // then the call has settled nothing
-		_, _ = s.sendSettlements(s.taking, done)
+		_, _ = s.settler.sendAll(s.state.taking, done)
 	}
 	if len(records) > 0 {
 		return records, Step{}
@@ -128,19 +124,19 @@ func (s *Service) beginBatch(done []Settlement, size int, timeout, slice time.Du
 	return nil, s.stepWithoutRecord(err, timeout, sliced)
 }
 
-// gather adds records to the batch. It returns false if the slice ends before the batch is complete.
-func (s *Service) gather(p *partialBatch, size int, slice time.Duration, began time.Time) bool {
-	for len(p.records) < size && p.records[0].Attempt == 1 && !s.isStopping() {
-		left := time.Until(p.until)
-		if left <= 0 {
+// gather adds records to the batch. It returns false if the slice ends before the batch is complete. A record
+// that has failed before comes alone (SV-21).
+func (p *partialBatch) gather(ctx context.Context, member Member, size int, slice time.Duration, began time.Time) bool {
+	for len(p.records) < size && p.records[0].Attempt == 1 && ctx.Err() == nil {
+		wait := time.Until(p.until)
+		if wait <= 0 {
 			break
 		}
-		wait := left
 		sliced := false
 		if slice != Forever {
-			wait, sliced = shorter(left, max(slice-time.Since(began), 0))
+			wait, sliced = shorter(wait, max(slice-time.Since(began), 0))
 		}
-		_, records, err := s.member.NextBatch(s.taking, nil, size-len(p.records), true, wait)
+		_, records, err := member.NextBatch(ctx, nil, size-len(p.records), true, wait)
 		p.records = append(p.records, records...)
 		p.waited = true
 		p.starved = len(records) == 0
@@ -152,13 +148,12 @@ func (s *Service) gather(p *partialBatch, size int, slice time.Duration, began t
 }
 
 // keepPartial leaves the batch to the next call. The caller holds the lock.
-func (s *Service) keepPartial(p *partialBatch) {
-	b := &s.batches
+func (b *batches) keepPartial(p *partialBatch) {
 	b.partial = append(b.partial, p)
 	slices.SortFunc(b.partial, func(x, y *partialBatch) int { return x.until.Compare(y.until) })
 	p.timer = time.AfterFunc(time.Until(p.until), func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
+		b.state.mu.Lock()
+		defer b.state.mu.Unlock()
 		if b.complete != nil {
 			b.signalComplete()
 			b.complete = nil
@@ -166,11 +161,20 @@ func (s *Service) keepPartial(p *partialBatch) {
 	})
 }
 
+// takePartial returns the incomplete batch with the earliest deadline, or nil. The caller holds the lock.
+func (b *batches) takePartial() (p *partialBatch) {
+	if len(b.partial) > 0 {
+		p = b.partial[0]
+		b.partial = b.partial[1:]
+		p.timer.Stop()
+	}
+	return p
+}
+
 // whenComplete returns a context that ends at the deadline of an incomplete batch that no call has.
-func (s *Service) whenComplete() context.Context {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	b := &s.batches
+func (b *batches) whenComplete() context.Context {
+	b.state.mu.Lock()
+	defer b.state.mu.Unlock()
 	if len(b.partial) > 0 && time.Until(b.partial[0].until) <= 0 {
 		return expired()
 	}
@@ -188,15 +192,17 @@ func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 		batch[i] = &Delivery{Record: r, thread: thread}
 	}
 	if p.waited {
-		batch = s.dropRevoked(batch)
+		batch = s.settler.dropRevoked(batch)
 	}
-	if p.starved && s.isPaused() {
+	// The method is optional, because a released interface cannot grow.
+	m, knowsPause := s.member.(interface{ IsPaused(context.Context) bool })
+	if p.starved && knowsPause && m.IsPaused(s.state.taking) {
 		size = 0
 	}
 	s.threads.Or(thread.bit())
-	s.mu.Lock()
-	stopping := s.isStopping() // under the lock, because no record may enter held after a stop
-	if stopping {
+	s.state.mu.Lock()
+	hasStopped := s.state.isStopping() // under the lock, because no record may enter held after a stop
+	if hasStopped {
 		size = 0
 	}
 	count := min(size, len(batch)) // an earlier call with a larger size may have begun the batch
@@ -205,55 +211,24 @@ func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 	for _, d := range batch {
 		d.first = batch[0].Delivery
 		d.shared = count > 1
-		s.held = append(s.held, d)
-		if s.limits.limit != 0 {
-			d.began = s.now()
-			s.setDue(d, d.began+s.limits.limit)
-		}
+		s.state.holdings.add(d)
+		s.limits.begin(d, s.limits.readClock())
 	}
-	step := Step{End: stopping}
+	step := Step{End: hasStopped}
 	if len(batch) > 0 {
-		if s.batches.held == nil {
-			s.batches.held = map[int64][]*Delivery{}
-		}
 		s.batches.held[batch[0].Delivery] = batch
 		step = Step{Delivery: batch[0], Batch: batch}
 	}
-	s.mu.Unlock()
-	_, _ = s.sendSettlements(s.taking, settlements(surplus, Release, ""))
+	s.state.mu.Unlock()
+	_, _ = s.settler.sendAll(s.state.taking, settlements(surplus, Release, ""))
 	for _, d := range batch { // a record that may have crashed a process comes alone, so its entry precedes the body
 		if step.Entry == nil {
-			step.Entry = s.describeLoss(&d.Record)
+			step.Entry = s.reporter.describeLoss(&d.Record)
 		} else {
-			s.notify(s.describeLoss(&d.Record))
+			s.state.notify(s.reporter.describeLoss(&d.Record))
 		}
 	}
 	return s.endNext(step)
-}
-
-// isPaused reports whether the group is known to be paused. The method is optional, because a released interface
-// cannot grow.
-func (s *Service) isPaused() bool {
-	m, ok := s.member.(interface{ IsPaused(context.Context) bool })
-	return ok && m.IsPaused(s.taking)
-}
-
-// dropRevoked removes the records that were revoked while the batch waited.
-func (s *Service) dropRevoked(batch []*Delivery) []*Delivery {
-	questions := make([]Settlement, len(batch))
-	for i, d := range batch {
-		questions[i] = d.settlement(Keep)
-	}
-	results, err := s.sendSettlements(s.taking, questions)
-	if err != nil && !remote.IsOutage(err) { // the next call reports it
-		return nil
-	}
-	for i, result := range results {
-		if result == late {
-			batch[i] = nil
-		}
-	}
-	return slices.DeleteFunc(batch, func(d *Delivery) bool { return d == nil })
 }
 
 // dropBatch removes a batch or a single record from held, and returns the deliveries that may need a settlement. The
@@ -265,8 +240,8 @@ func (s *Service) dropBatch(number int64) (dropped []*Delivery) {
 		batch = []*Delivery{{Record: Record{Delivery: number}}}
 	}
 	for _, d := range batch {
-		s.removeOverdue(d.Delivery)
-		if held := s.drop(d.Delivery); held != nil {
+		s.limits.removeOverdue(d.Delivery)
+		if held := s.state.drop(d.Delivery); held != nil {
 			dropped = append(dropped, held)
 		}
 	}
@@ -283,34 +258,22 @@ func settlements(batch []*Delivery, outcome Outcome, reason string) (list []Sett
 	return list
 }
 
-// sendSettlements sends any number of settlements to the broker, and returns their results.
-func (s *Service) sendSettlements(ctx context.Context, list []Settlement) ([]Result, error) {
-	if len(list) == 0 {
-		return nil, nil
-	}
-	results, _, err := s.member.NextBatch(ctx, list, 0, false, 0)
-	if errors.Is(err, broker.ErrDamaged) { // the member may remain, and then its records would stay in flight
-		s.stopAsGone(err)
-	}
-	return results, err
-}
-
 // finishBatch is [Service.Finish] for a batch. The caller has begun a call and holds the lock, which finishBatch
 // releases.
 func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *notice.Entry {
 	batch := s.dropBatch(number)
 	s.batches.finished.add(number)
-	s.mu.Unlock()
-	defer s.locked(s.endCall)
+	s.state.mu.Unlock()
+	defer s.state.locked(s.state.endCall)
 	list := settlements(batch, outcome, reason)
-	results, _ := s.sendSettlements(expired(), list)
+	results, _ := s.settler.sendAll(expired(), list)
 	if len(results) == 0 {
 		return nil
 	}
 	// Only a batch of one record can make a dead letter. For a retry, the first record stands for the others.
 	first := batch[slices.IndexFunc(batch, func(d *Delivery) bool { return d.Delivery == list[0].Delivery })]
-	if entry := s.describeRetry(first, list[0], results[0]); entry != nil {
-		s.locked(func() { s.batches.retries = append(s.batches.retries, entry) })
+	if entry := s.reporter.describeRetry(first, list[0], results[0]); entry != nil {
+		s.state.locked(func() { s.batches.retries = append(s.batches.retries, entry) })
 	}
-	return s.describeSettlement(first, outcome, reason, results[0])
+	return s.reporter.describeSettlement(first, outcome, reason, results[0])
 }

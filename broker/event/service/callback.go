@@ -9,7 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// callbacks is the state of the thread that calls on_assigned and on_revoked.
+// callbacks is the state of the thread that calls on_assigned and on_revoked. The state's lock guards it.
 type callbacks struct {
 	due     []Callback
 	owned   []int    // the member's partitions after all callbacks that are due
@@ -44,26 +44,26 @@ func (s *Service) NextCallback(slice time.Duration) (Callback, error) {
 	if !s.options.Callbacks {
 		return Callback{}, &broker.ArgumentError{Argument: "service", Reason: "was created without callbacks"}
 	}
-	next, err := s.takeCallback()
+	next, err := s.state.takeCallback()
 	if err != nil || next.End || next.Partitions != nil {
 		return next, err
 	}
-	ctx, cancel := within(s.membership, slice)
+	ctx, cancel := within(s.state.membership, slice)
 	defer cancel()
 	s.awaitRebalance(ctx)
-	return s.takeCallback()
+	return s.state.takeCallback()
 }
 
 // CallbackReady returns when [Service.NextCallback] need not wait, or ctx has ended. The two must not
 // overlap, otherwise callbacks could change their order.
 func (s *Service) CallbackReady(ctx context.Context) {
-	s.mu.Lock()
-	ready := len(s.callback.due) > 0 || s.callback.gone || s.callback.done
-	s.mu.Unlock()
+	s.state.mu.Lock()
+	ready := len(s.state.callbacks.due) > 0 || s.state.callbacks.gone || s.state.callbacks.done
+	s.state.mu.Unlock()
 	if !ready {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		defer context.AfterFunc(s.membership, cancel)()
+		defer context.AfterFunc(s.state.membership, cancel)()
 		s.awaitRebalance(ctx)
 	}
 }
@@ -72,24 +72,25 @@ func (s *Service) CallbackReady(ctx context.Context) {
 func (s *Service) awaitRebalance(ctx context.Context) {
 	revoked, assigned, err := s.member.NextRebalance(ctx)
 	isContextError := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled)
-	gone := err != nil && (s.hasLeft() || !isContextError)
+	gone := err != nil && (s.state.hasLeft() || !isContextError)
 	if gone {
-		s.stopAsGone(err)
+		s.state.stopAsGone(err)
 	}
-	s.locked(func() {
-		s.callback.gone = s.callback.gone || gone
+	s.state.locked(func() {
+		s.state.callbacks.gone = s.state.callbacks.gone || gone
 		if gone {
-			revoked = s.callback.owned
+			revoked = s.state.callbacks.owned
 		}
-		s.callback.add(revoked, assigned)
+		s.state.callbacks.add(revoked, assigned)
 	})
 }
 
-func (s *Service) takeCallback() (next Callback, err error) {
-	s.locked(func() {
-		s.endCallback()
-		switch c := &s.callback; {
-		case s.phase < joined:
+// takeCallback takes the lock, ends the running callback, and begins the next one if it is due.
+func (st *state) takeCallback() (next Callback, err error) {
+	st.locked(func() {
+		st.endCallback()
+		switch c := &st.callbacks; {
+		case !st.life.hasJoined():
 			err = errNotJoined
 		case len(c.due) > 0 && !c.done:
 			next = c.due[0]
@@ -107,11 +108,8 @@ func (s *Service) takeCallback() (next Callback, err error) {
 }
 
 // endCallback records that no callback is running. The caller holds the lock.
-func (s *Service) endCallback() {
-	c := &s.callback
-	if c.failure != nil {
-		s.finishFailure(c.failure)
-	}
-	c.running = ""
-	c.failure = nil
+func (st *state) endCallback() {
+	st.finishFailure(st.callbacks.failure)
+	st.callbacks.running = ""
+	st.callbacks.failure = nil
 }

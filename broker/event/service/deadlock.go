@@ -21,9 +21,9 @@ func (c Caller) holding() (holds, inFlight bool) {
 	if c.Service == nil {
 		return false, false
 	}
-	c.Service.mu.Lock()
-	d := c.Service.find(c.Delivery)
-	c.Service.mu.Unlock()
+	c.Service.state.mu.Lock()
+	d := c.Service.state.holdings.find(c.Delivery)
+	c.Service.state.mu.Unlock()
 	if d == nil || d.late.Load() {
 		return false, false
 	}

@@ -22,7 +22,7 @@ func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stoppe
 	w := s.newStop(s.beforeGroupWait(ctx, caller))
 	w.forGroup = true
 	w.refused = make(chan struct{}, 1)
-	if !waits.begin(w) {
+	if !waits.begin(w) { // the group cannot become idle while the caller waits
 		s.StopBy(caller, limited)
 		return s.countLeft(Stopped{}, Partition.waiting)
 	}
@@ -43,7 +43,17 @@ func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stoppe
 	if errors.Is(err, errDeletedBefore) {
 		return result
 	}
-	return s.addReason(result)
+	// The drain reports why the service has failed, unless all records were settled nevertheless. If the member is
+	// gone, an idle group proves nothing, because it may be a new group with the same name.
+	reason := s.state.readLife().reason
+	if !result.NotIdle && errors.Is(reason, broker.ErrInvalidArgument) {
+		result.NotIdle = true
+		result.Entry = s.group.warning(stopsEarly, slog.Any("error", reason))
+	}
+	if result.NotIdle {
+		result.Err = reason
+	}
+	return result
 }
 
 // awaitDrained returns nil if the group has become idle. If the group is gone or damaged, the service fails. The
@@ -51,20 +61,20 @@ func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stoppe
 func (s *Service) awaitDrained(ctx context.Context, w *wait) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(s.taking, cancel)()
+	defer context.AfterFunc(s.state.taking, cancel)()
 	go s.cancelIfBlocked(ctx, cancel, w)
 	backlog, err := s.member.Backlog(ctx)
 	if errors.Is(err, broker.ErrInvalidArgument) {
-		s.stopAsGone(err)
+		s.state.stopAsGone(err)
 		return errDeletedBefore
 	}
 	if err == nil || ctx.Err() == nil {
 		err = s.awaitIdle(ctx, backlog)
 	}
 	if err == nil {
-		s.checkMember(ctx)
+		s.settler.checkMember(ctx)
 	} else if ctx.Err() == nil && !remote.IsOutage(err) {
-		s.stopAsGone(err)
+		s.state.stopAsGone(err)
 	}
 	return err
 }
@@ -90,21 +100,21 @@ func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
 		unsettled := backlog.count(Partition.unsettled)
 		if unlogged.Delayed && backlog.Delayed > 0 {
 			unlogged.Delayed = false
-			s.notify(s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
+			s.state.notify(s.group.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
 				slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339))))
 		}
-		if left := unsettled + backlog.Delayed; unlogged.Paused && backlog.Paused && left > 0 {
+		if all := unsettled + backlog.Delayed; unlogged.Paused && backlog.Paused && all > 0 {
 			unlogged.Paused = false
-			s.notify(s.warning("drain waits for a paused group", slog.Int("records", left)))
+			s.state.notify(s.group.warning("drain waits for a paused group", slog.Int("records", all)))
 		}
 		if unlogged.Backoff && backlog.BacksOff {
 			unlogged.Backoff = false
-			s.notify(s.warning("drain waits for retries", slog.Int("records", unsettled),
+			s.state.notify(s.group.warning("drain waits for retries", slog.Int("records", unsettled),
 				slog.Duration("retry_for", s.options.RetryFor)))
 		}
 		// A blocker may also appear during the wait. Only the unlogged kinds end it, because the loop would spin on a
 		// blocker that lasts.
-		if hasBlocker, err := s.waitIdleUnless(ctx, unlogged); !hasBlocker {
+		if hasBlocker, err := waitIdleUnless(ctx, s.member, unlogged); !hasBlocker {
 			return err
 		}
 		backlog, _ = s.member.Backlog(ctx) // the blocker may be over by now
@@ -112,47 +122,33 @@ func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
 	return s.member.WaitIdle(ctx)
 }
 
-func (s *Service) waitIdleUnless(ctx context.Context, unless Holdups) (hasBlocker bool, err error) {
-	if m, isPausable := s.member.(PausableMember); isPausable {
+// waitIdleUnless is [PausableMember.WaitIdleUnless] for any member.
+func waitIdleUnless(ctx context.Context, member Member, unless Holdups) (hasBlocker bool, err error) {
+	if m, isPausable := member.(PausableMember); isPausable {
 		return m.WaitIdleUnless(ctx, unless)
 	}
 	if unless.Delayed {
-		return s.member.WaitIdleOrDelayed(ctx)
+		return member.WaitIdleOrDelayed(ctx)
 	}
-	return false, s.member.WaitIdle(ctx)
+	return false, member.WaitIdle(ctx)
 }
 
 // countLeft adds to the result of a drain what the group has not settled.
 func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped {
 	var backlog Backlog
-	err := s.outage()
+	err := s.state.readLife().leaveError
 	if err == nil {
 		backlog, err = s.member.Backlog(expired())
 	}
 	result.NotIdle = err != nil || backlog.count(Partition.unsettled)+backlog.Delayed > 0
 	if err != nil {
-		result.Entry = s.warning(stopsEarly, slog.Any("error", err))
+		result.Entry = s.group.warning(stopsEarly, slog.Any("error", err))
 	} else if records := backlog.count(counted) + backlog.Delayed; records > 0 {
 		attributes := []slog.Attr{slog.Int("records", records)}
 		if backlog.Paused {
 			attributes = append(attributes, slog.String("cause", "the group is paused"))
 		}
-		result.Entry = s.warning(stopsEarly, attributes...)
-	}
-	return result
-}
-
-// addReason adds to the result of a drain why the service has failed, unless all records were settled nevertheless.
-// If the member is gone, an idle group proves nothing, because it may be a new group with the same name.
-func (s *Service) addReason(result Stopped) Stopped {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if !result.NotIdle && errors.Is(s.reason, broker.ErrInvalidArgument) {
-		result.NotIdle = true
-		result.Entry = s.warning(stopsEarly, slog.Any("error", s.reason))
-	}
-	if result.NotIdle {
-		result.Err = s.reason
+		result.Entry = s.group.warning(stopsEarly, attributes...)
 	}
 	return result
 }

@@ -15,7 +15,7 @@ func (s *Service) TryNext(thread Thread, last int64, timeout time.Duration) Step
 		return s.Next(thread, last, timeout, 0)
 	}
 	needsThread := timeout == 0 || !s.isPlain(last)
-	if needsThread || (s.options.Loop && s.holdings(thread) != nil) {
+	if needsThread || (s.options.Loop && s.siblings.heldBy(thread, s) != nil) {
 		return Step{WouldWait: true}
 	}
 	return s.next(s.notWaiting, thread, last, timeout, 0)
@@ -27,17 +27,17 @@ func (s *Service) TryAck(number int64) bool {
 	if !s.isPlain(number) {
 		return false
 	}
-	s.mu.Lock()
-	s.calls++
-	s.removeOverdue(number)
-	d := s.drop(number)
-	s.mu.Unlock()
-	defer s.locked(s.endCall)
+	s.state.mu.Lock()
+	s.state.holdings.beginCall()
+	s.limits.removeOverdue(number)
+	d := s.state.drop(number)
+	s.state.mu.Unlock()
+	defer s.state.locked(s.state.endCall)
 	if d == nil || s.prefetcher.gather(d) || !d.markSettled() {
 		return true
 	}
 	if _, err := s.member.Settle(s.notWaiting, d.settlement(Ack)); errors.Is(err, broker.ErrWouldWait) {
-		s.holdAgain(d, true)
+		s.state.holdAgain(d, true)
 		return false
 	}
 	return true
@@ -45,12 +45,12 @@ func (s *Service) TryAck(number int64) bool {
 
 // isPlain reports whether finishing the delivery needs no call except its acknowledgement, and no busy lock.
 func (s *Service) isPlain(number int64) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.phase < joined || s.batches.used {
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
+	if !s.state.life.hasJoined() || s.batches.used {
 		return false
 	}
-	d := s.find(number)
+	d := s.state.holdings.find(number)
 	if d == nil {
 		return true
 	}
@@ -59,20 +59,4 @@ func (s *Service) isPlain(number int64) bool {
 	}
 	d.mu.Unlock()
 	return true
-}
-
-// holdAgain undoes drop, and also markSettled if wasMarked is true. d may be nil.
-func (s *Service) holdAgain(d *Delivery, wasMarked bool) {
-	if d == nil {
-		return
-	}
-	if wasMarked {
-		d.mu.Lock()
-		d.settled = false
-		d.mu.Unlock()
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	d.returned = true // so it cannot become overdue
-	s.held = append(s.held, d)
 }

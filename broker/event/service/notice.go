@@ -19,89 +19,97 @@ type Notice struct {
 	isReached *bool
 }
 
+// notices is the queue of the supervisor. The state's lock guards it.
+type notices struct {
+	queue    []Notice
+	taken    *Notice // the notice that the supervisor is handling, or nil
+	expected int     // calls of limits.expire that will add a notice
+}
+
+// add is for a caller that knows that the supervisor has not ended. Others call [state.addNotice].
+func (ns *notices) add(n Notice) { ns.queue = append(ns.queue, n) }
+
+func (ns *notices) areDealtWith() bool {
+	return ns.expected == 0 && len(ns.queue) == 0 && ns.taken == nil
+}
+
 // Supervise records that the last notice is dealt with, and waits at most for the slice until a handler
 // has run for too long, or there is an entry to log. One thread repeats it for each service and loop.
 func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	ctx, cancel := within(context.Background(), slice)
 	defer cancel()
-	l := &s.limits
-	s.await(ctx, func() bool {
-		// Only this call proves that the last entry is logged. If WaitIdle returned the failure earlier, the program
-		// might exit without that entry.
-		if done := l.taken; done != nil {
-			l.taken = nil
-			if done.failure != nil {
-				s.finishFailure(done.failure)
+	st := s.state
+	ns := &st.notices
+	st.await(ctx, func() bool {
+		if done := ns.taken; done != nil { // only this call proves that the last entry is logged
+			ns.taken = nil
+			st.finishFailure(done.failure)
+			st.update()
+		}
+		if st.hasEnded() && st.life.takeUnlogged() { // no worker has logged it, because all are overdue
+			ns.add(Notice{Entry: s.group.describeEnd(st.life.reason)})
+		}
+		for len(ns.queue) > 0 {
+			first := ns.queue[0]
+			ns.queue = slices.Delete(ns.queue, 0, 1)
+			if first.isReached == nil {
+				next = first
+				ns.taken = new(next)
+				return true
 			}
-			s.update()
+			*first.isReached = true
+			st.update()
 		}
-		if s.endEntry != nil && s.hasEnded() { // every worker may be overdue
-			l.notices = append(l.notices, Notice{Entry: s.endEntry})
-			s.endEntry = nil
-		}
-		for len(l.notices) > 0 && l.notices[0].isReached != nil {
-			*l.notices[0].isReached = true
-			l.notices = slices.Delete(l.notices, 0, 1)
-			s.update()
-		}
-		if len(l.notices) > 0 {
-			next = l.notices[0]
-			l.taken = new(next)
-			l.notices = slices.Delete(l.notices, 0, 1)
-			return true
-		}
-		next.End = s.noticesAreOver()
-		if next.End && l.timer != nil {
-			l.timer.Stop()
+		next.End = st.noticesAreOver()
+		if next.End && s.limits.timer != nil {
+			s.limits.timer.Stop()
 		}
 		return next.End
 	})
 	return next
 }
 
-// notify gives the supervisor an entry to log, unless the entry is nil or the supervisor may have ended.
-func (s *Service) notify(entry *notice.Entry) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+// notify takes the lock, and gives the supervisor an entry to log, unless the entry is nil.
+func (st *state) notify(entry *notice.Entry) {
 	if entry != nil {
-		s.addNotice(Notice{Entry: entry})
+		st.locked(func() { st.addNotice(Notice{Entry: entry}) })
 	}
 }
 
 // notifyAndWait is notify for several entries. It reports whether the supervisor has logged them before ctx has ended.
-func (s *Service) notifyAndWait(ctx context.Context, entries ...*notice.Entry) (isLogged bool) {
+func (st *state) notifyAndWait(ctx context.Context, entries ...*notice.Entry) (isLogged bool) {
 	for _, entry := range entries {
-		s.notify(entry)
+		st.notify(entry)
 	}
 	isDone := false
-	s.locked(func() { s.addNotice(Notice{isReached: &isDone}) })
-	s.await(ctx, func() bool {
+	st.locked(func() { st.addNotice(Notice{isReached: &isDone}) })
+	st.await(ctx, func() bool {
 		isLogged = isDone
-		return isDone || s.noticesAreOver()
+		return isDone || st.noticesAreOver()
 	})
 	return isLogged
 }
 
 // addNotice does nothing if the supervisor may have ended. The caller holds the lock.
-func (s *Service) addNotice(n Notice) {
-	if !s.noticesAreOver() {
-		s.limits.notices = append(s.limits.notices, n)
-		s.update()
+func (st *state) addNotice(n Notice) {
+	if !st.noticesAreOver() {
+		st.notices.add(n)
+		st.update()
 	}
 }
 
 // noticesAreOver reports whether no handler can cause another notice. The caller holds the lock.
-func (s *Service) noticesAreOver() bool { return s.limits.expiring == 0 && (s.closed || s.hasEnded()) }
+func (st *state) noticesAreOver() bool {
+	return st.notices.expected == 0 && (st.life.closed || st.hasEnded())
+}
 
 // NoticeReady returns when [Service.Supervise] need not wait, or ctx has ended.
 func (s *Service) NoticeReady(ctx context.Context) {
-	s.await(ctx, func() bool { return len(s.limits.notices) > 0 || s.noticesAreOver() })
+	s.state.await(ctx, func() bool { return len(s.state.notices.queue) > 0 || s.state.noticesAreOver() })
 }
 
 // AwaitNotices returns when the supervisor has dealt with all notices, so that a program that then ends has
 // logged them. It waits at most a second, because the caller may be the supervisor, in the user's logger.
 func (s *Service) AwaitNotices(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
-	defer cancel()
-	s.await(ctx, func() bool { return s.limits.expiring == 0 && len(s.limits.notices) == 0 && s.limits.taken == nil })
+	s.state.awaitAtMost(ctx, time.Second, s.state.notices.areDealtWith)
 }

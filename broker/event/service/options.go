@@ -60,6 +60,16 @@ type Handler interface {
 	Cancel(cause error)
 }
 
+// newDelivery returns a delivery without a record.
+func (o *Options) newDelivery(thread Thread) *Delivery {
+	if o.NewDelivery == nil {
+		return &Delivery{thread: thread}
+	}
+	d := o.NewDelivery()
+	d.thread = thread
+	return d
+}
+
 // SetDefaults replaces each number that is 0 by its default.
 func (o *Options) SetDefaults() {
 	o.Workers = cmp.Or(o.Workers, 1)

@@ -17,76 +17,70 @@ const (
 	contactInterval = time.Second
 )
 
-// loggedOutage is what a service has logged about an outage of its cluster. It is zero if no outage is known.
-type loggedOutage struct {
+// An outageLog logs when a cluster stops answering, and when it is back.
+type outageLog struct {
+	state  *state
+	member Member
+	group  Group
+
+	// The state's lock guards these.
 	began    time.Time // the last answer before the outage
-	reported time.Time // the last entry
+	reported time.Time // the last entry; zero if no outage is known
 }
 
 // contact returns when the cluster last answered, and an error if its last request has failed. It makes no call. The
 // method is optional, because a released interface cannot grow.
-func (s *Service) contact() (answered time.Time, err error) {
-	if m, ok := s.member.(interface{ Contact() (time.Time, error) }); ok {
+func (o *outageLog) contact() (answered time.Time, err error) {
+	if m, ok := o.member.(interface{ Contact() (time.Time, error) }); ok {
 		return m.Contact()
 	}
 	return time.Time{}, nil
 }
 
-// watchCluster logs outages and their ends, until the member has left. The workers cannot do that, because a call that
-// waits for a record goes on waiting in an outage.
-func (s *Service) watchCluster() {
-	ticker := time.NewTicker(contactInterval)
-	defer ticker.Stop()
-	for {
+// watch logs outages and their ends, until the member has left. The workers cannot do that, because a call that waits
+// for a record goes on waiting in an outage.
+func (o *outageLog) watch() {
+	for tick := time.Tick(contactInterval); ; {
 		select {
-		case <-ticker.C:
-		case <-s.membership.Done():
+		case <-tick:
+		case <-o.state.membership.Done():
 			return
 		}
-		if s.member.Closed() { // a loop leaves only while its thread runs it
+		if o.member.Closed() { // a loop leaves only while its thread runs it
 			return
 		}
-		answered, err := s.contact()
-		s.notify(s.describeReturn(answered))
+		answered, err := o.contact()
+		o.state.notify(o.describeReturn(answered))
 		if err != nil && time.Since(answered) >= quietOutage {
-			s.notify(s.describeOutage(err))
+			o.state.notify(o.describe(err))
 		}
 	}
 }
 
-// describeOutage returns the entry for an outage, or nil if this outage of a cluster was logged recently.
-func (s *Service) describeOutage(err error) *notice.Entry {
-	if s.group.Home == "cluster" {
-		answered, _ := s.contact()
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		if s.logged.reported.IsZero() {
-			s.logged.began = answered
-		} else if time.Since(s.logged.reported) < outageReminder {
+// describe returns the entry for an outage, or nil if this outage of a cluster was logged recently.
+func (o *outageLog) describe(err error) *notice.Entry {
+	if o.group.Home == "cluster" {
+		answered, _ := o.contact()
+		o.state.mu.Lock()
+		defer o.state.mu.Unlock()
+		if o.reported.IsZero() {
+			o.began = answered
+		} else if time.Since(o.reported) < outageReminder {
 			return nil
 		}
-		s.logged.reported = time.Now()
+		o.reported = time.Now()
 	}
-	return s.warning("waiting for the "+s.group.Home, slog.Any("error", err))
+	return o.group.warning("waiting for the "+o.group.Home, slog.Any("error", err))
 }
 
 // describeReturn returns an entry if the cluster has answered since an outage was logged, and otherwise nil. It is a
 // warning, so that every log that shows the outage also shows its end.
-func (s *Service) describeReturn(answered time.Time) *notice.Entry {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.logged.reported.IsZero() || !answered.After(s.logged.began) {
+func (o *outageLog) describeReturn(answered time.Time) *notice.Entry {
+	o.state.mu.Lock()
+	defer o.state.mu.Unlock()
+	if o.reported.IsZero() || !answered.After(o.began) {
 		return nil
 	}
-	outage := answered.Sub(s.logged.began).Round(time.Second)
-	s.logged = loggedOutage{}
-	return s.warning("the cluster is back", slog.Duration("after", outage))
-}
-
-// pauseInOutage waits before a call is repeated.
-func (s *Service) pauseInOutage() {
-	select {
-	case <-time.After(retryInterval):
-	case <-s.membership.Done():
-	}
+	o.reported = time.Time{}
+	return o.group.warning("the cluster is back", slog.Duration("after", answered.Sub(o.began).Round(time.Second)))
 }

@@ -40,22 +40,23 @@ type OverdueMember interface {
 }
 
 // addOverdue moves a delivery from held to overdue. The caller holds the lock.
-func (s *Service) addOverdue(d *Delivery) {
-	i := s.indexOf(d.Delivery)
-	s.held = slices.Delete(s.held, i, i+1)
-	s.limits.overdue = append(s.limits.overdue, d)
-	if d.failure != nil { // on_error has not returned
-		s.finishFailure(d.failure)
+func (l *limits) addOverdue(d *Delivery) {
+	l.state.holdings.held.remove(d.Delivery)
+	l.overdue = append(l.overdue, d)
+	l.state.finishFailure(d.failure) // it has one if on_error has not returned
+	l.announceOverdue()
+}
+
+// removeOverdue reports whether the delivery was overdue, and forgets it. The caller holds the lock.
+func (l *limits) removeOverdue(number int64) bool {
+	if len(l.overdue) == 0 || l.overdue.remove(number) == nil {
+		return false
 	}
-	s.announceOverdueChange()
+	l.announceOverdue()
+	return true
 }
 
-// findOverdue returns the index of a delivery in overdue, or -1.
-func (l *limits) findOverdue(number int64) int {
-	return slices.IndexFunc(l.overdue, func(d *Delivery) bool { return d.Delivery == number })
-}
-
-// countExtras returns how many of the overdue deliveries are extra attempts.
+// countExtras returns how many of the overdue deliveries are extra attempts. The caller holds the lock.
 func (l *limits) countExtras() (extras int) {
 	for _, d := range l.overdue {
 		if d.isExtra {
@@ -65,101 +66,87 @@ func (l *limits) countExtras() (extras int) {
 	return extras
 }
 
-// removeOverdue reports whether the delivery was overdue, and forgets it. The caller holds the lock.
-func (s *Service) removeOverdue(number int64) bool {
-	i := s.limits.findOverdue(number)
-	if i >= 0 {
-		s.limits.overdue = slices.Delete(s.limits.overdue, i, i+1)
-		s.announceOverdueChange()
-	}
-	return i >= 0
-}
+// hasOverdueBody reports whether a loop, which cannot end without its body, is overdue. The caller holds the lock.
+func (l *limits) hasOverdueBody() bool { return l.options.Loop && len(l.overdue) > 0 }
 
-// announceOverdueChange lets the group know, because an overdue handler may still crash the process (CL-11). A
-// goroutine makes the calls, so that they keep their order, and no worker waits. The caller holds the lock.
-func (s *Service) announceOverdueChange() {
-	member, ok := s.member.(OverdueMember)
-	if !ok || s.group.Home == "" || s.options.RetryFor == 0 {
-		return
-	}
-	s.limits.unreported++
-	if s.limits.unreported == 1 {
-		go s.reportOverdue(member)
+// announceOverdue lets the group know the list, because an overdue handler may still crash the process (CL-11). No
+// worker waits for that. The caller holds the lock.
+func (l *limits) announceOverdue() {
+	member, ok := l.member.(OverdueMember)
+	if ok && l.reporter.group.Home != "" && l.options.RetryFor != 0 {
+		l.state.request(&l.reporting, func() { l.reportOverdue(member) })
 	}
 }
 
 // repeatOverdue follows each change of the group's members, because the group forgets the list when a lease ends.
-func (s *Service) repeatOverdue() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(s.limits.overdue) > 0 {
-		s.announceOverdueChange()
+func (l *limits) repeatOverdue() {
+	l.state.mu.Lock()
+	defer l.state.mu.Unlock()
+	if len(l.overdue) > 0 {
+		l.announceOverdue()
 	}
 }
 
-func (s *Service) reportOverdue(member OverdueMember) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for l := &s.limits; l.unreported > 0 && !s.hasLeft(); {
-		changes := l.unreported
+func (l *limits) reportOverdue(member OverdueMember) {
+	for !l.state.hasLeft() {
 		var records []Record
+		l.state.mu.Lock()
 		for _, d := range l.overdue {
 			records = append(records, d.Record)
 		}
-		s.mu.Unlock()
-		err := member.SetOverdue(s.membership, records)
-		if remote.IsOutage(err) { // the workers' own calls report other errors
-			changes = 0
-			s.pauseInOutage()
+		l.state.mu.Unlock()
+		if !remote.IsOutage(member.SetOverdue(l.state.membership, records)) { // the workers' calls report other errors
+			return
 		}
-		s.mu.Lock()
-		l.unreported -= changes
+		l.state.pauseInOutage()
 	}
 }
 
 // hasBackPressure reports whether the service is about to end, although its overdue handlers probably only wait for
 // room in another topic. Its handlers then get more time (SV-16). In their own topic, they would wait for themselves.
-func (s *Service) hasBackPressure() bool {
-	member, ok := s.member.(OverdueMember)
-	s.mu.Lock()
-	isNearLimit := len(s.limits.overdue)-s.limits.countExtras() >= extraOverdue // all workers may time out at once
-	s.mu.Unlock()
-	if !ok || !isNearLimit || s.options.Loop || s.isStopping() {
+func (l *limits) hasBackPressure() bool {
+	member, ok := l.member.(OverdueMember)
+	l.state.mu.Lock()
+	isNearLimit := len(l.overdue)-l.countExtras() >= extraOverdue // all workers may time out at once
+	l.state.mu.Unlock()
+	if !ok || !isNearLimit || l.options.Loop || l.state.isStopping() {
 		return false
 	}
-	sends, err := member.WaitingSends(s.membership)
+	sends, err := member.WaitingSends(l.state.membership)
 	return err == nil && sends >= extraOverdue/2
 }
 
 // checkOverdue ends the service if too many of its threads hang. The caller holds the lock.
-func (s *Service) checkOverdue() {
-	l := &s.limits
-	if s.options.Loop || len(l.overdue)-l.countExtras() < s.options.Workers+extraOverdue || s.isStopping() {
+func (l *limits) checkOverdue() {
+	if l.options.Loop || len(l.overdue)-l.countExtras() < l.options.Workers+extraOverdue || l.state.isStopping() {
 		return
 	}
 	cause := "had their records rejected"
-	if s.options.HandlerTimeout != 0 {
+	if l.options.HandlerTimeout != 0 {
 		cause = fmt.Sprintf("exceeded the handler_timeout of %v", l.limit)
 	}
 	reason := fmt.Errorf("%w: too many handlers hang: %d have %s and are still running",
 		broker.ErrTimedOut, len(l.overdue), cause)
-	l.notices = append(l.notices, Notice{Entry: s.setReason(reason)})
-	s.stopTaking()
-	s.member.Hurry()
+	if l.state.life.fail(reason) {
+		l.state.notices.add(Notice{Entry: l.reporter.group.describeEnd(reason)})
+	}
+	l.state.step(stopComes)
+	l.member.Hurry()
 }
 
 // skipIfHung fails the attempt without a handler if the record has maxOverdueOfRecord overdue handlers and no
 // extra attempt is due, and then returns true (SV-29). A dead letter would be too early, because an outage may show as
 // timeouts.
-func (s *Service) skipIfHung(d *Delivery) bool {
-	if s.options.RetryFor == 0 || s.options.HandlerTimeout == 0 || !s.options.Replaces {
+func (l *limits) skipIfHung(d *Delivery) bool {
+	if l.options.RetryFor == 0 || l.options.HandlerTimeout == 0 || !l.options.Replaces {
 		return false
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	st := l.state
+	st.mu.Lock()
+	defer st.mu.Unlock()
 	hung := 0
 	lastHung := 0 // the attempt
-	for _, other := range s.limits.overdue {
+	for _, other := range l.overdue {
 		if other.Partition == d.Partition && other.Offset == d.Offset {
 			hung++
 			lastHung = other.Attempt
@@ -170,43 +157,40 @@ func (s *Service) skipIfHung(d *Delivery) bool {
 	}
 	extras := hung - maxOverdueOfRecord
 	isDue := extras < len(extraGaps) && d.Attempt >= lastHung+extraGaps[extras]
-	if isDue && s.limits.countExtras() < maxOverdueExtras {
+	if isDue && l.countExtras() < maxOverdueExtras {
 		d.isExtra = true
 		return false
 	}
-	s.calls++   // the caller's own call ends at once, but the leave must wait for this settlement
-	go func() { // because the caller may be an event loop, which must not wait
-		reason := fmt.Sprintf("%s, and %d of its handlers still run", s.timeoutReason(), hung)
-		result := s.settle(s.taking, d, Fail, 0, reason)
-		s.notify(s.describeFailure(d, result, errors.New(reason), reason))
-		s.locked(s.endCall)
+	st.holdings.beginCall() // the caller's own call ends at once, but the leave must wait for this settlement
+	go func() {             // because the caller may be an event loop, which must not wait
+		reason := fmt.Sprintf("%s, and %d of its handlers still run", l.timeoutReason(), hung)
+		result := l.settler.settle(st.taking, d, Fail, 0, reason)
+		st.notify(l.reporter.describeFailure(d, result, errors.New(reason), reason))
+		st.locked(st.endCall)
 	}()
 	return true
 }
 
 // replaceRejected frees the workers whose records an operator has rejected (SV-28). Other revocations replace no
 // worker, because their records come again.
-func (s *Service) replaceRejected() {
-	member, ok := s.member.(OverdueMember)
-	if !ok || !s.options.Replaces {
+func (l *limits) replaceRejected() {
+	member, ok := l.member.(OverdueMember)
+	if !ok || !l.options.Replaces {
 		return
 	}
 	rejected := member.Rejected()
 	if len(rejected) == 0 {
 		return
 	}
-	s.locked(func() {
-		s.scans++ // a worker may have taken such a record, and not hold it yet
-		for _, d := range s.handling() {
-			if d.returned || d.late.Load() || s.closed || !slices.Contains(rejected, d.Delivery) {
-				continue
+	l.state.locked(func() {
+		for _, d := range l.state.holdings.beginScan() {
+			needsWorker := !d.returned && !d.late.Load() && !l.state.life.closed
+			if needsWorker && slices.Contains(rejected, d.Delivery) {
+				l.addOverdue(d)
+				d.cancel(nil)
+				l.state.notices.add(Notice{Overdue: d.Delivery})
+				l.checkOverdue()
 			}
-			s.addOverdue(d)
-			if d.Handler != nil {
-				d.Handler.Cancel(nil)
-			}
-			s.limits.notices = append(s.limits.notices, Notice{Overdue: d.Delivery})
-			s.checkOverdue()
 		}
 	})
 }

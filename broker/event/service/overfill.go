@@ -30,25 +30,36 @@ type OverfillingMember interface {
 	Overfill(ctx context.Context) (hadSends, someWait bool)
 }
 
-// overfillDuringStop returns when the stop no longer waits for the user's code. The service must have stopped.
-func (s *Service) overfillDuringStop(member OverfillingMember) {
+// An overfiller makes the rounds of one service.
+type overfiller struct {
+	state  *state
+	limits *limits
+	group  Group
+
+	// A stop waits for a round; otherwise a send that follows the stop could still exceed the limits.
+	isInRound bool // guarded by the state's lock
+}
+
+// run returns when the stop no longer waits for the user's code. The service must have stopped.
+func (o *overfiller) run(member OverfillingMember) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
 		defer cancel()
-		s.await(ctx, func() bool { return !s.needsOverfill() })
+		o.state.await(ctx, func() bool { return !o.isNeeded() })
 	}()
 	hasWarned := false
-	for pause := longOverfillPause; !s.member.Closed(); {
+	for pause := longOverfillPause; !member.Closed(); {
 		select {
 		case <-time.After(pause):
 		case <-ctx.Done():
 			return
 		}
-		switch hadSends, someWait := s.overfillOnce(ctx, member); {
+		switch hadSends, someWait := o.makeRound(ctx, member); {
 		case someWait:
 			pause = overfillRetry
 			if !hasWarned && ctx.Err() == nil {
-				s.notify(s.warning("a send still waits for room during a stop", slog.String("advice", overfillAdvice)))
+				advice := slog.String("advice", overfillAdvice)
+				o.state.notify(o.group.warning("a send still waits for room during a stop", advice))
 			}
 			hasWarned = true
 		case hadSends:
@@ -59,24 +70,18 @@ func (s *Service) overfillDuringStop(member OverfillingMember) {
 	}
 }
 
-// needsOverfill reports whether the stop waits for the user's code. The caller holds the lock.
-func (s *Service) needsOverfill() bool {
-	hasOverdueBody := s.options.Loop && len(s.limits.overdue) > 0 // a loop cannot end without its body
-	runsUserCode := s.isBusy() || hasOverdueBody || !s.callback.done
-	return !s.gaveUp && !s.closed && runsUserCode
+// isNeeded reports whether the stop waits for the user's code. The caller holds the lock.
+func (o *overfiller) isNeeded() bool {
+	runsUserCode := o.state.holdings.isBusy() || o.limits.hasOverdueBody() || !o.state.callbacks.done
+	return runsUserCode && !o.state.life.abandonsHandlers()
 }
 
-// overfillOnce makes a round, unless the user's code has just finished. A stop waits for the round; otherwise a send
-// that follows the stop could still exceed the limits.
-func (s *Service) overfillOnce(ctx context.Context, member OverfillingMember) (hadSends, someWait bool) {
-	var isNeeded bool
-	s.locked(func() {
-		isNeeded = s.needsOverfill()
-		s.overfills = isNeeded
-	})
-	if !isNeeded {
+// makeRound overfills once, unless the user's code has just finished.
+func (o *overfiller) makeRound(ctx context.Context, member OverfillingMember) (hadSends, someWait bool) {
+	o.state.locked(func() { o.isInRound = o.isNeeded() })
+	if !o.isInRound { // only this goroutine writes it
 		return false, false
 	}
-	defer s.locked(func() { s.overfills = false })
+	defer o.state.locked(func() { o.isInRound = false })
 	return member.Overfill(ctx)
 }

@@ -27,8 +27,10 @@ const (
 // It takes records like a loop over batches, so a record that has failed comes alone (SV-21) and never waits here. A
 // lost process makes dead letters only of records that have failed before (CL-05).
 type prefetcher struct {
-	service *Service
+	state   *state
 	member  PrefetchingMember
+	options *Options
+	settler *settler
 	moves   atomic.Uint64 // counts the interruptions of which the service's watch has learned
 
 	flushing chan struct{} // full during flush, so that no settlement comes after the leave
@@ -52,17 +54,17 @@ type prefetcher struct {
 type aheadRecord struct {
 	Record
 	interruptions uint64        // before the call that took it
-	until         time.Duration // when it must be released; see [Service.now]
+	until         time.Duration // when it must be released; see [state.now]
 }
 
 // newPrefetcher returns nil if the service takes no records ahead.
-func newPrefetcher(s *Service) *prefetcher {
-	member, ok := s.member.(PrefetchingMember)
-	if !ok || s.options.Prefetch == 0 || s.group.Home == "" {
+func newPrefetcher(st *state, m Member, o *Options, settler *settler, home string) *prefetcher {
+	member, ok := m.(PrefetchingMember)
+	if !ok || o.Prefetch == 0 || home == "" {
 		return nil
 	}
-	p := &prefetcher{service: s, member: member, flushing: make(chan struct{}, 1)}
-	context.AfterFunc(s.taking, p.flush)
+	p := &prefetcher{state: st, member: member, options: o, settler: settler, flushing: make(chan struct{}, 1)}
+	context.AfterFunc(st.taking, p.flush)
 	return p
 }
 
@@ -85,7 +87,7 @@ var errAgain = errors.New("repeat the call")
 
 // next is [Member.Next], but may return [errAgain]. After [broker.ErrWouldWait], it has not acknowledged done.
 func (p *prefetcher) next(ctx context.Context, done *Delivery, taken *Record, timeout time.Duration) error {
-	now := p.service.now()
+	now := p.state.now()
 	p.mu.Lock()
 	p.measure(done, now)
 	p.releaseStale(now)
@@ -116,7 +118,7 @@ func (p *prefetcher) gather(done *Delivery) bool {
 	if done.markSettled() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.measure(done, p.service.now())
+		p.measure(done, p.state.now())
 		p.addAck(done)
 		p.wakeWaiters() // the next record may wait for the acknowledgement
 	}
@@ -137,7 +139,7 @@ func (p *prefetcher) measure(done *Delivery, now time.Duration) {
 		return
 	}
 	done.measured = true
-	o := &p.service.options
+	o := p.options
 	finished := int(time.Duration(o.Workers) * p.roundTrip / max(now-done.began, 1))
 	fitting := min(finished, maxAheadBytes/max(len(done.Payload), 1))
 	p.amount = min(max(fitting, p.amount*7/8), p.amount+1, o.Prefetch, o.Workers*(maxBatch-1))
@@ -151,7 +153,7 @@ func (p *prefetcher) releaseStale(now time.Duration) {
 	first := &p.ahead[0]
 	if now > first.until {
 		p.amount = 0
-	} else if first.interruptions == p.interruptions() && !p.service.isStopping() {
+	} else if first.interruptions == p.interruptions() && !p.state.isStopping() {
 		return
 	}
 	for i := range p.ahead {
@@ -192,7 +194,7 @@ func (p *prefetcher) fetch(ctx context.Context, done *Delivery, taken *Record, t
 		*taken = records[0]
 		p.roundTrip = time.Since(began)
 		// The wait counts from the call, because the answer may have lain in a socket while the process was stopped.
-		p.addAhead(records[1:], interruptions, began.Sub(p.service.limits.began)+p.flushTimeout())
+		p.addAhead(records[1:], interruptions, began.Sub(p.state.began)+p.flushTimeout())
 	} else if err == nil && ctx.Err() != nil {
 		err = errAgain
 	}
@@ -223,7 +225,7 @@ func (p *prefetcher) wakeWaiters() {
 func (p *prefetcher) beginWait() context.Context {
 	p.waiters++
 	if p.arrival == nil {
-		p.arrival, p.signalArrival = context.WithCancel(p.service.taking)
+		p.arrival, p.signalArrival = context.WithCancel(p.state.taking)
 	}
 	return p.arrival
 }
@@ -277,13 +279,13 @@ func (p *prefetcher) flush() {
 	p.flushing <- struct{}{}
 	defer func() { <-p.flushing }()
 	p.mu.Lock()
-	p.releaseStale(p.service.now())
+	p.releaseStale(p.state.now())
 	unsent := p.unsent
 	p.unsent = nil
 	p.isTimerSet = false
 	p.setTimer()
 	p.mu.Unlock()
 	for list := range slices.Chunk(unsent, maxSettlements) {
-		_, _ = p.service.sendSettlements(p.service.taking, list) // after an outage, the connection sends them
+		_, _ = p.settler.sendAll(p.state.taking, list) // after an outage, the connection sends them
 	}
 }

@@ -6,8 +6,20 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+)
+
+// One stop often arrives as two signals, because launchers such as uv, PyInstaller and timeout pass on a signal that
+// the whole process group has already got. Both durations begin at the first signal.
+const (
+	// SignalRepeat is how long further signals count as repeats of the first, and have no effect.
+	SignalRepeat = time.Second
+
+	// SignalLinger is how long a run keeps the signals even if its services have ended. A run restores the earlier
+	// handlers when it returns, so a repeat would then kill the program's clean-up. uv repeats SIGINT after 200 ms.
+	SignalLinger = 300 * time.Millisecond
 )
 
 // A Run makes several services end together. The binding supplies the signal, by calling [Run.Stop].
@@ -76,42 +88,25 @@ func (r *Run) Wait(ctx context.Context) (failed int, err error) {
 // follow returns when the service has ended, or ctx has.
 func (r *Run) follow(ctx context.Context, s *Service) {
 	// The end of a failed service may be far off, because its handlers still run. The others must not wait for that.
-	var hasFailed bool
-	s.await(ctx, func() bool {
-		hasFailed = s.reason != nil
-		return hasFailed || s.isOver()
-	})
-	if hasFailed {
+	s.state.await(ctx, func() bool { return s.state.life.reason != nil || s.state.isOver() })
+	if s.state.readLife().reason != nil {
 		r.Stop()
 	}
-	var isClosed bool
-	s.await(ctx, func() bool {
-		isClosed = s.closed
-		return s.isOver()
-	})
-	if !isClosed {
+	s.state.await(ctx, s.state.isOver)
+	if !s.state.readLife().closed {
 		_ = s.WaitEnd(ctx, Caller{}) // for late handlers and the last log entries; firstFailure reads the reason
 	}
-}
-
-// isOver reports whether a run need not wait for the service's handlers. After [Service.Close], workers cannot finish
-// their records, so the service may never end. The caller holds the lock.
-func (s *Service) isOver() bool {
-	abandonsHandlers := s.gaveUp || s.closed
-	return s.hasEnded() || (s.hasLeft() && abandonsHandlers)
 }
 
 func (r *Run) firstFailure() (index int, reason error) {
 	index = -1
 	var first uint64
 	for i, s := range r.services {
-		s.mu.Lock()
-		if s.reason != nil && (reason == nil || s.failedAs < first) {
+		if life := s.state.readLife(); life.reason != nil && (reason == nil || life.failedAs < first) {
 			index = i
-			reason = s.reason
-			first = s.failedAs
+			reason = life.reason
+			first = life.failedAs
 		}
-		s.mu.Unlock()
 	}
 	return index, reason
 }

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"sync"
 	"time"
-
-	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // The limits of a service's entries about records (SV-32).
@@ -36,8 +34,11 @@ var maxLines = [lineKinds]int{knownErrorLine: 100, newErrorLine: 100, deadLetter
 
 // A throttle decides which entries about records a service logs, and counts the others.
 type throttle struct {
-	mu            sync.Mutex    // guards everything below; the service's lock may be held before it
-	periodEnd     time.Duration // see [Service.now]
+	state *state
+	group Group
+
+	mu            sync.Mutex    // guards everything below; the state's lock may be held before it
+	periodEnd     time.Duration // see [state.now]
 	lines, stacks [lineKinds]int
 
 	errors recent[uint64]  // the results of errorClass that were logged
@@ -65,17 +66,16 @@ func (r *recent[Key]) add(key Key) {
 }
 
 // admit reports whether the service logs a line that has no stack.
-func (s *Service) admit(kind lineKind) bool {
-	s.throttle.mu.Lock()
-	defer s.throttle.mu.Unlock()
-	return s.countLine(kind)
+func (t *throttle) admit(kind lineKind) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.countLine(kind)
 }
 
 // admitFailure reports whether the service logs a failure of the record, and whether the entry has its stack. r is
 // nil for a failure that has no stack.
-func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged, hasStack bool) {
+func (t *throttle) admitFailure(r *Record, text string, result Result) (isLogged, hasStack bool) {
 	text = prefix(text, loggedReasonBytes)
-	t := &s.throttle
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	class := errorClass(text)
@@ -85,7 +85,7 @@ func (s *Service) admitFailure(r *Record, text string, result Result) (isLogged,
 	} else if t.errors[class] {
 		kind = knownErrorLine
 	}
-	if !s.countLine(kind) {
+	if !t.countLine(kind) {
 		t.lastError = append(t.lastError[:0], text...)
 		return false, false
 	}
@@ -114,9 +114,8 @@ func errorClass(text string) (hash uint64) {
 }
 
 // countLine reports whether the limit allows another line. The caller holds the throttle's lock.
-func (s *Service) countLine(kind lineKind) bool {
-	t := &s.throttle
-	if now := s.now(); now >= t.periodEnd {
+func (t *throttle) countLine(kind lineKind) bool {
+	if now := t.state.now(); now >= t.periodEnd {
 		t.periodEnd = now + throttlePeriod
 		clear(t.lines[:])
 		clear(t.stacks[:])
@@ -130,33 +129,28 @@ func (s *Service) countLine(kind lineKind) bool {
 		t.leftOutDeadLetters++
 	}
 	if t.timer == nil {
-		t.timer = time.AfterFunc(summaryDelay, s.logSummary)
+		t.timer = time.AfterFunc(summaryDelay, t.logSummary)
 	}
 	return false
 }
 
 // logSummary says how many lines were left out since the last summary, if any were.
-func (s *Service) logSummary() {
-	s.mu.Lock() // first, so that the service cannot end between the count and its notice
-	defer s.mu.Unlock()
-	t := &s.throttle
+func (t *throttle) logSummary() {
+	t.state.mu.Lock() // first, so that the service cannot end between the count and its notice
+	defer t.state.mu.Unlock()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.timer == nil {
 		return
 	}
-	entry := s.describeLeftOut(t.leftOut, t.leftOutDeadLetters)
+	entry := t.group.describeLeftOut(t.leftOut, t.leftOutDeadLetters)
 	if len(t.lastError) > 0 {
 		entry.Attributes = append(entry.Attributes, slog.String("last_error", string(t.lastError)))
 	}
-	s.addNotice(Notice{Entry: entry})
+	t.state.addNotice(Notice{Entry: entry})
 	t.timer.Stop()
 	t.timer = nil
 	t.leftOut = 0
 	t.leftOutDeadLetters = 0
 	t.lastError = nil
-}
-
-func (s *Service) describeLeftOut(lines, deadLetters int) *notice.Entry {
-	return s.warning("lines were left out", slog.Int("lines", lines), slog.Int("dead_letters", deadLetters))
 }

@@ -14,12 +14,10 @@ import (
 
 // CheckWait returns an error if the service cannot be waited for. Once it has returned nil, it always does.
 func (s *Service) CheckWait() error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	switch {
+	switch life := s.state.readLife(); {
 	case s.options.Loop:
 		return &broker.ArgumentError{Argument: "service", Reason: "is a loop"}
-	case s.phase < joined:
+	case !life.hasJoined():
 		return errNotJoined
 	}
 	return nil
@@ -41,21 +39,17 @@ func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
 	// join the service's threads. They do not name their caller, and would hang if late code waits for that caller.
 	onlyAsks := ctx.Err() != nil
 	mayReturn := func() bool {
-		mustHaveEnded := onlyAsks && s.entangled
-		hasLeftEarly := s.gaveUp && s.hasLeft()
-		return s.hasEnded() || (hasLeftEarly && !mustHaveEnded)
+		mustHaveEnded := onlyAsks && s.state.life.entangled
+		hasLeftEarly := s.state.life.gaveUp && s.state.hasLeft()
+		return s.state.hasEnded() || (hasLeftEarly && !mustHaveEnded)
 	}
-	if !s.await(ctx, mayReturn) {
+	if !s.state.await(ctx, mayReturn) {
 		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx),
 			s.group.Name, s.group.Topic)
 	}
-	grace, cancel := context.WithTimeout(ctx, lateGrace)
-	defer cancel()
-	s.await(grace, s.hasEnded)
+	s.state.awaitAtMost(ctx, lateGrace, s.state.hasEnded)
 	s.AwaitNotices(ctx)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.reason
+	return s.state.readLife().reason
 }
 
 // cause returns the error for a wait whose context has ended.
@@ -93,12 +87,12 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 		err = s.checkIdle(ctx)
 	}
 	// A failure comes before success, because its dead letter may be what has made the group idle.
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.hasFailure() {
-		return s.failure, nil
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
+	if failure := s.state.failures.reported(); failure != nil {
+		return failure, nil
 	}
-	return nil, cmp.Or(s.reason, err)
+	return nil, cmp.Or(s.state.life.reason, err)
 }
 
 var errNoMember = fmt.Errorf("%w: the service has left, and its group has records but no member", broker.ErrTimedOut)
@@ -113,12 +107,12 @@ func (failureFound) Error() string { return "the user's code has failed" }
 // cancelEarly cancels a wait for an idle group as soon as it has another result.
 func (s *Service) cancelEarly(ctx context.Context, cancel context.CancelCauseFunc, caller Caller) {
 	var result error
-	s.await(ctx, func() bool {
-		result = s.reason
-		if s.hasFailure() {
-			result = failureFound{s.failure}
+	s.state.await(ctx, func() bool {
+		result = s.state.life.reason
+		if failure := s.state.failures.reported(); failure != nil {
+			result = failureFound{failure}
 		}
-		isOver := s.hasLeft() && (s.callback.done || caller.Service == s)
+		isOver := s.state.hasLeft() && (s.state.callbacks.done || caller.Service == s)
 		return result != nil || isOver
 	})
 	if result != nil {
@@ -133,9 +127,9 @@ func (s *Service) cancelEarly(ctx context.Context, cancel context.CancelCauseFun
 // checkIdle follows a wait that has found the group idle. It waits for the failure that may have made it
 // idle, and notices a member that is gone before the workers do.
 func (s *Service) checkIdle(ctx context.Context) error {
-	if !s.awaitReports(ctx) {
+	if !s.state.await(ctx, s.state.failures.areReported) {
 		return fmt.Errorf("%w: a failure is still being reported", cause(ctx))
 	}
-	s.checkMember(ctx)
+	s.settler.checkMember(ctx)
 	return nil
 }

@@ -1,0 +1,138 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+)
+
+// holdings has the records that the workers hold, and counts their calls. The state's lock guards it. Invariants:
+//
+//   - While a worker may still settle a record, the record is in held or in [limits.overdue], or the worker's call
+//     counts in calls. A service leaves only when calls is 0, so the leave never gives back a record that was handled
+//     in time.
+//   - No new record enters held after the stop. So a stop waits only for the handlers that had begun.
+type holdings struct {
+	held  deliveries // at most one record or batch for each thread
+	calls int        // calls that may still settle or take a record
+	scans int        // counts the checks for revoked records
+
+	forgetsLate bool // Options.ForgetLate
+}
+
+// deliveries is a list, because a search among a few workers is faster than a map.
+type deliveries []*Delivery
+
+func (list deliveries) indexOf(number int64) int {
+	return slices.IndexFunc(list, func(d *Delivery) bool { return d.Delivery == number })
+}
+
+// find returns the delivery with this number, or nil.
+func (list deliveries) find(number int64) *Delivery {
+	if i := list.indexOf(number); i >= 0 {
+		return list[i]
+	}
+	return nil
+}
+
+// remove removes the delivery with this number, and returns it or nil.
+func (list *deliveries) remove(number int64) (d *Delivery) {
+	if i := list.indexOf(number); i >= 0 {
+		d = (*list)[i]
+		*list = slices.Delete(*list, i, i+1)
+	}
+	return d
+}
+
+// beginCall keeps the service from leaving until [state.endCall].
+func (h *holdings) beginCall() { h.calls++ }
+
+func (h *holdings) add(d *Delivery) { h.held = append(h.held, d) }
+
+func (h *holdings) find(number int64) *Delivery { return h.held.find(number) }
+
+// isBusy reports whether a stop must wait for a worker.
+func (h *holdings) isBusy() bool {
+	return slices.ContainsFunc(h.held, func(d *Delivery) bool { return !h.isForgotten(d) })
+}
+
+func (h *holdings) isForgotten(d *Delivery) bool { return h.forgetsLate && d.late.Load() }
+
+// handling returns the deliveries whose handlers are running, sorted by partition.
+func (h *holdings) handling() []*Delivery {
+	handling := slices.DeleteFunc(slices.Clone(h.held), func(d *Delivery) bool { return d.handled || h.isForgotten(d) })
+	slices.SortFunc(handling, func(a, b *Delivery) int {
+		return cmp.Or(cmp.Compare(a.Partition, b.Partition), cmp.Compare(a.Delivery, b.Delivery))
+	})
+	return handling
+}
+
+// haveAllStopped reports whether each running handler has itself stopped the service, and no call is in progress.
+func (h *holdings) haveAllStopped() bool {
+	return h.calls == 0 && !slices.ContainsFunc(h.handling(), func(d *Delivery) bool { return !d.stopping })
+}
+
+// beginScan returns the deliveries to check for a revocation. It misses the records that workers have taken but do not
+// hold yet, so [Service.hold] checks these if scans has risen.
+func (h *holdings) beginScan() []*Delivery {
+	h.scans++
+	return h.handling()
+}
+
+// endCall wakes a stop that waits for the call. The caller holds the lock.
+func (st *state) endCall() {
+	st.holdings.calls--
+	if st.life.hasStopped() {
+		st.update()
+	}
+}
+
+// drop removes a delivery from held. It returns nil if there is nothing to settle. The caller holds the lock, and calls
+// update later.
+func (st *state) drop(number int64) *Delivery {
+	d := st.holdings.held.remove(number)
+	if d == nil {
+		return nil
+	}
+	d.cancel(nil)
+	st.finishFailure(d.failure)
+	if d.late.Load() {
+		return nil
+	}
+	return d
+}
+
+// markLate takes the lock, and takes the records from the running handlers. It first lets the calls in progress end, so
+// that each record is either settled as its handler wanted, or in the result. The service must have stopped.
+func (st *state) markLate(exceptStopping bool) (result Stopped) {
+	st.await(context.Background(), func() bool {
+		if st.holdings.calls > 0 {
+			return false
+		}
+		isSpared := func(d *Delivery) bool { return exceptStopping && d.stopping }
+		result.Late = slices.DeleteFunc(st.holdings.handling(), isSpared)
+		for _, d := range result.Late {
+			d.late.Store(true)
+		}
+		result.GaveUp = len(result.Late) > 0 || st.callbacks.running != ""
+		st.update()
+		return true
+	})
+	return result
+}
+
+// holdAgain takes the lock and undoes drop, and also markSettled if wasMarked is true. d may be nil.
+func (st *state) holdAgain(d *Delivery, wasMarked bool) {
+	if d == nil {
+		return
+	}
+	if wasMarked {
+		d.mu.Lock()
+		d.settled = false
+		d.mu.Unlock()
+	}
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	d.returned = true // so it cannot become overdue
+	st.holdings.add(d)
+}
