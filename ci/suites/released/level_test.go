@@ -87,7 +87,7 @@ func nextLevel(t *testing.T) string {
 		},
 		internal + "core/replicated_sender.go":     {{"Sent{Position: receipt}", `Sent{Probe: "sent", Position: receipt}`}},
 		internal + "core/snapshot.go":              {{"stored.File{", "stored.File{Probe: r.probe, "}},
-		internal + "core/restore.go":               {{"r.Restore(file.Image)", "r.Restore(file.Image)\nr.probe = file.Probe"}},
+		internal + "core/snapshot_restore.go":      {{"r.Restore(file.Image)", "r.Restore(file.Image)\nr.probe = file.Probe"}},
 		internal + "stored/state.go":               {{"type File struct {", "type File struct {" + field}},
 		internal + "stored/dead_letter.go":         {{"type DeadLetter struct {", "type DeadLetter struct {" + field}},
 		internal + "snapshot/save_dead_letters.go": {{"{Record: record,", `{Probe: "letter", Record: record,`}},

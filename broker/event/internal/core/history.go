@@ -35,7 +35,7 @@ const replayLevel = stored.ReplayLevel
 //   - The bytes of a record in the log count either for the topic's account or for the history.
 //
 // This file lets records enter. history_drop.go drops them, history_unsettled.go has the rules for order by key, and
-// replay.go has the rules for a group that reads the past.
+// history_replay.go has the rules for a group that reads the past.
 type history struct {
 	stored.History       // its fields Partitions and Open are nil, because each partition has its own part
 	bytes          int64 // the sum over the segments of all partitions

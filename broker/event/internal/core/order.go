@@ -10,7 +10,7 @@ import (
 )
 
 // A group has one of two orders for its whole life (EX-22). Each function in this file does what both have in common,
-// and then chooses between by_partition.go and by_key.go. An interface would move the callers' arrays to the heap.
+// and then chooses between next_by_partition.go and key.go. An interface would move the callers' arrays to the heap.
 
 func (g *group) order() base.Order {
 	if g.keys != nil {

@@ -331,7 +331,7 @@ broker/docs/troubleshooting.md:
   - starts: the file was deleted
     source: broker/file/verify.go broker/file/open.go broker/file/disk.go broker/file/client.go broker/file/call.go broker/file/errors.go
   - starts: its header is cut off
-    source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/errors.go broker/event/internal/core/quarantine.go
+    source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/errors.go broker/event/internal/core/replicated_quarantine.go
   - starts: the last calls before a crash
     source: broker/file/open.go broker/file/recover.go
   - starts: 'eventbroker.InUseError: in use: orders.db'
