@@ -1,7 +1,6 @@
 package core
 
 import (
-	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
@@ -60,24 +59,3 @@ func (g *group) endDeliveries(partitions uint64) {
 // countersLevel is the level from which a replicated group has counters. An older group gets them when a client of
 // this level joins.
 const countersLevel codec.Level = 4
-
-// countOutcome counts a settlement with the outcome that decideOutcome has returned (EX-29).
-func (g *group) countOutcome(outcome base.Outcome, reason string, now int64) {
-	if outcome == base.Ack {
-		g.counters.Acknowledged++
-	} else if outcome != base.Release {
-		g.countFailure(reason, now)
-	}
-}
-
-func (g *group) countFailure(reason string, now int64) {
-	c := &g.counters
-	c.Failed++
-	if reason == "" {
-		return
-	}
-	c.FailedAt = now
-	if reason != c.Reason {
-		c.Reason = base.CutReason(reason)
-	}
-}

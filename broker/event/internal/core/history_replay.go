@@ -38,12 +38,6 @@ func (t *topicState) finishAdding(g *group) {
 	}
 }
 
-// isAtCapacity reports whether the partition has as many records as its capacity allows.
-func (p *partition) isAtCapacity() bool {
-	t := p.topic
-	return p.retained() >= t.capacity && p.used(t.history.relieved()) >= t.capacity // the first test only saves time
-}
-
 // used returns the number of the records that count for the capacity. relieved is the result of [history.relieved].
 func (p *partition) used(relieved uint64) int {
 	mask := base.Bit(p.index)

@@ -19,9 +19,6 @@ package core
 //     records begin at earliest().
 //   - unsettledStart() never falls, even if a group seeks back.
 
-// unsettledStart returns the offset of the first unsettled record, or the earliest retained offset.
-func (p *partition) unsettledStart() int64 { return p.earliest() - p.unsettled }
-
 // markSettled moves unsettledStart past the records that every group has settled by now, and begins their Duration.
 func (p *partition) markSettled(now int64) {
 	if p.unsettled == 0 {

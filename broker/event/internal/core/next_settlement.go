@@ -128,3 +128,24 @@ func BackoffAfter(rules *base.Rules, attempt int, delivery int64) int64 {
 	}
 	return backoff
 }
+
+// countOutcome counts a settlement with the outcome that decideOutcome has returned (EX-29).
+func (g *group) countOutcome(outcome base.Outcome, reason string, now int64) {
+	if outcome == base.Ack {
+		g.counters.Acknowledged++
+	} else if outcome != base.Release {
+		g.countFailure(reason, now)
+	}
+}
+
+func (g *group) countFailure(reason string, now int64) {
+	c := &g.counters
+	c.Failed++
+	if reason == "" {
+		return
+	}
+	c.FailedAt = now
+	if reason != c.Reason {
+		c.Reason = base.CutReason(reason)
+	}
+}

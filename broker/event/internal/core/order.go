@@ -43,7 +43,7 @@ func (g *group) join(name string, rules *base.Rules) *member {
 	return m
 }
 
-// leave removes the member, and ends its deliveries.
+// leave removes the member, and ends its deliveries (EB-10). The group stays, even without members (EB-11).
 func (g *group) leave(m *member) {
 	delete(g.byName, m.name)
 	if g.keys != nil {

@@ -10,12 +10,12 @@ import (
 
 // In a group ordered by partition, each partition has an owner among the members (EB-08).
 
-// addOwner gives a new member its partitions.
+// addOwner gives a new member its partitions. It keeps the owners sorted by the bytes of their names (EB-08).
 func (g *group) addOwner(m *member) {
 	before := slices.Clone(g.owners)
 	i, _ := slices.BinarySearchFunc(g.owners, m.name, compareName)
 	g.owners = slices.Insert(g.owners, i, m)
-	if partitions := len(g.committed); len(g.owners) > partitions {
+	if partitions := len(g.committed); len(g.owners) > partitions { // p mod n never reaches the last one
 		heap.Push(&g.standbys, g.owners[partitions])
 		g.owners = slices.Delete(g.owners, partitions, len(g.owners))
 	}
@@ -27,7 +27,7 @@ func (g *group) removeOwner(m *member) {
 	before := slices.Clone(g.owners)
 	if i, owns := slices.BinarySearchFunc(g.owners, m.name, compareName); owns {
 		g.owners = slices.Delete(g.owners, i, i+1)
-		if len(g.standbys) > 0 {
+		if len(g.standbys) > 0 { // every standby sorts after every owner, so the owners stay sorted
 			g.owners = append(g.owners, heap.Pop(&g.standbys).(*member))
 		}
 	} else {
@@ -39,15 +39,17 @@ func (g *group) removeOwner(m *member) {
 
 func compareName(m *member, name string) int { return strings.Compare(m.name, name) }
 
-// rebalance gives partition p to the member at p mod n (EB-08). If a partition has a new owner, its delivery
-// ends (EB-10), unless it is handed over. The deliveries in the set ended end in any case. The time does
-// not depend on the number of members.
+// rebalance gives all partitions their new owners in one step (EB-10). A partition that moves loses its delivery,
+// unless an extension hands it over (EX-20). No committed offset changes, even when the last member leaves (EB-11).
+//
+// before has the former owners. The deliveries in the set ended end in any case. The time does not depend on the number
+// of members.
 func (g *group) rebalance(before []*member, ended uint64) {
 	var moved uint64
 	for i := range g.committed {
 		from := ownerAmong(before, i)
 		to := g.owner(i)
-		if from == to {
+		if from == to { // its delivery goes on
 			continue
 		}
 		moved |= base.Bit(i)
@@ -68,6 +70,8 @@ func (g *group) rebalance(before []*member, ended uint64) {
 // owner returns the member that owns the partition, or nil if the group has no members.
 func (g *group) owner(partition int) *member { return ownerAmong(g.owners, partition) }
 
+// ownerAmong returns member number p mod n for partition p (EB-08), or nil without members. The owners are sorted by
+// name. They lack the standbys, which changes no result, because p mod n is p whenever n is above p.
 func ownerAmong(owners []*member, partition int) *member {
 	if len(owners) == 0 {
 		return nil

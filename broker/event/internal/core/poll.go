@@ -33,9 +33,15 @@ func (c *Consumer) Poll(dst []base.Record, maxRecords, room int) (records []base
 	return dst, need, c.checkMissing(m)
 }
 
+// poll puts at most limit records in flight: one from each of the member's lowest available partitions (EB-12).
+//
+// It takes only the record at the committed offset, and only an ack moves that offset. So no record overtakes another.
 func (t *topicState) poll(dst []base.Record, m *member, limit, room int) (records []base.Record, need int) {
 	g := m.group
-	chosen := lowest(m.owned&g.ready&^(g.inFlight|g.quarantined), limit)
+	withRecord := m.owned & g.ready // a partition has one owner, so no other member of the group gets its record
+	// A second record must wait until the first is acknowledged. Only a file or a cluster has quarantined partitions.
+	blocked := g.inFlight | g.quarantined
+	chosen := lowest(withRecord&^blocked, limit)
 	if room != base.AnyRoom {
 		need = t.pollSize(g, chosen)
 		if need > room {
@@ -68,6 +74,7 @@ func (t *topicState) pollSize(g *group, chosen uint64) int {
 	return need
 }
 
+// appendRecords appends the record at the committed offset of each chosen partition, in ascending order.
 func (t *topicState) appendRecords(dst []base.Record, g *group, chosen uint64) []base.Record {
 	n := len(dst)
 	if need := n + bits.OnesCount64(chosen); need <= cap(dst) {
@@ -146,13 +153,13 @@ func (c *Consumer) AckMany(dst []bool, positions []base.Position) ([]bool, error
 	return acked, nil
 }
 
-// settleOffset ends the delivery of this offset and reports true if the offset is in
-// flight and the member holds it (EB-13). With commit, the group moves
-// on to the next record; otherwise the attempt has failed (EX-05).
+// settleOffset is the rule of ack and retry (EB-13). If the member holds the partition and exactly this offset is in
+// flight, it ends the delivery and returns true. Otherwise it changes nothing. With commit, the group moves on to the
+// next record. Without it, the attempt has failed (EX-05), and the next poll returns the same record.
 func (t *topicState) settleOffset(m *member, partition int, offset int64, commit bool) bool {
 	g := m.group
 	held := m.owned
-	if d := g.deliveries; d != nil {
+	if d := g.deliveries; d != nil { // the holder differs from the owner only in a hand-over (EX-20)
 		held = d.heldBy(m) &^ d.redelivering
 	}
 	mask := base.Bit(partition)
