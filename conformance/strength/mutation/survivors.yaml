@@ -147,7 +147,9 @@ broker/event/internal/core:
     member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
     keyState.endDelivery: {survivors: 6, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
     keyState.readyAt: {survivors: 1, why: any time in the past will do}
-    keyState.take: {survivors: 14, why: "only capacity and time; no record fits after one that does not; gap: the turn after a call with at most one record, and the exact deadline of a suspect"}
+    keyState.take: {survivors: 4, why: "only capacity; gap: the turn after a call with at most one record, and the exact deadline of a suspect"}
+    keyTake.goRound: {survivors: 2, why: only saves time}
+    keyTake.takeFirst: {survivors: 8, why: "only capacity; no record fits after one that does not"}
     keyState.nextQueue: {survivors: 1, why: every record has more than one byte}
     topicState.settleByKey: {survivors: 2, why: only needless wake-ups}
     turns.track: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}

@@ -12,101 +12,138 @@ import (
 // Any member takes any head, so a delivery belongs to an entry, not to a partition. Keys have no owners, because owners
 // would need a second kind of hand-over.
 
-// take takes one record from each partition in turn, so that a backlog in one starves no other (EX-23).
+// take puts heads in flight for the member, and appends their records to dst. It chooses in this order:
+//
+//  1. A prime suspect that is due, or otherwise a suspect that is due. The call then takes no other record (CL-10).
+//  2. No record at all, while a suspect keeps the member's connection from taking others.
+//  3. While the member yields after a failed retry (SV-27): records that are in no back-off, as in step 4. The call
+//     goes on to step 4 only if the group has no such record.
+//  4. One record from each partition in turn, so that a backlog in one starves no other (EX-23). A partition gives a
+//     retry that is due, or otherwise its ready head with the lowest offset, or otherwise the next record that enters
+//     its window as a head. See [keyState.nextQueue].
+//
+// In each step, a redelivery with the same key goes instead of the chosen head (EX-24).
 // at is nil unless the broker may have suspects.
 func (k *keyState) take(
 	dst []base.ConsumerRecord, m *member, want demand, at *takeTimes, now int64,
 ) []base.ConsumerRecord {
-	set := k.busyWindows()
-	if set == 0 && at == nil { // only saves time
+	busy := k.busyWindows()
+	if busy == 0 && at == nil { // only saves time
 		return dst
 	}
 	first := len(dst)
 	var few [4]*entry // so that most calls allocate nothing
 	taken := few[:0]
-	// One key may have the whole log. So a call moves only a few records of each partition, and is then repeated.
-	var moved [base.MaxPartitions]moveCount
-	takeFirst := func(from *entryQueue) bool {
-		head := (*from)[0]
-		if k.group.deliveries.toRedeliver != 0 && !k.admitRedeliveries(head, &moved[head.partition]) {
-			return false
+	var call keyTake // set field by field, because a composite literal would be copied
+	call.keys, call.member, call.want = k, m, want
+	switch suspects := k.dueSuspects(at, now); {
+	case suspects != nil:
+		dst, taken, _ = call.takeFirst(dst, taken, suspects)
+	case at != nil && at.others > now: // step 2
+	case now < m.YieldsUntil:
+		dst, taken = call.goRound(dst, taken, busy, 0) // by the time 0, no back-off has ended
+		// A partition that has reached its limit of moves may have other records, which the repeated call finds.
+		if len(taken) > 0 || slices.ContainsFunc(call.moved[:], moveCount.isEnough) {
+			break
 		}
-		e := head
-		if head.next != nil && k.givesWay(head) {
-			e = head.next
-		}
-		w := &k.windows[e.partition]
-		r := w.readEntry(e)
-		want.room -= r.Size()
-		if want.room < 0 { // shorter records must not overtake it, because it might then wait for ever
-			want.limit = 0
-			return false
-		}
-		if !want.accept(&r) {
-			return false
-		}
-		if len(taken) == 1 { // more will probably follow
-			dst = slices.Grow(dst, want.limit+1)
-		}
-		from.remove(head)
-		if e != head {
-			w.displace(head)
-		}
-		w.inFlight++ // now, because the window may be crowded at its next turn
-		dst = append(dst, r)
-		taken = append(taken, e)
-		m.next = r.Partition + 1
-		return true
+		fallthrough
+	default:
+		dst, taken = call.goRound(dst, taken, busy, now)
 	}
-	if at != nil {
-		q := k.dueSuspects(at, now)
-		if q != nil {
-			takeFirst(q)
-		}
-		if q != nil || at.others > now { // a suspect comes in a call of its own
-			set = 0
-		}
-	}
-	goRound := func(set uint64, dueBy int64) {
-		from := m.next
-		for set != 0 && want.limit > 0 {
-			i := firstFrom(set, from)
-			w := &k.windows[i]
-			q := k.nextQueue(m, i, &want, &moved[i], dueBy)
-			if q == nil || !takeFirst(q) {
-				set &^= base.Bit(i)
-			} else if m.retriesByTime() {
-				w.retriedLast = q == &w.backingOff
-			}
-			if len(w.ready) == 0 && len(w.backingOff) == 0 {
-				k.queued &^= base.Bit(i)
-			}
-			from = i + 1
-		}
-	}
-	if now < m.YieldsUntil { // retries come only if there is no other record, also behind those that the call has moved
-		goRound(set, 0)
-		if len(taken) > 0 || slices.ContainsFunc(moved[:], moveCount.isEnough) {
-			set = 0
-		}
-	}
-	goRound(set, now)
-	want.giveTurn(m, len(taken) > 0)
+	call.want.giveTurn(m, len(taken) > 0)
 	// All topics share the counter, so the numbers are taken in one step (EX-03).
 	last := k.lastDelivery.Add(int64(len(taken)))
 	for i, e := range taken {
 		e.Delivery = last - int64(len(taken)-1-i)
 		e.Since = now
-		e.Rests = 0
+		e.Rests = 0 // a back-off ends when its record is taken (EX-24)
 		dst[first+i].Delivery = e.Delivery
 		k.beginDelivery(e, m)
 	}
 	return dst
 }
 
+// A keyTake is one call of [keyState.take]. Its methods append each record to dst, and the record's entry to taken.
+// These two slices are no fields, because the compiler would then move their arrays to the heap.
+type keyTake struct {
+	keys   *keyState
+	member *member
+	want   demand // what the call may still take
+
+	// One key may have the whole log. So a call moves only a few records of each partition, and is then repeated.
+	moved [base.MaxPartitions]moveCount
+}
+
+// goRound visits the partitions of the set in turn, and takes one record at each visit, until the call has enough or no
+// partition gives a record. It takes only the retries whose back-off has ended by dueBy.
+func (c *keyTake) goRound(
+	dst []base.ConsumerRecord, taken []*entry, set uint64, dueBy int64,
+) ([]base.ConsumerRecord, []*entry) {
+	k, m := c.keys, c.member
+	from := m.next // behind the partition of its last record, so that short calls reach all partitions, too
+	for set != 0 && c.want.limit > 0 {
+		i := firstFrom(set, from)
+		w := &k.windows[i]
+		q := k.nextQueue(m, i, &c.want, &c.moved[i], dueBy)
+		took := false
+		if q != nil {
+			dst, taken, took = c.takeFirst(dst, taken, q)
+		}
+		if !took {
+			set &^= base.Bit(i)
+		} else if m.retriesByTime() { // nextQueue lets retries and other records take turns
+			w.retriedLast = q == &w.backingOff
+		}
+		if len(w.ready) == 0 && len(w.backingOff) == 0 { // later calls can skip this window
+			k.queued &^= base.Bit(i)
+		}
+		from = i + 1
+	}
+	return dst, taken
+}
+
+// takeFirst takes the first head of the queue, or the redelivery to which that head gives way. It returns false if the
+// call cannot take that record; the head then stays in its queue.
+func (c *keyTake) takeFirst(
+	dst []base.ConsumerRecord, taken []*entry, from *entryQueue,
+) ([]base.ConsumerRecord, []*entry, bool) {
+	k := c.keys
+	head := (*from)[0]
+	if k.group.deliveries.toRedeliver != 0 && !k.admitRedeliveries(head, &c.moved[head.partition]) {
+		return dst, taken, false
+	}
+	e := head
+	if head.next != nil && k.givesWay(head) {
+		e = head.next
+	}
+	w := &k.windows[e.partition]
+	r := w.readEntry(e)
+	c.want.room -= r.Size()
+	if c.want.room < 0 { // shorter records must not overtake it, because it might then wait for ever
+		c.want.limit = 0
+		return dst, taken, false
+	}
+	if !c.want.accept(&r) {
+		return dst, taken, false
+	}
+	if len(taken) == 1 { // more will probably follow
+		dst = slices.Grow(dst, c.want.limit+1)
+	}
+	from.remove(head) // also if it gives way, because only heads are in a queue
+	if e != head {
+		w.displace(head)
+	}
+	w.inFlight++ // now, because the window may be crowded at its next turn
+	c.member.next = r.Partition + 1
+	return append(dst, r), append(taken, e), true
+}
+
 // dueSuspects returns the queue of suspects whose first entry a member with these times takes now, or nil.
+// at may be nil.
 func (k *keyState) dueSuspects(at *takeTimes, now int64) *entryQueue {
 	switch {
+	case at == nil:
+		return nil
 	case at.prime <= now:
 		return &k.primes
 	case max(at.suspect, k.suspects.due()) <= now:
