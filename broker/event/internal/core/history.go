@@ -141,6 +141,7 @@ func (t *topicState) openHistory(saved stored.History) {
 		replicated: t.replicated,
 		startTimer: func(at int64) *time.Timer { return t.startTimer(at, onTimer) },
 	}
+	// The partitions own their segments and counts from now on. A second copy would become stale.
 	t.history.Partitions = nil
 	t.history.Open = nil
 	for i, segments := range saved.Partitions {

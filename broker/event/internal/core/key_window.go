@@ -296,7 +296,7 @@ func (w *window) holdBack(head *entry, held stored.Numbered) {
 // record has become a head.
 func (k *keyState) removeHead(e *entry) bool {
 	w := &k.windows[e.partition]
-	if e.Letter {
+	if e.Letter { // a redelivery counts as a dead letter until it is settled, and not for the window's capacity
 		w.redeliveries--
 		k.group.deliveries.progress[e.partition].deadLetters--
 		k.account.countDeadLetters(-e.Size)
@@ -306,6 +306,8 @@ func (k *keyState) removeHead(e *entry) bool {
 		w.bytes -= e.Size
 		k.account.count(-e.Size)
 	}
+	// The key goes on with its next redelivery, or otherwise with the head that has given way to redeliveries, and only
+	// then with the records that are held back (EX-24). These have no entry yet.
 	next := e.next
 	if next == nil && e.backlog != nil {
 		next, e.backlog.displaced = e.backlog.displaced, nil

@@ -25,7 +25,7 @@ func (t *topicState) takeByPartition(
 			g.revoke(expired, 0)
 		}
 		set, _ = t.available(m, now)
-		if now < m.YieldsUntil {
+		if now < m.YieldsUntil { // retries come only if the member has no other record (SV-27)
 			set = cmp.Or(set&^d.backingOff, set)
 		}
 	}
@@ -34,7 +34,7 @@ func (t *topicState) takeByPartition(
 		i := firstFrom(set, m.next)
 		mask := base.Bit(i)
 		set &^= mask
-		isRedelivery := d.toRedeliver&mask != 0
+		isRedelivery := d.toRedeliver&mask != 0 // a redelivery goes before the records of the log (EX-08)
 		// The record is read in place, because a copy would cost more than taking back the rare record that stays.
 		dst = append(dst, base.ConsumerRecord{})
 		r := &dst[len(dst)-1]

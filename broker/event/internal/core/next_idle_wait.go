@@ -33,7 +33,7 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.
 			return base.ErrBlocker
 		}
 		wait := t.watchIdle(g)
-		wait.untilBackoff = wait.untilBackoff || unless.Backoff
+		wait.untilBackoff = wait.untilBackoff || unless.Backoff // all calls for the group share the wait
 		t.mu.Unlock()
 		select {
 		case <-wait.over:

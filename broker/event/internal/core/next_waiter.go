@@ -97,6 +97,8 @@ func (w *waiter) tryToTake(
 	if at > now || ended {
 		return dst, 0, true
 	}
+	// readyAt has promised a record. If take neither takes nor moves one, the call has refused that record, so it
+	// ends. Moves may have made room for senders, and the record may come only after further moves (EX-23).
 	progress := t.progressCount
 	records = t.take(dst, m, w.want, now)
 	if t.progressCount == progress {

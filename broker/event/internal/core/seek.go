@@ -19,6 +19,7 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (base.Fo
 	}
 	t.history.dropExpired()
 	p := &t.partitions[partition]
+	// The offset is validated first, so a wrong offset is an error also if the group does not exist.
 	if err := broker.CheckRange("offset", int(offset), int(p.oldest()), int(p.end())); err != nil || g == nil {
 		return base.Found{}, err
 	}
@@ -41,23 +42,27 @@ func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Orde
 	defer t.mu.Unlock()
 	t.history.dropExpired()
 	g, err := t.ensureGroup(group, order)
-	if existing != nil {
+	if err != nil || existing != nil { // a group that exists stays where it is, but its order must match
 		return base.AddedGroup{}, err
 	}
-	g.replaying = 0 // only the start decides
+	// The new group is where EB-07 puts it, and may have begun a replay there. But only the start decides that (EX-50).
+	g.replaying = 0
 	to := t.findStart(start)
+	// Both counts precede the seek, because it removes the records that every group has then passed.
 	added := base.AddedGroup{IsNew: true, Missed: t.missedBy(t.asksForAll(start, to), g)}
 	isOnlyGroup := len(t.groupList) == 1 // then this start throws the retained records before it away
 	if isOnlyGroup {
 		added.GivenUp = t.countPassed(to)
 	}
 	t.seek(g, to...)
+	// The records before the start were meant for the earlier groups. Without such groups, the records were retained
+	// for this group, so it is not late for them, but has dropped them (EX-55).
 	if !isOnlyGroup {
 		for i := range t.partitions {
 			t.ids.trackLateness(g, i)
 		}
 	}
-	t.finish(g)
+	t.finish(g) // the seek may have made room for senders
 	return added, nil
 }
 
@@ -90,7 +95,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (base.Moved, error) {
 	}
 	skipped := t.countSkipped(g, to...)
 	t.seek(g, to...)
-	lag := int64(t.lag(g) - t.delays.len())
+	lag := int64(t.lag(g) - t.delays.len()) // before finish, which publishes waiting records (EX-47)
 	t.finish(g)
 	return base.Moved{Lag: lag, GivenUp: skipped}, nil
 }
