@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -273,4 +274,130 @@ func (b *Broker) WaitingSends(except string) (count int, err error) {
 		}
 	})
 	return count, err
+}
+
+// No call may return an expired record (EX-46). But a view changes nothing, and the broker may drop an expired segment
+// a moment late. So views skip the segments that dropOldSegments would drop now. For example, if the segment with the
+// offsets 10 to 12 has just expired, a view reports 13 as the oldest offset, although the log still begins at 10.
+
+// firstShown returns the index of the partition's first segment that has not expired.
+func (v View) firstShown(p *partition) (first int) {
+	h := v.topic.history
+	if len(p.segments) == 0 || h.Duration == 0 {
+		return 0
+	}
+	return h.expiredSegments(p, v.topic.broker.callTime())
+}
+
+// History sums up the topic's history (EX-48). It leaves Since to [View.FirstArrival].
+func (v View) History() base.History {
+	t := v.topic
+	limits := t.history.retention()
+	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes, Bytes: -t.history.exemptBytes()}
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		first := v.firstShown(p)
+		sum.Oldest = append(sum.Oldest, p.startOf(first))
+		sum.Records += p.exemptStart() - p.startOf(first)
+		sum.Bytes += stored.SegmentBytes(p.segments[first:])
+	}
+	return sum
+}
+
+// FirstArrival returns the arrival of the partition's first record in the history. It returns the zero time if there is
+// no such record, if the record is exempt, or if it has no attributes.
+func (v View) FirstArrival(partition int) time.Time {
+	p := &v.topic.partitions[partition]
+	if offset := p.startOf(v.firstShown(p)); offset < p.exemptStart() {
+		if record := p.read(offset); record.Attributes != 0 {
+			return time.UnixMilli(record.Arrival())
+		}
+	}
+	return time.Time{}
+}
+
+// HistoryCutAt returns when a full disk or broker has last dropped records that the history would still have, or the
+// zero time.
+func (v View) HistoryCutAt() time.Time {
+	h := v.topic.history
+	isUncut := h == nil || h.CutAt == 0
+	if isUncut || (h.Duration != 0 && v.topic.broker.callTime() > h.CutAt+h.Duration) {
+		return time.Time{}
+	}
+	return time.UnixMilli(h.CutAt)
+}
+
+// Delayed yields at most limit delayed records of all partitions that come after this place, in their order (EX-41).
+func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.DelayedRecord] {
+	return func(yield func(base.DelayedRecord) bool) {
+		from := stored.DueTime{Due: afterDue, Number: min(afterSequence, base.Never-1) + 1}
+		for d := range v.topic.delays.recordsFrom(from, limit) {
+			record := v.topic.partitions[d.partition].consumerRecord(base.Delayed, d.Record)
+			if !yield(base.DelayedRecord{Record: record, Due: time.UnixMilli(d.Time.Due), Sequence: d.Time.Number}) {
+				return
+			}
+		}
+	}
+}
+
+// recordsFrom yields at most limit delayed records from this time on, in their order. They must not change meanwhile.
+// d may be nil.
+func (d *delays) recordsFrom(from stored.DueTime, limit int) iter.Seq[*delayedRecord] {
+	return func(yield func(*delayedRecord) bool) {
+		if d == nil {
+			return
+		}
+		next := pqueue.Queue[*delayedRecord](d.firstInMemory(from, limit)) // and the next record of each run
+		// A record of a run waits with only its time, so that a damaged block behind the page is not read.
+		addFromRun := func(partition int, run *stored.Run, number int64) {
+			if number = run.SkipCancelled(number); number < run.Records.End {
+				unread := stored.Delayed{Time: run.TimeOf(d.replicated.blocks, number)}
+				next.Add(&delayedRecord{Delayed: unread, partition: partition, run: run, index: number})
+			}
+		}
+		for i := range d.partitions {
+			for _, run := range d.partitions[i].runs {
+				addFromRun(i, run, run.SearchOnce(d.replicated.blocks, from))
+			}
+		}
+		for left := limit; left > 0 && len(next) > 0; left-- {
+			record := next.RemoveFirst()
+			if record.run != nil {
+				record = readDelayed(d.replicated.blocks, record.partition, record.run, record.index)
+			}
+			if !yield(record) {
+				return
+			}
+			if record.run != nil && left > 1 {
+				addFromRun(record.partition, record.run, record.index+1)
+			}
+		}
+	}
+}
+
+// firstInMemory returns the first records in memory from this time on, sorted. It may return more than limit.
+func (d *delays) firstInMemory(from stored.DueTime, limit int) (first []*delayedRecord) {
+	byTime := func(a, b *delayedRecord) int { return a.Time.Compare(b.Time) }
+	end := stored.DueTime{Due: base.Never} // at least limit records of first are before it
+	var visit func(h delayHeap, i int)
+	visit = func(h delayHeap, i int) {
+		if i >= len(h) || h[i].Time.Compare(end) >= 0 {
+			return
+		}
+		if h[i].Time.Compare(from) >= 0 {
+			first = append(first, h[i])
+		}
+		if len(first) > 2*limit {
+			slices.SortFunc(first, byTime)
+			end = first[limit].Time
+			first = first[:limit]
+		}
+		visit(h, 2*i+1)
+		visit(h, 2*i+2)
+	}
+	for i := range d.partitions {
+		visit(d.partitions[i].inMemory, 0)
+	}
+	slices.SortFunc(first, byTime)
+	return first
 }
