@@ -26,16 +26,6 @@ func (b *Broker) CreateWith(topic string, o CreateOptions) (bool, error) {
 	return b.logWarning(b.CreateWithOptionsAndWarning(topic, o))
 }
 
-// Create is low-level: prefer [Broker.CreateWith], which also creates the groups. It adds a topic with partitionCount
-// empty partitions, from 1 through 64, and returns true. If the topic exists, it returns false and changes nothing. If
-// a topic in a file or a cluster has another number of partitions, the Logger of the connection gets a warning, once.
-//
-// It fails with [broker.ErrInvalidArgument] if a name is malformed or the
-// count is out of range, and with [broker.ErrClosed] after [Broker.Close].
-func (b *Broker) Create(topic string, partitionCount int) (bool, error) {
-	return b.logWarning(b.CreateWithWarning(topic, partitionCount))
-}
-
 func (b *Broker) logWarning(isNew bool, warning *notice.Entry, err error) (bool, error) {
 	logTo(b.remote, warning)
 	return isNew, err

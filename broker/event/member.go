@@ -7,22 +7,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
-// Join is low-level: it adds the member to the group and returns the partitions that the member now owns, in ascending
-// order; the list may be empty. If the group does not exist, Join creates it. A new group starts at the earliest record
-// of each partition.
-//
-// The partitions are divided anew: with n members sorted by name, partition p
-// belongs to member p mod n. If a partition changes its owner, its record in
-// flight is delivered again, to the new owner, except between the members of
-// [Broker.JoinWith], services and loops. Joining again changes nothing.
-//
-// It fails with [broker.ErrInvalidArgument] if the topic does not exist, a name is malformed or
-// the group is ordered [ByKey], and with [broker.ErrClosed] after [Broker.Close].
-func (b *Broker) Join(topic, group, member string) ([]int, error) {
-	partitions, _, err := b.JoinWithin(topic, group, member, MaxPartitions)
-	return partitions, err
-}
-
 // JoinWithin is low-level, for the C library: it is [Broker.Join] for a caller with a limited buffer. room is the
 // number of partitions that fit in the buffer, and need is the number of partitions of the topic. If need is greater
 // than room, the member does not join.
@@ -167,20 +151,6 @@ func (c *Consumer) joinNew(ctx context.Context, rules *base.Rules) (base.Added, 
 		return c.remote.JoinNew(ctx, rules)
 	}
 	return c.local.JoinNew(rules)
-}
-
-// Leave is low-level: it removes the member from the group, divides the partitions among the remaining members as
-// [Broker.Join] does, and returns true. It returns false if the group or the member does not exist. The group keeps its
-// progress, even without members.
-//
-// It fails with [broker.ErrInvalidArgument] if the topic does not exist or a
-// name is malformed, and with [broker.ErrClosed] after [Broker.Close].
-func (b *Broker) Leave(topic, group, member string) (bool, error) {
-	c, err := b.consumerForCall(topic, group, member)
-	if err != nil {
-		return false, err
-	}
-	return c.Leave()
 }
 
 // Leave removes the member from the group and reports whether it was a member,
