@@ -12,17 +12,38 @@ import (
 	"github.com/eventbroker/eventbroker/broker/message"
 )
 
-//export shim_go_event_create_group
-func shim_go_event_create_group(handle C.uint64_t, topic string, group string, order C.int64_t) C.int64_t {
-	return call(handle, func(v *event.Broker) (int64, error) {
-		return boolResult(v.CreateGroup(topic, group, readOrder(order)))
-	})
-}
-
 //export shim_go_event_leave
 func shim_go_event_leave(handle C.uint64_t, topic string, group string, member string) C.int64_t {
 	return call(handle, func(v *event.Broker) (int64, error) {
 		return boolResult(v.Leave(topic, group, member))
+	})
+}
+
+//export shim_go_event_publish
+func shim_go_event_publish(handle C.uint64_t, topic string, partition C.int64_t, payload string) C.int64_t {
+	return call(handle, func(v *event.Broker) (int64, error) {
+		return v.Publish(topic, int(partition), copyString(payload))
+	})
+}
+
+//export shim_go_event_ack
+func shim_go_event_ack(handle C.uint64_t, topic string, group string, member string, partition C.int64_t, offset C.int64_t) C.int64_t {
+	return call(handle, func(v *event.Broker) (int64, error) {
+		return boolResult(v.Ack(topic, group, member, int(partition), int64(offset)))
+	})
+}
+
+//export shim_go_event_retry
+func shim_go_event_retry(handle C.uint64_t, topic string, group string, member string, partition C.int64_t, offset C.int64_t) C.int64_t {
+	return call(handle, func(v *event.Broker) (int64, error) {
+		return boolResult(v.Retry(topic, group, member, int(partition), int64(offset)))
+	})
+}
+
+//export shim_go_event_create_group
+func shim_go_event_create_group(handle C.uint64_t, topic string, group string, order C.int64_t) C.int64_t {
+	return call(handle, func(v *event.Broker) (int64, error) {
+		return boolResult(v.CreateGroup(topic, group, readOrder(order)))
 	})
 }
 
@@ -60,27 +81,6 @@ func shim_go_event_groups(handle C.uint64_t, topic string, buf unsafe.Pointer, r
 	return call(handle, func(v *event.Broker) (int64, error) {
 		result, err := v.Groups(topic)
 		return putBytes(buf, room, resultFrame(result), err)
-	})
-}
-
-//export shim_go_event_publish
-func shim_go_event_publish(handle C.uint64_t, topic string, partition C.int64_t, payload string) C.int64_t {
-	return call(handle, func(v *event.Broker) (int64, error) {
-		return v.Publish(topic, int(partition), copyString(payload))
-	})
-}
-
-//export shim_go_event_ack
-func shim_go_event_ack(handle C.uint64_t, topic string, group string, member string, partition C.int64_t, offset C.int64_t) C.int64_t {
-	return call(handle, func(v *event.Broker) (int64, error) {
-		return boolResult(v.Ack(topic, group, member, int(partition), int64(offset)))
-	})
-}
-
-//export shim_go_event_retry
-func shim_go_event_retry(handle C.uint64_t, topic string, group string, member string, partition C.int64_t, offset C.int64_t) C.int64_t {
-	return call(handle, func(v *event.Broker) (int64, error) {
-		return boolResult(v.Retry(topic, group, member, int(partition), int64(offset)))
 	})
 }
 

@@ -3,17 +3,6 @@
 #include "_cgo_export.h"
 #include "shim.h"
 
-int64_t eb_event_backup(uint64_t broker, const char *path, int64_t path_len) {
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "path", shim_check_string(path, path_len));
-    return shim_go_event_backup(broker, SHIM_STRING(path));
-}
-
-int64_t eb_event_close(uint64_t broker) {
-    SHIM_ENTER_OR(EB_OK);
-    return shim_go_event_close(broker);
-}
-
 int64_t eb_event_create(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
@@ -30,19 +19,63 @@ int64_t eb_event_join(uint64_t broker, const char *topic, int64_t topic_len, con
     return shim_go_event_join(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), (int32_t *)partitions, cap);
 }
 
-int64_t eb_event_create_group(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t order) {
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
-    return shim_go_event_create_group(broker, SHIM_STRING(topic), SHIM_STRING(group), order);
-}
-
 int64_t eb_event_leave(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
     return shim_go_event_leave(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member));
+}
+
+int64_t eb_event_publish(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
+    return shim_go_event_publish(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload));
+}
+
+int64_t eb_event_poll(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t max_records, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_poll(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), max_records, (void *)buf, cap);
+}
+
+int64_t eb_event_ack(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t partition, int64_t offset) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
+    return shim_go_event_ack(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), partition, offset);
+}
+
+int64_t eb_event_retry(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t partition, int64_t offset) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
+    return shim_go_event_retry(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), partition, offset);
+}
+
+int64_t eb_event_backup(uint64_t broker, const char *path, int64_t path_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "path", shim_check_string(path, path_len));
+    return shim_go_event_backup(broker, SHIM_STRING(path));
+}
+
+int64_t eb_event_close(uint64_t broker) {
+    SHIM_ENTER_OR(EB_OK);
+    return shim_go_event_close(broker);
+}
+
+int64_t eb_event_create_group(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t order) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_create_group(broker, SHIM_STRING(topic), SHIM_STRING(group), order);
 }
 
 int64_t eb_event_delete_group(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len) {
@@ -94,13 +127,6 @@ int64_t eb_event_details(uint64_t broker, const char *topic, int64_t topic_len, 
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
     return shim_go_event_details(broker, SHIM_STRING(topic), (void *)buf, cap);
-}
-
-int64_t eb_event_publish(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len) {
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
-    return shim_go_event_publish(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload));
 }
 
 int64_t eb_event_send(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, int64_t timeout_ms, int64_t *offset) {
@@ -157,32 +183,6 @@ int64_t eb_event_sender_stop(uint64_t sender, int64_t *offset) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_sender_check, sender, "offset", shim_check_pointer(offset, 8));
     return shim_go_event_sender_stop(sender, (int64_t *)offset);
-}
-
-int64_t eb_event_poll(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t max_records, void *buf, int64_t cap) {
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
-    return shim_go_event_poll(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), max_records, (void *)buf, cap);
-}
-
-int64_t eb_event_ack(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t partition, int64_t offset) {
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
-    return shim_go_event_ack(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), partition, offset);
-}
-
-int64_t eb_event_retry(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t partition, int64_t offset) {
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
-    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
-    return shim_go_event_retry(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), partition, offset);
 }
 
 int64_t eb_event_send_many(uint64_t broker, const char *topic, int64_t topic_len, const void *records, int64_t records_len, int64_t count, int64_t timeout_ms, eb_event_position *positions) {

@@ -13,14 +13,14 @@ from . import constants
 # offset, partition, payload_len
 EVENT_RECORD_LAYOUT = Struct("<qii")
 
-# partition, payload_len
-EVENT_MESSAGE_LAYOUT = Struct("<qq")
-
 # partition, offset
 EVENT_POSITION_LAYOUT = Struct("<qq")
 
 # partition, offset, duplicate
 EVENT_RECEIPT_LAYOUT = Struct("<qqq")
+
+# partition, payload_len
+EVENT_MESSAGE_LAYOUT = Struct("<qq")
 
 # partition, delivery, outcome, rest_ms, result
 EVENT_SETTLEMENT_LAYOUT = Struct("<qqqqq")

@@ -130,18 +130,74 @@ abstract class Abi {
     static final int PUBSUB_FILTERED = 2;
     static final int PUBSUB_NOT_CALLED = 3;
 
-    private static final MemorySegment eb_event_at = Library.function("eb_event_at");
-    final long eventAt(String address, long options, long adopted, long broker) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_at, copy("address", address), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
     private static final MemorySegment eb_event_new = Library.function("eb_event_new");
     final long eventNew(long capacityPerPartition, long options, long broker) throws Throwable {
         long result;
         do result = Libc.call(eb_event_new, capacityPerPartition, options, broker, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_create = Library.function("eb_event_create");
+    final long eventCreate(String topic, long partitionCount) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_create, handle(), copy("topic", topic), copiedLength(), partitionCount, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_join = Library.function("eb_event_join");
+    final long eventJoin(String topic, String group, String member, long partitions, long cap) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_join, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partitions, cap, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_leave = Library.function("eb_event_leave");
+    final long eventLeave(String topic, String group, String member) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_leave, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_publish = Library.function("eb_event_publish");
+    final long eventPublish(String topic, long partition, String payload) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_publish, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_poll = Library.function("eb_event_poll");
+    final long eventPoll(String topic, String group, String member, long maxRecords) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_poll, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), maxRecords, output(), outputSize(), 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_ack = Library.function("eb_event_ack");
+    final long eventAck(String topic, String group, String member, long partition, long offset) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_ack, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_retry = Library.function("eb_event_retry");
+    final long eventRetry(String topic, String group, String member, long partition, long offset) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_retry, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_at = Library.function("eb_event_at");
+    final long eventAt(String address, long options, long adopted, long broker) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_at, copy("address", address), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -186,26 +242,10 @@ abstract class Abi {
         return result;
     }
 
-    private static final MemorySegment eb_event_create = Library.function("eb_event_create");
-    final long eventCreate(String topic, long partitionCount) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_create, handle(), copy("topic", topic), copiedLength(), partitionCount, 0, 0, 0, 0, 0, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
     private static final MemorySegment eb_event_create_with = Library.function("eb_event_create_with");
     final long eventCreateWith(String topic, long partitionCount, byte[] groups, long log) throws Throwable {
         long result;
         do result = Libc.call(eb_event_create_with, handle(), copy("topic", topic), copiedLength(), partitionCount, copy(groups), copiedLength(), log, 0, 0, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
-    private static final MemorySegment eb_event_join = Library.function("eb_event_join");
-    final long eventJoin(String topic, String group, String member, long partitions, long cap) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_join, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partitions, cap, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -222,14 +262,6 @@ abstract class Abi {
     final long eventJoinWith(String topic, String group, String member, long rules, long partitions) throws Throwable {
         long result;
         do result = Libc.call(eb_event_join_with, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), rules, partitions, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
-    private static final MemorySegment eb_event_leave = Library.function("eb_event_leave");
-    final long eventLeave(String topic, String group, String member) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_leave, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -290,14 +322,6 @@ abstract class Abi {
         return result;
     }
 
-    private static final MemorySegment eb_event_publish = Library.function("eb_event_publish");
-    final long eventPublish(String topic, long partition, String payload) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_publish, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), 0, 0, 0, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
     private static final MemorySegment eb_event_send = Library.function("eb_event_send");
     final long eventSend(String topic, long partition, String payload, byte[] attributes, long timeoutMs, long offset) throws Throwable {
         long result;
@@ -350,30 +374,6 @@ abstract class Abi {
     final long eventSenderStop(long offset) throws Throwable {
         long result;
         do result = Libc.call(eb_event_sender_stop, handle(), offset, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
-    private static final MemorySegment eb_event_poll = Library.function("eb_event_poll");
-    final long eventPoll(String topic, String group, String member, long maxRecords) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_poll, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), maxRecords, output(), outputSize(), 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
-    private static final MemorySegment eb_event_ack = Library.function("eb_event_ack");
-    final long eventAck(String topic, String group, String member, long partition, long offset) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_ack, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset, 0, 0, 0);
-        while (needsLargerOutput(result));
-        return result;
-    }
-
-    private static final MemorySegment eb_event_retry = Library.function("eb_event_retry");
-    final long eventRetry(String topic, String group, String member, long partition, long offset) throws Throwable {
-        long result;
-        do result = Libc.call(eb_event_retry, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
