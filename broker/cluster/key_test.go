@@ -44,7 +44,7 @@ func (l *keyChecker) handler(life context.Context) event.Handler {
 		other := l.running[key]
 		last := l.handled[key]
 		assert.True(l.t, other == nil || other.Err() != nil, "two records of %s at once", key)
-		assert.True(l.t, n == last+1 || n == last && l.by[key].Err() != nil, "%s has %d after %d", key, n, last)
+		assert.True(l.t, n == last+1 || (n == last && l.by[key].Err() != nil), "%s has %d after %d", key, n, last)
 		assert.False(l.t, time.Now().Before(r.Time()), "%s has %d too early", key, n)
 		l.running[key] = life
 		l.most = max(l.most, len(l.running))

@@ -292,7 +292,7 @@ func stormWorker(ctx context.Context, c *Consumer, leaves, blocksThread bool, ac
 		}
 		taken, err := c.AppendNext(wait, Taken{}, done, 1, &NextOptions{Timeout: Forever, BlockThread: blocksThread})
 		cancel()
-		if errors.Is(err, broker.ErrInvalidArgument) || leaves && rand.IntN(100) == 0 {
+		if errors.Is(err, broker.ErrInvalidArgument) || (leaves && rand.IntN(100) == 0) {
 			_, _ = c.Leave()
 			_, _ = c.Join()
 		}

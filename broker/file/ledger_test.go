@@ -212,7 +212,7 @@ func (l *ledger) compare(group string, got handout, d *remote.Damage) (missing [
 			unexplained[loss.Partition] -= loss.Count
 		}
 	}
-	if slices.Max(unexplained[:]) > 0 || isExact && slices.Min(unexplained[:]) < 0 {
+	if slices.Max(unexplained[:]) > 0 || (isExact && slices.Min(unexplained[:]) < 0) {
 		return nil, fmt.Errorf("by partition, %v more records are missing than counted", unexplained)
 	}
 	return missing, nil

@@ -39,7 +39,7 @@ func TestBackoff_PS11(t *testing.T) {
 		record(t, b, "a", func(_ context.Context, m Message) error {
 			waits = append(waits, time.Since(last))
 			last = time.Now()
-			if m.Payload == "x" && m.Attempt <= 9 || m.Attempt == 1 {
+			if (m.Payload == "x" && m.Attempt <= 9) || m.Attempt == 1 {
 				return errNo
 			}
 			return nil

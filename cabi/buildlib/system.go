@@ -53,7 +53,7 @@ func quote(text string) string {
 
 // checkPath refuses a temporary folder that the linker's flags cannot carry.
 func checkPath(path string) error {
-	if strings.ContainsAny(path, `,"`) || strings.Contains(path, " ") && strings.Contains(path, "'") {
+	if strings.ContainsAny(path, `,"`) || (strings.Contains(path, " ") && strings.Contains(path, "'")) {
 		return fmt.Errorf("the path %s has a comma or a quotation mark; set TMPDIR, or on Windows TMP", path)
 	}
 	return nil

@@ -184,7 +184,8 @@ func (d *declarations) describe(declared *ast.Field) (field, error) {
 		f.kind = choiceKind
 		f.choices = d.choices[f.of]
 	}
-	if f.kind == 0 || f.optional && (f.list || f.kind != resultKind) {
+	mayBeOptional := !f.list && f.kind == resultKind
+	if f.kind == 0 || (f.optional && !mayBeOptional) {
 		return f, fmt.Errorf("%s has the type %s, which a frame cannot carry", f.name, f.goType)
 	}
 

@@ -34,7 +34,7 @@ func TestQueued_HasWhatSomeGroupHasNotSettled(t *testing.T) {
 				group := groups[random.IntN(len(groups))]
 				taken, err := s.b.NextAt("orders", group, "worker", nil, 1, time.Now())
 				require.NoError(t, err)
-				if len(taken.Records) == 0 || group != "billing" && random.IntN(10) == 0 { // the handler hangs
+				if len(taken.Records) == 0 || (group != "billing" && random.IntN(10) == 0) { // the handler hangs
 					continue
 				}
 				_, err = s.b.SettleWith("orders", group, "worker", taken.Records[0].Settle(event.Ack), "", time.Now())

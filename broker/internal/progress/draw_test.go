@@ -113,14 +113,16 @@ func (p *plan) fitToPromise() {
 		p.retains = true
 	}
 	hasOwners := slices.Contains(p.orders[:], event.ByPartition)
-	if p.has(longJobs, hangs) && (p.style == batches || hasOwners) || p.has(hangs) && p.timeout != 0 {
+	slowJobHoldsUpOthers := p.has(longJobs, hangs) && (p.style == batches || hasOwners)
+	hangTimesOut := p.has(hangs) && p.timeout != 0
+	if slowJobHoldsUpOthers || hangTimesOut {
 		p.style = services
 	}
 	if p.style != services {
 		p.workers = min(p.workers, 3) // each loop is a member, and costs processor time
 		p.prefetch = 0
 	}
-	if p.has(longJobs) || p.has(hangs) && p.timeout == 0 { // they keep some workers, so there must be others
+	if p.has(longJobs) || (p.has(hangs) && p.timeout == 0) { // they keep some workers, so there must be others
 		p.workers = 10
 	}
 	if p.has(longJobs) && p.timeout != 0 {
@@ -141,7 +143,9 @@ func drawTrouble(r *rand.Rand, p plan, kind troubleKind) trouble {
 		stage: stage(r.IntN(int(p.stages))),
 		count: 1,
 	}
-	if p.has(fullBroker) && slices.Contains(sickKinds, kind) || p.has(replay) && t.stage == audit {
+	isSickWhileFull := p.has(fullBroker) && slices.Contains(sickKinds, kind)
+	hitsReplayingStage := p.has(replay) && t.stage == audit
+	if isSickWhileFull || hitsReplayingStage {
 		t.stage = mail // it exists from the start, and can hold up billing
 	}
 	switch kind {

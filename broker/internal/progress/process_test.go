@@ -225,7 +225,8 @@ func (p *process) handle(ctx context.Context, stage stage, records ...*event.Hel
 	}
 	// The broker decides whether the handler was late, because the change of a replica extends the timeout.
 	mayBeLate := p.timeout != 0 && p.ledger.now()-a.began >= p.timeout
-	hasFailed := err != nil || ctx.Err() != nil || mayBeLate && records[0].Revoked()
+	hasError := err != nil || ctx.Err() != nil
+	hasFailed := hasError || (mayBeLate && records[0].Revoked())
 	p.ledger.endAttempt(a, hasFailed)
 	if hasFailed && err == nil && stage == billing { // it has sent its results, and so will the next attempt
 		p.ledger.addBurst(len(records), record{stage: mail, takes: p.job})

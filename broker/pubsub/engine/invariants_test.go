@@ -102,7 +102,8 @@ func (t *topic) checkProgress(c *cursor) error {
 	if p.Next < 0 || p.Next > t.log.Next() || p.Lost < 0 || p.Lost > t.log.Base() {
 		return fmt.Errorf("%+v in a log from %d to %d", p, t.log.Base(), t.log.Next())
 	}
-	if p.Attempts < 0 || p.Attempts >= t.engine.options.MaxAttempts || p.Attempts > 0 && p.Next == t.log.Next() {
+	countsWithoutMessage := p.Attempts > 0 && p.Next == t.log.Next()
+	if p.Attempts < 0 || p.Attempts >= t.engine.options.MaxAttempts || countsWithoutMessage {
 		return fmt.Errorf("%+v with a limit of %d attempts", p, t.engine.options.MaxAttempts)
 	}
 	return nil
@@ -120,7 +121,8 @@ func (c *cursor) checkDeadLetters(limit int) error {
 		last = l.ID
 	}
 	p := c.progress
-	if p.Again < 0 || p.Again > c.lastID || p.Retries < 0 || p.Retries >= limit || p.Retries > 0 && !c.hasRedelivery() {
+	isOutOfRange := p.Again < 0 || p.Again > c.lastID || p.Retries < 0 || p.Retries >= limit
+	if isOutOfRange || (p.Retries > 0 && !c.hasRedelivery()) {
 		return fmt.Errorf("%+v, the last dead letter being %d, with a limit of %d attempts", p, c.lastID, limit)
 	}
 	return nil
@@ -128,7 +130,8 @@ func (c *cursor) checkDeadLetters(limit int) error {
 
 func (t *topic) checkMembers(id CursorID, c *cursor) error {
 	listed := slices.Collect(subscriptions(&c.members))
-	if c.id != id || c.topic != t || c.removed || len(listed) > 1 && !id.Group {
+	isSharedWithoutGroup := len(listed) > 1 && !id.Group
+	if c.id != id || c.topic != t || c.removed || isSharedWithoutGroup {
 		return fmt.Errorf("it has %d members and is %+v, removed: %v", len(listed), c.id, c.removed)
 	}
 	if (c.turn != nil || len(listed) > 0) && !slices.Contains(listed, c.turn) {
@@ -140,7 +143,8 @@ func (t *topic) checkMembers(id CursorID, c *cursor) error {
 			members = append(members, s)
 		}
 	}
-	if !slices.Equal(members, listed) || !id.Group && len(members) > 0 && members[0].name != id.Name {
+	hasWrongName := !id.Group && len(members) > 0 && members[0].name != id.Name
+	if !slices.Equal(members, listed) || hasWrongName {
 		return errors.New("its members are not its subscriptions in their order")
 	}
 	return nil

@@ -232,7 +232,8 @@ func (m *stateMachine) seek(t *rapid.T) {
 	offset := topic.end() - int64(rapid.SampledFrom([]int{-1, 0, 1, 1, 2, 2, 3, 4}).Draw(t, "back"))
 	found, err := m.engine.Seek(topic.name, name, offset)
 	c := topic.cursor(name)
-	if offset < 0 || c != nil && (offset < topic.earliest() || offset > topic.end()) {
+	isOutsideLog := c != nil && (offset < topic.earliest() || offset > topic.end())
+	if offset < 0 || isOutsideLog {
 		same(t, "offset", argumentOf(err))
 		return
 	}
@@ -273,9 +274,9 @@ func (m *stateMachine) redeliver(t *rapid.T) {
 // the invariants.
 func (m *stateMachine) idle(t *rapid.T) {
 	left := func(c *naiveCursor) bool {
-		return c.hasMessage() || len(c.members) > 0 && slices.ContainsFunc(m.calls, func(call *naiveCall) bool {
+		return c.hasMessage() || (len(c.members) > 0 && slices.ContainsFunc(m.calls, func(call *naiveCall) bool {
 			return call.of == c && !call.late
-		})
+		}))
 	}
 	idle := !slices.ContainsFunc(m.model.topics, func(topic *naiveTopic) bool {
 		return slices.ContainsFunc(topic.activeCursors(), left)

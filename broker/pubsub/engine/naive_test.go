@@ -104,7 +104,7 @@ func (t *naiveTopic) cursor(name string) *naiveCursor {
 // invalidArgument returns the argument that the error of a subscribe must name,
 // or "".
 func (t *naiveTopic) invalidArgument(name string, group *string, policy Policy) string {
-	if t.sub(name) != nil || group != nil && t.cursors[CursorID{Name: name}] != nil {
+	if t.sub(name) != nil || (group != nil && t.cursors[CursorID{Name: name}] != nil) {
 		return "name"
 	}
 	if group != nil {
@@ -318,7 +318,7 @@ func (w *naiveWalk) next(room int, refused func(*naiveCursor) bool) (call *naive
 }
 
 func (w *naiveWalk) turn(c *naiveCursor, room int, refused func(*naiveCursor) bool) (*naiveCall, int, bool) {
-	if mine := w.last != nil; mine != c.serving || mine && !w.last.continues {
+	if mine := w.last != nil; mine != c.serving || (mine && !w.last.continues) {
 		return nil, 0, false
 	}
 	was := c.serving

@@ -430,7 +430,7 @@ func (l *historyLedger) balance(ends []int64) {
 func (l *historyLedger) checkStart(s replayStart, partition int) {
 	timeAt := func(offset int64) int64 { return l.log[event.Position{Partition: partition, Offset: offset}].Time }
 	first, oldest := s.Offsets[partition], s.OldestAfter[partition]
-	if first < oldest || first < s.NextBefore[partition] && timeAt(first) < s.Time {
+	if first < oldest || (first < s.NextBefore[partition] && timeAt(first) < s.Time) {
 		l.complain("a replay has begun too early in partition %d: %+v", partition, s)
 	}
 	for offset := oldest; offset < first; offset++ {

@@ -62,7 +62,10 @@ func (r *rig) stop(p *process, withLock bool, b *event.Broker) (published int) {
 		} else {
 			require.ErrorIs(r.t, err, broker.ErrTimedOut)
 		}
-		if withLock && strings.Contains(fmt.Sprint(err), fmt.Sprintf("process %d holds the lock", p.cmd.Process.Pid)) || !withLock && err == nil {
+		holdsLock := strings.Contains(fmt.Sprint(err), fmt.Sprintf("process %d holds the lock", p.cmd.Process.Pid))
+		isPausedWithLock := withLock && holdsLock
+		isPausedWithoutLock := !withLock && err == nil
+		if isPausedWithLock || isPausedWithoutLock {
 			return nil
 		}
 		require.NoError(r.t, resume(p.cmd.Process))

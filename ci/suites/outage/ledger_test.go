@@ -103,7 +103,7 @@ func (l *ledger) consume(c *event.Consumer) {
 	var acks []event.Settlement
 	for n := int64(0); ; n++ {
 		taken, err := c.Next(context.Background(), acks, 1)
-		if l.t.Failed() || l.stopping.Load() && len(taken.Records) == 0 {
+		if l.t.Failed() || (l.stopping.Load() && len(taken.Records) == 0) {
 			return
 		}
 		if !assert.NoError(l.t, err) || !assert.Len(l.t, taken.Records, 1) {

@@ -30,7 +30,8 @@ func findPrograms(t *testing.T, language string, cluster bool) []program {
 	var found []program
 	all := allBlocks(t)
 	for i, b := range all {
-		if b.language != language || b.entry.Skip != "" || language == "yaml" && b.entry.Wrap == "" {
+		isPlainYAML := language == "yaml" && b.entry.Wrap == ""
+		if b.language != language || b.entry.Skip != "" || isPlainYAML {
 			continue
 		}
 		p := program{name: fmt.Sprint(language, len(found)), where: b.where(), text: wrap(t, b), prints: b.entry.Prints, stop: b.entry.Stop}

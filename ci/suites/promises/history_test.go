@@ -116,7 +116,7 @@ func (l *ledger) backlog(partition int) []*record {
 	present := slices.DeleteFunc(slices.Clone(l.groups), func(g *group) bool { return g.replays[partition] })
 	needed := owedTo(present...)
 	return slices.DeleteFunc(slices.Clone(l.entered), func(r *record) bool {
-		counts := isHeld(r, needed) || len(present) == 0 && !r.isPast
+		counts := isHeld(r, needed) || (len(present) == 0 && !r.isPast)
 		return r.partition != partition || r.isGone || !counts
 	})
 }

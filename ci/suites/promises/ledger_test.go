@@ -53,7 +53,8 @@ type group struct {
 
 // orders reports whether the group must handle the two records one after the other.
 func (g *group) orders(a, b *record) bool {
-	return a.partition == b.partition && (g.order == event.ByPartition || a.key != "" && a.key == b.key)
+	shareKey := a.key != "" && a.key == b.key
+	return a.partition == b.partition && (g.order == event.ByPartition || shareKey)
 }
 
 // A ledger hears the calls to one topic with their results, and ends the test at the first broken promise.
@@ -195,7 +196,7 @@ func (l *ledger) delivered(g *group, r *record) {
 func (l *ledger) settled(g *group, r *record, attempt int, outcome event.Outcome, result int) {
 	l.check(resultsCount, result != event.Late, "%s of %v in %s was late", outcome, r, g.name)
 	g.inFlight = without(g.inFlight, r)
-	givesUp := outcome == event.Reject || outcome == event.Fail && attempt >= maxAttempts
+	givesUp := outcome == event.Reject || (outcome == event.Fail && attempt >= maxAttempts)
 	if result == event.NoRoom {
 		l.check(failuresEnd, givesUp && len(g.letters) >= l.capacity, "%s has no room for %v", g.name, r)
 		return

@@ -247,7 +247,8 @@ func (r *round) send() {
 	receipts, err := r.sendItems(items)
 	r.logCall("send %s: %v %v", describe(batch, items), receipts, err)
 	isFull := errors.Is(err, broker.ErrFull)
-	if isFull || items[0].Replace && err == nil && receipts[0].Duplicate {
+	hasNotReplaced := items[0].Replace && err == nil && receipts[0].Duplicate
+	if isFull || hasNotReplaced {
 		r.observeDelayed() // a delayed record may have just entered its partition
 	}
 	r.sendEnded(batch, hasDelay, isFull)

@@ -271,7 +271,7 @@ func kitDetects(c *corpus.Case, fault faults.ListFault) bool {
 		got := corpus.Answer(broker, want.Call)
 		op, _ := surface.FindOperation(c.System, want.Call.Op)
 		got.Returns = op.Comparable(got.Returns, want.Returns)
-		return got.Raises != want.Raises || want.Raises == "" && !wire.Equal(got.Returns, want.Returns)
+		return got.Raises != want.Raises || (want.Raises == "" && !wire.Equal(got.Returns, want.Returns))
 	})
 }
 

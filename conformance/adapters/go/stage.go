@@ -74,7 +74,10 @@ func (s *stage) operations(in scope) map[string]any {
 		"until": func(step []any, value *bool) error {
 			return eventually(new(sync.Mutex), func() bool {
 				got, ok := s.perform(in, step)["ok"]
-				return ok && (value == nil && got == nil || value != nil && got == *value)
+				if value == nil {
+					return ok && got == nil
+				}
+				return ok && got == *value
 			})
 		},
 		"start": func(step []any) error {

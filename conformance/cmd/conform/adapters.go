@@ -57,7 +57,9 @@ func listAdapters(w io.Writer, list []target) error {
 func ownCommand(s *surface.Surface) string {
 	unused := func(variable string) bool {
 		name, _, _ := strings.Cut(variable, "=")
-		return name == "NATS_SERVER" && !s.Cluster || name == "PYTHONPATH" && !slices.Contains(s.Command, surface.Python)
+		isOnlyForCluster := name == "NATS_SERVER" && !s.Cluster
+		isOnlyForPython := name == "PYTHONPATH" && !slices.Contains(s.Command, surface.Python)
+		return isOnlyForCluster || isOnlyForPython
 	}
 	variables := slices.DeleteFunc(surface.Variables(".", "lib", inheritedLibraryPath, ""), unused)
 	return withVariables(append(variables, s.Env...), s.Command)

@@ -53,7 +53,7 @@ func plainOperations() []surface.Operation {
 	}
 	event, _ := surface.FindSystem("event")
 	return slices.DeleteFunc(slices.Clone(event.Operations), func(op surface.Operation) bool {
-		return slices.ContainsFunc(op.Params, isOther) || op.Returns != surface.Bool && !isNumber(op.Returns)
+		return slices.ContainsFunc(op.Params, isOther) || (op.Returns != surface.Bool && !isNumber(op.Returns))
 	})
 }
 

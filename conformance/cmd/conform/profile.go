@@ -45,7 +45,8 @@ func inProfiles(cases []corpus.Case, profiles profile.Selection) ([]corpus.Case,
 // systemsIn returns the systems whose random calls can test one of the profiles. It is an error if there are none.
 func systemsIn(profiles profile.Selection, systems []string, withThreads bool) ([]string, error) {
 	kept := slices.DeleteFunc(slices.Clone(systems), func(system string) bool {
-		return !profiles.HasRandomCalls(system, surface.Features) || withThreads && profile.OfThreads(system) > profiles.Last(system)
+		lacksThreads := withThreads && profile.OfThreads(system) > profiles.Last(system)
+		return !profiles.HasRandomCalls(system, surface.Features) || lacksThreads
 	})
 	if len(kept) == 0 {
 		return nil, fmt.Errorf("--profile %s: this command has no such calls for %s; use run", profiles, strings.Join(systems, ", "))

@@ -52,7 +52,8 @@ func parseHello(line []byte) (Hello, error) {
 // Has reports whether the adapter has this system or feature. [surface.Threads] stands for
 // calls at the same time.
 func (h Hello) Has(name string) bool {
-	return slices.Contains(h.Systems, name) || slices.Contains(h.Features, name) || name == surface.Threads && !h.Serial
+	isListed := slices.Contains(h.Systems, name) || slices.Contains(h.Features, name)
+	return isListed || (name == surface.Threads && !h.Serial)
 }
 
 func (h Hello) fault() string {

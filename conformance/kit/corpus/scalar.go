@@ -212,8 +212,10 @@ var hexNumber = regexp.MustCompile(`(?i)^([0-9]+(e[0-9]+)?|0b[01]+)$`)
 
 func (r *reader) hex(n *yaml.Node) wire.Bytes {
 	b, err := hex.DecodeString(n.Value)
-	switch plain := n.Style == 0; {
-	case n.Kind != yaml.ScalarNode || err != nil || plain && n.Value == "":
+	plain := n.Style == 0
+	isOmitted := plain && n.Value == ""
+	switch {
+	case n.Kind != yaml.ScalarNode || err != nil || isOmitted:
 		r.fail(n.Line, "hex: an even number of digits expected, not %s", describe(n))
 	case plain && hexNumber.MatchString(n.Value):
 		r.fail(n.Line, "hex: quote %s, because YAML reads it as a number", describe(n))

@@ -84,7 +84,8 @@ func (r *reader) failYAML(err error, data []byte) {
 	lines := bytes.Split(data, []byte("\n"))
 	first := min(max(line, 1), len(lines)) - 1
 	// For a tab after a value, yaml.v3 names the line of the value.
-	if i := slices.IndexFunc(lines[first:], tabIndent.Match); i == 0 || i > 0 && strings.Contains(text, "a tab character") {
+	i := slices.IndexFunc(lines[first:], tabIndent.Match)
+	if i == 0 || (i > 0 && strings.Contains(text, "a tab character")) {
 		line, text = first+i+1, "a tab indents this line: use spaces"
 	}
 	if fence.Match(lines[first]) {

@@ -30,7 +30,8 @@ func (d drawer) positions(e *model.Event, p place) []any {
 		return append(list, []any{int64(p.partition), p.offset})
 	}
 	for i, cursor := range topic.Groups[p.group].Cursors {
-		if cursor.Holder() == p.member && hasRecord(cursor) && !d.oneIn(8) || d.oneIn(8) {
+		isHeld := cursor.Holder() == p.member && hasRecord(cursor)
+		if (isHeld && !d.oneIn(8)) || d.oneIn(8) {
 			list = append(list, []any{int64(i), cursor.Committed})
 		}
 		if d.oneIn(8) {

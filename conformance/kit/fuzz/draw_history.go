@@ -136,7 +136,8 @@ func dependsOnTimeOrHome(m model.System, call corpus.Call) bool {
 		return hasTimeNearNow(call.Args)
 	}
 	duration, _ := call.Args[1].(int64)
-	return 0 < duration && duration < longDuration || retainsByTime(call) && m.(*model.Event).MaxBytes == 0
+	mayEndInTrace := 0 < duration && duration < longDuration
+	return mayEndInTrace || (retainsByTime(call) && m.(*model.Event).MaxBytes == 0)
 }
 
 // hasTimeNearNow reports whether an argument has a number that may be between the clocks of a broker and of the model.

@@ -124,7 +124,13 @@ func needsSteadyFind(m model.System, call corpus.Call) bool {
 
 // addID sometimes gives a record an id, and lets it replace a delayed record or be the latest.
 func (d drawer) addID(options map[string]any, e *model.Event) {
-	if usesIDs(e) && d.oneIn(4) || !usesIDs(e) && !d.oneIn(12) {
+	var getsID bool
+	if usesIDs(e) {
+		getsID = !d.oneIn(4)
+	} else {
+		getsID = d.oneIn(12)
+	}
+	if !getsID {
 		return
 	}
 	options[surface.ID] = pick(d, recordIDs...)

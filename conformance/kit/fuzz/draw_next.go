@@ -25,7 +25,7 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 	if d.oneIn(4) && hasPublishedIDs(topic) {
 		outcomes = []string{"ack"} // so that find gets to see handled records
 	}
-	if topic.Groups[p.group].HasRules(p.member) && d.oneIn(2) || d.oneIn(40) {
+	if (topic.Groups[p.group].HasRules(p.member) && d.oneIn(2)) || d.oneIn(40) {
 		outcomes = []string{"fail", "fail", "retry"}
 	}
 	settle := func(partition int, delivery int64) {
@@ -51,7 +51,8 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 	}
 	for i, window := range topic.Groups[p.group].Windows {
 		for _, entry := range window {
-			if entry.Holder == p.member && d.oneIn(2) || entry.InFlight() && d.oneIn(10) {
+			settlesOwn := entry.Holder == p.member && d.oneIn(2)
+			if settlesOwn || (entry.InFlight() && d.oneIn(10)) {
 				settle(i, entry.Delivery)
 			}
 		}
@@ -101,12 +102,14 @@ func (d drawer) now(e *model.Event, p place) int64 {
 			return pick(d, slices.Max(times), pick(d, times...), pick(d, times...)-1)
 		}
 		for _, cursor := range topic.Groups[p.group].Cursors {
-			if isHandedOver(cursor) && !d.oneIn(3) || isNumbered(cursor) && topic.Groups[p.group].HasRules(cursor.Owner) && d.oneIn(4) {
+			aimsAtHandOver := isHandedOver(cursor) && !d.oneIn(3)
+			allowsHandOver := isNumbered(cursor) && topic.Groups[p.group].HasRules(cursor.Owner)
+			if aimsAtHandOver || (allowsHandOver && d.oneIn(4)) {
 				cursor.Previous = cursor.Holder()
 				return e.Rules.Deadline(topic.Groups[p.group], cursor) + pick[int64](d, -1, -1, 0, 0, 1)
 			}
 			now = max(now, cursor.BackoffEnd, cursor.Since)
-			if d.oneIn(8) || cursor.BackoffEnd > 0 && d.oneIn(4) {
+			if d.oneIn(8) || (cursor.BackoffEnd > 0 && d.oneIn(4)) {
 				return max(0, cursor.BackoffEnd-1)
 			}
 		}

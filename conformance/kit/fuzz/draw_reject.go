@@ -29,7 +29,7 @@ func pendingPlaces(e *model.Event) (places []pendingPlace) {
 
 // drawRejectArguments usually aims reject and reject_id at a pending record, if there is one.
 func (d drawer) drawRejectArguments(args arguments, e *model.Event, op string) {
-	if op != "reject" && op != "reject_id" || d.oneIn(8) {
+	if (op != "reject" && op != "reject_id") || d.oneIn(8) {
 		return
 	}
 	places := slices.DeleteFunc(pendingPlaces(e), func(p pendingPlace) bool { return op == "reject_id" && !p.hasID() })

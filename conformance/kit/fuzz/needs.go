@@ -99,7 +99,8 @@ func mayNeedSafeReplay(call corpus.Call) bool {
 func mayNeedProgress(m model.System, call corpus.Call) bool {
 	e, isEvent := m.(*model.Event)
 	takes := call.Op == "next" || call.Op == "next_at"
-	if !isEvent || call.Op != "redeliver" && (!takes || e.MaxBytes == 0) {
+	takesWithMaxBytes := isEvent && takes && e.MaxBytes != 0
+	if !isEvent || (call.Op != "redeliver" && !takesWithMaxBytes) {
 		return false
 	}
 	topicName, _ := call.Args[0].(string)

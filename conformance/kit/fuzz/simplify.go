@@ -116,7 +116,8 @@ func simplerFields(params []surface.Param, object map[string]any, mayLeaveOut bo
 // it; the payload, which each record of a batch has; or the limit of a rule that makes calls,
 // because a handler that seeks back would otherwise never end.
 func mustStay(name string, object map[string]any) bool {
-	return name == "time" || name == "payload" || name == "times" && object["do"] != nil
+	limitsCalls := name == "times" && object["do"] != nil
+	return name == "time" || name == "payload" || limitsCalls
 }
 
 // simplerValues returns values that are simpler in one place.
@@ -164,7 +165,7 @@ func simplerIntegers(t surface.Type, n int64) (values []any) {
 func simplerTexts(t surface.Type, s string) []any {
 	choice, is := t.(*surface.Choice)
 	switch {
-	case t == surface.Identifier || is && !choice.Open:
+	case t == surface.Identifier || (is && !choice.Open):
 		return nil
 	case is:
 		return []any{choice.Values[0]}

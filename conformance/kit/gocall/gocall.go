@@ -100,7 +100,7 @@ func Prepare(function any, args []any) func() (reflect.Value, error) {
 	return func() (reflect.Value, error) {
 		out := f.Call(in)
 		err, _ := out[len(out)-1].Interface().(error)
-		if len(out) == 1 || len(out) == 3 && !out[1].Bool() {
+		if len(out) == 1 || (len(out) == 3 && !out[1].Bool()) {
 			return reflect.ValueOf((*struct{})(nil)), err
 		}
 		return out[0], err

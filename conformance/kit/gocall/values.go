@@ -48,9 +48,15 @@ func set(to reflect.Value, v any) bool {
 		}
 		return is
 	case []any:
-		return to.Kind() == reflect.Slice && setList(to, v) || to.Kind() == reflect.Struct && setTuple(to, v)
+		if to.Kind() == reflect.Struct {
+			return setTuple(to, v)
+		}
+		return to.Kind() == reflect.Slice && setList(to, v)
 	case map[string]any:
-		return to.Kind() == reflect.Map && setMap(to, v) || to.Kind() == reflect.Struct && setStruct(to, v)
+		if to.Kind() == reflect.Struct {
+			return setStruct(to, v)
+		}
+		return to.Kind() == reflect.Map && setMap(to, v)
 	}
 	return false
 }

@@ -105,7 +105,9 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 	}
 	// Without these features, windows take more room than in the model, and a redelivery has another place and no id.
 	g.byKey = g.byKey && (!d.limited || d.has(surface.KeyProgress))
-	if g.byKey && !d.has(surface.KeyProgress) || g.ids && !d.has(surface.RedeliveredIDs) {
+	movesRedelivery := g.byKey && !d.has(surface.KeyProgress)
+	dropsRedeliveredID := g.ids && !d.has(surface.RedeliveredIDs)
+	if movesRedelivery || dropsRedeliveredID {
 		d.mix = slices.DeleteFunc(slices.Clone(d.mix), func(w weight) bool { return w.op == "redeliver" })
 	}
 	if d.draws("find") && !d.has(surface.SteadyFind) { // then the order of the calls decides whether the model agrees

@@ -150,7 +150,7 @@ func (o *Op) readError(fields map[string]any) error {
 	_, ok := fields["ok"]
 	name, failed := fields["error"]
 	text, _ := name.(string)
-	if o.Error = text; ok == failed || failed && text == "" {
+	if o.Error = text; ok == failed || (failed && text == "") {
 		return fmt.Errorf("expected either ok or error")
 	}
 	return nil

@@ -158,10 +158,13 @@ func (i input) rebalancePartition(m *model.Event, topic *model.EventTopic, p int
 	name, _ := i.op.Call.Args[1].(string)
 	member, _ := i.op.Call.Args[2].(string)
 	join := i.op.Call.Op == "join"
-	if join && topic.Groups[name] == nil && !makeEmptyGroup(m, topic, name, i.op) || topic.Groups[name] == nil {
+	if join && topic.Groups[name] == nil && !makeEmptyGroup(m, topic, name, i.op) {
 		return false
 	}
 	group := topic.Groups[name]
+	if group == nil {
+		return false
+	}
 	group.Members = slices.DeleteFunc(group.Members, func(name string) bool { return name == member })
 	if join {
 		group.Members = append(group.Members, member)

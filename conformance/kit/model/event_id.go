@@ -49,7 +49,8 @@ func (e *Event) validateIDOptions(c *eventCall, options map[string]any) (err err
 	c.id, err = validateID(cmp.Or[any](options["id"], ""), Range{0, e.Rules.MaxID})
 	c.latest = options["latest"] == true
 	c.replace = options["replace"] == true || c.latest
-	if err == nil && c.replace && (c.id == "" || c.due == 0 && !c.latest) {
+	mayReplace := c.id != "" && (c.due != 0 || c.latest)
+	if err == nil && c.replace && !mayReplace {
 		err = &InvalidArgument{c.replaceOption(), "needs an id, and without latest also delay or not_before"}
 	}
 	return err

@@ -62,7 +62,7 @@ func (e *Event) next(c eventCall) any {
 	for {
 		records, unfinished := e.take(c)
 		if len(records) == 0 && c.maxRecords > 0 {
-			if published := e.publishOverdue(e.Topics[c.topic]); unfinished || published && c.timeout > 0 {
+			if published := e.publishOverdue(e.Topics[c.topic]); unfinished || (published && c.timeout > 0) {
 				continue
 			}
 			if c.now = e.wakeUpTime(c); c.now <= Now+c.timeout {

@@ -13,8 +13,9 @@ const operatorsReason = "rejected by an operator"
 func (e *Event) toReject(c eventCall) (EventPending, bool) {
 	topic := e.Topics[c.topic]
 	for _, r := range topic.Groups[c.group].Pending(topic) {
-		isAtPosition := r.Partition == c.partition && r.Offset == c.offset
-		if c.op == "reject" && isAtPosition || c.op == "reject_id" && r.ID == c.id {
+		isNamedByPosition := c.op == "reject" && r.Partition == c.partition && r.Offset == c.offset
+		isNamedByID := c.op == "reject_id" && r.ID == c.id
+		if isNamedByPosition || isNamedByID {
 			return r, true
 		}
 	}

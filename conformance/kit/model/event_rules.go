@@ -179,9 +179,10 @@ func CorrectEventRules() EventRules {
 // IsIdentifier reports whether a name has 1 to 64 bytes of A-Z a-z 0-9 _ -.
 func IsIdentifier(name string) bool {
 	for _, b := range []byte(name) {
-		letter := 'A' <= b && b <= 'Z' || 'a' <= b && b <= 'z'
+		upper := 'A' <= b && b <= 'Z'
+		lower := 'a' <= b && b <= 'z'
 		digit := '0' <= b && b <= '9'
-		if !letter && !digit && b != '_' && b != '-' {
+		if !upper && !lower && !digit && b != '_' && b != '-' {
 			return false
 		}
 	}

@@ -138,7 +138,7 @@ func (e *Event) enter(topic *EventTopic, group *EventGroup, p int, entry EventEn
 	at := len(window)
 	if entry.Again && head >= 0 { // behind the head and earlier dead letters (EX-24)
 		for i, other := range window {
-			if i == head || other.Again && other.Key == entry.Key {
+			if i == head || (other.Again && other.Key == entry.Key) {
 				at = i + 1
 			}
 		}

@@ -27,7 +27,7 @@ func (e *Event) HasRoom(topic *EventTopic, partition int) bool {
 	if atCapacity(e, topic, partition) {
 		return false
 	}
-	return !e.IsFull() || !e.retains(topic, partition) && letters(e)+e.IDBytes() < e.MaxBytes
+	return !e.IsFull() || (!e.retains(topic, partition) && letters(e)+e.IDBytes() < e.MaxBytes)
 }
 
 // retains reports whether the partition has a record in its log, or beyond the margin in a window (EX-24).

@@ -13,7 +13,9 @@ import (
 type assign struct{}
 
 func (assign) try(c call, _ Profile) Profile {
-	if c.Name == "decode_subscription" && isPlainSubscription(c) || c.Name == "range_assign" && isPlainGroup(c) {
+	decodesPlain := c.Name == "decode_subscription" && isPlainSubscription(c)
+	assignsPlain := c.Name == "range_assign" && isPlainGroup(c)
+	if decodesPlain || assignsPlain {
 		return Core
 	}
 	return Kafka

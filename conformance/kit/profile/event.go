@@ -45,7 +45,9 @@ func (e *event) exceedsSizes(c call) bool {
 	case c.Name == "create":
 		return groups == nil && len(e.topics) >= maxTopics
 	case c.Name == "join":
-		return members == nil && len(groups) >= maxGroups || !members[c.text("member")] && len(members) >= maxMembers
+		exceedsGroups := members == nil && len(groups) >= maxGroups
+		exceedsMembers := !members[c.text("member")] && len(members) >= maxMembers
+		return exceedsGroups || exceedsMembers
 	}
 	return false
 }

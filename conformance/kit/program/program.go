@@ -110,7 +110,9 @@ func writable(c *corpus.Case, self surface.Surface) error {
 	}
 	for _, step := range c.Steps {
 		op, _ := surface.FindOperation(c.System, step.Call.Op)
-		if self.Name == "c" && (op.Feature == surface.Next || op.Feature == surface.Describe) || self.Name == "go" && op.Waits {
+		isMissingInC := self.Name == "c" && (op.Feature == surface.Next || op.Feature == surface.Describe)
+		isMissingInGo := self.Name == "go" && op.Waits
+		if isMissingInC || isMissingInGo {
 			return fmt.Errorf("%s calls %s, which programs in %s do not support", c.ID, op.Name, self.Name)
 		}
 		if op.HasSet(step.Returns) {

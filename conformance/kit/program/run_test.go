@@ -54,7 +54,8 @@ func sampleOf(t *testing.T, name string, every int) (sample []corpus.Case) {
 	wrong, made := map[string]bool{}, map[string]bool{}
 	for i, c := range load(t) {
 		isNth := i%every == 0 && len(c.Steps) <= 300 // longer cases take long to compile
-		if writable(&c, self) != nil || !newCall(&c, made) && !isNth && !strings.HasPrefix(c.ID, "send-") {
+		isChosen := isNth || strings.HasPrefix(c.ID, "send-")
+		if writable(&c, self) != nil || (!newCall(&c, made) && !isChosen) {
 			continue
 		}
 		sample = append(sample, c)

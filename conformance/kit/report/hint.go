@@ -39,7 +39,7 @@ func withoutFailures(r runner.Report) profile.Selection {
 			ran[o.Profile()] = true
 		}
 	}
-	return only(profile.All(), func(p profile.Profile) bool { return p == profile.Core || ran[p] && !failed[p] })
+	return only(profile.All(), func(p profile.Profile) bool { return p == profile.Core || (ran[p] && !failed[p]) })
 }
 
 // writeLacks writes a line with the features whose lack has left out cases, the most frequent first. It ignores the

@@ -59,7 +59,7 @@ func (run Run) profilesOf(r runner.Report) (profiles []Profile) {
 		switch {
 		case result.Passed < result.Judged:
 			result.Verdict = ProfileFailed
-		case part.Count(incomplete) > 0 || r.Broken != nil && result.Judged > 0:
+		case part.Count(incomplete) > 0 || (r.Broken != nil && result.Judged > 0):
 			result.Verdict = ProfileIncomplete
 		case result.Judged == 0:
 			result.Verdict = ProfileAbsent

@@ -80,7 +80,8 @@ func Text(w io.Writer, run Run, verbose bool) error {
 
 func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 	for _, o := range r.Outcomes {
-		if !o.Red() && (verbose || o.Verdict == runner.Incomplete && o.Histories != nil) {
+		hasIncompleteHistories := o.Verdict == runner.Incomplete && o.Histories != nil
+		if !o.Red() && (verbose || hasIncompleteHistories) {
 			fmt.Fprintf(b, "%s%s\n", headline(r.Surface, o), reason(o))
 		}
 	}

@@ -57,7 +57,7 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 		rounds = s.rounds(o.Case)
 	}
 	most := Persistence * max(o.Case.Rounds, LeastRounds)
-	for round := 0; round < rounds || round < most && o.Histories.apart(rounds); round++ {
+	for round := 0; round < rounds || (round < most && o.Histories.apart(rounds)); round++ {
 		if !s.judgeRound(ctx, o, round) {
 			return
 		}

@@ -44,7 +44,8 @@ func (r *recorder) event(m *model.Event) {
 	for name, topic := range m.Topics {
 		for p, partition := range topic.Partitions {
 			retained := int64(len(partition.Retained))
-			r.log(place{name, "", p, ""}, partition.Next-retained, partition.Next, retained == m.Capacity || retained > 0 && m.IsFull())
+			isFull := retained == m.Capacity || (retained > 0 && m.IsFull())
+			r.log(place{name, "", p, ""}, partition.Next-retained, partition.Next, isFull)
 			if len(partition.History) > 0 {
 				r.log(place{name, "", p, "history"}, partition.History[0].Offset, partition.Next-retained, false)
 			}

@@ -61,7 +61,7 @@ func (s caseSession) run(ctx context.Context, index int) (Fate, error) {
 	verdict := s.session.Judge(ctx, &s.cases[index]).Verdict
 	isLate := errors.Is(ctx.Err(), context.DeadlineExceeded)
 	switch {
-	case verdict == runner.Timeout || verdict == runner.Incomplete && isLate:
+	case verdict == runner.Timeout || (verdict == runner.Incomplete && isLate):
 		return TimedOut, nil
 	case verdict.Failed():
 		return Killed, nil

@@ -159,7 +159,7 @@ func judge(ctx context.Context, p *program, n int, stages []*stage) (Result, err
 	r.Unreached = true
 	for _, s := range stages {
 		checks := slices.DeleteFunc(s.reaching(p.sites[n]), func(c *check) bool { return !c.judges(r.Mutant) })
-		if len(checks) == 0 || s.isSlow && inMemory {
+		if len(checks) == 0 || (s.isSlow && inMemory) {
 			continue
 		}
 		r.Unreached = false

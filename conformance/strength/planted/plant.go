@@ -121,7 +121,7 @@ func locate(source string, f fault) (site, error) {
 	}
 	at := regexp.MustCompile(literal(parts[1]) + "(" + literal(parts[2]) + ")" + literal(parts[3]))
 	found := at.FindAllStringSubmatchIndex(source[from:], -1)
-	if len(found) == 0 || len(found) > 1 && f.After == "" {
+	if len(found) == 0 || (len(found) > 1 && f.After == "") {
 		return site{}, fmt.Errorf("%q occurs %d times instead of once; `after` can choose a place", f.At, len(found))
 	}
 	return site{f, from + found[0][2], from + found[0][3]}, nil

@@ -32,7 +32,7 @@ func TestDropped_AgreesWithASet(t *testing.T) {
 		}
 		for offset, period := range periods {
 			found := d.Find(int64(offset))
-			if (found != nil) != (period != 0) || found != nil && found.Period < period {
+			if (found != nil) != (period != 0) || (found != nil && found.Period < period) {
 				t.Fatalf("step %d: offset %d with the period %d is in %v", step, offset, period, found)
 			}
 		}

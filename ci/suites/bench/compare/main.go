@@ -152,7 +152,7 @@ func (o options) load(t targets) (r results, _ error) {
 	if err != nil {
 		return r, fmt.Errorf("--saved: %w", err)
 	}
-	if r.Earlier != t.Earlier || o.write && r.Scale != 1 {
+	if r.Earlier != t.Earlier || (o.write && r.Scale != 1) {
 		return r, fmt.Errorf("--saved: the last run does not fit: %s", r.Command)
 	}
 	for _, table := range t.Tables {

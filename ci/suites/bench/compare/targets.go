@@ -131,7 +131,7 @@ func (t targets) selected(o options) (targets, error) {
 		var rows []row
 		for _, r := range table.Rows {
 			isJava := slices.ContainsFunc(table.sidesOf(r), func(s side) bool { return needsJava(string(s)) })
-			if !strings.Contains(r.What, o.match) || o.noJava && isJava {
+			if !strings.Contains(r.What, o.match) || (o.noJava && isJava) {
 				continue
 			}
 			if r.isAgainstEarlier() {

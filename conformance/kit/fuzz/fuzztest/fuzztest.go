@@ -50,7 +50,7 @@ func (b Broker) follow(t *testing.T, c corpus.Case) {
 		op, _ := surface.FindOperation(c.System, step.Call.Op)
 		got, err := gocall.Call(b.Operations[step.Call.Op], step.Call.Args)
 		got = op.Comparable(got, step.Returns)
-		if gocall.KindOf(err) != step.Raises || err == nil && !wire.Equal(got, step.Returns) {
+		if gocall.KindOf(err) != step.Raises || (err == nil && !wire.Equal(got, step.Returns)) {
 			t.Fatalf("step %d returns %s, %v\n%s", i+1, wire.Format(got), err, corpus.Format(&c))
 		}
 		if b.Check != nil {

@@ -109,7 +109,8 @@ var deliveries = []fault{
 		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			at := placeOf(e, c)
-			return result == true || at.cursor != nil && at.cursor.Owner == c.Text("member") && c.Number("offset") < at.cursor.Committed
+			isOwner := at.cursor != nil && at.cursor.Owner == c.Text("member")
+			return result == true || (isOwner && c.Number("offset") < at.cursor.Committed)
 		}, "ack"),
 	}, {
 		What: "An ack of a wrong offset ends the delivery.",
@@ -125,7 +126,8 @@ var deliveries = []fault{
 		Core: true,
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			at := placeOf(e, c)
-			return result == true || at.cursor != nil && at.cursor.Owner == c.Text("member") && at.cursor.InFlight == model.NoDelivery
+			isOwner := at.cursor != nil && at.cursor.Owner == c.Text("member")
+			return result == true || (isOwner && at.cursor.InFlight == model.NoDelivery)
 		}, "retry"),
 	}, {
 		What: "retry moves the group back to the earliest record.",

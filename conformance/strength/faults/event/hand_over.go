@@ -14,7 +14,7 @@ var handOvers = []fault{
 		What: "A hand-over goes on when the member that took the record leaves.",
 		Rules: func(r *rules) {
 			r.GoesOn = func(g *group, c cursor, owner string) bool {
-				return c.Previous != "" && c.Owner == owner || correct.GoesOn(g, c, owner)
+				return (c.Previous != "" && c.Owner == owner) || correct.GoesOn(g, c, owner)
 			}
 		},
 	}, {
@@ -41,7 +41,7 @@ var handOvers = []fault{
 		What: "The new owner can settle a record that is handed over.",
 		Rules: func(r *rules) {
 			r.MaySettle = func(c cursor, member string, delivery int64) bool {
-				return c.Owner == member && c.Delivery == delivery || correct.MaySettle(c, member, delivery)
+				return (c.Owner == member && c.Delivery == delivery) || correct.MaySettle(c, member, delivery)
 			}
 		},
 	},

@@ -90,7 +90,8 @@ var deadLetters = []fault{
 				}
 			}
 			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool {
-				return correct.GoesOn(d, end) || end == model.ByFailing && d.Letter != nil && d.Cursor.Again[0].Attempts == 0
+				isFailedRedelivery := end == model.ByFailing && d.Letter != nil
+				return correct.GoesOn(d, end) || (isFailedRedelivery && d.Cursor.Again[0].Attempts == 0)
 			}
 		},
 	}, {

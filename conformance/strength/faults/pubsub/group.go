@@ -23,7 +23,7 @@ var groups = []fault{
 		What: "A failed message goes to the next member in the same drain.",
 		Rules: func(r *rules) {
 			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool {
-				return correct.GoesOn(d, end) || end == model.ByFailing && len(d.Cursor.Members) > 1
+				return correct.GoesOn(d, end) || (end == model.ByFailing && len(d.Cursor.Members) > 1)
 			}
 		},
 	}, {

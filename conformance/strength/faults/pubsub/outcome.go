@@ -52,7 +52,7 @@ var outcomes = []fault{
 					defer func() { drains-- }()
 				}
 				result, err := faults.Do(p, c)
-				refused = refused || inside && err != nil
+				refused = refused || (inside && err != nil)
 				return result, err
 			}
 		},
