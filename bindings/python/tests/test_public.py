@@ -91,10 +91,22 @@ def test_help_lists_the_everyday_calls_and_marks_the_others() -> None:
     assert unmarked == methods | {f"a{name}" for name in methods - {"consume"}}
 
 
-@pytest.mark.parametrize("method", ["topic", "send", "pause", "join"])
+@pytest.mark.parametrize("method", ["topic", "send", "pause", "join", "publish", "__init__"])
 def test_a_wrong_call_names_the_public_class(broker: EventBroker, method: str) -> None:
     with pytest.raises(TypeError, match=rf"^EventBroker\.{method}\(\) missing"):
         getattr(broker, method)()
+
+
+def test_each_method_is_named_after_the_public_class() -> None:
+    for name, method in inspect.getmembers(EventBroker, inspect.isfunction):
+        if name[0] != "_" and method.__module__.startswith("eventbroker._event."):
+            assert method.__qualname__ == f"EventBroker.{name}"
+
+
+@pytest.mark.parametrize("method", ["serve", "pause", "join", "ajoin"])
+def test_a_method_can_be_pickled(method: str) -> None:
+    function = getattr(EventBroker, method)
+    assert pickle.loads(pickle.dumps(function)) is function
 
 
 @pytest.mark.parametrize(("unit", "name"), [("é", "characters"), (b"\xff", "bytes")])

@@ -37,8 +37,6 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: serve drops prefetch, after: 'def serve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
   - {what: async serve drops prefetch, after: 'def aserve(', at: 'flags, «prefetch»', to: '0', test: tests/test_options.py::test_prefetch}
   - {what: backup bends the path, after: 'def backup(', at: 'encode_file_path(«path»)', to: 'f"{path}~"', on: python-file}
-  - {what: create_with drops groups, at: '«encode_groups(groups)»', to: 'b""'}
-  - {what: create_with drops partition_count, at: '*names, «count», frame', to: '0'}
   - {what: send drops timeout, at: 'latest).send(«timeout»)', to: '0'}
   - {what: send with an id never waits, at: 'latest).send(«timeout»)', to: 0 if id else «»}
   - {what: async send with an id never waits, at: 'latest).asend(«timeout»)', to: 0 if id else «», on: python-async}
@@ -132,7 +130,7 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: async serve from at has no jitter by default, after: 'def aserve(', at: '«OMITTED_JITTER»', to: 'False', on: python-async}
   - {what: async serve from at is by partition by default, after: 'def aserve(', at: '«OMITTED_ORDER»', to: '"partition"', on: python-async}
 
-bindings/python/src/eventbroker/_event/operators.py:
+bindings/python/src/eventbroker/_event/advanced.py:
   - {what: cancel cuts id, at: 'return text, «len(text)»', to: 'min(«», 8)'}
   - {what: failures_after skips a record by default, at: 'after: int = «0»', to: '1', test: tests/test_options.py::test_pages}
   - {what: failures_after has few max_records by default, at: 'after: int = 0, max_records: int = «100»', to: '10', test: tests/test_options.py::test_pages}
@@ -142,23 +140,25 @@ bindings/python/src/eventbroker/_event/operators.py:
   - {what: dead_letters returns the group as topic, at: 'read, «names[1]».decode()', to: 'names[3]'}
   - {what: discard does redeliver, at: '«abi.event_discard»', to: abi.event_redeliver}
   - {what: seek offset is one less, at: '*names, p, «o»)', to: o - (o > 0)}
-
-bindings/python/src/eventbroker/_event/low_level.py:
   - {what: create_group order is key by default, at: 'group: str, order: Order = «OMITTED_ORDER»', to: '"key"'}
   - {what: create_group from at is by partition by default, after: 'def create_group(', at: '«OMITTED_ORDER»', to: '"partition"'}
   - {what: join_with from at is by partition by default, after: 'def join_with(', at: '«OMITTED_ORDER»', to: '"partition"'}
   - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
-  - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
+  - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
+  - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
+  - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
+  - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
+
+bindings/python/src/eventbroker/_event/specified.py:
+  - {what: create_with drops groups, at: '«encode_groups(groups)»', to: 'b""'}
+  - {what: create_with drops partition_count, at: '*names, «count», frame', to: '0'}
+  - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
   - {what: publish cuts payload, at: 'size = «len(data)»', to: 'len(data.partition(b"\0")[0])'}
   - {what: publish returns 0 if full, at: '«event_publish.call(handle, first, (data, word(size)), size)»', to: 'max(«», 0)'}
   - {what: async poll drops max_records, at: 'self.poll, topic, group, member, «max_records»)', to: 'min(«», 1)', on: python-async}
   - {what: ack does retry, at: '«event_ack».call(', to: event_retry}
   - {what: retry does ack, at: '«event_retry».call(', to: event_ack}
-  - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
-  - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
-  - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
-  - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
 
 bindings/python/src/eventbroker/_event/send.py:
   - {what: send time is 0 by default, at: 'time = «EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import Self
 
-    from .everyday import EventBroker
+    from .everyday import EverydayEventBroker
 
 __all__ = ["DeprecatedConsumer", "DeprecatedTopic", "Letter"]
 
@@ -59,7 +59,7 @@ class _Child(Generic[Payload]):
     """
 
     _handle: int
-    _broker: EventBroker[Payload]
+    _broker: EverydayEventBroker[Payload]
     _name: str
     _raise_closed: Callable[..., NoReturn]
 
@@ -71,7 +71,7 @@ class DeprecatedTopic(_Child[Payload]):
         """Deprecated: use EventBroker.publish_many, which does the same."""
         if not self._handle:
             self._raise_closed()
-        public = self._broker._get_public_class()
+        public: type[EverydayEventBroker[Payload]] = self._broker._get_public_class()
         return public.publish_many(self._broker, self._name, messages)
 
 
@@ -84,5 +84,5 @@ class DeprecatedConsumer(_Child[Payload]):
         """Deprecated: use EventBroker.ack_many, which does the same."""
         if not self._handle:
             self._raise_closed()
-        public = self._broker._get_public_class()
+        public: type[EverydayEventBroker[Payload]] = self._broker._get_public_class()
         return public.ack_many(self._broker, self._name, *self._names, positions)

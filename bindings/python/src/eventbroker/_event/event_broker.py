@@ -1,11 +1,8 @@
 """EventBroker: topics of bounded partitions that consumer groups read.
 
 This file opens and closes a broker, and makes its Topic handles. The other methods are inherited
-from a chain of classes, one for each group of the manual: everyday.py extends operators.py, which
-extends low_level.py.
-
-All these classes are called EventBroker, because Python and type checkers name the defining class
-in their messages: "EventBroker.send() missing 1 required positional argument".
+from a chain of classes: everyday.py extends advanced.py, which extends specified.py. That file has
+the eight calls of the specification.
 """
 
 from __future__ import annotations
@@ -20,7 +17,6 @@ from eventbroker._calls.background_call import arun, run
 from eventbroker._calls.broker import raise_closed
 from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerate
-from eventbroker._native.constants import EVENT_DEFAULT_PAYLOAD
 from eventbroker._native.structs import EventOptions
 from eventbroker._values.argument import Duration, check_int, encode
 from eventbroker._values.file import encode_file_options, encode_file_path
@@ -28,8 +24,8 @@ from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 
-from . import everyday
 from .address import encode_at_options, open_path_like
+from .everyday import EverydayEventBroker
 from .producer_record import ProducerRecord
 from .topic import Topic
 
@@ -39,13 +35,14 @@ if TYPE_CHECKING:
     from typing_extensions import Unpack
 
     from eventbroker._calls.broker import ConnectOptions
+    from eventbroker._native.constants import EVENT_DEFAULT_PAYLOAD
     from eventbroker._values.file import FileOptions, FilePath, Sync
 
     from .address import AtOptions, OptionalPath
 
 
 @accelerate(BrokerRecord, Position, Duplicate, ProducerRecord)
-class EventBroker(everyday.EventBroker[Payload]):
+class EventBroker(EverydayEventBroker[Payload]):
     """Topics of records that groups of workers handle: in memory, in a file or on a cluster.
 
     >>> def bill(record):
@@ -208,55 +205,29 @@ class EventBroker(everyday.EventBroker[Payload]):
         """Do the same as at for asyncio: `async with await EventBroker.aat(...)`."""
         return await arun(partial(cls.at, address, **options, binary=binary), cls.close)
 
-    @overload
-    def __init__(
-        self: EventBroker[str],
-        capacity_per_partition: int,
-        *,
-        max_payload: int = EVENT_DEFAULT_PAYLOAD,
-        binary: Literal[False] = False,
-        kafka_limits: bool = False,
-        max_bytes: int | None = 0,
-    ) -> None: ...
-    @overload
-    def __init__(
-        self: EventBroker[bytes],
-        capacity_per_partition: int,
-        *,
-        max_payload: int = EVENT_DEFAULT_PAYLOAD,
-        binary: Literal[True],
-        kafka_limits: bool = False,
-        max_bytes: int | None = 0,
-    ) -> None: ...
-    def __init__(
-        self,
-        capacity_per_partition: int,
-        *,
-        max_payload: int = EVENT_DEFAULT_PAYLOAD,
-        binary: bool = False,
-        kafka_limits: bool = False,
-        max_bytes: int | None = 0,
-    ) -> None:
-        """Low-level: create a broker in memory, with small limits and without the defaults of at.
+    if TYPE_CHECKING:  # mypy infers the payload only from overloads in this class
 
-        Args:
-            capacity_per_partition: how many records a partition can hold, from 1
-                through 1,000.
-            max_payload: maximum length of a payload in UTF-8 bytes, from 1 through
-                1,048,576. 0 means the default.
-            binary: whether payloads, keys and the values of headers are bytes instead of
-                str. They may then have any content.
-            kafka_limits: whether a partition can hold up to 2,147,483,647 records, and
-                names can have 249 characters, also dots, like those of Kafka's topics.
-            max_bytes: while the records and dead letters of all topics have at least this many
-                bytes, the broker is full. 0 and None mean no limit.
-
-        Raises:
-            ValueError: an argument is out of range.
-        """
-        capacity = check_int("capacity_per_partition", capacity_per_partition)
-        create = (abi.event_close, abi.event_new, capacity)
-        self._create_broker(*create, max_payload, binary, kafka_limits, max_bytes)
+        @overload
+        def __init__(
+            self: EventBroker[str],
+            capacity_per_partition: int,
+            *,
+            max_payload: int = EVENT_DEFAULT_PAYLOAD,
+            binary: Literal[False] = False,
+            kafka_limits: bool = False,
+            max_bytes: int | None = 0,
+        ) -> None: ...
+        @overload
+        def __init__(
+            self: EventBroker[bytes],
+            capacity_per_partition: int,
+            *,
+            max_payload: int = EVENT_DEFAULT_PAYLOAD,
+            binary: Literal[True],
+            kafka_limits: bool = False,
+            max_bytes: int | None = 0,
+        ) -> None: ...
+        def __init__(self, *arguments: Any, **options: Any) -> None: ...
 
     @overload
     @classmethod

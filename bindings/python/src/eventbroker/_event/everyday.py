@@ -1,9 +1,8 @@
-"""The everyday calls of EventBroker, such as create, send and serve."""
+"""The everyday calls of EventBroker, such as send and serve. specified.py has create."""
 
 from __future__ import annotations
 
 import warnings
-from collections.abc import Iterable  # noqa: TC003 - for typing.get_type_hints
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
@@ -13,7 +12,7 @@ from eventbroker._calls.broker import raise_closed
 from eventbroker._calls.buffer import read_failures
 from eventbroker._calls.send_queue import send_queues
 from eventbroker._calls.wait import this_thread
-from eventbroker._native import abi, log
+from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerated
 from eventbroker._native.constants import (
     EVENT_FORGET_LATE,
@@ -37,7 +36,6 @@ from eventbroker._values.argument import (
     unwrap_duration,
     unwrap_time,
 )
-from eventbroker._values.batch import encode_groups
 from eventbroker._values.file import encode_file_path
 from eventbroker._values.json_payload import write_json
 from eventbroker._values.payload import Payload
@@ -49,9 +47,9 @@ from eventbroker._values.rules import (
     OMITTED_ORDER,
 )
 
-from . import operators
-from .operators import encode_id
+from .advanced import AdvancedEventBroker, encode_id
 from .ordered_call import CallForId, in_order, must_queue
+from .public_names import with_public_names
 from .send import RecordSending, try_plain
 from .send_id import IdBatchSending, IdSending
 from .send_many import BatchSending, encode_records
@@ -79,33 +77,9 @@ _FOREIGN_LOOP = (
 )
 
 
-class EventBroker(operators.EventBroker[Payload]):
+@with_public_names
+class EverydayEventBroker(AdvancedEventBroker[Payload]):
     """Adds the everyday methods. event_broker.py has the public class."""
-
-    def create(
-        self, topic: str, partition_count: int | None = None, *, groups: Iterable[str] = ()
-    ) -> bool:
-        """Add a topic and its groups, unless they exist. Every process may call it when it starts.
-
-        Args:
-            topic: the name of the topic.
-            partition_count: from 1 through 64. None means 1 for a new topic. If a topic in a file
-                or a cluster has another number than this, the log gets a warning, once.
-            groups: up to 1,024 names of consumer groups. The topic keeps each record until all its
-                groups have handled it. Missing groups are created as by create_group.
-
-        Returns:
-            True, or False if the topic exists.
-
-        Raises:
-            ValueError: a name is malformed, or a number is out of range.
-        """
-        names = self._encode(topic)
-        count = 0 if partition_count is None else check_int("partition_count", partition_count)
-        frame = encode_groups(groups)
-        if partition_count is not None and not (count and frame):  # create_with would accept 0
-            return log.call(call, abi.event_create_with_log, *names, count) == 1
-        return log.call(call, abi.event_create_with, *names, count, frame, len(frame)) == 1
 
     def send(
         self,
@@ -749,7 +723,6 @@ class EventBroker(operators.EventBroker[Payload]):
         data = encode_file_path(path)
         call(abi.event_backup, handle, data, len(data))
 
-    acreate = awaitable(create)
     acancel = awaitable(cancel, in_order(CallForId))
     afailures = awaitable(failures)
     aredeliver = awaitable(redeliver)
@@ -761,7 +734,7 @@ class EventBroker(operators.EventBroker[Payload]):
 
 
 def _try_converted(
-    broker: EventBroker[Any],
+    broker: EverydayEventBroker[Any],
     record: tuple[Any, ...],
     timeout: Duration | None,
     id: str | None,

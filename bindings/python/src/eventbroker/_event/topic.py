@@ -54,8 +54,8 @@ from eventbroker._values.record import BrokerRecord
 
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
 from .everyday import try_send
-from .low_level import give_back
 from .ordered_call import Publish, in_order
+from .specified import give_back
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
@@ -65,7 +65,7 @@ if TYPE_CHECKING:
 
     from eventbroker._values.consumer_record import Settlement
 
-    from .everyday import EventBroker
+    from .everyday import EverydayEventBroker
     from .producer_record import ProducerRecords
     from .send import Headers
 
@@ -76,7 +76,7 @@ _PERSISTENT_ERRORS = (ClosedError, DamagedError, DiskFullError, StorageError, Va
 class Child(Owner, Generic[Payload]):
     """Base class of Topic and Consumer, which are closed together with their broker."""
 
-    _broker: EventBroker[Payload]  # keeps the broker open
+    _broker: EverydayEventBroker[Payload]  # keeps the broker open
     _name: str  # of the topic
     _free: Callable[[int], int]
 
@@ -87,7 +87,11 @@ class Child(Owner, Generic[Payload]):
 
     @classmethod
     def _of(
-        cls, broker: EventBroker[Payload], topic: str, new: Callable[..., int], *arguments: Any
+        cls,
+        broker: EverydayEventBroker[Payload],
+        topic: str,
+        new: Callable[..., int],
+        *arguments: Any,
     ) -> Self:
         """Return a new object that owns the handle which new(*arguments, address) makes."""
         if broker._handle >= CONNECTED and needs_executor(broker._handle):

@@ -1,10 +1,14 @@
-"""The calls of EventBroker for operators, which inspect and repair topics and groups."""
+"""The calls of EventBroker that few programs need: those for operators, then low-level ones."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable  # noqa: TC003 - for typing.get_type_hints
+from ctypes import byref, c_int64, c_uint8, c_uint64, sizeof
+from functools import partial
 from typing import TYPE_CHECKING, Any
+from weakref import WeakValueDictionary
 
-from eventbroker._calls.awaitable import awaitable
+from eventbroker._calls.awaitable import awaitable, wait_in_slices
 from eventbroker._calls.background_call import call
 from eventbroker._calls.broker import raise_closed
 from eventbroker._calls.buffer import (
@@ -14,32 +18,62 @@ from eventbroker._calls.buffer import (
     read_delayed,
     read_failures,
 )
+from eventbroker._calls.wait import call_and_wait, get_slice
 from eventbroker._native import abi
-from eventbroker._values.argument import Duration, Time, check_int, encode, round_up
-from eventbroker._values.batch import encode_after, encode_deliveries
+from eventbroker._native.constants import EVENT_MAX_PAYLOAD, TIMED_OUT
+from eventbroker._native.ffi import check
+from eventbroker._native.structs import EventRules
+from eventbroker._values.argument import (
+    Duration,
+    Time,
+    check_int,
+    encode,
+    encode_reason,
+    encode_time,
+    round_up,
+    to_milliseconds,
+)
+from eventbroker._values.batch import (
+    encode_after,
+    encode_deliveries,
+    encode_messages,
+    encode_positions,
+    encode_settlement,
+)
 from eventbroker._values.description import read_description, read_names
 from eventbroker._values.details import read_details
+from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.result_reader import ResultReader
 from eventbroker._values.results import read_history, read_pending_record
+from eventbroker._values.rules import OMITTED_DURATION, OMITTED_ORDER, encode_order, encode_rules
 from eventbroker._values.start import encode_start
 
-from . import low_level
-from .ordered_call import CallForId, EndDelays, in_order
+from .ordered_call import CallForId, EndDelays, OrderedCall, in_order
+from .public_names import with_public_names
+from .specified import SpecifiedEventBroker
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from eventbroker._native.owner import Owner
     from eventbroker._values.batch import Deliveries
-    from eventbroker._values.consumer_record import ConsumerRecord, DelayedRecord, Failure
+    from eventbroker._values.consumer_record import (
+        ConsumerRecord,
+        DelayedRecord,
+        Failure,
+        Settlement,
+    )
     from eventbroker._values.description import TopicDescription
     from eventbroker._values.details import TopicDetails
     from eventbroker._values.results import PendingRecord, TopicHistory
+    from eventbroker._values.rules import Order
     from eventbroker._values.start import Start
 
 
-class EventBroker(low_level.EventBroker[Payload]):
-    """Adds the methods that are marked "For operators". event_broker.py has the public class."""
+@with_public_names
+class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
+    """Adds methods for operators, and low-level ones. event_broker.py has the public class."""
 
     def delete_group(self, topic: str, group: str) -> bool:
         """For operators: delete a consumer group with its members and its progress.
@@ -441,6 +475,191 @@ class EventBroker(low_level.EventBroker[Payload]):
         name = names[1].decode()
         return call_with_buffer(abi.event_delayed, arguments, read_delayed, name, self._binary)
 
+    def create_group(
+        self, topic: str, group: str, order: Order = OMITTED_ORDER, *, start: Start | None = None
+    ) -> bool:
+        """Low-level: create a consumer group with an order or a start. Otherwise create is enough.
+
+        The topic keeps its records for the group, so call it before you send. A group that starts
+        later misses the records that all other groups have read, unless it has a start and the
+        topic keeps them; see retain. If some of these are not settled, a warning has their number.
+
+        Args:
+            topic: the name of the topic.
+            group: the name of the group.
+            order: which records the group handles one after the other: those of a "partition", or
+                only those with the same "key". By key, a record that is slow or fails holds back
+                only its key, and any member takes any record; poll then returns nothing. The call
+                that creates a group fixes its order. If you omit it, a broker from at takes the
+                order of the group, and "key" for a new group. Other brokers take "partition".
+            start: where a new group begins: "oldest", "end" or a time; see seek_to. None means at
+                the earliest record that is not in the history.
+
+        Returns:
+            True, or False if the group exists; then nothing changes.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, start is out of range, or the
+                group has another order.
+        """
+        names = self._encode(topic, group)
+        if start is None:
+            return call(abi.event_create_group, *names, encode_order(order)) == 1
+        at = encode_start(start)
+        return call(abi.event_create_group_at, *names, at, encode_order(order)) == 1
+
+    def join_with(
+        self,
+        topic: str,
+        group: str,
+        member: str,
+        *,
+        max_attempts: int = 0,
+        backoff: Duration = 0,
+        max_backoff: Duration = OMITTED_DURATION,
+        jitter: bool = False,
+        hand_over: Duration = OMITTED_DURATION,
+        order: Order = OMITTED_ORDER,
+    ) -> list[int]:
+        """Low-level: join as a new member, with the rules that ConsumerRecord.fail follows.
+
+        If a partition moves to another member with rules, the delivery of a record that
+        Consumer.next has returned goes on, and the new owner waits for it.
+
+        Args:
+            topic: the name of the topic.
+            group: the name of the group.
+            member: the name of the new member.
+            max_attempts: see consume. A retry in the last attempt also makes a dead letter.
+            backoff: see consume.
+            max_backoff: where the doubling ends. Omitting it or 0 means 10 seconds, or backoff if
+                that is longer.
+            jitter: whether each back-off is shortened by up to a half.
+            hand_over: for how many seconds after its beginning a delivery may hold up a new owner,
+                up to 86,400. Omitting it or 0 means 300.
+            order: see create_group. By key, partitions have no owners, so the result is empty.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, a rule is out of range, the
+                group has another order, or the member is already in the group.
+        """
+        names = self._encode(topic, group, member)
+        owned = c_uint64()
+        shared = encode_rules(max_attempts, backoff, max_backoff, jitter, order)
+        rules = EventRules(sizeof(EventRules), **shared)
+        rules.hand_over_ms = to_milliseconds("hand_over", hand_over)
+        call(abi.event_join_with, *names, byref(rules), byref(owned))
+        return to_partitions(owned.value)
+
+    def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
+        """Low-level: publish up to 1,024 payloads atomically.
+
+        Args:
+            topic: the topic of all messages.
+            messages: pairs of partition and payload.
+
+        Returns:
+            For each message what publish returns: its offset, or -1 if the partition
+            was full.
+
+        Raises:
+            ValueError: the topic does not exist, there are too many messages, or one
+                is wrong; then none is published. The error names the index of the
+                wrong message.
+        """
+        handle = self._handle or raise_closed()
+        t = encode("topic", topic)
+        data, count = encode_messages(
+            messages, self._binary, self._max_payload or EVENT_MAX_PAYLOAD
+        )
+        offsets = (c_int64 * count)()
+        call(abi.event_publish_many, handle, t, len(t), data, len(data), count, offsets)
+        return offsets[:]
+
+    def ack_many(
+        self, topic: str, group: str, member: str, positions: Iterable[tuple[int, int]]
+    ) -> list[bool]:
+        """Low-level: acknowledge up to 1,024 records atomically.
+
+        Args:
+            topic: the topic of all records.
+            group: the consumer group.
+            member: the member to which poll returned the records.
+            positions: pairs of partition and offset.
+
+        Returns:
+            For each record what ack returns.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, there are too
+                many positions, or one is wrong; then none is acknowledged. The error
+                names the index of the wrong position.
+        """
+        handle = self._handle or raise_closed()
+        t = encode("topic", topic)
+        g = encode("group", group)
+        m = encode("member", member)
+        data, count = encode_positions(positions)
+        acked = (c_uint8 * count)()
+        names = (t, len(t), g, len(g), m, len(m))
+        call(abi.event_ack_many, handle, *names, data, count, acked)
+        return [one == 1 for one in acked]
+
+    def settle_with(
+        self,
+        topic: str,
+        group: str,
+        member: str,
+        settlement: Settlement | ConsumerRecord[Payload],
+        reason: str,
+        now: Time | None = None,
+    ) -> int:
+        """Low-level: settle one delivery like Consumer.next, with a reason for a dead letter.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            member: the member that has taken the record.
+            settlement: for example record.reject().
+            reason: what failures returns. Only its first 512 bytes are kept.
+            now: see Consumer.next_at. None means the current time.
+
+        Returns:
+            The result of the settlement; see Taken.settled.
+
+        Raises:
+            ValueError: the topic does not exist, the member is not in the group, or the settlement
+                or now is out of range.
+        """
+        names = self._encode(topic, group, member)
+        fields = (c_int64 * 5)(*encode_settlement(settlement))
+        text = encode_reason(reason)
+        at = -1 if now is None else encode_time("now", now)
+        call(abi.event_settle_with, *names, fields, text, len(text), at)
+        return int(fields[-1])
+
+    def wait_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
+        """Low-level: wait until each record of a group is acknowledged or a dead letter.
+
+        Use it in tests, after you have published something and before you check what your
+        workers did with it. Prefer Service.wait_idle, which also raises the failure of a handler.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            timeout: how many seconds to wait, up to 86,400. None means without limit.
+
+        Raises:
+            TimedOutError: the time is over. The message says what is left.
+            ValueError: the topic or the group does not exist, or timeout is out of range.
+        """
+        check(call_and_wait(abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
+
+    async def await_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
+        """Low-level: do the same as wait_idle for asyncio: other tasks run while this one waits."""
+        longest = get_slice(self._handle)
+        await wait_in_slices(partial(self.wait_idle, topic, group), timeout, longest)
+
     adelete_group = awaitable(delete_group)
     adelete_topic = awaitable(delete_topic)
     aforget = awaitable(forget, in_order(CallForId))
@@ -467,6 +686,17 @@ class EventBroker(low_level.EventBroker[Payload]):
     apending = awaitable(pending)
     apeek = awaitable(peek)
     adelayed = awaitable(delayed)
+    acreate_group = awaitable(create_group)
+    ajoin_with = awaitable(join_with)
+    apublish_many = awaitable(publish_many, in_order(OrderedCall))
+    aack_many = awaitable(ack_many)
+    asettle_with = awaitable(settle_with)
+
+    def _children(self) -> WeakValueDictionary[int, Owner]:
+        """Return the open Topic and Consumer objects by their handles."""
+        children: WeakValueDictionary[int, Owner]
+        children = self.__dict__.setdefault("_open_children", WeakValueDictionary())
+        return children
 
 
 def encode_id(id: str) -> tuple[bytes, int]:
