@@ -312,6 +312,25 @@ func TestLostPage_ManyCostOneStopAndNoRepair(t *testing.T) {
 	})
 }
 
+// compareIndex may drop the state after follow has asked for a recovery, and before recoverLoss takes the lock.
+func TestLostPage_ADroppedStateIsLoadedAndNotRecovered(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b := w.connectRoomy()
+		publishNumbered(b, 1)
+		w.checkpoint(64)
+		require.NoError(t, b.Close())
+		r := w.replicas[0].Load()
+		r.kill()
+		w.replicas[1].Load().kill()
+		r.missing = missingPage{pages.Sorted(w.pages.all())[0], r.state.Position + 1}
+		r.dropState()
+
+		w.pages.beforeEach("index", func() { t.Error("a recovery has begun with an empty state") })
+		require.ErrorIs(t, r.recoverLoss(t.Context()), mustReload)
+		assert.Zero(t, r.missing)
+	})
+}
+
 func TestLostSnapshots_CostOnlyThePagesOutsideTheCache(t *testing.T) {
 	for _, isCached := range []bool{true, false} {
 		inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {

@@ -5,14 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
+	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
+	"github.com/stretchr/testify/assert"
 )
 
 // A pageStore adds pages to the log of a world.
@@ -143,4 +147,18 @@ func (w *world) compareReplicas() error {
 		return fmt.Errorf("the replicas differ: %v, %v\n%s", a, b, w.logged.String())
 	}
 	return nil
+}
+
+// newIdleReplica returns a replica that does not run, so that a test can make its steps in the order of a race.
+func newIdleReplica() (*Replica, *pageStore) {
+	store := &pageStore{world: &world{}, byName: map[string][]byte{}}
+	return NewReplica(store, ReplicaOptions{Logger: slog.New(slog.DiscardHandler)}), store
+}
+
+// applyNext gives an idle replica the next entry of its log.
+func applyNext(t *testing.T, r *Replica, b protocol.Batch) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	e := Entry{Position: r.state.Position + 1, Time: time.Now(), Data: protocol.Encode(protocol.PagesLevel, b)}
+	assert.NoError(t, r.apply(t.Context(), e))
 }

@@ -71,7 +71,15 @@ func (r *Replica) waitForWork(ctx context.Context) bool {
 	return false
 }
 
-// nextBatch takes the oldest request from the queue, and later ones of the same level.
+// nextBatch returns the next entry, and a channel that is closed when the replica has applied it. The entry is the
+// first of these that is due:
+//
+//  1. A probe, while the replica is behind an entry that needs a missing page.
+//  2. A change of space, or a hold of the moves, if the replica is healthy.
+//  3. The order of a checkpoint, if the replica is healthy.
+//  4. A probe, if the replica is unhealthy and has no request.
+//  5. The oldest request of the queue, with the later ones of its level that fit. Without a request, the entry only
+//     advances the time.
 func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -159,6 +167,7 @@ func (r *Replica) requeue(serial uint64) bool {
 		return false
 	}
 	delete(r.pendingBatches, serial)
+	// A client waits only for its newest request, and a second request would need more room on the full servers.
 	r.queue = append(slices.DeleteFunc(refused.requests, func(old pending) bool {
 		return slices.ContainsFunc(r.queue, func(p pending) bool { return p.request.Client == old.request.Client })
 	}), r.queue...)

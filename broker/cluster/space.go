@@ -161,6 +161,7 @@ func (m *spaceManager) tryToResume(ctx context.Context, fullAt uint64, wanted in
 		m.shortage = shortage{since, until, m.pager.index.Older.Bytes - min(lacking, m.pager.index.Older.Bytes/2)}
 	}
 	hasChange := lacking == 0 || mayShed
+	// Another replica may have changed FullAt during the test. This change would then never count, and stay pending.
 	if err == nil && m.state.FullAt == fullAt && hasChange {
 		m.nextChange = &protocol.SpaceChange{After: fullAt, IsFull: lacking > 0, Shed: lacking}
 		m.queued.raise()

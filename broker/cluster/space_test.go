@@ -521,3 +521,46 @@ func TestSpace_ARepetitionMayCountAsTheFirstRequest(t *testing.T) {
 		assert.Empty(t, results, "so the client makes its calls again")
 	})
 }
+
+// A change that follows an outdated FullAt would never count. So it would stay pending, and the replica would go on
+// refusing sends.
+func TestSpace_AnAttemptToResumeYieldsToAnotherReplicasChange(t *testing.T) {
+	for _, isOvertaken := range []bool{false, true} {
+		r, store := newIdleReplica()
+		applyNext(t, r, protocol.Batch{Space: &protocol.SpaceChange{IsFull: true}})
+		fullAt := r.state.FullAt
+		resume := &protocol.SpaceChange{After: fullAt}
+		if isOvertaken { // while the replica tests for room, without its lock
+			store.beforeEach("put", sync.OnceFunc(func() { applyNext(t, r, protocol.Batch{Space: resume}) }))
+		}
+		must(r.space.reserve.list(t.Context()))
+		require.NoError(t, r.space.tryToResume(t.Context(), fullAt, 1000))
+		if isOvertaken {
+			assert.False(t, r.space.refusesSends())
+		} else {
+			assert.Equal(t, resume, r.space.nextChange)
+		}
+	}
+}
+
+// Otherwise each refusal would make the next entry larger, although the servers are full.
+func TestSpace_ARefusedRequestYieldsToItsClientsNewerRequest(t *testing.T) {
+	r, _ := newIdleReplica()
+	applyNext(t, r, protocol.Batch{})
+	handle := func(client uint64, data string) {
+		request := protocol.Request{Kind: protocol.OpenRequest, Client: client, Number: 1, Data: []byte(data)}
+		r.Handle(protocol.Encode(codec.Latest, request), func([]byte) {})
+	}
+	handle(1, "refused, and then repeated")
+	handle(2, "refused")
+	r.nextBatch(1)
+	handle(1, "newer")
+	require.True(t, r.requeue(1))
+
+	entry, _ := r.nextBatch(2)
+	var logged []string
+	for _, request := range must(protocol.DecodeBatch(codec.Latest, entry)).Requests {
+		logged = append(logged, string(request.Data))
+	}
+	assert.Equal(t, []string{"refused", "newer"}, logged)
+}
