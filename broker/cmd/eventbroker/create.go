@@ -29,6 +29,7 @@ type createFlags struct {
 	newBroker  bool
 	capacity   int
 	limits     broker.Options
+	settings   *pflag.FlagSet // the flags for capacity and limits, which only a new broker takes
 	given      func(flag string) bool
 }
 
@@ -43,21 +44,8 @@ type createPlan struct {
 	start     *event.Start // nil without --start
 }
 
-// A creation says whether create has made a topic or a group, or has found it.
-type creation struct {
-	Name    string `json:"name"`
-	Created bool   `json:"created"`
-}
-
-// A windowChange has the id window of a topic after and before create, in milliseconds.
-type windowChange struct {
-	Now     int64 `json:"ms"`
-	Earlier int64 `json:"earlier_ms"`
-}
-
 func (a *app) createCommand() *cobra.Command {
 	var f createFlags
-	settings := pflag.NewFlagSet("", pflag.ContinueOnError)
 	cmd := &cobra.Command{
 		Use:   "create BROKER TOPIC [GROUP...]",
 		Short: "create a topic or groups",
@@ -85,7 +73,7 @@ warns if the new group misses records that such a group has not settled.
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			h, err := parseHome(args[0])
-			settings.VisitAll(func(flag *pflag.Flag) {
+			f.settings.VisitAll(func(flag *pflag.Flag) {
 				if flag.Changed && !f.newBroker && !f.likeAt {
 					err = usagef("--%s needs --new-broker or --like-at; "+
 						"to change the settings of a broker, see eventbroker copy", flag.Name)
@@ -98,7 +86,15 @@ warns if the new group misses records that such a group has not settled.
 			return a.create(cmd.Context(), h, &f, args[1], args[2:])
 		},
 	}
+	f.add(cmd)
+	return cmd
+}
+
+// add declares the flags, in the order of the help.
+func (f *createFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
+	settings := pflag.NewFlagSet("", pflag.ContinueOnError)
+	f.settings = settings
 	f.given = flags.Changed
 	flags.BoolVar(&f.likeAt, "like-at", false, `create all that is missing, with the defaults of "at"`)
 	flags.IntVar(&f.partitions, "partitions", 0,
@@ -124,27 +120,14 @@ warns if the new group misses records that such a group has not settled.
 	_ = cmd.RegisterFlagCompletionFunc("order",
 		cobra.FixedCompletions([]string{"partition", "key"}, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("start", completeStart)
-	return cmd
 }
 
+// create validates as much as it can before each change, so that a mistake leaves nothing half made.
 func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, groups []string) error {
-	order := event.Order(strings.ToLower(strings.TrimSpace(f.order)))
-	if order != event.ByPartition && order != event.ByKey {
-		return usagef("--order must be partition or key")
-	}
-	if f.likeAt && !f.given("order") {
-		order = ""
-	}
-	if f.likeAt && !f.given("partitions") {
-		f.partitions = 1
-	}
-	if err := checkLongDuration("id-window", f.idWindow); err != nil {
+	plan := createPlan{topic: topic, groups: groups}
+	if err := plan.readFlags(f); err != nil {
 		return err
 	}
-	if err := f.retention.check(); err != nil {
-		return err
-	}
-	plan := createPlan{topic: topic, groups: groups, order: order}
 	if f.given("start") {
 		if len(groups) == 0 {
 			return usagef("--start needs a GROUP")
@@ -160,36 +143,62 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 		return err
 	}
 	defer b.Close() //nolint:errcheck // always nil
-	t, err := findTarget(b, h, []string{topic})
-	missing := errors.As(err, new(*nameError))
-	switch {
-	case missing && !f.given("partitions") && !f.likeAt:
-		what := "the topic " + topic
-		if len(groups) > 0 {
-			what += " with the groups " + strings.Join(groups, ", ")
-		}
-		return fmt.Errorf("%w\nTo create %s, add --partitions N or --like-at", err, what)
-	case missing:
-	case err != nil:
+	existing, err := plan.findTopic(b, h, f)
+	if err != nil {
 		return err
-	case f.given("partitions") && f.partitions != t.status.Partitions:
-		return usagef("%s exists with %s; to change that, see eventbroker copy --partitions", topic,
-			figure.Count(t.status.Partitions, "partition"))
 	}
+	// The broker's limits decide which names are valid. A wrong group must be noticed before the topic is created.
 	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
 		return err
-	}
-	plan.isMissing = missing
-	if !missing {
-		plan.status = t.status
 	}
 	if err := a.confirmCreate(ctx, h, b.Options(), f, &plan); err != nil {
 		return err
 	}
-	if !missing && plan.start != nil {
-		a.warnOfGap(t, *plan.start)
+	if !plan.isMissing && plan.start != nil {
+		a.warnOfGap(existing, *plan.start)
 	}
 	return a.createMissing(b, f, &plan)
+}
+
+// readFlags validates the flags that need neither the broker nor the clock, and fills in the defaults of --like-at.
+func (p *createPlan) readFlags(f *createFlags) error {
+	p.order = event.Order(strings.ToLower(strings.TrimSpace(f.order)))
+	if p.order != event.ByPartition && p.order != event.ByKey {
+		return usagef("--order must be partition or key")
+	}
+	if f.likeAt && !f.given("order") {
+		p.order = "" // as in a program: an existing group may have any order, and a new group is ordered by key
+	}
+	if f.likeAt && !f.given("partitions") {
+		f.partitions = 1
+	}
+	if err := checkLongDuration("id-window", f.idWindow); err != nil {
+		return err
+	}
+	return f.retention.check()
+}
+
+// findTopic completes the plan with the state of the topic. It returns nil if the topic is missing and may be created.
+func (p *createPlan) findTopic(b *event.Broker, h home, f *createFlags) (*target, error) {
+	t, err := findTarget(b, h, []string{p.topic})
+	p.isMissing = errors.As(err, new(*nameError))
+	switch {
+	case p.isMissing && !f.given("partitions") && !f.likeAt: // the name may be mistyped
+		what := "the topic " + p.topic
+		if len(p.groups) > 0 {
+			what += " with the groups " + strings.Join(p.groups, ", ")
+		}
+		return nil, fmt.Errorf("%w\nTo create %s, add --partitions N or --like-at", err, what)
+	case p.isMissing:
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case f.given("partitions") && f.partitions != t.status.Partitions:
+		return nil, usagef("%s exists with %s; to change that, see eventbroker copy --partitions", p.topic,
+			figure.Count(t.status.Partitions, "partition"))
+	}
+	p.status = t.status
+	return t, nil
 }
 
 // confirmCreate completes the plan with the retention, and asks once if the topic would lose ids or records.
@@ -222,79 +231,21 @@ func (a *app) confirmCreate(
 }
 
 // createMissing makes the changes of create, and reports them.
-func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) (err error) {
-	topic := plan.topic
-	var done []creation // the topic, and then the groups
-	var text []string
-	add := func(noun, name string, created bool) {
-		format := "The %s %s exists already."
-		if created {
-			format = "Created the %s %s."
-		}
-		done = append(done, creation{name, created})
-		text = append(text, fmt.Sprintf(format, noun, name))
+func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) error {
+	c := creator{broker: b, flags: f, plan: plan, result: map[string]any{}}
+	err := c.createTopic()
+	if err == nil {
+		err = c.createGroups()
 	}
-	created := false
-	if plan.isMissing {
-		if created, err = b.Create(topic, f.partitions); err != nil {
-			return err
-		}
+	if err == nil {
+		a.report(c.result, "%s", c.text())
 	}
-	add("topic", topic, created)
-	result := map[string]any{}
-	if f.given("id-window") {
-		earlier, err := b.SetIDWindow(topic, f.idWindow)
-		if err != nil {
-			return fmt.Errorf("--id-window: %w\n%s", err, text[0])
-		}
-		result["id_window"] = windowChange{f.idWindow.Milliseconds(), earlier.Milliseconds()}
-		line := fmt.Sprintf("Its id window is %s", f.idWindow)
-		if !created && earlier != f.idWindow {
-			line += fmt.Sprintf(", and was %s", earlier)
-		}
-		text = append(text, line+".")
+	// The warnings also hold after a failure, because the groups before the failed one stay.
+	for _, warning := range slices.Backward(c.warnings) {
+		a.warn("%s", warning)
 	}
-	if f.retention.isGiven() {
-		if _, err := b.Retain(topic, plan.retention); err != nil {
-			return fmt.Errorf("%w\n%s", err, strings.Join(text, "\n"))
-		}
-		result["retention"] = map[string]int64{
-			"duration_ms": plan.retention.Duration.Milliseconds(), "max_bytes": plan.retention.MaxBytes,
-		}
-		text = append(text, "It "+describeRetention(plan.retention)+".")
-	}
-	for _, group := range plan.groups {
-		if plan.start == nil {
-			created, err = b.CreateGroup(topic, group, plan.order)
-		} else {
-			created, err = b.CreateGroupAt(topic, group, *plan.start, plan.order)
-		}
-		if err != nil {
-			return fmt.Errorf("group %s: %w\n%s", group, err, strings.Join(text, "\n"))
-		}
-		add("group", group, created)
-		if created && !f.likeAt && !f.given("order") && slices.ContainsFunc(plan.status.Groups, isByKey) {
-			defer a.warn("%s is ordered by partition, unlike other groups of %s, so one failing record holds up its "+
-				"whole partition\nFor order by key, delete the group, and create it with --order key. "+
-				"--order partition avoids this warning.", group, topic)
-		}
-		if plan.start != nil && !created {
-			defer a.warn("--start has not moved %s, because the group exists; see eventbroker seek", group)
-		}
-	}
-	if s := plan.start; s != nil && *s != event.Oldest && *s != event.End {
-		result["time"] = time.UnixMilli(int64(*s)).UTC()
-	}
-	result["topic"] = done[0]
-	result["groups"] = done[1:]
-	a.report(result, "%s", strings.Join(text, "\n"))
-	if f.given("order") && len(plan.groups) == 0 {
-		a.warn("--order has had no effect, because an order belongs to a group, and no GROUP is given")
-	}
-	return nil
+	return err
 }
-
-func isByKey(g event.GroupStatus) bool { return g.Order == event.ByKey }
 
 func checkNames(limits broker.Limits, topic string, groups []string) error {
 	err := limits.CheckName("topic", topic)
