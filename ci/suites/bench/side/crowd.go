@@ -20,10 +20,9 @@ import (
 
 // joinCrowd is one process of a crowd. ../experiment/crowd.go describes its arguments, input and output.
 func joinCrowd(queue string, threads int, place, roleAndTopic string) {
-	began = time.Unix(0, 0) // the handler is in another process
 	role, topic, _ := strings.Cut(roleAndTopic, ":")
 	if role == "send" {
-		threads = 0
+		threads = 0 // a sender handles no records
 	}
 	var send func(payload string)
 	switch home, _, _ := strings.Cut(queue, "+"); home {
@@ -35,17 +34,14 @@ func joinCrowd(queue string, threads int, place, roleAndTopic string) {
 		log.Fatalf("there is no queue %q", queue)
 	}
 	socket := os.NewFile(3, "socket")
-	fmt.Fprintln(socket, os.Getpid())
+	fmt.Fprintln(socket, os.Getpid()) // says that this process is ready
 	for lines := bufio.NewScanner(socket); lines.Scan(); {
 		if role == "send" {
 			line := lines.Text()
 			go func() { fmt.Fprintln(socket, sendOnTime(send, line)) }() // the input may end meanwhile
 			continue
 		}
-		mu.Lock()
-		fmt.Fprintln(socket, delays...)
-		delays = nil
-		mu.Unlock()
+		fmt.Fprintln(socket, takeDelays()...)
 	}
 }
 
@@ -53,9 +49,9 @@ func joinCrowd(queue string, threads int, place, roleAndTopic string) {
 func sendOnTime(send func(payload string), line string) (count int) {
 	var due, pause, end time.Duration
 	must(fmt.Sscan(line, &due, &pause, &end))
-	for ; count == 0 || max(due, time.Since(began)) < end; count++ {
-		time.Sleep(due - time.Since(began))
-		send(fmt.Sprintf("%0100d", time.Since(began)))
+	for ; count == 0 || max(due, clock()) < end; count++ {
+		time.Sleep(due - clock())
+		send(timedPayload())
 		due += pause
 	}
 	return count

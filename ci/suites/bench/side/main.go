@@ -22,22 +22,37 @@ import (
 )
 
 var (
-	began   = time.Now()
+	began   = time.Now() // the origin of clock
 	handled atomic.Int64
 	mu      sync.Mutex // guards delays
 	delays  []any
 	counter = allocations // for the third number of an answer
 )
 
+// clock returns the time that a payload carries, and from which its handler computes the delay.
+func clock() time.Duration { return time.Since(began) }
+
+// timedPayload returns 100 digits with the current time.
+func timedPayload() string { return fmt.Sprintf("%0100d", clock()) }
+
 // handle is the handler of every queue. A payload of digits is the time at which it was sent.
 func handle(payload string) {
 	if payload[0] != 'x' {
-		delay := time.Since(began).Nanoseconds() - must(strconv.ParseInt(payload, 10, 64))
+		delay := clock().Nanoseconds() - must(strconv.ParseInt(payload, 10, 64))
 		mu.Lock()
 		delays = append(delays, delay)
 		mu.Unlock()
 	}
 	handled.Add(1)
+}
+
+// takeDelays returns the delays, in nanoseconds, of the records that were handled since the last call.
+func takeDelays() []any {
+	mu.Lock()
+	defer mu.Unlock()
+	taken := delays
+	delays = nil
+	return taken
 }
 
 func main() {
@@ -49,6 +64,7 @@ func main() {
 		defer pprof.StopCPUProfile()
 	}
 	if len(os.Args) == 5 {
+		began = time.Unix(0, 0) // senders and handlers are in different processes, so they need a common origin
 		joinCrowd(os.Args[1], must(strconv.Atoi(os.Args[2])), os.Args[3], os.Args[4])
 		return
 	}
@@ -68,15 +84,14 @@ func main() {
 				send(payload, step)
 			} else {
 				time.Sleep(pause)
-				send(fmt.Sprintf("%0100d", time.Since(began)), step)
+				send(timedPayload(), step)
 			}
 			sent += step
 		}
 		for handled.Load() < int64(sent) {
 			time.Sleep(200 * time.Microsecond)
 		}
-		fmt.Println(append([]any{sent, handled.Load(), counter() - before}, delays...)...)
-		delays = nil
+		fmt.Println(append([]any{sent, handled.Load(), counter() - before}, takeDelays()...)...)
 	}
 }
 
