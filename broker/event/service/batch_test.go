@@ -106,3 +106,89 @@ func TestBatch_IsAcknowledgedAlthoughTheNextRecordIsDamaged(t *testing.T) {
 		assert.Equal(t, []string{"ack 1", "ack 2"}, m.takeSettled())
 	})
 }
+
+func TestBatch_TakesNoRecordAfterAStop(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.add(1)
+		r.Stop()
+		assert.Equal(t, Step{End: true}, nextSlice(r.Service, 0, 1))
+		assert.Empty(t, r.m.made("batch"))
+	})
+}
+
+func TestBatch_FinishesASingleRecordOfAnEarlierCall(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.begin()
+		nextSlice(r.Service, 1, 2)
+		assert.Equal(t, []string{"ack 1"}, r.m.takeSettled())
+	})
+}
+
+// SV-20.
+func TestBatch_ThatHasWaitedIsGivenOutOnlyIfItsRecordsMayStillBeInFlight(t *testing.T) {
+	for name, test := range map[string]struct {
+		kind         string
+		err          error
+		isFull, want bool
+	}{
+		"an outage":                {"settle batch", errOutage, false, true},
+		"the member is gone":       {"settle batch", errFirst, false, false},
+		"a pause":                  {"is paused", errFirst, false, false},
+		"a pause after it is full": {"is paused", errFirst, true, true},
+	} {
+		withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+			r.m.add(1)
+			if test.isFull {
+				time.AfterFunc(tick, func() { r.m.records <- Record{Delivery: 2, Attempt: 1} })
+			}
+			r.m.fails(test.kind, test.err)
+			assert.Equal(t, test.want, r.NextBatch(1, 0, 2, time.Second, Forever, Forever).Batch != nil, name)
+		})
+	}
+}
+
+// SV-21.
+func TestBatch_EndsItsWaitForARecordThatCannotJoin(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.add(1)
+		r.m.during("batch", func() { r.m.fails("batch", ErrAlone) })
+		assert.Len(t, nextSlice(r.Service, 0, 2).Batch, 1)
+	})
+}
+
+func TestBatch_TheEarliestDeadlineComesFirst(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.state.locked(func() {
+			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 3}}, until: time.Now().Add(time.Hour)})
+			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 4}}, until: time.Now().Add(time.Minute)})
+		})
+		assert.Equal(t, []int64{4}, deliveriesOf(nextSlice(r.Service, 0, 2)))
+		assert.Equal(t, time.Hour, took(func() { r.Ready(t.Context()) }), "the deadline of a batch that is gone")
+	})
+}
+
+// SV-31, SV-37.
+func TestBatch_LogsEachLossAndEachFailureOnce(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		for number := range int64(2) {
+			r.m.records <- Record{Delivery: number + 1, Attempt: 1, LastLoss: "lost"}
+		}
+		assert.Equal(t, "record comes again after a lost process", nextSlice(r.Service, 0, 2).Entry.Message)
+		assert.Len(t, r.logged(), 1)
+		r.Finish(1, Fail, "why")
+		nextSlice(r.Service, 0, 2)
+		nextSlice(r.Service, 0, 2)
+		assert.Equal(t, []string{"handler failed"}, r.logged())
+	})
+}
+
+// The member must leave, because otherwise its records would stay in flight.
+func TestBatch_EndsTheLoopIfItsSettlementFindsDamage(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.add(1)
+		nextSlice(r.Service, 0, 1)
+		r.m.fails("settle batch", broker.ErrDamaged)
+		assert.Nil(t, r.Finish(1, Ack, ""))
+		assert.False(t, r.Running())
+	})
+}

@@ -22,3 +22,63 @@ func TestWaits_AreRefusedOnlyInACycle(t *testing.T) {
 	set.end(first)
 	assert.True(t, set.begin(a.newStop(Caller{Service: c, Delivery: 1})))
 }
+
+// SV-05, CL-01.
+func TestWait_WaitsOnlyForACallerThatItNeeds(t *testing.T) {
+	target := New(nil, Group{Broker: 1, HomeID: 1}, Options{})
+	neighbor := New(nil, target.group, Options{})
+	distant := New(nil, Group{Broker: 2, HomeID: 1}, Options{})
+	stranger := New(nil, Group{Broker: 1, HomeID: 1, Name: "other"}, Options{})
+	forEnd := wait{target: target, forEnd: true}
+	forGroup := wait{target: target, forGroup: true}
+	byCallback := *target.newStop(Caller{Service: target, Delivery: CallbackThread})
+	byStranger := *target.newStop(Caller{Service: stranger, Delivery: CallbackThread})
+	in := func(s *Service, delivery int64, holds, inFlight bool) wait {
+		return wait{caller: Caller{Service: s, Delivery: delivery}, holds: holds, inFlight: inFlight}
+	}
+	for name, test := range map[string]struct {
+		w, other wait
+		want     bool
+	}{
+		"an end for its handler":             {forEnd, in(target, 1, true, true), true},
+		"an end for another service":         {forEnd, in(neighbor, 1, true, true), false},
+		"a callback's stop for itself":       {byCallback, in(target, CallbackThread, false, false), false},
+		"a callback's stop for a handler":    {byCallback, in(target, 1, true, true), true},
+		"another callback's stop":            {byStranger, in(target, CallbackThread, false, false), true},
+		"a group for a callback":             {forGroup, in(target, 0, false, false), false},
+		"a group for a settled record":       {forGroup, in(neighbor, 1, true, false), true},
+		"the same in another connection":     {forGroup, in(distant, 1, true, false), false},
+		"its record in another connection":   {forGroup, in(distant, 1, true, true), true},
+		"a group for another group's record": {forGroup, in(stranger, 1, true, true), false},
+	} {
+		assert.Equal(t, test.want, test.w.waitsFor(&test.other), name)
+	}
+	assert.False(t, byStranger.skipsCallback)
+}
+
+func TestWaits_AChainThatEndsElsewhereIsNoCycle(t *testing.T) {
+	a := New(nil, Group{Name: "a"}, Options{})
+	b := New(nil, Group{Name: "b"}, Options{})
+	c := New(nil, Group{Name: "c"}, Options{})
+	set := waitSet{all: map[*wait]bool{}}
+	assert.True(t, set.begin(c.newStop(Caller{Service: b, Delivery: 1})))
+	assert.True(t, set.begin(b.newStop(Caller{Service: a, Delivery: 1})))
+}
+
+func TestCaller_HoldsARecordUntilItIsLate(t *testing.T) {
+	withRig(t, Options{Workers: 3}, func(t *testing.T, r rig) {
+		holding := func(d *Delivery) [2]bool {
+			holds, inFlight := Caller{Service: r.Service, Delivery: d.Delivery}.holding()
+			return [2]bool{holds, inFlight}
+		}
+		open, acked, revoked := r.begin(), r.begin(), r.begin()
+		r.Settle(acked.Delivery, Ack, 0, "")
+		r.settler.revoke(revoked, Release, "", nil)
+		assert.Equal(t, [2]bool{true, true}, holding(open))
+		assert.Equal(t, [2]bool{true, false}, holding(acked))
+		assert.Equal(t, [2]bool{true, false}, holding(revoked))
+		r.Close()
+		assert.Zero(t, holding(open))
+		assert.Equal(t, late, r.settler.revoke(open, Release, "", nil))
+	})
+}

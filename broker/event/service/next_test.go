@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestNext_AcknowledgesAlthoughTheNextRecordIsDamaged(t *testing.T) {
@@ -116,4 +118,104 @@ func TestPrefetch_LosesNoGatheredAcknowledgement(t *testing.T) {
 			assert.ElementsMatch(t, want, append(got, m.takeSettled()...))
 		})
 	}
+}
+
+func TestNext_AfterAnError(t *testing.T) {
+	for name, test := range map[string]struct {
+		loop    bool
+		timeout time.Duration
+		err     error
+		message string // of the entry
+		ends    bool   // with the error
+		stops   bool
+	}{
+		"an outage":                 {false, Forever, errOutage, "waiting for the cluster", false, false},
+		"an outage with a timeout":  {false, time.Second, errOutage, "", true, false},
+		"a new quarantine":          {false, Forever, remote.Quarantine{1}, "a damaged block", false, false},
+		"a known quarantine":        {false, Forever, remote.Quarantine{}, "", false, false},
+		"a service loses its topic": {false, Forever, errFirst, "service ended", false, true},
+		"a loop loses its topic":    {true, Forever, errFirst, "", true, false},
+		"a loop's broker is closed": {true, Forever, broker.ErrClosed, "", true, true},
+	} {
+		withRig(t, Options{Loop: test.loop}, func(t *testing.T, r rig) {
+			r.m.fails("next", test.err)
+			step := r.Next(1, 0, test.timeout, Forever)
+			assert.Equal(t, test.ends, step.End && step.Err != nil, name)
+			assert.Equal(t, test.stops, !r.Running(), name)
+			if assert.Equal(t, test.message != "", step.Entry != nil, name) && step.Entry != nil {
+				assert.Contains(t, step.Entry.Message, test.message)
+			}
+		})
+	}
+}
+
+func TestNext_EndsALoopOnlyAtItsTimeoutOrAStop(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		assert.Zero(t, r.Next(1, 0, time.Minute, time.Second), "the slice is over")
+		r.m.fails("idle", broker.ErrDamaged)
+		require.ErrorIs(t, r.Next(1, 0, time.Second, Forever).Err, broker.ErrDamaged, "damage holds up the rest")
+		r.m.fails("check", errFirst)
+		assert.Equal(t, errFirst, r.Next(1, 0, time.Second, Forever).Err, "the member is gone")
+		r.m.on("check", func() error {
+			r.Stop()
+			return errFirst
+		})
+		assert.Equal(t, Step{End: true}, r.Next(1, 0, time.Second, Forever))
+	})
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.m.during("next", r.Stop)
+		assert.Equal(t, Step{End: true}, r.Next(1, 0, Forever, Forever))
+	})
+}
+
+// The watch checks only the records that are held, and the new record is not held yet.
+func TestNext_ChecksARecordThatAScanHasMissed(t *testing.T) {
+	for _, isOverdue := range []bool{false, true} {
+		withRig(t, Options{NewDelivery: withHandler, HandlerTimeout: tick}, func(t *testing.T, r rig) {
+			r.m.add(1)
+			r.m.during("next", func() { r.m.change(func() { r.m.revoked = 1 }) })
+			if isOverdue { // then its attempt has counted, and must take place
+				r.m.delays("keep", time.Second)
+			}
+			assert.Equal(t, isOverdue, r.Next(1, 0, Forever, Forever).Delivery != nil)
+			assert.False(t, r.StopAndWait(expired(), true, Caller{}).GaveUp)
+		})
+	}
+}
+
+func TestWatch_RepeatsAScanThatAClusterHasNotAnswered(t *testing.T) {
+	withRig(t, Options{NewDelivery: withHandler}, func(t *testing.T, r rig) {
+		d := r.begin()
+		r.m.on("keep", func() error {
+			time.Sleep(time.Second)
+			return errOutage
+		})
+		r.m.change(func() { r.m.revoked = 1 })
+		pass(time.Second)
+		assert.False(t, isCanceled(d))
+		r.m.on("keep", nil)
+		pass(time.Second)
+		assert.True(t, isCanceled(d))
+	})
+}
+
+// FI-13.
+func TestTryNext_LeavesAllButAPlainAcknowledgementToAThread(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		assert.True(t, r.TryNext(1, 0, 0).WouldWait, "the end of the loop needs more calls")
+		r.m.fails("next", errFirst)
+		assert.Equal(t, errFirst, r.TryNext(1, 0, Forever).Err)
+		r.NextBatch(1, 0, 1, 0, Forever, 0)
+		assert.True(t, r.TryNext(1, 0, Forever).WouldWait)
+	})
+	bubble.Test(t, func(t *testing.T) {
+		assert.True(t, newRig(t, Options{Loop: true}, Group{}).join().TryNext(1, 0, 0).End, "memory never waits")
+	})
+}
+
+func TestNext_AcknowledgesNothingAtDamageWithoutALastRecord(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.fails("next", broker.ErrDamaged)
+		assert.ErrorIs(t, r.Next(1, 0, Forever, Forever).Err, broker.ErrDamaged)
+	})
 }

@@ -275,3 +275,41 @@ func TestPrefetch_AFreeWorkerSendsAGatheredAcknowledgement(t *testing.T) {
 		})
 	}
 }
+
+// SV-23. On a cluster, only the watch hears of the calls of other connections.
+func TestPrefetch_EachSideOfAWatchInterrupts(t *testing.T) {
+	withRig(t, Options{Prefetch: 1}, func(t *testing.T, r rig) {
+		before := r.prefetcher.interruptions()
+		r.m.delays("watch", time.Second)
+		r.m.change(func() {})
+		assert.Equal(t, before+1, r.prefetcher.interruptions(), "at once")
+		pass(time.Second)
+		assert.Equal(t, before+2, r.prefetcher.interruptions(), "for the changes between two watches")
+	})
+}
+
+// SV-24.
+func TestPrefetch_FinishSendsALaterAttemptAtOnceAndTheFirstByItsTimer(t *testing.T) {
+	withRig(t, Options{Prefetch: 1}, func(t *testing.T, r rig) {
+		r.begin()
+		r.begin().Attempt = 2
+		r.Finish(1, Ack, "")
+		r.Finish(2, Ack, "")
+		assert.Equal(t, []string{"ack 2"}, r.m.takeSettled())
+		pass(minFlushTimeout / 2)
+		r.prefetcher.gather(&Delivery{Record: Record{Delivery: 3}}) // must not postpone the timer
+		pass(minFlushTimeout / 2)
+		assert.Equal(t, []string{"ack 1", "ack 3"}, r.m.takeSettled())
+	})
+}
+
+// SV-24. Otherwise the worker would take the end of its wait for the timeout of its loop.
+func TestPrefetch_AGatheredAcknowledgementMakesAWaitingWorkerCallAgain(t *testing.T) {
+	withRig(t, Options{Prefetch: 1, Workers: 2}, func(t *testing.T, r rig) {
+		r.begin()
+		waiting := start(func() Step { return r.Next(2, 0, time.Hour, Forever) })
+		r.Finish(1, Ack, "")
+		assert.Zero(t, <-waiting)
+		assert.Equal(t, time.Second, took(func() { assert.True(t, r.Next(2, 0, time.Second, Forever).End) }))
+	})
+}

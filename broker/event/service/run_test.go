@@ -5,6 +5,7 @@ import (
 	"errors"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -124,5 +125,35 @@ func TestRun_RefusesACycleOnlyWhileItExists(t *testing.T) {
 		require.ErrorIs(t, err, broker.ErrTimedOut)
 		_, result = beginRun(ctx, t, inSecond, s[0])
 		<-result
+	})
+}
+
+// SV-30. Otherwise a kill after the line could still cost an attempt.
+func TestRun_NamesAHandlerOnlyWhenTheGroupKnowsOfTheStop(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		run, result := beginRun(t.Context(), t, Caller{}, r.Service)
+		assert.Equal(t, []string{"serving"}, r.logged())
+		r.m.delays("stopping", time.Second)
+		run.Stop()
+		assert.Empty(t, r.logged())
+		pass(time.Second)
+		assert.Equal(t, []string{"run waits for a handler"}, r.logged())
+
+		r.m.delays("leave", time.Second)
+		start(func() Stopped { return r.StopAndWait(expired(), true, Caller{}) })
+		assert.Equal(t, time.Second+lateGrace, took(func() { <-result }), "for the leave, and for the late handler")
+	})
+}
+
+func TestRun_WaitsForTheLeaveOfAClosedServiceThatHasFailed(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		r.FailWorker(0, errFirst)
+		r.m.delays("leave", time.Minute)
+		go r.Close()
+		synctest.Wait()
+		_, result := beginRun(t.Context(), t, Caller{}, r.Service)
+		assert.Equal(t, time.Minute, took(func() { <-result }))
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/notice"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
@@ -183,5 +184,183 @@ func TestWaitEnd_DoesNotLetAHandlerJoinLateCodeThatWaitsForIt(t *testing.T) {
 		s.StopAndWait(t.Context(), false, Caller{Service: other, Delivery: 1})
 		require.ErrorIs(t, s.WaitEnd(expired(), Caller{}), broker.ErrTimedOut)
 		assert.NoError(t, s.WaitEnd(t.Context(), Caller{}), "a wait with time still returns")
+	})
+}
+
+// Otherwise the leave would give back a record whose handler has finished in time.
+func TestStop_LeavesOnlyAfterEachKindOfSettlement(t *testing.T) {
+	for name, test := range map[string]struct {
+		options Options
+		kind    string
+		settle  func(rig)
+	}{
+		"Finish":      {Options{}, "ack", func(r rig) { r.Finish(1, Ack, "") }},
+		"TryAck":      {Options{}, "ack", func(r rig) { r.TryAck(1) }},
+		"FailHandler": {Options{}, "fail", func(r rig) { r.FailHandler(1, errFirst, "") }},
+		"NextBatch":   {Options{}, "batch", func(r rig) { r.NextBatch(1, 1, 1, 0, Forever, 0) }},
+		"time limit":  {Options{HandlerTimeout: tick}, "fail", func(rig) {}},
+		"on_error": {Options{OnError: true}, "fail", func(r rig) {
+			r.FailHandler(1, errFirst, "")
+			r.Next(1, 1, Forever, 0)
+		}},
+	} {
+		withRig(t, test.options, func(t *testing.T, r rig) {
+			r.begin()
+			r.m.delays(test.kind, time.Second)
+			go test.settle(r)
+			pass(tick)
+			assert.Empty(t, r.StopAndWait(expired(), true, Caller{}).Late, name)
+			assert.Equal(t, []string{test.kind, "leave"}, r.m.made(test.kind, "leave"), name)
+		})
+	}
+}
+
+// SV-04. A stop with a limit gives a cluster that much time.
+func TestStop_HurriesOnlyWithoutALimitOrAtIt(t *testing.T) {
+	for _, caller := range []int64{0, 1} {
+		withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
+			r.begin()
+			r.begin()
+			ctx, cancel := within(t.Context(), time.Minute)
+			defer cancel()
+			by := map[int64]Caller{1: {Service: r.Service, Delivery: 1}}[caller]
+			result := start(func() Stopped { return r.StopAndWait(ctx, true, by) })
+			assert.Empty(t, r.m.made("hurry"))
+			assert.Len(t, (<-result).Late, 2-int(caller), "a handler is not late for its own stop")
+			assert.NotEmpty(t, r.m.made("hurry"))
+			assert.Len(t, r.m.made("release"), int(caller), "a handler cannot leave, so it gives back the other record")
+		})
+	}
+}
+
+func TestStop_AnAbandonedWaitLeavesTheRecordsWithTheirHandlers(t *testing.T) {
+	withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
+		r.begin()
+		other := r.begin()
+		r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: 2}} })
+		assert.Zero(t, r.Drain(abandoned(), true, Caller{}))
+		synctest.Wait()
+		assert.True(t, r.Running(), "an abandoned drain does not even stop")
+		assert.Zero(t, r.StopAndWait(abandoned(), true, Caller{}))
+		assert.Zero(t, r.StopAndWait(abandoned(), true, Caller{Service: r.Service, Delivery: 1}))
+		assert.False(t, r.Revoked(other))
+	})
+}
+
+func TestStop_ASecondStopWaitsForALateHandlerUnlessItIsForgotten(t *testing.T) {
+	for _, forgets := range []bool{false, true} {
+		withRig(t, Options{ForgetLate: forgets}, func(t *testing.T, r rig) {
+			r.begin()
+			require.Len(t, r.StopAndWait(expired(), true, Caller{}).Late, 1)
+			ctx, cancel := within(t.Context(), time.Minute)
+			defer cancel()
+			assert.Equal(t, !forgets, r.StopAndWait(ctx, true, Caller{}).GaveUp)
+			assert.Equal(t, !forgets, r.StopAndWait(expired(), true, Caller{}).GaveUp)
+			r.Close()
+			assert.Len(t, r.m.made("leave"), 1)
+		})
+	}
+}
+
+func TestStop_ASecondCallerWaitsForTheLeave(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.m.delays("leave", time.Minute)
+		r.Stop()
+		synctest.Wait()
+		assert.Equal(t, time.Minute, took(r.Close))
+	})
+}
+
+func TestStop_DoesNotCountAFailedHandlerAsLate(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		r.FailHandler(1, errFirst, "")
+		assert.False(t, r.StopAndWait(expired(), true, Caller{}).GaveUp)
+	})
+}
+
+func TestStop_InAHandlerWaitsForTheSettlementsOfTheOthers(t *testing.T) {
+	withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
+		r.begin()
+		r.begin()
+		r.m.delays("ack", time.Minute)
+		start(func() *notice.Entry { return r.Finish(2, Ack, "") })
+		own := Caller{Service: r.Service, Delivery: 1}
+		assert.Equal(t, time.Minute, took(func() { r.StopAndWait(t.Context(), false, own) }))
+	})
+}
+
+// An event loop makes the stop on its own thread if StopsAtOnce allows that.
+func TestStopsAtOnce_SaysWhetherAStopWaits(t *testing.T) {
+	for name, test := range map[string]struct {
+		waitsForOthers, isOwn bool
+		delivery              int64
+		atOnce                bool
+	}{
+		"another service's handler":       {true, false, 2, false},
+		"a handler":                       {false, true, 1, true},
+		"a handler that waits for others": {true, true, 1, false},
+		"a callback":                      {true, true, 0, true},
+		"the thread of the callbacks":     {false, true, CallbackThread, false},
+	} {
+		withRig(t, Options{Workers: 2, WaitForOthers: test.waitsForOthers}, func(t *testing.T, r rig) {
+			r.begin()
+			r.begin()
+			caller := Caller{Service: New(nil, Group{}, Options{}), Delivery: test.delivery}
+			if test.isOwn {
+				caller.Service = r.Service
+			}
+			assert.Equal(t, test.atOnce, r.StopsAtOnce(caller), name)
+			result := start(func() Stopped { return r.StopAndWait(t.Context(), false, caller) })
+			assert.Equal(t, !test.atOnce, waitsStill(result), name)
+			r.Finish(1, Ack, "")
+			assert.Equal(t, !test.atOnce, waitsStill(result), "%s: delivery 2 is not the caller's", name)
+			r.Finish(2, Ack, "")
+			synctest.Wait()
+			assert.True(t, r.StopsAtOnce(Caller{}), name)
+		})
+	}
+}
+
+func TestStop_WaitsForAnUnansweredLeaveOnlyWithFlushAndALimit(t *testing.T) {
+	for _, test := range []struct{ flush, limited bool }{{true, true}, {true, false}, {false, true}} {
+		withRig(t, Options{Flush: test.flush}, func(t *testing.T, r rig) {
+			r.m.fails("leave", errOutage)
+			r.m.on("check", func() error {
+				time.Sleep(time.Second)
+				return errOutage
+			})
+			ctx, cancel := within(t.Context(), time.Minute)
+			defer cancel()
+			waited := took(func() { r.StopAndWait(ctx, test.limited, Caller{}) })
+			assert.Equal(t, test.flush && test.limited, waited >= time.Minute, test)
+			assert.False(t, r.StopsAtOnce(Caller{}))
+		})
+	}
+}
+
+// CL-12.
+func TestStop_IsAnnouncedOnceUnlessAHandlerStops(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		r.StopBy(Caller{Service: r.Service, Delivery: 1}, false)
+		assert.Empty(t, r.m.made("stopping"))
+		r.Stop()
+		r.Stop()
+		assert.Len(t, r.m.made("stopping"), 1)
+	})
+}
+
+func TestWaitEnd_WaitsForTheLeaveAndTheLog(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.state.notify(&notice.Entry{})
+		r.Stop()
+		assert.Equal(t, time.Second, took(func() { require.NoError(t, r.WaitEnd(t.Context(), Caller{})) }))
+	})
+	withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
+		r.begin()
+		r.begin()
+		require.True(t, r.StopAndWait(expired(), true, Caller{Service: r.Service, Delivery: 1}).GaveUp)
+		assert.ErrorIs(t, r.WaitEnd(expired(), Caller{}), broker.ErrTimedOut, "the member stays for the caller")
 	})
 }

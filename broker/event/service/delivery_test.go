@@ -1,0 +1,102 @@
+package service
+
+import (
+	"cmp"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// A record is settled once, and the first settlement counts.
+func TestSettle_OnlyTheFirstCounts(t *testing.T) {
+	withRig(t, Options{Workers: 3}, func(t *testing.T, r rig) {
+		inFlight := func(number int64) bool {
+			is, _ := r.Settle(number, Keep, 0, "")
+			return is
+		}
+		first := r.begin()
+		assert.True(t, inFlight(1))
+		r.m.during("next", func() { assert.Equal(t, settledBefore, r.settler.settle(t.Context(), first, Fail, 0, "")) })
+		r.Next(1, 1, Forever, 0)
+
+		r.begin()
+		r.Settle(2, Release, 0, "")
+		r.m.fails("keep", answer(late))
+		assert.False(t, inFlight(2))
+		assert.True(t, r.TryAck(2))
+
+		r.begin()
+		assert.False(t, inFlight(3))
+		r.Next(3, 3, Forever, 0)
+		assert.Equal(t, []string{"ack 1", "release 2"}, r.m.takeSettled())
+	})
+}
+
+// SV-37.
+func TestSettle_SaysWhatBecomesOfARetry(t *testing.T) {
+	for name, test := range map[string]struct {
+		outcome       Outcome
+		answer        error
+		counts        bool
+		then, backoff string // "" if there is no entry
+	}{
+		"fail":         {Fail, nil, true, "retry", "1s"},
+		"retry":        {retry, nil, true, "retry", "1m0s"},
+		"an outage":    {retry, errOutage, false, "unknown", ""},
+		"a release":    {Release, nil, true, "", ""},
+		"no more room": {Fail, answer(noRoom), true, "", ""},
+	} {
+		withRig(t, Options{}, func(t *testing.T, r rig) {
+			r.begin()
+			r.m.fails(string(test.outcome), test.answer)
+			counts, entry := r.Settle(1, test.outcome, time.Minute, "why")
+			entry = cmp.Or(entry, &notice.Entry{})
+			assert.Equal(t, test.counts, counts, name)
+			assert.Equal(t, test.then, attribute(entry, "then"), name)
+			assert.Equal(t, test.backoff, attribute(entry, "backoff"), name)
+		})
+	}
+	withRig(t, Options{OnError: true}, func(t *testing.T, r rig) {
+		r.begin()
+		r.FailHandler(1, errFirst, "")
+		_, entry := r.Settle(1, Fail, 0, "why")
+		assert.Nil(t, entry, "on_error replaces the entry")
+	})
+}
+
+// CL-18.
+func TestFinish_MarksAReleaseAsAReturn(t *testing.T) {
+	withRig(t, Options{Prefetch: 1, NewDelivery: withHandler}, func(t *testing.T, r rig) {
+		d := r.begin()
+		r.m.fails("release", answer(deadLettered)) // only so that an entry shows the reason
+		assert.Equal(t, remote.ReasonReturn, attribute(r.Finish(1, Release, ""), "reason"))
+		assert.True(t, isCanceled(d))
+	})
+}
+
+// SV-37.
+func TestLateSettlements_WarnOnceAndOnlyOfALostFailure(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		assert.Nil(t, r.Finish(9, Fail, ""), "only a batch is failed in this way")
+		assert.Nil(t, r.LateSettlements().DescribeFailedBatch(9, ""))
+		r.begin()
+		assert.Nil(t, r.LateSettlements().Describe(1, Fail, ""), "its body had not ended")
+		assert.Nil(t, r.LateSettlements().Describe(9, Keep, ""))
+
+		r.m.add(2)
+		r.NextBatch(2, 0, 1, 0, Forever, Forever)
+		r.Finish(2, Ack, "")
+		r.NextBatch(2, 0, 1, 0, Forever, Forever)
+		assert.Nil(t, r.Finish(9, Release, ""))
+		assert.Nil(t, r.LateSettlements().DescribeFailedBatch(2, ""), "the end of its loop")
+		assert.NotNil(t, r.LateSettlements().DescribeFailedBatch(9, ""))
+
+		r.Finish(1, Fail, "")
+		assert.Equal(t, "t", attribute(r.Finish(9, Fail, ""), "topic"))
+		assert.Nil(t, r.LateSettlements().Describe(9, Fail, ""))
+	})
+}

@@ -1,0 +1,120 @@
+package service
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// SV-17.
+func TestLimit_ASlowHandlerIsLoggedOnceAndTheBodyOfALoopNever(t *testing.T) {
+	withRig(t, Options{Workers: 2}, func(t *testing.T, r rig) {
+		r.begin()
+		pass(time.Second)
+		r.begin()
+		pass(slowAfter - time.Second)
+		assert.Len(t, r.logged(), 1)
+		pass(time.Hour)
+		assert.Len(t, r.logged(), 1)
+	})
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.begin()
+		pass(time.Hour)
+		assert.Empty(t, r.logged())
+	})
+}
+
+// SV-15.
+func TestLimit_SparesAHandlerThatEndsWhileItIsChecked(t *testing.T) {
+	for name, end := range map[string]func(rig){
+		"it returns":   func(r rig) { r.Finish(1, Ack, "") },
+		"it fails":     func(r rig) { r.FailHandler(1, errFirst, "") },
+		"it is closed": func(r rig) { r.Close() },
+		"on_error ends": func(r rig) {
+			r.m.fails("fail", answer(deadLettered)) // so the worker first logs, and still holds the record
+			r.FailHandler(1, errFirst, "")
+			r.Next(1, 1, Forever, 0)
+		},
+	} {
+		withRig(t, Options{HandlerTimeout: tick, OnError: name == "on_error ends"}, func(t *testing.T, r rig) {
+			r.begin()
+			r.m.during("paused", func() {
+				end(r)
+				time.Sleep(time.Second)
+			})
+			pass(time.Minute)
+			assert.Empty(t, r.logged(), name)
+		})
+	}
+}
+
+// SV-15.
+func TestLimit_WaitsForTheEndOfAnOutage(t *testing.T) {
+	withRig(t, Options{Workers: 2, HandlerTimeout: time.Minute}, func(t *testing.T, r rig) {
+		r.m.fails("paused", errOutage)
+		r.begin()
+		pass(time.Minute - tick)
+		r.begin() // its later limit must not delay the next question about the first
+		pass(time.Second)
+		assert.Empty(t, r.logged())
+		r.m.fails("paused", nil)
+		pass(retryInterval)
+		assert.Equal(t, []string{"handler timed out"}, r.logged())
+	})
+}
+
+// SV-15.
+func TestLimit_IsNoFailureIfTheDeliveryHasEnded(t *testing.T) {
+	for name, end := range map[string]func(rig){
+		"revoked": func(r rig) { r.m.set(func() { r.m.revoked = 1 }) },
+		"settled": func(r rig) { r.Settle(1, Ack, 0, "") },
+	} {
+		withRig(t, Options{HandlerTimeout: tick}, func(t *testing.T, r rig) {
+			r.begin()
+			end(r)
+			pass(tick)
+			assert.Equal(t, "nothing", attribute(r.notices()[0].Entry, "then"), name)
+			assert.Zero(t, <-r.startWaitIdle(t.Context(), Caller{}), name)
+		})
+	}
+}
+
+// SV-15.
+func TestLimit_AnOverdueHandlerSettlesNothingEvenInAnOutage(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: tick}, func(t *testing.T, r rig) {
+		d := r.begin()
+		r.m.fails("fail", errOutage)
+		r.m.fails("keep", errOutage)
+		assert.False(t, r.Revoked(d))
+		pass(tick)
+		assert.True(t, r.Revoked(d))
+		assert.Equal(t, "unknown", attribute(r.notices()[0].Entry, "then"))
+		r.Settle(1, Ack, 0, "")
+		assert.Empty(t, r.m.made("ack"))
+	})
+}
+
+// SV-15.
+func TestLimit_AnOverdueOnErrorNoLongerDelaysWaitIdle(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: tick, OnError: true}, func(t *testing.T, r rig) {
+		r.begin()
+		r.FailHandler(1, errFirst, "")
+		assert.Equal(t, errFirst, (<-r.startWaitIdle(t.Context(), Caller{})).failure.Err)
+	})
+}
+
+func TestSupervise_EndsOnlyAfterTheNoticeOfATimeLimit(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: tick}, func(t *testing.T, r rig) {
+		r.begin()
+		r.m.delays("fail", time.Minute)
+		pass(tick)
+		go r.Close()
+		assert.Equal(t, time.Second, took(func() { r.AwaitNotices(t.Context()) }))
+		assert.Equal(t, "handler timed out", r.Supervise(Forever).Entry.Message)
+		time.AfterFunc(tick, func() { r.Supervise(0) })
+		assert.Equal(t, tick, took(func() { r.AwaitNotices(t.Context()) }))
+		r.NoticeReady(t.Context())
+		assert.True(t, r.Supervise(0).End)
+	})
+}

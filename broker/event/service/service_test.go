@@ -1,0 +1,109 @@
+package service
+
+import (
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/notice"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
+)
+
+func TestJoin_CanBeRepeatedOnlyAfterAFailure(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		r := newRig(t, Options{}, Group{})
+		r.m.fails("join", errFirst)
+		_, err := r.Join(t.Context())
+		require.ErrorIs(t, err, errFirst)
+		r.m.fails("join", nil)
+		_, err = r.join().Join(t.Context())
+		assert.Equal(t, errJoined, err)
+	})
+}
+
+func TestService_RefusesCallsBeforeItsJoinAndOfAnotherKind(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		loop := newRig(t, Options{Loop: true}, Group{Home: "file"})
+		assert.Equal(t, errNotJoined, loop.Next(1, 0, Forever, 0).Err)
+		assert.Equal(t, errNotJoined, loop.NextBatch(1, 0, 1, 0, Forever, 0).Err)
+		assert.True(t, loop.TryNext(1, 0, Forever).WouldWait)
+		require.ErrorContains(t, loop.join().CheckWait(), "is a loop")
+		_, err := loop.NextCallback(0)
+		require.ErrorContains(t, err, "without callbacks")
+
+		r := newRig(t, Options{Callbacks: true}, Group{})
+		_, err = r.NextCallback(Forever)
+		assert.Equal(t, errNotJoined, err)
+		_, err = NewRun([]*Service{r.Service}, Caller{})
+		assert.Equal(t, errNotJoined, err)
+		assert.ErrorContains(t, r.CheckBatches(1, 0), "is not a loop")
+	})
+}
+
+func TestJoin_CarriesOutWhatCameDuringIt(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		stopped := newRig(t, Options{}, Group{})
+		stopped.m.during("join", stopped.Stop)
+		assert.Equal(t, []string{"join", "hurry", "leave"}, stopped.join().m.made("join", "hurry", "leave"))
+
+		closed := newRig(t, Options{Loop: true}, Group{})
+		closed.m.during("join", closed.Close)
+		_, err := closed.Join(t.Context())
+		require.ErrorIs(t, err, broker.ErrClosed)
+		assert.Equal(t, []string{"join", "leave"}, closed.m.made("join", "leave"))
+	})
+}
+
+func TestJoin_LosesNoWarningToAnother(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		r := newRig(t, Options{Workers: 65}, Group{})
+		r.m.warning = &notice.Entry{Message: "about the group"}
+		entry, _ := r.Join(t.Context())
+		assert.Equal(t, "more workers than partitions", entry.Message)
+		assert.Equal(t, []string{"about the group"}, r.logged())
+	})
+}
+
+// homes gives each test a HomeID of its own, because the process remembers its warnings.
+var homes atomic.Uint64
+
+// SV-38.
+func TestFamilies_WarnOnceOfASecondConnectionToAHome(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		home := homes.Add(1)
+		warns := func(group Group) bool { return len(newRig(t, Options{}, group).join().logged()) > 0 }
+		assert.False(t, warns(Group{}) || warns(Group{}), "memory")
+		assert.False(t, warns(Group{HomeID: homes.Add(1)}))
+		assert.False(t, warns(Group{HomeID: home, Broker: t}), "another home")
+		assert.False(t, warns(Group{HomeID: home, Broker: t, Name: "b"}), "the same connection")
+		assert.True(t, warns(Group{HomeID: home}))
+		assert.False(t, warns(Group{HomeID: home}))
+	})
+}
+
+// Otherwise the process would keep each service and its broker for ever.
+func TestFamilies_ForgetAServiceThatHasLeft(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		group := Group{Broker: t}
+		first := newRig(t, Options{}, group).join()
+		second := newRig(t, Options{}, group).join()
+		first.Close()
+		assert.Equal(t, []*Service{second.Service}, *second.siblings.list.Load())
+		second.Close()
+		assert.NotContains(t, families.byGroup, group)
+	})
+}
+
+func TestWatch_ALoopStopsWatchingWhenItsMemberIsGone(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.set(func() {
+			close(r.m.changed)
+			r.m.changed = nil
+			r.m.unlogged = []Unlogged{{}}
+		})
+		assert.Empty(t, r.m.made("unlogged"))
+	})
+}
