@@ -17,7 +17,7 @@ type deliveryState struct {
 
 	redeliveredIDs redeliveredIDs
 	outdated       map[int64]bool // set of the deliveries of the outdated dead letters; may be nil
-	unlogged       base.Unlogged  // see unlogged.go
+	unlogged       base.Unlogged  // see crash_unlogged.go
 
 	// Sets of partitions.
 	numbered            uint64 // the record in flight has a delivery number, because Next returned it

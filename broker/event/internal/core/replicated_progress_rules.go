@@ -6,7 +6,7 @@ import "github.com/eventbroker/eventbroker/broker/internal/remote"
 // places in a window, and bytes. For example, if records in a back-off could fill a window, no healthy record would
 // enter it. The progress rules prevent such waits:
 //
-//   - suspects run beside other records, and prime suspects alone (isolation.go)
+//   - suspects run beside other records, and prime suspects alone (crash_isolation.go)
 //   - slow retries let other records go first (member.yieldAfter)
 //   - only heads that are ready or in flight crowd a window (keyState.isCrowded)
 //   - a redelivery displaces the head of its key (window.displace)

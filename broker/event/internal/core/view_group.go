@@ -146,7 +146,7 @@ type Pending struct {
 	Since        int64  // when that delivery began
 	BackoffEnd   int64  // 0 if it is in flight or has no back-off
 
-	KeepsReturning bool // see returns.go
+	KeepsReturning bool // see crash_returns.go
 
 	entry *entry // nil unless the group is ordered by key
 }

@@ -7,9 +7,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A crash shows which record has caused it only if the suspects run apart (see suspicion.go). But a process that runs
-// one record at a time holds up healthy records. So the isolation has two steps (CL-10). Both apply to a connection
-// with all its groups and topics, because a crash ends all its handlers:
+// A crash shows which record has caused it only if the suspects run apart (see crash_suspicion.go). But a process that
+// runs one record at a time holds up healthy records. So the isolation has two steps (CL-10). Both apply to a
+// connection with all its groups and topics, because a crash ends all its handlers:
 //
 //   - A connection runs one suspect at a time, beside ordinary records.
 //   - A prime suspect runs alone. A busy connection might never become idle, so a member first books the record. During

@@ -27,14 +27,14 @@ import (
 //
 //   - A record's first loss never makes it a dead letter, even if that was its last attempt.
 //   - Only a loss raises the suspicion. A settlement that ends the delivery clears it, and the conviction of
-//     another record lowers it; see incidents.go.
+//     another record lowers it; see crash_incidents.go.
 //   - Every prime suspect also has the mark of a suspect. The state guilty is never stored.
 //
 // The rule RetryFor limits time and not attempts, so a record could crash workers for all that time. Its losses
 // therefore have their own limits, maxLosses and maxClearedLosses, which can also make a cleared record a dead letter.
 //
-// loss.go follows the arrows, and isolation.go says how suspects are delivered. Without the progress rules (see
-// progress_rules.go), all records of the process become suspects together, the last loss of a suspect always makes a
+// crash_loss.go follows the arrows, and crash_isolation.go says how suspects are delivered. Without the progress
+// rules, all records of the process become suspects together, the last loss of a suspect always makes a
 // dead letter, and no attempt clears it.
 
 // A suspicion says how likely it is that a record has crashed its process.

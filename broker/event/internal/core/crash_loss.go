@@ -16,8 +16,8 @@ import (
 // the session held; see [stored.Claims].
 //
 // For example, a process is killed while its service handles the records A and B. SetPresence counts a failed attempt
-// for both, and removes the member. Other members can take A and B at once, without a back-off. suspicion.go says what
-// happens if a record is lost again and again.
+// for both, and removes the member. Other members can take A and B at once, without a back-off. crash_suspicion.go says
+// what happens if a record is lost again and again.
 //
 // Invariants:
 //
