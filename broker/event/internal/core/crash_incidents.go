@@ -61,7 +61,7 @@ func (r *Replicated) convict(i *stored.Incidents) {
 
 // acquitOthers takes the explained crashes from all records.
 func (r *Replicated) acquitOthers() {
-	for g := range r.allGroups {
+	for g := range r.Broker.topics.allGroups {
 		for _, w := range g.keys.allWindows() {
 			for _, e := range w.entries {
 				if n := r.dropExplained(&e.Retries); n > 0 {

@@ -64,7 +64,7 @@ func TestAcquittal_LeavesOtherCrashes(t *testing.T) {
 		s.take(s.m, 1)
 		s.lose() // the first of the first killer, and the third of the second, which is now a prime suspect
 
-		_, g := s.findGroup("t", "g")
+		_, g := s.Broker.topics.findGroup("t", "g")
 		first := GroupView{s.Broker.topics.lookUp("t"), g}.rejectableAt(base.Position{})[0]
 		s.call(1, func() { s.convict(g.retriesOf(first).Incidents) })
 		second := s.take(s.m, 1)[0]

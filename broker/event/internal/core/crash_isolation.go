@@ -186,7 +186,7 @@ func (m *member) sharesRecordsWith(other *member) bool {
 // idleAt returns when the last delivery of the session has lasted for its HandOver, or 0 if the session has none. From
 // then on, the session counts as idle for a prime suspect.
 func (r *Replicated) idleAt(session remote.Session) (at int64) {
-	for g := range r.allGroups {
+	for g := range r.Broker.topics.allGroups {
 		for _, i := range g.takenBy(session) {
 			at = max(at, g.deadline(i))
 		}

@@ -88,7 +88,7 @@ func TestIsolation_ARedeliveryIsASuspectUntilItIsSettled(t *testing.T) {
 		s.loseBesideOthers(2)
 		assert.Contains(t, s.Suspects(), remote.Suspects{Topic: "t", Group: "g", Records: 1})
 		s.settle(s.m, s.take(s.m, 1)[0], base.Ack)
-		_, g := s.findGroup("t", "g")
+		_, g := s.Broker.topics.findGroup("t", "g")
 		assert.Zero(t, g.countSuspects())
 	})
 }
@@ -177,7 +177,7 @@ func TestIsolation_APrimeSuspectWithoutRoomStaysOne(t *testing.T) {
 		s.takeOther()
 		s.take(s.m, 0)
 		assert.Zero(t, s.bookedUntil("m"), "it backs off")
-		topic, g := s.findGroup("t", "g")
+		topic, g := s.Broker.topics.findGroup("t", "g")
 		assert.Contains(t, topic.describeBacklog(g), "retry_now ends their back-offs")
 		s.now += noRoomBackoff
 		s.take(s.m, 1)
@@ -394,7 +394,7 @@ func (r *replica) crashAtRandom(random *rand.Rand, restarts bool) (bookings int)
 	for range 600 {
 		r.now += random.Int64N(10)
 		m := members[random.IntN(len(members))]
-		topic, g := r.findGroup("t", m.Group)
+		topic, g := r.Broker.topics.findGroup("t", m.Group)
 		isReady := func() bool { return topic.readyAt(g.byName[m.Name], r.now) <= r.now }
 		switch n := random.IntN(100); {
 		case n < 50:

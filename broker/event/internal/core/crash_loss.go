@@ -51,7 +51,7 @@ const maxStopLosses = 250
 
 // SetStopping makes the loss of the member's process cost its records no attempt (CL-12).
 func (r *Replicated) SetStopping(m base.Member) {
-	if _, g := r.findCurrent(m); g != nil && g.byName[m.Name] != nil {
+	if _, g := r.Broker.topics.findCurrent(m); g != nil && g.byName[m.Name] != nil {
 		g.byName[m.Name].Stopping = true
 	}
 }
@@ -137,7 +137,7 @@ func (r *Replicated) describeLoss(session remote.Session) loss {
 		return loss{session: session, hasOldRules: true, suspectsAll: r.makesSuspects(session)}
 	}
 	running := 0
-	for g := range r.allGroups {
+	for g := range r.Broker.topics.allGroups {
 		running += len(g.keys.takenBy(session)) + len(g.takenBy(session))
 		running += len(g.overdueIn(session, true)) // a handler that has timed out may also have caused the crash
 	}
@@ -200,7 +200,7 @@ func (m *member) attemptsAfterLoss(lost attempt) int {
 
 // makesSuspects reports whether the loss of the session leaves a record at most one more attempt.
 func (r *Replicated) makesSuspects(session remote.Session) bool {
-	for g := range r.allGroups {
+	for g := range r.Broker.topics.allGroups {
 		for _, e := range g.keys.takenBy(session) {
 			if e.holder.attemptsAfterLoss(e.attempt()) <= 1 {
 				return true
@@ -272,7 +272,7 @@ func (t *topicState) rejectLost(m *member, partition int, delivery int64, its *s
 // Pause extends the deadlines of all deliveries by an outage of the cluster, in which no worker could settle (CL-06).
 // It needs neither Begin nor End.
 func (r *Replicated) Pause(outage time.Duration) {
-	for g := range r.allGroups {
+	for g := range r.Broker.topics.allGroups {
 		for _, e := range g.keys.inFlightWhere(func(*entry) bool { return true }) {
 			e.Claim.Paused += outage.Milliseconds()
 		}
@@ -286,7 +286,7 @@ func (r *Replicated) Pause(outage time.Duration) {
 
 // Paused returns the milliseconds of outages during a delivery, or 0 if the delivery is over.
 func (r *Replicated) Paused(topic, group string, partition int, delivery int64) int64 {
-	t, g := r.findGroup(topic, group)
+	t, g := r.Broker.topics.findGroup(topic, group)
 	if g == nil {
 		return 0
 	}

@@ -316,7 +316,7 @@ func TestLoss_ASuspectHoldsUpADrainOnlyInABackoff(t *testing.T) {
 		r.take(m, 1)
 		r.lose()
 		hasBlocker := func() bool {
-			topic, g := r.findGroup("t", "g")
+			topic, g := r.Broker.topics.findGroup("t", "g")
 			return topic.hasBlocker(g, base.Blockers{Backoff: true})
 		}
 		assert.False(t, hasBlocker())

@@ -17,7 +17,7 @@ func (r *Replicated) SetOverdue(m base.Member, records []base.Position) error {
 	if err := broker.CheckCount("positions", len(records), base.MaxBatch); err != nil {
 		return err
 	}
-	c, err := r.consumer(&m)
+	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
 	if err != nil {
 		return err
 	}

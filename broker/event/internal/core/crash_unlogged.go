@@ -89,7 +89,7 @@ func (c *Consumer) HasUnlogged() bool {
 
 // TakeUnlogged is [Consumer.TakeUnlogged].
 func (r *Replicated) TakeUnlogged(m base.Member, logged int) (base.Unlogged, error) {
-	c, err := r.consumer(&m)
+	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
 	if err != nil {
 		return base.Unlogged{}, err
 	}

@@ -20,7 +20,7 @@ func TestWindowIndex_FindsWhatASearchFinds(t *testing.T) {
 	r := newEmptyReplica(t, 3*keys, broker.Options{KafkaLimits: true})
 	r.call(1, func() { block.Must(r.Broker.Create("t", 1)) })
 	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey, Backoff: time.Hour})
-	topic, g := r.findGroup("t", "g")
+	topic, g := r.Broker.topics.findGroup("t", "g")
 	w := g.window(0)
 	failAll := func() {
 		for result := (base.NextResult{Repeat: true}); result.Repeat || len(result.Records) > 0; {

@@ -43,27 +43,12 @@ func (r *Replicated) JoinNew(m base.Member, rules *base.Rules) (base.Added, erro
 
 // isNameTaken reports whether the group has a member with this name.
 func (r *Replicated) isNameTaken(m base.Member) bool {
-	_, g := r.findGroup(m.Topic, m.Group)
+	_, g := r.Broker.topics.findGroup(m.Topic, m.Group)
 	return g != nil && g.byName[m.Name] != nil
 }
 
-// findCurrent returns the topic and the group of the member. The group is nil if it does not exist, or if m stands
-// for an earlier member than the member that has the name now.
-func (r *Replicated) findCurrent(m base.Member) (*topicState, *group) {
-	t, g := r.findGroup(m.Topic, m.Group)
-	if !g.isCurrent(&m) {
-		return t, nil
-	}
-	return t, g
-}
-
-// isCurrent reports whether the group exists, and m stands for no earlier member of this name. g may be nil.
-func (g *group) isCurrent(m *base.Member) bool {
-	return g != nil && (m.Joined == 0 || m.Joined == g.claims.Members[m.Name].Joined)
-}
-
 func (r *Replicated) claimMember(m base.Member, isNew bool) {
-	t, g := r.findGroup(m.Topic, m.Group)
+	t, g := r.Broker.topics.findGroup(m.Topic, m.Group)
 	t.liftQuarantine(g)
 	claim := stored.MemberClaim{Session: r.call.Session, Joined: r.number, Rules: g.byName[m.Name].rules}
 	if !isNew {
@@ -83,25 +68,9 @@ func (r *Replicated) dropClaim(g *group, member string) {
 	g.claims.Changed = r.number
 }
 
-// consumer returns a consumer for one call, which has the member cached if it exists. If m stands for an earlier
-// member, the consumer finds no member. It is valid until the next call of this method.
-func (r *Replicated) consumer(m *base.Member) (*Consumer, error) {
-	t, err := r.Broker.topics.find(m.Topic)
-	if err != nil {
-		return nil, err
-	}
-	g := t.groups[m.Group]
-	c := &r.caller
-	*c = Consumer{topic: Topic{&r.Broker, t}, group: m.Group, member: m.Name, pinned: !g.isCurrent(m)}
-	if !c.pinned {
-		c.cached = g.byName[m.Name]
-	}
-	return c, nil
-}
-
 // Leave is [Consumer.Leave], and drops the claim, also that of a member whose client is absent.
 func (r *Replicated) Leave(m base.Member, reason string) (bool, error) {
-	c, err := r.consumer(&m)
+	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
 	if err != nil {
 		return false, err
 	}
@@ -109,7 +78,7 @@ func (r *Replicated) Leave(m base.Member, reason string) (bool, error) {
 		r.addReturns(leaver.group, func(holder *member) bool { return holder == leaver })
 	}
 	left, err := c.Leave()
-	if _, g := r.findCurrent(m); g != nil {
+	if _, g := r.Broker.topics.findCurrent(m); g != nil {
 		r.dropClaim(g, m.Name)
 	}
 	return left, err
@@ -117,7 +86,7 @@ func (r *Replicated) Leave(m base.Member, reason string) (bool, error) {
 
 // Settle is [Consumer.Settle].
 func (r *Replicated) Settle(m base.Member, partition int, offset int64, commit bool) (bool, error) {
-	c, err := r.consumer(&m)
+	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
 	if err != nil {
 		return false, err
 	}
@@ -128,7 +97,7 @@ func (r *Replicated) Settle(m base.Member, partition int, offset int64, commit b
 func (r *Replicated) Poll(
 	dst []base.Record, m base.Member, maxRecords, room int,
 ) (records []base.Record, need int, err error) {
-	c, err := r.consumer(&m)
+	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -147,7 +116,7 @@ func (r *Replicated) Poll(
 func (r *Replicated) Next(
 	dst base.Taken, m base.Member, settlements []base.Settlement, maxRecords int, o base.NextOptions, batch base.Batch,
 ) (base.NextResult, error) {
-	c, err := r.consumer(&m)
+	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
 	if err != nil {
 		return base.NextResult{}, err
 	}
@@ -222,7 +191,7 @@ func (r *Replicated) claimDelivery(g *group, partition int, delivery int64) base
 
 // GiveBack ends the deliveries that the session has taken in the call with this number, because its caller is gone.
 func (r *Replicated) GiveBack(topic, group string, number int64) {
-	if _, g := r.findGroup(topic, group); g != nil {
+	if _, g := r.Broker.topics.findGroup(topic, group); g != nil {
 		g.giveBack(func(session remote.Session, taken int64) bool {
 			return session == r.call.Session && taken == number
 		})
@@ -242,7 +211,7 @@ func (g *group) giveBack(chosen func(session remote.Session, taken int64) bool) 
 
 // Ownership returns the member's partitions, and the partitions that have moved after the call with this number.
 func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, error) {
-	c, err := r.consumer(&m)
+	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
 	if err != nil {
 		return base.Ownership{}, err
 	}

@@ -19,7 +19,7 @@ import (
 func TestPaged_RefusesToListTooManyDeadLetters(t *testing.T) {
 	r := newReplica(t, 1, 1)
 	r.sendAndReject(r.join(1, "g", "m", base.Rules{}))
-	_, g := r.findGroup("t", "g")
+	_, g := r.Broker.topics.findGroup("t", "g")
 	list := func(isPaged bool, size int) error {
 		r.isPaged = isPaged
 		g.deliveries.deadOnDisk = &stored.DeadLetterBlocks{Bytes: size}

@@ -28,7 +28,7 @@ func (r *Replicated) beginProgressRules() {
 		return
 	}
 	r.progressRules = true
-	for g := range r.allGroups {
+	for g := range r.Broker.topics.allGroups {
 		if g.keys != nil {
 			g.keys.isWidened = true
 		}

@@ -75,7 +75,7 @@ func (r *Replicated) isFirstDamaged(q *block.Queue) bool {
 // published. If the partition is in quarantine already, only a settlement can need the block, so Quarantine ends that
 // delivery. It reports whether it has changed something.
 func (r *Replicated) Quarantine(use BlockUse) bool {
-	t, g := r.findGroup(use.Topic, use.Group)
+	t, g := r.Broker.topics.findGroup(use.Topic, use.Group)
 	if t == nil || t.checkPartition(use.Partition) != nil {
 		return false
 	}

@@ -12,7 +12,7 @@ import (
 
 // WakeUpFor returns the wake-up for the member's records. In a group ordered by key, all members have the same.
 func (r *Replicated) WakeUpFor(m base.Member) remote.WakeUp {
-	t, g := r.findGroup(m.Topic, m.Group)
+	t, g := r.Broker.topics.findGroup(m.Topic, m.Group)
 	switch {
 	case g == nil || g.byName[m.Name] == nil:
 		return remote.AnyChange
@@ -68,7 +68,7 @@ func (t *topicState) wakeUpTimeByKey(g *group) remote.WakeUpTime {
 // Load returns a function that counts the deliveries of the members that the session has now.
 func (r *Replicated) Load(session remote.Session) func() int {
 	var members []*member
-	for g := range r.allGroups {
+	for g := range r.Broker.topics.allGroups {
 		for name, claim := range g.claims.Members {
 			if m := g.byName[name]; m != nil && claim.Session == session {
 				members = append(members, m)

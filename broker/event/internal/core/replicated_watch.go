@@ -13,13 +13,13 @@ func (r *Replicated) SenderDue(number int64) int64 {
 
 // BacklogDue is for a client that waits for an idle group.
 func (r *Replicated) BacklogDue(m base.Member, unless base.Blockers) int64 {
-	t, g := r.findCurrent(m)
+	t, g := r.Broker.topics.findCurrent(m)
 	return neverIf(g != nil && !t.isIdle(g) && !t.hasOnlyQuarantined(g) && !t.hasBlocker(g, unless))
 }
 
 // OwnershipDue is for a client that waits for a change of the group after the call with this number.
 func (r *Replicated) OwnershipDue(m base.Member, after int64) int64 {
-	_, g := r.findCurrent(m)
+	_, g := r.Broker.topics.findCurrent(m)
 	return neverIf(g != nil && g.claims.Changed <= after)
 }
 
@@ -32,7 +32,7 @@ func neverIf(waits bool) int64 {
 
 // RecordDue is for a client that waits for a record.
 func (r *Replicated) RecordDue(m base.Member) int64 {
-	t, g := r.findCurrent(m)
+	t, g := r.Broker.topics.findCurrent(m)
 	if g == nil || g.byName[m.Name] == nil {
 		return 0
 	}
