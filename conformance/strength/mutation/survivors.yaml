@@ -82,20 +82,20 @@ broker/event/internal/client:
 
 broker/event/internal/core:
   functions:
-    Replicated.mayHaveSuspects: {survivors: 1, why: "only saves time"}
-    topicState.takeTimes: {survivors: 3, why: "ties have no order, and the first call is no send that waits"}
+    Isolation.isActive: {survivors: 1, why: "only saves time"}
+    Isolation.takeTimes: {survivors: 3, why: "ties have no order, and the first call is no send that waits"}
     member.primeDue: {survivors: 2, why: "both times are in the past; gap: a clock that is set back after a back-off has ended"}
-    Replicated.waitsForRoom: {survivors: 1, why: "no call both takes and sends"}
-    Replicated.lendRoom: {survivors: 3, why: "the first call is no send that waits, and ending no loan is harmless; gap: the last millisecond of a loan"}
+    Isolation.waitsForRoom: {survivors: 1, why: "no call both takes and sends"}
+    Isolation.lendRoom: {survivors: 3, why: "the first call is no send that waits, and ending no loan is harmless; gap: the last millisecond of a loan"}
     budget.endLoan: {survivors: 1, why: "gap: a broker that is full to the byte after a loan"}
-    topicState.book: {survivors: 4, why: "only the key of the map and a change of the count matter; gap: the exact millisecond of a booking"}
-    Replicated.listSuspects: {survivors: 3, why: "only the keys of the map matter, and the next call prunes the rest"}
-    Replicated.isRestricted: {survivors: 2, why: "it only wakes more processes for a millisecond"}
-    Replicated.describeLoss: {survivors: 1, why: "gap: two deliveries beside one overdue handler"}
+    Isolation.book: {survivors: 4, why: "only the key of the map and a change of the count matter; gap: the exact millisecond of a booking"}
+    Isolation.listSuspects: {survivors: 3, why: "only the keys of the map matter, and the next call prunes the rest"}
+    Isolation.isRestricted: {survivors: 2, why: "it only wakes more processes for a millisecond"}
+    Crashes.describeLoss: {survivors: 1, why: "gap: two deliveries beside one overdue handler"}
     loss.count: {survivors: 2, why: "gap: a record that members with and without retry_for have lost"}
-    Replicated.SetOverdue: {survivors: 1, why: "a list of the same length needs no disk"}
+    Crashes.SetOverdue: {survivors: 1, why: "a list of the same length needs no disk"}
     group.overdueIn: {survivors: 1, why: "only saves time"}
-    topicState.countOverdueLosses: {survivors: 2, why: "gap: an overdue record behind one that is settled or in quarantine"}
+    Crashes.countOverdue: {survivors: 2, why: "gap: an overdue record behind one that is settled or in quarantine"}
     leastUseful: {survivors: 1, why: either of two equally useful arrivals will do}
     Broker.reportUnhandled: {survivors: 4, why: "gap: a second report"}
     budget.sendWaiting: {survivors: 1, why: only saves time}
@@ -155,7 +155,7 @@ broker/event/internal/core:
     turns.track: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
     turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
     Replicated.setPresenceIn: {survivors: 1, why: "gap: a record that the session has taken for a member of another session"}
-    topicState.failLost: {survivors: 1, why: setPresenceIn ends the same deliveries}
+    claimedDelivery.fail: {survivors: 1, why: setPresenceIn ends the same deliveries}
     member.takeRebalance: {survivors: 1, why: "gap: a member without partitions whose topic or group is deleted"}
     Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
     topicState.takeByPartition: {survivors: 4, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
@@ -333,7 +333,7 @@ broker/event/internal/core:
     window.countBefore: {survivors: 1, why: "gap: a later entry that stands before an earlier one"}
     topicState.restoreGroup: {survivors: 3, why: "gap: that a member which returns after a restart has a new state"}
     group.restoreWindow: {survivors: 2, why: "only saves time"}
-    Replicated.Suspects: {survivors: 3, why: "gap: the last millisecond of a wait, several waiting members, and a group without suspects"}
+    Isolation.Suspects: {survivors: 3, why: "gap: the last millisecond of a wait, several waiting members, and a group without suspects"}
     group.addUnlogged: {survivors: 3, why: "gap: the estimate, and the wake-up of an idle service"}
     Consumer.HasUnlogged: {survivors: 1, why: "gap: a member that is gone"}
     window.displace: {survivors: 3, why: "the displaced record has the lowest offset anyway; gap: a displaced suspect"}

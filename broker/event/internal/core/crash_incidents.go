@@ -8,9 +8,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A record remembers its last crashes, so that they count only against the record that has caused them (CL-05). For
-// example, A crashes its process twice beside 99 healthy records, which all become suspects. A then crashes alone, and
-// is convicted. The 99 get their two attempts back, and run together again.
+// A record remembers its last crashes, so that they can be taken back; crash.go says when. For example, A crashes its
+// process twice beside 99 healthy records, which all become suspects. A then crashes alone, and is convicted. The 99
+// get their two attempts back, and run together again.
 //
 // Invariants:
 //
@@ -23,14 +23,14 @@ const maxCrashes = 8
 
 // changeIncidents replaces the record's incidents by a changed copy, because snapshots share them. It does nothing for
 // an old client, and on a full disk.
-func (r *Replicated) changeIncidents(retries *stored.Retries, change func(*stored.Incidents)) {
-	if !r.hasLevel(remote.IncidentLevel) || r.isDiskFull() {
+func (c *Crashes) changeIncidents(retries *stored.Retries, change func(*stored.Incidents)) {
+	if c.call.Level < remote.IncidentLevel || c.call.DiskFull {
 		return
 	}
 	changed := retries.Incidents.Copy()
 	change(&changed)
 	retries.Incidents = changed.OrNil()
-	r.Estimate.AddIncident()
+	c.estimate.AddIncident()
 }
 
 // appendLast returns a new list with the last elements of list and the value, at most limit in all.
@@ -39,49 +39,42 @@ func appendLast[T any](list []T, value T, limit int) []T {
 }
 
 // addCrash follows a lost attempt that counts.
-func (r *Replicated) addCrash(retries *stored.Retries) {
+func (c *Crashes) addCrash(retries *stored.Retries, number int64) {
 	forgetReturns(retries)
-	r.changeIncidents(retries, func(i *stored.Incidents) { i.Crashes = appendLast(i.Crashes, r.number, maxCrashes) })
-}
-
-// addOverdueCrash follows a loss that counts for an overdue handler of the record.
-func (r *Replicated) addOverdueCrash(retries *stored.Retries) {
-	r.changeIncidents(retries, func(i *stored.Incidents) {
-		i.OverdueCrashes = appendLast(i.OverdueCrashes, r.number, maxLosses)
-	})
+	c.changeIncidents(retries, func(i *stored.Incidents) { i.Crashes = appendLast(i.Crashes, number, maxCrashes) })
 }
 
 // convict gets the incidents of a record that becomes a dead letter as the cause of its crashes. The others are
-// acquitted at the end of the call, when the current crash has been counted for all of them. i is nil in memory.
-func (r *Replicated) convict(i *stored.Incidents) {
+// acquitted at the end of the call, when the current crash has been counted for all of them. i may be nil.
+func (c *Crashes) convict(i *stored.Incidents) {
 	if i != nil {
-		r.explainedCrashes = slices.Concat(r.explainedCrashes, i.Crashes, i.OverdueCrashes)
+		c.explained = slices.Concat(c.explained, i.Crashes, i.OverdueCrashes)
 	}
 }
 
 // acquitOthers takes the explained crashes from all records.
-func (r *Replicated) acquitOthers() {
-	for g := range r.Broker.topics.allGroups {
+func (c *Crashes) acquitOthers() {
+	for g := range c.topics.allGroups {
 		for _, w := range g.keys.allWindows() {
 			for _, e := range w.entries {
-				if n := r.dropExplained(&e.Retries); n > 0 {
+				if n := c.dropExplained(&e.Retries); n > 0 {
 					g.keys.lowerSuspicion(e, acquit(&e.Retries, &e.Failures, n, e.suspicion()))
 				}
 			}
 		}
 		if g.keys == nil {
-			r.acquitByPartition(g.deliveries)
+			c.acquitByPartition(g.deliveries)
 		}
 	}
-	r.explainedCrashes = nil
+	c.explained = nil
 }
 
-func (r *Replicated) acquitByPartition(d *deliveryState) {
+func (c *Crashes) acquitByPartition(d *deliveryState) {
 	for i := range d.progress {
 		p := &d.progress[i]
 		for _, isRedelivery := range []bool{false, true} {
 			retries := p.retriesOf(isRedelivery)
-			if n := r.dropExplained(retries); n > 0 {
+			if n := c.dropExplained(retries); n > 0 {
 				before := suspicionOf(*d.suspectsOf(isRedelivery)&base.Bit(i) != 0, retries)
 				d.setSuspicion(i, isRedelivery, acquit(retries, p.failuresOf(isRedelivery), n, before))
 			}
@@ -90,12 +83,12 @@ func (r *Replicated) acquitByPartition(d *deliveryState) {
 }
 
 // dropExplained takes the explained crashes from the record's incidents, and returns how many were lost attempts.
-func (r *Replicated) dropExplained(retries *stored.Retries) (attempts int) {
+func (c *Crashes) dropExplained(retries *stored.Retries) (attempts int) {
 	before := retries.Incidents
 	if before == nil {
 		return 0
 	}
-	isOpen := func(crash int64) bool { return !slices.Contains(r.explainedCrashes, crash) }
+	isOpen := func(crash int64) bool { return !slices.Contains(c.explained, crash) }
 	after := before.Copy()
 	after.Crashes = filter(before.Crashes, isOpen)
 	after.OverdueCrashes = filter(before.OverdueCrashes, isOpen)
@@ -111,6 +104,7 @@ func acquit(retries *stored.Retries, failures *int, n int, before suspicion) sus
 	if *failures == 0 {
 		retries.Reason = ""
 	}
+	// A suspect needs two crashes that are left, and a prime suspect three, whatever the member's rules are (CL-05).
 	switch left := len(retries.Incidents.Copy().Crashes); {
 	case left < maxLosses-1:
 		return cleared

@@ -42,7 +42,7 @@ func TestAcquittal_GivesTheOthersTheirAttemptsBack(t *testing.T) {
 		s.take(s.m, 1)
 		s.lose()
 		require.Len(t, s.deadLetters(), 1)
-		assert.Empty(t, s.Suspects())
+		assert.Empty(t, s.Isolation.Suspects())
 		assert.Equal(t, []int{1}, attemptsOf(s.takeOther()), "also in other topics")
 		for attempt := 1; attempt <= 2; attempt++ {
 			assert.Equal(t, []int{attempt, attempt}, attemptsOf(s.take(s.m, 2)))
@@ -66,7 +66,7 @@ func TestAcquittal_LeavesOtherCrashes(t *testing.T) {
 
 		_, g := s.Broker.topics.findGroup("t", "g")
 		first := GroupView{s.Broker.topics.lookUp("t"), g}.rejectableAt(base.Position{})[0]
-		s.call(1, func() { s.convict(g.retriesOf(first).Incidents) })
+		s.call(1, func() { s.Crashes.convict(g.retriesOf(first).Incidents) })
 		second := s.take(s.m, 1)[0]
 		assert.Equal(t, 3, second.Attempt)
 		assert.Equal(t, "first killer", s.take(s.m, 1)[0].Payload, "the second is no prime suspect any more")
@@ -79,7 +79,7 @@ func TestAcquittal_FollowsTheRejectionOfASuspect(t *testing.T) {
 		s.crashTwice()
 		running := s.take(s.m, 1)[0]
 		s.call(2, func() { require.True(t, block.Must(s.Broker.Reject("t", "g", 2, 0))) })
-		assert.Empty(t, s.Suspects(), "not even the record in flight")
+		assert.Empty(t, s.Isolation.Suspects(), "not even the record in flight")
 		s.restart()
 		assert.Equal(t, []int{1}, attemptsOf(s.take(s.m, 1)))
 		assert.Equal(t, base.Settled, s.settle(s.m, running, base.Ack))
@@ -91,7 +91,7 @@ func TestAcquittal_DoesNotFollowOtherRejections(t *testing.T) {
 		s.crashTwice()
 		s.settle(s.m, s.take(s.m, 1)[0], base.Fail) // so it is no suspect any more
 		s.call(2, func() { require.True(t, block.Must(s.Broker.Reject("t", "g", 0, 0))) })
-		assert.Equal(t, []remote.Suspects{{Topic: "t", Group: "g", Records: 2}}, s.Suspects())
+		assert.Equal(t, []remote.Suspects{{Topic: "t", Group: "g", Records: 2}}, s.Isolation.Suspects())
 	})
 }
 
@@ -100,7 +100,7 @@ func TestAcquittal_FollowsTheLastCrashOfAnOverdueHandler(t *testing.T) {
 		s.send(0, "killer")
 		s.settle(s.m, s.take(s.m, 1)[0], base.Fail)
 		for range maxLosses {
-			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, []base.Position{{}})) })
+			s.call(1, func() { require.NoError(t, s.Crashes.SetOverdue(s.m, []base.Position{{}})) })
 			s.takeOther()
 			s.lose()
 		}
@@ -117,7 +117,7 @@ func TestAcquittal_CoversTheOverdueHandlersOfOthers(t *testing.T) {
 			s.settle(s.m, r, base.Fail)
 		}
 		loseWithOverdue := func(records ...base.Position) {
-			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, records)) })
+			s.call(1, func() { require.NoError(t, s.Crashes.SetOverdue(s.m, records)) })
 			s.lose()
 		}
 		killer := base.Position{Partition: 0}

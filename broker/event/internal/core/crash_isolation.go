@@ -26,7 +26,19 @@ import (
 //   - A restriction gives way to a send that waits for room, if the two could otherwise wait for each other. See
 //     takeTimes and lendRoom.
 //   - Between calls, suspectGroups has every group with a suspect, and bookers has every member with a booking. So a
-//     broker without suspects skips all of this.
+//     broker without suspects skips all of this. Neither is stored, because listSuspects derives them.
+
+// Isolation decides when a member may take which kind of record. Only a replicated broker has it.
+type Isolation struct {
+	topics           *table
+	call             *Call                  // the current or last call
+	senders          map[int64]*ownedSender // it only reads them
+	hasProgressRules *bool                  // a join may turn them on
+
+	suspectGroups map[*group]*topicState // each group that has suspects => its topic
+	bookers       map[*member]bool       // the members that have a booking, which may have expired
+	wasRestricted bool                   // the result of isRestricted at the end of the last call
+}
 
 const (
 	// trialHandOvers times the rule HandOver is how long a suspect may run before it counts as hung. With a factor of
@@ -37,40 +49,14 @@ const (
 	bookingMargin = 1000
 )
 
-// A claimedDelivery is a delivery of a member that takes part in hand-overs, in a group of either order.
-type claimedDelivery struct {
-	holder    *member
-	session   remote.Session
-	taken     int64 // number of the call that took the record
-	since     int64 // when the delivery began, plus the outages since then (CL-06)
-	suspicion suspicion
-}
-
-// deadline returns when the delivery has lasted for this many hand-overs.
-func (d claimedDelivery) deadline(handOvers int64) int64 {
-	return d.since + handOvers*base.Milliseconds(d.holder.rules.HandOver)
-}
-
-func (e *entry) claimedDelivery() claimedDelivery {
-	return claimedDelivery{e.holder, e.Claim.Session, e.Claim.Taken, e.Since + e.Claim.Paused, e.suspicion()}
-}
-
-// claimedDeliveries returns the deliveries of these partitions in a group ordered by partition.
-func (g *group) claimedDeliveries(partitions uint64) (all []claimedDelivery) {
-	for _, i := range base.Partitions(partitions & g.inFlight & g.deliveries.numbered) {
-		if claim := g.claims.Partitions[i]; g.holder(i).handsOver() {
-			since := g.deliveries.progress[i].since + claim.Paused
-			all = append(all, claimedDelivery{g.holder(i), claim.Session, claim.Taken, since, g.suspicion(i)})
-		}
-	}
-	return all
-}
+// isActive is false if no group has a suspect.
+func (iso *Isolation) isActive() bool { return len(iso.suspectGroups) > 0 }
 
 // runningSuspects yields the suspects in flight, in no order. Each watch calls it, so it reads no other deliveries.
-func (r *Replicated) runningSuspects(yield func(claimedDelivery) bool) {
-	for g := range r.suspectGroups {
-		for _, d := range g.claimedDeliveries(g.suspected()) {
-			if !yield(d) {
+func (iso *Isolation) runningSuspects(yield func(claimedDelivery) bool) {
+	for g := range iso.suspectGroups {
+		for _, i := range g.claimedPartitions(g.suspected()) {
+			if !yield(g.claimedDelivery(i)) {
 				return
 			}
 		}
@@ -89,18 +75,14 @@ func (r *Replicated) runningSuspects(yield func(claimedDelivery) bool) {
 // 1970. They are times and not flags, so that a waiting member knows when to wake up.
 type takeTimes struct {
 	others, suspect int64  // for ordinary records, and for suspects; 0 if nothing restricts them
-	heldBy          *group // a group whose suspect has set others; only for display, because a tie is random
+	primeGroup      *group // of the prime suspect that has set others; only for display, because a tie is random
 
 	// When the member can take, and can book, its first prime suspect; [base.Never] if no prime suspect waits.
 	prime, booking int64
 }
 
-// mayHaveSuspects is false if no group has a suspect. r may be nil.
-func (r *Replicated) mayHaveSuspects() bool { return r != nil && len(r.suspectGroups) > 0 }
-
 // takeTimes returns when a member of the topic can take each kind of record. It changes nothing, so watches can use it.
-func (t *topicState) takeTimes(m *member) takeTimes {
-	r := t.replicated
+func (iso *Isolation) takeTimes(t *topicState, m *member) takeTimes {
 	at := takeTimes{prime: base.Never, booking: base.Never}
 	if !m.handsOver() {
 		return at
@@ -109,43 +91,43 @@ func (t *topicState) takeTimes(m *member) takeTimes {
 	holdOthers := func(until int64, by *group) {
 		if until > at.others {
 			at.others = until
-			at.heldBy = by
+			at.primeGroup = by
 		}
 	}
 	// A handler may wait for room in this topic, which this member makes by settling records. To avoid a deadlock,
 	// neither a suspect of another topic nor a booking restricts the member then. Its records may thus run beside a
 	// prime suspect, which would be blamed for their crash. So lendRoom avoids most such waits.
 	var primeEnd int64 // of the prime suspect that the connection runs
-	for d := range r.runningSuspects {
+	for d := range iso.runningSuspects {
 		switch g := d.holder.group; {
-		case d.session != session: // a suspect restricts only its own connection
-		case !r.progressRules && g == m.group: // as in earlier releases; see progress_rules.go
+		case d.claim.Session != session: // a suspect restricts only its own connection
+		case !*iso.hasProgressRules && g == m.group: // as in earlier releases; see replicated_progress_rules.go
 			holdOthers(d.deadline(1), g)
-		case !r.progressRules:
+		case !*iso.hasProgressRules:
 			at.suspect = max(at.suspect, d.deadline(1))
 		case d.suspicion == primeSuspect:
 			primeEnd = max(primeEnd, d.deadline(trialHandOvers))
-			if !r.waitsForRoom(session, t, d.taken) { // an earlier send cannot come from its handler
+			if !iso.waitsForRoom(session, t, d.claim.Taken) { // an earlier send cannot come from its handler
 				holdOthers(d.deadline(trialHandOvers), g)
 			}
-		case r.suspectGroups[g] == t || !r.waitsForRoom(session, t, 0):
+		case iso.suspectGroups[g] == t || !iso.waitsForRoom(session, t, 0):
 			at.suspect = max(at.suspect, d.deadline(trialHandOvers))
 		}
 	}
 	if due := m.primeDue(); due != base.Never {
-		idle := r.idleAt(session)
+		idle := iso.idleAt(session)
 		if m.BookedUntil != 0 { // deliveries that have begun in spite of the booking must not put it off for ever
 			idle = min(idle, m.BookedUntil-bookingMargin)
 		}
 		at.booking = max(due, primeEnd)
 		at.prime = max(at.booking, idle)
 	}
-	for booker := range r.bookers {
+	for booker := range iso.bookers {
 		if m.sharesRecordsWith(booker) {
 			// One booking is enough. A second would stop another connection for the same record.
 			at.booking = max(at.booking, booker.BookedUntil)
 		}
-		if booker.session() == session && !r.waitsForRoom(session, t, 0) {
+		if booker.session() == session && !iso.waitsForRoom(session, t, 0) {
 			holdOthers(booker.BookedUntil, booker.group)
 		}
 	}
@@ -185,21 +167,18 @@ func (m *member) sharesRecordsWith(other *member) bool {
 
 // idleAt returns when the last delivery of the session has lasted for its HandOver, or 0 if the session has none. From
 // then on, the session counts as idle for a prime suspect.
-func (r *Replicated) idleAt(session remote.Session) (at int64) {
-	for g := range r.Broker.topics.allGroups {
-		for _, i := range g.takenBy(session) {
-			at = max(at, g.deadline(i))
-		}
-		for _, e := range g.keys.takenBy(session) {
-			at = max(at, e.claimedDelivery().deadline(1))
+func (iso *Isolation) idleAt(session remote.Session) (at int64) {
+	for g := range iso.topics.allGroups {
+		for d := range g.takenBy(session) {
+			at = max(at, d.deadline(1))
 		}
 	}
 	return at
 }
 
 // waitsForRoom reports whether a send of the session waits in this topic, and its call has a higher number than after.
-func (r *Replicated) waitsForRoom(session remote.Session, t *topicState, after int64) bool {
-	for _, s := range r.senders {
+func (iso *Isolation) waitsForRoom(session remote.Session, t *topicState, after int64) bool {
+	for _, s := range iso.senders {
 		if s.session == session && s.state == t && s.call > after && s.isWaiting() {
 			return true
 		}
@@ -210,12 +189,13 @@ func (r *Replicated) waitsForRoom(session remote.Session, t *topicState, after i
 // lendRoom lets the current send exceed max_bytes by half if its connection runs a prime suspect. That handler may
 // otherwise wait for a service which its own isolation has stopped. The send never overtakes one of its connection. If
 // lendRoom returns true, the caller must call endLoan.
-func (r *Replicated) lendRoom(t *topicState) bool {
-	if !r.mayHaveSuspects() || !t.account.budget.isFull() || r.waitsForRoom(r.call.Session, t, 0) {
+func (iso *Isolation) lendRoom(t *topicState) bool {
+	if !iso.isActive() || !t.account.budget.isFull() || iso.waitsForRoom(iso.call.Session, t, 0) {
 		return false
 	}
-	for d := range r.runningSuspects {
-		if d.session == r.call.Session && d.suspicion == primeSuspect && d.deadline(trialHandOvers) > r.now {
+	for d := range iso.runningSuspects {
+		isOwnPrime := d.claim.Session == iso.call.Session && d.suspicion == primeSuspect
+		if isOwnPrime && d.deadline(trialHandOvers) > iso.call.now {
 			t.account.budget.lent = t.account.budget.max / 2
 			return true
 		}
@@ -227,83 +207,88 @@ func (b *budget) endLoan() { b.lent = 0 }
 
 // book books a prime suspect that is due, but that the member cannot take yet. Call it before the member takes records.
 // It returns the member's times after that.
-func (t *topicState) book(m *member, now int64) takeTimes {
-	at := t.takeTimes(m)
-	if at.booking <= now && now < at.prime {
+func (iso *Isolation) book(t *topicState, m *member, now int64) takeTimes {
+	at := iso.takeTimes(t, m)
+	if at.booking <= now && now < at.prime { // the record is due, but the connection is busy
 		m.BookedUntil = at.prime + bookingMargin
-		t.replicated.bookers[m] = true
-		t.progressCount++
-		return t.takeTimes(m)
+		iso.bookers[m] = true
+		t.progressCount++ // the call may return no record, but has changed the state
+		return iso.takeTimes(t, m)
 	}
 	return at
 }
 
 // trackTaken ends the bookings for a prime suspect that the member has just taken. The next prime suspect needs a new
 // booking.
-func (r *Replicated) trackTaken(m *member, first *base.ConsumerRecord) {
+func (iso *Isolation) trackTaken(m *member, first *base.ConsumerRecord) {
 	taken := m.group.suspicion(first.Partition)
 	if k := m.group.keys; k != nil {
 		taken = k.inFlight[first.Delivery].suspicion()
 	}
 	if taken == primeSuspect {
-		r.endBookings(m.sharesRecordsWith)
+		iso.endBookings(m.sharesRecordsWith)
 	}
 }
 
 // endBookings ends the bookings of the chosen members.
-func (r *Replicated) endBookings(chosen func(*member) bool) {
-	for m := range r.bookers {
+func (iso *Isolation) endBookings(chosen func(*member) bool) {
+	for m := range iso.bookers {
 		if chosen(m) {
 			m.BookedUntil = 0
-			delete(r.bookers, m)
+			delete(iso.bookers, m)
 		}
 	}
 }
 
 // listSuspects rebuilds suspectGroups and bookers. Call it after each change that may make a suspect.
-func (r *Replicated) listSuspects() {
-	r.suspectGroups = map[*group]*topicState{}
-	r.bookers = map[*member]bool{}
-	for _, t := range r.Broker.topics.all() {
+func (iso *Isolation) listSuspects() {
+	iso.suspectGroups = map[*group]*topicState{}
+	iso.bookers = map[*member]bool{}
+	for _, t := range iso.topics.all() {
 		for _, g := range t.groupList {
-			r.suspectGroups[g] = t
+			iso.suspectGroups[g] = t
 			for _, m := range g.byName {
 				if m.BookedUntil != 0 {
-					r.bookers[m] = true
+					iso.bookers[m] = true
 				}
 			}
 		}
 	}
-	r.pruneSuspects()
+	iso.pruneSuspects()
 }
 
 // pruneSuspects forgets the groups without suspects, and ends the bookings without a prime suspect. It runs after each
 // call. It must not run while a member takes a record, because that record is neither in a queue nor in flight.
-func (r *Replicated) pruneSuspects() {
-	maps.DeleteFunc(r.suspectGroups, func(g *group, t *topicState) bool {
+func (iso *Isolation) pruneSuspects() {
+	maps.DeleteFunc(iso.suspectGroups, func(g *group, t *topicState) bool {
 		return g.countSuspects() == 0 || t.stale.Load() || t.groups[g.name] != g
 	})
-	r.endBookings(func(m *member) bool { return r.suspectGroups[m.group] == nil || m.primeDue() == base.Never })
-	r.wasRestricted = r.isRestricted()
+	// A member that has left has no group, so the first term also keeps primeDue from it.
+	iso.endBookings(func(m *member) bool { return iso.suspectGroups[m.group] == nil || m.primeDue() == base.Never })
+	iso.wasRestricted = iso.isRestricted()
 }
 
 // isRestricted reports whether suspects may keep some connection from a record.
-func (r *Replicated) isRestricted() bool {
-	for d := range r.runningSuspects {
-		if d.deadline(trialHandOvers) > r.now {
+func (iso *Isolation) isRestricted() bool {
+	for d := range iso.runningSuspects {
+		if d.deadline(trialHandOvers) > iso.call.now {
 			return true
 		}
 	}
-	for m := range r.bookers {
-		if m.BookedUntil > r.now {
+	for m := range iso.bookers {
+		if m.BookedUntil > iso.call.now {
 			return true
 		}
 	}
 	return false
 }
 
+// allowsTurns reports whether members may wait for each other's turn. During a restriction they must not, because the
+// member with the turn may take nothing.
+func (iso *Isolation) allowsTurns() bool { return !iso.wasRestricted }
+
 // ConcernsAllMembers reports whether the current call must wake the members of all topics, because suspects may have
 // kept any of them from a record, or may do so now.
-func (r *Replicated) ConcernsAllMembers() bool {
-	return r.mayHaveSuspects() && (r.wasRestricted || r.isRestricted())
+func (iso *Isolation) ConcernsAllMembers() bool {
+	return iso.isActive() && (iso.wasRestricted || iso.isRestricted())
 }

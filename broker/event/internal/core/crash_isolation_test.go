@@ -86,7 +86,7 @@ func TestIsolation_ARedeliveryIsASuspectUntilItIsSettled(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.sendAndReject(s.m)()
 		s.loseBesideOthers(2)
-		assert.Contains(t, s.Suspects(), remote.Suspects{Topic: "t", Group: "g", Records: 1})
+		assert.Contains(t, s.Isolation.Suspects(), remote.Suspects{Topic: "t", Group: "g", Records: 1})
 		s.settle(s.m, s.take(s.m, 1)[0], base.Ack)
 		_, g := s.Broker.topics.findGroup("t", "g")
 		assert.Zero(t, g.countSuspects())
@@ -98,7 +98,7 @@ func TestIsolation_APrimeSuspectRunsAlone(t *testing.T) {
 		s.send(0, "killer")
 		s.loseBesideOthers(3)
 		require.Empty(t, s.deadLetters())
-		assert.False(t, s.ConcernsAllMembers())
+		assert.False(t, s.Isolation.ConcernsAllMembers())
 
 		other := s.takeOther()[0]
 		assert.Zero(t, s.RecordDue(s.m), "to book it")
@@ -108,7 +108,7 @@ func TestIsolation_APrimeSuspectRunsAlone(t *testing.T) {
 		assert.Equal(t, []remote.Suspects{
 			{Topic: "t", Group: "g", Records: 1, Member: "m", PrimeTopic: "t", PrimeGroup: "g"},
 			{Topic: "u", Group: "h", Member: "n", PrimeTopic: "t", PrimeGroup: "g"},
-		}, s.Suspects())
+		}, s.Isolation.Suspects())
 		assert.Empty(t, s.takeOther())
 		assert.Equal(t, s.now+1000, s.RecordDue(s.m))
 		assert.Equal(t, s.now+1000+bookingMargin, s.RecordDue(s.n))
@@ -294,12 +294,12 @@ func TestIsolation_ARecordThatCrashesInEveryOtherAttemptEnds(t *testing.T) {
 func TestOverdue_ThreeLossesMakeADeadLetter(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		setOverdue := func(records ...base.Position) {
-			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, records)) })
+			s.call(1, func() { require.NoError(t, s.Crashes.SetOverdue(s.m, records)) })
 			s.restart()
 		}
 		s.send(0, "killer")
 		s.fail(s.m)
-		assert.ErrorIs(t, s.SetOverdue(s.m, []base.Position{{Partition: 3}}), broker.ErrInvalidArgument)
+		assert.ErrorIs(t, s.Crashes.SetOverdue(s.m, []base.Position{{Partition: 3}}), broker.ErrInvalidArgument)
 		setOverdue(base.Position{})
 		setOverdue() // the handler has ended
 		s.lose()
@@ -319,7 +319,7 @@ func TestOverdue_NeedsDiskOnlyForALongerList(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		growth := func(records int) int64 {
 			before := s.Estimate.Growth
-			s.call(1, func() { require.NoError(t, s.SetOverdue(s.m, make([]base.Position, records))) })
+			s.call(1, func() { require.NoError(t, s.Crashes.SetOverdue(s.m, make([]base.Position, records))) })
 			return s.Estimate.Growth - before
 		}
 		assert.Positive(t, growth(1))
@@ -354,9 +354,9 @@ func TestOverdue_AHandlerIsAnotherCauseOfALoss(t *testing.T) {
 		inCrashScenes(t, func(t *testing.T, s *crashScene) {
 			s.send(0, "healthy")
 			for range maxLosses {
-				s.call(1, func() { require.NoError(t, s.SetOverdue(s.n, []base.Position{{}})) })
+				s.call(1, func() { require.NoError(t, s.Crashes.SetOverdue(s.n, []base.Position{{}})) })
 				if isStopping {
-					s.call(1, func() { s.SetStopping(s.n) }) // its handler runs all the same
+					s.call(1, func() { s.Crashes.SetStopping(s.n) }) // its handler runs all the same
 				}
 				s.take(s.m, 1)
 				s.lose()

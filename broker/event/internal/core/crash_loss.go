@@ -1,36 +1,19 @@
 package core
 
 import (
-	"maps"
+	"iter"
 	"math"
 	"slices"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A process that crashes cannot settle its records or leave its groups. So its home tells the core that the session
-// (the process's connection) is absent, for example because its lease has ended. That is a loss. The claims say what
-// the session held; see [stored.Claims].
-//
-// For example, a process is killed while its service handles the records A and B. SetPresence counts a failed attempt
-// for both, and removes the member. Other members can take A and B at once, without a back-off. crash_suspicion.go says
-// what happens if a record is lost again and again.
-//
-// Invariants:
-//
-//   - After a loss, the session has no delivery and no member. The claims of its members stay until the session is
-//     gone, so that the members join again if the client was only cut off.
-//   - A loss counts only for records that were taken with Next, by a member that takes part in hand-overs. Other
-//     records come back without a failed attempt, and so do all records of a connection that closes.
-//   - Every process or replica reaches the same state, so a loss visits topics, groups and members in sorted order.
-
 // A loss has the facts about a lost session that are the same for all its records.
 type loss struct {
-	session  remote.Session
-	ranAlone bool // the session had one delivery, and no overdue handler
+	number   int64 // of the call that reports it; records remember the crash by this number
+	ranAlone bool  // the session had one delivery, and no overdue handler; always false with the old rules
 
 	// hasOldRules is true if the progress rules do not hold. Only then can suspectsAll be true: one record has at most
 	// one attempt left, so all records of the session become suspects.
@@ -49,105 +32,27 @@ const (
 // the stop, for example through a memory watchdog, and must not hold up its key for ever.
 const maxStopLosses = 250
 
-// SetStopping makes the loss of the member's process cost its records no attempt (CL-12).
-func (r *Replicated) SetStopping(m base.Member) {
-	if _, g := r.Broker.topics.findCurrent(m); g != nil && g.byName[m.Name] != nil {
-		g.byName[m.Name].Stopping = true
-	}
-}
-
-// SetPresence applies a change of the session's presence. It calls Begin and End itself. The senders of an absent
-// client stay in their queues, because it may come back, but its batches reserve no room. c needs the level of the log
-// or the file, because a dead letter may publish due records, and lets records enter a history.
-func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
-	if c.Level < replayLevel { // earlier releases ignore the level, so their logs and files must keep this one
-		c.Level = handOverLevel // only members of that level can be lost
-	}
-	r.Begin(c)
-	r.Expire()                         // because a dead letter may make room
-	topics := r.Broker.topics.sorted() // a dead letter may make room, so the order affects the result
-	isLost := presence == remote.Absent
-	var lost loss
-	if isLost {
-		lost = r.describeLoss(c.Session)
-	}
-	for _, t := range topics {
-		for _, g := range t.groupList.sorted() {
-			if isLost {
-				r.call.Group = g.name
-				t.failLost(g, lost, r.time())
-				t.failLostByKey(g, lost, r.time())
-				t.countOverdueLosses(g, c.Session)
-			}
-			r.setPresenceIn(g, presence)
-		}
-	}
-	if isLost {
-		r.listSuspects()
-	}
-	r.End()
-	// The room that the session's batches had reserved may now be free for other senders.
-	if (presence == remote.Gone && r.dropSenders()) || r.pauseBatches(isLost) {
-		for _, t := range topics {
-			t.sendWaiting()
-		}
-	}
-}
-
-// setPresenceIn gives back the session's deliveries, and makes its members join or leave the group.
-func (r *Replicated) setPresenceIn(g *group, presence remote.Presence) {
-	if presence != remote.Present {
-		r.addReturns(g, (*member).handsOver)
-	}
-	g.giveBack(func(session remote.Session, _ int64) bool { return session == r.call.Session })
-	for _, name := range slices.Sorted(maps.Keys(g.claims.Members)) {
-		claim := g.claims.Members[name]
-		if claim.Session != r.call.Session {
-			continue
-		}
-		if presence == remote.Present {
-			g.join(name, claim.Rules)
-		} else if m := g.byName[name]; m != nil {
-			g.leave(m)
-		}
-		if presence == remote.Gone {
-			r.dropClaim(g, name)
-		}
-	}
-}
-
-// takenBy returns the partitions whose record the session has taken with Next, for a member that takes
-// part in hand-overs.
-func (g *group) takenBy(session remote.Session) []int {
-	partitions := base.Partitions(g.inFlight & g.deliveries.numbered)
-	return slices.DeleteFunc(partitions, func(i int) bool {
-		return g.claims.Partitions[i].Session != session || !g.holder(i).handsOver()
-	})
-}
-
-// takenBy returns the entries that the session has in flight. k may be nil.
-func (k *keyState) takenBy(session remote.Session) []*entry {
-	return k.inFlightWhere(func(e *entry) bool { return e.Claim.Session == session })
-}
-
-// describeLoss collects the facts about a lost session. It must run before any delivery ends; otherwise the last record
-// would seem to have run alone.
-func (r *Replicated) describeLoss(session remote.Session) loss {
-	if !r.progressRules {
-		return loss{session: session, hasOldRules: true, suspectsAll: r.makesSuspects(session)}
-	}
+// describeLoss collects the facts about the loss of the current call's session. It must run before any delivery ends;
+// otherwise the last record would seem to have run alone.
+func (c *Crashes) describeLoss(number int64, hasProgressRules bool) loss {
+	l := loss{number: number, hasOldRules: !hasProgressRules}
 	running := 0
-	for g := range r.Broker.topics.allGroups {
-		running += len(g.keys.takenBy(session)) + len(g.takenBy(session))
-		running += len(g.overdueIn(session, true)) // a handler that has timed out may also have caused the crash
+	for g := range c.topics.allGroups {
+		for d := range g.takenBy(c.call.Session) {
+			running++
+			l.suspectsAll = l.suspectsAll || (l.hasOldRules && d.attemptsAfterLoss() <= 1)
+		}
+		// A handler that has timed out may also have caused the crash, even if its member stops.
+		running += len(g.overdueIn(c.call.Session, true))
 	}
-	return loss{session: session, ranAlone: running == 1}
+	l.ranAlone = hasProgressRules && running == 1
+	return l
 }
 
 // mark stores the kind of the loss with the record, so that its next worker can log it (SV-31). It returns that kind.
 func (l loss) mark(m *member, retries *stored.Retries) base.Loss {
 	switch {
-	case l.hasOldRules:
+	case l.hasOldRules: // they mark nothing, and no loss is free
 	case m.Stopping && retries.StopLosses < maxStopLosses:
 		retries.StopLosses++
 		retries.LastLoss = base.LostInStop
@@ -159,12 +64,13 @@ func (l loss) mark(m *member, retries *stored.Retries) base.Loss {
 	return retries.LastLoss
 }
 
-// count counts the loss of the member's attempt, and returns the next state of its record.
-func (l loss) count(m *member, lost attempt, before suspicion) suspicion {
-	left := m.attemptsAfterLoss(lost)
-	losses := 0
-	if m.retriesByTime() {
-		losses = lost.retries.Losses + 1
+// count counts a lost attempt, and returns the next state of its record; see the diagram in crash_suspicion.go.
+func (l loss) count(d claimedDelivery) suspicion {
+	before, retries := d.suspicion, d.attempt.retries
+	left := d.attemptsAfterLoss()
+	losses := 0 // only members with RetryFor count them
+	if d.holder.retriesByTime() {
+		losses = retries.Losses + 1
 	}
 	next := before
 	wasIsolated := before == primeSuspect || l.ranAlone
@@ -181,124 +87,85 @@ func (l loss) count(m *member, lost attempt, before suspicion) suspicion {
 	if l.hasOldRules {
 		losses = min(losses, maxLosses)
 	}
-	lost.retries.Losses = max(lost.retries.Losses, losses)
+	retries.Losses = max(retries.Losses, losses)
 	return next
 }
 
 // attemptsAfterLoss returns how many more attempts the member's rules give a record if this attempt is lost, and all
 // further attempts are lost, too. The result may be negative.
-func (m *member) attemptsAfterLoss(lost attempt) int {
+func (d claimedDelivery) attemptsAfterLoss() int {
+	m := d.holder
 	left := math.MaxInt32
 	if m.rules.MaxAttempts != 0 {
-		left = m.rules.MaxAttempts - lost.number
+		left = m.rules.MaxAttempts - d.attempt.number
 	}
 	if m.retriesByTime() {
-		left = min(left, maxLosses-lost.retries.Losses-1)
+		left = min(left, maxLosses-d.attempt.retries.Losses-1)
 	}
 	return left
 }
 
-// makesSuspects reports whether the loss of the session leaves a record at most one more attempt.
-func (r *Replicated) makesSuspects(session remote.Session) bool {
-	for g := range r.Broker.topics.allGroups {
-		for _, e := range g.keys.takenBy(session) {
-			if e.holder.attemptsAfterLoss(e.attempt()) <= 1 {
-				return true
+// A claimedDelivery is a delivery of a member that takes part in hand-overs, in a group of either order. Only such
+// deliveries count in a loss.
+type claimedDelivery struct {
+	holder    *member
+	entry     *entry // nil in a group ordered by partition
+	partition int
+	number    int64
+	attempt   attempt
+	claim     stored.DeliveryClaim
+	suspicion suspicion
+}
+
+func (e *entry) claimedDelivery() claimedDelivery {
+	return claimedDelivery{e.holder, e, e.partition, e.Delivery, e.attempt(), e.Claim, e.suspicion()}
+}
+
+// claimedDelivery needs a partition from claimedPartitions.
+func (g *group) claimedDelivery(i int) claimedDelivery {
+	d, p := g.deliveries, g.claims.Partitions[i]
+	claim := stored.DeliveryClaim{Session: p.Session, Taken: p.Taken, Paused: p.Paused}
+	return claimedDelivery{g.holder(i), nil, i, d.progress[i].delivery, d.attempt(i), claim, g.suspicion(i)}
+}
+
+// claimedPartitions returns those of the partitions that have a claimedDelivery. A group ordered by key has none.
+func (g *group) claimedPartitions(among uint64) []int {
+	takenWithNext := base.Partitions(among & g.inFlight & g.deliveries.numbered)
+	return slices.DeleteFunc(takenWithNext, func(i int) bool { return !g.holder(i).handsOver() })
+}
+
+// takenBy yields the session's deliveries, in the same order on every replica. The caller may end each of them.
+func (g *group) takenBy(session remote.Session) iter.Seq[claimedDelivery] {
+	return func(yield func(claimedDelivery) bool) {
+		for _, e := range g.keys.inFlightWhere(func(e *entry) bool { return e.Claim.Session == session }) {
+			if !yield(e.claimedDelivery()) {
+				return
 			}
 		}
-		for _, i := range g.takenBy(session) {
-			if g.holder(i).attemptsAfterLoss(g.deliveries.attempt(i)) <= 1 {
-				return true
+		for _, i := range g.claimedPartitions(base.AllPartitions) {
+			if g.claims.Partitions[i].Session == session && !yield(g.claimedDelivery(i)) {
+				return
 			}
 		}
 	}
-	return false
 }
 
-// failLost fails the attempts that a lost session has in a group ordered by partition.
-func (t *topicState) failLost(g *group, l loss, now int64) {
-	d := g.deliveries
-	for _, i := range g.takenBy(l.session) {
-		m := g.holder(i)
-		lost := d.attempt(i)
-		if l.mark(m, lost.retries) == base.LostInStop {
-			continue // setPresenceIn gives the record back
-		}
-		t.replicated.addCrash(lost.retries)
-		next := l.count(m, lost, g.suspicion(i))
-		if next == guilty {
-			t.rejectLost(m, i, d.progress[i].delivery, lost.retries.Incidents, now)
-			continue
-		}
-		failAttempt(d.progress[i].failuresOf(lost.isRedelivery))
-		g.countFailure(reasonLost, now)
-		g.keepReason(t.replicated, lost.retries, reasonLost)
-		g.endDeliveries(base.Bit(i))
-		d.setSuspicion(i, lost.isRedelivery, next)
-	}
+// deadline returns when the delivery has lasted for this many hand-overs. Outages of the cluster do not count (CL-06).
+func (d claimedDelivery) deadline(handOvers int64) int64 {
+	return d.attempt.since + d.claim.Paused + handOvers*base.Milliseconds(d.holder.rules.HandOver)
 }
 
-// failLostByKey is failLost for a group ordered by key.
-func (t *topicState) failLostByKey(g *group, l loss, now int64) {
-	for _, e := range g.keys.takenBy(l.session) {
-		if l.mark(e.holder, &e.Retries) == base.LostInStop {
-			continue
-		}
-		t.replicated.addCrash(&e.Retries)
-		next := l.count(e.holder, e.attempt(), e.suspicion())
-		if next == guilty {
-			t.rejectLost(e.holder, e.partition, e.Delivery, e.Retries.Incidents, now)
-			continue
-		}
+// fail ends the delivery with a failed attempt, and gives the record its next state. The record gets no back-off.
+func (d claimedDelivery) fail(next suspicion) {
+	g := d.holder.group
+	if e := d.entry; e != nil {
 		g.keys.endDelivery(e)
 		failAttempt(&e.Failures)
-		g.countFailure(reasonLost, now)
-		g.keepReason(t.replicated, &e.Retries, reasonLost)
 		e.setSuspicion(next)
 		g.keys.enqueue(e)
+		return
 	}
-}
-
-// rejectLost makes a guilty record a dead letter, if the group has room for it.
-func (t *topicState) rejectLost(m *member, partition int, delivery int64, its *stored.Incidents, now int64) {
-	s := base.Settlement{Partition: partition, Delivery: delivery, Outcome: base.Reject}
-	if t.settle(m, &s, cause{reason: reasonLost, isLost: true}, now) == base.Settled {
-		m.group.addUnlogged(t.replicated, delivery)
-		t.replicated.convict(its)
-	}
-	t.finish(m.group)
-}
-
-// Pause extends the deadlines of all deliveries by an outage of the cluster, in which no worker could settle (CL-06).
-// It needs neither Begin nor End.
-func (r *Replicated) Pause(outage time.Duration) {
-	for g := range r.Broker.topics.allGroups {
-		for _, e := range g.keys.inFlightWhere(func(*entry) bool { return true }) {
-			e.Claim.Paused += outage.Milliseconds()
-		}
-		for _, i := range base.Partitions(g.inFlight & g.deliveries.numbered) {
-			if g.holder(i).handsOver() {
-				g.claims.Partitions[i].Paused += outage.Milliseconds()
-			}
-		}
-	}
-}
-
-// Paused returns the milliseconds of outages during a delivery, or 0 if the delivery is over.
-func (r *Replicated) Paused(topic, group string, partition int, delivery int64) int64 {
-	t, g := r.Broker.topics.findGroup(topic, group)
-	if g == nil {
-		return 0
-	}
-	if g.keys != nil && g.keys.inFlight[delivery] != nil {
-		return g.keys.inFlight[delivery].Claim.Paused
-	}
-	if t.checkPartition(partition) != nil {
-		return 0
-	}
-	d := g.deliveries
-	if g.inFlight&d.numbered&base.Bit(partition) == 0 || d.progress[partition].delivery != delivery {
-		return 0
-	}
-	return g.claims.Partitions[partition].Paused
+	g.endDeliveries(base.Bit(d.partition))
+	failAttempt(g.deliveries.progress[d.partition].failuresOf(d.attempt.isRedelivery))
+	g.deliveries.setSuspicion(d.partition, d.attempt.isRedelivery, next)
 }

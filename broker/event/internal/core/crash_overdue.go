@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -13,31 +14,31 @@ import (
 // (CL-11). That is a count of its own; otherwise one timeout and two kills would make a dead letter.
 
 // SetOverdue replaces the list of the records whose overdue handlers the member still runs.
-func (r *Replicated) SetOverdue(m base.Member, records []base.Position) error {
+func (c *Crashes) SetOverdue(m base.Member, records []base.Position) error {
 	if err := broker.CheckCount("positions", len(records), base.MaxBatch); err != nil {
 		return err
 	}
-	c, err := r.Broker.topics.findConsumer(&r.caller, &m)
+	caller, err := c.topics.findConsumer(new(Consumer), &m)
 	if err != nil {
 		return err
 	}
-	if c.cached == nil {
-		return c.notMemberError()
+	if caller.cached == nil {
+		return caller.notMemberError()
 	}
 	for _, at := range records {
-		if err := c.topic.state.checkPosition(at.Partition, at.Offset); err != nil {
+		if err := caller.topic.state.checkPosition(at.Partition, at.Offset); err != nil {
 			return err
 		}
 	}
-	added := len(records) - len(c.cached.Overdue)
+	added := len(records) - len(caller.cached.Overdue)
 	switch {
 	case added <= 0:
-	case r.isDiskFull():
-		records = records[:len(c.cached.Overdue)]
+	case c.call.DiskFull: // a longer list would need room in the next checkpoint
+		records = records[:len(caller.cached.Overdue)]
 	default:
-		r.Estimate.AddPositions(added)
+		c.estimate.AddPositions(added)
 	}
-	c.cached.Overdue = append([]base.Position(nil), records...)
+	caller.cached.Overdue = append([]base.Position(nil), records...)
 	return nil
 }
 
@@ -53,22 +54,24 @@ func (g *group) overdueIn(session remote.Session, withStopping bool) (records []
 	return slices.Compact(records)
 }
 
-// countOverdueLosses follows the failed attempts of a lost session.
-func (t *topicState) countOverdueLosses(g *group, session remote.Session) {
-	for _, at := range g.overdueIn(session, false) {
+// countOverdue counts a loss against the records whose overdue handlers the session ran.
+func (c *Crashes) countOverdue(t *topicState, g *group, l loss) {
+	for _, at := range g.overdueIn(c.call.Session, false) {
 		if g.quarantined&base.Bit(at.Partition) != 0 { // the record may be unreadable
 			continue
 		}
 		found := GroupView{t, g}.rejectableAt(at)
-		if len(found) == 0 {
+		if len(found) == 0 { // the record is no longer pending, for example because a later attempt has succeeded
 			continue
 		}
 		p := found[0]
 		retries := g.retriesOf(p)
 		retries.OverdueLosses = min(retries.OverdueLosses+1, maxLosses)
-		t.replicated.addOverdueCrash(retries)
+		c.changeIncidents(retries, func(i *stored.Incidents) {
+			i.OverdueCrashes = appendLast(i.OverdueCrashes, l.number, maxLosses)
+		})
 		if retries.OverdueLosses == maxLosses && t.hasRoomForDeadLetter(g, p.Partition, p.IsRedelivery) {
-			t.replicated.convict(retries.Incidents)
+			c.convict(retries.Incidents)
 			p.Reason = reasonLost
 			_, _ = t.reject(g, p) // fails only without room
 		}

@@ -24,10 +24,10 @@ func keepsReturning(retries *stored.Retries) bool {
 }
 
 // addReturn counts a return from the connection of the current call.
-func (r *Replicated) addReturn(retries *stored.Retries) {
-	if !slices.Contains(retries.Incidents.Copy().Returns, r.call.Session) {
-		r.changeIncidents(retries, func(i *stored.Incidents) {
-			i.Returns = appendLast(i.Returns, r.call.Session, namingReturns)
+func (c *Crashes) addReturn(retries *stored.Retries) {
+	if !slices.Contains(retries.Incidents.Copy().Returns, c.call.Session) {
+		c.changeIncidents(retries, func(i *stored.Incidents) {
+			i.Returns = appendLast(i.Returns, c.call.Session, namingReturns)
 		})
 	}
 	if keepsReturning(retries) { // also for a known connection, whose other loop may have taken the mark
@@ -36,26 +36,21 @@ func (r *Replicated) addReturn(retries *stored.Retries) {
 }
 
 // addReturns precedes the end of the deliveries that the chosen members have in the current call's connection.
-func (r *Replicated) addReturns(g *group, chosen func(*member) bool) {
-	for _, e := range g.keys.takenBy(r.call.Session) {
-		if chosen(e.holder) {
-			r.addReturn(&e.Retries)
-		}
-	}
-	for _, i := range g.takenBy(r.call.Session) {
-		if chosen(g.holder(i)) {
-			r.addReturn(g.deliveries.attempt(i).retries)
+func (c *Crashes) addReturns(g *group, chosen func(*member) bool) {
+	for d := range g.takenBy(c.call.Session) {
+		if chosen(d.holder) {
+			c.addReturn(d.attempt.retries)
 		}
 	}
 }
 
 // trackReturns follows a settlement other than an acknowledgement.
-func (r *Replicated) trackReturns(s *base.Settlement, why cause, retries *stored.Retries) {
+func (c *Crashes) trackReturns(s *base.Settlement, why cause, retries *stored.Retries) {
 	switch {
 	case s.Outcome != base.Release || s.Rest > 0: // so the worker has outlived the record
 		forgetReturns(retries)
 	case why.reason == remote.ReasonReturn:
-		r.addReturn(retries)
+		c.addReturn(retries)
 	}
 }
 

@@ -40,7 +40,7 @@ func (w worker) end(outcome base.Outcome, backoff time.Duration, reason string) 
 }
 
 func (r *replica) named() (found []remote.Suspects) {
-	r.Query(time.UnixMilli(r.now), r.level, func() { found = r.Suspects() })
+	r.Query(time.UnixMilli(r.now), r.level, func() { found = r.Isolation.Suspects() })
 	return found
 }
 
@@ -57,7 +57,7 @@ func TestReturns_NameARecordAtTheThirdConnection(t *testing.T) {
 			w.call(w.session, func() { block.Must(w.Leave(w.Member, remote.ReasonReturn)) })
 		}, true},
 		"kill in a stop": {func(w worker) {
-			w.call(w.session, func() { w.SetStopping(w.Member) })
+			w.call(w.session, func() { w.Crashes.SetStopping(w.Member) })
 			w.setPresence(w.session, remote.Absent)
 		}, true},
 		"low-level leave": {func(worker) {}, false},

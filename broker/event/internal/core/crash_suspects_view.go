@@ -8,16 +8,25 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Suspects returns the groups that suspects or returning records hold up, sorted by their topics and names (EX-56).
-func (r *Replicated) Suspects() (found []remote.Suspects) {
-	for _, t := range r.Broker.topics.sorted() {
+// Two kinds of record can hold up a group after its workers have ended, and the call problems reports both (EX-56):
+//
+//   - Suspects. The group's own suspects run one at a time. And a prime suspect of any group restricts its connection:
+//     while it runs or is booked, the connection's members take no ordinary records (crash_isolation.go).
+//   - A record that keeps returning: it has come back from several workers that ended while they handled it. It is
+//     first in line each time, so it may end the next worker, too (crash_returns.go).
+
+// Suspects returns the groups that such records hold up, sorted by their topics and names.
+func (iso *Isolation) Suspects() (found []remote.Suspects) {
+	for _, t := range iso.topics.sorted() {
 		for _, g := range t.groupList.sorted() {
 			s := remote.Suspects{Topic: t.name, Group: g.name, Records: g.countSuspects()}
-			if r.mayHaveSuspects() {
-				t.describeRestriction(g, &s)
+			// A group without suspects may be restricted, too, because a connection has members in many groups.
+			if iso.isActive() {
+				iso.describeRestriction(t, g, &s)
 			}
-			if r.hasLevel(remote.IncidentLevel) {
-				g.describeReturning(t, &s)
+			// The result of an older level has no fields for returns, so it would list the group without a cause.
+			if iso.call.Level >= remote.IncidentLevel {
+				GroupView{t, g}.describeReturning(&s)
 			}
 			if s.Records > 0 || s.Member != "" || s.Returning > 0 {
 				found = append(found, s)
@@ -27,13 +36,15 @@ func (r *Replicated) Suspects() (found []remote.Suspects) {
 	return found
 }
 
-// describeRestriction sets the first member that a prime suspect keeps from records.
-func (t *topicState) describeRestriction(g *group, s *remote.Suspects) {
+// describeRestriction names the group's first member that may take no ordinary record now, and the group of the prime
+// suspect that is the cause.
+func (iso *Isolation) describeRestriction(t *topicState, g *group, s *remote.Suspects) {
 	for _, name := range slices.Sorted(maps.Keys(g.byName)) {
-		if at := t.takeTimes(g.byName[name]); at.others > t.broker.callTime() {
+		// others is the time from which the member may take ordinary records again.
+		if at := iso.takeTimes(t, g.byName[name]); at.others > iso.call.now {
 			s.Member = name
-			s.PrimeTopic = t.replicated.suspectGroups[at.heldBy].name
-			s.PrimeGroup = at.heldBy.name
+			s.PrimeTopic = iso.suspectGroups[at.primeGroup].name
+			s.PrimeGroup = at.primeGroup.name
 			return
 		}
 	}
@@ -43,24 +54,10 @@ func (t *topicState) describeRestriction(g *group, s *remote.Suspects) {
 const shownReturning = 10
 
 // describeReturning counts the records that keep returning, and lists the first positions.
-func (g *group) describeReturning(t *topicState, s *remote.Suspects) {
-	var all []base.Position
-	for p := range (GroupView{t, g}).returning {
-		all = append(all, base.Position{Partition: p.Partition, Offset: p.Offset})
-	}
-	slices.SortFunc(all, comparePositions)
-	s.Returning = len(all)
-	for _, at := range all[:min(len(all), shownReturning)] {
-		s.FirstReturning = append(s.FirstReturning, remote.RecordName{Partition: at.Partition, Offset: at.Offset})
-	}
-}
-
-// returning is [GroupView.Pending] for the records that keep returning. It reads no block for other records, so damage
-// elsewhere cannot fail it.
-func (v GroupView) returning(yield func(*Pending) bool) {
+func (v GroupView) describeReturning(s *remote.Suspects) {
 	g := v.group
 	pending := v.Pending()
-	if g.keys == nil {
+	if g.keys == nil { // it reads no block for other records, so that damage elsewhere cannot fail the call
 		var partitions uint64
 		for i, p := range g.deliveries.progress {
 			if keepsReturning(&p.retries) || keepsReturning(&p.redeliveryRetries) {
@@ -69,9 +66,15 @@ func (v GroupView) returning(yield func(*Pending) bool) {
 		}
 		pending = v.pendingIn(partitions &^ g.quarantined)
 	}
+	var all []base.Position
 	for p := range pending {
-		if p.KeepsReturning && !yield(p) {
-			return
+		if p.KeepsReturning {
+			all = append(all, base.Position{Partition: p.Partition, Offset: p.Offset})
 		}
+	}
+	slices.SortFunc(all, comparePositions)
+	s.Returning = len(all)
+	for _, at := range all[:min(len(all), shownReturning)] {
+		s.FirstReturning = append(s.FirstReturning, remote.RecordName{Partition: at.Partition, Offset: at.Offset})
 	}
 }

@@ -5,9 +5,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// A record can crash the process that handles it, for example by using all its memory. Such a record must become a dead
-// letter, or it would crash workers for ever. But the broker sees only that the process is lost, with all the records
-// that it had in flight, and most of these are healthy. So it narrows the cause down in steps (CL-05):
+// A loss does not say which record has caused it (see crash.go). So the broker narrows the cause down in steps (CL-05):
 //
 //	        lost, with at most           last attempt lost
 //	        one attempt left             beside other records
@@ -33,9 +31,9 @@ import (
 // The rule RetryFor limits time and not attempts, so a record could crash workers for all that time. Its losses
 // therefore have their own limits, maxLosses and maxClearedLosses, which can also make a cleared record a dead letter.
 //
-// crash_loss.go follows the arrows, and crash_isolation.go says how suspects are delivered. Without the progress
-// rules, all records of the process become suspects together, the last loss of a suspect always makes a
-// dead letter, and no attempt clears it.
+// loss.count follows the arrows, and crash_isolation.go says how suspects are delivered. Without the progress rules,
+// all records of the process become suspects together, the last loss of a suspect always makes a dead letter, and no
+// attempt clears it.
 
 // A suspicion says how likely it is that a record has crashed its process.
 type suspicion int

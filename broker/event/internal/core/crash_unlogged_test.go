@@ -25,9 +25,9 @@ func TestLoss_InAStopCostsOnlyOtherMembersAnAttempt(t *testing.T) {
 			assert.Equal(t, 1, s.take(s.m, 2)[1].Attempt)
 			s.takeOther()
 			s.call(1, func() {
-				require.NoError(t, s.SetOverdue(s.m, []base.Position{{}}))
-				s.SetStopping(s.m)
-				s.SetStopping(base.Member{Topic: "t", Group: "g", Name: "gone"})
+				require.NoError(t, s.Crashes.SetOverdue(s.m, []base.Position{{}}))
+				s.Crashes.SetStopping(s.m)
+				s.Crashes.SetStopping(base.Member{Topic: "t", Group: "g", Name: "gone"})
 			})
 			s.restart()
 			s.lose()
@@ -49,7 +49,7 @@ func TestLoss_InAStopCountsForTheRestOfTheGroup(t *testing.T) {
 		s.send(2, "c")
 		lost := s.next(running, 1, base.NextOptions{}, base.Batch{}).Records
 		require.Len(t, lost, 1)
-		s.call(1, func() { s.SetStopping(s.m) })
+		s.call(1, func() { s.Crashes.SetStopping(s.m) })
 		s.lose()
 		assert.EqualValues(t, 1, s.failedAttempts("t", "g"))
 	})
@@ -60,7 +60,7 @@ func TestLoss_InAStopIsNotFreeForEver(t *testing.T) {
 		s.send(0, "provokes a stop")
 		for range maxStopLosses + maxLosses {
 			s.take(s.m, 1)
-			s.call(1, func() { s.SetStopping(s.m) })
+			s.call(1, func() { s.Crashes.SetStopping(s.m) })
 			s.lose()
 		}
 		assert.Len(t, s.deadLetters(), 1)
@@ -76,13 +76,13 @@ func TestLoss_IsToldWithTheNextDeliveryOnly(t *testing.T) {
 		}
 		s.send(0, "a")
 		next()
-		s.call(1, func() { s.SetStopping(s.m) })
+		s.call(1, func() { s.Crashes.SetStopping(s.m) })
 		s.lose()
 		next(base.LostInStop)
 		s.lose()
 		next(base.LostAlone)
 		s.takeOther()
-		s.call(1, func() { s.SetStopping(s.n) })
+		s.call(1, func() { s.Crashes.SetStopping(s.n) })
 		s.lose()
 		s.settle(s.m, next(base.LostWithOthers)[0], base.Release)
 		assert.Len(t, next(), 1)

@@ -211,7 +211,7 @@ func (k *keyState) nextQueue(m *member, partition int, want *demand, heldBack *m
 func (t *topicState) readyAtByKey(m *member) int64 {
 	at := m.group.keys.readyAt()
 	if t.replicated.mayHaveSuspects() {
-		from := t.takeTimes(m)
+		from := t.replicated.Isolation.takeTimes(t, m)
 		at = min(max(at, from.others), max(m.group.keys.suspects.due(), from.suspect), from.prime, from.booking)
 	}
 	return min(at, t.delays.nextDue(base.AllPartitions))

@@ -109,7 +109,7 @@ func (t *topicState) available(m *member, now int64) (set uint64, left int64) {
 		}
 	}
 	if t.replicated.mayHaveSuspects() && m.handsOver() {
-		allowed, wait := t.takeTimes(m).restrict(g, set, now)
+		allowed, wait := t.replicated.Isolation.takeTimes(t, m).restrict(g, set, now)
 		return allowed, sooner(left, wait)
 	}
 	return set, left
@@ -147,7 +147,7 @@ func (t *topicState) readyAtByPartition(m *member, now int64) int64 {
 		at = min(at, now+left)
 	}
 	if t.replicated.mayHaveSuspects() {
-		at = min(at, t.takeTimes(m).booking)
+		at = min(at, t.replicated.Isolation.takeTimes(t, m).booking)
 	}
 	return at
 }

@@ -109,8 +109,8 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 		g.counters.Failed++
 		g.byName[p.Member].markRejected(t.replicated, p.Delivery)
 	}
-	if g.isSuspect(p) { // the operator has found the cause of the crashes
-		t.replicated.convict(g.retriesOf(p).Incidents)
+	if g.isSuspect(p) { // the operator has found the cause of the crashes; memory has no suspects
+		t.replicated.Crashes.convict(g.retriesOf(p).Incidents)
 	}
 	t.addDeadLetter(g, "", record, cmp.Or(p.Reason, reasonRejected), t.broker.callTime())
 	t.removePending(g, p)

@@ -53,7 +53,7 @@ func (t *topicState) decideOutcome(
 	backoff = base.Milliseconds(s.Rest)
 	result = base.Settled
 	if outcome != base.Ack && t.replicated != nil {
-		t.replicated.trackReturns(s, why, a.retries)
+		t.replicated.Crashes.trackReturns(s, why, a.retries)
 	}
 	// The limits also apply to a Retry that the handler has asked for; otherwise such a record could come for ever. A
 	// failed batch makes no dead letter, because any of its records may be the cause (SV-21).

@@ -63,7 +63,7 @@ func (t *topicState) take(dst []base.ConsumerRecord, m *member, want demand, now
 	}
 	var at *takeTimes
 	if t.replicated.mayHaveSuspects() {
-		at = new(t.book(m, now))
+		at = new(t.replicated.Isolation.book(t, m, now))
 	}
 	if m.group.keys != nil {
 		return m.group.keys.take(dst, m, want, at, now)

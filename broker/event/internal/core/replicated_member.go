@@ -75,7 +75,7 @@ func (r *Replicated) Leave(m base.Member, reason string) (bool, error) {
 		return false, err
 	}
 	if leaver := c.cached; leaver != nil && reason == remote.ReasonReturn {
-		r.addReturns(leaver.group, func(holder *member) bool { return holder == leaver })
+		r.Crashes.addReturns(leaver.group, func(holder *member) bool { return holder == leaver })
 	}
 	left, err := c.Leave()
 	if _, g := r.Broker.topics.findCurrent(m); g != nil {
@@ -152,9 +152,9 @@ func (r *Replicated) Next(
 		}
 		result.Losses[i] = last
 	}
-	if r.mayHaveSuspects() && len(taken.Records) > 0 {
+	if r.Isolation.isActive() && len(taken.Records) > 0 {
 		// A suspect comes in a call of its own, so only the first record can be one.
-		r.trackTaken(taker, &taken.Records[0])
+		r.Isolation.trackTaken(taker, &taken.Records[0])
 	}
 	if k := taker.group.keys; k != nil && !r.isFile() {
 		k.turns.track(taker, len(taken.Records) > 0, r.time())

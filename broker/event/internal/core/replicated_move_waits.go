@@ -10,7 +10,7 @@ import (
 func (r *Replicated) MoveWaits(by time.Duration) {
 	step := by.Milliseconds()
 	r.call.Time = r.call.Time.Add(by)
-	r.now = max(r.call.Time.UnixMilli(), 0)
+	r.call.now = max(r.call.Time.UnixMilli(), 0)
 	for _, s := range r.senders {
 		moveTime(&s.deadline, step)
 	}

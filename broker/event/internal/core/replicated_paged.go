@@ -79,7 +79,7 @@ func (r *Replicated) WithoutLimits(c Call, change func()) {
 		t.sendWaiting()
 		for before := -1; before != t.progressCount; { // otherwise a cancel could remove what it had not found
 			before = t.progressCount
-			t.publishDue(r.now)
+			t.publishDue(r.call.now)
 		}
 	}
 	r.End()

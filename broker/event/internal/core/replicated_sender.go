@@ -26,7 +26,7 @@ func (r *Replicated) Send(topic, payload string, o base.SendOptions, mayWait boo
 	if err != nil {
 		return base.Sent{}, err
 	}
-	if r.lendRoom(t.state) {
+	if r.Isolation.lendRoom(t.state) {
 		defer t.state.account.budget.endLoan()
 	}
 	o.Time = r.orCallTime(o.Time)
@@ -47,7 +47,7 @@ func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWa
 	if err != nil {
 		return base.Sent{}, err
 	}
-	if r.lendRoom(t.state) {
+	if r.Isolation.lendRoom(t.state) {
 		defer t.state.account.budget.endLoan()
 	}
 	var timeout time.Duration

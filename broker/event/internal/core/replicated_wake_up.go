@@ -54,7 +54,7 @@ func (r *Replicated) AppendWakeUpTimes(dst []remote.WakeUpTime) []remote.WakeUpT
 	return dst
 }
 
-// wakeUpTimeByKey has the recordDue of all members, unless [Replicated.ConcernsAllMembers] is true.
+// wakeUpTimeByKey has the recordDue of all members, unless [Isolation.ConcernsAllMembers] is true.
 func (t *topicState) wakeUpTimeByKey(g *group) remote.WakeUpTime {
 	k := g.keys
 	wakeUpTime := remote.WakeUpTime{WakeUp: cachedWakeUp(&k.wakeUp, t.name, g.name, ""), Due: base.Never}

@@ -45,7 +45,7 @@ func (t *topicState) recordDue(taker *member) int64 {
 		return 0
 	}
 	at := t.readyAt(taker, now)
-	if k := taker.group.keys; k != nil && !t.replicated.wasRestricted { // the member with the turn may take nothing
+	if k := taker.group.keys; k != nil && t.replicated.Isolation.allowsTurns() {
 		at = k.turns.postpone(taker, at, now)
 	}
 	if at > now {

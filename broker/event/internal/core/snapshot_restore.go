@@ -21,7 +21,7 @@ func (r *Replicated) Restore(state *stored.State) {
 		_, _ = b.topics.add(t) // the broker is open, and the name is new
 	}
 	r.progressRules = state.ProgressRules
-	r.listSuspects()
+	r.Isolation.listSuspects()
 	for _, number := range slices.Sorted(maps.Keys(state.Senders)) { // the order of the queues
 		saved := state.Senders[number]
 		r.senders[number] = &ownedSender{b.restoreSender(saved), saved.Session, number, saved.Deadline, saved.Expired}

@@ -110,9 +110,9 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		r.GiveBack(c.Topic, c.Group, c.Stamp)
 		return true, nil
 	case protocol.SetOverdue:
-		return true, r.SetOverdue(c.NamedMember(), c.Positions)
+		return true, r.Crashes.SetOverdue(c.NamedMember(), c.Positions)
 	case protocol.SetStopping:
-		r.SetStopping(c.NamedMember())
+		r.Crashes.SetStopping(c.NamedMember())
 		return true, nil
 	case protocol.TakeUnlogged:
 		return r.TakeUnlogged(c.NamedMember(), c.Count)
@@ -178,7 +178,7 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.WaitingSends:
 		return b.WaitingSends(c.Topic)
 	case protocol.Suspects:
-		return r.Suspects(), nil
+		return r.Isolation.Suspects(), nil
 	case protocol.Queued:
 		return b.Queued(c.Topic)
 	case protocol.HoldsUp:

@@ -27,7 +27,7 @@ var controlChange = []remote.WakeUpTime{{WakeUp: remote.ControlChange}}
 func (m *fileMachine) wakeUpTimesOf(op *protocol.Operation, hadSenders, hasExpired bool) []remote.WakeUpTime {
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
 	mayHavePublished := hadSenders && (hasBudget || hasExpired)
-	if op.Kind != protocol.Flows || m.core.HasRevoked() || mayHavePublished || m.core.ConcernsAllMembers() {
+	if op.Kind != protocol.Flows || m.core.HasRevoked() || mayHavePublished || m.core.Isolation.ConcernsAllMembers() {
 		return controlChange
 	}
 	m.wakeUpTimes = m.core.AppendWakeUpTimes(m.wakeUpTimes[:0])

@@ -1,0 +1,101 @@
+package core
+
+import (
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// A record can crash the process that handles it, and would then crash workers for ever. But the broker sees only a
+// loss: a session has become absent, with healthy records among those that it held. So a crash first counts against all
+// these records, and is taken back from the others when one of them turns out to be the cause.
+//
+// A crash counts as a failed attempt of a record, without a back-off, if all of this holds (CL-05; countLoss):
+//
+//  1. The session is lost. A connection that closes counts nothing.
+//  2. The session has the record in flight. A record that waits, for example in a back-off, counts nothing.
+//  3. A member with rules has taken the record with Next. Poll counts nothing, and neither does a member that has
+//     joined before level 3; see member.handsOver.
+//  4. That member has not said that it stops, or the record has used up its maxStopLosses free losses (CL-12). This
+//     exception needs the progress rules, which begin with level 7.
+//
+// Enough such attempts make the record a suspect, and at last a dead letter, but its first crash never does.
+// crash_suspicion.go has the steps, and [Isolation] lets suspects run apart.
+//
+// A crash also counts against a pending record whose overdue handler still runs in the session, unless that member has
+// said that it stops, or the partition is in quarantine (CL-11; countOverdue). That costs no attempt. It is a count of
+// its own, which makes a dead letter at maxLosses.
+//
+// A crash is taken back from a record if another record of the same crash is convicted (CL-05; acquitOthers):
+//
+//   - A record is convicted if either count makes it a dead letter, or if an operator rejects it as a suspect. A record
+//     that finds no room among the dead letters is not convicted, and neither is a record that its handler rejects.
+//   - Both records must remember the crash. They do from level 8 on, unless the disk was full at the crash. A record
+//     remembers its last maxCrashes lost attempts, and its last maxLosses overdue handlers.
+//   - The acquitted record gets its attempt back, or its overdue count falls. Its suspicion falls with its attempts.
+//
+// An attempt that ends without a crash takes nothing back. With the progress rules, it only clears the suspicion.
+// A seek forgets a record's crashes with all its attempts, unless the record is a redelivery.
+//
+// For example, a process is killed twice while it handles the records A and B, with MaxAttempts 3. Each has lost two
+// attempts, and is a suspect. A then runs alone, crashes, and becomes a dead letter. B is at its first attempt again.
+
+// Crashes counts the crashes and the returns of records, and takes crashes back. Only a replicated broker has it.
+//
+// Invariants:
+//
+//   - All counts are in the [stored.Retries] and the failures of the records. Between calls, Crashes has no state, so a
+//     snapshot needs nothing of it.
+//   - A loss is described before its first delivery ends, and records are acquitted after its last delivery has ended.
+//     Otherwise the order of the groups would decide which record has run alone, and which gets its attempt back.
+type Crashes struct {
+	topics   *table
+	call     *Call // the current call
+	estimate *stored.Estimate
+
+	explained []int64 // the crashes of the records that the current call has convicted
+}
+
+// SetStopping makes the loss of the member's process cost its records no attempt (CL-12).
+func (c *Crashes) SetStopping(m base.Member) {
+	if _, g := c.topics.findCurrent(m); g != nil && g.byName[m.Name] != nil {
+		g.byName[m.Name].Stopping = true
+	}
+}
+
+// countLoss counts the loss of the current call's session against the records of one group.
+func (c *Crashes) countLoss(t *topicState, g *group, l loss) {
+	for d := range g.takenBy(c.call.Session) {
+		retries := d.attempt.retries
+		if l.mark(d.holder, retries) == base.LostInStop {
+			continue // setPresenceIn gives the record back
+		}
+		c.addCrash(retries, l.number) // before a conviction, which must explain this crash, too
+		next := l.count(d)
+		if next == guilty {
+			c.rejectLost(t, d)
+			continue
+		}
+		g.countFailure(reasonLost, c.call.now)
+		g.keepReason(t.replicated, retries, reasonLost)
+		d.fail(next)
+	}
+	c.countOverdue(t, g, l)
+}
+
+// rejectLost makes a guilty record a dead letter and convicts it, if the group has room for it.
+func (c *Crashes) rejectLost(t *topicState, d claimedDelivery) {
+	incidents := d.attempt.retries.Incidents // now, because the settlement may reset the retries for the next record
+	s := base.Settlement{Partition: d.partition, Delivery: d.number, Outcome: base.Reject}
+	if t.settle(d.holder, &s, cause{reason: reasonLost, isLost: true}, c.call.now) == base.Settled {
+		d.holder.group.addUnlogged(t.replicated, d.number)
+		c.convict(incidents)
+	}
+	t.finish(d.holder.group)
+}
+
+// endCall acquits the records that share a crash with a record that the call has convicted.
+func (c *Crashes) endCall() {
+	if c.explained != nil {
+		c.acquitOthers()
+	}
+}
