@@ -280,6 +280,120 @@ func TestIsolation_APrimeSuspectCanSendToAFullBroker(t *testing.T) {
 	})
 }
 
+func TestIsolation_LendsRoomOnlyToARunningPrimeSuspect(t *testing.T) {
+	for name, test := range map[string]struct {
+		losses        int
+		hasRun        int64 // milliseconds
+		waits, isSent bool
+	}{
+		"before its deadline":   {losses: 3, hasRun: 2999, isSent: true},
+		"at its deadline":       {losses: 3, hasRun: 3000},
+		"only a suspect":        {losses: 2},
+		"behind a waiting send": {losses: 3, waits: true},
+	} {
+		inCrashScenes(t, func(t *testing.T, s *crashScene) {
+			send := func(payload string) (isSent bool) {
+				s.call(1, func() { isSent = block.Must(s.Send("u", payload, base.SendOptions{}, true)).Waiting == 0 })
+				return isSent
+			}
+			s.send(0, "healthy")
+			s.loseBesideOthers(test.losses)
+			require.True(t, send(strings.Repeat("x", sceneBytes)))
+			if test.waits {
+				require.False(t, send("first"))
+			}
+			s.take(s.m, 1)
+			s.now += test.hasRun
+			assert.Equal(t, test.isSent, send("x"), name)
+		})
+	}
+}
+
+func TestIsolation_RestrictsOnlyMembersWithRulesOfTheSameConnection(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.loseBesideOthers(3)
+		s.join(2, "elsewhere", "x", base.Rules{})
+		s.call(1, func() { block.Must(s.Join(base.Member{Topic: "t", Group: "plain", Name: "y"}, 3)) })
+		s.takeOther()
+		s.take(s.m, 0) // books
+		var restricted []string
+		for _, group := range s.Isolation.Suspects() {
+			restricted = append(restricted, group.Member)
+		}
+		assert.Equal(t, []string{"m", "n"}, restricted)
+	})
+}
+
+func TestIsolation_NoSuspectRunsBesideAPrimeSuspectThatWaitsForRoom(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "prime")
+		s.loseBesideOthers(2)
+		s.leave(s.n)
+		s.n.Rules.MaxAttempts = 4
+		s.call(1, func() { block.Must(s.JoinNew(s.n, s.n.Rules)) })
+		s.loseBesideOthers(1)
+		require.Contains(t, s.Isolation.Suspects(), remote.Suspects{Topic: "u", Group: "h", Records: 1})
+		s.take(s.m, 1)
+		for range 5 {
+			s.call(1, func() { block.Must(s.Send("u", "", base.SendOptions{Partition: new(2)}, true)) })
+		}
+		assert.Equal(t, []int{1}, attemptsOf(s.takeOther()))
+	})
+}
+
+func TestIsolation_HoldsAgainWhenTheWaitingSendHasRoom(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "prime")
+		s.loseBesideOthers(3)
+		s.take(s.m, 1)
+		var sent base.Sent
+		for sent.Waiting == 0 {
+			s.call(1, func() { sent = block.Must(s.Send("u", "", base.SendOptions{Partition: new(0)}, true)) })
+		}
+		for s.SenderDue(sent.Waiting) != 0 {
+			s.settle(s.n, s.takeOther()[0], base.Ack)
+		}
+		assert.Empty(t, s.takeOther(), "although the client has not stopped its sender")
+	})
+}
+
+func TestIsolation_BooksNothingInAQuarantine(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "prime")
+		s.loseBesideOthers(3)
+		s.quarantine()
+		s.takeOther()
+		s.take(s.m, 0)
+		assert.Zero(t, s.bookedUntil("m"))
+	})
+}
+
+func TestIsolation_EndsWithTheDeletionOfTheGroup(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.addPrimes()
+		s.take(s.m, 1)
+		s.call(2, func() { block.Must(s.Broker.DeleteGroup("t", "g")) })
+		assert.False(t, s.mayHaveSuspects())
+		assert.NotEmpty(t, s.takeOther())
+	})
+}
+
+func TestIsolation_SuspendsTheTurnsOfIdleMembers(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	rules := base.Rules{Order: base.ByKey, MaxAttempts: 1}
+	m := r.join(1, "g", "m", rules)
+	r.send(0, "suspect")
+	r.take(m, 1)
+	r.lose()
+	r.take(m, 1)
+	other := r.join(2, "g", "other", rules)
+	r.take(other, 0)
+	r.take(m, 0) // so it has the turn
+	r.send(0, "healthy")
+	assert.Zero(t, r.RecordDue(other))
+}
+
 func TestIsolation_ARecordThatCrashesInEveryOtherAttemptEnds(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.send(0, "killer")

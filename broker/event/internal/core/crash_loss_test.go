@@ -326,3 +326,40 @@ func TestLoss_ASuspectHoldsUpADrainOnlyInABackoff(t *testing.T) {
 		assert.True(t, hasBlocker())
 	}
 }
+
+func TestOldLoss_LeavesNothingForTheLog(t *testing.T) {
+	r := newOldReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
+	r.send(0, "killer")
+	for range 2 {
+		assert.Nil(t, r.next(m, 1, base.NextOptions{}, base.Batch{}).Losses)
+		r.lose()
+	}
+	require.Len(t, block.Must(r.Broker.Failures("t", "g")), 1)
+	assert.Zero(t, r.takeUnlogged(m, 0))
+}
+
+func TestOldLoss_NeverMakesADeadLetterOfAClearedRecord(t *testing.T) {
+	r := newOldReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey, RetryFor: time.Hour})
+	r.send(0, "killer")
+	for range maxClearedLosses {
+		r.take(m, 1)
+		r.lose()
+		r.quarantine() // clears the suspicion
+		r.call(1, r.LiftQuarantines)
+	}
+	assert.Empty(t, block.Must(r.Broker.Failures("t", "g")))
+}
+
+func TestOldLoss_GivesADeadLetterItsReasonAtEveryLevel(t *testing.T) {
+	r := newOldReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
+	r.send(0, "killer")
+	r.take(m, 1)
+	r.lose()
+	r.take(m, 1)
+	r.level = handOverLevel - 1
+	r.lose()
+	assert.Equal(t, reasonLost, block.Must(r.Broker.Failures("t", "g"))[0].Reason)
+}

@@ -114,3 +114,24 @@ func TestReturns_CountOnlyInARow(t *testing.T) {
 		}
 	}
 }
+
+func TestReturns_CountOnlyForTheMemberThatLeaves(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "a")
+		s.take(s.m, 1)
+		other := s.join(1, "g", "other", *s.m.Rules)
+		s.call(1, func() { block.Must(s.Leave(other, remote.ReasonReturn)) })
+		assert.Nil(t, s.retries("g").Incidents)
+	})
+}
+
+func TestReturns_AreHiddenFromOlderLevels(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	r.send(0, "bad")
+	for session := range remote.Session(namingReturns) {
+		r.work(base.ByKey, session+1, breakLoop)
+	}
+	require.NotEmpty(t, r.named())
+	r.level = remote.IncidentLevel - 1
+	assert.Empty(t, r.named())
+}

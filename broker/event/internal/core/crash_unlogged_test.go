@@ -133,3 +133,13 @@ func TestUnlogged_CountsWhatHasNoRoom(t *testing.T) {
 	addDeadLetter(0)
 	assert.Zero(t, r.takeUnlogged(m, 0).LeftOut, "the count begins again")
 }
+
+func TestUnlogged_WakesTheServices(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "a")
+		s.fail(s.m)
+		before := s.Number()
+		s.call(2, func() { require.True(t, block.Must(s.Broker.Reject("t", "g", 0, 0))) })
+		assert.Zero(t, s.OwnershipDue(s.m, before))
+	})
+}
