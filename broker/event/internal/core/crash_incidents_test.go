@@ -8,6 +8,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -143,4 +144,23 @@ func TestAcquittal_IsNotForOlderLevels(t *testing.T) {
 		require.Len(t, s.deadLetters(), 1)
 		assert.Equal(t, []int{3}, attemptsOf(s.take(s.m, 1)))
 	})
+}
+
+func TestAcquittal_LeavesAPrimeSuspectWithThreeOtherCrashes(t *testing.T) {
+	retries := stored.Retries{Incidents: &stored.Incidents{Crashes: []int64{1, 2, 3}}}
+	assert.Equal(t, primeSuspect, acquit(&retries, new(4), 1, primeSuspect))
+}
+
+func TestAcquittal_MakesNoCountNegative(t *testing.T) {
+	var retries stored.Retries
+	failures := 0
+	acquit(&retries, &failures, 1, cleared)
+	assert.Zero(t, failures)
+	assert.Zero(t, retries.Losses)
+}
+
+func TestAppendLast_LeavesTheListThatASnapshotShares(t *testing.T) {
+	shared := []int{1, 2}
+	assert.Equal(t, []int{1, 3}, appendLast(shared[:1], 3, 2))
+	assert.Equal(t, []int{1, 2}, shared)
 }

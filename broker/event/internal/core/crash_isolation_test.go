@@ -315,13 +315,21 @@ func TestIsolation_RestrictsOnlyMembersWithRulesOfTheSameConnection(t *testing.T
 		s.loseBesideOthers(3)
 		s.join(2, "elsewhere", "x", base.Rules{})
 		s.call(1, func() { block.Must(s.Join(base.Member{Topic: "t", Group: "plain", Name: "y"}, 3)) })
-		s.takeOther()
-		s.take(s.m, 0) // books
-		var restricted []string
-		for _, group := range s.Isolation.Suspects() {
-			restricted = append(restricted, group.Member)
+		restricted := func() (members []string) {
+			for _, group := range s.named() {
+				members = append(members, group.Member)
+			}
+			return members
 		}
-		assert.Equal(t, []string{"m", "n"}, restricted)
+		other := s.takeOther()[0]
+		s.take(s.m, 0)
+		assert.Equal(t, []string{"m", "n"}, restricted(), "by the booking")
+		assert.True(t, s.Isolation.ConcernsAllMembers())
+		s.settle(s.n, other, base.Ack)
+		s.take(s.m, 1)
+		assert.Equal(t, []string{"m", "n"}, restricted(), "by the running record")
+		s.now += 3000
+		assert.Equal(t, []string{""}, restricted(), "only until its deadline")
 	})
 }
 
@@ -356,6 +364,52 @@ func TestIsolation_HoldsAgainWhenTheWaitingSendHasRoom(t *testing.T) {
 		}
 		assert.Empty(t, s.takeOther(), "although the client has not stopped its sender")
 	})
+}
+
+// waitForRoom fills the partition 0 of the topic t, until a send of session 1 waits.
+func (s *crashScene) waitForRoom() {
+	for sent := (base.Sent{}); sent.Waiting == 0; {
+		s.call(1, func() { sent = block.Must(s.Send("t", "", base.SendOptions{Partition: new(0)}, true)) })
+	}
+}
+
+func TestIsolation_ASendThatWaitsLetsNoSecondSuspectOfItsTopicRun(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.crashTwice()
+		s.take(s.m, 1)
+		s.waitForRoom()
+		assert.NotContains(t, attemptsOf(s.next(s.m, 1, base.NextOptions{}, base.Batch{}).Records), 3)
+	})
+}
+
+func TestIsolation_ASendThatWaitsFreesNoOtherTopic(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "prime")
+		s.loseBesideOthers(3)
+		s.take(s.m, 1)
+		s.waitForRoom()
+		assert.Empty(t, s.takeOther())
+	})
+}
+
+func TestIsolation_EachGroupHasItsOwnBookings(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	rules := base.Rules{Order: base.ByKey, MaxAttempts: 1, HandOver: time.Second}
+	m, n := r.join(1, "g", "m", rules), r.join(1, "h", "n", rules)
+	busy := r.join(1, "busy", "b", base.Rules{HandOver: time.Second})
+	r.send(0, "prime")
+	for range 2 {
+		r.take(m, 1)
+		r.now += 3000 // the suspect no longer holds up the next suspect
+		r.take(n, 1)
+		r.lose()
+	}
+	running := r.take(busy, 1)[0]
+	r.take(m, 0)
+	r.take(n, 0)
+	r.settle(busy, running, base.Ack)
+	r.take(m, 1)
+	assert.NotZero(t, r.Snapshot().Topics["t"].Groups["h"].Claims.Members["n"].State.BookedUntil)
 }
 
 func TestIsolation_BooksNothingInAQuarantine(t *testing.T) {
@@ -427,6 +481,20 @@ func TestOverdue_ThreeLossesMakeADeadLetter(t *testing.T) {
 		require.Len(t, s.deadLetters(), 1)
 		assert.Equal(t, reasonLost, s.deadLetters()[0].Reason)
 	})
+}
+
+func TestOverdue_ValidatesAndCopiesTheList(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	r.call(1, func() {
+		gone := base.Member{Topic: "t", Group: "g", Name: "gone"}
+		assert.ErrorIs(t, r.Crashes.SetOverdue(gone, nil), broker.ErrInvalidArgument)
+		assert.ErrorIs(t, r.Crashes.SetOverdue(m, make([]base.Position, base.MaxBatch+1)), broker.ErrInvalidArgument)
+		list := []base.Position{{}}
+		require.NoError(t, r.Crashes.SetOverdue(m, list))
+		list[0].Offset++
+	})
+	assert.Equal(t, []base.Position{{}}, r.Snapshot().Topics["t"].Groups["g"].Claims.Members["m"].State.Overdue)
 }
 
 func TestOverdue_NeedsDiskOnlyForALongerList(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -362,4 +363,31 @@ func TestOldLoss_GivesADeadLetterItsReasonAtEveryLevel(t *testing.T) {
 	r.level = handOverLevel - 1
 	r.lose()
 	assert.Equal(t, reasonLost, block.Must(r.Broker.Failures("t", "g"))[0].Reason)
+}
+
+// A member with more attempts may take the record after the member that has made it a prime suspect.
+func TestLoss_NeverLowersASuspicion(t *testing.T) {
+	lost := claimedDelivery{
+		holder:    &member{rules: &base.Rules{MaxAttempts: 5}},
+		attempt:   attempt{number: 4, retries: &stored.Retries{}},
+		suspicion: primeSuspect,
+	}
+	assert.Equal(t, primeSuspect, loss{}.count(lost))
+}
+
+func TestLoss_ARedeliveryAndTheRecordBehindItKeepTheirOwnSuspicions(t *testing.T) {
+	for want, isInFlight := range map[suspicion]bool{cleared: false, suspect: true} {
+		r := newReplica(t, 4, 1)
+		m := r.join(1, "g", "m", base.Rules{MaxAttempts: 2})
+		redeliver := r.sendAndReject(m)
+		r.send(0, "suspect")
+		r.take(m, 1)
+		r.lose()
+		if isInFlight {
+			r.take(m, 1)
+		}
+		redeliver()
+		_, g := r.Broker.topics.findGroup("t", "g")
+		assert.Equal(t, want, g.suspicion(0))
+	}
 }

@@ -135,3 +135,15 @@ func TestReturns_AreHiddenFromOlderLevels(t *testing.T) {
 	r.level = remote.IncidentLevel - 1
 	assert.Empty(t, r.named())
 }
+
+func TestReturns_ListOnlyTheFirstRecords(t *testing.T) {
+	const records = shownReturning + 1
+	r := newReplica(t, records, 1)
+	r.send(0, make([]string, records)...)
+	for session := range remote.Session(namingReturns) {
+		r.take(r.join(session+1, "g", "m", base.Rules{Order: base.ByKey}), records)
+		r.setPresence(session+1, remote.Gone)
+	}
+	assert.Equal(t, records, r.named()[0].Returning)
+	assert.Len(t, r.named()[0].FirstReturning, shownReturning)
+}
