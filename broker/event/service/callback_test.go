@@ -61,3 +61,12 @@ func TestCallbacks_AStopWaitsForThemUnlessTheyAreItsCaller(t *testing.T) {
 		assert.True(t, r.nextCallback().Revoked, "the member has left")
 	})
 }
+
+func TestCallbacks_NeedNoWaitAfterTheirThreadHasFailed(t *testing.T) {
+	withRig(t, Options{Callbacks: true}, func(t *testing.T, r rig) {
+		r.begin() // keeps the member from leaving
+		r.FailWorker(CallbackThread, errFirst)
+		r.CallbackReady(t.Context())
+		assert.True(t, r.nextCallback().End)
+	})
+}

@@ -32,6 +32,7 @@ func TestWait_WaitsOnlyForACallerThatItNeeds(t *testing.T) {
 	forEnd := wait{target: target, forEnd: true}
 	forGroup := wait{target: target, forGroup: true}
 	byCallback := *target.newStop(Caller{Service: target, Delivery: CallbackThread})
+	byCallbackForEnd := wait{caller: byCallback.caller, target: target, forEnd: true}
 	byStranger := *target.newStop(Caller{Service: stranger, Delivery: CallbackThread})
 	in := func(s *Service, delivery int64, holds, inFlight bool) wait {
 		return wait{caller: Caller{Service: s, Delivery: delivery}, holds: holds, inFlight: inFlight}
@@ -45,6 +46,8 @@ func TestWait_WaitsOnlyForACallerThatItNeeds(t *testing.T) {
 		"a callback's stop for itself":       {byCallback, in(target, CallbackThread, false, false), false},
 		"a callback's stop for a handler":    {byCallback, in(target, 1, true, true), true},
 		"another callback's stop":            {byStranger, in(target, CallbackThread, false, false), true},
+		"an end for its callback":            {forEnd, in(target, CallbackThread, false, false), true},
+		"a callback's wait for the end":      {byCallbackForEnd, in(target, CallbackThread, false, false), true},
 		"a group for a callback":             {forGroup, in(target, 0, false, false), false},
 		"a group for a settled record":       {forGroup, in(neighbor, 1, true, false), true},
 		"the same in another connection":     {forGroup, in(distant, 1, true, false), false},

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
@@ -65,6 +66,17 @@ func TestSettle_SaysWhatBecomesOfARetry(t *testing.T) {
 		r.FailHandler(1, errFirst, "")
 		_, entry := r.Settle(1, Fail, 0, "why")
 		assert.Nil(t, entry, "on_error replaces the entry")
+	})
+}
+
+func TestSettle_SendsNothingForARecordThatIsMarkedAsSettled(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		d := r.begin()
+		require.True(t, d.markSettled())
+		require.False(t, d.markSettled())
+		_, entry := r.Settle(1, Fail, 0, "")
+		assert.Nil(t, entry, "the handler still runs")
+		assert.Empty(t, r.m.made("fail"))
 	})
 }
 

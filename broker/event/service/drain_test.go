@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 func lagOf(records int) Backlog { return Backlog{Members: 1, Partitions: []Partition{{Lag: records}}} }
@@ -130,5 +131,41 @@ func TestWaitIdle_SaysWhenItsCallerWouldWaitForItself(t *testing.T) {
 		require.NotErrorIs(t, (<-r.startWaitIdle(expired(), Caller{})).err, errOwnGroup)
 		r.m.fails("idle", errOutage)
 		assert.Equal(t, errOutage, (<-r.startWaitIdle(t.Context(), own)).err)
+	})
+}
+
+// FI-13. The context of an event loop must not turn a wait into an error.
+func TestWaits_IgnoreAContextWithoutWaiting(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		ctx := remote.WithoutWaiting(t.Context())
+		assert.Zero(t, <-r.startWaitIdle(ctx, Caller{}))
+		assert.Zero(t, r.Drain(ctx, false, Caller{}))
+		assert.NoError(t, r.WaitEnd(ctx, Caller{}))
+	})
+}
+
+// SV-06.
+func TestDrain_LogsDelayedRecordsThatComeDuringItsWait(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.m.on("delayed", func() error {
+			r.m.set(func() { r.m.backlog.Delayed = 1 })
+			return errFirst
+		})
+		r.Drain(t.Context(), false, Caller{})
+		assert.Equal(t, []string{"drain waits for delayed records"}, r.logged())
+	})
+}
+
+// SV-05.
+func TestWaitIdle_ReturnsItsFailureAlthoughAnotherCallerHasClearedIt(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		d := r.begin()
+		r.m.set(func() { r.m.backlog = lagOf(1) })
+		r.FailHandler(1, errFirst, "")
+		r.Finish(1, Ack, "")
+		r.m.delays("idle", time.Second)
+		result := r.startWaitIdle(t.Context(), Caller{})
+		r.ClearFailure(d.failure)
+		assert.Equal(t, idleResult{failure: d.failure}, <-result)
 	})
 }

@@ -83,6 +83,8 @@ func TestFailWorker_EndsTheServiceWithOneEntry(t *testing.T) {
 	withRig(t, Options{Callbacks: true}, func(t *testing.T, r rig) {
 		r.m.rebalances <- []int{0}
 		r.nextCallback()
+		r.m.rebalances <- []int{1}
+		r.CallbackReady(t.Context())
 		r.FailCallback(errSecond)
 		assert.Equal(t, "service ended", r.FailWorker(CallbackThread, errFirst).Message)
 		assert.Nil(t, r.FailWorker(0, errSecond))
@@ -105,5 +107,16 @@ func TestLostMember_IsLoggedOnceByAWorkerOrElseByTheSupervisor(t *testing.T) {
 	withRig(t, Options{}, func(t *testing.T, r rig) {
 		r.state.stopAsGone(errFirst)
 		assert.Equal(t, []string{"service ended"}, r.logged())
+	})
+}
+
+func TestOnError_GivesItsEntryOnce(t *testing.T) {
+	withRig(t, Options{OnError: true}, func(t *testing.T, r rig) {
+		r.begin()
+		r.FailHandler(1, errFirst, "")
+		r.m.fails("fail", answer(noRoom))
+		assert.NotNil(t, r.Next(1, 1, Forever, 0).Entry)
+		assert.Nil(t, r.Next(1, 1, Forever, 0).Entry)
+		assert.Len(t, r.m.made("fail"), 1)
 	})
 }

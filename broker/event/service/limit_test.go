@@ -23,6 +23,12 @@ func TestLimit_ASlowHandlerIsLoggedOnceAndTheBodyOfALoopNever(t *testing.T) {
 		pass(time.Hour)
 		assert.Empty(t, r.logged())
 	})
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		r.Close()
+		pass(time.Hour)
+		assert.Empty(t, r.logged(), "no supervisor is left")
+	})
 }
 
 // SV-15.
@@ -61,6 +67,11 @@ func TestLimit_WaitsForTheEndOfAnOutage(t *testing.T) {
 		r.m.fails("paused", nil)
 		pass(retryInterval)
 		assert.Equal(t, []string{"handler timed out"}, r.logged())
+
+		r.m.fails("paused", errOutage)
+		r.StopAndWait(expired(), true, Caller{})
+		pass(time.Hour)
+		assert.Equal(t, []string{"handler timed out"}, r.logged(), "after the leave, no answer will come")
 	})
 }
 

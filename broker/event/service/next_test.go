@@ -219,3 +219,16 @@ func TestNext_AcknowledgesNothingAtDamageWithoutALastRecord(t *testing.T) {
 		assert.ErrorIs(t, r.Next(1, 0, Forever, Forever).Err, broker.ErrDamaged)
 	})
 }
+
+func TestTryAck_AcceptsADeliveryThatIsFinished(t *testing.T) {
+	withRig(t, Options{Prefetch: 1}, func(t *testing.T, r rig) { assert.True(t, r.TryAck(1)) })
+}
+
+func TestWatch_EndsItsScanWhenTheMemberHasLeft(t *testing.T) {
+	withRig(t, Options{NewDelivery: withHandler}, func(t *testing.T, r rig) {
+		r.Close()
+		r.state.locked(func() { r.state.holdings.add(withHandler()) })
+		r.settler.cancelRevoked()
+		assert.Empty(t, r.m.made("keep"))
+	})
+}

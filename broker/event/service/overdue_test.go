@@ -108,6 +108,16 @@ func TestOverdue_SendsThatWaitForRoomPostponeTheLimit(t *testing.T) {
 	}
 }
 
+// SV-16. A loop never ends for its overdue bodies, so it needs no more time.
+func TestOverdue_SendsThatWaitDoNotPostponeTheLimitOfALoop(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: time.Second, Loop: true}, func(t *testing.T, r rig) {
+		r.m.set(func() { r.m.sends = extraOverdue })
+		r.hang(extraOverdue)
+		r.hang(1)
+		assert.Len(t, r.m.made("fail"), extraOverdue+1)
+	})
+}
+
 // SV-29.
 func TestOverdue_ARecordThatHangsTooOftenFailsWithoutAHandler(t *testing.T) {
 	for _, replaces := range []bool{true, false} {

@@ -313,3 +313,14 @@ func TestPrefetch_AGatheredAcknowledgementMakesAWaitingWorkerCallAgain(t *testin
 		assert.Equal(t, time.Second, took(func() { assert.True(t, r.Next(2, 0, time.Second, Forever).End) }))
 	})
 }
+
+// SV-23. The first flush comes before their time is over.
+func TestPrefetch_ReleasesRecordsAheadWithoutAnotherCall(t *testing.T) {
+	withRig(t, Options{Prefetch: 1}, func(t *testing.T, r rig) {
+		r.prefetcher.amount = 1
+		r.m.add(2)
+		require.NotNil(t, r.Next(1, 0, Forever, Forever).Delivery)
+		pass(2 * minFlushTimeout)
+		assert.Equal(t, []string{"release 2"}, r.m.takeSettled())
+	})
+}

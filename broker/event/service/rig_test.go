@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
@@ -180,6 +181,9 @@ func (m *scriptMember) NextRebalance(ctx context.Context) (revoked, assigned []i
 
 // WaitIdle waits for ctx if the backlog has records.
 func (m *scriptMember) WaitIdle(ctx context.Context) error {
+	if !remote.MayWait(ctx) {
+		return broker.ErrWouldWait
+	}
 	if err := m.call("idle"); err != nil || read(m, &m.backlog).count(Partition.unsettled) == 0 {
 		return err
 	}
@@ -188,7 +192,7 @@ func (m *scriptMember) WaitIdle(ctx context.Context) error {
 }
 
 func (m *scriptMember) WaitIdleOrDelayed(ctx context.Context) (bool, error) {
-	return false, m.WaitIdle(ctx)
+	return m.call("delayed") != nil, m.WaitIdle(ctx)
 }
 
 func (m *scriptMember) SetOverdue(_ context.Context, records []Record) error {

@@ -157,3 +157,12 @@ func TestRun_WaitsForTheLeaveOfAClosedServiceThatHasFailed(t *testing.T) {
 		assert.Equal(t, time.Minute, took(func() { <-result }))
 	})
 }
+
+func TestRun_NamesNoHandlerOfAServiceThatIsOver(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		r.StopAndWait(expired(), true, Caller{})
+		r.logAwaited(t.Context(), nil)
+		assert.Empty(t, r.logged())
+	})
+}

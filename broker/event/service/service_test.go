@@ -3,6 +3,7 @@ package service
 import (
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -54,6 +55,27 @@ func TestJoin_CarriesOutWhatCameDuringIt(t *testing.T) {
 		_, err := closed.Join(t.Context())
 		require.ErrorIs(t, err, broker.ErrClosed)
 		assert.Equal(t, []string{"join", "leave"}, closed.m.made("join", "leave"))
+	})
+}
+
+// A binding may implement Member without the optional interfaces.
+func TestService_NeedsNoOptionalInterface(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		m := &listMember{records: make(chan Record, 1)}
+		o := retriesByTime
+		o.Prefetch = 1
+		o.Workers = 1
+		s := New(struct{ Member }{m}, Group{Broker: m, Home: "cluster"}, o)
+		_, err := s.Join(t.Context())
+		require.NoError(t, err)
+		defer s.Close()
+		m.fail = errOutage // so that the entries need no back-off
+		for range extraOverdue + 1 {
+			m.add(1)
+			require.NotNil(t, s.Next(1, 0, Forever, Forever).Delivery)
+			pass(time.Second)
+		}
+		assert.False(t, s.Running())
 	})
 }
 

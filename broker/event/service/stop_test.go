@@ -182,6 +182,7 @@ func TestWaitEnd_DoesNotLetAHandlerJoinLateCodeThatWaitsForIt(t *testing.T) {
 		defer waits.end(late)
 
 		s.StopAndWait(t.Context(), false, Caller{Service: other, Delivery: 1})
+		s.StopAndWait(t.Context(), false, Caller{Service: s, Delivery: 1})
 		require.ErrorIs(t, s.WaitEnd(expired(), Caller{}), broker.ErrTimedOut)
 		assert.NoError(t, s.WaitEnd(t.Context(), Caller{}), "a wait with time still returns")
 	})
@@ -361,6 +362,7 @@ func TestWaitEnd_WaitsForTheLeaveAndTheLog(t *testing.T) {
 		r.begin()
 		r.begin()
 		require.True(t, r.StopAndWait(expired(), true, Caller{Service: r.Service, Delivery: 1}).GaveUp)
-		assert.ErrorIs(t, r.WaitEnd(expired(), Caller{}), broker.ErrTimedOut, "the member stays for the caller")
+		require.ErrorIs(t, r.WaitEnd(expired(), Caller{}), broker.ErrTimedOut, "the member stays for the caller")
+		assert.Len(t, r.StopAndWait(expired(), true, Caller{}).Late, 2, "now the caller is late, too")
 	})
 }

@@ -3,6 +3,7 @@ package service
 import (
 	"strings"
 	"testing"
+	"unsafe"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -66,4 +67,15 @@ func TestThrottle_RemembersABoundedNumberOfErrorsWithoutTheirDigits(t *testing.T
 		set.add(i)
 	}
 	assert.Len(t, set, 1)
+}
+
+// The C interface reuses the memory of a reason.
+func TestThrottle_KeepsACopyOfEachText(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		buffer := []byte("first")
+		r.reporter.throttle.admitFailure(&Record{}, unsafe.String(&buffer[0], len(buffer)), settled)
+		copy(buffer, "other")
+		_, hasStack := r.reporter.throttle.admitFailure(&Record{}, "first", settled)
+		assert.False(t, hasStack)
+	})
 }

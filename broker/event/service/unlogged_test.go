@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/eventbroker/eventbroker/broker/notice"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
@@ -48,5 +49,15 @@ func TestUnlogged_CloseWaitsOnceForASupervisorThatIsGone(t *testing.T) {
 		r.m.delays("unlogged", time.Minute)
 		r.m.change(func() { r.m.unlogged = twoParts() })
 		assert.Equal(t, time.Second, took(r.Close))
+	})
+}
+
+func TestUnlogged_GivesUpOnAnErrorOrWithoutASupervisor(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.m.fails("unlogged", errFirst)
+		r.m.change(func() { r.m.unlogged = twoParts() })
+		assert.Empty(t, r.logged())
+		r.Close()
+		assert.False(t, r.state.notifyAndWait(t.Context(), &notice.Entry{}))
 	})
 }
