@@ -9,8 +9,7 @@ import (
 // holdings has the records that the workers hold, and counts their calls. The state's lock guards it. Invariants:
 //
 //   - While a worker may still settle a record, the record is in held or in [limits.overdue], or the worker's call
-//     counts in calls. A service leaves only when calls is 0, so the leave never gives back a record that was handled
-//     in time.
+//     counts in calls. A service leaves only when calls is 0, so the leave never overtakes a settlement.
 //   - No new record enters held after the stop. So a stop waits only for the handlers that had begun.
 type holdings struct {
 	held  deliveries // at most one record or batch for each thread
@@ -87,8 +86,8 @@ func (st *state) endCall() {
 	}
 }
 
-// drop removes a delivery from held. It returns nil if there is nothing to settle. The caller holds the lock, and calls
-// update later.
+// drop removes a delivery from held, and cancels its handler. It returns nil if the delivery is late or not held. The
+// caller holds the lock, and calls update later.
 func (st *state) drop(number int64) *Delivery {
 	d := st.holdings.held.remove(number)
 	if d == nil {
@@ -102,8 +101,9 @@ func (st *state) drop(number int64) *Delivery {
 	return d
 }
 
-// markLate takes the lock, and takes the records from the running handlers. It first lets the calls in progress end, so
-// that each record is either settled as its handler wanted, or in the result. The service must have stopped.
+// markLate takes the lock, and marks the records of running handlers as late. exceptStopping spares the handlers that
+// have stopped the service. It first lets the calls in progress end, so that each record is either settled as its
+// handler wanted, or in the result. The service must have stopped.
 func (st *state) markLate(exceptStopping bool) (result Stopped) {
 	st.await(context.Background(), func() bool {
 		if st.holdings.calls > 0 {
@@ -121,7 +121,8 @@ func (st *state) markLate(exceptStopping bool) (result Stopped) {
 	return result
 }
 
-// holdAgain takes the lock and undoes drop, and also markSettled if wasMarked is true. d may be nil.
+// holdAgain takes the lock, and puts a dropped delivery back into held. If wasMarked is true, it undoes markSettled.
+// The handler stays cancelled. d may be nil.
 func (st *state) holdAgain(d *Delivery, wasMarked bool) {
 	if d == nil {
 		return

@@ -11,6 +11,7 @@ import (
 //	created -> joining -> running -> stopping -> finished -> leaving -> left
 //
 // A service has *ended* when it has left, and its last handler and callback have returned; see [state.hasEnded].
+// Overdue handlers do not count. It has *failed* if it has a reason, which is no phase.
 type phase int
 
 const (
@@ -32,9 +33,9 @@ const (
 	joinBegins   trigger = iota // a call of Join
 	joinSucceeds                // the broker has added the member
 	joinFails                   // it has not, so Join may be repeated
-	stopComes                   // Stop, Drain or Close, a lost member, a failed worker, or too many overdue handlers
+	stopComes                   // Stop, Drain, Close, a closed broker, or a failure of the service
 	workEnds                    // no record is held, and no call of a worker is in progress
-	leaveBegins                 // the work has ended, a stop has reached its limit, or the service is closed
+	leaveBegins                 // Close; for a service also the end of its work, or the limit of a stop
 	leaveEnds                   // the broker has answered, or a cluster has not answered in time
 )
 
@@ -51,19 +52,18 @@ var transitions = map[phase]map[trigger]phase{
 }
 
 // A lifecycle is the life of a service: its phase, and how the stop has gone. It has no lock, clock or goroutine.
-// Change the phase through [state.step], which also wakes the calls that wait.
-//
-// The flags never fall, and do not follow from the phase, because each can rise in any phase after the stop.
+// Change the phase through [state.step], and then call [state.update].
 type lifecycle struct {
 	phase phase
 
+	// These are never reset. They are not phases, because each can be set in several phases.
 	closed    bool // Close was called, so no worker can finish its record
 	gaveUp    bool // a stop has reached its limit
 	entangled bool // a stop from another service has returned early, because it would have waited for itself
 
 	announcement announcement
 
-	reason     error  // why the service has failed, or nil; a stop follows
+	reason     error  // why it has failed: see loseMember, Service.FailWorker and limits.checkOverdue; or nil
 	failedAs   uint64 // the value of failedServices when reason was set
 	isUnlogged bool   // no caller has got the entry for the reason yet
 	leaveError error  // the error of a leave that a cluster has not answered, or nil
@@ -73,7 +73,7 @@ type lifecycle struct {
 type announcement int
 
 const (
-	notTold    announcement = iota // no stop has come, except from the service's own handlers
+	notTold    announcement = iota // no stop has come that the group must hear of
 	announcing                     // the call is on its way
 	announced                      // the call has returned, or was not needed
 )
@@ -101,7 +101,8 @@ func (l *lifecycle) fail(reason error) bool {
 	return true
 }
 
-// loseMember fails the service because its member is gone, unless the user has stopped it or closed the broker.
+// loseMember fails the service because its member is gone or its data is damaged, unless the user has stopped it or
+// closed the broker.
 func (l *lifecycle) loseMember(err error) {
 	if !l.hasStopped() && !errors.Is(err, broker.ErrClosed) {
 		l.isUnlogged = l.fail(err)

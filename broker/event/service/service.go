@@ -7,7 +7,7 @@
 // broker decides what a failure does to a record.
 //
 // Any number of goroutines may use a Service. Read lifecycle.go for its states, and next.go for the way of a record.
-// Its parts know only the parts in the rows above them, and never the Service:
+// A part uses only parts in its own row or above, and never the Service:
 //
 //	plain data               lifecycle, holdings, failures, callbacks, notices
 //	their lock, and waits    state
@@ -47,7 +47,7 @@ func (g Group) family() Group {
 	return g
 }
 
-// A Service is a service or a loop. Its methods make the calls of workers, stops and waits out of its parts.
+// A Service is a service or a loop.
 type Service struct {
 	member  Member
 	group   Group
@@ -93,7 +93,7 @@ var (
 	errJoined    = &broker.ArgumentError{Argument: "service", Reason: "has joined its group before"}
 )
 
-// Join joins the group as a new member. If it fails, it can be repeated.
+// Join joins the group as a new member. If the broker refuses that, Join can be repeated.
 func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	var mayJoin bool
 	s.state.locked(func() { mayJoin = s.state.step(joinBegins) })

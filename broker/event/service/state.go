@@ -80,7 +80,7 @@ func (st *state) readLife() lifecycle {
 	return st.life
 }
 
-// stopAsGone takes the lock, and stops the service because its member is gone.
+// stopAsGone takes the lock, and stops the service because its member is gone or its data is damaged.
 func (st *state) stopAsGone(err error) {
 	st.locked(func() {
 		st.life.loseMember(err)
@@ -96,8 +96,8 @@ func (st *state) locked(change func()) {
 	st.update()
 }
 
-// update wakes the calls that wait, and lets a finished service leave. It must follow every change for which a call
-// may wait. The caller holds the lock.
+// update moves a stopping service without work to finished, and wakes the calls that wait. It must follow every change
+// for which a call may wait. The caller holds the lock.
 func (st *state) update() {
 	if st.life.phase == stopping && st.holdings.calls == 0 && !st.holdings.isBusy() {
 		st.step(workEnds)

@@ -28,8 +28,8 @@ func (s *Service) Stop() { s.StopWithin(false) }
 // StopWithin is Stop, but if the user has set a limit, the calls to a cluster keep their timeout.
 func (s *Service) StopWithin(limited bool) { s.StopBy(Caller{}, limited) }
 
-// StopBy is StopWithin for a caller that may be a handler. A handler's stop excuses no crash, because it may give up on
-// the process in that way with each attempt.
+// StopBy is StopWithin for a caller that may be a handler. A stop by the service's own handler or callback is not
+// announced. Otherwise a record that stops the service and then ends the process would never lose an attempt.
 func (s *Service) StopBy(caller Caller, limited bool) {
 	s.state.locked(func() {
 		if caller.Service != s {
@@ -64,7 +64,8 @@ func (s *Service) Close() {
 
 // StopAndWait stops, and waits until handlers and callbacks have finished and the member has left. If
 // ctx ends first, it leaves without them. limited says whether the user has set a limit; without one, it
-// waits only briefly for a cluster. [Service.CheckWait] must have succeeded.
+// waits only briefly for a cluster. If the caller would wait for itself, it only stops. [ErrAbandoned] ends only the
+// wait. [Service.CheckWait] must have succeeded.
 func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) Stopped {
 	ctx = remote.WithWaiting(ctx)
 	s.StopBy(caller, limited)
@@ -125,7 +126,7 @@ func (s *Service) giveUp() Stopped {
 }
 
 // waitForOthers is the stop of a handler with Options.WaitForOthers. Handlers that have stopped the
-// service do not wait for each other. The service cannot leave, because the caller's record must count.
+// service do not wait for each other. The service stays in the group, because the caller must still settle its record.
 func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 	s.state.locked(func() {
 		if d := s.state.holdings.find(caller.Delivery); d != nil {
@@ -144,7 +145,7 @@ func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 	return result
 }
 
-// leave returns when the member has left. The service must have joined and stopped.
+// leave removes the member, or waits for the caller that does. The service must have joined and stopped.
 func (s *Service) leave() {
 	var first bool
 	s.state.locked(func() { first = s.state.step(leaveBegins) })

@@ -15,15 +15,15 @@ import (
 //  2. The session has the record in flight. A record that waits, for example in a back-off, counts nothing.
 //  3. A member with rules has taken the record with Next. Poll counts nothing, and neither does a member that has
 //     joined before level 3; see member.handsOver.
-//  4. That member has not said that it stops, or the record has used up its maxStopLosses free losses (CL-12). This
-//     exception needs the progress rules, which begin with level 7.
+//  4. The loss is not free. With the progress rules, which begin with level 7, a record's first maxStopLosses losses
+//     during an announced stop are free (CL-12). A service announces no stop by its own code, or after a failure.
 //
-// Enough such attempts make the record a suspect, and at last a dead letter, but its first crash never does.
+// Enough such attempts make the record a suspect, and at last a dead letter. A first crash never makes a dead letter.
 // crash_suspicion.go has the steps, and [Isolation] lets suspects run apart.
 //
 // A crash also counts against a pending record whose overdue handler still runs in the session, unless that member has
 // said that it stops, or the partition is in quarantine (CL-11; countOverdue). That costs no attempt. It is a count of
-// its own, which makes a dead letter at maxLosses.
+// its own, which makes a dead letter at maxLosses. Only services and loops with RetryFor report these handlers.
 //
 // A crash is taken back from a record if another record of the same crash is convicted (CL-05; acquitOthers):
 //
@@ -31,9 +31,10 @@ import (
 //     that finds no room among the dead letters is not convicted, and neither is a record that its handler rejects.
 //   - Both records must remember the crash. They do from level 8 on, unless the disk was full at the crash. A record
 //     remembers its last maxCrashes lost attempts, and its last maxLosses overdue handlers.
-//   - The acquitted record gets its attempt back, or its overdue count falls. Its suspicion falls with its attempts.
+//   - The acquitted record gets its attempt back, or its overdue count falls. It stays a suspect only with two other
+//     crashes, and a prime suspect only with three.
 //
-// An attempt that ends without a crash takes nothing back. With the progress rules, it only clears the suspicion.
+// A settlement takes no crash back. With the progress rules, it clears the suspicion.
 // A seek forgets a record's crashes with all its attempts, unless the record is a redelivery.
 //
 // For example, a process is killed twice while it handles the records A and B, with MaxAttempts 3. Each has lost two
@@ -55,7 +56,7 @@ type Crashes struct {
 	explained []int64 // the crashes of the records that the current call has convicted
 }
 
-// SetStopping makes the loss of the member's process cost its records no attempt (CL-12).
+// SetStopping makes the loss of the member's process free for its records, up to maxStopLosses (CL-12).
 func (c *Crashes) SetStopping(m base.Member) {
 	if _, g := c.topics.findCurrent(m); g != nil && g.byName[m.Name] != nil {
 		g.byName[m.Name].Stopping = true
@@ -82,7 +83,8 @@ func (c *Crashes) countLoss(t *topicState, g *group, l loss) {
 	c.countOverdue(t, g, l)
 }
 
-// rejectLost makes a guilty record a dead letter and convicts it, if the group has room for it.
+// rejectLost makes a guilty record a dead letter and convicts it, if the group has room for it. Otherwise the record
+// is retried after a back-off.
 func (c *Crashes) rejectLost(t *topicState, d claimedDelivery) {
 	incidents := d.attempt.retries.Incidents // now, because the settlement may reset the retries for the next record
 	s := base.Settlement{Partition: d.partition, Delivery: d.number, Outcome: base.Reject}

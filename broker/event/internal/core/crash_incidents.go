@@ -15,14 +15,14 @@ import (
 // Invariants:
 //
 //   - A crash belongs to the first convicted record that was lost in it. Another bad record may have caused that
-//     crash, and is acquitted, too. So one of several bad records can cause more than four crashes.
+//     crash, and is acquitted, too. So a second bad record can cause more crashes than its limit allows.
 //   - An acquittal never raises a suspicion, and changes only records that share a crash with the convicted record.
 
 // maxCrashes is how many of its crashes a record remembers. It is above maxClearedLosses.
 const maxCrashes = 8
 
-// changeIncidents replaces the record's incidents by a changed copy, because snapshots share them. It does nothing for
-// an old client, and on a full disk.
+// changeIncidents replaces the record's incidents by a changed copy, because snapshots share them. It does nothing
+// below IncidentLevel, or on a full disk.
 func (c *Crashes) changeIncidents(retries *stored.Retries, change func(*stored.Incidents)) {
 	if c.call.Level < remote.IncidentLevel || c.call.DiskFull {
 		return
@@ -38,14 +38,14 @@ func appendLast[T any](list []T, value T, limit int) []T {
 	return append(slices.Clip(list[max(len(list)-limit+1, 0):]), value)
 }
 
-// addCrash follows a lost attempt that counts.
+// addCrash remembers a lost attempt that counts, and forgets the record's returns.
 func (c *Crashes) addCrash(retries *stored.Retries, number int64) {
 	forgetReturns(retries)
 	c.changeIncidents(retries, func(i *stored.Incidents) { i.Crashes = appendLast(i.Crashes, number, maxCrashes) })
 }
 
-// convict gets the incidents of a record that becomes a dead letter as the cause of its crashes. The others are
-// acquitted at the end of the call, when the current crash has been counted for all of them. i may be nil.
+// convict marks the crashes of a new dead letter as explained. The other records are acquitted at the end of the call,
+// when the current crash has been counted for all of them. i may be nil.
 func (c *Crashes) convict(i *stored.Incidents) {
 	if i != nil {
 		c.explained = slices.Concat(c.explained, i.Crashes, i.OverdueCrashes)

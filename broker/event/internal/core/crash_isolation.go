@@ -42,7 +42,7 @@ type Isolation struct {
 
 const (
 	// trialHandOvers times the rule HandOver is how long a suspect may run before it counts as hung. With a factor of
-	// 1, a healthy job of ten minutes would be lost beside the next suspect.
+	// 1 and a HandOver of five minutes, a healthy job of ten minutes would be lost beside the next suspect.
 	trialHandOvers = 3
 	// bookingMargin is for how many milliseconds a booking outlasts the deadlines of the deliveries that it waits for.
 	// Otherwise another member of the connection could take a record first.

@@ -582,7 +582,7 @@ func (r *replica) crashAtRandom(random *rand.Rand, restarts bool) (bookings int)
 		case n < 50:
 			wasReady := isReady()
 			taken := r.next(m, 1+random.IntN(2), base.NextOptions{}, base.Batch{}).Records
-			require.True(r.t, wasReady || len(taken) == 0 && !r.HasProgressed(), "a worker would have slept")
+			require.True(r.t, wasReady || (len(taken) == 0 && !r.HasProgressed()), "a worker would have slept")
 			require.True(r.t, len(taken) > 0 || r.HasProgressed() || !isReady(), "a worker would spin")
 			held[m.Name] = append(held[m.Name], taken...)
 			bookings += int(min(g.byName[m.Name].BookedUntil, 1))

@@ -22,10 +22,10 @@ type loss struct {
 
 const reasonLost = "the process was lost"
 
-// These limits are for members with the rule RetryFor.
+// These limits are for members with the rule RetryFor. maxLosses also sets the thresholds of acquit, for all members.
 const (
-	maxLosses        = 3 // how many attempts of a record may end with their process
-	maxClearedLosses = 6 // the same for a record that other attempts keep clearing, and that never crashes alone
+	maxLosses        = 3 // like MaxAttempts, but only for lost attempts; also the limit of the overdue count
+	maxClearedLosses = 6 // the limit for a record that other attempts keep clearing, and that never crashes alone
 )
 
 // maxStopLosses is how many losses of a record are free because its member was stopping. The record may itself cause
@@ -49,7 +49,8 @@ func (c *Crashes) describeLoss(number int64, hasProgressRules bool) loss {
 	return l
 }
 
-// mark stores the kind of the loss with the record, so that its next worker can log it (SV-31). It returns that kind.
+// mark uses up a free loss if the member stops, and returns the kind of the loss. It stores that kind with the record,
+// so that the next worker can log it (SV-31).
 func (l loss) mark(m *member, retries *stored.Retries) base.Loss {
 	switch {
 	case l.hasOldRules: // they mark nothing, and no loss is free
@@ -77,7 +78,7 @@ func (l loss) count(d claimedDelivery) suspicion {
 	switch isLast := before != cleared && left <= 0; {
 	case isLast && (wasIsolated || l.hasOldRules):
 		return guilty // a further attempt would isolate it no better
-	case losses >= maxLosses && l.ranAlone, losses >= maxClearedLosses: // it may crash only in every other attempt
+	case losses >= maxLosses && l.ranAlone, losses >= maxClearedLosses: // a settlement may have cleared it meanwhile
 		return guilty
 	case isLast:
 		next = primeSuspect // another record may have caused the crash, so it gets one more attempt, alone
@@ -121,7 +122,7 @@ func (e *entry) claimedDelivery() claimedDelivery {
 	return claimedDelivery{e.holder, e, e.partition, e.Delivery, e.attempt(), e.Claim, e.suspicion()}
 }
 
-// claimedDelivery needs a partition from claimedPartitions.
+// claimedDelivery returns the delivery of a partition from claimedPartitions.
 func (g *group) claimedDelivery(i int) claimedDelivery {
 	d, p := g.deliveries, g.claims.Partitions[i]
 	claim := stored.DeliveryClaim{Session: p.Session, Taken: p.Taken, Paused: p.Paused}

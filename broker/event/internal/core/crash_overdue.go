@@ -11,7 +11,7 @@ import (
 
 // A handler that has timed out may run on, and crash its process when its record is in a back-off or in another
 // process. So a service tells the group about these handlers, and the loss of the process counts for their records
-// (CL-11). That is a count of its own; otherwise one timeout and two kills would make a dead letter.
+// (CL-11). That count is separate, because the time limit has already failed the attempt.
 
 // SetOverdue replaces the list of the records whose overdue handlers the member still runs.
 func (c *Crashes) SetOverdue(m base.Member, records []base.Position) error {

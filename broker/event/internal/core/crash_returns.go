@@ -15,7 +15,7 @@ import (
 //
 // Returns count by connection, because one program may often leave a loop to look at the first record.
 
-// namingReturns is from how many connections in a row a record must have returned to be named.
+// A record is named after returns from namingReturns different connections in a row.
 const namingReturns = 3
 
 // keepsReturning reports whether the record is named.
@@ -35,7 +35,8 @@ func (c *Crashes) addReturn(retries *stored.Retries) {
 	}
 }
 
-// addReturns precedes the end of the deliveries that the chosen members have in the current call's connection.
+// addReturns counts a return for each delivery of the chosen members in the current call's connection. Call it before
+// these deliveries end.
 func (c *Crashes) addReturns(g *group, chosen func(*member) bool) {
 	for d := range g.takenBy(c.call.Session) {
 		if chosen(d.holder) {
@@ -44,7 +45,7 @@ func (c *Crashes) addReturns(g *group, chosen func(*member) bool) {
 	}
 }
 
-// trackReturns follows a settlement other than an acknowledgement.
+// trackReturns counts or forgets returns after a settlement other than an acknowledgement.
 func (c *Crashes) trackReturns(s *base.Settlement, why cause, retries *stored.Retries) {
 	switch {
 	case s.Outcome != base.Release || s.Rest > 0: // so the worker has outlived the record

@@ -10,7 +10,7 @@ import (
 
 // Two kinds of record can hold up a group after its workers have ended, and the call problems reports both (EX-56):
 //
-//   - Suspects. The group's own suspects run one at a time. And a prime suspect of any group restricts its connection:
+//   - Suspects. Each connection runs one suspect at a time. And a prime suspect of any group restricts its connection:
 //     while it runs or is booked, the connection's members take no ordinary records (crash_isolation.go).
 //   - A record that keeps returning: it has come back from several workers that ended while they handled it. It is
 //     first in line each time, so it may end the next worker, too (crash_returns.go).

@@ -14,7 +14,7 @@ import (
 //	   |                         |   | last attempt lost alone     |    | lost
 //	   |                         |   +--------> dead letter <------|----+
 //	   +-------------------------+---------------------------------+
-//	              an attempt ends without a crash
+//	                    the attempt is settled
 //
 // For example, MaxAttempts is 3, and record A crashes its process twice while record B runs there, too. Both become
 // suspects. A connection runs one suspect at a time, so B now runs without A, and succeeds. A crashes a third time. If
@@ -24,8 +24,9 @@ import (
 // Invariants:
 //
 //   - A record's first loss never makes it a dead letter, even if that was its last attempt.
-//   - Only a loss raises the suspicion. A settlement that ends the delivery clears it, and so does a seek. In a group
-//     ordered by key, a quarantine and a displacement clear it, too. The conviction of another record lowers it.
+//   - Only a loss raises the suspicion. A settlement that ends the delivery clears it, and so does a seek, except for
+//     a redelivery. In a group ordered by key, a quarantine and a displacement clear it, too. The conviction of another
+//     record lowers it.
 //   - Every prime suspect also has the mark of a suspect. The state guilty is never stored.
 //
 // The rule RetryFor limits time and not attempts, so a record could crash workers for all that time. Its losses
@@ -42,7 +43,7 @@ const (
 	cleared      suspicion = iota // an ordinary record; every record begins here
 	suspect                       // its connection runs no other suspect beside it
 	primeSuspect                  // its connection runs no other record beside it
-	guilty                        // it becomes a dead letter
+	guilty                        // it becomes a dead letter, and is then convicted, if the group has room
 )
 
 func suspicionOf(isSuspect bool, retries *stored.Retries) suspicion {

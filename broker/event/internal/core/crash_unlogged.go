@@ -16,7 +16,7 @@ import (
 //
 // Invariants:
 //
-//   - At most one member works on the list. It has the first member.Logging entries.
+//   - At most one member works on the list. That member has taken the first member.Logging entries.
 //   - Taking an entry does not remove it, because this process may crash, too. So a dead letter may be logged twice.
 //   - The list has at most maxUnlogged entries.
 

@@ -47,7 +47,7 @@ func (g *group) revoke(ended, moved uint64) {
 	}
 }
 
-// endDeliveries ends the deliveries of these partitions. It counts no attempt, and unlike revoke it wakes no call.
+// endDeliveries ends the deliveries of these partitions (EB-10). It counts no attempt. Unlike revoke, it wakes no call.
 func (g *group) endDeliveries(partitions uint64) {
 	g.inFlight &^= partitions
 	if d := g.deliveries; d != nil {

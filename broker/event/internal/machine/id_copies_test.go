@@ -42,10 +42,10 @@ func varyIDCall(r *rand.Rand, c *protocol.Call) {
 	case c.Send != nil && c.Send.ID != "" && r.IntN(8) == 0:
 		*c = protocol.Call{Op: "forget", Topic: c.Topic, ID: c.Send.ID}
 	case c.Send != nil:
-		c.Send.Latest = c.Send.Replace && r.IntN(2) == 0 || c.Send.ID != "" && r.IntN(8) == 0
+		c.Send.Latest = (c.Send.Replace && r.IntN(2) == 0) || (c.Send.ID != "" && r.IntN(8) == 0)
 	}
 	for i, record := range c.Records {
-		c.Records[i].Latest = record.Replace && r.IntN(2) == 0 || record.ID != "" && r.IntN(16) == 0
+		c.Records[i].Latest = (record.Replace && r.IntN(2) == 0) || (record.ID != "" && r.IntN(16) == 0)
 	}
 }
 

@@ -381,7 +381,7 @@ func (x *trial) settle(m trialMember, s base.Settlement, result int) {
 		require.Equal(x.t, x.levelOf(m.session) >= handOverLevel, hasCause, "only a newer client leaves a cause")
 	}
 	delete(x.flights, s.Delivery)
-	if s.Outcome == base.Ack || result == base.DeadLettered || s.Outcome == base.Reject && result == base.Settled {
+	if s.Outcome == base.Ack || result == base.DeadLettered || (s.Outcome == base.Reject && result == base.Settled) {
 		delete(x.heads, f.head)
 		return
 	}
@@ -422,7 +422,8 @@ func (x *trial) excludes(running, next *flight) bool {
 		return a.suspect && x.now < running.deadline && (b.suspect || running.group == next.group)
 	}
 	isOnTrial := a.suspect && x.now < running.deadline+2*running.rules.HandOver.Milliseconds()
-	return isOnTrial && (a.prime || b.suspect && !b.prime) || b.prime && x.now < running.deadline
+	keepsApart := a.prime || (b.suspect && !b.prime)
+	return (isOnTrial && keepsApart) || (b.prime && x.now < running.deadline)
 }
 
 // owner returns the owner of the flight's partition, with the session 0 if there is none.
@@ -449,7 +450,7 @@ func (x *trial) check() {
 	x.revoke(func(f *flight) bool {
 		owner := x.owner(f)
 		_, isMember := x.group(f.group).Members[f.holder.name()]
-		return !isMember || owner != f.holder && (f.rules == nil || x.rules[owner] == nil)
+		return !isMember || (owner != f.holder && (f.rules == nil || x.rules[owner] == nil))
 	})
 	var inFlight []int64
 	for _, g := range x.state.Topics["t"].Groups {

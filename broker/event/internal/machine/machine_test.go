@@ -86,7 +86,7 @@ func checkTold(op string, before, after *stored.State) error {
 				moved := was.owner != now.owner
 				revoked := was.inFlight && was != now && !slices.Contains(endsOwnDeliveries, op)
 				toldMove := g.Claims.Partitions[i].Moved == after.Stamp
-				if moved != toldMove || (moved || revoked) && g.Claims.Changed != after.Stamp {
+				if moved != toldMove || ((moved || revoked) && g.Claims.Changed != after.Stamp) {
 					return fmt.Errorf("%s has changed partition %d from %+v to %+v without group.revoke",
 						op, i, was, now)
 				}
