@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // SV-17.
@@ -127,5 +129,19 @@ func TestSupervise_EndsOnlyAfterTheNoticeOfATimeLimit(t *testing.T) {
 		assert.Equal(t, tick, took(func() { r.AwaitNotices(t.Context()) }))
 		r.NoticeReady(t.Context())
 		assert.True(t, r.Supervise(0).End)
+	})
+}
+
+func TestSupervise_WakesTheCallsThatWaitForTheLog(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		isLogged := start(func() bool { return r.state.notifyAndWait(t.Context()) })
+		r.Supervise(0)
+		assert.False(t, waitsStill(isLogged))
+
+		r.state.notify(&notice.Entry{})
+		r.Supervise(0)
+		waited := start(func() time.Duration { return took(func() { r.AwaitNotices(t.Context()) }) })
+		r.Supervise(0)
+		assert.Zero(t, <-waited)
 	})
 }

@@ -232,3 +232,18 @@ func TestWatch_EndsItsScanWhenTheMemberHasLeft(t *testing.T) {
 		assert.Empty(t, r.m.made("keep"))
 	})
 }
+
+// The worker still holds its record, so it must hear WouldWait, and not the end or its entry.
+func TestTryNext_KeepsTheAcknowledgementOfAServiceThatHasFailed(t *testing.T) {
+	withRig(t, Options{Prefetch: 1}, func(t *testing.T, r rig) {
+		r.begin()
+		r.state.stopAsGone(errFirst)
+		r.m.nextFail = broker.ErrWouldWait
+		assert.Equal(t, Step{WouldWait: true}, r.TryNext(1, 1, Forever))
+	})
+}
+
+// A wait also ends without a record if the member is gone, and only the next call says so.
+func TestNext_WithoutATimeoutNeverTimesOut(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) { assert.Zero(t, r.stepWithoutRecord(nil, Forever, false)) })
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 var retriesByTime = Options{HandlerTimeout: time.Second, RetryFor: time.Hour, Replaces: true}
@@ -153,6 +154,12 @@ func TestOverdue_ARejectedRecordFreesOnlyAWorkerThatIsStillNeeded(t *testing.T) 
 		"it has returned": {true, func(r rig) {
 			r.m.fails("ack", broker.ErrWouldWait)
 			r.TryAck(1)
+		}, nil},
+		"the service is being closed": {true, func(r rig) {
+			r.m.delays("ack", time.Second) // so no record is late yet
+			start(func() *notice.Entry { return r.Finish(2, Ack, "") })
+			go r.Close()
+			synctest.Wait()
 		}, nil},
 		"it is late": {true, func(r rig) { r.StopAndWait(expired(), true, Caller{r.Service, 2, 0}) }, nil},
 	} {

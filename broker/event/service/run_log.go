@@ -31,7 +31,7 @@ func (s *Service) logStart() {
 // logAwaited waits until the service stops, and names its running handlers. It first waits briefly until the group
 // knows of the stop, so that a kill after these lines costs no attempt.
 func (s *Service) logAwaited(ctx context.Context, started <-chan struct{}) {
-	if !s.state.await(ctx, func() bool { return s.state.isStopping() || s.state.isOver() }) {
+	if !s.state.await(ctx, s.state.isStopping) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, quietOutage)

@@ -166,3 +166,13 @@ func TestRun_NamesNoHandlerOfAServiceThatIsOver(t *testing.T) {
 		assert.Empty(t, r.logged())
 	})
 }
+
+func TestRun_IsOverOnlyAfterTheLastCallback(t *testing.T) {
+	withRig(t, Options{Callbacks: true}, func(t *testing.T, r rig) {
+		r.Stop()
+		synctest.Wait()
+		assert.False(t, r.state.await(expired(), r.state.isOver))
+		assert.True(t, r.nextCallback().End)
+		assert.True(t, r.state.await(expired(), r.state.isOver))
+	})
+}

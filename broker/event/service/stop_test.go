@@ -257,7 +257,7 @@ func TestStop_ASecondStopWaitsForALateHandlerUnlessItIsForgotten(t *testing.T) {
 			defer cancel()
 			assert.Equal(t, !forgets, r.StopAndWait(ctx, true, Caller{}).GaveUp)
 			assert.Equal(t, !forgets, r.StopAndWait(expired(), true, Caller{}).GaveUp)
-			r.Close()
+			assert.Equal(t, !forgets, r.giveUp().GaveUp)
 			assert.Len(t, r.m.made("leave"), 1)
 		})
 	}

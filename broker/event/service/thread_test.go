@@ -58,3 +58,16 @@ func TestSiblings_KnowWhatAThreadHoldsInOtherLoops(t *testing.T) {
 		assert.False(t, inner.TryNext(8, 0, Forever).WouldWait)
 	})
 }
+
+// SV-14. After the loop's call has returned, the thread may work on the outer record again.
+func TestTakeOver_TakesNothingAfterItsEnd(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		outer := newRig(t, Options{Loop: true}, Group{}).join()
+		inner := newRig(t, Options{Loop: true}, Group{}).join()
+		outer.m.backlog.Partitions = []Partition{{}, {InFlight: 1}}
+		stop := inner.takeOver([]holding{{outer.Service, outer.begin()}})
+		inner.m.during("backlog", stop)
+		inner.m.change(func() { inner.m.backlog.Partitions = []Partition{{}, {InFlight: 1, Owned: true}} })
+		assert.Empty(t, outer.m.made("release"))
+	})
+}
