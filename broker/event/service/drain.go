@@ -28,7 +28,7 @@ func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stoppe
 	}
 	defer context.AfterFunc(ctx, func() { // at once, although a cluster may delay the end of the wait
 		if !isAbandoned(ctx) {
-			s.Stop()
+			s.StopBy(caller, false)
 		}
 	})()
 	err := s.awaitDrained(ctx, w)

@@ -169,3 +169,16 @@ func TestWaitIdle_ReturnsItsFailureAlthoughAnotherCallerHasClearedIt(t *testing.
 		assert.Equal(t, idleResult{failure: d.failure}, <-result)
 	})
 }
+
+// CL-12.
+func TestDrain_ByACallbackAnnouncesNoStopAtItsLimit(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		r.m.set(func() { r.m.backlog = lagOf(1) })
+		r.m.delays("idle", time.Minute)
+		ctx, cancel := within(t.Context(), time.Second)
+		defer cancel()
+		r.Drain(ctx, true, Caller{Service: r.Service, Delivery: CallbackThread})
+		assert.Empty(t, r.m.made("stopping"))
+	})
+}
