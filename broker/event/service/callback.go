@@ -77,8 +77,8 @@ func (s *Service) awaitRebalance(ctx context.Context) {
 		s.state.stopAsGone(err)
 	}
 	s.state.locked(func() {
-		s.state.callbacks.gone = s.state.callbacks.gone || gone
 		if gone {
+			s.state.callbacks.gone = true
 			revoked = s.state.callbacks.owned
 		}
 		s.state.callbacks.add(revoked, assigned)

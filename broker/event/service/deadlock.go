@@ -22,7 +22,7 @@ func (c Caller) holding() (holds, inFlight bool) {
 		return false, false
 	}
 	c.Service.state.mu.Lock()
-	d := c.Service.state.holdings.find(c.Delivery)
+	d := c.Service.state.holdings.held.find(c.Delivery)
 	c.Service.state.mu.Unlock()
 	if d == nil || d.late.Load() {
 		return false, false

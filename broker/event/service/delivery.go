@@ -127,7 +127,7 @@ func (s *Service) findUnfinished(number int64) (d *Delivery, hasFailed bool) {
 	s.state.mu.Lock()
 	defer s.state.mu.Unlock()
 	// An overdue record is revoked only after its attempt has failed, so its handler may still settle it.
-	d = cmp.Or(s.state.holdings.find(number), s.limits.overdue.find(number))
+	d = cmp.Or(s.state.holdings.held.find(number), s.limits.overdue.find(number))
 	return d, d != nil && d.failure != nil
 }
 

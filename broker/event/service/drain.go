@@ -81,10 +81,9 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) error {
 
 // cancelIfBlocked cancels a drain as soon as full dead letters block all records.
 func (s *Service) cancelIfBlocked(ctx context.Context, cancel context.CancelFunc, w *wait) {
-	for {
+	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
-			return
 		case <-w.refused: // comes again and again while a partition is blocked
 			if backlog, err := s.member.Backlog(ctx); err == nil && waits.isBlocked(w, backlog) {
 				cancel()

@@ -85,7 +85,7 @@ func (st *state) finishFailure(f *Failure) {
 // With Options.OnError, there is no entry, and only Next settles the record.
 func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, *notice.Entry) {
 	s.state.mu.Lock()
-	d := s.state.holdings.find(number)
+	d := s.state.holdings.held.find(number)
 	if d == nil || !d.isOpen() || d.failure != nil {
 		s.state.mu.Unlock()
 		return Ignored, nil
@@ -111,7 +111,7 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 		s.state.endCall()
 		d.handled = result == late || !s.options.OnError
 		// The lock was free during the call, so the time limit or another report may have counted this attempt.
-		if result == late || s.state.holdings.find(number) != d || d.failure != nil {
+		if result == late || s.state.holdings.held.find(number) != d || d.failure != nil {
 			s.state.failures.end()
 			return
 		}
@@ -127,7 +127,7 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 // settleReported settles a failure that the binding has reported itself.
 func (s *Service) settleReported(number int64) *notice.Entry {
 	s.state.mu.Lock()
-	d := s.state.holdings.find(number)
+	d := s.state.holdings.held.find(number)
 	if d == nil || !d.isOpen() || d.failure == nil {
 		s.state.mu.Unlock()
 		return nil
@@ -145,7 +145,7 @@ func (s *Service) settleReported(number int64) *notice.Entry {
 func (s *Service) FailOnError(number int64, err error) *notice.Entry {
 	s.state.mu.Lock()
 	defer s.state.mu.Unlock()
-	d := s.state.holdings.find(number)
+	d := s.state.holdings.held.find(number)
 	if (d != nil && d.late.Load()) || s.limits.overdue.find(number) != nil {
 		return nil
 	}

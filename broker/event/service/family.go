@@ -26,15 +26,13 @@ type familySet struct {
 func (set *familySet) add(s *Service) *siblings {
 	set.mu.Lock()
 	defer set.mu.Unlock()
-	list := []*Service{s}
 	family := set.byGroup[s.group.family()]
 	if family == nil {
 		family = &siblings{}
+		family.list.Store(new([]*Service))
 		set.byGroup[s.group.family()] = family
-	} else {
-		list = append(list, *family.list.Load()...)
 	}
-	family.list.Store(&list)
+	family.list.Store(new(append([]*Service{s}, *family.list.Load()...)))
 	return family
 }
 

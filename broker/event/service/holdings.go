@@ -48,8 +48,6 @@ func (h *holdings) beginCall() { h.calls++ }
 
 func (h *holdings) add(d *Delivery) { h.held = append(h.held, d) }
 
-func (h *holdings) find(number int64) *Delivery { return h.held.find(number) }
-
 // isBusy reports whether a stop must wait for a worker.
 func (h *holdings) isBusy() bool {
 	return slices.ContainsFunc(h.held, func(d *Delivery) bool { return !h.isForgotten(d) })

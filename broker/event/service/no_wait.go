@@ -50,7 +50,7 @@ func (s *Service) isPlain(number int64) bool {
 	if !s.state.life.hasJoined() || s.batches.used {
 		return false
 	}
-	d := s.state.holdings.find(number)
+	d := s.state.holdings.held.find(number)
 	if d == nil {
 		return true
 	}

@@ -36,11 +36,9 @@ func (ns *notices) areDealtWith() bool {
 // Supervise records that the last notice is dealt with, and waits at most for the slice until a handler
 // has run for too long, or there is an entry to log. One thread repeats it for each service and loop.
 func (s *Service) Supervise(slice time.Duration) (next Notice) {
-	ctx, cancel := within(context.Background(), slice)
-	defer cancel()
 	st := s.state
 	ns := &st.notices
-	st.await(ctx, func() bool {
+	st.awaitAtMost(context.Background(), slice, func() bool {
 		if done := ns.taken; done != nil { // only this call proves that the last entry is logged
 			ns.taken = nil
 			st.finishFailure(done.failure)

@@ -227,7 +227,8 @@ func TestPrefetch_AcknowledgesALaterAttemptAtOnce(t *testing.T) {
 	withPrefetch(t, Options{Prefetch: 100}, func(t *testing.T, r *prefetchRig) {
 		r.fill()
 		retried := r.last
-		r.state.holdings.find(retried).Attempt = 2 // such a record comes alone, but another worker may fetch meanwhile
+		// Such a record comes alone, but another worker may fetch meanwhile.
+		r.state.holdings.held.find(retried).Attempt = 2
 		r.Next(1, retried, Forever, Forever)
 		assert.Equal(t, Ack, r.member.outcomes[retried])
 	})

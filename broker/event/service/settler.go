@@ -68,8 +68,8 @@ func (s *settler) check(ctx context.Context, d *Delivery) Result {
 	if d.settled {
 		return settledBefore
 	}
-	d.revoked = d.revoked || result == late
-	if d.revoked {
+	if d.revoked || result == late {
+		d.revoked = true
 		return late
 	}
 	return result

@@ -131,18 +131,13 @@ func (st *state) await(ctx context.Context, condition func() bool) bool {
 }
 
 func (st *state) awaitAtMost(ctx context.Context, limit time.Duration, condition func() bool) {
-	ctx, cancel := context.WithTimeout(ctx, limit)
+	ctx, cancel := within(ctx, limit)
 	defer cancel()
 	st.await(ctx, condition)
 }
 
 // pauseInOutage waits before a call is repeated.
-func (st *state) pauseInOutage() {
-	select {
-	case <-time.After(retryInterval):
-	case <-st.membership.Done():
-	}
-}
+func (st *state) pauseInOutage() { st.awaitAtMost(context.Background(), retryInterval, st.hasLeft) }
 
 // A job counts the requests for some work that are not served yet. The state's lock guards it.
 type job int

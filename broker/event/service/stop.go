@@ -129,7 +129,7 @@ func (s *Service) giveUp() Stopped {
 // service do not wait for each other. The service stays in the group, because the caller must still settle its record.
 func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 	s.state.locked(func() {
-		if d := s.state.holdings.find(caller.Delivery); d != nil {
+		if d := s.state.holdings.held.find(caller.Delivery); d != nil {
 			d.stopping = true
 		}
 	})

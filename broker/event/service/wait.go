@@ -83,8 +83,11 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	} else if !mayWait && errors.Is(err, broker.ErrTimedOut) {
 		err = fmt.Errorf("%w; %w", err, errOwnGroup)
 	}
-	if err == nil {
-		err = s.checkIdle(ctx)
+	// A failure that is not logged yet may be what has made the group idle.
+	if err == nil && !s.state.await(ctx, s.state.failures.areReported) {
+		err = fmt.Errorf("%w: a failure is still being reported", cause(ctx))
+	} else if err == nil {
+		s.settler.checkMember(ctx) // the workers may not have noticed yet that it is gone
 	}
 	// A failure comes before success, because its dead letter may be what has made the group idle.
 	s.state.mu.Lock()
@@ -122,14 +125,4 @@ func (s *Service) cancelEarly(ctx context.Context, cancel context.CancelCauseFun
 			cancel(errNoMember)
 		}
 	}
-}
-
-// checkIdle follows a wait that has found the group idle. It waits for the failure that may have made it
-// idle, and notices a member that is gone before the workers do.
-func (s *Service) checkIdle(ctx context.Context) error {
-	if !s.state.await(ctx, s.state.failures.areReported) {
-		return fmt.Errorf("%w: a failure is still being reported", cause(ctx))
-	}
-	s.settler.checkMember(ctx)
-	return nil
 }

@@ -111,7 +111,6 @@ broker/event/internal/core:
     delayQueue.first: {survivors: 2, why: "no two records have the same time and number; gap: a run whose record is just before that in memory"}
     delayQueue.isFirst: {survivors: 1, why: "gap: a later record of the first run, or the first of another run"}
     delayIndex.add: {survivors: 1, why: no two records have the same number}
-    delayHeap.Pop: {survivors: 1, why: only frees memory}
     delayedRecord.Before: {survivors: 2, why: no two records have the same time and number}
     View.Delayed: {survivors: 1, why: no record has the highest number}
     delays.firstInMemory: {survivors: 6, why: only how many needless records it visits and returns}
@@ -139,7 +138,6 @@ broker/event/internal/core:
     topicState.publishFirst: {survivors: 1, why: any change of the count will do}
     failAttempt: {survivors: 2, why: "a case would need 2,147,483,646 attempts"}
     keyState.leave: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
-    standbys.Pop: {survivors: 1, why: only frees memory}
     GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
     keyCursor.Before: {survivors: 1, why: no two records have the same offset}
     GroupView.pendingByKey: {survivors: 2, why: "no caller stops early; gap: a pending entry after an entry that is not pending"}
@@ -270,7 +268,7 @@ broker/event/internal/core:
     cloneDropped: {survivors: 1, why: "gap: ranges that change while their snapshot is written"}
     entryHeap.fix: {survivors: 1, why: only saves time}
     entryHeap.remove: {survivors: 1, why: only saves time}
-    entryHeap.Pop: {survivors: 1, why: only frees memory}
+    popLast: {survivors: 1, why: only frees memory}
     GroupView.PendingAt: {survivors: 3, why: "gap: a needless read of the first redelivery, and the order of two pending copies of a record"}
     GroupView.DeadLettersWithID: {survivors: 1, why: no caller stops early}
     idState.forget: {survivors: 2, why: "gap: an id that only a redelivery holds, while a file still has its place as a delayed record"}
@@ -307,7 +305,6 @@ broker/event/internal/core:
     takeTimes.restrict: {survivors: 4, why: "gap: the wait that it returns beside a record, or without suspects"}
     deliveryState.dropRedelivery: {survivors: 1, why: "gap: a suspect redelivery that ends without a settlement"}
     entryQueue.add: {survivors: 1, why: "only saves time"}
-    entryQueue.Pop: {survivors: 1, why: "only frees memory"}
     groupList.withMost: {survivors: 1, why: "no two groups have the same name"}
     Replicated.ShedBytes: {survivors: 1, why: "no segment has 1 byte"}
     topicState.awaitIDs: {survivors: 3, why: "any change of the count will do; gap: a refused first id, which the tests of machine check"}

@@ -94,10 +94,3 @@ func (c *Crashes) rejectLost(t *topicState, d claimedDelivery) {
 	}
 	t.finish(d.holder.group)
 }
-
-// endCall acquits the records that share a crash with a record that the call has convicted.
-func (c *Crashes) endCall() {
-	if c.explained != nil {
-		c.acquitOthers()
-	}
-}

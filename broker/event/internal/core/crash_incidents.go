@@ -52,8 +52,11 @@ func (c *Crashes) convict(i *stored.Incidents) {
 	}
 }
 
-// acquitOthers takes the explained crashes from all records.
+// acquitOthers ends each call. It takes the crashes that the call has explained from all records.
 func (c *Crashes) acquitOthers() {
+	if c.explained == nil {
+		return
+	}
 	for g := range c.topics.allGroups {
 		for _, w := range g.keys.allWindows() {
 			for _, e := range w.entries {

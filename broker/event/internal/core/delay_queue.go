@@ -139,10 +139,4 @@ func (h *delayHeap) Push(element any) {
 	*h = append(*h, d)
 }
 
-func (h *delayHeap) Pop() any {
-	last := len(*h) - 1
-	d := (*h)[last]
-	(*h)[last] = nil
-	*h = (*h)[:last]
-	return d
-}
+func (h *delayHeap) Pop() any { return popLast(h) }

@@ -43,12 +43,7 @@ func (l groupList) windowBytes() (bytes int64) {
 
 // isAnyQuarantined reports whether damage holds up some group in the partition.
 func (l groupList) isAnyQuarantined(partition int) bool {
-	for _, g := range l {
-		if g.quarantined&base.Bit(partition) != 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l, func(g *group) bool { return g.quarantined&base.Bit(partition) != 0 })
 }
 
 // wakeForDelays wakes the calls that wait for the partition or for an idle group, because the partition's first

@@ -25,10 +25,7 @@ func (p *partition) markSettled(now int64) {
 		return
 	}
 	first := p.unsettledStart()
-	settled := min(p.earliest(), p.firstInWindows())
-	for _, g := range p.topic.groupList {
-		settled = min(settled, g.committed[p.index])
-	}
+	settled := min(p.earliest(), p.firstInWindows(), p.firstCommitted())
 	if settled <= first { // a seek may have moved a group back
 		return
 	}

@@ -65,10 +65,13 @@ func (h *entryHeap) Push(element any) {
 	*h = append(*h, e)
 }
 
-func (h *entryHeap) Pop() any {
-	last := len(*h) - 1
-	e := (*h)[last]
-	(*h)[last] = nil
-	*h = (*h)[:last]
-	return e
+func (h *entryHeap) Pop() any { return popLast(h) }
+
+// popLast removes the last item of a heap's slice, and clears its place so that the item can be freed.
+func popLast[Items ~[]*T, T any](items *Items) *T {
+	last := len(*items) - 1
+	item := (*items)[last]
+	(*items)[last] = nil
+	*items = (*items)[:last]
+	return item
 }

@@ -63,10 +63,4 @@ func (q *entryQueue) Push(element any) {
 	*q = append(*q, e)
 }
 
-func (q *entryQueue) Pop() any {
-	last := len(*q) - 1
-	e := (*q)[last]
-	(*q)[last] = nil
-	*q = (*q)[:last]
-	return e
-}
+func (q *entryQueue) Pop() any { return popLast(q) }

@@ -248,8 +248,7 @@ func (k *keyState) addEntry(e *entry) bool {
 		e.Stored.ID = e.record.IDHint()
 		e.record = stored.Record{} // otherwise it would keep its whole block in memory
 	}
-	w.last++
-	e.Number = w.last
+	w.renumber(e)
 	k.replicated.estimateNewEntry()
 	added := k.newEntry()
 	*added = *e

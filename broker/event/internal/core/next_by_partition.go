@@ -168,11 +168,7 @@ func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause,
 	ended := d.attempt(s.Partition)
 	outcome, backoff, result := t.decideOutcome(m, s, why, &ended, now)
 	g.countOutcome(outcome, why.reason, now)
-	g.inFlight &^= mask
-	d.redelivering &^= mask
-	if m.handingOver != 0 {
-		d.endHandOvers(mask)
-	}
+	g.endDeliveries(mask)
 	if outcome == base.Reject { // now, because the next step may delete the record
 		var r base.ConsumerRecord
 		t.partitions[s.Partition].readNext(&r, g, isRedelivery)

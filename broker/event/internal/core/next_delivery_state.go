@@ -76,10 +76,8 @@ func failAttempt(failures *int) {
 // attempt returns the attempt of the partition's record in flight.
 func (d *deliveryState) attempt(partition int) attempt {
 	p := &d.progress[partition]
-	if d.redelivering&base.Bit(partition) != 0 {
-		return attempt{p.redeliveries[0].Attempt + 1, p.since, true, &p.redeliveryRetries}
-	}
-	return attempt{p.failures + 1, p.since, false, &p.retries}
+	isRedelivery := d.redelivering&base.Bit(partition) != 0
+	return attempt{*p.failuresOf(isRedelivery) + 1, p.since, isRedelivery, p.retriesOf(isRedelivery)}
 }
 
 // forgetAttempts follows a move of the committed offset.

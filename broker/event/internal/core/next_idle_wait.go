@@ -128,13 +128,7 @@ func (t *topicState) checkIdleWait(g *group, wait *idleWait, cause error) error 
 }
 
 // lag returns the number of records that the group has not settled, including the delayed records.
-func (t *topicState) lag(g *group) int {
-	records := t.delays.len()
-	for _, p := range t.describeGroup(g).Partitions {
-		records += p.Lag
-	}
-	return records
-}
+func (t *topicState) lag(g *group) int { return t.delays.len() + t.countUnhandled(g).Records }
 
 // backlogAdviceLevel is the level from which the text of a backlog has advice. A cluster stores it as a result.
 const backlogAdviceLevel codec.Level = 7

@@ -98,10 +98,4 @@ func (s *standbys) Push(m any) {
 	*s = append(*s, m.(*member))
 }
 
-func (s *standbys) Pop() any {
-	last := len(*s) - 1
-	m := (*s)[last]
-	(*s)[last] = nil
-	*s = (*s)[:last]
-	return m
-}
+func (s *standbys) Pop() any { return popLast(s) }

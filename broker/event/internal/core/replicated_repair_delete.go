@@ -28,10 +28,9 @@ func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
 		}
 		l.Groups++
 		l.Members += len(g.byName)
-		for _, p := range t.describeGroup(g).Partitions {
-			l.Lag += p.Lag
-			l.DeadLetters += p.DeadLetters
-		}
+		unhandled := t.countUnhandled(g)
+		l.Lag += unhandled.Records
+		l.DeadLetters += unhandled.DeadLetters
 	}
 	return l, nil
 }

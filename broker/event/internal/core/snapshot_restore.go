@@ -307,11 +307,9 @@ func restoreEntry(partition int, saved *stored.Entry, reasons []string) *entry {
 	}
 	if saved.Shelved != nil {
 		e.backlog = &backlog{onDisk: *saved.Shelved}
-	} else if len(saved.Backlog) > 0 {
-		e.backlog = &backlog{}
 	}
 	for _, held := range saved.Backlog {
-		e.backlog.log.Append(held)
+		e.ensureBacklog().log.Append(held)
 	}
 	return e
 }

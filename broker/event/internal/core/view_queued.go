@@ -23,11 +23,10 @@ func (b *Broker) Queued(only string) (map[string]int, error) {
 
 func (t *topicState) countQueued(partition int) int {
 	p := &t.partitions[partition]
-	unread := p.earliest() // some group needs every record from here on
+	unread := min(p.earliest(), p.firstCommitted()) // some group needs every record from here on
 	longest := 0
 	entries := 0
 	for _, g := range t.groups {
-		unread = min(unread, g.committed[partition])
 		longest = max(longest, GroupView{t, g}.Records(partition))
 		entries += len(g.window(partition).entries)
 	}
