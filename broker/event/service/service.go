@@ -74,7 +74,8 @@ type Service struct {
 // New returns a service that has not joined its group. The options must be valid.
 func New(member Member, group Group, options Options) *Service {
 	st := newState(&options)
-	s := &Service{member: member, group: group, options: options, state: st, notWaiting: remote.WithoutWaiting(st.taking)}
+	s := &Service{member: member, group: group, options: options, state: st}
+	s.notWaiting = remote.WithoutWaiting(st.taking)
 	s.settler = &settler{st, member}
 	s.reporter = &reporter{group, member, options.Identify, throttle{state: st, group: group}}
 	s.limits = newLimits(st, member, &s.options, s.settler, s.reporter)
