@@ -40,16 +40,16 @@ func TestSettle_OnlyTheFirstCounts(t *testing.T) {
 // SV-37.
 func TestSettle_SaysWhatBecomesOfARetry(t *testing.T) {
 	for name, test := range map[string]struct {
-		outcome       Outcome
-		answer        error
-		counts        bool
-		then, backoff string // "" if there is no entry
+		outcome                Outcome
+		answer                 error
+		counts                 bool
+		message, then, backoff string
 	}{
-		"fail":         {Fail, nil, true, "retry", "1s"},
-		"retry":        {retry, nil, true, "retry", "1m0s"},
-		"an outage":    {retry, errOutage, false, "unknown", ""},
-		"a release":    {Release, nil, true, "", ""},
-		"no more room": {Fail, answer(noRoom), true, "", ""},
+		"fail":         {Fail, nil, true, "handler failed", "retry", "1s"},
+		"retry":        {retry, nil, true, "handler failed", "retry", "1m0s"},
+		"an outage":    {retry, errOutage, false, "handler failed", "unknown", ""},
+		"a release":    {Release, nil, true, "", "", ""},
+		"no more room": {Fail, answer(noRoom), true, deadLettersAreFull, "", ""},
 	} {
 		withRig(t, Options{}, func(t *testing.T, r rig) {
 			r.begin()
@@ -57,6 +57,7 @@ func TestSettle_SaysWhatBecomesOfARetry(t *testing.T) {
 			counts, entry := r.Settle(1, test.outcome, time.Minute, "why")
 			entry = cmp.Or(entry, &notice.Entry{})
 			assert.Equal(t, test.counts, counts, name)
+			assert.Equal(t, test.message, entry.Message, name)
 			assert.Equal(t, test.then, attribute(entry, "then"), name)
 			assert.Equal(t, test.backoff, attribute(entry, "backoff"), name)
 		})

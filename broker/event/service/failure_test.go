@@ -52,7 +52,7 @@ func TestFailHandler_CountsAnAttemptOnce(t *testing.T) {
 	}
 }
 
-func TestOnError_SettlesTheFailureOnceWithTheHandlersReason(t *testing.T) {
+func TestOnError_SettlesTheFailureWithTheHandlersReason(t *testing.T) {
 	for _, finish := range []func(rig) *notice.Entry{
 		func(r rig) *notice.Entry { return r.Finish(1, Ack, "") },
 		func(r rig) *notice.Entry { return r.Next(1, 1, Forever, 0).Entry },

@@ -220,7 +220,7 @@ func TestNext_AcknowledgesNothingAtDamageWithoutALastRecord(t *testing.T) {
 	})
 }
 
-func TestTryAck_AcceptsADeliveryThatIsFinished(t *testing.T) {
+func TestTryAck_AcceptsADeliveryThatNoWorkerHolds(t *testing.T) {
 	withRig(t, Options{Prefetch: 1}, func(t *testing.T, r rig) { assert.True(t, r.TryAck(1)) })
 }
 

@@ -136,7 +136,12 @@ func TestOverdue_ARecordThatHangsTooOftenFailsWithoutAHandler(t *testing.T) {
 			}
 			r.notices()
 			assert.NotNil(t, attempt(1, maxOverdueOfRecord+1), "the same offset in another partition")
+			r.Finish(r.m.added, Ack, "")
+			r.m.delays("fail", tick)
 			assert.Equal(t, replaces, attempt(0, maxOverdueOfRecord+1) == nil)
+			r.StopAndWait(expired(), true, Caller{})
+			pass(tick)
+			assert.Equal(t, "leave", r.m.made("fail", "leave")[len(r.m.made("fail"))], "it waits for the failure")
 			assert.Equal(t, replaces, slices.Contains(r.logged(), "handler failed"))
 		})
 	}

@@ -104,7 +104,16 @@ func (m *scriptMember) change(change func()) {
 	synctest.Wait()
 }
 
-func (m *scriptMember) Join(context.Context) (int, error)         { return 64, m.call("join") }
+// callOrRefuse is call for a call that always needs to wait.
+func (m *scriptMember) callOrRefuse(ctx context.Context, kind string) error {
+	if !remote.MayWait(ctx) {
+		return broker.ErrWouldWait
+	}
+	return m.call(kind)
+}
+
+func (m *scriptMember) Join(ctx context.Context) (int, error) { return 64, m.callOrRefuse(ctx, "join") }
+
 func (m *scriptMember) Hurry()                                    { _ = m.call("hurry") }
 func (m *scriptMember) Leave() error                              { return m.call("leave") }
 func (m *scriptMember) Closed() bool                              { return m.call("closed") != nil }
@@ -134,7 +143,10 @@ func (m *scriptMember) Paused(context.Context, int, int64) (time.Duration, error
 
 // Settle returns the Result with which its script fails.
 func (m *scriptMember) Settle(ctx context.Context, s Settlement) (Result, error) {
-	err := m.call(cmp.Or(string(s.Outcome), "check"))
+	if s.Outcome == "" {
+		return settled, m.callOrRefuse(ctx, "check")
+	}
+	err := m.call(string(s.Outcome))
 	if result, isResult := errors.AsType[answer](err); isResult {
 		return Result(result), nil
 	} else if err != nil {
@@ -181,10 +193,7 @@ func (m *scriptMember) NextRebalance(ctx context.Context) (revoked, assigned []i
 
 // WaitIdle waits for ctx if the backlog has records.
 func (m *scriptMember) WaitIdle(ctx context.Context) error {
-	if !remote.MayWait(ctx) {
-		return broker.ErrWouldWait
-	}
-	if err := m.call("idle"); err != nil || read(m, &m.backlog).count(Partition.unsettled) == 0 {
+	if err := m.callOrRefuse(ctx, "idle"); err != nil || read(m, &m.backlog).count(Partition.unsettled) == 0 {
 		return err
 	}
 	<-ctx.Done()
@@ -241,7 +250,10 @@ func newRig(t *testing.T, o Options, group Group) rig {
 	o.SetDefaults()
 	group.Broker = cmp.Or[any](group.Broker, m)
 	r := rig{New(m, group, o), t, m}
+	// The service's ticker keeps the bubble from noticing a deadlock.
+	watchdog := time.AfterFunc(24*time.Hour, func() { panic("the test hangs") })
 	t.Cleanup(func() {
+		defer watchdog.Stop()
 		r.Close()
 		time.Sleep(time.Hour) // for the scripts that delay a call
 	})
@@ -249,7 +261,7 @@ func newRig(t *testing.T, o Options, group Group) rig {
 }
 
 func (r rig) join() rig {
-	_, err := r.Join(r.t.Context())
+	_, err := r.Join(remote.WithoutWaiting(r.t.Context())) // which Join must undo (FI-13)
 	require.NoError(r.t, err)
 	synctest.Wait()
 	return r

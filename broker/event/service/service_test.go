@@ -97,7 +97,8 @@ func TestFamilies_WarnOnceOfASecondConnectionToAHome(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		home := homes.Add(1)
 		warns := func(group Group) bool { return len(newRig(t, Options{}, group).join().logged()) > 0 }
-		assert.False(t, warns(Group{}) || warns(Group{}), "memory")
+		assert.False(t, warns(Group{}))
+		assert.False(t, warns(Group{}), "a second broker in memory")
 		assert.False(t, warns(Group{HomeID: homes.Add(1)}))
 		assert.False(t, warns(Group{HomeID: home, Broker: t}), "another home")
 		assert.False(t, warns(Group{HomeID: home, Broker: t, Name: "b"}), "the same connection")

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
@@ -195,11 +196,12 @@ func TestStop_LeavesOnlyAfterEachKindOfSettlement(t *testing.T) {
 		kind    string
 		settle  func(rig)
 	}{
-		"Finish":      {Options{}, "ack", func(r rig) { r.Finish(1, Ack, "") }},
-		"TryAck":      {Options{}, "ack", func(r rig) { r.TryAck(1) }},
-		"FailHandler": {Options{}, "fail", func(r rig) { r.FailHandler(1, errFirst, "") }},
-		"NextBatch":   {Options{}, "batch", func(r rig) { r.NextBatch(1, 1, 1, 0, Forever, 0) }},
-		"time limit":  {Options{HandlerTimeout: tick}, "fail", func(rig) {}},
+		"Finish":                 {Options{}, "ack", func(r rig) { r.Finish(1, Ack, "") }},
+		"TryAck":                 {Options{}, "ack", func(r rig) { r.TryAck(1) }},
+		"FailHandler":            {Options{}, "fail", func(r rig) { r.FailHandler(1, errFirst, "") }},
+		"NextBatch":              {Options{}, "batch", func(r rig) { r.NextBatch(1, 1, 1, 0, Forever, 0) }},
+		"time limit":             {Options{HandlerTimeout: tick}, "fail", func(rig) {}},
+		"the prefetcher's timer": {Options{Prefetch: 1}, "settle batch", func(r rig) { r.Finish(1, Ack, "") }},
 		"on_error": {Options{OnError: true}, "fail", func(r rig) {
 			r.FailHandler(1, errFirst, "")
 			r.Next(1, 1, Forever, 0)
@@ -209,7 +211,7 @@ func TestStop_LeavesOnlyAfterEachKindOfSettlement(t *testing.T) {
 			r.begin()
 			r.m.delays(test.kind, time.Second)
 			go test.settle(r)
-			pass(tick)
+			pass(minFlushTimeout)
 			assert.Empty(t, r.StopAndWait(expired(), true, Caller{}).Late, name)
 			assert.Equal(t, []string{test.kind, "leave"}, r.m.made(test.kind, "leave"), name)
 		})
@@ -333,6 +335,7 @@ func TestStop_WaitsForAnUnansweredLeaveOnlyWithFlushAndALimit(t *testing.T) {
 			})
 			ctx, cancel := within(t.Context(), time.Minute)
 			defer cancel()
+			ctx = remote.WithoutWaiting(ctx) // which the stop must undo (FI-13)
 			waited := took(func() { r.StopAndWait(ctx, test.limited, Caller{}) })
 			assert.Equal(t, test.flush && test.limited, waited >= time.Minute, test)
 			assert.False(t, r.StopsAtOnce(Caller{}))
