@@ -82,17 +82,21 @@ broker/event/internal/client:
 
 broker/event/internal/core:
   functions:
-    Isolation.isActive: {survivors: 1, why: "only saves time"}
     Isolation.takeTimes: {survivors: 3, why: "ties have no order, and the first call is no send that waits"}
     member.primeDue: {survivors: 2, why: "both times are in the past; gap: a clock that is set back after a back-off has ended"}
     Isolation.waitsForRoom: {survivors: 1, why: "no call both takes and sends"}
-    Isolation.lendRoom: {survivors: 3, why: "the first call is no send that waits, and ending no loan is harmless; gap: the last millisecond of a loan"}
+    Isolation.lendRoom: {survivors: 2, why: "the first call is no send that waits, and ending no loan is harmless"}
+    Isolation.describeRestriction: {survivors: 1, why: "gap: which of several waiting members is named"}
+    GroupView.describeReturning: {survivors: 1, why: "gap: the order of returning records from several partitions"}
+    Crashes.trackReturns: {survivors: 1, why: "gap: a release with a delay of one nanosecond"}
+    group.takenBy: {survivors: 2, why: no caller ends the loop early}
+    table.allGroups: {survivors: 1, why: no caller ends the loop early}
     budget.endLoan: {survivors: 1, why: "gap: a broker that is full to the byte after a loan"}
     Isolation.book: {survivors: 4, why: "only the key of the map and a change of the count matter; gap: the exact millisecond of a booking"}
     Isolation.listSuspects: {survivors: 3, why: "only the keys of the map matter, and the next call prunes the rest"}
     Isolation.isRestricted: {survivors: 2, why: "it only wakes more processes for a millisecond"}
     Crashes.describeLoss: {survivors: 1, why: "gap: two deliveries beside one overdue handler"}
-    loss.count: {survivors: 2, why: "gap: a record that members with and without retry_for have lost"}
+    loss.count: {survivors: 1, why: "gap: a record that members with and without retry_for have lost"}
     Crashes.SetOverdue: {survivors: 1, why: "a list of the same length needs no disk"}
     group.overdueIn: {survivors: 1, why: "only saves time"}
     Crashes.countOverdue: {survivors: 2, why: "gap: an overdue record behind one that is settled or in quarantine"}
@@ -153,7 +157,6 @@ broker/event/internal/core:
     turns.track: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
     turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
     Replicated.setPresenceIn: {survivors: 1, why: "gap: a record that the session has taken for a member of another session"}
-    claimedDelivery.fail: {survivors: 1, why: setPresenceIn ends the same deliveries}
     member.takeRebalance: {survivors: 1, why: "gap: a member without partitions whose topic or group is deleted"}
     Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
     topicState.takeByPartition: {survivors: 4, why: "only capacity; no record fits after one that does not; gap: the turn after an empty call"}
@@ -168,7 +171,7 @@ broker/event/internal/core:
     Replicated.LiftLimits: {survivors: 1, why: "only frees memory"}
     Replicated.Quarantine: {survivors: 1, why: "gap: a partition that seems to have moved"}
     partition.useBlocks: {survivors: 1, why: "gap: an operator's call that reads a delayed record and then another block"}
-    groupList.isAnyQuarantined: {survivors: 2, why: "gap: exactly which blocks a seek passes without reading them"}
+    groupList.isAnyQuarantined: {survivors: 1, why: "gap: exactly which blocks a seek passes without reading them"}
     topicState.checkQuarantine: {survivors: 1, why: "gap: a back-off that ends in the same millisecond"}
     deliveryState.firstRedelivery: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     partition.read: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
@@ -182,7 +185,6 @@ broker/event/internal/core:
     Replicated.Poll: {survivors: 1, why: "only groups by key use the number, and they cannot be polled"}
     Replicated.Next: {survivors: 3, why: "gap: the answer to a client with a large buffer, or for a record that is due just now"}
     Replicated.claimDelivery: {survivors: 1, why: "gap: that a group by key stores no claims of partitions"}
-    Replicated.Send: {survivors: 1, why: "gap: that a record gets the time of its call"}
     Replicated.StopSend: {survivors: 1, why: "gap: the text of the error"}
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
     group.countStep: {survivors: 1, why: only saves reading the blocks of a window}
@@ -190,7 +192,6 @@ broker/event/internal/core:
     topicState.restore: {survivors: 10, why: "a new broker begins with that time; no unsettled record needs closing; gap: a state whose mark Overfull differs from its records in memory, or with delayed ids but no other data of ids"}
     idState.restore: {survivors: 1, why: only frees memory}
     restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}
-    restoreEntry: {survivors: 1, why: an empty backlog is like none}
     topicState.roomFor: {survivors: 2, why: they only end the loop early}
     room.reserve: {survivors: 1, why: no room is left either way}
     senderQueues.reservedAgainst: {survivors: 1, why: "gap: the text of the error"}
@@ -295,7 +296,6 @@ broker/event/internal/core:
     Replicated.PassedBlocks: {survivors: 1, why: "gap: a partition without blocks before a partition with blocks"}
     window.beginAt: {survivors: 1, why: "gap: the stored marks of a window that begins at the earliest retained record"}
     keyState.hasFullWindow: {survivors: 2, why: "gap: a window with 1,024 entries, of which at most one is in a back-off"}
-    keyState.addEntry: {survivors: 1, why: "only frees memory"}
     View.Bytes: {survivors: 2, why: "gap: ids that have expired before their timer fires"}
     topicState.budgetError: {survivors: 2, why: "no two topics have the same name; gap: a tie in every order of the search"}
     topicState.explainUsage: {survivors: 4, why: "gap: the advice if several causes take bytes"}
@@ -330,7 +330,6 @@ broker/event/internal/core:
     window.countBefore: {survivors: 1, why: "gap: a later entry that stands before an earlier one"}
     topicState.restoreGroup: {survivors: 3, why: "gap: that a member which returns after a restart has a new state"}
     group.restoreWindow: {survivors: 2, why: "only saves time"}
-    Isolation.Suspects: {survivors: 3, why: "gap: the last millisecond of a wait, several waiting members, and a group without suspects"}
     group.addUnlogged: {survivors: 3, why: "gap: the estimate, and the wake-up of an idle service"}
     Consumer.HasUnlogged: {survivors: 1, why: "gap: a member that is gone"}
     window.displace: {survivors: 3, why: "the displaced record has the lowest offset anyway; gap: a displaced suspect"}

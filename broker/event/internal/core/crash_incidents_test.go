@@ -75,6 +75,20 @@ func TestAcquittal_LeavesOtherCrashes(t *testing.T) {
 	})
 }
 
+func TestAcquittal_LeavesASuspectThatSharesNoCrash(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "a")
+		for range 2 {
+			s.take(s.m, 1)
+			s.lose()
+		}
+		s.retries("g").Incidents = nil // as after crashes on a full disk
+		require.Len(t, s.Isolation.Suspects(), 1)
+		s.call(1, func() { s.Crashes.convict(&stored.Incidents{Crashes: []int64{-1}}) })
+		assert.Len(t, s.Isolation.Suspects(), 1)
+	})
+}
+
 func TestAcquittal_FollowsTheRejectionOfASuspect(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.crashTwice()
@@ -124,10 +138,10 @@ func TestAcquittal_CoversTheOverdueHandlersOfOthers(t *testing.T) {
 		killer := base.Position{Partition: 0}
 		slow := base.Position{Partition: 1}
 		loseWithOverdue(killer, slow)
-		loseWithOverdue(killer, slow)
+		loseWithOverdue(slow) // this crash stays
+		loseWithOverdue(killer)
 		loseWithOverdue(killer)
 		require.Len(t, s.deadLetters(), 1)
-		loseWithOverdue(slow)
 		loseWithOverdue(slow)
 		assert.Len(t, s.deadLetters(), 1)
 		loseWithOverdue(slow)
