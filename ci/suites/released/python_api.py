@@ -44,7 +44,9 @@ def describe_class(name: str, kind: type) -> Facts:
     if hasattr(kind, "_fields"):  # programs unpack a named tuple, so a new field breaks them
         yield name, f"has exactly the fields {kind._fields}"
     for base in kind.__mro__[1:]:
-        if base.__module__ == "builtins" or base.__name__ in eventbroker.__all__:
+        has_public_name = base.__name__ in eventbroker.__all__
+        is_public = has_public_name and getattr(eventbroker, base.__name__) is base  # no namesake
+        if base.__module__ == "builtins" or is_public:
             yield name, f"derives from {base.__name__}"
     for base in kind.__mro__:
         if not base.__module__.startswith("eventbroker"):
