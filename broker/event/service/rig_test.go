@@ -251,7 +251,7 @@ func newRig(t *testing.T, o Options, group Group) rig {
 	group.Broker = cmp.Or[any](group.Broker, m)
 	r := rig{New(m, group, o), t, m}
 	// The service's ticker keeps the bubble from noticing a deadlock.
-	watchdog := time.AfterFunc(24*time.Hour, func() { panic("the test hangs") })
+	watchdog := time.AfterFunc(24*time.Hour, func() { panic(t.Name() + " hangs") })
 	t.Cleanup(func() {
 		defer watchdog.Stop()
 		r.Close()

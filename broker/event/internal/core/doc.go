@@ -33,13 +33,15 @@
 //
 // With only these calls, a topic has no history, delays, ids, budget or waiting senders, a group has no keys, pauses or
 // hand-overs, and nothing is replicated or on a disk. A reader of the specified broker can skip the branches for these,
-// and the calls that wake waiters. Three calls into the extensions then have fixed results:
+// and the calls that wake waiters or count attempts and missed records. Three calls into the extensions that decide
+// something then have fixed results:
 //
 //	partition.used        history_replay.go  the number of retained records
-//	deliveryState.heldBy  next_hand_over.go  the member's own partitions; a retry has made the deliveryState
+//	deliveryState.heldBy  next_hand_over.go  the member's own partitions; called only after the group's first retry
 //	group.handOver        next_hand_over.go  false
 //
-// A partition keeps its records in an [offsetlog.Log], and the result -1 of publish is [base.Full].
+// A partition keeps its records in an [offsetlog.Log], and the result -1 of publish is [base.Full]. A topic's lock is a
+// mutex from package sleep. The argument room of Join and Poll is the size of the caller's buffer.
 //
 // # Files
 //
@@ -66,11 +68,11 @@
 // what the calls do; the clauses in comments are those of the pages in cases.
 //
 // The core does not know how calls travel, and writes nothing to a disk. It reads the older records of a file from
-// blocks. A replicated broker never waits and reads no clock, and no result may depend on the order of a map.
+// blocks. A replicated broker never waits, and takes the time from its calls. No result may depend on a map's order.
 //
-// An exported method validates its arguments, and changes the state under the topic's lock. An unexported method
-// expects that the caller holds the lock, unless it only validates or says otherwise. Frequent calls do not defer the
-// unlock, because a defer takes a third of the time of a lock. Times of type int64 are in milliseconds since 1970,
-// and a uint64 is a set of partitions; see [base.Bit]. The names of a member that is found are known to be valid, so
-// frequent calls validate names only after a search has failed.
+// An exported method validates its arguments, and changes a topic under the topic's lock. An unexported method expects
+// that the caller holds the lock, unless it only validates, looks up a topic or says otherwise. Frequent calls do not
+// defer the unlock, because a defer takes a third of the time of a lock. Times of type int64 are in milliseconds since
+// 1970, and a uint64 is a set of partitions; see [base.Bit]. The names of a member that is found are known to be valid,
+// so frequent calls validate names only after a search has failed.
 package core
