@@ -132,16 +132,19 @@ func (s *settler) dropRevoked(batch []*Delivery) []*Delivery {
 // cancelRevoked cancels the handlers whose records are revoked. If a cluster does not answer, it begins again, until
 // the member has left.
 func (s *settler) cancelRevoked() {
-	for isUnanswered := true; isUnanswered && !s.state.hasLeft(); {
+scan:
+	for !s.state.hasLeft() {
 		s.state.mu.Lock()
 		handling := s.state.holdings.beginScan()
 		s.state.mu.Unlock()
-		isUnanswered = slices.ContainsFunc(handling, func(d *Delivery) bool {
-			result := s.check(context.Background(), d)
-			if result == late {
+		for _, d := range handling {
+			switch s.check(context.Background(), d) {
+			case unanswered:
+				continue scan
+			case late:
 				d.cancel(nil)
 			}
-			return result == unanswered
-		})
+		}
+		return
 	}
 }

@@ -15,7 +15,7 @@ type holding struct {
 	delivery *Delivery
 }
 
-// heldBy returns what the thread holds for the siblings, except for one of them.
+// heldBy returns the records that the thread holds in these services. It skips the service except.
 func (family *siblings) heldBy(thread Thread, except *Service) (found []holding) {
 	for _, other := range *family.list.Load() {
 		if other == except || other.threads.Load()&thread.bit() == 0 {

@@ -83,11 +83,13 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	} else if !mayWait && errors.Is(err, broker.ErrTimedOut) {
 		err = fmt.Errorf("%w; %w", err, errOwnGroup)
 	}
-	// A failure that is not logged yet may be what has made the group idle.
-	if err == nil && !s.state.await(ctx, s.state.failures.areReported) {
-		err = fmt.Errorf("%w: a failure is still being reported", cause(ctx))
-	} else if err == nil {
-		s.settler.checkMember(ctx) // the workers may not have noticed yet that it is gone
+	if err == nil {
+		// A failure may have made the group idle, so the call waits until that failure is logged.
+		if s.state.await(ctx, s.state.failures.areReported) {
+			s.settler.checkMember(ctx) // the workers may not have noticed yet that it is gone
+		} else {
+			err = fmt.Errorf("%w: a failure is still being reported", cause(ctx))
+		}
 	}
 	// A failure comes before success, because its dead letter may be what has made the group idle.
 	s.state.mu.Lock()

@@ -6,7 +6,7 @@ import (
 )
 
 // A record can crash the process that handles it, and would then crash workers for ever. But the broker sees only a
-// loss: a session has become absent, with healthy records among those that it held. So a crash first counts against all
+// loss: a session has become absent, and some of its records may be healthy. So a crash first counts against all
 // these records, and is taken back from the others when one of them turns out to be the cause.
 //
 // A crash counts as a failed attempt of a record, without a back-off, if all of this holds (CL-05; countLoss):

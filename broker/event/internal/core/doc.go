@@ -54,7 +54,7 @@
 //	budget*      the limit of bytes
 //	next*        Next, which settles, takes and waits; back-offs, dead letters, hand-overs and pauses
 //	key*         groups ordered by key; order.go chooses between them and next_by_partition.go
-//	seek*        moving a group, and what it misses or gives up
+//	seek*        moving a group, and the records that it misses or gives up
 //	history*     acknowledged records that stay, and their replay
 //	view*        reading the state, for package inspect
 //	snapshot*    copying and restoring the state
@@ -65,7 +65,7 @@
 //
 // A [Broker] is the state in memory. [Topic], [Consumer] and [Sender] are its handles, and a [View] reads it.
 // In a file or a cluster, each process or replica drives a Broker through [Replicated]. Package event explains
-// what the calls do; the clauses in comments are those of the pages in cases.
+// what the calls do; the folder cases has the clauses that comments name.
 //
 // The core does not know how calls travel, and writes nothing to a disk. It reads the older records of a file from
 // blocks. A replicated broker never waits, and takes the time from its calls. No result may depend on a map's order.
