@@ -62,7 +62,7 @@ func WithoutWaiting(ctx context.Context) context.Context { return remote.Without
 
 // NewRemote is for packages cluster and file. It returns a broker that hands all calls to the client.
 func NewRemote(to remote.Client, limits broker.Limits) *Broker {
-	b := &Broker{checked: new(checkedGroups)}
+	b := newEmptyBroker()
 	b.remote = client.New(to, limits, b)
 	return b
 }

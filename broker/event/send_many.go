@@ -96,10 +96,15 @@ func (b *Broker) StartSendManyWithin(topic string, records []ProducerRecord, tim
 
 // startSendMany starts a sender. If the timeout is 0, it fails unless there is room.
 func (t *Topic) startSendMany(ctx context.Context, records []ProducerRecord, timeout time.Duration) (Sender, error) {
+	var queued queuedSender
+	var err error
 	if t.remote != nil {
-		queued, err := t.remote.StartSendMany(ctx, t.name, records, timeout)
-		return Sender{queued: queued, isBatch: true}, err
+		queued, err = t.remote.StartSendMany(ctx, t.name, records, timeout)
+	} else {
+		queued, err = t.local.StartSendMany(records, timeout)
 	}
-	queued, err := t.local.StartSendMany(records, timeout)
-	return Sender{queued: queued, isBatch: true}, err
+	if err != nil {
+		return Sender{}, err
+	}
+	return Sender{queued: t.listWait(queued), isBatch: true}, nil
 }

@@ -11,7 +11,7 @@ package event
 // through 1,000, or more with Options.KafkaLimits. It fails with [broker.ErrInvalidArgument] if the capacity or an
 // option is out of range.
 func New(capacityPerPartition int, options Options) (*Broker, error) {
-	b := &Broker{checked: new(checkedGroups)}
+	b := newEmptyBroker()
 	if err := b.local.Init(capacityPerPartition, options); err != nil {
 		return nil, err
 	}

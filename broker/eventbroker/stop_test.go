@@ -62,6 +62,95 @@ func checkStops(t *testing.T, address string) {
 	}
 }
 
+// A pipeline has a service whose workers all wait for room in the topic mails of another broker.
+type pipeline struct {
+	orders, mails *event.Broker
+	billing       *event.Service
+}
+
+const pipelineWorkers = 4
+
+func openPipeline(t *testing.T, orders, mails string) *pipeline {
+	o := eventbroker.Options{Capacity: pipelineWorkers}
+	p := &pipeline{orders: open(t, orders, o), mails: open(t, mails, o)}
+	must(p.orders.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
+	must(p.mails.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
+	must(p.mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
+	return p
+}
+
+// start starts billing, whose handlers send a batch if isBatch is true.
+func (p *pipeline) start(t *testing.T, isBatch bool) {
+	must(p.orders.SendMany(t.Context(), "orders", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
+	began := make(chan struct{}, pipelineWorkers)
+	p.billing = must(p.orders.Serve("orders", "billing", func(context.Context, *event.HeldRecord) (err error) {
+		began <- struct{}{}
+		if isBatch {
+			o := event.SendManyOptions{Timeout: event.Forever}
+			_, err = p.mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, 1), o)
+		} else {
+			_, err = p.mails.Send(t.Context(), "mails", "", event.SendOptions{Timeout: event.Forever})
+		}
+		return err
+	}, event.ServeOptions{Workers: pipelineWorkers, MaxAttempts: 1}))
+	for range pipelineWorkers {
+		<-began
+	}
+}
+
+// checkBilled checks that all records of these starts have reached mails, and that no attempt has failed.
+func (p *pipeline) checkBilled(t *testing.T, starts int) {
+	group := must(p.orders.Inspect("orders")).Groups[0]
+	require.Zero(t, group.Lag)
+	require.Zero(t, group.Failed)
+	require.Equal(t, (starts+1)*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Lag)
+}
+
+func TestRun_OverTwoBrokersOfAFullPipeline(t *testing.T) {
+	file := func() string { return filepath.Join(t.TempDir(), "shop.db") }
+	checkRuns(t, openPipeline(t, file(), file()))
+	checkRuns(t, openPipeline(t, "memory:", file()))
+	bubble.Test(t, func(t *testing.T) { // where no broker counts as stuck
+		checkRuns(t, openPipeline(t, "memory:", "memory:"))
+	})
+}
+
+func TestCluster_RunOverTwoBrokersOfAFullPipeline(t *testing.T) {
+	checkRuns(t, openPipeline(t, filepath.Join(t.TempDir(), "shop.db"), startCluster(t)+"/shop"))
+}
+
+// checkRuns ends runs that have a service of each broker, as often as checkStops.
+func checkRuns(t *testing.T, p *pipeline) {
+	must(p.mails.Create("others", 1))
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	rounds, _ := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
+	for i := range max(100*rounds, 2) {
+		p.start(t, i%2 == 0)
+		idle := must(p.mails.Serve("others", "g", func(context.Context, *event.HeldRecord) error { return nil },
+			event.ServeOptions{}))
+		require.NoError(t, event.Run(ended, p.billing, idle))
+		p.checkBilled(t, i+1)
+	}
+}
+
+// The test is not parallel, because its stops may overfill any stuck broker of the process. Each takes five seconds.
+func TestStop_EndsIfAnotherBrokerIsStuck(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes ten seconds")
+	}
+	p := openPipeline(t, "memory:", filepath.Join(t.TempDir(), "mails.db"))
+	p.start(t, false)
+	require.Empty(t, p.billing.Drain(t.Context()))
+	p.checkBilled(t, 1)
+
+	p = openPipeline(t, "memory:", "memory:")
+	p.start(t, true)
+	require.NoError(t, p.orders.Close())
+	require.NoError(t, p.billing.Close())
+	assert.Equal(t, 2*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Lag)
+}
+
 func TestStop_LeavesTheSendsToOtherFilesWaiting(t *testing.T) {
 	b := open(t, filepath.Join(t.TempDir(), "shop.db"), eventbroker.Options{Capacity: 1})
 	other := open(t, filepath.Join(t.TempDir(), "other.db"), eventbroker.Options{Capacity: 1})

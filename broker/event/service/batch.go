@@ -265,6 +265,9 @@ func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *not
 	s.batches.finished.add(number)
 	s.state.mu.Unlock()
 	defer s.state.locked(s.state.endCall)
+	for _, d := range batch {
+		s.options.Returns.add(&s.group, d, outcome, 0)
+	}
 	list := settlements(batch, outcome, reason)
 	results, _ := s.settler.sendAll(expired(), list)
 	if len(results) == 0 {

@@ -27,11 +27,7 @@ func (c Caller) holding() (holds, inFlight bool) {
 	if d == nil || d.late.Load() {
 		return false, false
 	}
-	if !d.mu.TryLock() { // a settlement is under way, and may wait for a cluster
-		return true, false
-	}
-	defer d.mu.Unlock()
-	return true, !d.settled && !d.revoked
+	return true, d.isInFlight()
 }
 
 // A wait is a call that waits for a service.

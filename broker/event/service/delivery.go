@@ -55,6 +55,15 @@ func (d *Delivery) markSettled() bool {
 	return open
 }
 
+// isInFlight reports whether the record is neither settled nor known to be revoked. It does not wait.
+func (d *Delivery) isInFlight() bool {
+	if !d.mu.TryLock() { // a settlement is under way, and may wait for a cluster
+		return false
+	}
+	defer d.mu.Unlock()
+	return !d.settled && !d.revoked
+}
+
 // isOpen reports whether a failure of the handler may still be settled. The caller holds the state's lock.
 func (d *Delivery) isOpen() bool { return !d.handled && !d.late.Load() }
 
@@ -93,6 +102,7 @@ func (s *Service) Finish(number int64, outcome Outcome, reason string) *notice.E
 	if d == nil || (outcome == Ack && s.prefetcher.gather(d)) {
 		return nil
 	}
+	s.options.Returns.add(&s.group, d, outcome, 0)
 	return s.reporter.describeSettlement(d, outcome, reason, s.settler.settle(expired(), d, outcome, 0, reason))
 }
 
@@ -108,6 +118,7 @@ func (s *Service) Settle(number int64, outcome Outcome, backoff time.Duration, r
 		result := s.settler.check(context.Background(), d)
 		return result != late && result != settledBefore, nil
 	}
+	s.options.Returns.add(&s.group, d, outcome, backoff)
 	result := s.settler.settle(context.Background(), d, outcome, backoff, reason)
 	if result == settledBefore {
 		// Its handler may have returned meanwhile. isAcked never changes once the record is settled.

@@ -63,6 +63,7 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) error {
 	defer cancel()
 	defer context.AfterFunc(s.state.taking, cancel)()
 	go s.cancelIfBlocked(ctx, cancel, w)
+	go s.overfiller.overfill(ctx, nil)
 	backlog, err := s.member.Backlog(ctx)
 	if errors.Is(err, broker.ErrInvalidArgument) {
 		s.state.stopAsGone(err)

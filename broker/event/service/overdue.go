@@ -18,14 +18,13 @@ const (
 	// maxOverdueOfRecord is how many overdue handlers a record may have in a service that retries by time (SV-29).
 	maxOverdueOfRecord = 3
 	// maxOverdueExtras is how many extra attempts may be overdue in a service. They do not count for extraOverdue, so
-	// they need a limit of their own. It suffices for as many records as a service with one worker survives.
-	maxOverdueExtras = extraOverdue / maxOverdueOfRecord * len(extraGaps)
+	// they need a limit of their own. That gives four to each record that a service with one worker survives.
+	maxOverdueExtras = extraOverdue / maxOverdueOfRecord * 4
 )
 
-// extraGaps lets a record that has hung too often have some extra attempts, because an outage may be over although its
-// handlers hang for ever. Each gap counts from the last attempt that hangs: after attempts 1 to 3, that gives the
-// attempts 8, 16, 32 and 64. With the defaults of At, the last begins after about 40 minutes.
-var extraGaps = [...]int{5, 8, 16, 32}
+// extraGap returns how many attempts after its last hung attempt a record with this many extra attempts gets another.
+// An outage may be over although the handlers hang for ever. After the attempts 1 to 3, that gives 8, 16, 32 and so on.
+func extraGap(extras int) int { return max(5, 4<<extras) }
 
 // An OverdueMember is a [Member] whose group takes part in the rules for overdue handlers.
 type OverdueMember interface {
@@ -155,8 +154,7 @@ func (l *limits) skipIfHung(d *Delivery) bool {
 	if hung < maxOverdueOfRecord {
 		return false
 	}
-	extras := hung - maxOverdueOfRecord
-	isDue := extras < len(extraGaps) && d.Attempt >= lastHung+extraGaps[extras]
+	isDue := d.Attempt >= lastHung+extraGap(hung-maxOverdueOfRecord)
 	if isDue && l.countExtras() < maxOverdueExtras {
 		d.isExtra = true
 		return false

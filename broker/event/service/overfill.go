@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"time"
 )
 
@@ -12,6 +13,10 @@ import (
 //
 // The broker cannot tell a handler's send from the other sends of its process. It therefore publishes them all, but
 // only in rounds. A thread that sends without end then adds one record or batch in each round.
+//
+// For the same reason, a stop at first overfills only its own broker and the brokers of its run. Any other broker may
+// be unrelated, so it follows only when its sends are stuck; see room_wait.go. A drain may last long and must keep the
+// back pressure, so it overfills only stuck brokers.
 
 const (
 	shortOverfillPause = time.Millisecond       // after a round that has found sends
@@ -22,9 +27,8 @@ const (
 const overfillAdvice = "the broker is far beyond its max_bytes, or does not answer; if a handler waits, start the " +
 	"workers of the next topic, or kill this process, which costs no attempt"
 
-// An OverfillingMember is a [Member] whose broker can publish records that have no room.
-type OverfillingMember interface {
-	Member
+// An Overfillable is a broker that can publish records that have no room. Equal values are the same broker.
+type Overfillable interface {
 	// Overfill publishes the process's sends that wait for room. It reports whether there may have been any, and
 	// whether some are left. If no send has had to wait since the last round, it makes no call.
 	Overfill(ctx context.Context) (hadSends, someWait bool)
@@ -36,25 +40,65 @@ type overfiller struct {
 	limits *limits
 	group  Group
 
-	// A stop waits for a round; otherwise a send that follows the stop could still exceed the limits.
-	isInRound bool // guarded by the state's lock
+	// The state's lock guards these.
+	brokers []Overfillable // the service's own broker, and the brokers of its runs
+	stops   int            // calls that wait for the end of the service, perhaps after another has given up
+	running job
+	rounds  int // in progress; a stop waits for them, because a send after the stop must not exceed the limits
 }
 
-// run returns when the stop no longer waits for the user's code. The service must have stopped.
-func (o *overfiller) run(member OverfillingMember) {
-	ctx, cancel := context.WithCancel(context.Background())
-	go func() {
+// add makes a later stop overfill the broker, unless that is nil. The caller holds the lock.
+func (o *overfiller) add(b Overfillable) {
+	if b != nil && !slices.Contains(o.brokers, b) {
+		o.brokers = append(o.brokers, b)
+	}
+}
+
+// start overfills until no stop waits for the user's code. The service must have stopped. The caller holds the lock.
+func (o *overfiller) start() {
+	o.state.request(&o.running, func() {
+		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()
+		var brokers []Overfillable
+		o.state.locked(func() { brokers = slices.Clone(o.brokers) })
+		go o.overfill(ctx, brokers)
 		o.state.await(ctx, func() bool { return !o.isNeeded() })
-	}()
-	hasWarned := false
-	for pause := longOverfillPause; !member.Closed(); {
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-			return
+	})
+}
+
+// beginStop keeps the rounds going for a stop that waits, until it calls end.
+func (o *overfiller) beginStop() (end func()) {
+	o.state.locked(func() {
+		o.stops++
+		o.start()
+	})
+	return func() { o.state.locked(func() { o.stops-- }) }
+}
+
+// overfill makes rounds in these brokers, and in each broker that turns out to be stuck, until ctx ends.
+func (o *overfiller) overfill(ctx context.Context, brokers []Overfillable) {
+	for _, b := range brokers { // side by side, because a cluster may not answer
+		go o.makeRounds(ctx, b)
+	}
+	for b := roomWaits.awaitStuck(ctx, brokers); b != nil; b = roomWaits.awaitStuck(ctx, brokers) {
+		if o.state.isStopping() || o.hasSlowHandler() { // otherwise the stuck send does not hold up this drain
+			brokers = append(brokers, b)
+			go o.makeRounds(ctx, b)
 		}
-		switch hadSends, someWait := o.makeRound(ctx, member); {
+	}
+}
+
+func (o *overfiller) hasSlowHandler() bool {
+	o.state.mu.Lock()
+	defer o.state.mu.Unlock()
+	isSlow := func(d *Delivery) bool { return o.state.now()-d.began >= stuckAfter }
+	return slices.ContainsFunc(o.state.holdings.held, isSlow)
+}
+
+func (o *overfiller) makeRounds(ctx context.Context, b Overfillable) {
+	hasWarned := false
+	for pause := longOverfillPause; sleep(ctx, pause); {
+		switch hadSends, someWait := o.makeRound(ctx, b); {
 		case someWait:
 			pause = overfillRetry
 			if !hasWarned && ctx.Err() == nil {
@@ -70,18 +114,22 @@ func (o *overfiller) run(member OverfillingMember) {
 	}
 }
 
-// isNeeded reports whether the stop waits for the user's code. The caller holds the lock.
+// isNeeded reports whether a stop or drain waits for the user's code. The caller holds the lock.
 func (o *overfiller) isNeeded() bool {
 	runsUserCode := o.state.holdings.isBusy() || o.limits.hasOverdueBody() || !o.state.callbacks.done
-	return runsUserCode && !o.state.life.abandonsHandlers()
+	return runsUserCode && (o.stops > 0 || !o.state.life.abandonsHandlers())
 }
 
 // makeRound overfills once, unless the user's code has just finished.
-func (o *overfiller) makeRound(ctx context.Context, member OverfillingMember) (hadSends, someWait bool) {
-	o.state.locked(func() { o.isInRound = o.isNeeded() })
-	if !o.isInRound { // only this goroutine writes it
+func (o *overfiller) makeRound(ctx context.Context, b Overfillable) (hadSends, someWait bool) {
+	var isDue bool
+	o.state.locked(func() {
+		isDue = o.isNeeded()
+		o.rounds++
+	})
+	defer o.state.locked(func() { o.rounds-- })
+	if !isDue {
 		return false, false
 	}
-	defer o.state.locked(func() { o.isInRound = false })
-	return member.Overfill(ctx)
+	return b.Overfill(ctx)
 }

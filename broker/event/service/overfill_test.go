@@ -1,10 +1,14 @@
 package service
 
 import (
+	"context"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // SV-35.
@@ -59,5 +63,116 @@ func TestOverfill_AStopWaitsForTheLastRound(t *testing.T) {
 			time.Sleep(time.Minute)
 		})
 		assert.Equal(t, longOverfillPause+time.Minute, took(func() { r.StopAndWait(t.Context(), false, Caller{}) }))
+	})
+}
+
+// SV-35. A destructor follows a stop with a limit, and one stop may reach its limit while another waits.
+func TestOverfill_LastsWhileAnyStopWaits(t *testing.T) {
+	for _, beginsEarly := range []bool{false, true} {
+		withRig(t, Options{}, func(t *testing.T, r rig) {
+			stop := func() Stopped { return r.StopAndWait(t.Context(), false, Caller{}) }
+			roundsFollow := func() bool {
+				before := len(r.m.made("overfill"))
+				pass(time.Second)
+				return len(r.m.made("overfill")) > before
+			}
+			r.begin()
+			if beginsEarly {
+				start(stop)
+			}
+			assert.True(t, r.StopAndWait(expired(), true, Caller{}).GaveUp)
+			assert.Equal(t, beginsEarly, roundsFollow())
+			stopped := start(stop)
+			assert.True(t, roundsFollow())
+			r.Finish(1, Ack, "")
+			<-stopped
+			assert.False(t, roundsFollow())
+		})
+	}
+}
+
+// A fullBroker counts its rounds.
+type fullBroker struct{ rounds atomic.Int32 }
+
+func (b *fullBroker) Overfill(context.Context) (hadSends, someWait bool) {
+	b.rounds.Add(1)
+	return false, false
+}
+
+// beginSend lists a send that waits until the caller closes the result.
+func (b *fullBroker) beginSend(t *testing.T) chan struct{} {
+	done := make(chan struct{})
+	AddRoomWait(done, b)
+	t.Cleanup(func() { RemoveRoomWait(done) })
+	return done
+}
+
+// withRoomWaits is withRig, but its clock has the real date, so that its bubble counts as the whole process.
+func withRoomWaits(t *testing.T, test func(*testing.T, rig)) {
+	bubble.Test(t, func(t *testing.T) {
+		time.Sleep(time.Until(processStart) + time.Second)
+		test(t, newRig(t, Options{}, Group{}).join())
+	})
+}
+
+// SV-35.
+func TestOverfill_ReachesAnotherBrokerOnlyIfItsSendsAreStuck(t *testing.T) {
+	withRoomWaits(t, func(t *testing.T, r rig) {
+		var moving, stuck fullBroker
+		var queue []chan struct{}
+		for range 4 {
+			queue = append(queue, moving.beginSend(t))
+		}
+		stuck.beginSend(t)
+		r.begin()
+		r.Stop()
+		for _, done := range queue {
+			pass(stuckAfter - time.Second)
+			close(done)
+		}
+		pass(stuckAfter)
+		assert.Zero(t, stuck.rounds.Load())
+		pass(time.Second)
+		assert.Positive(t, stuck.rounds.Load())
+		assert.Zero(t, moving.rounds.Load())
+
+		var next fullBroker
+		next.beginSend(t)
+		pass(stuckAfter + time.Second)
+		assert.Positive(t, next.rounds.Load(), "the first broker does not hide it")
+	})
+}
+
+// SV-35.
+func TestOverfill_InADrainNeedsAStuckSendAndASlowHandler(t *testing.T) {
+	withRoomWaits(t, func(t *testing.T, r rig) {
+		r.m.during("idle", func() { <-r.state.taking.Done() })
+		var stuck fullBroker
+		stuck.beginSend(t)
+		start(func() Stopped { return r.Drain(t.Context(), false, Caller{}) })
+		for range 20 {
+			d := r.begin()
+			pass(time.Second)
+			r.Finish(d.Delivery, Ack, "")
+		}
+		assert.Zero(t, stuck.rounds.Load())
+		d := r.begin()
+		pass(2*stuckAfter + time.Second)
+		assert.Positive(t, stuck.rounds.Load())
+		assert.Empty(t, r.m.made("overfill"), "its own broker is not stuck")
+		r.Finish(d.Delivery, Ack, "")
+	})
+}
+
+func TestOverfill_LeavesTheSendsOfOtherBubblesAlone(t *testing.T) {
+	var outside, inside fullBroker
+	outside.beginSend(t)
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		inside.beginSend(t)
+		assert.Len(t, roomWaits.all, 1)
+		r.begin()
+		r.Stop()
+		pass(time.Minute)
+		assert.Zero(t, outside.rounds.Load())
 	})
 }

@@ -19,6 +19,7 @@ type reporter struct {
 	group    Group
 	member   Member
 	identify func(attributes string) (key, id string) // may be nil
+	returns  *Returns                                 // may be nil
 	throttle throttle
 }
 
@@ -171,17 +172,27 @@ const KeepsReturning = "three connections in a row have given it back as their w
 // describeLoss returns the entry for a record whose last delivery has ended with its process or its worker, or nil.
 // The worker logs it before it calls the handler, which may end this process, too.
 func (r *reporter) describeLoss(record *Record) *notice.Entry {
-	if record.LastLoss == "" || !r.throttle.admit(lossLine) {
+	detail := record.LastLoss
+	if detail == "" && r.returns.takeDue(&r.group, record) {
+		detail = keepsReturningHere
+	}
+	if detail == "" || !r.throttle.admit(lossLine) {
 		return nil
 	}
 	e := r.describeRecord("record comes again after a lost process", record)
-	e.Attributes = append(e.Attributes, slog.String("detail", record.LastLoss),
+	e.Attributes = append(e.Attributes, slog.String("detail", detail),
 		slog.String("home", r.group.Address)) // in a loop of crashes, the entry of a run may come too late
-	if record.LastLoss == KeepsReturning {
+	if detail == KeepsReturning || detail == keepsReturningHere {
 		e.Message = "record keeps coming back without an attempt"
-		name := remote.RecordName{Partition: record.Partition, Offset: record.Offset}
-		reject := remote.RejectCommand(r.group.Address, r.group.Topic, r.group.Name, name)
-		e.Attributes = append(e.Attributes, slog.String("advice", "if it ends its worker, run: "+reject))
+		e.Attributes = append(e.Attributes, slog.String("advice", r.adviseReject(record)))
 	}
 	return e
+}
+
+func (r *reporter) adviseReject(record *Record) string {
+	if r.group.Home == "" { // no command reaches a broker in memory
+		return "if it can never be handled, call the record's reject"
+	}
+	name := remote.RecordName{Partition: record.Partition, Offset: record.Offset}
+	return "if it can never be handled, run: " + remote.RejectCommand(r.group.Address, r.group.Topic, r.group.Name, name)
 }

@@ -32,7 +32,7 @@ type Run struct {
 // failedServices counts the services of the process that have failed, so that a run knows which was the first.
 var failedServices atomic.Uint64
 
-// NewRun validates the services, and changes none. Unless it fails, the caller must call [Run.Wait] once.
+// NewRun validates the services, and stops none. Unless it fails, the caller must call [Run.Wait] once.
 func NewRun(services []*Service, caller Caller) (*Run, error) {
 	if len(services) == 0 {
 		return nil, &broker.ArgumentError{Argument: "services", Reason: "is empty"}
@@ -51,6 +51,13 @@ func NewRun(services []*Service, caller Caller) (*Run, error) {
 				"handler or callback", broker.ErrTimedOut, s.group.Name, s.group.Topic)
 		}
 		r.waits = append(r.waits, w)
+	}
+	for _, s := range services { // a handler may send to the broker of another service
+		s.state.locked(func() {
+			for _, other := range services {
+				s.overfiller.add(other.options.Overfillable)
+			}
+		})
 	}
 	return r, nil
 }

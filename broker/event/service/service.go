@@ -12,10 +12,11 @@
 //	plain data               lifecycle, holdings, failures, callbacks, notices
 //	their lock, and waits    state
 //	calls to the broker      settler, prefetcher, batches
-//	the log                  reporter with its throttle, outageLog, unloggedList
+//	the log                  reporter with its throttle and Returns, outageLog, unloggedList
 //	handlers that hang       limits, overfiller
 //
-// Two sets belong to the whole process: waits finds deadlocks, and families has the services of each group.
+// Three sets belong to the whole process: waits finds deadlocks, families has the services of each group, and roomWaits
+// has the sends that wait for room.
 package service
 
 import (
@@ -77,11 +78,12 @@ func New(member Member, group Group, options Options) *Service {
 	s := &Service{member: member, group: group, options: options, state: st}
 	s.notWaiting = remote.WithoutWaiting(st.taking)
 	s.settler = &settler{st, member}
-	s.reporter = &reporter{group, member, options.Identify, throttle{state: st, group: group}}
+	s.reporter = &reporter{group, member, options.Identify, options.Returns, throttle{state: st, group: group}}
 	s.limits = newLimits(st, member, &s.options, s.settler, s.reporter)
 	s.prefetcher = newPrefetcher(st, member, &s.options, s.settler, group.Home)
 	s.batches = batches{state: st, held: map[int64][]*Delivery{}}
 	s.overfiller = overfiller{state: st, limits: s.limits, group: group}
+	s.overfiller.add(options.Overfillable)
 	s.outages = outageLog{state: st, member: member, group: group}
 	s.unlogged = unloggedList{state: st, member: member, reporter: s.reporter}
 	s.lateSettlements = LateSettlements{group: Group{Topic: group.Topic, Name: group.Name}}
@@ -127,9 +129,7 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	if s.group.Home == "cluster" {
 		go s.outages.watch()
 	}
-	if m, overfills := s.member.(OverfillingMember); overfills {
-		context.AfterFunc(s.state.taking, func() { s.overfiller.run(m) })
-	}
+	context.AfterFunc(s.state.taking, func() { s.state.locked(s.overfiller.start) })
 	s.unlogged.check()
 	s.state.notify(families.describeSecondConnection(s.group))
 	var warning *notice.Entry

@@ -69,6 +69,7 @@ func (s *Service) Close() {
 func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) Stopped {
 	ctx = remote.WithWaiting(ctx)
 	s.StopBy(caller, limited)
+	defer s.overfiller.beginStop()()
 	if s.options.WaitForOthers && caller.Service == s && caller.Delivery > 0 {
 		return s.waitForOthers(ctx, caller)
 	}
@@ -83,7 +84,7 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 		return s.state.hasLeft() && !awaitsCallback && !s.state.holdings.isBusy()
 	}
 	if s.state.await(ctx, isDone) {
-		s.state.await(ctx, func() bool { return !s.overfiller.isInRound })
+		s.state.await(ctx, func() bool { return s.overfiller.rounds == 0 })
 		if limited && s.options.Flush {
 			s.flush(ctx)
 		}
@@ -118,6 +119,9 @@ func isAbandoned(ctx context.Context) bool { return errors.Is(context.Cause(ctx)
 func (s *Service) giveUp() Stopped {
 	s.state.locked(func() { s.stop(false) }) // the limit is over, so no call may wait for a cluster any longer
 	result := s.state.markLate(false)
+	for _, d := range result.Late { // before the leave, after which another worker may take the record
+		s.options.Returns.add(&s.group, d, Release, 0)
+	}
 	s.leave()
 	for _, d := range result.Late {
 		d.cancel(nil)
@@ -140,6 +144,7 @@ func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 	s.state.locked(func() { s.stop(false) })
 	result := s.state.markLate(true)
 	for _, d := range result.Late {
+		s.options.Returns.add(&s.group, d, Release, 0)
 		s.settler.send(ctx, d.settlement(Release))
 	}
 	return result

@@ -74,3 +74,15 @@ cases:
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, retry_for: 3600000, max_attempts: 9, backoff: 1, max_backoff: 1, handler_timeout: 5}], returns: null}
       - {call: [drain, s, null], returns: {late: [], idle: true}}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms, and 4 of its handlers still run", m]]}
+
+  - id: service-goes-on-doubling-the-gap-of-extra-attempts
+    spec: [SV-29]
+    why: an outage may last as long as retry_for, so attempt 128 calls the handler, too
+    needs: [extra_attempts]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, retry_for: 3600000, max_attempts: 128, backoff: 1, max_backoff: 1, handler_timeout: 5}], returns: null}
+      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms", m]]}
