@@ -21,6 +21,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/address"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/replica"
 )
 
@@ -36,6 +37,7 @@ func main() {
 	if len(os.Args) > 1 && os.Args[1] == "replica" {
 		os.Exit(replica.Main(replicaProgram, os.Args[2:]))
 	}
+	time.Local = cmdline.LocalZone()
 	// On Windows, Go reports Ctrl-Break as an interrupt, too, and a closed console or a shutdown as SIGTERM.
 	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
 	if !signal.Ignored(syscall.SIGHUP) { // nohup ignores it

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -28,6 +29,29 @@ var (
 	onlyOffset = regexp.MustCompile(`(?i)^` + utcOffset + `$`)
 	initial    = regexp.MustCompile(`(?:^|[/_])[a-z]`)
 )
+
+// LocalZone returns [time.Local], or the zone that TZ describes with a rule of POSIX, such as CST-8. Go reads such a
+// rule only at the end of a zone's file (RFC 9636), so LocalZone puts an empty file before it.
+func LocalZone() *time.Location {
+	// A header that counts one type of time and one byte of names, and then these seven bytes. A file has it twice.
+	block := "TZif2" + strings.Repeat("\x00", 31) + "\x00\x00\x00\x01\x00\x00\x00\x01" + strings.Repeat("\x00", 7)
+	rule := ignoredZone()
+	if zone, err := time.LoadLocationFromTZData(rule, []byte(block+block+"\n"+rule+"\n")); err == nil {
+		if name, _ := time.Now().In(zone).Zone(); name != "" { // Go skips an invalid rule
+			return zone
+		}
+	}
+	return time.Local
+}
+
+// ignoredZone returns the value of TZ if [time.Local] has fallen back to UTC, and otherwise "".
+func ignoredZone() string {
+	zone := strings.TrimPrefix(os.Getenv("TZ"), ":")
+	if time.Local.String() != "UTC" || strings.EqualFold(zone, "UTC") {
+		return ""
+	}
+	return zone
+}
 
 // inZone returns the only instant at which the clocks of the zone show this time.
 func (f timeFields) inZone(now time.Time) (time.Time, error) {
@@ -64,6 +88,10 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 	}
 	switch strings.ToUpper(zone) {
 	case "":
+		if unknown := ignoredZone(); unknown != "" && local == time.Local {
+			return nil, fmt.Errorf("is a local time, but TZ has the unknown zone %q; correct TZ, "+
+				"or add a zone such as UTC, +01:00 or Europe/Berlin", unknown)
+		}
 		return local, nil
 	case "Z", "UTC", "GMT":
 		return time.UTC, nil
