@@ -89,7 +89,7 @@ java:
   explainsWhyItCannotLoad: [Library.java, Platform.java, Darwin.java, Windows.java]
   theExitLosesNoEntry: [Log.java]
   aReasonHasItsRootAndPlace: [Reason.java, EscapedException.java]
-  lambdasAndMethodReferencesWarnOnce: [DroppedFutures.java]
+  lambdasAndMethodReferencesWarnOnce: [DroppedResults.java]
   anInterruptEndsEveryWait: [interrupt(), isInterrupted(), new Interruption(]
   aVirtualThreadWaitsInTheLibraryInSlices: [Wait.java, Poller]
   aForgottenLoopLeavesAfterItsRecord: [only for the garbage collector, the loop was closed between]

@@ -681,6 +681,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// max_attempts. Other keys go on meanwhile. With Order::partition, only other partitions do, and each delivers one
     /// record at a time, so create more partitions than workers.
     ///
+    /// The handler's result is dropped without a warning. So the record is also acknowledged after `return false`, and
+    /// before a future or coroutine has run. Prefer Broker::serve, which refuses such a handler at compile time.
+    ///
     /// Throws std::system_error if the system has no thread left.
     EVENTBROKER_VERSIONED [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler,
                                                       ServeOptions options = {}) {

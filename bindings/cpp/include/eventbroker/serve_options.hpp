@@ -16,7 +16,8 @@
 namespace eventbroker {
 
 /// Handles a record. If it returns, the record is acknowledged. If it throws, or ends its thread, the attempt has
-/// failed. A returned future or coroutine is dropped, so wait for it inside the handler.
+/// failed. A std::function drops any result without a warning, also false, an error code, a future or a coroutine.
+/// Broker::serve refuses a handler with a result at compile time, unless you have converted it to this type.
 ///
 /// Handlers share threads, so undo your changes to thread_local variables, the signal mask and other settings. A
 /// handler may end its thread only on Linux, because other systems then run no destructors. With Microsoft's compiler,

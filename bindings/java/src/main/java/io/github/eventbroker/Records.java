@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  * }
  * }
  *
- * If the action throws, the attempt has failed, and the exception ends the loop.
+ * If the action throws, the attempt has failed, and the exception ends the loop. A result of the action is dropped with
+ * a warning, as for a {@link Service.Handler}.
  *
  * <p>The loop acknowledges a record when it asks for the next record. It ends, and the member leaves its group, after
  * {@link #stop}, after its timeout, when the broker is closed, or when the thread is interrupted; the interrupt remains
@@ -191,6 +192,7 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
         @Override
         public void forEach(java.util.function.Consumer<? super T> action) {
             Check.notNull("action", action);
+            DroppedResults.warn(action);
             for (T element : this) {
                 try {
                     action.accept(element);

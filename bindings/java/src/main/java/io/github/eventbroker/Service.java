@@ -25,9 +25,10 @@ public final class Service implements AutoCloseable {
          * Handles a record. If it returns, the record is acknowledged, so wait for any future that it starts. If it
          * throws, the attempt has failed.
          *
-         * <p>{@code serve} warns once of a method reference that returns a future of {@code java.util.concurrent}, and
-         * of a lambda that ends with a call of such a method. It sees neither other types, such as a generic result,
-         * nor into the methods that a handler calls. So to drop a future on purpose, do that in a void method.
+         * <p>{@code serve} warns once of a method reference, or a lambda's last call, whose result may mean a failure:
+         * a future, a reactive type such as {@code Mono}, an exception, or a boolean. The booleans of collections, the
+         * JDK and this library get no warning. It sees neither a generic result, nor into the methods that a handler
+         * calls. So to drop a result on purpose, do that in a void method.
          */
         void handle(HeldRecord record) throws Exception;
     }
@@ -57,7 +58,7 @@ public final class Service implements AutoCloseable {
     private volatile Throwable failure; // the first failure since the last waitIdle, for EB_EVENT_FAILED
 
     Service(Handle broker, String topic, String group, ServeOptions options, Handler handler) {
-        DroppedFutures.warn(handler);
+        DroppedResults.warn(handler);
         this.handler = handler;
         onError = options.onError;
         onAssigned = options.onAssigned;

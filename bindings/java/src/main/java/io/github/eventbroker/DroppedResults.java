@@ -3,24 +3,28 @@ package io.github.eventbroker;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
- * Finds the lambdas and method references of a class that are handlers, and whose result is a future of the JDK.
+ * Finds the lambdas and method references of a class that are handlers, and whose result may mean a failure.
  *
  * <p>The compiler drops that result, so only the class file shows it; see chapter 4 of the JVM's specification. An
- * overload of serve for futures would make lambdas ambiguous, and java.lang.classfile needs JDK 24.
+ * overload of serve for results would make lambdas ambiguous, and java.lang.classfile needs JDK 24.
  */
-final class DroppedFutures {
-    // Other futures are left out, because some return themselves from the method that waits.
-    private static final String RETURNS_FUTURE = ".*\\)Ljava/util/concurrent/(\\w*Future|\\w+Task|CompletionStage);";
-    private static final String RETURNS_HANDLER = ")" + Service.Handler.class.descriptorString();
-    private static final int INVOKE_DYNAMIC = 18; // the tag of a constant
+final class DroppedResults {
+    private static final String HANDLER = "\\(Lio/github/eventbroker/(HeldRecord|Batch);\\)V"; // also of forEach
+    private static final String FAILING_TYPE = "Throwable|Try|Either|\\w*(Future|Promise)|CompletionStage|Publisher"
+            + "|Mono|Flux|Uni|Multi|Single|Maybe|Completable|Observable|Disposable";
+    // From a collection, this library or the JDK, false is no failure. But a Predicate has the user's code.
+    private static final String HARMLESS_FALSE = "(javax?/(?!util/function/)|io/github/eventbroker/\\w+\\.).*"
+            + "|.*\\.(add|put|offer|remove)\\w*\\((Ljava/\\w+/(Object|Collection|Iterable);)+\\)Z";
     private static final short POP_AND_RETURN = 0x57b1;
     private static final ClassValue<AtomicBoolean> CHECKED = new ClassValue<>() {
         @Override
@@ -29,20 +33,21 @@ final class DroppedFutures {
         }
     };
 
-    /** An entry of the constant pool that refers to others. For a call, second is the pair of its name and type. */
-    private record Pair(int tag, int first, int second) {}
+    /** An entry of the constant pool that refers to others. A call has its class, and the pair of its name and type. */
+    private record Pair(int first, int second) {}
 
     private final DataInputStream in;
     private final Map<Integer, String> texts = new HashMap<>(); // by index in the constant pool
+    private final Map<Integer, Integer> types = new HashMap<>(); // likewise: the text of a class or a method's type
     private final Map<Integer, Pair> pairs = new HashMap<>(); // likewise
     private final Map<String, Pair> droppedCalls = new HashMap<>(); // by the name of the lambda that ends with the call
 
-    private DroppedFutures(byte[] classFile) {
+    private DroppedResults(byte[] classFile) {
         in = new DataInputStream(new ByteArrayInputStream(classFile));
     }
 
     /** Warns once of each such handler in the class that has made this one, because a lambda tells only its class. */
-    static void warn(Service.Handler handler) {
+    static void warn(Object handler) {
         String name = handler.getClass().getName().replaceFirst("\\$\\$Lambda.*", "");
         try {
             Class<?> owner = Class.forName(name, false, handler.getClass().getClassLoader());
@@ -50,34 +55,52 @@ final class DroppedFutures {
                 return;
             }
             try (var file = owner.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
-                for (String method : new DroppedFutures(file.readAllBytes()).find()) {
-                    String fault = "a handler in " + name + " drops the future of " + method;
-                    Log.warn(fault + ", so its record is acknowledged even if the future fails; call get()", null);
+                for (String method : new DroppedResults(file.readAllBytes()).find(owner.getClassLoader())) {
+                    String fault = "a handler in " + name + " drops the result of " + method;
+                    String effect = ", so its record is acknowledged even if the result is a failure";
+                    Log.warn(fault + effect + "; throw an exception to fail, and wait for a future", null);
                 }
             }
-        } catch (ClassNotFoundException | IOException | RuntimeException _) {
+        } catch (ClassNotFoundException | IOException | LinkageError | RuntimeException _) {
             // A generated class has no file, and a later format may differ. The service works without the warning.
         }
     }
 
-    /** Returns the names of the methods whose futures are dropped. */
-    private List<String> find() throws IOException {
+    /** Returns the names of the methods whose results are dropped. */
+    private List<String> find(ClassLoader loader) throws IOException {
         in.skipNBytes(8); // the magic number and the version
         readConstants();
         in.skipNBytes(6); // the flags, the class and its parent
         in.skipNBytes(2L * in.readChar()); // the interfaces
         readMembers(); // the fields
         readMembers(); // the methods
-        List<char[]> bootstraps = readBootstrapArguments();
-        return pairs.values().stream()
-                .filter(site -> site.tag == INVOKE_DYNAMIC && typeOf(site).endsWith(RETURNS_HANDLER))
-                .map(site -> pairs.get((int) bootstraps.get(site.first)[1])) // the handle of the implementation
+        return readBootstrapArguments().stream() // a lambda has its erased type, its implementation and its exact type
+                .filter(lambda -> lambda.length > 2 && textOf(lambda[2]).matches(HANDLER))
+                .map(lambda -> pairs.get((int) lambda[1]))
                 .map(handle -> pairs.get(handle.second))
                 .map(method -> droppedCalls.getOrDefault(nameOf(method), method))
-                .filter(method -> typeOf(method).matches(RETURNS_FUTURE))
-                .map(this::nameOf)
+                .filter(method -> mayReturnFailure(method, loader))
+                .map(method -> nameOf(method)
+                        .replace("<init>", "new " + textOf(method.first).replace('/', '.')))
                 .distinct()
                 .toList();
+    }
+
+    private boolean mayReturnFailure(Pair call, ClassLoader loader) {
+        String type = nameOf(call).equals("<init>") ? "()L" + textOf(call.first) + ";" : typeOf(call);
+        Class<?> result = MethodType.fromMethodDescriptorString(type, loader).returnType();
+        if (result == boolean.class || result == Boolean.class) {
+            return !(textOf(call.first) + "." + nameOf(call) + type).matches(HARMLESS_FALSE);
+        }
+        // Some futures return themselves from the method that waits.
+        return isFailingType(result) && !nameOf(call).matches("(sync|await)(Uninterruptibly)?");
+    }
+
+    private static boolean isFailingType(Class<?> type) {
+        return type != null
+                && (type.getSimpleName().matches(FAILING_TYPE)
+                        || isFailingType(type.getSuperclass())
+                        || Stream.of(type.getInterfaces()).anyMatch(DroppedResults::isFailingType));
     }
 
     private void readConstants() throws IOException {
@@ -86,10 +109,11 @@ final class DroppedFutures {
             int tag = in.readByte();
             switch (tag) {
                 case 1 -> texts.put(i, in.readUTF());
-                case 10, 11, 12, INVOKE_DYNAMIC -> pairs.put(i, new Pair(tag, in.readChar(), in.readChar()));
-                case 15 -> pairs.put(i, new Pair(tag, in.readByte(), in.readChar())); // a method handle
-                case 7, 8, 16, 19, 20 -> in.skipNBytes(2);
-                case 3, 4, 9, 17 -> in.skipNBytes(4);
+                case 7, 16 -> types.put(i, in.readUnsignedShort());
+                case 10, 11, 12 -> pairs.put(i, new Pair(in.readChar(), in.readChar()));
+                case 15 -> pairs.put(i, new Pair(in.readByte(), in.readChar())); // a method handle
+                case 8, 19, 20 -> in.skipNBytes(2);
+                case 3, 4, 9, 17, 18 -> in.skipNBytes(4);
                 case 5, 6 -> { // a long or a double takes two entries
                     in.skipNBytes(8);
                     i++;
@@ -141,6 +165,10 @@ final class DroppedFutures {
             attributes.put(texts.get(in.readUnsignedShort()), ByteBuffer.wrap(in.readNBytes(in.readInt())));
         }
         return attributes;
+    }
+
+    private String textOf(int type) {
+        return texts.getOrDefault(types.get(type), "");
     }
 
     private String nameOf(Pair call) {
