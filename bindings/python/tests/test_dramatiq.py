@@ -437,7 +437,8 @@ def test_a_process_may_fork_after_it_has_declared_actors(run_python: Any) -> Non
         work = dramatiq.actor(print, broker=eventbroker.dramatiq.Broker("memory:"))
         print(work.send(1)) if os.fork() == 0 else os.wait()
     """)
-    assert (result.stdout, result.stderr) == ("print(1)\n", "")
+    lost = "records were not handled: records=1 groups=default/dramatiq\n"  # no worker has run
+    assert (result.stdout, result.stderr) == ("print(1)\n", lost)
 
 
 def test_only_the_adapter_needs_dramatiq(run_python: Any) -> None:

@@ -186,3 +186,45 @@ cases:
       - {call: [drain, s, null], returns: {late: [], idle: true}}
       - {call: [close], returns: null}
       - {call: [log, 0], returns: []}
+
+  - id: declared-group-without-a-service-counts-at-close
+    spec: [SV-13]
+    needs: [unjoined_warning]
+    why: one group has handled the records, but the other group has never got them
+    new: [0, {at: ""}]
+    steps:
+      - {call: [create_with, t, {groups: [billing, mail]}], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [serve, s, t, billing, []], returns: null}
+      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [close], returns: null}
+      - {call: [log, 1], returns: ["records were not handled: 2"]}
+
+  - id: group-that-never-had-a-member-counts-at-close
+    spec: [SV-13]
+    needs: [unjoined_warning]
+    why: the program only sends, and the group's order does not matter
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create_group, t, g, partition], returns: true}
+      - {call: [create_group, t, h, key], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [close], returns: null}
+      - {call: [log, 1], returns: ["records were not handled: 2"]}
+
+  - id: declared-group-that-was-joined-or-is-idle-closes-in-silence
+    spec: [SV-13]
+    why: a program that polls decides itself what it leaves, also after its member has left
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create_group, t, g, partition], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [leave, t, g, m], returns: true}
+      - {call: [create, empty, 1], returns: true}
+      - {call: [create_group, empty, g, key], returns: true}
+      - {call: [close], returns: null}
+      - {call: [log, 0], returns: []}

@@ -85,7 +85,8 @@ final class Features {
             "given_up_log",
             "pubsub_threads",
             "retry_log",
-            "extra_attempts");
+            "extra_attempts",
+            "unjoined_warning");
 
     private Features() {}
 }

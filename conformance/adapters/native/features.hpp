@@ -86,6 +86,7 @@ inline const char *const features[] = {
     "pubsub_threads",
     "retry_log",
     "extra_attempts",
+    "unjoined_warning",
 };
 // clang-format on
 

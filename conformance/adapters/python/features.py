@@ -82,4 +82,5 @@ FEATURES = (
     "pubsub_threads",
     "retry_log",
     "extra_attempts",
+    "unjoined_warning",
 )

@@ -74,6 +74,8 @@ var affectedBy = map[string][]string{
 	surface.KeyProgress:   {surface.Order, surface.Services},
 	surface.RetainByTime:  {surface.Retain},
 
+	surface.UnjoinedWarning: {surface.CloseWarning},
+
 	surface.RedeliveredIDs: {surface.ID},
 	surface.SteadyFind:     {surface.FindRecord},
 	surface.LongRepairs:    {surface.Next},

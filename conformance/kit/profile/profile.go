@@ -56,7 +56,7 @@ var table = [...]struct {
 		surface.Services, surface.CloseWarning, surface.Cancellation, surface.Batches, surface.WholeRecords,
 		surface.SafeStops,
 		surface.Prefetch, surface.At, surface.RetryFor, surface.NoLimit, surface.Run, surface.WorkerLog,
-		surface.RetryLog, surface.ExtraAttempts, surface.GivenUpLog,
+		surface.RetryLog, surface.ExtraAttempts, surface.GivenUpLog, surface.UnjoinedWarning,
 	}},
 	Storage: {"storage", "event: files, clusters, backups", []string{surface.File, surface.SyncSends}},
 	Subscriptions: {"subscriptions", "pubsub: dead letters, dispatchers, filters, groups", []string{

@@ -33,6 +33,8 @@ const (
 	RetryLog = "retry_log"
 	// ExtraAttempts says that a record whose handlers hang gets some later attempts (SV-29).
 	ExtraAttempts = "extra_attempts"
+	// UnjoinedWarning says that the warning of [CloseWarning] also counts the groups that never had a member (SV-13).
+	UnjoinedWarning = "unjoined_warning"
 
 	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. Unlike the
 	// features above, it belongs to the core.
@@ -46,7 +48,7 @@ const FirstFile = "first"
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit, SafeStops,
 	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, GivenUpLog, PubSubThreads, RetryLog,
-	ExtraAttempts,
+	ExtraAttempts, UnjoinedWarning,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.

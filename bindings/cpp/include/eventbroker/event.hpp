@@ -83,9 +83,9 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 /// Any number of threads may use the same object. Each call is atomic, and only wait_idle(), the calls that begin with
 /// send, and Consumer's calls that begin with next wait. But do not move or destroy the object during another call.
 ///
-/// If a group with a service or a loop has not handled all records, close(), the destructor or the end of the process
-/// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A broker in a file or on a
-/// cluster keeps its records.
+/// If a group has not handled all records, close(), the destructor or the end of the process prints their number to
+/// std::cerr, because they are lost. That holds for groups that have had a service or a loop, or never a member.
+/// Service::drain() avoids the loss. A broker in a file or on a cluster keeps its records.
 ///
 /// Warnings go to standard error, most of them through std::cerr, unless a Logger exists; see logger.hpp.
 class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker> {

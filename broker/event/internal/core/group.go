@@ -32,6 +32,7 @@ type group struct {
 
 	counters    stored.Counters
 	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
+	hadMember   bool // only a broker in memory reads it, so it is not stored
 
 	dropped []stored.Dropped // by partition; nil until beginTrackingDrops
 }

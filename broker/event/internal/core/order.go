@@ -37,6 +37,7 @@ func (g *group) join(name string, rules *base.Rules) *member {
 	}
 	m := &member{name: strings.Clone(name), group: g, rules: rules}
 	g.byName[m.name] = m
+	g.hadMember = true
 	if g.keys == nil {
 		g.addOwner(m)
 	}
