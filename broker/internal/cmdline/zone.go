@@ -46,11 +46,10 @@ func LocalZone() *time.Location {
 
 // ignoredZone returns the value of TZ if [time.Local] has fallen back to UTC, and otherwise "".
 func ignoredZone() string {
-	zone := strings.TrimPrefix(os.Getenv("TZ"), ":")
-	if time.Local.String() != "UTC" || strings.EqualFold(zone, "UTC") {
-		return ""
+	if tz := strings.TrimPrefix(os.Getenv("TZ"), ":"); time.Local.String() == "UTC" && !strings.EqualFold(tz, "UTC") {
+		return tz
 	}
-	return zone
+	return ""
 }
 
 // inZone returns the only instant at which the clocks of the zone show this time.
@@ -88,9 +87,8 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 	}
 	switch strings.ToUpper(zone) {
 	case "":
-		if unknown := ignoredZone(); unknown != "" && local == time.Local {
-			return nil, fmt.Errorf("is a local time, but TZ has the unknown zone %q; correct TZ, "+
-				"or add a zone such as UTC, +01:00 or Europe/Berlin", unknown)
+		if tz := ignoredZone(); tz != "" && local == time.Local {
+			return nil, fmt.Errorf("is local, but TZ has the unknown zone %q; fix TZ, or add a zone such as UTC", tz)
 		}
 		return local, nil
 	case "Z", "UTC", "GMT":

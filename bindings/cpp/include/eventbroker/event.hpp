@@ -679,10 +679,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// If the handler returns, the record is acknowledged. If it throws or ends its thread, the attempt has failed: the
     /// record is delivered again after the back-off, and becomes a dead letter after ServeOptions::retry_for or
     /// max_attempts. Other keys go on meanwhile. With Order::partition, only other partitions do, and each delivers one
-    /// record at a time, so create more partitions than workers.
-    ///
-    /// The handler's result is dropped without a warning. So the record is also acknowledged after `return false`, and
-    /// before a future or coroutine has run. Prefer Broker::serve, which refuses such a handler at compile time.
+    /// record at a time, so create more partitions than workers. A result, such as false or a future, is dropped
+    /// without a warning. So prefer Broker::serve, which refuses a handler with a result at compile time.
     ///
     /// Throws std::system_error if the system has no thread left.
     EVENTBROKER_VERSIONED [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler,

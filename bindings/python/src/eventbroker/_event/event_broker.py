@@ -502,8 +502,7 @@ class EventBroker(EverydayEventBroker[Payload]):
         """Close the broker and its Topic and Consumer objects; later calls raise ClosedError.
 
         Calls in progress on other threads finish. Closing twice is allowed. In a
-        forked child it does nothing. A warning counts the lost records of services and loops, and
-        of groups that never had a member.
+        forked child it does nothing. A warning counts lost records, unless a group only polls.
         """
         super().close()
         for reference in self._children().valuerefs():  # a copy, as other threads may add some

@@ -57,8 +57,7 @@ final class DroppedResults {
             try (var file = owner.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
                 for (String method : new DroppedResults(file.readAllBytes()).find(owner.getClassLoader())) {
                     String fault = "a handler in " + name + " drops the result of " + method;
-                    String effect = ", so its record is acknowledged even if the result is a failure";
-                    Log.warn(fault + effect + "; throw an exception to fail, and wait for a future", null);
+                    Log.warn(fault + ", so even a failure is acknowledged; throw to fail, and wait for a future", null);
                 }
             }
         } catch (ClassNotFoundException | IOException | LinkageError | RuntimeException _) {
@@ -80,8 +79,7 @@ final class DroppedResults {
                 .map(handle -> pairs.get(handle.second))
                 .map(method -> droppedCalls.getOrDefault(nameOf(method), method))
                 .filter(method -> mayReturnFailure(method, loader))
-                .map(method -> nameOf(method)
-                        .replace("<init>", "new " + textOf(method.first).replace('/', '.')))
+                .map(method -> nameOf(method).replace("<init>", "new " + textOf(method.first)))
                 .distinct()
                 .toList();
     }
@@ -92,8 +90,7 @@ final class DroppedResults {
         if (result == boolean.class || result == Boolean.class) {
             return !(textOf(call.first) + "." + nameOf(call) + type).matches(HARMLESS_FALSE);
         }
-        // Some futures return themselves from the method that waits.
-        return isFailingType(result) && !nameOf(call).matches("(sync|await)(Uninterruptibly)?");
+        return isFailingType(result) && !nameOf(call).matches("(sync|await)(Uninterruptibly)?"); // these have waited
     }
 
     private static boolean isFailingType(Class<?> type) {

@@ -435,9 +435,8 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * Closes the broker, deletes its records, and ends its loops and services. It does not wait for their handlers; to
-     * finish the work, call {@link Service#drain} first. A warning counts the records that they have not handled, and
-     * those of groups that never had a member. A broker in a file or a cluster remains, but the members of this
-     * connection leave. Closing twice is allowed.
+     * finish the work, call {@link Service#drain} first. A warning counts unhandled records, unless a group only polls.
+     * A broker in a file or a cluster remains, but the members of this connection leave. Closing twice is allowed.
      */
     @Override
     public void close() {

@@ -17,8 +17,7 @@ import java.util.function.Supplier;
  * }
  * }
  *
- * If the action throws, the attempt has failed, and the exception ends the loop. A result of the action is dropped with
- * a warning, as for a {@link Service.Handler}.
+ * If the action throws, the attempt has failed, and the exception ends the loop. Results are dropped as in serve.
  *
  * <p>The loop acknowledges a record when it asks for the next record. It ends, and the member leaves its group, after
  * {@link #stop}, after its timeout, when the broker is closed, or when the thread is interrupted; the interrupt remains

@@ -95,7 +95,7 @@ class DroppedResultsTest {
                     order -> new IllegalStateException("no credit for " + order.payload()));
         }
         assertEquals(
-                List.of("add", "bill", "check", "new java.lang.IllegalStateException", "ship", "test"),
+                List.of("add", "bill", "check", "new java/lang/IllegalStateException", "ship", "test"),
                 warnedOf(new Handlers().all));
     }
 
