@@ -6,11 +6,13 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
+	"weak"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -149,6 +151,17 @@ func TestStop_EndsIfAnotherBrokerIsStuck(t *testing.T) {
 	require.NoError(t, p.orders.Close())
 	require.NoError(t, p.billing.Close())
 	assert.Equal(t, 2*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Lag)
+}
+
+func TestSend_ThatHasWaitedKeepsNoBrokerInMemory(t *testing.T) {
+	b := must(event.New(1, event.Options{}))
+	must(b.Create("t", 1))
+	must(b.Publish("t", 0, ""))
+	_, err := b.Send(t.Context(), "t", "", event.SendOptions{Timeout: time.Millisecond})
+	require.ErrorIs(t, err, broker.ErrFull)
+	unused := weak.Make(b)
+	runtime.GC()
+	assert.Nil(t, unused.Value())
 }
 
 func TestStop_LeavesTheSendsToOtherFilesWaiting(t *testing.T) {

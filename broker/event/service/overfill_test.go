@@ -108,23 +108,22 @@ func (b *fullBroker) beginSend(t *testing.T) chan struct{} {
 }
 
 // withRoomWaits is withRig, but its clock has the real date, so that its bubble counts as the whole process.
-func withRoomWaits(t *testing.T, test func(*testing.T, rig)) {
+func withRoomWaits(t *testing.T, o Options, test func(*testing.T, rig)) {
 	bubble.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(processStart) + time.Second)
-		test(t, newRig(t, Options{}, Group{}).join())
+		test(t, newRig(t, o, Group{}).join())
 	})
 }
 
 // SV-35.
 func TestOverfill_ReachesAnotherBrokerOnlyIfItsSendsAreStuck(t *testing.T) {
-	withRoomWaits(t, func(t *testing.T, r rig) {
+	withRoomWaits(t, Options{Callbacks: true}, func(t *testing.T, r rig) { // the stop waits for a callback
 		var moving, stuck fullBroker
 		var queue []chan struct{}
 		for range 4 {
 			queue = append(queue, moving.beginSend(t))
 		}
 		stuck.beginSend(t)
-		r.begin()
 		r.Stop()
 		for _, done := range queue {
 			pass(stuckAfter - time.Second)
@@ -145,7 +144,7 @@ func TestOverfill_ReachesAnotherBrokerOnlyIfItsSendsAreStuck(t *testing.T) {
 
 // SV-35.
 func TestOverfill_InADrainNeedsAStuckSendAndASlowHandler(t *testing.T) {
-	withRoomWaits(t, func(t *testing.T, r rig) {
+	withRoomWaits(t, Options{}, func(t *testing.T, r rig) {
 		r.m.during("idle", func() { <-r.state.taking.Done() })
 		var stuck fullBroker
 		stuck.beginSend(t)

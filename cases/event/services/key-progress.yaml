@@ -78,7 +78,7 @@ cases:
   - id: service-goes-on-doubling-the-gap-of-extra-attempts
     spec: [SV-29]
     why: an outage may last as long as retry_for, so attempt 128 calls the handler, too
-    needs: [extra_attempts]
+    needs: [extra_attempts, late_attempts]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

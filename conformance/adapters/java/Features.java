@@ -86,7 +86,9 @@ final class Features {
             "pubsub_threads",
             "retry_log",
             "extra_attempts",
-            "unjoined_warning");
+            "unjoined_warning",
+            "return_log",
+            "late_attempts");
 
     private Features() {}
 }

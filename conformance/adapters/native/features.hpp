@@ -87,6 +87,8 @@ inline const char *const features[] = {
     "retry_log",
     "extra_attempts",
     "unjoined_warning",
+    "return_log",
+    "late_attempts",
 };
 // clang-format on
 

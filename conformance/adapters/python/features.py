@@ -83,4 +83,6 @@ FEATURES = (
     "retry_log",
     "extra_attempts",
     "unjoined_warning",
+    "return_log",
+    "late_attempts",
 )

@@ -75,6 +75,8 @@ var affectedBy = map[string][]string{
 	surface.RetainByTime:  {surface.Retain},
 
 	surface.UnjoinedWarning: {surface.CloseWarning},
+	surface.ReturnLog:       {surface.Services},
+	surface.LateAttempts:    {surface.Services},
 
 	surface.RedeliveredIDs: {surface.ID},
 	surface.SteadyFind:     {surface.FindRecord},

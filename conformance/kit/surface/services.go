@@ -35,6 +35,10 @@ const (
 	ExtraAttempts = "extra_attempts"
 	// UnjoinedWarning says that the warning of [CloseWarning] also counts the groups that never had a member (SV-13).
 	UnjoinedWarning = "unjoined_warning"
+	// ReturnLog says that the log names a record that the workers of one process keep giving back (SV-39).
+	ReturnLog = "return_log"
+	// LateAttempts says that the [ExtraAttempts] go on after attempt 64 (SV-29).
+	LateAttempts = "late_attempts"
 
 	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. Unlike the
 	// features above, it belongs to the core.
@@ -48,7 +52,7 @@ const FirstFile = "first"
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit, SafeStops,
 	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, GivenUpLog, PubSubThreads, RetryLog,
-	ExtraAttempts, UnjoinedWarning,
+	ExtraAttempts, UnjoinedWarning, ReturnLog, LateAttempts,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
