@@ -124,6 +124,48 @@ func TestKillDuringAWrite(t *testing.T) {
 	}
 }
 
+// A frame and its end marker are one write, which a kill can end at any byte. That call has not returned, so it may
+// count or not. But two calls after the shared page's end mean that the page is old, as after a loss of power.
+func TestKillDuringAWrite_AtEachByte(t *testing.T) {
+	path := tempPath(t)
+	tuned := small(&fakeDisk{})
+	tuned.delay = time.Hour
+	// reopen creates the topics without a commit, and spoils the last bytes of the last write. It then opens the file,
+	// and returns its topics and the warnings.
+	reopen := func(lacking int64, topics ...string) ([]string, string) {
+		path += "x"
+		b, c := connect(t, path, Options{}, tuned)
+		must(b.Create("a", 1))
+		end := c.shared.end.Load()
+		for _, topic := range topics {
+			must(b.Create(topic, 1))
+		}
+		stop(c)
+		cut := c.local.epoch.offset(c.local.at) + frameHead - lacking
+		unwritten := must(c.store.read(make([]byte, lacking), cut))
+		for i := range unwritten {
+			unwritten[i] ^= 0xff
+		}
+		require.NoError(t, c.store.write(unwritten, cut))
+		c.shared.end.Store(end)
+		c.mu.Unlock()
+		kill(b, c)
+		var warnings bytes.Buffer
+		return must(openTuned(t, path, Options{Logger: logTo(&warnings)}, tuned).Topics()), warnings.String()
+	}
+	for lacking := range int64(frameHead + entryHead) {
+		want := []string{"a", "b"}
+		if lacking > frameHead {
+			want = want[:1]
+		}
+		topics, warnings := reopen(lacking, "b")
+		assert.Equal(t, want, topics, "without %d bytes", lacking)
+		assert.Empty(t, warnings, "without %d bytes", lacking)
+	}
+	_, warnings := reopen(1, "b", "c")
+	assert.Contains(t, warnings, "the last calls before a crash are incomplete")
+}
+
 // Another program takes every byte that the file gives back, so the file must manage with its own space.
 func TestFullDisk(t *testing.T) {
 	const size = 400 << 10

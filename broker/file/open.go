@@ -276,7 +276,8 @@ func (c *client) warn(found *recovery, created bool) {
 	isOurs := old.magic.Load() == sharedPageMagic && old.version.Load() == sharedPageVersion &&
 		old.inode.Load() == inodeOf(c.file)
 	isSame := isOurs && found != nil && old.id.Load() == found.header.ID
-	diedWriting := isSame && old.end.Load() == found.at && old.writer.Load() != 0 // so that call had not returned
+	// A kill can cut a write in its frame, or in the end marker behind a whole frame. That call had not returned.
+	diedWriting := isSame && old.writer.Load() != 0 && (old.end.Load() == found.at || old.end.Load() == found.last)
 	switch {
 	case found == nil && isOurs && !created:
 		log.Warn("the file is empty although it has had a broker; a new one is created")

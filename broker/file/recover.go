@@ -46,7 +46,8 @@ func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, 
 type recovery struct {
 	journal
 	header  header
-	isTorn  bool     // an incomplete call follows the last complete call
+	last    int64    // position of the last complete call
+	isTorn  bool     // an incomplete call or end marker follows the last complete call
 	written []extent // what was written after the header's end
 }
 
@@ -96,6 +97,7 @@ func (r *recovery) scanJournal() (linked bool, err error) {
 		if kind(body[0]) == linkFrame && r.at >= r.header.End {
 			return r.followLink(body)
 		}
+		r.last = r.at
 		data = r.skip(data)
 	}
 	return false, err
