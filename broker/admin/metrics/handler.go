@@ -30,13 +30,10 @@ func Handler(
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(collector{inspect})
 	registry.MustRegister(others...)
-	if healthy == nil {
-		healthy = func() error {
-			_, err := inspect()
-			return err
-		}
+	check := inspect // not shared again, because a request would then get the timeout of an earlier request
+	if healthy != nil {
+		check = share(func() (map[string]event.TopicStatus, error) { return nil, healthy() })
 	}
-	check := share(func() (struct{}, error) { return struct{}{}, healthy() })
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics",
 		limit(promhttp.HandlerFor(registry, promhttp.HandlerOpts{ErrorHandling: promhttp.ContinueOnError})))

@@ -209,6 +209,22 @@ func TestHandler_ABrokerThatHangsGetsOneCall(t *testing.T) {
 	})
 }
 
+// A request that shares a call has its own 5 seconds, although an earlier request gives up on that call.
+func TestHealth_WaitsItsWholeTimeForASharedCall(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		h := Handler(func() (map[string]event.TopicStatus, error) {
+			time.Sleep(callTimeout + time.Second)
+			return nil, nil
+		}, nil)
+		first := make(chan int, 1)
+		go func() { first <- get(h, "/healthz").Code }()
+		time.Sleep(callTimeout - time.Second)
+		assert.Equal(t, http.StatusOK, get(h, "/healthz").Code)
+		assert.Equal(t, http.StatusServiceUnavailable, <-first)
+		time.Sleep(callTimeout) // lets the call end
+	})
+}
+
 type deadlineRecorder struct {
 	*httptest.ResponseRecorder
 	deadline time.Time
