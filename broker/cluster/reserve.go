@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -22,6 +23,7 @@ type reserve struct {
 	ids      map[pages.ID]bool
 	size     atomic.Int64
 	listedAt time.Time // zero if the store may have other pages than ids
+	grownAt  time.Time // when this replica has last added pages, or found more
 }
 
 // list finds the reserve, and returns the names of all pages.
@@ -42,7 +44,9 @@ func (v *reserve) list(ctx context.Context) ([]string, error) {
 			}
 		}
 	}
-	v.size.Store(size)
+	if v.size.Swap(size) < size {
+		v.grownAt = time.Now()
+	}
 	return names, nil
 }
 
@@ -51,12 +55,22 @@ func (v *reserve) grow(ctx context.Context, size int64) error {
 	if v.size.Load() >= size {
 		return nil
 	}
+	defer func() { v.grownAt = time.Now() }()
 	zeros := make([]byte, min(size/8+1, pages.MaxBlock))
 	var added []pages.ID
 	for n := v.size.Load(); n < size; n += int64(len(zeros)) {
 		added = append(added, pages.ID{Number: int64(len(zeros)), Sum: random.System.Uint64()})
 	}
 	return v.change(added, func(name string) error { return v.store.PutPage(ctx, name, zeros) })
+}
+
+// isOverdrawn waits until the servers have counted the reserve, and reports whether it may exceed their quota.
+func (v *reserve) isOverdrawn(ctx context.Context) bool {
+	sleep(ctx, usageDelay-time.Since(v.grownAt))
+	tested := pages.Sorted(v.ids)
+	refusal := v.store.PutPage(ctx, reservePrefix+pages.ID{Number: 1, Sum: random.System.Uint64()}.String(), []byte{0})
+	_, err := v.list(ctx) // the page may have fitted only because another replica has halved the reserve
+	return refusal != nil || err != nil || slices.ContainsFunc(tested, func(id pages.ID) bool { return !v.ids[id] })
 }
 
 // shrink deletes pages until the reserve has at most this size.

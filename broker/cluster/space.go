@@ -46,6 +46,8 @@ const (
 	// holdInterval is the least time between two entries that hold the moves; see mustHoldMoves. Each holds them for
 	// twice as long.
 	holdInterval = 500 * time.Millisecond
+	// usageDelay is how long several servers may take data beyond a quota. NATS sums up its usage every 1.5 seconds.
+	usageDelay = 2 * time.Second
 	// pageOverhead is about what the servers store beside a page.
 	pageOverhead = 128
 )
@@ -177,6 +179,8 @@ func (m *spaceManager) makeSpaceFor(
 	m.mu.Lock()
 	isFull := m.refusesSends()
 	isCovered := !isFull && m.role.ownsReserve && spaceOf(pinned)+int64(m.state.PagedSize) <= v.size.Load()
+	// Later snapshots on full servers replace older ones, and a wait before each would keep sends from resuming.
+	isAmongFirstTwo := isFull && m.pager.index.Older.Through < cmp.Or(m.state.FullAt, m.state.Position)
 	mustWait := m.isTooLarge && time.Now().Before(m.retryAt)
 	m.mu.Unlock()
 	if isCovered || mustWait {
@@ -188,6 +192,15 @@ func (m *spaceManager) makeSpaceFor(
 	}
 	kept := v.size.Load()
 	lacking, err := m.findSpace(ctx, needed)
+	late, ok := v.store.(interface{ CountsLate() bool })
+	isUncounted := ok && late.CountsLate() && time.Since(v.grownAt) < usageDelay
+	if hasFitted := err == nil && lacking == 0; hasFitted && isUncounted && isAmongFirstTwo {
+		defer sleep(ctx, usageDelay) // until the servers have also counted the deleted pages
+		if v.isOverdrawn(ctx) {      // a snapshot beyond the quota would stop all calls for good
+			lacking, err = needed, v.shrink(ctx, v.size.Load()/2)
+			m.retryAt = time.Now().Add(2 * spacePause)
+		}
+	}
 	m.mu.Lock()
 	m.isTooLarge = lacking > 0
 	if m.isTooLarge {

@@ -359,6 +359,43 @@ func TestSpace_AnImportThatDoesNotFit(t *testing.T) {
 	})
 }
 
+// A lateLog is like three servers of NATS: for 1.5 seconds, only one copy of a new page counts for the quota.
+type lateLog struct{ *quotaLog }
+
+func (lateLog) CountsLate() bool { return true }
+
+func (l lateLog) PutPage(ctx context.Context, name string, data []byte) error {
+	err := l.quotaLog.PutPage(ctx, name, data)
+	if uncounted := int64(len(data)) * 2 / 3; err == nil {
+		l.quota.limit.Add(uncounted)
+		time.AfterFunc(1500*time.Millisecond, func() { l.quota.limit.Add(-uncounted) })
+	}
+	return err
+}
+
+// The log has 1 MB, and the quota has no room for a snapshot of the same size. If a replica stored that snapshot, the
+// servers would refuse every later entry.
+func TestSpace_ServersThatCountLateGetNoSnapshotBeyondTheQuota(t *testing.T) {
+	for limit := int64(1_400_000); limit < 2_000_000; limit += 100_000 {
+		inQuota(t, 1<<30, func(t *testing.T, q *quota) {
+			q.snapshotBytes = defaultSnapshotBytes
+			q.wrapLog = func() Log { return lateLog{&quotaLog{pageStore: q.pages, quota: q, refusals: newSignal()}} }
+			q.restartAll()
+			b := q.newWorkload()
+			b.size = 100_000
+			for range 10 {
+				require.True(t, b.send())
+			}
+			time.Sleep(time.Minute)
+			q.limit.Store(limit)
+			time.Sleep(time.Minute)
+			require.Less(t, q.used()-q.pageBytes(reservePrefix), limit)
+			b.drain()
+			b.awaitSpace()
+		})
+	}
+}
+
 func TestSpace_WithALossyLog(t *testing.T) {
 	inQuota(t, 500_000, func(_ *testing.T, q *quota) {
 		b := q.newWorkload()
