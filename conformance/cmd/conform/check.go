@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
@@ -32,8 +33,9 @@ core, only the event broker has random calls; run tests the threads of pubsub.
 
 Calls that do not overlap prove nothing, so the library counts those that do,
 and conform compares the number with the times of the calls. If too few calls
-overlap, conform makes more histories, up to %d times as many but at least %d,
-and then gives up.
+overlap, conform makes more histories, up to %d times as many but at least %d.
+It goes on for at least %v, unless that has not helped an earlier case, and
+then gives up.
 
 For a history that is not linearizable, conform shows what is wrong and the
 calls on the topic until then. It saves the history as JSON, which --history
@@ -55,6 +57,9 @@ const checkExample = `  conform check
   conform check --seed 42                              the same histories again
   conform check --history failed-histories/event-generated-go.json`
 
+// overlapTime is the value of [runner.Options.OverlapTime].
+var overlapTime = 30 * time.Second // 0 in tests
+
 type checkFlags struct {
 	targets   targets
 	files     reportFiles
@@ -74,7 +79,7 @@ func checkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "check [PATTERN...]",
 		Short:   "check that concurrent calls are linearizable",
-		Long:    fmt.Sprintf(checkLong, runner.Persistence, runner.Persistence*runner.LeastRounds),
+		Long:    fmt.Sprintf(checkLong, runner.Persistence, runner.Persistence*runner.LeastRounds, overlapTime),
 		Example: checkExample,
 		RunE: func(cmd *cobra.Command, patterns []string) error {
 			if err := f.together(cmd.Flags().Changed, patterns); err != nil {
@@ -122,7 +127,8 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 			continue
 		}
 		surfaces := []runner.Surface{t.surface(f.targets.timeout, f.targets.profiles)}
-		reports = append(reports, runner.Run(ctx, surfaces, cases, runner.Options{Script: f.script})...)
+		o := runner.Options{Script: f.script, OverlapTime: overlapTime}
+		reports = append(reports, runner.Run(ctx, surfaces, cases, o)...)
 		if ctx.Err() != nil {
 			reports = failures(reports)
 			break

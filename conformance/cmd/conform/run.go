@@ -268,6 +268,7 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 	}
 	p.options.FirstFailure, p.options.Locate = f.failFast, true
 	p.options.Complete = f.files.json != "" || f.files.baseline != ""
+	p.options.OverlapTime = overlapTime
 	p.options.ShareRounds = f.share && !f.all && f.rounds == 0
 	if p.options.Known, err = f.known.read(warnings); err != nil {
 		return p, err

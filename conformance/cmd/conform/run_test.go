@@ -22,6 +22,7 @@ import (
 const asConform = "--as-conform"
 
 func TestMain(m *testing.M) {
+	overlapTime = 0 // because the calls of some stubs never overlap
 	if len(os.Args) > 1 && os.Args[1] == asConform {
 		os.Args = slices.Delete(os.Args, 1, 2)
 		main()

@@ -45,7 +45,7 @@ func ScriptOf(c *corpus.Case) history.Script {
 // judgeHistories makes the session's rounds of a concurrent case, each with a new
 // broker. It stops at the first illegal history, or after [MaxTimeouts] searches that took
 // too long. If too few calls overlapped, perhaps because the machine is busy, it
-// makes more rounds; see [Persistence].
+// makes more rounds; see [Persistence] and [Options.OverlapTime].
 func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 	o.Histories = &Tally{}
 	if err := ScriptOf(o.Case).Check(); err != nil {
@@ -57,13 +57,18 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 		rounds = s.rounds(o.Case)
 	}
 	most := Persistence * max(o.Case.Rounds, LeastRounds)
-	for round := 0; round < rounds || (round < most && o.Histories.apart(rounds)); round++ {
+	deadline := time.Now().Add(s.overlapTime)
+	mayGoOn := func(round int) bool { return round < most || time.Now().Before(deadline) }
+	for round := 0; round < rounds || (mayGoOn(round) && o.Histories.apart(rounds)); round++ {
 		if !s.judgeRound(ctx, o, round) {
 			return
 		}
 		if o.Histories.unknown == MaxTimeouts {
 			break
 		}
+	}
+	if o.Histories.apart(rounds) {
+		s.overlapTime = 0 // otherwise an adapter whose calls never overlap would take that time in every case
 	}
 	o.Verdict, o.Detail = o.Histories.verdict(rounds)
 }

@@ -4,9 +4,11 @@ import (
 	"context"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter/adaptertest"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
@@ -143,6 +145,31 @@ func TestRun_ThreadsThatDoNotMeetAtFirst(t *testing.T) {
 	assert.Equal(t, runner.Pass, report.Outcomes[0].Verdict)
 	assert.Equal(t, &runner.Tally{Histories: 7, Calls: 14, Overlap: 1}, report.Outcomes[0].Histories)
 	assert.Equal(t, runner.ExitOK, exit)
+}
+
+// A busy machine may run the threads in turn for seconds, in which a fast adapter makes many rounds.
+func TestRun_ThreadsThatDoNotMeetForSomeTime(t *testing.T) {
+	const overlapTime = 5 * time.Second
+	for apartFor, want := range map[time.Duration]struct {
+		verdict runner.Verdict
+		took    time.Duration
+	}{
+		4 * time.Second: {runner.Pass, 4*time.Second + 50*time.Millisecond},
+		time.Hour:       {runner.Incomplete, overlapTime + time.Second}, // the second case makes only its 100 rounds
+	} {
+		bubble.Test(t, func(t *testing.T) {
+			began := time.Now()
+			f := &fake{hello: hello, do: func(r adapter.Request) (adapter.Response, error) {
+				defer time.Sleep(10 * time.Millisecond)
+				return recorder(int64(time.Since(began)/apartFor), true, true, false).do(r)
+			}}
+			cases := []corpus.Case{concurrent(), concurrent()}
+			o := runner.Options{OverlapTime: overlapTime}
+			report := runner.Run(t.Context(), []runner.Surface{surfaceOf(f)}, cases, o)[0]
+			assert.Equal(t, []runner.Verdict{want.verdict, want.verdict}, verdicts(report))
+			assert.InDelta(t, want.took, time.Since(began), float64(20*time.Millisecond))
+		})
+	}
 }
 
 // The count of the adapter may be too high, or made up.

@@ -39,6 +39,10 @@ type Options struct {
 	// surface makes all rounds.
 	ShareRounds bool
 
+	// OverlapTime is the least time for which a concurrent case goes on while too few calls overlap. A fast adapter
+	// makes all rounds of [Persistence] in a moment, in which a busy machine may give it only one core.
+	OverlapTime time.Duration
+
 	// Progress is called after each case on each surface, from several goroutines. It may be nil.
 	Progress func()
 
@@ -107,6 +111,7 @@ func judgeAll(ctx context.Context, s Surface, cases []corpus.Case, order []int, 
 		}
 		session.script = o.Script
 		session.rounds = rounds
+		session.overlapTime = o.OverlapTime
 		session.all(ctx, outcomes, concurrent, o)
 	}
 	for i, outcome := range outcomes {

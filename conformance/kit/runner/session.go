@@ -30,6 +30,8 @@ type Session struct {
 	script func(*corpus.Case, int, []string) history.Script // see Options
 	rounds func(*corpus.Case) int                           // returns this surface's share of the rounds; nil means all
 
+	overlapTime time.Duration // see Options; 0 after a case in which too few calls have overlapped
+
 	mayFail func(*corpus.Case) bool // reports whether a failure is known; nil means that none is
 }
 
