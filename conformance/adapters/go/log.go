@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"slices"
+	"strings"
 	"sync"
 )
 
@@ -36,6 +37,12 @@ func (l *logBook) empty() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.entries = nil
+}
+
+// await waits for this number of entries with the message.
+func (l *logBook) await(message string, count int) error {
+	isOther := func(entry string) bool { return !strings.HasPrefix(entry, message+":") }
+	return eventually(&l.mu, func() bool { return len(slices.DeleteFunc(slices.Clone(l.entries), isOther)) >= count })
 }
 
 // atLeast waits for this number of entries, and returns all.

@@ -2,10 +2,14 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"fmt"
+	"log/slog"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -58,6 +62,28 @@ func TestServe_Cases(t *testing.T) {
 	assert.Equal(t, "broker.ErrInvalidArgument", answers[1]["new"].(map[string]any)["error"])
 	assert.Equal(t, []any{}, answers[1]["results"])
 	assert.Contains(t, answers[2]["results"].([]any)[0].([]any)[1].(map[string]any)["message"], "payload")
+}
+
+// A lateLog is like a busy machine, which stops a goroutine before it logs.
+type lateLog struct{ *logBook }
+
+func (l lateLog) Handle(ctx context.Context, r slog.Record) error {
+	time.Sleep(time.Second)
+	return l.logBook.Handle(ctx, r)
+}
+
+// A worker may log the end of its service after a stop has returned (SV-12).
+func TestServe_TheEndOfAServiceIsNotLoggedIntoTheNextCase(t *testing.T) {
+	slog.SetDefault(slog.New(lateLog{logged}))
+	defer slog.SetDefault(slog.New(logged))
+	bubble.Test(t, func(t *testing.T) {
+		ask(t, `{"id":1,"system":"event","new":[2],"threads":[[["create","t",1],["serve","s","t","g",[]],`+
+			`["delete_topic","t"],["until",["running","s"],false]]]}`)
+		logged.empty()
+		time.Sleep(time.Minute)
+		entries, _ := logged.atLeast(0)
+		assert.Empty(t, entries)
+	})
 }
 
 // For a call that is impossible in Go, the adapter returns an error of its own type.

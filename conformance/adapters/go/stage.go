@@ -59,7 +59,16 @@ func (s *stage) close() error {
 		service.Stop(context.Background())
 	}
 	s.threads.Wait()
-	return eventually(&s.mu, func() bool { return s.handlers.Load() == 0 })
+	if err := eventually(&s.mu, func() bool { return s.handlers.Load() == 0 }); err != nil {
+		return err
+	}
+	failed := 0
+	for _, service := range services {
+		if service.Wait(context.Background()) != nil {
+			failed++
+		}
+	}
+	return logged.await("service ended", failed) // it may come after Stop and Wait have returned
 }
 
 func (s *stage) operations(in scope) map[string]any {
