@@ -57,6 +57,10 @@ type Connection struct {
 }
 
 func (c *Clients) Connect(to Connection, _ *struct{}) error {
+	return whenAccepted(func() error { return c.connect(to) })
+}
+
+func (c *Clients) connect(to Connection) error {
 	client, options := &c[to.Client], natscluster.Options{Timeout: longTimeout, Lease: to.Lease}
 	if to.System == "event" {
 		b, err := natscluster.Connect(context.Background(), to.URL, to.Name, to.Limit, options)

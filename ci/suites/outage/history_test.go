@@ -32,7 +32,9 @@ func (r *rig) checkHistory(meanwhile func()) []history.Op {
 		}
 	}
 
-	require.NoError(r.t, natscluster.Reset(r.t.Context(), r.URL(), historyLog, natscluster.Security{}))
+	require.NoError(r.t, whenAccepted(func() error {
+		return natscluster.Reset(r.t.Context(), r.URL(), historyLog, natscluster.Security{})
+	}))
 	require.NoError(r.t, atOnce(clients, func(i int) error {
 		return r.remote(i, "Connect", Connection{i, r.URL(), historyLog, system, int(script.New[0].(int64)), time.Hour}, nil)
 	}))

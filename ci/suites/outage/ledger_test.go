@@ -33,8 +33,17 @@ type ledger struct {
 	longest        time.Duration
 }
 
+func connectToLedger(ctx context.Context, url string, lease time.Duration) (b *event.Broker, err error) {
+	o := natscluster.Options{Timeout: longTimeout, Lease: lease}
+	err = whenAccepted(func() (err error) {
+		b, err = natscluster.Connect(ctx, url, ledgerLog, ledgerCapacity, o)
+		return err
+	})
+	return b, err
+}
+
 func (r *rig) connect() *event.Broker {
-	b, err := natscluster.Connect(r.t.Context(), r.URL(), ledgerLog, ledgerCapacity, natscluster.Options{Timeout: longTimeout, Lease: time.Hour})
+	b, err := connectToLedger(r.t.Context(), r.URL(), time.Hour)
 	require.NoError(r.t, err)
 	r.t.Cleanup(func() { _ = b.Close() })
 	return b

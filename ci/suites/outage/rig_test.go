@@ -3,6 +3,7 @@
 package outage
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"net/rpc"
@@ -13,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 	"github.com/stretchr/testify/assert"
@@ -110,6 +112,18 @@ func (r *rig) await(check func() error) {
 			r.t.Fatal(err)
 		}
 		time.Sleep(10 * time.Millisecond)
+	}
+}
+
+// whenAccepted calls connect again while no server accepts the connection. A server gets only 2 seconds for its
+// greeting, and a longer limit would also hold up each reconnection to a paused server.
+func whenAccepted(connect func() error) error {
+	for deadline := time.Now().Add(longTimeout); ; time.Sleep(10 * time.Millisecond) {
+		err := connect()
+		failure, isUnreachable := errors.AsType[*broker.UnreachableError](err)
+		if !isUnreachable || failure.Cause != broker.NoServer || time.Now().After(deadline) {
+			return err
+		}
 	}
 }
 

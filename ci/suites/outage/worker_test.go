@@ -18,7 +18,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 	"github.com/stretchr/testify/require"
@@ -87,7 +86,7 @@ func runWorker(text string) error {
 	}
 	terminated, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
-	b, err := natscluster.Connect(context.Background(), w.URL, ledgerLog, ledgerCapacity, natscluster.Options{Timeout: longTimeout, Lease: w.Lease})
+	b, err := connectToLedger(context.Background(), w.URL, w.Lease)
 	if err != nil {
 		return err
 	}
