@@ -157,13 +157,12 @@ func TestExport_ForAnOlderClientLosesNothingOrNamesTheClient(t *testing.T) {
 	})
 }
 
-func TestCheck_NamesAnOlderClientThatCanStillMakeABackup(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+func TestExport_WorksForAClientOfLevel7(t *testing.T) {
+	withExporters(t, func(t *testing.T, w *world, count exporter) {
 		w.fillForExport()
 		clientLevel = protocol.PagesLevel
 		defer func() { clientLevel = codec.Latest }()
-		assert.EqualValues(t, exportedRecords, must(countByBackup(w, func() {})))
-		assert.ErrorContains(t, errorOf(countByCheck(w, func() {})), "upgrade this command or library")
+		assert.EqualValues(t, exportedRecords, must(count(w, func() {})))
 	})
 }
 
@@ -191,8 +190,27 @@ func TestExport_ForAnOlderClientLeavesOutTheCrashesOfRecords(t *testing.T) {
 			assert.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
 				return errorOf(m.Download(t.Context(), func() (io.Writer, error) { return io.Discard, nil }))
 			}))
+			assert.Positive(t, must(countByCheck(w, func() {})))
+			assert.NoError(t, w.compareReplicas())
 		})
 	}
+}
+
+func TestCheck_ForAnOlderClientAfterARewriteOfIDs(t *testing.T) {
+	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
+		b := q.newBacklogger(1<<30, 10)
+		b.options = func(n int) event.SendOptions { return event.SendOptions{ID: fmt.Sprint(n)} }
+		must(b.SetIDWindow("t", time.Minute))
+		b.send(20_000)
+		b.work(failEvery(2500))
+		time.Sleep(2 * time.Minute)
+		b.requireSettled()
+		wanted := must(countByCheck(q.world, func() {}))
+		clientLevel = remote.RewriteLevel - 1
+		defer func() { clientLevel = codec.Latest }()
+		assert.Equal(t, wanted, must(countByCheck(q.world, func() {})))
+		assert.NoError(t, q.compareReplicas(), "the check has changed the state")
+	})
 }
 
 func TestCheck_ListsAPageThatIsLostMeanwhile(t *testing.T) {

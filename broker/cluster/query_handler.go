@@ -88,14 +88,16 @@ func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Wr
 
 // startCheck answers with a snapshot that refers to pages, and keeps these pages as long as the answer.
 func (h *queryHandler) startCheck(p pending, id uint64) {
-	if p.level < h.state.Level { // the client would read the pages by itself
+	level := min(p.level, h.state.Level)
+	// The client reads the pages by itself. Level 8 has changed no item of a block, but a later level may.
+	if level < h.state.Level && h.state.Level > remote.RewriteLevel {
 		p.answer(&protocol.Answer{Error: remote.NewError(tooOld(p.level, "check or salvage"))})
 		return
 	}
 	h.startAnswer(p, id, streamWeight, func(ctx context.Context) func(io.Writer) error {
 		h.collector.keepPages(ctx)
 		h.answers[id].pages = newPageSource(h.pager)
-		return h.state.Snapshot().Write
+		return h.state.SnapshotAt(level).Write
 	})
 }
 

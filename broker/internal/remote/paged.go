@@ -16,7 +16,7 @@ type Paged interface {
 	// SparsePages returns the pages that a checkpoint with blocks of this size could rewrite, the sparsest first. It
 	// returns nil if they waste little, and below [RewriteLevel]. It reads no block.
 	SparsePages(level codec.Level, blockSize int64) []SparsePage
-	// State returns the state with the records that are in memory, and changes nothing.
+	// State returns the state with the records that are in memory, and changes nothing. See also [Lowerer].
 	State(level codec.Level) []byte
 	// Resume replaces the state by a result of WriteBlocks or State. An empty state has no topics.
 	Resume(level codec.Level, from BlockReader, state []byte) error

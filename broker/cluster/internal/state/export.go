@@ -16,7 +16,7 @@ import (
 // Export returns a snapshot with all records. It reads the pages while it is written, through a cache of its own.
 func (s *State) Export(client codec.Level, cache *pages.Cache) Snapshot {
 	level := min(s.Level, client)
-	copied := s.snapshotWith(func(m remote.Paged) any {
+	copied := s.snapshotWith(level, func(m remote.Paged) any {
 		reader := s.Reader.Clone(cache)
 		saved := m.State(codec.Latest)
 		return streamedPart(func(w io.Writer) (err error) {
@@ -26,12 +26,6 @@ func (s *State) Export(client codec.Level, cache *pages.Cache) Snapshot {
 	})
 	copied.Meta.Pages = nil
 	if level < s.Level { // a backup needs no other metadata
-		copied.level = level
-		for _, part := range copied.parts { // a streamed part does that itself
-			if whole, ok := part.(remote.Lowerer); ok {
-				whole.LowerTo(level)
-			}
-		}
 		copied.Meta = Metadata{Time: s.Time, Settings: copied.Meta.Settings, Sessions: copied.Meta.Sessions}
 		for _, c := range copied.Meta.Sessions {
 			*c = Session{ID: c.ID, System: c.System, Lease: c.Lease, Absent: c.Absent}

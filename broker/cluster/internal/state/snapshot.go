@@ -34,12 +34,15 @@ const crcResidue = 0x2144df1c
 var errBrokenSnapshot = fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
 
 // Snapshot returns a copy of the state.
-func (s *State) Snapshot() Snapshot {
-	return s.snapshotWith(func(m remote.Paged) any { return m.State(s.Level) })
+func (s *State) Snapshot() Snapshot { return s.SnapshotAt(s.Level) }
+
+// SnapshotAt returns a copy of the state without the counts that this level lacks.
+func (s *State) SnapshotAt(level codec.Level) Snapshot {
+	return s.snapshotWith(level, func(m remote.Paged) any { return m.State(level) })
 }
 
 // snapshotWith calls pagedPart for the part of a state machine that has pages.
-func (s *State) snapshotWith(pagedPart func(remote.Paged) any) Snapshot {
+func (s *State) snapshotWith(level codec.Level, pagedPart func(remote.Paged) any) Snapshot {
 	meta := s.Metadata
 	meta.Settings = maps.Clone(meta.Settings)
 	meta.Sessions = map[uint64]*Session{}
@@ -55,7 +58,12 @@ func (s *State) snapshotWith(pagedPart func(remote.Paged) any) Snapshot {
 			parts = append(parts, s.Machines[name].Snapshot())
 		}
 	}
-	return Snapshot{s.Level, meta, parts}
+	for _, part := range parts {
+		if whole, ok := part.(remote.Lowerer); ok && level < s.Level {
+			whole.LowerTo(level)
+		}
+	}
+	return Snapshot{level, meta, parts}
 }
 
 // Write writes the snapshot in its stored form.

@@ -26,7 +26,9 @@ func (m *stateMachine) WriteBlocks(
 }
 
 func (m *stateMachine) State(level codec.Level) []byte {
-	return encodeFile(level, m.core.SnapshotFile())
+	file := m.core.SnapshotFile()
+	file.Image.LowerTo(level)
+	return encodeFile(level, file)
 }
 
 func encodeFile(level codec.Level, file *stored.File) []byte {
