@@ -51,7 +51,15 @@ func (h *queryHandler) mayAnswer(p pending, q protocol.Query) bool {
 
 func (h *queryHandler) startQuery(p pending, q protocol.Query) {
 	reply := func(value any) { p.answer(&protocol.Answer{Data: p.level.Append(nil, value)}) }
+	log, checksStart := h.pager.store.(interface {
+		CheckStart(context.Context, uint64) error
+	})
 	switch {
+	case q.Disk && q.Paged && checksStart:
+		end := h.state.Position
+		h.startAnswer(p, q.ID, leastWeight, func(ctx context.Context) func(io.Writer) error {
+			return func(io.Writer) error { return log.CheckStart(ctx, end) }
+		})
 	case q.Disk:
 		reply(remote.Disk{IsCluster: true, IsFull: h.space.refusesSends()})
 	case q.Occupants:
@@ -88,16 +96,15 @@ func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Wr
 
 // startCheck answers with a snapshot that refers to pages, and keeps these pages as long as the answer.
 func (h *queryHandler) startCheck(p pending, id uint64) {
-	level := min(p.level, h.state.Level)
 	// The client reads the pages by itself. Level 8 has changed no item of a block, but a later level may.
-	if level < h.state.Level && h.state.Level > remote.RewriteLevel {
+	if p.level < h.state.Level && h.state.Level > remote.RewriteLevel {
 		p.answer(&protocol.Answer{Error: remote.NewError(tooOld(p.level, "check or salvage"))})
 		return
 	}
 	h.startAnswer(p, id, streamWeight, func(ctx context.Context) func(io.Writer) error {
 		h.collector.keepPages(ctx)
 		h.answers[id].pages = newPageSource(h.pager)
-		return h.state.SnapshotAt(level).Write
+		return h.state.SnapshotAt(min(p.level, h.state.Level)).Write
 	})
 }
 

@@ -58,7 +58,7 @@ type Report struct {
 // wholly overwritten file looks the same.
 //
 // The path may also be the address of a running cluster, as in nats://HOST/NAME. Check then reads all its pages through
-// a replica, which stores a lost page again if its cache has a copy.
+// a replica, which stores a lost page again if its cache has a copy. It also reads the newest snapshot and the log.
 func Check(ctx context.Context, path string, o Options) (Report, error) {
 	j := &job{ctx: ctx, options: o, from: homeAt(path), damage: &Damage{}}
 	isArchive, err := isArchive(j.from.Path)

@@ -31,6 +31,9 @@ func (j *job) readIntact(use func(*source) error) error {
 			}
 		}
 		return m.Check(ctx, begin, func(i *cluster.Intact) error {
+			if i.Unread != nil && j.to == (Home{}) {
+				return i.Unread
+			}
 			*j.damage = i.Damage
 			j.server = i.Server
 			j.summary = Summary{Clients: i.Clients}

@@ -39,6 +39,7 @@ type streamLog struct {
 	entries, snapshots jetstream.Stream
 	missing            int // answers in a row that a stream does not exist
 	read               sharedBookmark
+	onlyLeaderOf       *jetstream.ClusterInfo // if set, Tail reads only that server's copy
 
 	full       chan struct{}                      // see Refusals
 	receipts   atomic.Value                       // subject for the receipts of appends
@@ -116,13 +117,16 @@ func (l *streamLog) createConsumer(ctx context.Context, inbox string, from uint6
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*heartbeat) // short, because a dead server may have been chosen
 	defer cancel()
-	_, err := l.entries.CreatePushConsumer(ctx, jetstream.ConsumerConfig{
+	c, err := l.entries.CreatePushConsumer(ctx, jetstream.ConsumerConfig{
 		DeliverSubject: inbox, DeliverPolicy: jetstream.DeliverByStartSequencePolicy, OptStartSeq: from,
 		AckPolicy: jetstream.AckNonePolicy, FlowControl: true, IdleHeartbeat: heartbeat,
 		Replicas: 1, MemoryStorage: true, InactiveThreshold: answerTime,
 	})
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = errors.New("JetStream does not answer")
+	}
+	if want := l.onlyLeaderOf; err == nil && want != nil && cmp.Or(c.CachedInfo().Cluster, want).Leader != want.Leader {
+		return errors.New("JetStream does not place the consumer on the leader")
 	}
 	return l.checkDeleted(l.entries, err)
 }

@@ -26,7 +26,7 @@ package natscluster
 //	pages.go       stores, lists and deletes pages
 //	message.go     reads a message, and tells an unreadable one from an absent one
 //	bookmark.go    keeps a replica away from the streams of another broker
-//	page_server.go tells a check which server it reads
+//	check.go       names the server that a check reads, and reads the snapshot and the log for it
 //	quota.go       asks whether a copy fits the servers
 
 import (

@@ -20,9 +20,9 @@ func (a *app) checkCommand() *cobra.Command {
 the damaged parts, and the records that salvage could not keep. The file may be
 in use; then it grows meanwhile, as during a backup.
 
-For a cluster, check reads all pages through a replica, while the clients go on. The
-replica stores a lost page again if its cache has a copy. Of several servers, it reads
-only the leader of the stream EBS_NAME, and check names that server.
+For a cluster, a replica reads all pages, the newest snapshot and the log after it, while
+the clients go on. It stores a lost page again if its cache has a copy. Of several
+servers, it reads only each stream's leader, and check names the leader of EBS_NAME.
 
 It exits with 0 if the broker is sound, and with 3 if it is damaged. Pages that the disk
 cannot read count as damaged. --json has the field damaged, and the complete lists.`,
@@ -73,15 +73,16 @@ func (a *app) describeCheck(h home, r transfer.Report) string {
 	switch {
 	case len(r.Faults) == 0:
 		return fmt.Sprintf("%s is sound.%s", h, contents)
-	case r.Event == nil && h.isCluster():
+	case r.Event == nil && r.Message == nil && h.isCluster():
 		return r.Faults[0] + "\nNothing can be salvaged. Restore a backup that is sound."
-	case r.Event == nil:
+	case r.Event == nil && !h.isCluster():
 		return r.Faults[0] + "\nNothing can be salvaged. If the path is right, restore a backup that is sound."
 	}
 	text := describeDamage(h, r.Damage) + "\nA salvage keeps:" + contents
 	if h.isCluster() {
-		return fmt.Sprintf("%s\n\nIf you have several servers, another may still have the pages. To try one, run "+
-			"this, and check again after ten seconds:\n  nats stream cluster step-down EBS_%s\n"+
+		return fmt.Sprintf("%s\n\nIf you have several servers, another may have a sound copy. To try one, run this, "+
+			"and check again after ten seconds:\n  nats stream cluster step-down EB_%s\n"+
+			"  nats stream cluster step-down EBS_%[2]s\n"+
 			"Otherwise stop the senders and workers, start replicas with --name %[2]s-new, and run:\n  %s",
 			text, h.name, a.commandLine("salvage", h, []string{h.String() + "-new"}))
 	}

@@ -100,6 +100,13 @@ func TestCheck_OfOtherFiles(t *testing.T) {
 	}
 }
 
+func TestCheck_OfAClusterWithOnlyMessagesOffersASalvage(t *testing.T) {
+	h, err := parseHome("nats://127.0.0.1:4222/orders")
+	require.NoError(t, err)
+	report := transfer.Report{Damage: transfer.Damage{Faults: []string{"a fault"}}, Message: &transfer.Contents{}}
+	assert.Contains(t, new(app).describeCheck(h, report), "A salvage keeps:")
+}
+
 func TestInspecting_LeavesNothingBehind(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.deadLetters("too heavy")

@@ -64,7 +64,7 @@ func ToArchive(from io.Reader, to io.Writer) (clients int, err error) {
 			}
 			_, _ = r.Discard(len(brokers)) // they are in the buffer
 		}
-		if watched.Err != nil || sum.Sum32() != crcResidue {
+		if watched.Err != nil || sum.Sum32() != CRCResidue {
 			return damaged()
 		}
 		return nil

@@ -28,8 +28,8 @@ type Snapshot struct {
 // A streamedPart is a part of a snapshot that encodes itself.
 type streamedPart func(io.Writer) error
 
-// crcResidue is the CRC-32 of any data that ends with its own CRC-32.
-const crcResidue = 0x2144df1c
+// CRCResidue is the CRC-32 of any data that ends with its own CRC-32.
+const CRCResidue = 0x2144df1c
 
 var errBrokenSnapshot = fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
 
@@ -54,14 +54,13 @@ func (s *State) snapshotWith(level codec.Level, pagedPart func(remote.Paged) any
 	for _, name := range slices.Sorted(maps.Keys(s.Machines)) {
 		if m, ok := s.Machines[name].(remote.Paged); ok && s.Pages != nil {
 			parts = append(parts, pagedPart(m))
-		} else {
-			parts = append(parts, s.Machines[name].Snapshot())
+			continue
 		}
-	}
-	for _, part := range parts {
+		part := s.Machines[name].Snapshot()
 		if whole, ok := part.(remote.Lowerer); ok && level < s.Level {
 			whole.LowerTo(level)
 		}
+		parts = append(parts, part)
 	}
 	return Snapshot{level, meta, parts}
 }
@@ -105,7 +104,7 @@ func Read(latest codec.Level, from io.Reader) (*State, error) {
 	if watched.Err != nil {
 		return nil, watched.Err
 	}
-	if err != nil || rest != crc32.Size || sum.Sum32() != crcResidue {
+	if err != nil || rest != crc32.Size || sum.Sum32() != CRCResidue {
 		return nil, errBrokenSnapshot
 	}
 	if s.Pages != nil {
