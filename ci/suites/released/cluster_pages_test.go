@@ -75,12 +75,15 @@ func (r *clusterRig) convert(old, today clusterPrograms) {
 }
 
 // stockInPages returns how many records of the client's command stock are in pages.
-func (r *clusterRig) stockInPages() int {
+func (r *clusterRig) stockInPages() int { return r.countInPages(`stock\d-\d\d`) }
+
+// countInPages returns how many different texts in the pages match the pattern.
+func (r *clusterRig) countInPages(pattern string) int {
 	js, disconnect := r.operator()
 	defer disconnect()
 	info, err := js.StreamInfo("EBS_shop", &nats.StreamInfoRequest{SubjectsFilter: ">"})
 	require.NoError(r.t, err)
-	record := regexp.MustCompile(`stock\d-\d\d`)
+	record := regexp.MustCompile(pattern)
 	found := map[string]bool{}
 	for subject := range info.State.Subjects {
 		if !strings.Contains(subject, ".snapshot.p") {

@@ -17,6 +17,8 @@
 //     From de0ffbc8 on, logs with full servers, uploads and lost pages also give the same pages.
 //   - Its replica and clients hand over under load to this version, and with ci/released --all to a made-up next level.
 //     A backlog of d0a62878 moves into pages meanwhile, and a new replica delivers all of it.
+//   - Its check and salvage work on today's cluster, and on today's file if that has the release's level. With --all,
+//     the cluster has rewritten pages, and the salvage also goes to a cluster. Today's check works with its replica.
 //   - The samples in testdata equal their first committed version. TestFileLevels lets this version and a made-up next
 //     level share a file, and with ci/released --all the next level opens the samples. An idle worker of the last release
 //     goes on beside this version, until that raises the file's level; then the worker ends with a clear error.

@@ -1,0 +1,190 @@
+//go:build linux
+
+package released_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+// troubledRecords is the number of records that fillWithTrouble sends. An eighth fails, and an eighth is rejected.
+const troubledRecords = 400
+
+func TestCheckAndSalvage_OfACluster(t *testing.T) {
+	t.Parallel()
+	releases := releaseTrees(t)
+	r := newClusterRig(t)
+	r.replica(clusterPrograms{replica: todaysTree(t).build(t, replicaFolder)})
+	b := r.connect("shop")
+	fillWithTrouble(t, b)
+	if everyWay() {
+		r.awaitRewrite(b)
+	}
+	for _, release := range releases {
+		if !release.has("broker/cluster/check.go") {
+			continue
+		}
+		t.Run(release.name, func(t *testing.T) {
+			program, address := release.build(t, commandFolder), r.servers.URL()+"/shop"
+			requireSound(t, program, "check", address)
+			saved := filepath.Join(t.TempDir(), "saved.db")
+			requireSound(t, program, "salvage", address, saved)
+			requireTrouble(t, openFile(t, saved))
+			if !everyWay() {
+				return
+			}
+			natstest.StartReplica(t, r.servers.URL(), release.name)
+			requireSound(t, program, "salvage", address, r.servers.URL()+"/"+release.name)
+			copied := r.connect(release.name)
+			requireTrouble(t, copied)
+			require.NoError(t, copied.Close())
+		})
+	}
+}
+
+// A release refuses a file of a higher level, as TestFileLevels shows.
+func TestCheckAndSalvage_OfAFile(t *testing.T) {
+	t.Parallel()
+	for _, release := range releaseTrees(t) {
+		if levelOf(t, release) < levelOf(t, todaysTree(t)) {
+			continue
+		}
+		program, path := release.build(t, commandFolder), filepath.Join(t.TempDir(), "shop.db")
+		b := openFile(t, path)
+		fillWithTrouble(t, b)
+		require.NoError(t, b.Close())
+		requireSound(t, program, "check", path)
+		requireSound(t, program, "salvage", path, path+".new")
+		requireTrouble(t, openFile(t, path+".new"))
+	}
+}
+
+// A replica refuses a client of a higher level, as TestCluster shows.
+func TestCheckAndSalvage_ThroughAReleasedReplica(t *testing.T) {
+	t.Parallel()
+	for _, release := range releaseTrees(t) {
+		if levelOf(t, release) < levelOf(t, todaysTree(t)) {
+			continue
+		}
+		r := newClusterRig(t)
+		r.replica(clusterPrograms{replica: release.build(t, replicaFolder)})
+		fillWithTrouble(t, r.connect("shop"))
+		program, address := todaysTree(t).build(t, commandFolder), r.servers.URL()+"/shop"
+		requireSound(t, program, "check", address)
+		requireSound(t, program, "salvage", address, filepath.Join(t.TempDir(), "saved.db"))
+	}
+}
+
+func (r *clusterRig) connect(name string) *event.Broker {
+	o := natscluster.Options{Timeout: 2 * time.Minute, Lease: time.Hour}
+	b, err := natscluster.Connect(r.t.Context(), r.servers.URL(), name, troubledRecords, o)
+	require.NoError(r.t, err)
+	r.t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+func openFile(t *testing.T, path string) *event.Broker {
+	b, err := file.Open(path, file.Options{Timeout: 2 * time.Minute})
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+func troubledPayload(offset int64) string {
+	kind := "settled"
+	if offset%4 == 0 {
+		kind = "troubled"
+	}
+	return fmt.Sprintf("%-900s", fmt.Sprint(kind, offset))
+}
+
+// fillWithTrouble leaves failing records and dead letters among settled records, so that the blocks are sparse.
+func fillWithTrouble(t *testing.T, b *event.Broker) {
+	_, err := b.Create("t", 1)
+	require.NoError(t, err)
+	_, err = b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour, MaxBackoff: time.Hour})
+	require.NoError(t, err)
+	records := make([]event.ProducerRecord, troubledRecords)
+	for n := range records {
+		records[n] = event.ProducerRecord{Payload: troubledPayload(int64(n)), Key: fmt.Sprint(n), ID: fmt.Sprint(n)}
+	}
+	_, err = b.SendMany(t.Context(), "t", records, event.SendManyOptions{})
+	require.NoError(t, err)
+	for settlements := []event.Settlement(nil); ; {
+		next, err := b.NextAt("t", "g", "m", settlements, 32, time.Now())
+		require.NoError(t, err)
+		if len(next.Records)+len(settlements) == 0 {
+			return
+		}
+		settlements = nil
+		for _, r := range next.Records {
+			outcome, isTroubled := map[int64]event.Outcome{0: event.Fail, 4: event.Reject}[r.Offset%8]
+			if !isTroubled {
+				outcome = event.Ack
+			}
+			settlements = append(settlements, r.Settle(outcome))
+		}
+	}
+}
+
+// awaitRewrite waits until the pages have lost most of the settled records, which lie between failing records.
+func (r *clusterRig) awaitRewrite(b *event.Broker) {
+	r.await("a rewrite", func() bool {
+		_, err := b.Create("t", 1) // old pages stay for two more snapshots
+		require.NoError(r.t, err)
+		return r.countInPages(`troubled\d+`) == troubledRecords/4 && r.countInPages(`settled\d+`) < troubledRecords/4
+	})
+}
+
+// requireSound runs check or salvage, which must find no fault and count the dead letters.
+func requireSound(t *testing.T, program string, args ...string) {
+	t.Helper()
+	var report struct {
+		Faults []string
+		Event  struct {
+			DeadLetters int `json:"dead_letters"`
+		}
+	}
+	output := todaysTree(t).run(t, program, append(args, "--json", "--timeout=2m")...)
+	require.NoError(t, json.Unmarshal([]byte(output), &report))
+	assert.Empty(t, report.Faults)
+	assert.Equal(t, troubledRecords/8, report.Event.DeadLetters)
+}
+
+// requireTrouble requires the dead letters and the failing records of fillWithTrouble.
+func requireTrouble(t *testing.T, b *event.Broker) {
+	dead, err := b.DeadLetters("t", "g")
+	require.NoError(t, err)
+	require.Len(t, dead, troubledRecords/8)
+	_, err = b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey})
+	require.NoError(t, err)
+	_, err = b.RetryNow("t", "g")
+	require.NoError(t, err)
+	offsets := map[int64]bool{}
+	for records := dead; len(records) > 0; {
+		var settlements []event.Settlement
+		for _, r := range records {
+			require.Equal(t, troubledPayload(r.Offset), r.Payload)
+			require.Zero(t, r.Offset%4)
+			offsets[r.Offset] = true
+			if r.Offset%8 == 0 {
+				settlements = append(settlements, r.Settle(event.Ack))
+			}
+		}
+		next, err := b.NextAt("t", "g", "m", settlements, 32, time.Now())
+		require.NoError(t, err)
+		records = next.Records
+	}
+	assert.Len(t, offsets, troubledRecords/4)
+}
