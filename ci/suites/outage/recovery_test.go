@@ -63,6 +63,34 @@ func TestRecovery_AFrozenReplicaLeavesTheRestoredBrokerAlone(t *testing.T) {
 	s.requireNumbers(101)
 }
 
+// "Start from nothing" begins with a new password, so that a frozen replica cannot make its last request.
+func TestRecovery_ANewPasswordLocksAFrozenReplicaOut(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1, plainAccount)
+	frozen := s.replica()
+	require.NoError(t, frozen.Pause())
+	replicas := func() int {
+		var open struct{ Connections []struct{} }
+		require.NoError(t, s.Servers[0].Monitor("connz?auth=1&user=replica", &open))
+		return len(open.Connections)
+	}
+	require.Equal(t, 1, replicas())
+	s.reconfigure("user: replica, password: secret", "user: replica, password: changed")
+	s.await(func() error { return expect(replicas() == 0, "the server keeps the old connection") })
+
+	for _, stream := range []string{"EB_orders", "EBS_orders"} {
+		require.NoError(t, s.operator().DeleteStream(t.Context(), stream))
+	}
+	address := strings.Replace(s.as("replica"), "secret", "changed", 1)
+	s.requireExit(s.launch("--server", address, "--create"), 0, "")
+	s.replica("--server", address, "--no-create")
+	s.publish(s.client(), 0, 5)
+	require.NoError(t, frozen.Resume())
+	s.awaitOutput(frozen, "uthorization")
+	s.publish(s.client(), 5, 10)
+	s.requireNumbers(10)
+}
+
 // publishPadded is publish for records of a size.
 func (s site) publishPadded(b *event.Broker, first, end, size int) {
 	s.t.Helper()
@@ -95,7 +123,7 @@ func pagedSite(t *testing.T) site {
 func TestRecovery_ReplacingMachinesKeepsASoundCopy(t *testing.T) {
 	s := pagedSite(t)
 	damaged, sound, replaced := s.Servers[0], s.Servers[1], s.Servers[2]
-	s.flipBit(damaged, padded(33, 100))
+	s.flipBit(damaged, "EBS_orders", padded(33, 100))
 	s.replica("--no-create")
 	s.leadSnapshots(damaged)
 
@@ -127,7 +155,7 @@ func TestRecovery_AStepDownCuresAnUnreadableIndex(t *testing.T) {
 	require.NoError(t, err)
 	_, err = s.operator().Publish(t.Context(), "eventbroker.orders.snapshot.later", nil) // a server cuts a damaged end off
 	require.NoError(t, err)
-	s.flipBit(s.Servers[0], string(index.Data))
+	s.flipBit(s.Servers[0], "EBS_orders", string(index.Data))
 	running := s.replica("--no-create")
 	s.leadSnapshots(s.Servers[0])
 
@@ -140,12 +168,33 @@ func TestRecovery_AStepDownCuresAnUnreadableIndex(t *testing.T) {
 	require.NotContains(t, running.WholeOutput(), "lost the snapshots")
 }
 
-// flipBit damages the server's copy of a message in the stream of snapshots.
-func (s site) flipBit(server *natstest.Server, text string) {
-	s.leadSnapshots(server) // so that it has the message
+// NATS lets any server deliver the log, but "Check each copy" must read the copy of the leader.
+func TestRecovery_ACheckReadsTheLogOfTheLeader(t *testing.T) {
+	skipInShortForm(t)
+	t.Parallel()
+	s := newSite(t, 3, plainAccount)
+	s.replica()
+	s.publishPadded(s.client(), 0, 40, 100)
+	damaged := s.Servers[0]
+	s.flipBit(damaged, "EB_orders", padded(33, 100))
+	for range 3 {
+		s.await(func() error {
+			err := s.proveCopy(damaged)
+			require.Error(t, err)
+			return expect(strings.Contains(err.Error(), "EB_orders lacks entry"), err.Error())
+		})
+	}
+	for _, sound := range s.Servers[1:] {
+		s.await(func() error { return s.proveCopy(sound) })
+	}
+}
+
+// flipBit damages the server's copy of a message.
+func (s site) flipBit(server *natstest.Server, stream, text string) {
+	s.await(func() error { return s.prefer(stream, server) }) // so that it has the message
 	require.NoError(s.t, server.Terminate())
 	server.ExitCode()
-	require.Positive(s.t, server.FlipBit(s.t, "EBS_orders", text))
+	require.Positive(s.t, server.FlipBit(s.t, stream, text))
 	require.NoError(s.t, server.Start())
 	require.NoError(s.t, s.Ready())
 }
