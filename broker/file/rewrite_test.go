@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -63,6 +64,38 @@ func TestRewrite_AQuietFileShrinks(t *testing.T) {
 	for i, f := range left {
 		assert.Equal(t, sparsePayload(int64(10*i)), f.Record.Payload)
 	}
+}
+
+// The blocks are alike, so the samples before and after a round often show the same waste.
+func TestRewrite_ShortDeadLettersDoNotKeepLongOnes(t *testing.T) {
+	const blocks, blockSize = 2000, 8 << 10
+	tuned := small(&fakeDisk{})
+	tuned.block = blockSize
+	tuned.room = 1 << 20
+	tuned.maxRoom = tuned.room
+	tuned.delay = time.Hour // the test runs the rounds
+	b, c := connect(t, tempPath(t), Options{KafkaLimits: new(true)}, tuned)
+	must(b.Create("t", 1))
+	must(b.Join("t", "g", "m"))
+	var long []int64
+	for i := range 4 * blocks {
+		must(b.Publish("t", 0, strings.Repeat("x", 1+i%4/3*blockSize)))
+		r := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+		must(b.NextAt("t", "g", "m", []event.Settlement{r.Settle(event.Reject)}, 0, time.Now()))
+		if len(r.Payload) > 1 {
+			long = append(long, r.Delivery)
+		}
+	}
+	must(b.Discard("t", "g", long))
+
+	var r rewriter
+	for round, end := 0, int64(0); end != c.shared.end.Load(); round++ {
+		require.Less(t, round, 100)
+		end = c.shared.end.Load()
+		require.NoError(t, r.rewrite(c))
+	}
+	assert.Less(t, c.storedBytes(), int64(blocks*blockSize/8))
+	assert.Len(t, must(b.Failures("t", "g")), 3*blocks)
 }
 
 func TestRewrite_DamagedBlocksCauseNoEndlessCheckpoints(t *testing.T) {

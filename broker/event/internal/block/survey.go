@@ -2,6 +2,7 @@ package block
 
 import (
 	"cmp"
+	"math/rand/v2"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -10,7 +11,7 @@ import (
 // A block stays as long as one of its items is needed. For example, one failing record of 1 kB can keep a block of
 // 256 KiB for an hour. So a checkpoint may rewrite sparse pages:
 //
-//  1. The owners of all lists tell a [Survey] how much of each block they need. That reads no block.
+//  1. The owners of all lists tell a [Survey] how much of each block they need. Only [Survey.Measure] reads blocks.
 //  2. A [Plan] reads some of the sparsest pages.
 //  3. The checkpoint thins the sparse blocks of these pages: each owner copies its items into new blocks.
 //     [Writer.Keep] copies the other blocks whole.
@@ -31,15 +32,26 @@ const (
 
 // A Survey finds the sparse pages of a state.
 type Survey struct {
+	from      remote.BlockReader
 	blockSize int64
 	pages     remote.PageReader    // nil in a file
 	uses      map[remote.Block]use // without the blocks that are wholly needed, and share no page
 	unlisted  int64                // the size of those blocks
+	shares    []*share             // the uses that are estimated from a number of items
+	unseen    int64                // the waste that Measure expects in the blocks that it has not read
 }
 
 type use struct {
 	needed  int64
 	mayThin bool
+}
+
+// A share is the part of a block that a list needs, after some items were removed.
+type share struct {
+	remote.Block
+	needed   int64 // bytes, as the survey counts them
+	count    int   // number of items in the block
+	isNeeded func(item int) bool
 }
 
 // A Page is a sparse page with the blocks that are in use.
@@ -57,7 +69,7 @@ type part struct {
 // NewSurvey returns an empty survey for a checkpoint with blocks of this size.
 func NewSurvey(from remote.BlockReader, blockSize int64) *Survey {
 	pages, _ := from.(remote.PageReader)
-	return &Survey{blockSize: blockSize, pages: pages, uses: map[remote.Block]use{}}
+	return &Survey{from: from, blockSize: blockSize, pages: pages, uses: map[remote.Block]use{}}
 }
 
 // AddWhole adds a block that is wholly needed, and has no other owner.
@@ -81,13 +93,23 @@ func (s *Survey) AddShare(b remote.Block, needed, count int64, mayThin bool) {
 	s.Add(b, (b.Size*needed+count-1)/count, mayThin)
 }
 
+// AddItems is AddShare for items of any size. isNeeded takes the index of an item, and is for [Survey.Measure].
+func (s *Survey) AddItems(b remote.Block, needed int64, count int, isNeeded func(int) bool, mayThin bool) {
+	before := s.uses[b].needed
+	s.AddShare(b, needed, int64(count), mayThin)
+	if 0 < needed && needed < int64(count) {
+		s.shares = append(s.shares, &share{b, s.uses[b].needed - before, count, isNeeded})
+	}
+}
+
 // AddQueue adds the blocks of a queue. The first block may have other owners, because they have taken its items.
 func (s *Survey) AddQueue(q *Queue, mayThin bool) {
 	for i := range q.Blocks {
 		if span := &q.Blocks[i]; i > 0 {
 			s.AddWhole(span.Block)
 		} else {
-			s.AddShare(span.Block, span.End()-q.First, int64(span.Count), mayThin)
+			isNeeded := func(item int) bool { return span.First+int64(item) >= q.First }
+			s.AddItems(span.Block, span.End()-q.First, span.Count, isNeeded, mayThin)
 		}
 	}
 }
@@ -100,13 +122,58 @@ func (s *Survey) AddFixedQueue(q *Queue) {
 	}
 }
 
+// Measure lowers the estimates that are too high, because the removed items were longer than the others. The state does
+// not have the sizes of items, so Measure reads a sample of about this many blocks. The same state gives the same
+// sample. A cluster must not call it, because the replicas of a level must find the same sparse pages.
+func (s *Survey) Measure(samples int64) {
+	s.shares = slices.DeleteFunc(s.shares, func(h *share) bool {
+		// A block ends with the item that completes it. So that item has two thirds of a long block, and decides alone.
+		isLong := h.Size >= 3*s.blockSize
+		if isLong && !h.isNeeded(h.count-1) {
+			s.Add(h.Block, -h.needed, false)
+		}
+		return isLong || !s.uses[h.Block].mayThin
+	})
+	var total int64
+	for _, h := range s.shares {
+		total += h.Size
+	}
+	if total <= max(toleratedBlocks*s.blockSize, s.unlisted/toleratedFraction) {
+		return
+	}
+	step := total/samples + 1 // a block is in the sample with the chance Size/step, and then stands for step bytes
+	for _, h := range s.shares {
+		if rand.NewPCG(uint64(h.Offset), uint64(step)).Uint64()%uint64(step) >= uint64(h.Size) {
+			continue
+		}
+		excess := h.needed - min(h.measure(s.from), h.needed)
+		h.needed -= excess
+		s.Add(h.Block, -excess, false)
+		s.unseen += excess * max(step-h.Size, 0) / h.Size
+	}
+}
+
+// measure returns the bytes of the needed items, or the size of the block if that is damaged.
+func (h *share) measure(from remote.BlockReader) (needed int64) {
+	content, err := remote.ReadOnce(from, h.Block)
+	if err != nil {
+		return h.Size
+	}
+	for i := range h.count {
+		if h.isNeeded(i) {
+			needed += int64(len(Item(content, h.count, i)) + ItemOverhead)
+		}
+	}
+	return needed
+}
+
 // IsSparse reports whether less than two thirds of the total are needed.
 func IsSparse(needed, total int64) bool { return 3*needed < 2*total }
 
 // SparsePages returns the sparse pages that are not lost, the sparsest first. isWorthIt says that they waste much.
 func (s *Survey) SparsePages() (sparse []Page, isWorthIt bool) {
 	needed := s.unlisted
-	var waste int64
+	waste := s.unseen
 	for _, p := range s.groupByPage() {
 		needed += p.Needed
 		if IsSparse(p.Needed, p.Size) && (s.pages == nil || !s.pages.HasLost(p.parts[0].Block)) {

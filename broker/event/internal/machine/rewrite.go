@@ -8,24 +8,25 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A checkpoint of a file rewrites at most this many blocks, and copies at most the size of this many. It holds the
-// write lock meanwhile.
+// The limits of a file's rewrite, which holds the write lock. Each checkpoint writes and loads the whole state, so a
+// large state raises the limits. Otherwise ten times the failing records would cost a hundred times the work.
 const (
-	maxRewrittenBlocks = 64
-	maxCopiedBlocks    = 4
+	readBlocks   = 64 // that a checkpoint measures, and that it rewrites
+	readStates   = 8  // raises readBlocks to this many times the size of the state
+	copiedBlocks = 4  // a checkpoint copies the size of this many blocks, or the size of the state
 )
 
-func (m *stateMachine) survey(blockSize int64) (sparse []block.Page, isWorthIt bool) {
+func (m *stateMachine) survey(blockSize int64) *block.Survey {
 	s := block.NewSurvey(m.blocks, blockSize)
 	m.core.Survey(s)
-	return s.SparsePages()
+	return s
 }
 
 func (m *stateMachine) SparsePages(level codec.Level, blockSize int64) (pages []remote.SparsePage) {
 	if level < remote.RewriteLevel {
 		return nil
 	}
-	if sparse, isWorthIt := m.survey(blockSize); isWorthIt {
+	if sparse, isWorthIt := m.survey(blockSize).SparsePages(); isWorthIt {
 		for _, p := range sparse {
 			pages = append(pages, p.SparsePage)
 		}
@@ -39,7 +40,7 @@ func (m *stateMachine) planOrdered(order remote.Rewrite, to remote.BlockWriter) 
 		return nil
 	}
 	blockSize, _ := to.Sizes()
-	sparse, _ := m.survey(blockSize)
+	sparse, _ := m.survey(blockSize).SparsePages()
 	sparse = slices.DeleteFunc(sparse, func(p block.Page) bool { return !slices.Contains(order.Pages, p.Number) })
 	return block.NewPlan(m.blocks, sparse, len(order.Pages), order.MaxBytes)
 }
@@ -50,9 +51,16 @@ func (m *fileMachine) plan(level codec.Level, to remote.BlockWriter) *block.Plan
 	if level < remote.RewriteLevel || small == 0 { // the disk is full
 		return nil
 	}
-	sparse, isWorthIt := m.survey(blockSize)
-	if !isWorthIt {
+	s := m.survey(blockSize)
+	if _, isWorthIt := s.SparsePages(); !isWorthIt {
 		return nil
 	}
-	return block.NewPlan(m.blocks, sparse, maxRewrittenBlocks, maxCopiedBlocks*blockSize)
+	state := int64(m.loadedSize)
+	s.Measure(max(readBlocks, readStates*state/blockSize))
+	sparse, _ := s.SparsePages()
+	pages := 0
+	for left := readStates * state; left > 0 && pages < len(sparse); pages++ {
+		left -= sparse[pages].Size
+	}
+	return block.NewPlan(m.blocks, sparse, max(readBlocks, pages), max(copiedBlocks*blockSize, state))
 }

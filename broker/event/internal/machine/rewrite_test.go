@@ -91,6 +91,7 @@ type sparseFile struct {
 	level   codec.Level
 	machine remote.FileMachine
 	now     time.Time
+	state   int            // the size of the last checkpoint's state
 	damaged map[int64]bool // by offset
 }
 
@@ -117,12 +118,13 @@ func (f *sparseFile) Get(b remote.Block) (string, error) {
 }
 
 func (f *sparseFile) load(state []byte) {
+	f.state = len(state)
 	f.machine = block.Must(machine.NewFile(1e6, sparseOptions, f, f.level, state))
 }
 
 func (f *sparseFile) call(c protocol.Call, value any) {
 	c.Topic = "t"
-	if c.Op == "join_with" || c.Op == "next" || c.Op == "discard" || c.Op == "pause" {
+	if slices.Contains([]string{"join_with", "next", "discard", "redeliver", "pause"}, c.Op) {
 		c.Group = "g"
 		c.Member = "m"
 	}
@@ -181,20 +183,24 @@ func (f *sparseFile) backup() []byte {
 	return codec.Latest.Append(nil, restored.Snapshot())
 }
 
-// settle writes checkpoints as long as the machine asks for them, and checks the work of each.
-func (f *sparseFile) settle() {
+// settle writes checkpoints as long as the machine asks for them, and checks the work of each. It returns the bytes of
+// all their blocks and states.
+func (f *sparseFile) settle() (total int) {
 	for round := 0; f.machine.SparsePages(f.level, sparseBlock) != nil; round++ {
 		require.Less(f.t, round, 200, "the rewrites do not end")
 		f.reads = 0
 		before := f.count
+		copied := max(4*sparseBlock, f.state)
 		f.checkpoint()
 		require.LessOrEqual(f.t, f.reads, 64+16*100, "reads")
 		written := 0
 		for offset := before + 1; offset <= f.count; offset++ {
 			written += len(f.blocks[offset])
 		}
-		require.LessOrEqual(f.t, written, 7*sparseBlock, "written bytes")
+		require.LessOrEqual(f.t, written, copied*5/4+2*sparseBlock, "written bytes")
+		total += written + f.state
 	}
+	return total
 }
 
 func withID(i int) base.SendOptions { return base.SendOptions{ID: fmt.Sprint(i)} }
@@ -224,19 +230,7 @@ var sparseScenes = map[string]func(*sparseFile){
 	},
 	"held-back records": func(f *sparseFile) {
 		f.send(1000, 400, withKeys(100))
-		for range 9 { // they enter the window behind the first record of each key, which stays in flight
-			f.call(protocol.Call{Op: "next", Count: base.MaxRecords}, nil)
-		}
-		f.checkpoint()
-		f.machine.End(remote.Entry{Session: 1, Time: f.now, Level: f.level}, false)
-		rules := &base.Rules{Order: base.ByKey, MaxAttempts: 9, Backoff: time.Hour, MaxBackoff: time.Hour}
-		f.call(protocol.Call{Op: "join_with", Rules: rules}, nil)
-		f.work(func(offset int64) base.Outcome {
-			if offset >= 800 {
-				return base.Fail
-			}
-			return base.Ack
-		})
+		f.holdBackAndFailFrom(800)
 	},
 	"dead letters": func(f *sparseFile) {
 		f.send(1200, 400, withID)
@@ -251,6 +245,71 @@ var sparseScenes = map[string]func(*sparseFile){
 	},
 	"delayed records":        func(f *sparseFile) { f.cancelMost(2000, 400, 6) },
 	"ids of delayed records": func(f *sparseFile) { f.cancelMost(10_000, 10, 250) },
+
+	"long dead letters are discarded":         func(f *sparseFile) { f.removeLongLetters("discard", sparseBlock) },
+	"very long dead letters are discarded":    func(f *sparseFile) { f.removeLongLetters("discard", 5*sparseBlock) },
+	"dead letters of 1 kB are discarded":      func(f *sparseFile) { f.removeLongLetters("discard", 1000) },
+	"long dead letters are redelivered":       func(f *sparseFile) { f.removeLongLetters("redeliver", sparseBlock) },
+	"long delayed records are cancelled":      func(f *sparseFile) { f.cancelLong(sparseBlock) },
+	"very long delayed records are cancelled": func(f *sparseFile) { f.cancelLong(5 * sparseBlock) },
+	"long held-back records are acknowledged": func(f *sparseFile) {
+		const keys = 100
+		for i := range 10 * keys { // the second record of each key is long, and begins the block of its backlog
+			payload := "short"
+			if i/keys == 1 {
+				payload = strings.Repeat("x", sparseBlock*3/4)
+			}
+			f.call(protocol.Call{Op: "send", Payload: payload, Send: new(withKeys(keys)(i))}, nil)
+		}
+		f.holdBackAndFailFrom(2 * keys)
+	},
+}
+
+// holdBackAndFailFrom puts the backlog of each key into blocks, and acknowledges the records before the offset.
+func (f *sparseFile) holdBackAndFailFrom(first int64) {
+	for range 9 { // they enter the window behind the first record of each key, which stays in flight
+		f.call(protocol.Call{Op: "next", Count: base.MaxRecords}, nil)
+	}
+	f.checkpoint()
+	f.machine.End(remote.Entry{Session: 1, Time: f.now, Level: f.level}, false)
+	rules := &base.Rules{Order: base.ByKey, MaxAttempts: 9, Backoff: time.Hour, MaxBackoff: time.Hour}
+	f.call(protocol.Call{Op: "join_with", Rules: rules}, nil)
+	f.work(func(offset int64) base.Outcome {
+		if offset >= first {
+			return base.Fail
+		}
+		return base.Ack
+	})
+}
+
+const mixedRecords = 1200
+
+// sendMixed sends three short records and a long one, again and again.
+func (f *sparseFile) sendMixed(long int, o func(i int) base.SendOptions) {
+	for i := range mixedRecords {
+		f.call(protocol.Call{Op: "send", Payload: strings.Repeat("x", 1+i%4/3*long), Send: new(o(i))}, nil)
+	}
+	f.checkpoint()
+}
+
+func (f *sparseFile) removeLongLetters(op string, long int) {
+	f.sendMixed(long, plain)
+	remove := protocol.Call{Op: op}
+	for _, r := range f.work(func(int64) base.Outcome { return base.Reject }) {
+		if len(r.Payload) > 1 {
+			remove.Deliveries = append(remove.Deliveries, r.Delivery)
+		}
+	}
+	f.checkpoint()
+	f.call(remove, nil)
+	f.work(func(int64) base.Outcome { return base.Ack })
+}
+
+func (f *sparseFile) cancelLong(long int) {
+	f.sendMixed(long, func(i int) base.SendOptions { return base.SendOptions{ID: fmt.Sprint(i), Delay: time.Hour} })
+	for i := 3; i < mixedRecords; i += 4 {
+		f.call(protocol.Call{Op: "cancel", ID: fmt.Sprint(i)}, nil)
+	}
 }
 
 func (f *sparseFile) cancelMost(count, size, every int) {
@@ -278,6 +337,61 @@ func TestRewrite_ShrinksTheBlocksOfAnEarlierLevel(t *testing.T) {
 			assert.Less(t, f.size(), limit)
 			assert.True(t, bytes.Equal(want, f.backup()))
 		})
+	}
+}
+
+// Only a sample of the blocks is read, and it must stand for the others.
+func TestRewrite_FindsLongRemovedItemsBesideABacklog(t *testing.T) {
+	f := newSparseFile(t)
+	f.removeLongLetters("discard", sparseBlock)
+	f.send(1000, sparseBlock, plain)
+	before := f.size()
+	f.level = remote.RewriteLevel
+	f.settle()
+	assert.Less(t, f.size(), before-150*sparseBlock)
+}
+
+func TestRewrite_ReadsLittleAndCopiesNothingIfShortItemsAreRemoved(t *testing.T) {
+	for long, maxReads := range map[int]int{sparseBlock: 64, 5 * sparseBlock: 0} {
+		f := newSparseFile(t)
+		f.level = codec.Latest
+		f.sendMixed(long, func(i int) base.SendOptions { return base.SendOptions{ID: fmt.Sprint(i), Delay: time.Hour} })
+		for i := 1; i < mixedRecords; i += 4 {
+			f.call(protocol.Call{Op: "cancel", ID: fmt.Sprint(i)}, nil)
+		}
+		f.reads = 0
+		assert.Nil(t, f.machine.SparsePages(f.level, sparseBlock))
+		assert.LessOrEqual(t, f.reads, maxReads)
+	}
+}
+
+func TestRewrite_WorkGrowsLinearlyWithTheFailingRecords(t *testing.T) {
+	written := func(failing int) int {
+		f := newSparseFile(t)
+		f.send(4*failing, 200, plain)
+		f.work(failEvery(4))
+		f.checkpoint()
+		f.level = remote.RewriteLevel
+		return f.settle()
+	}
+	assert.Less(t, written(10_000), 15*written(1000))
+}
+
+// All replicas of a level must rewrite the same pages, also those of a release that measures no block.
+func TestRewrite_AReplicaJudgesByTheNumberOfItems(t *testing.T) {
+	for _, long := range []int{sparseBlock, 5 * sparseBlock} {
+		f := newSparseFile(t)
+		f.removeLongLetters("discard", long)
+		f.next = map[int64]string{}
+		replica := block.Must(machine.New(1e6, sparseOptions)).(remote.Paged)
+		require.NoError(t, replica.Resume(f.level, f, block.Must(f.machine.Save(f.level, f))))
+		f.blocks = f.next
+		assert.Nil(t, replica.SparsePages(remote.RewriteLevel, sparseBlock))
+		before := f.count
+		all := remote.Rewrite{Pages: slices.Collect(maps.Keys(f.blocks)), MaxBytes: 1e6}
+		f.next = map[int64]string{}
+		replica.WriteBlocks(remote.RewriteLevel, f, f, all)
+		assert.Equal(t, before, f.count)
 	}
 }
 

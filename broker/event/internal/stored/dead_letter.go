@@ -105,12 +105,15 @@ func (b *DeadLetterBlock) Items(from remote.BlockReader) iter.Seq2[int, EncodedD
 	return func(yield func(int, EncodedDeadLetter) bool) {
 		content := mustReadDeadLetters(from.Get(b.Block))
 		for i := range b.Count {
-			isRemoved := len(b.Removed) > 0 && b.Removed[i/8]&(1<<(i%8)) != 0
-			if !isRemoved && !yield(i, EncodedDeadLetter(block.Item(content, b.Count, i))) {
+			if b.isLeft(i) && !yield(i, EncodedDeadLetter(block.Item(content, b.Count, i))) {
 				return
 			}
 		}
 	}
+}
+
+func (b *DeadLetterBlock) isLeft(i int) bool {
+	return len(b.Removed) == 0 || b.Removed[i/8]&(1<<(i%8)) == 0
 }
 
 // find returns the indexes of the dead letters with these sorted delivery numbers, with 64 bits each.

@@ -23,7 +23,7 @@ func (d *DeadLetterBlocks) Survey(s *block.Survey) {
 		if b.Left == b.Count {
 			s.AddWhole(b.Block)
 		} else {
-			s.AddShare(b.Block, int64(b.Left), int64(b.Count), true)
+			s.AddItems(b.Block, int64(b.Left), b.Count, b.isLeft, true)
 		}
 		if b.Filter != nil {
 			s.AddWhole(*b.Filter)
@@ -43,7 +43,8 @@ func (r *Run) Survey(s *block.Survey) {
 	for _, span := range r.Records.Blocks {
 		first := max(span.First, r.Records.First)
 		left := span.End() - first - int64(countBits(r.Cancelled, first, span.End()))
-		s.AddShare(span.Block, left, int64(span.Count), true)
+		isLeft := func(i int) bool { return span.First+int64(i) >= first && !r.IsCancelled(span.First+int64(i)) }
+		s.AddItems(span.Block, left, span.Count, isLeft, true)
 	}
 }
 
