@@ -168,6 +168,75 @@ func TestRewrite_DiscardedDeadLetters(t *testing.T) {
 	})
 }
 
+// A cluster judges a page by the number of its items. The error and the manual name these ways out.
+func TestRewrite_ShortItemsThatKeepLongOnesCanBeRemoved(t *testing.T) {
+	letters := func(b *backlogger) []int64 { return event.Deliveries(must(b.DeadLetters("t", "g"))) }
+	for name, way := range map[string]struct {
+		delay time.Duration
+		free  func(*backlogger)
+		left  int // of each three short records
+	}{
+		"discard":    {0, func(b *backlogger) { must(b.Discard("t", "g", letters(b))) }, 0},
+		"redeliver":  {0, func(b *backlogger) { must(b.Redeliver("t", "g", letters(b))) }, 3},
+		"end_delays": {24 * time.Hour, func(b *backlogger) { must(b.EndDelays("t")) }, 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const maxBytes = 2 << 20
+			inSmallQuota(t, 2*maxBytes+manualRoom(0, 256<<10), func(t *testing.T, q *quota) {
+				b := q.newBacklogger(maxBytes, 0)
+				short, err := b.fillWithRemovedRecords(way.delay)
+				require.ErrorIs(t, err, broker.ErrDiskFull)
+				require.ErrorContains(t, err, "short dead letters or delayed records may keep the pages")
+
+				way.free(b)
+				require.Len(t, b.settleAll(event.Ack), short/3*way.left)
+				for began := time.Now(); b.trySend() != nil; time.Sleep(time.Second) {
+					require.Less(t, time.Since(began), 5*time.Minute, "sends do not work again")
+				}
+			})
+		})
+	}
+}
+
+// fillWithRemovedRecords sends three short records and a long one, again and again, until sends fail for good. It
+// rejects those without a delay, and removes the long ones.
+func (b *backlogger) fillWithRemovedRecords(delay time.Duration) (short int, err error) {
+	for round := range 100 {
+		records := make([]event.ProducerRecord, 96) // a checkpoint would merge shorter runs of delayed records
+		for i := range records {
+			payload := strings.Repeat("x", 1+i%4/3*(64<<10))
+			records[i] = event.ProducerRecord{Payload: payload, ID: fmt.Sprint(round, "/", i), Delay: delay}
+		}
+		for began := time.Now(); ; time.Sleep(10 * time.Second) {
+			if _, err = b.SendMany(b.q.t.Context(), "t", records, event.SendManyOptions{}); err == nil {
+				break
+			} else if time.Since(began) > 5*time.Minute {
+				return short, err
+			}
+		}
+		short += len(records) / 4 * 3
+		dead := b.settleAll(event.Reject)
+		time.Sleep(time.Minute) // for a checkpoint
+		long := slices.DeleteFunc(dead, func(r event.ConsumerRecord) bool { return len(r.Payload) == 1 })
+		must(b.Discard("t", "g", event.Deliveries(long)))
+		for i := 3; i < len(records); i += 4 {
+			must(b.Cancel("t", records[i].ID))
+		}
+	}
+	return short, nil
+}
+
+func (b *backlogger) settleAll(outcome event.Outcome) (taken []event.ConsumerRecord) {
+	for {
+		records := must(nextOf(b.Broker, 1))
+		if len(records) == 0 {
+			return taken
+		}
+		must(nextOf(b.Broker, 0, records[0].Settle(outcome)))
+		taken = append(taken, records[0])
+	}
+}
+
 func TestRewrite_CancelledDelayedRecords(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		b := q.newBacklogger(1<<30, 1000)
