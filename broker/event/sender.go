@@ -3,8 +3,6 @@ package event
 import (
 	"context"
 	"time"
-
-	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
 // A Sender is low-level, for event loops and bindings: it sends a record or a batch for programs that must not wait in
@@ -75,18 +73,11 @@ func (s *Sender) stopOne() (Receipt, error) {
 	if s.queued == nil {
 		return s.receipt, nil
 	}
-	receipts, err := s.stopQueued()
+	receipts, err := s.queued.Stop()
 	if len(receipts) == 0 {
 		return Receipt{}, err
 	}
 	return receipts[0], nil
-}
-
-func (s *Sender) stopQueued() ([]Receipt, error) {
-	if done := s.done(); done != nil {
-		service.RemoveRoomWait(done)
-	}
-	return s.queued.Stop()
 }
 
 // StopMany is [Sender.Stop], but returns the positions of all records.
@@ -98,7 +89,7 @@ func (s *Sender) StopMany() ([]Position, error) {
 // StopWithReceipts is [Sender.StopMany], but also reports which records are duplicates.
 func (s *Sender) StopWithReceipts() ([]Receipt, error) {
 	if s.isBatch {
-		return s.stopQueued()
+		return s.queued.Stop()
 	}
 	receipt, err := s.stopOne() // the list of the queued sender would keep the record in memory
 	if err != nil {

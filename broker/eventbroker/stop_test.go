@@ -83,7 +83,8 @@ func openPipeline(t *testing.T, orders, mails string) *pipeline {
 
 // start starts billing, whose handlers send a batch if isBatch is true.
 func (p *pipeline) start(t *testing.T, isBatch bool) {
-	must(p.orders.SendMany(t.Context(), "orders", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
+	orders := make([]event.ProducerRecord, pipelineWorkers)
+	must(p.orders.SendMany(t.Context(), "orders", orders, event.SendManyOptions{}))
 	began := make(chan struct{}, pipelineWorkers)
 	p.billing = must(p.orders.Serve("orders", "billing", func(context.Context, *event.HeldRecord) (err error) {
 		began <- struct{}{}
@@ -112,7 +113,7 @@ func TestRun_OverTwoBrokersOfAFullPipeline(t *testing.T) {
 	file := func() string { return filepath.Join(t.TempDir(), "shop.db") }
 	checkRuns(t, openPipeline(t, file(), file()))
 	checkRuns(t, openPipeline(t, "memory:", file()))
-	bubble.Test(t, func(t *testing.T) { // where no broker counts as stuck
+	bubble.Test(t, func(t *testing.T) { // where a stop knows only the brokers of its run
 		checkRuns(t, openPipeline(t, "memory:", "memory:"))
 	})
 }
@@ -136,8 +137,8 @@ func checkRuns(t *testing.T, p *pipeline) {
 	}
 }
 
-// The test is not parallel, because its stops may overfill any stuck broker of the process. Each takes five seconds.
-func TestStop_EndsIfAnotherBrokerIsStuck(t *testing.T) {
+// The test is not parallel, because its stops may overfill any broker of the process. Each takes five seconds.
+func TestStop_EndsIfAHandlerWaitsInAnotherBroker(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes ten seconds")
 	}
@@ -160,8 +161,10 @@ func TestSend_ThatHasWaitedKeepsNoBrokerInMemory(t *testing.T) {
 	_, err := b.Send(t.Context(), "t", "", event.SendOptions{Timeout: time.Millisecond})
 	require.ErrorIs(t, err, broker.ErrFull)
 	unused := weak.Make(b)
-	runtime.GC()
-	assert.Nil(t, unused.Value())
+	assert.Eventually(t, func() bool {
+		runtime.GC()
+		return unused.Value() == nil
+	}, time.Minute, time.Millisecond)
 }
 
 func TestStop_LeavesTheSendsToOtherFilesWaiting(t *testing.T) {

@@ -63,13 +63,13 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) error {
 	defer cancel()
 	defer context.AfterFunc(s.state.taking, cancel)()
 	go s.cancelIfBlocked(ctx, cancel, w)
-	go s.overfiller.overfill(ctx, nil)
 	backlog, err := s.member.Backlog(ctx)
 	if errors.Is(err, broker.ErrInvalidArgument) {
 		s.state.stopAsGone(err)
 		return errDeletedBefore
 	}
 	if err == nil || ctx.Err() == nil {
+		go s.overfiller.followDrain(ctx, s.member, backlog)
 		err = s.awaitIdle(ctx, backlog)
 	}
 	if err == nil {

@@ -1,9 +1,11 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"slices"
+	"sync"
 	"time"
 )
 
@@ -14,13 +16,14 @@ import (
 // The broker cannot tell a handler's send from the other sends of its process. It therefore publishes them all, but
 // only in rounds. A thread that sends without end then adds one record or batch in each round.
 //
-// For the same reason, a stop at first overfills only its own broker and the brokers of its run. Any other broker may
-// be unrelated, so it follows only when its sends are stuck; see room_wait.go. A drain may last long and must keep the
-// back pressure, so it overfills only stuck brokers.
+// A handler may also send to a broker that is not part of its run. But such a broker may as well be unrelated, and a
+// drain, which may last for hours, must keep the back pressure. So in these cases the rounds begin late, and are
+// frequent only where no worker will make room.
 
 const (
 	shortOverfillPause = time.Millisecond       // after a round that has found sends
 	longOverfillPause  = 100 * time.Millisecond // most stops are over before the first round, and so exceed no limit
+	lateOverfillDelay  = 5 * time.Second        // how long a stop must have lasted, or a drain have made no progress
 	overfillRetry      = time.Second            // after an outage, or while the broker is too full even for a stop
 )
 
@@ -32,16 +35,21 @@ type Overfillable interface {
 	// Overfill publishes the process's sends that wait for room. It reports whether there may have been any, and
 	// whether some are left. If no send has had to wait since the last round, it makes no call.
 	Overfill(ctx context.Context) (hadSends, someWait bool)
+	// IsStalled reports whether the workers of the topic will make no room: a group that has records has no member or
+	// is paused, or no group has records.
+	IsStalled(topic string) bool
 }
 
 // An overfiller makes the rounds of one service.
 type overfiller struct {
-	state  *state
-	limits *limits
-	group  Group
+	state   *state
+	limits  *limits
+	group   Group
+	warning sync.Once
 
 	// The state's lock guards these.
 	brokers []Overfillable // the service's own broker, and the brokers of its runs
+	lateAt  time.Duration  // when a stop begins to overfill the other brokers, by state.now
 	stops   int            // calls that wait for the end of the service, perhaps after another has given up
 	running job
 	rounds  int // in progress; a stop waits for them, because a send after the stop must not exceed the limits
@@ -56,12 +64,21 @@ func (o *overfiller) add(b Overfillable) {
 
 // start overfills until no stop waits for the user's code. The service must have stopped. The caller holds the lock.
 func (o *overfiller) start() {
+	o.lateAt = cmp.Or(o.lateAt, o.state.now()+lateOverfillDelay) // a program may repeat a stop with a short limit
 	o.state.request(&o.running, func() {
 		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()
 		var brokers []Overfillable
-		o.state.locked(func() { brokers = slices.Clone(o.brokers) })
-		go o.overfill(ctx, brokers)
+		var delay time.Duration
+		o.state.locked(func() { brokers, delay = o.brokers, max(o.lateAt-o.state.now(), longOverfillPause) })
+		for _, b := range brokers { // side by side, because a cluster may not answer
+			go o.makeRounds(ctx, b)
+		}
+		go func() {
+			for pause := delay; sleep(ctx, pause); pause = time.Second {
+				o.overfillLate(ctx, brokers)
+			}
+		}()
 		o.state.await(ctx, func() bool { return !o.isNeeded() })
 	})
 }
@@ -75,37 +92,44 @@ func (o *overfiller) beginStop() (end func()) {
 	return func() { o.state.locked(func() { o.stops-- }) }
 }
 
-// overfill makes rounds in these brokers, and in each broker that turns out to be stuck, until ctx ends.
-func (o *overfiller) overfill(ctx context.Context, brokers []Overfillable) {
-	for _, b := range brokers { // side by side, because a cluster may not answer
-		go o.makeRounds(ctx, b)
-	}
-	for b := roomWaits.awaitStuck(ctx, brokers); b != nil; b = roomWaits.awaitStuck(ctx, brokers) {
-		if o.state.isStopping() || o.hasSlowHandler() { // otherwise the stuck send does not hold up this drain
-			brokers = append(brokers, b)
-			go o.makeRounds(ctx, b)
+// followDrain overfills whenever the number of unsettled records has not changed for a while, until ctx ends.
+func (o *overfiller) followDrain(ctx context.Context, member Member, last Backlog) {
+	for sleep(ctx, lateOverfillDelay) {
+		backlog, err := member.Backlog(ctx)
+		if err == nil && backlog.count(Partition.unsettled) == last.count(Partition.unsettled) {
+			o.overfillLate(ctx, nil)
 		}
+		last = backlog
 	}
 }
 
-func (o *overfiller) hasSlowHandler() bool {
-	o.state.mu.Lock()
-	defer o.state.mu.Unlock()
-	isSlow := func(d *Delivery) bool { return o.state.now()-d.began >= stuckAfter }
-	return slices.ContainsFunc(o.state.holdings.held, isSlow)
+// overfillLate makes rounds for a second in the brokers with a stalled topic, apart from these brokers. In a stop, the
+// other waiting sends get one round. In a drain, only those to its own topic do, for which a handler waits for itself.
+func (o *overfiller) overfillLate(ctx context.Context, except []Overfillable) {
+	for w := range listRoomWaits() {
+		go func() {
+			ctx, cancel := context.WithTimeout(ctx, time.Second)
+			defer cancel()
+			switch {
+			case slices.Contains(except, w.Broker):
+			case w.Broker.IsStalled(w.Topic):
+				o.makeRounds(ctx, w.Broker)
+			case o.state.isStopping() || w == RoomWait{o.limits.options.Overfillable, o.group.Topic}:
+				o.makeRound(ctx, w.Broker)
+			}
+		}()
+	}
 }
 
 func (o *overfiller) makeRounds(ctx context.Context, b Overfillable) {
-	hasWarned := false
 	for pause := longOverfillPause; sleep(ctx, pause); {
 		switch hadSends, someWait := o.makeRound(ctx, b); {
 		case someWait:
 			pause = overfillRetry
-			if !hasWarned && ctx.Err() == nil {
-				advice := slog.String("advice", overfillAdvice)
-				o.state.notify(o.group.warning("a send still waits for room during a stop", advice))
+			if ctx.Err() == nil {
+				e := o.group.warning("a send still waits for room during a stop", slog.String("advice", overfillAdvice))
+				o.warning.Do(func() { o.state.notify(e) })
 			}
-			hasWarned = true
 		case hadSends:
 			pause = shortOverfillPause
 		default:
@@ -114,7 +138,7 @@ func (o *overfiller) makeRounds(ctx context.Context, b Overfillable) {
 	}
 }
 
-// isNeeded reports whether a stop or drain waits for the user's code. The caller holds the lock.
+// isNeeded reports whether a stop waits for the user's code. The caller holds the lock.
 func (o *overfiller) isNeeded() bool {
 	runsUserCode := o.state.holdings.isBusy() || o.limits.hasOverdueBody() || !o.state.callbacks.done
 	return runsUserCode && (o.stops > 0 || !o.state.life.abandonsHandlers())
@@ -124,7 +148,7 @@ func (o *overfiller) isNeeded() bool {
 func (o *overfiller) makeRound(ctx context.Context, b Overfillable) (hadSends, someWait bool) {
 	var isDue bool
 	o.state.locked(func() {
-		isDue = o.isNeeded()
+		isDue = !o.state.isStopping() || o.isNeeded() // before the stop, the round belongs to a drain
 		o.rounds++
 	})
 	defer o.state.locked(func() { o.rounds-- })
@@ -132,4 +156,14 @@ func (o *overfiller) makeRound(ctx context.Context, b Overfillable) (hadSends, s
 		return false, false
 	}
 	return b.Overfill(ctx)
+}
+
+// sleep returns false if ctx ends before the time is over.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
@@ -92,86 +93,102 @@ func TestOverfill_LastsWhileAnyStopWaits(t *testing.T) {
 }
 
 // A fullBroker counts its rounds.
-type fullBroker struct{ rounds atomic.Int32 }
+type fullBroker struct {
+	isStalled bool
+	rounds    atomic.Int32
+}
 
 func (b *fullBroker) Overfill(context.Context) (hadSends, someWait bool) {
 	b.rounds.Add(1)
-	return false, false
+	return true, false
 }
 
-// beginSend lists a send that waits until the caller closes the result.
-func (b *fullBroker) beginSend(t *testing.T) chan struct{} {
+func (b *fullBroker) IsStalled(string) bool { return b.isStalled }
+
+// addSend lists a send that waits until the test ends.
+func addSend(t *testing.T, b Overfillable, topic string) {
 	done := make(chan struct{})
-	AddRoomWait(done, b)
-	t.Cleanup(func() { RemoveRoomWait(done) })
-	return done
+	t.Cleanup(func() { close(done) })
+	RoomWait{b, topic}.Add(done)
 }
 
-// withRoomWaits is withRig, but its clock has the real date, so that its bubble counts as the whole process.
-func withRoomWaits(t *testing.T, o Options, test func(*testing.T, rig)) {
+func newFullBroker(t *testing.T, isStalled bool, topic string) *fullBroker {
+	b := &fullBroker{isStalled: isStalled}
+	addSend(t, b, topic)
+	return b
+}
+
+// withRoomWaits runs a test in a bubble whose clock has the real date, so that it counts as the whole process.
+func withRoomWaits(t *testing.T, test func(*testing.T)) {
 	bubble.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(processStart) + time.Second)
-		test(t, newRig(t, o, Group{}).join())
+		test(t)
 	})
 }
 
 // SV-35.
-func TestOverfill_ReachesAnotherBrokerOnlyIfItsSendsAreStuck(t *testing.T) {
-	withRoomWaits(t, Options{Callbacks: true}, func(t *testing.T, r rig) { // the stop waits for a callback
-		var moving, stuck fullBroker
-		var queue []chan struct{}
-		for range 4 {
-			queue = append(queue, moving.beginSend(t))
+func TestOverfill_ReachesOtherBrokersLate(t *testing.T) {
+	withRoomWaits(t, func(t *testing.T) {
+		r := newRig(t, Options{}, Group{}).join()
+		served := newFullBroker(t, false, "u")
+		stalled := newFullBroker(t, true, "u")
+		ofRun := newFullBroker(t, true, "u")
+		r.overfiller.add(ofRun)
+		r.begin()
+		stopFor := func(limit time.Duration) {
+			ctx, cancel := context.WithTimeout(t.Context(), limit)
+			defer cancel()
+			r.StopAndWait(ctx, true, Caller{})
+			pass(0)
 		}
-		stuck.beginSend(t)
-		r.Stop()
-		for _, done := range queue {
-			pass(stuckAfter - time.Second)
-			close(done)
-		}
-		pass(stuckAfter)
-		assert.Zero(t, stuck.rounds.Load())
-		pass(time.Second)
-		assert.Positive(t, stuck.rounds.Load())
-		assert.Zero(t, moving.rounds.Load())
-
-		var next fullBroker
-		next.beginSend(t)
-		pass(stuckAfter + time.Second)
-		assert.Positive(t, next.rounds.Load(), "the first broker does not hide it")
+		stopFor(lateOverfillDelay - time.Second)
+		assert.Zero(t, served.rounds.Load()+stalled.rounds.Load())
+		ofRun.rounds.Store(0)
+		stopFor(3900 * time.Millisecond) // the time counts from the first stop
+		assert.EqualValues(t, 3, served.rounds.Load())
+		assert.InDelta(t, 2600, stalled.rounds.Load(), 5)
+		assert.InDelta(t, 3800, ofRun.rounds.Load(), 5, "it has rounds already")
 	})
 }
 
 // SV-35.
-func TestOverfill_InADrainNeedsAStuckSendAndASlowHandler(t *testing.T) {
-	withRoomWaits(t, Options{}, func(t *testing.T, r rig) {
-		r.m.during("idle", func() { <-r.state.taking.Done() })
-		var stuck fullBroker
-		stuck.beginSend(t)
+func TestOverfill_KeepsTheBackPressureOfADrain(t *testing.T) {
+	withRoomWaits(t, func(t *testing.T) {
+		r := newRig(t, Options{}, Group{Topic: "t"}).join()
+		served := newFullBroker(t, false, "t")
+		stalled := newFullBroker(t, true, "u")
+		setLag := func(lag int) { r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: lag}} }) }
+		setLag(100)
+		addSend(t, r.m, "u")
 		start(func() Stopped { return r.Drain(t.Context(), false, Caller{}) })
-		for range 20 {
-			d := r.begin()
-			pass(time.Second)
-			r.Finish(d.Delivery, Ack, "")
+		for i := range 10 {
+			setLag(99 - i)
+			pass(lateOverfillDelay)
 		}
-		assert.Zero(t, stuck.rounds.Load())
-		d := r.begin()
-		pass(2*stuckAfter + time.Second)
-		assert.Positive(t, stuck.rounds.Load())
-		assert.Empty(t, r.m.made("overfill"), "its own broker is not stuck")
-		r.Finish(d.Delivery, Ack, "")
+		assert.Zero(t, stalled.rounds.Load(), "the drain makes progress")
+		pass(2*lateOverfillDelay - time.Second)
+		assert.InDelta(t, 900, stalled.rounds.Load(), 5)
+		assert.Empty(t, r.m.made("overfill"))
+
+		addSend(t, r.m, "t")
+		pass(lateOverfillDelay)
+		assert.Len(t, r.m.made("overfill"), 1, "its own topic")
+		assert.Zero(t, served.rounds.Load())
 	})
 }
 
 func TestOverfill_LeavesTheSendsOfOtherBubblesAlone(t *testing.T) {
-	var outside, inside fullBroker
-	outside.beginSend(t)
+	outside := newFullBroker(t, true, "u")
+	isListed := func() bool { return listRoomWaits()[RoomWait{outside, "u"}] }
+	require.Eventually(t, isListed, time.Minute, time.Millisecond)
 	withRig(t, Options{}, func(t *testing.T, r rig) {
-		inside.beginSend(t)
-		assert.Len(t, roomWaits.all, 1)
+		inside := newFullBroker(t, true, "u")
 		r.begin()
 		r.Stop()
 		pass(time.Minute)
 		assert.Zero(t, outside.rounds.Load())
+		for _, w := range roomWaits.Range {
+			assert.NotSame(t, inside, w.(RoomWait).Broker)
+		}
 	})
 }

@@ -194,5 +194,6 @@ func (r *reporter) adviseReject(record *Record) string {
 		return "if it can never be handled, call the record's reject"
 	}
 	name := remote.RecordName{Partition: record.Partition, Offset: record.Offset}
-	return "if it can never be handled, run: " + remote.RejectCommand(r.group.Address, r.group.Topic, r.group.Name, name)
+	g := r.group
+	return "if it can never be handled, run: " + remote.RejectCommand(g.Address, g.Topic, g.Name, name)
 }

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"hash/maphash"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -9,7 +10,7 @@ import (
 const (
 	// namingReturns is how often a record must be given back in one attempt until the log names it (SV-39).
 	namingReturns = 10
-	// delayedNameGap limits the names after a release with a delay, because an outage makes handlers release all records.
+	// delayedNameGap limits the names after a release with a delay, because an outage may affect every record.
 	delayedNameGap = time.Minute
 )
 
@@ -19,7 +20,7 @@ const keepsReturningHere = "the workers of this process have given it back ten t
 // that starts its loop again after an error has a new service each time, so this object outlives the services. A file
 // or a cluster has another count, for the workers of different connections (CL-18). A nil Returns counts nothing.
 type Returns struct {
-	due atomic.Int32 // the number of counts with isDue, so that a healthy record needs no lock
+	due atomic.Int32 // the number of counts with isDue; while it is 0, taking a record needs no lock
 
 	mu            sync.Mutex // guards everything below
 	counts        map[attemptOf]returnCount
@@ -30,6 +31,13 @@ type attemptOf struct {
 	topic, group       string
 	partition, attempt int
 	offset             int64
+	attributes         uint64 // their hash, which has the time of the send, because a new topic repeats the offsets
+}
+
+var attributesSeed = maphash.MakeSeed()
+
+func (r *Record) attemptIn(g *Group) attemptOf {
+	return attemptOf{g.Topic, g.Name, r.Partition, r.Attempt, r.Offset, maphash.String(attributesSeed, r.Attributes)}
 }
 
 type returnCount struct {
@@ -49,7 +57,7 @@ func (r *Returns) add(g *Group, d *Delivery, outcome Outcome, delay time.Duratio
 		r.counts = map[attemptOf]returnCount{}
 		r.due.Store(0)
 	}
-	key := attemptOf{g.Topic, g.Name, d.Partition, d.Attempt, d.Offset}
+	key := d.attemptIn(g)
 	c := r.counts[key]
 	if c.delivery == d.Delivery || c.isDue || c.isNamed {
 		return
@@ -71,7 +79,7 @@ func (r *Returns) takeDue(g *Group, record *Record) bool {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	key := attemptOf{g.Topic, g.Name, record.Partition, record.Attempt, record.Offset}
+	key := record.attemptIn(g)
 	if !r.counts[key].isDue {
 		return false
 	}

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
@@ -39,6 +40,14 @@ func TestReturns_CountADeliveryOnceAndOnlyInFlight(t *testing.T) {
 	for i := range int64(2 * namingReturns) {
 		assert.False(t, giveBack(&r, 0, 1, 0))
 		r.add(&Group{}, &Delivery{Record: Record{Delivery: 1 + i}, settled: true}, Release, 0)
+	}
+	assert.Zero(t, r.due.Load())
+}
+
+func TestReturns_TellTheRecordsOfANewTopicFromTheOld(t *testing.T) {
+	var r Returns
+	for i := range int64(namingReturns) {
+		r.add(&Group{}, &Delivery{Record: Record{Delivery: 1 + i, Attributes: strconv.FormatInt(i, 10)}}, Release, 0)
 	}
 	assert.Zero(t, r.due.Load())
 }

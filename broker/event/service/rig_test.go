@@ -223,6 +223,8 @@ func (m *scriptMember) Overfill(context.Context) (hadSends, someWait bool) {
 	return results[0], results[1]
 }
 
+func (m *scriptMember) IsStalled(string) bool { return false }
+
 // TakeUnlogged removes the first part if it is confirmed, even in a call that then fails.
 func (m *scriptMember) TakeUnlogged(_ context.Context, logged int) (list Unlogged, err error) {
 	m.set(func() {
