@@ -22,9 +22,11 @@ final class DroppedResults {
     private static final String HANDLER = "\\(Lio/github/eventbroker/(HeldRecord|Batch);\\)V"; // also of forEach
     private static final String FAILING_TYPE = "Throwable|Try|Either|\\w*(Future|Promise)|CompletionStage|Publisher"
             + "|Mono|Flux|Uni|Multi|Single|Maybe|Completable|Observable|Disposable";
-    // From a collection, this library or the JDK, false is no failure. But a Predicate has the user's code.
-    private static final String HARMLESS_FALSE = "(javax?/(?!util/function/)|io/github/eventbroker/\\w+\\.).*"
-            + "|.*\\.(add|put|offer|remove)\\w*\\((Ljava/\\w+/(Object|Collection|Iterable);)+\\)Z";
+    // From a collection, this library or the JDK, false is no failure. But a Predicate has the user's code, and a
+    // full queue refuses an offer.
+    private static final String HARMLESS_FALSE = "javax?/(?!util/function/|.*\\.offer).*"
+            + "|io/github/eventbroker/\\w+\\..*"
+            + "|.*\\.(add|put|remove)\\w*\\((Ljava/\\w+/(Object|Collection|Iterable);)+\\)Z";
     private static final short POP_AND_RETURN = 0x57b1;
     private static final ClassValue<AtomicBoolean> CHECKED = new ClassValue<>() {
         @Override
@@ -80,6 +82,7 @@ final class DroppedResults {
                 .map(method -> droppedCalls.getOrDefault(nameOf(method), method))
                 .filter(method -> mayReturnFailure(method, loader))
                 .map(method -> nameOf(method).replace("<init>", "new " + textOf(method.first)))
+                .map(method -> method.replace('/', '.'))
                 .distinct()
                 .toList();
     }

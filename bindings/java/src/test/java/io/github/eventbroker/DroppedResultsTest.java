@@ -8,6 +8,8 @@ import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -85,7 +87,9 @@ class DroppedResultsTest {
     void booleansAndExceptionsWarnOnce() throws Exception {
         class Handlers {
             final Predicate<HeldRecord> predicate = _ -> false;
+            final Queue<HeldRecord> queue = new ArrayBlockingQueue<>(1);
             final List<Service.Handler> all = List.of(
+                    queue::offer,
                     Shop::bill,
                     order -> Shop.bill(order),
                     order -> Shop.add(order.payload(), 12),
@@ -95,7 +99,7 @@ class DroppedResultsTest {
                     order -> new IllegalStateException("no credit for " + order.payload()));
         }
         assertEquals(
-                List.of("add", "bill", "check", "new java/lang/IllegalStateException", "ship", "test"),
+                List.of("add", "bill", "check", "new java.lang.IllegalStateException", "offer", "ship", "test"),
                 warnedOf(new Handlers().all));
     }
 
