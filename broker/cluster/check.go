@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -24,7 +23,7 @@ type Intact struct {
 	Clients int
 	Damage  remote.Damage
 	Server  string // whose copy of the pages was read; empty if that is unknown, or if there is only one copy
-	Unread  error  // why the replica could not read the stored snapshot and log; a salvage does not need them
+	Unread  error  // why the replica could not read the stored snapshot and log, or nil
 
 	Event   remote.FileMachine // nil if there is no event broker; its methods fetch pages
 	Blocks  remote.BlockReader // of Event
@@ -56,7 +55,7 @@ type check struct {
 func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use func(*Intact) error) (err error) {
 	defer pages.Catch(&err)
 	server := c.pageServer(ctx)
-	stored := c.sender.query(ctx, protocol.Query{Disk: true, Paged: true}, c.timeout, io.Discard)
+	startErr := c.sender.query(ctx, protocol.Query{Disk: true, Paged: true}, c.timeout, io.Discard)
 	s, err := c.readState(ctx)
 	if err != nil {
 		return err
@@ -64,11 +63,11 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 	s.Reader.Mode = pages.Marking
 	s.Reader.Cache = pages.NewCache(exportCache, func(name string) ([]byte, error) { return c.getPage(ctx, name) })
 	intact := &Intact{Head: s.Head(), Clients: s.Users(), Blocks: checkReader{s.Reader}}
-	if errors.Is(stored, broker.ErrDamaged) {
+	if errors.Is(startErr, broker.ErrDamaged) {
 		intact.Damage.Faults = []string{"a new replica may not start, so make a backup before any running replica " +
-			"stops; these still have the state. Cause: " + stored.Error()}
-	} else if stored != nil {
-		intact.Unread = fmt.Errorf("%w: cannot check the snapshot and the log (%s)", broker.ErrTimedOut, stored.Error())
+			"stops; these still have the state. Cause: " + startErr.Error()}
+	} else {
+		intact.Unread = startErr
 	}
 	if m := s.Paged(); m != nil {
 		c.read = begin(m.Stored())

@@ -1,7 +1,9 @@
 package transfer
 
 import (
+	"cmp"
 	"context"
+	"log/slog"
 
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/file"
@@ -31,8 +33,10 @@ func (j *job) readIntact(use func(*source) error) error {
 			}
 		}
 		return m.Check(ctx, begin, func(i *cluster.Intact) error {
-			if i.Unread != nil && j.to == (Home{}) {
-				return i.Unread
+			if i.Unread != nil { // no failure, because that would hide the damage of the pages
+				log := cmp.Or(j.options.Logger, slog.Default())
+				log.Warn("the snapshot and the log were not checked", "error", i.Unread,
+					"advice", "the replica must read both within the timeout, and needs one more consumer for that")
 			}
 			*j.damage = i.Damage
 			j.server = i.Server

@@ -14,7 +14,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/message"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
@@ -157,7 +156,7 @@ func TestCheck_FindsNothingWhileSnapshotsReplaceTheLog(t *testing.T) {
 	}
 }
 
-func TestCheck_FailsWithoutTheLog_ButASalvageWorks(t *testing.T) {
+func TestCheck_WarnsIfItCannotReadTheLog(t *testing.T) {
 	if rounds == 0 {
 		t.Skip("it runs only with EVENTBROKER_ROUNDS, because the replica keeps trying for 20 seconds")
 	}
@@ -166,10 +165,10 @@ func TestCheck_FailsWithoutTheLog_ButASalvageWorks(t *testing.T) {
 	config := s.stream("EB_orders").CachedInfo().Config
 	config.MaxConsumers = 1 // which the replica has
 	must(s.js.UpdateStream(t.Context(), config))
-	o := Options{Timeout: testTimeout}
-	_, err := Check(t.Context(), s.home.URL+"/orders", o)
-	require.ErrorIs(t, err, broker.ErrTimedOut)
-	assert.ErrorContains(t, err, "maximum consumers")
+	var logged strings.Builder
+	o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&logged, nil))}
+	assert.Empty(t, must(Check(t.Context(), s.home.URL+"/orders", o)).Faults)
+	assert.Regexp(t, "the snapshot and the log were not checked.*maximum consumers", logged.String())
 	target, _ := startReplica(t, s.servers, "new")
 	assert.EqualValues(t, 1, must(Salvage(t.Context(), s.home.URL+"/orders", target, Changes{}, o)).Message.Records)
 }

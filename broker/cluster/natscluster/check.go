@@ -1,7 +1,7 @@
 package natscluster
 
-// Replicas read pages only from the leader of the stream, so a check covers one copy. A client may not ask JetStream
-// for that leader, and asks a replica instead.
+// A client may not ask JetStream anything, so a replica does these parts of a check. It reads only from the leaders of
+// the streams, so a check covers one copy.
 
 import (
 	"bytes"

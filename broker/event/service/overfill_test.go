@@ -174,6 +174,10 @@ func TestOverfill_KeepsTheBackPressureOfADrain(t *testing.T) {
 		pass(lateOverfillDelay)
 		assert.Len(t, r.m.made("overfill"), 1, "its own topic")
 		assert.Zero(t, served.rounds.Load())
+
+		r.m.fails("backlog", errOutage)
+		pass(time.Minute)
+		assert.Len(t, r.m.made("overfill"), 1, "an outage is no lack of room")
 	})
 }
 

@@ -127,7 +127,7 @@ func (s *Survey) AddFixedQueue(q *Queue) {
 // sample. A cluster must not call it, because the replicas of a level must find the same sparse pages.
 func (s *Survey) Measure(samples int64) {
 	s.shares = slices.DeleteFunc(s.shares, func(h *share) bool {
-		// A block ends with the item that completes it. So that item has two thirds of a long block, and decides alone.
+		// A block ends as soon as it is full. So at least two thirds of a long block are its last item.
 		isLong := h.Size >= 3*s.blockSize
 		if isLong && !h.isNeeded(h.count-1) {
 			s.Add(h.Block, -h.needed, false)

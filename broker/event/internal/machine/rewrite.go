@@ -57,7 +57,7 @@ func (m *fileMachine) plan(level codec.Level, to remote.BlockWriter) *block.Plan
 	}
 	state := int64(m.loadedSize)
 	s.Measure(max(readBlocks, readStates*state/blockSize))
-	sparse, _ := s.SparsePages()
+	sparse, _ := s.SparsePages() // the first verdict holds, because two samples count the unseen waste twice
 	pages := 0
 	for left := readStates * state; left > 0 && pages < len(sparse); pages++ {
 		left -= sparse[pages].Size
