@@ -95,7 +95,7 @@ func (s storedCluster) requireRescue(cause string, messages int) {
 	assert.Equal(s.t, report.Message, must(Backup(s.t.Context(), s.home, newFile(s.t).Path, o)).Message)
 }
 
-func TestCheck_FindsALogWithoutItsBeginning(t *testing.T) {
+func TestCluster_CheckFindsALogWithoutItsBeginning(t *testing.T) {
 	s := newStoredCluster(t, servers(t, 1), 0)
 	must(s.Publish("m", "a"))
 	require.Empty(t, s.check().Faults)
@@ -103,7 +103,7 @@ func TestCheck_FindsALogWithoutItsBeginning(t *testing.T) {
 	s.requireRescue("stream EB_orders lacks entry 1$", 1)
 }
 
-func TestCheck_FindsADamagedEntryAfterTheSnapshot(t *testing.T) {
+func TestCluster_CheckFindsADamagedEntryAfterTheSnapshot(t *testing.T) {
 	s, _ := longSnapshot(t)
 	must(s.Publish("m", "damaged"))
 	must(s.Publish("m", "intact")) // a server cuts a damaged end off
@@ -111,13 +111,13 @@ func TestCheck_FindsADamagedEntryAfterTheSnapshot(t *testing.T) {
 	s.requireRescue(`stream EB_orders lacks entry \d+$`, 3)
 }
 
-func TestCheck_FindsADamagedMiddleChunk(t *testing.T) {
+func TestCluster_CheckFindsADamagedMiddleChunk(t *testing.T) {
 	s, _ := longSnapshot(t)
 	s.flipBit("EBS_orders", "middle")
 	s.requireRescue(`snapshot through entry \d+ in stream EBS_orders`, 1)
 }
 
-func TestCheck_FindsAChunkThatTheServerHasDropped(t *testing.T) {
+func TestCluster_CheckFindsAChunkThatTheServerHasDropped(t *testing.T) {
 	s, index := longSnapshot(t)
 	var snapshots []struct {
 		Subject string
@@ -129,13 +129,13 @@ func TestCheck_FindsAChunkThatTheServerHasDropped(t *testing.T) {
 	s.requireRescue("chunks are missing or altered", 1)
 }
 
-func TestCheck_IgnoresAMissingEntryBeforeTheSnapshot(t *testing.T) {
+func TestCluster_CheckIgnoresAMissingEntryBeforeTheSnapshot(t *testing.T) {
 	s, _ := longSnapshot(t)
 	require.NoError(t, s.stream("EB_orders").Purge(t.Context(), jetstream.WithPurgeSequence(2)))
 	assert.Empty(t, s.check().Faults)
 }
 
-func TestCheck_FindsNothingWhileSnapshotsReplaceTheLog(t *testing.T) {
+func TestCluster_CheckFindsNothingWhileSnapshotsReplaceTheLog(t *testing.T) {
 	s := newStoredCluster(t, servers(t, 1), 2000)
 	ctx, stop := context.WithCancel(t.Context())
 	var sender sync.WaitGroup
@@ -156,7 +156,7 @@ func TestCheck_FindsNothingWhileSnapshotsReplaceTheLog(t *testing.T) {
 	}
 }
 
-func TestCheck_WarnsIfItCannotReadTheLog(t *testing.T) {
+func TestCluster_CheckWarnsIfItCannotReadTheLog(t *testing.T) {
 	if rounds == 0 {
 		t.Skip("it runs only with EVENTBROKER_ROUNDS, because the replica keeps trying for 20 seconds")
 	}
