@@ -8,7 +8,13 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
-// An overfillable is a Broker as a [service.Overfillable].
+var _ service.OverfillingMember = (*serviceMember)(nil)
+
+func (m *serviceMember) Overfill(ctx context.Context) (hadSends, someWait bool) {
+	return overfillable{m.broker}.Overfill(ctx)
+}
+
+// An overfillable is a Broker as a [service.FullBroker].
 type overfillable struct{ *Broker }
 
 func (b overfillable) Overfill(ctx context.Context) (hadSends, someWait bool) {

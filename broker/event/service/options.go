@@ -44,9 +44,7 @@ type Options struct {
 	// Identify returns the key and the id in the attributes of a record. It may be nil.
 	Identify func(attributes string) (key, id string)
 
-	// These belong to the broker, and may be nil.
-	Overfillable Overfillable
-	Returns      *Returns
+	Returns *Returns // belongs to the broker, and may be nil
 
 	Prefetch int // the most records that are taken ahead (SV-23); it needs a [PrefetchingMember]
 

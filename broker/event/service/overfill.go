@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
-	"slices"
+	"maps"
 	"sync"
 	"time"
 )
@@ -30,14 +30,17 @@ const (
 const overfillAdvice = "the broker is far beyond its max_bytes, or does not answer; if a handler waits, start the " +
 	"workers of the next topic, or kill this process, which costs no attempt"
 
-// An Overfillable is a broker that can publish records that have no room. Equal values are the same broker.
+// An Overfillable is a broker that can publish records that have no room.
 type Overfillable interface {
 	// Overfill publishes the process's sends that wait for room. It reports whether there may have been any, and
 	// whether some are left. If no send has had to wait since the last round, it makes no call.
 	Overfill(ctx context.Context) (hadSends, someWait bool)
-	// IsStalled reports whether the workers of the topic will make no room: a group that has records has no member or
-	// is paused, or no group has records.
-	IsStalled(topic string) bool
+}
+
+// An OverfillingMember is a [Member] whose broker is an [Overfillable].
+type OverfillingMember interface {
+	Member
+	Overfillable
 }
 
 // An overfiller makes the rounds of one service.
@@ -48,17 +51,17 @@ type overfiller struct {
 	warning sync.Once
 
 	// The state's lock guards these.
-	brokers []Overfillable // the service's own broker, and the brokers of its runs
-	lateAt  time.Duration  // when a stop begins to overfill the other brokers, by state.now
-	stops   int            // calls that wait for the end of the service, perhaps after another has given up
+	brokers map[any]Overfillable // by Group.Broker: the service's own broker, and the brokers of its runs
+	lateAt  time.Duration        // when a stop begins to overfill the other brokers, by state.now
+	stops   int                  // calls that wait for the end of the service, perhaps after another has given up
 	running job
 	rounds  int // in progress; a stop waits for them, because a send after the stop must not exceed the limits
 }
 
-// add makes a later stop overfill the broker, unless that is nil. The caller holds the lock.
-func (o *overfiller) add(b Overfillable) {
-	if b != nil && !slices.Contains(o.brokers, b) {
-		o.brokers = append(o.brokers, b)
+// add makes a later stop overfill the broker of this member. The caller holds the lock.
+func (o *overfiller) add(member Member, group Group) {
+	if m, overfills := member.(OverfillingMember); overfills {
+		o.brokers[group.Broker] = m
 	}
 }
 
@@ -68,9 +71,10 @@ func (o *overfiller) start() {
 	o.state.request(&o.running, func() {
 		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()
-		var brokers []Overfillable
-		var delay time.Duration
-		o.state.locked(func() { brokers, delay = o.brokers, max(o.lateAt-o.state.now(), longOverfillPause) })
+		o.state.mu.Lock()
+		brokers := maps.Clone(o.brokers)
+		delay := max(o.lateAt-o.state.now(), longOverfillPause)
+		o.state.mu.Unlock()
 		for _, b := range brokers { // side by side, because a cluster may not answer
 			go o.makeRounds(ctx, b)
 		}
@@ -105,16 +109,16 @@ func (o *overfiller) followDrain(ctx context.Context, member Member, last Backlo
 
 // overfillLate makes rounds for a second in the brokers with a stalled topic, apart from these brokers. In a stop, the
 // other waiting sends get one round. In a drain, only those to its own topic do, for which a handler waits for itself.
-func (o *overfiller) overfillLate(ctx context.Context, except []Overfillable) {
+func (o *overfiller) overfillLate(ctx context.Context, except map[any]Overfillable) {
 	for w := range listRoomWaits() {
 		go func() {
 			ctx, cancel := context.WithTimeout(ctx, time.Second)
 			defer cancel()
 			switch {
-			case slices.Contains(except, w.Broker):
+			case except[w.Broker] != nil:
 			case w.Broker.IsStalled(w.Topic):
 				o.makeRounds(ctx, w.Broker)
-			case o.state.isStopping() || w == RoomWait{o.limits.options.Overfillable, o.group.Topic}:
+			case o.state.isStopping() || (w.Broker == o.group.Broker && w.Topic == o.group.Topic):
 				o.makeRound(ctx, w.Broker)
 			}
 		}()

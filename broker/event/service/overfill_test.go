@@ -106,7 +106,7 @@ func (b *fullBroker) Overfill(context.Context) (hadSends, someWait bool) {
 func (b *fullBroker) IsStalled(string) bool { return b.isStalled }
 
 // addSend lists a send that waits until the test ends.
-func addSend(t *testing.T, b Overfillable, topic string) {
+func addSend(t *testing.T, b FullBroker, topic string) {
 	done := make(chan struct{})
 	t.Cleanup(func() { close(done) })
 	RoomWait{b, topic}.Add(done)
@@ -133,7 +133,7 @@ func TestOverfill_ReachesOtherBrokersLate(t *testing.T) {
 		served := newFullBroker(t, false, "u")
 		stalled := newFullBroker(t, true, "u")
 		ofRun := newFullBroker(t, true, "u")
-		r.overfiller.add(ofRun)
+		r.overfiller.brokers[ofRun] = ofRun
 		r.begin()
 		stopFor := func(limit time.Duration) {
 			ctx, cancel := context.WithTimeout(t.Context(), limit)

@@ -251,7 +251,6 @@ func newRig(t *testing.T, o Options, group Group) rig {
 	}
 	o.SetDefaults()
 	group.Broker = cmp.Or[any](group.Broker, m)
-	o.Overfillable = m
 	r := rig{New(m, group, o), t, m}
 	// The service's ticker keeps the bubble from noticing a deadlock.
 	watchdog := time.AfterFunc(24*time.Hour, func() { panic(t.Name() + " hangs") })

@@ -7,8 +7,16 @@ import (
 
 // A RoomWait names a topic in which a send waits for room.
 type RoomWait struct {
-	Broker Overfillable
+	Broker FullBroker // equal to the Group.Broker of its services
 	Topic  string
+}
+
+// A FullBroker is a broker in which a send waits for room.
+type FullBroker interface {
+	Overfillable
+	// IsStalled reports whether the workers of the topic will make no room: a group that has records has no member or
+	// is paused, or no group has records.
+	IsStalled(topic string) bool
 }
 
 // roomWaits has the waiting sends of the process: the channel that is closed at the end of the wait => RoomWait.

@@ -55,7 +55,7 @@ func NewRun(services []*Service, caller Caller) (*Run, error) {
 	for _, s := range services { // a handler may send to the broker of another service
 		s.state.locked(func() {
 			for _, other := range services {
-				s.overfiller.add(other.options.Overfillable)
+				s.overfiller.add(other.member, other.group)
 			}
 		})
 	}

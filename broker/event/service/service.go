@@ -33,7 +33,7 @@ import (
 
 // A Group identifies a group in this process.
 type Group struct {
-	Broker      any // a pointer
+	Broker      any // equal for the same broker in memory, or the same connection
 	Topic, Name string
 	Home        string // "file" or "cluster" if the broker is a connection
 	HomeID      uint64 // the same for all connections to this file or cluster; 0 in memory
@@ -82,8 +82,8 @@ func New(member Member, group Group, options Options) *Service {
 	s.limits = newLimits(st, member, &s.options, s.settler, s.reporter)
 	s.prefetcher = newPrefetcher(st, member, &s.options, s.settler, group.Home)
 	s.batches = batches{state: st, held: map[int64][]*Delivery{}}
-	s.overfiller = overfiller{state: st, limits: s.limits, group: group}
-	s.overfiller.add(options.Overfillable)
+	s.overfiller = overfiller{state: st, limits: s.limits, group: group, brokers: map[any]Overfillable{}}
+	s.overfiller.add(member, group)
 	s.outages = outageLog{state: st, member: member, group: group}
 	s.unlogged = unloggedList{state: st, member: member, reporter: s.reporter}
 	s.lateSettlements = LateSettlements{group: Group{Topic: group.Topic, Name: group.Name}}
