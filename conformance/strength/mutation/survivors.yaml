@@ -319,6 +319,7 @@ broker/event/internal/core:
     idState.hasSuccessor: {survivors: 3, why: "gap: a record without an id, a delayed successor, and a damaged block"}
     blockSet.add: {survivors: 1, why: "only the keys of the map count"}
     Replicated.WithoutLimits: {survivors: 3, why: "any other first count will do; gap: the end of its own call"}
+    Replicated.Survey: {survivors: 10, why: "32 is tuning; gap: the count of records that decides when ids are rewritten, and the blocks of a log"}
     topicState.quarantineError: {survivors: 1, why: "gap: the home that the error names"}
     topicState.countQueued: {survivors: 9, why: "gap: an empty partition, a replay, and windows with more than 10,000 entries"}
     groupList.countInWindows: {survivors: 2, why: "only the keys of the map count; gap: held-back records in blocks"}
