@@ -198,13 +198,7 @@ func TestExport_ForAnOlderClientLeavesOutTheCrashesOfRecords(t *testing.T) {
 
 func TestCheck_ForAnOlderClientAfterARewriteOfIDs(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		b := q.newBacklogger(1<<30, 10)
-		b.options = func(n int) event.SendOptions { return event.SendOptions{ID: fmt.Sprint(n)} }
-		must(b.SetIDWindow("t", time.Minute))
-		b.send(20_000)
-		b.work(failEvery(2500))
-		time.Sleep(2 * time.Minute)
-		b.requireSettled()
+		q.rewriteIDs()
 		wanted := must(countByCheck(q.world, func() {}))
 		clientLevel = remote.RewriteLevel - 1
 		defer func() { clientLevel = codec.Latest }()

@@ -251,15 +251,21 @@ func TestRewrite_CancelledDelayedRecords(t *testing.T) {
 	})
 }
 
+// rewriteIDs leaves a few failing records among many settled ones, and waits until their ids are rewritten.
+func (q *quota) rewriteIDs() *backlogger {
+	b := q.newBacklogger(1<<30, 10)
+	b.options = func(n int) event.SendOptions { return event.SendOptions{ID: fmt.Sprint(n)} }
+	must(b.SetIDWindow("t", time.Minute))
+	b.send(20_000)
+	b.work(failEvery(2500))
+	time.Sleep(2 * time.Minute)
+	b.requireSettled()
+	return b
+}
+
 func TestRewrite_IDsBehindAFailingRecord(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		b := q.newBacklogger(1<<30, 10)
-		b.options = func(n int) event.SendOptions { return event.SendOptions{ID: fmt.Sprint(n)} }
-		must(b.SetIDWindow("t", time.Minute))
-		b.send(20_000)
-		b.work(failEvery(2500))
-		time.Sleep(2 * time.Minute)
-		b.requireSettled()
+		b := q.rewriteIDs()
 		assert.True(t, must(b.SendWithReceipt(t.Context(), "t", "", b.options(2500))).Duplicate)
 		assert.False(t, must(b.SendWithReceipt(t.Context(), "t", "", b.options(2501))).Duplicate)
 	})

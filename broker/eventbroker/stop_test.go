@@ -30,41 +30,33 @@ func TestStop_OfAFullPipeline(t *testing.T) {
 
 func TestCluster_StopOfAFullPipeline(t *testing.T) { checkStops(t, startCluster(t)+"/shop") }
 
-// checkStops stops billing while all its workers wait for room in a topic that nobody serves. With
-// EVENTBROKER_ROUNDS, it does so 100 times for each round.
+// checkStops stops billing while all its workers wait for room in a topic that has no workers.
 func checkStops(t *testing.T, address string) {
-	const workers = 4
-	b := open(t, address, eventbroker.Options{Capacity: workers})
+	b := open(t, address, pipelineOptions)
 	sender := b
 	if b.Home() != "memory" {
 		sender = open(t, address, eventbroker.Options{})
 	}
-	must(b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
-	must(b.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
-	must(b.SendMany(t.Context(), "mails", make([]event.ProducerRecord, workers), event.SendManyOptions{}))
-	rounds, _ := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
-	for stop := range max(100*rounds, 3) {
-		must(b.SendMany(t.Context(), "orders", make([]event.ProducerRecord, workers), event.SendManyOptions{}))
-		began := make(chan struct{}, workers)
-		billing := must(b.Serve("orders", "billing", func(ctx context.Context, r *event.HeldRecord) error {
-			began <- struct{}{}
+	p := newPipeline(t, b, b)
+	for stop := range countStops(3) {
+		p.start(t, func(ctx context.Context, r *event.HeldRecord) error {
 			through := []*event.Broker{b, sender}[r.Offset%2]
 			id := strconv.FormatInt(r.Offset, 10)
 			_, err := through.Send(ctx, "mails", "", event.SendOptions{ID: id, Timeout: event.Forever})
 			return err
-		}, event.ServeOptions{Workers: workers, MaxAttempts: 1}))
-		for range workers {
-			<-began
-		}
-		require.Empty(t, billing.Stop(t.Context()))
-		group := must(b.Inspect("orders")).Groups[0]
-		require.Zero(t, group.Lag)
-		require.Zero(t, group.Failed)
-		require.Equal(t, (stop+2)*workers, must(b.Inspect("mails")).Groups[0].Lag)
+		})
+		require.Empty(t, p.billing.Stop(t.Context()))
+		p.checkBilled(t, stop+1)
 	}
 }
 
-// A pipeline has a service whose workers all wait for room in the topic mails of another broker.
+// countStops returns 100 for each of the EVENTBROKER_ROUNDS, and at least the given number.
+func countStops(least int) int {
+	rounds, _ := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
+	return max(100*rounds, least)
+}
+
+// A pipeline has a service whose workers all wait for room in the topic mails.
 type pipeline struct {
 	orders, mails *event.Broker
 	billing       *event.Service
@@ -72,22 +64,36 @@ type pipeline struct {
 
 const pipelineWorkers = 4
 
+var pipelineOptions = eventbroker.Options{Capacity: pipelineWorkers}
+
 func openPipeline(t *testing.T, orders, mails string) *pipeline {
-	o := eventbroker.Options{Capacity: pipelineWorkers}
-	p := &pipeline{orders: open(t, orders, o), mails: open(t, mails, o)}
-	must(p.orders.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
-	must(p.mails.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
-	must(p.mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
-	return p
+	return newPipeline(t, open(t, orders, pipelineOptions), open(t, mails, pipelineOptions))
 }
 
-// start starts billing, whose handlers send a batch if isBatch is true.
-func (p *pipeline) start(t *testing.T, isBatch bool) {
+func newPipeline(t *testing.T, orders, mails *event.Broker) *pipeline {
+	must(orders.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
+	must(mails.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
+	must(mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
+	return &pipeline{orders: orders, mails: mails}
+}
+
+// start starts billing, and returns when each worker has begun the handler.
+func (p *pipeline) start(t *testing.T, handler func(context.Context, *event.HeldRecord) error) {
 	orders := make([]event.ProducerRecord, pipelineWorkers)
 	must(p.orders.SendMany(t.Context(), "orders", orders, event.SendManyOptions{}))
 	began := make(chan struct{}, pipelineWorkers)
-	p.billing = must(p.orders.Serve("orders", "billing", func(context.Context, *event.HeldRecord) (err error) {
+	p.billing = must(p.orders.Serve("orders", "billing", func(ctx context.Context, r *event.HeldRecord) error {
 		began <- struct{}{}
+		return handler(ctx, r)
+	}, event.ServeOptions{Workers: pipelineWorkers, MaxAttempts: 1}))
+	for range pipelineWorkers {
+		<-began
+	}
+}
+
+// startSending starts billing with handlers that send a record or a batch. Cancelling a handler does not end its send.
+func (p *pipeline) startSending(t *testing.T, isBatch bool) {
+	p.start(t, func(context.Context, *event.HeldRecord) (err error) {
 		if isBatch {
 			o := event.SendManyOptions{Timeout: event.Forever}
 			_, err = p.mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, 1), o)
@@ -95,10 +101,7 @@ func (p *pipeline) start(t *testing.T, isBatch bool) {
 			_, err = p.mails.Send(t.Context(), "mails", "", event.SendOptions{Timeout: event.Forever})
 		}
 		return err
-	}, event.ServeOptions{Workers: pipelineWorkers, MaxAttempts: 1}))
-	for range pipelineWorkers {
-		<-began
-	}
+	})
 }
 
 // checkBilled checks that all records of these starts have reached mails, and that no attempt has failed.
@@ -122,14 +125,13 @@ func TestCluster_RunOverTwoBrokersOfAFullPipeline(t *testing.T) {
 	checkRuns(t, openPipeline(t, filepath.Join(t.TempDir(), "shop.db"), startCluster(t)+"/shop"))
 }
 
-// checkRuns ends runs that have a service of each broker, as often as checkStops.
+// checkRuns ends runs that have a service of each broker.
 func checkRuns(t *testing.T, p *pipeline) {
 	must(p.mails.Create("others", 1))
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
-	rounds, _ := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
-	for i := range max(100*rounds, 2) {
-		p.start(t, i%2 == 0)
+	for i := range countStops(2) {
+		p.startSending(t, i%2 == 0)
 		idle := must(p.mails.Serve("others", "g", func(context.Context, *event.HeldRecord) error { return nil },
 			event.ServeOptions{}))
 		require.NoError(t, event.Run(ended, p.billing, idle))
@@ -143,12 +145,12 @@ func TestStop_EndsIfAHandlerWaitsInAnotherBroker(t *testing.T) {
 		t.Skip("takes ten seconds")
 	}
 	p := openPipeline(t, "memory:", filepath.Join(t.TempDir(), "mails.db"))
-	p.start(t, false)
+	p.startSending(t, false)
 	require.Empty(t, p.billing.Drain(t.Context()))
 	p.checkBilled(t, 1)
 
 	p = openPipeline(t, "memory:", "memory:")
-	p.start(t, true)
+	p.startSending(t, true)
 	require.NoError(t, p.orders.Close())
 	require.NoError(t, p.billing.Close())
 	assert.Equal(t, 2*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Lag)
