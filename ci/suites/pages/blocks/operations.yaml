@@ -1,10 +1,5 @@
 # How to test the blocks of the pages for operators. ../entry_test.go explains the keys.
 
-broker/docs/page.md:
-  - starts: page, err := web.NewHandler
-    wrap: page.go
-    prints: 200 text/html; charset=utf-8
-
 broker/docs/cluster.md:
   - starts: // needs
     wrap: connect.go
@@ -23,3 +18,6 @@ broker/docs/cluster-operations.md:
 broker/docs/command.md:
   - starts: 4 problems
     source: broker/cmd/eventbroker/testdata/status.txt
+  - starts: page, err := web.NewHandler
+    wrap: page.go
+    prints: 200 text/html; charset=utf-8
