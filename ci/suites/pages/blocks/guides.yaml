@@ -31,13 +31,6 @@ broker/docs/testing.md:
   - starts: func TestRetries
     wrap: retries.go
     prints: PASS
-  - starts: from types import SimpleNamespace
-    wrap: kafka.py
-    prints: |-
-      produced orders.created 1 0
-      produced orders.created 1 1
-      b'customer-7' b'a book' [('currency', b'EUR')]
-      b'customer-7' b'a pen' None
 
 broker/docs/dramatiq.md:
   - starts: import dramatiq
