@@ -1,16 +1,15 @@
 """A plugin of pytest that gives dramatiq's own tests our broker, in each home.
 
-dramatiq_suite in ci/lib/python.sh fetches and runs them. Tests without a broker are left out, and
-so are those that broker/docs/dramatiq.md names.
+dramatiq_suite in ci/lib/python.sh fetches the source package, and runs its tests for the stub and
+for Redis. That package lacks the tests of the folder middleware. Tests without a broker are left
+out, and so are those that do not apply. test_dramatiq_command.py tests dramatiq's command.
 """
 
 from __future__ import annotations
 
-import re
 import sys
 import time
 from contextlib import closing, contextmanager
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from unittest.mock import MagicMock
 
@@ -24,6 +23,7 @@ from eventbroker.dramatiq import Broker
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+    from pathlib import Path
 
 # The tests import these clients. Mocks cannot connect to a server.
 sys.modules.update(dict.fromkeys(["pika", "pika.exceptions", "redis"], MagicMock()))
@@ -33,8 +33,28 @@ __all__ = ["RABBITMQ_CREDENTIALS", "skip_in_ci", "skip_on_pypy", "skip_on_window
 RABBITMQ_CREDENTIALS = None
 skip_in_ci = skip_on_pypy = skip_on_windows = pytest.mark.skipif(condition=False, reason="")
 
-PAGE = Path(__file__).parents[3] / "broker/docs/dramatiq.md"
 OTHER_BROKERS = ("test_cli.py", "test_pidfile.py", "test_rabbitmq.py", "test_watch.py")
+
+# The endings of the names of tests that do not apply.
+NOT_APPLICABLE = (
+    # These use the stub's own queues.
+    "test_actors_can_be_sent_messages",
+    "eta_and_logs_warning",
+    "none_eta",
+    "can_be_flushed",
+    "respects_prefetch",
+    # This expects an error for sending to an undeclared queue, which Redis allows, too.
+    "messages_on_undeclared_queues",
+    # These use Redis's keys or scripts.
+    "can_be_requeued",
+    "be_dead_lettered",
+    "are_cleaned_up",
+    "redis_messages_belonging_to_missing_actors_are_rejected",
+    "messages_on_shutdown",
+    "on_connection_error",
+    "on_missing_id",
+    "race_condition",
+)
 
 
 def pytest_ignore_collect(collection_path: Path) -> bool:
@@ -42,11 +62,10 @@ def pytest_ignore_collect(collection_path: Path) -> bool:
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
-    endings = tuple(re.findall(r"`…(\w+)`", PAGE.read_text(encoding="utf-8")))
     left_out = [
         item
         for item in items
-        if "stub_broker" not in item.fixturenames or item.originalname.endswith(endings)
+        if "stub_broker" not in item.fixturenames or item.originalname.endswith(NOT_APPLICABLE)
     ]
     items[:] = [item for item in items if item not in left_out]
     config.hook.pytest_deselected(items=left_out)
