@@ -11,6 +11,9 @@ broker/docs/tutorial.md:
 
 # ../recipe_test.go also runs the recipes under the faults that they must survive.
 broker/docs/recipes.md:
+  - starts: from eventbroker
+    stop: ready
+    prints: ready
   - starts: import sqlite3
     prints: sent a book
   - starts: from eventbroker
@@ -27,9 +30,6 @@ broker/docs/recipes.md:
       a newsletter
   - starts: from django
     skip: it needs Django and PostgreSQL, so bindings/python/tests/django_worker.py runs it
-  - starts: from eventbroker
-    stop: ready
-    prints: ready
   - starts: "[Service]"
     skip: the tests have no systemd; after a change, run systemd-analyze verify on it
   - starts: docker run
