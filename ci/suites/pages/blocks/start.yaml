@@ -14,6 +14,10 @@ broker/docs/recipes.md:
   - starts: from eventbroker
     stop: ready
     prints: ready
+  - starts: "[Service]"
+    skip: the tests have no systemd; after a change, run systemd-analyze verify on it
+  - starts: docker run
+    skip: the tests have no Docker engine, so this command has never run
   - starts: import sqlite3
     prints: sent a book
   - starts: from eventbroker
@@ -30,7 +34,3 @@ broker/docs/recipes.md:
       a newsletter
   - starts: from django
     skip: it needs Django and PostgreSQL, so bindings/python/tests/django_worker.py runs it
-  - starts: "[Service]"
-    skip: the tests have no systemd; after a change, run systemd-analyze verify on it
-  - starts: docker run
-    skip: the tests have no Docker engine, so this command has never run
