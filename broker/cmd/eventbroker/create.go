@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -241,7 +240,7 @@ func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) e
 		a.report(c.result, "%s", c.text())
 	}
 	// The warnings also hold after a failure, because the groups before the failed one stay.
-	for _, warning := range slices.Backward(c.warnings) {
+	for _, warning := range c.warnings {
 		a.warn("%s", warning)
 	}
 	return err

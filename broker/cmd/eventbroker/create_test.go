@@ -17,6 +17,13 @@ func TestCreate_LikeAt(t *testing.T) {
 	checkCreateLikeAt(t, filepath.Join(t.TempDir(), "shop.db"), 0)
 }
 
+func TestCreate_WarnsInTheOrderOfTheGroups(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "shop.db")
+	ok(t, "create", path, "orders", "billing", "--like-at")
+	assert.Regexp(t, `(?s)audit is ordered by partition.*mail is ordered by partition`,
+		run(t, "create", path, "orders", "audit", "mail").err)
+}
+
 func checkCreateLikeAt(t *testing.T, address string, maxBytes int64) {
 	ok(t, "create", address, "orders.v1", "billing", "--like-at", "--retain", "1d")
 	assert.Contains(t, run(t, "create", address, "orders.v1", "audit").err, "audit is ordered by partition, unlike")

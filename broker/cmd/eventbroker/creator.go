@@ -18,7 +18,7 @@ type creator struct {
 
 	result   map[string]any // for --json
 	lines    []string       // the same for people
-	warnings []string       // they follow the result, the last one first
+	warnings []string       // they follow the result
 }
 
 // A creation says whether create has made a topic or a group, or has found it.
