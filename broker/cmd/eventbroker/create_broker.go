@@ -22,7 +22,8 @@ func (a *app) openForCreate(
 	if !f.newBroker && !f.likeAt {
 		b, err := a.open(ctx, h)
 		if errors.Is(err, errNoBroker) || (errors.Is(err, broker.ErrInvalidArgument) && h.isMissing()) {
-			err = fmt.Errorf("%w\nTo create a broker, add --like-at, or add --new-broker for the old defaults", err)
+			err = fmt.Errorf("%w\nTo create the broker, add --like-at. "+
+				`If your programs use "open" or "connect", add --new-broker instead`, err)
 		}
 		return b, err
 	}

@@ -142,6 +142,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"create DB orders good b/ad":                        "b/ad",
 		"create DB orders mail --order time":                "--order must be",
 		"create DB orders --capacity 5":                     "needs --new-broker",
+		"create DB.typo orders billing":                     "To create the broker, add --like-at.",
 		"create DB.typo orders --partitions 1":              "add --new-broker",
 		"create DB.typo orders --partitions 0 --new-broker": "partitions",
 		"delayed DB orders --after 17":                      "must look like",
