@@ -44,7 +44,7 @@ func (s *salvage) readHeader() error {
 	case headers[0].ID == 0:
 		return hopelessError(s.store.path)
 	case len(headers) == 1:
-		s.fault("one of the two copies of the header is damaged; the next program that opens the file mends that")
+		s.fault("one of the two copies of the header is damaged; the next program that opens the file repairs it")
 	}
 	s.header = headers[0]
 	return nil

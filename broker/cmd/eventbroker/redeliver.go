@@ -26,7 +26,7 @@ func (a *app) redeliverCommand() *cobra.Command {
 		Use:   "redeliver BROKER TOPIC GROUP [NUMBER...]",
 		Short: "deliver dead letters again",
 		Long: `redeliver delivers dead letters to their group again, before other records and with
-fresh attempts. Mend the cause first. Later records of their keys may be handled
+fresh attempts. Fix the cause first. Later records of their keys may be handled
 already. Dead letters that arrive meanwhile stay. After an interruption, run it again
 for the rest.
 

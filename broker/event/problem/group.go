@@ -49,7 +49,7 @@ func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 			Kind:    base.ProblemDeadLetters,
 			Records: g.DeadLetters,
 			Text:    fmt.Sprintf("The group has %s.", figure.Count(g.DeadLetters, "dead letter")),
-			Advice:  "Mend the cause, and then redeliver them. Or discard them.",
+			Advice:  "Fix the cause, and then redeliver them. Or discard them.",
 		})
 	}
 	for _, p := range found {
@@ -140,7 +140,7 @@ func (f *finder) windowFull(t *topic, g *base.GroupStatus) base.Problem {
 		Text: fmt.Sprintf("Records of all keys wait in %s, because too many earlier records are not settled. "+
 			"The group is retrying %s.", figure.Count(g.FullWindows, "partition"), figure.Count(g.Retrying, "record")),
 		Reason: g.Reason,
-		Advice: limit + " Mend the cause; " + f.callOrCommand("retry_now", "retry") +
+		Advice: limit + " Fix the cause; " + f.callOrCommand("retry_now", "retry") +
 			" then ends the back-offs. A shorter retry_for makes records dead letters sooner.",
 	}
 }
@@ -285,16 +285,16 @@ func failingAdvice(t *topic, g *base.GroupStatus, failing []base.PendingRecord) 
 	case g.DeadLetters >= t.Capacity:
 		return "The dead letters of its partition may be full, so that it cannot become one. Redeliver or discard them."
 	case len(failing) > 0 && strings.HasSuffix(failing[0].Reason, "of its handlers still run"): // SV-29
-		return "Its service skips most of its attempts while three handlers hang. Mend the cause, and then reject " +
+		return "Its service skips most of its attempts while three handlers hang. Fix the cause, and then reject " +
 			"and redeliver the record."
 	// A poison record soon stands out, but in an outage the first record is as healthy as the others. Their reasons
 	// cannot tell the two apart, because a reason may name its record, or be the same for every failure.
 	case len(failing) > 1 && 2*failures(failing[1]) > failures(failing[0]):
 		return "This record may be healthy, because others fail about as often. Look for a common cause, such as an " +
-			"outage, and retry the group when it is mended. Use reject only for a record that is itself at fault, " +
+			"outage, and retry the group when it is fixed. Use reject only for a record that is itself at fault, " +
 			"because later records then overtake it."
 	}
-	return "Mend the cause. If the record itself is at fault, reject makes it a dead letter. " +
+	return "Fix the cause. If the record itself is at fault, reject makes it a dead letter. " +
 		"Otherwise that happens when its service's retry_for or max_attempts is used up."
 }
 

@@ -50,7 +50,7 @@ func TestCheck_Failure(t *testing.T) {
 
 	picture, err := os.ReadFile(filepath.Join(folder, "event-generated-careless.html"))
 	require.NoError(t, err)
-	assert.Contains(t, string(picture), "<h1>1 of 1 judged case failed")
+	assert.Contains(t, string(picture), "<h1>1 of 1 case failed")
 	code, again, _ := conform(t, "check", "--history="+filepath.Join(folder, "event-generated-careless.json"))
 	assert.Equal(t, runner.ExitFailed, code)
 	assert.Regexp(t, `^FAIL  `, again)

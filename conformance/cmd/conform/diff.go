@@ -12,14 +12,14 @@ import (
 const diffLong = `Compare two reports that run or check wrote with --json. The old one may also be
 from run --write-baseline. Results belong together if they have the same case
 and the same surface name. While the list of known failures has a case as flaky,
-the case is neither newly failing nor mended.
+the case is neither newly failing nor fixed.
 
   newly failing   fails now, and did not fail before or is new; or returned a
                   wrong result before, and crashes or times out now; or failed
                   only an extension before, and fails the core now
-  mended          failed before, and passes now
-  gone            was judged before, but now it is missing, does not apply or
-                  has no result
+  fixed           failed before, and passes now; its kind in JSON is "mended"
+  gone            passed or failed before, but now it is missing, does not
+                  apply or has no result
   worse           a profile's verdict has dropped, because a case is newly
                   failing, is gone or has no result. New cases that do not apply
                   to the broker do not count, so a newer conform raises no alarm

@@ -27,7 +27,7 @@ func TestReportFiles(t *testing.T) {
 	for flag, part := range map[string]string{
 		"--junit":    `<testsuite name="threads" tests="2" failures="0"`,
 		"--json":     `"commit": "abc"`,
-		"--html":     "<h1>2 of 2 judged cases passed",
+		"--html":     "<h1>2 of 2 cases passed",
 		"--markdown": "### ✅ 2 of 2",
 		"--badge":    "2/2 passed",
 	} {
@@ -73,7 +73,7 @@ func TestDiff(t *testing.T) {
 	assert.NotContains(t, out, "ran up to", "the number of the request causes these crashes, not a step")
 	code, out, _ = conform(t, "diff", bad, good)
 	assert.Equal(t, runner.ExitOK, code)
-	assert.Contains(t, out, "\nok: 0 newly failing, 5 mended, 0 gone. Now: 5 of 5 judged cases passed\n")
+	assert.Contains(t, out, "\nok: 0 newly failing, 5 fixed, 0 gone. Now: 5 of 5 cases passed\n")
 
 	before, fresh := contents(t, good), filepath.Join(dir, "fresh")
 	for reason, args := range map[string][]string{

@@ -42,7 +42,7 @@ if their share is above a quarter by more than chance explains. The tests of
 the cluster need NATS_SERVER and EVENTBROKER_REPLICA.
 
 --exempt also changes the homes cluster and file, if --system or --path names
-them. Only the Go tests of the home and of the changed package judge these.
+them. Only the Go tests of the home and of the changed package run for these.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
 adapters. Without --sample, --since and --path, the system event alone takes

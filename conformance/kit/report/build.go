@@ -206,11 +206,11 @@ func tallyOf(surfaces ...Surface) tally {
 // title describes the results in one line.
 func (d *Document) title() (string, Tone) {
 	t := tallyOf(d.Surfaces...)
-	cases := plural(t.judged, "judged case", "judged cases")
+	cases := plural(t.judged, "case", "cases")
 	title, tone := fmt.Sprintf("%d of %s passed", t.judged, cases), Good
 	switch {
 	case t.judged == 0:
-		title, tone = "No case was judged", Warning
+		title, tone = "No case ran", Warning
 	case t.failed > 0:
 		title = fmt.Sprintf("%d of %s failed", t.failed, cases)
 	}

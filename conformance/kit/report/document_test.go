@@ -47,7 +47,7 @@ func verdicts(letters string) runner.Report {
 		}[letter]}
 		o.Case.ID = fmt.Sprint("case-", i)
 		if letter == 'k' {
-			o.Known = &runner.Known{Verdict: runner.Fail, Reason: "being mended"}
+			o.Known = &runner.Known{Verdict: runner.Fail, Reason: "being fixed"}
 		}
 		if letter == '!' {
 			r.Broken = errors.New("exited with status 3")
@@ -133,7 +133,7 @@ func TestJSON(t *testing.T) {
 	assert.Equal(t, 3, *first.Step)
 	assert.Equal(t, "[0]", first.Expected)
 	assert.Equal(t, `"\u0000\u2028"`, first.Actual)
-	assert.Equal(t, "being mended", got.Surfaces[1].Cases[0].Known)
+	assert.Equal(t, "being fixed", got.Surfaces[1].Cases[0].Known)
 	assert.Equal(t, "no hello within 10s", got.Surfaces[2].Broken)
 	assert.Equal(t, runner.Incomplete, got.Surfaces[2].Cases[0].Verdict)
 }
@@ -168,14 +168,14 @@ func TestDocument_IsGreenOnlyIfNothingIsMissing(t *testing.T) {
 		tone         report.Tone
 		title, badge string
 	}{
-		{document(verdicts("ppn")), report.Good, "2 of 2 judged cases passed; 1 does not apply", "2/2 passed, 1 n/a"},
-		{document(verdicts("pfct")), report.Bad, "3 of 4 judged cases failed", "1/4 passed"},
-		{document(verdicts("pk")), report.Warning, "1 of 2 judged cases failed; 1 failure is known", "1/2 passed"},
-		{document(verdicts("pi")), report.Warning, "1 of 1 judged case passed; 1 case has no result", "1/2 passed"},
-		{document(verdicts("n")), report.Warning, "No case was judged; 1 does not apply", "0/0 passed, 1 n/a"},
-		{document(verdicts("p"), verdicts("n")), report.Warning, "1 of 1 judged case passed, counted over 2 surfaces; 1 does not apply; 1 surface ran no case", "1/1 passed, 1 n/a"},
-		{report.NewDocument(stale, report.Origin{}, nil), report.Warning, "1 of 1 judged case passed; 1 known failure is stale", "1/1 passed"},
-		{document(verdicts("p!")), report.Bad, "1 of 1 judged case passed; 1 adapter is broken", "broken adapter"},
+		{document(verdicts("ppn")), report.Good, "2 of 2 cases passed; 1 does not apply", "2/2 passed, 1 n/a"},
+		{document(verdicts("pfct")), report.Bad, "3 of 4 cases failed", "1/4 passed"},
+		{document(verdicts("pk")), report.Warning, "1 of 2 cases failed; 1 failure is known", "1/2 passed"},
+		{document(verdicts("pi")), report.Warning, "1 of 1 case passed; 1 case has no result", "1/2 passed"},
+		{document(verdicts("n")), report.Warning, "No case ran; 1 does not apply", "0/0 passed, 1 n/a"},
+		{document(verdicts("p"), verdicts("n")), report.Warning, "1 of 1 case passed, counted over 2 surfaces; 1 does not apply; 1 surface ran no case", "1/1 passed, 1 n/a"},
+		{report.NewDocument(stale, report.Origin{}, nil), report.Warning, "1 of 1 case passed; 1 known failure is stale", "1/1 passed"},
+		{document(verdicts("p!")), report.Bad, "1 of 1 case passed; 1 adapter is broken", "broken adapter"},
 	} {
 		assert.Equal(t, tc.title, tc.d.Title)
 		assert.Equal(t, tc.tone, tc.d.Tone, tc.title)
@@ -190,15 +190,15 @@ func TestCompare(t *testing.T) {
 		exit            int
 		tone            report.Tone
 	}{
-		{"pn ", "ppp", "0 newly failing, 0 mended, 0 gone", runner.ExitOK, report.Good},
-		{"p", "p!", "0 newly failing, 0 mended, 0 gone", runner.ExitBroken, report.Bad},
-		{"kf", "ct", "2 newly failing, 0 mended, 0 gone", runner.ExitFailed, report.Bad},
-		{"fkc", "ppf", "0 newly failing, 2 mended, 0 gone", runner.ExitOK, report.Warning},
-		{"pn p", "fct ", "3 newly failing, 0 mended, 1 gone; 1 profile is worse", runner.ExitFailed, report.Bad},
-		{"p", "k", "1 newly failing, 0 mended, 0 gone; 1 new failure is known; 1 profile is worse", runner.ExitOK, report.Warning},
-		{"n", "n", "0 newly failing, 0 mended, 0 gone", runner.ExitIncomplete, report.Warning},
-		{"p", "pi", "0 newly failing, 0 mended, 0 gone; 1 profile is worse", runner.ExitIncomplete, report.Warning},
-		{"ppfn", "pn  ", "0 newly failing, 0 mended, 2 gone", runner.ExitIncomplete, report.Warning},
+		{"pn ", "ppp", "0 newly failing, 0 fixed, 0 gone", runner.ExitOK, report.Good},
+		{"p", "p!", "0 newly failing, 0 fixed, 0 gone", runner.ExitBroken, report.Bad},
+		{"kf", "ct", "2 newly failing, 0 fixed, 0 gone", runner.ExitFailed, report.Bad},
+		{"fkc", "ppf", "0 newly failing, 2 fixed, 0 gone", runner.ExitOK, report.Warning},
+		{"pn p", "fct ", "3 newly failing, 0 fixed, 1 gone; 1 profile is worse", runner.ExitFailed, report.Bad},
+		{"p", "k", "1 newly failing, 0 fixed, 0 gone; 1 new failure is known; 1 profile is worse", runner.ExitOK, report.Warning},
+		{"n", "n", "0 newly failing, 0 fixed, 0 gone", runner.ExitIncomplete, report.Warning},
+		{"p", "pi", "0 newly failing, 0 fixed, 0 gone; 1 profile is worse", runner.ExitIncomplete, report.Warning},
+		{"ppfn", "pn  ", "0 newly failing, 0 fixed, 2 gone", runner.ExitIncomplete, report.Warning},
 	} {
 		d := document(verdicts(tc.now))
 		require.NoError(t, d.Compare(document(verdicts(tc.old))))

@@ -96,7 +96,7 @@ func run(ctx context.Context, args []string, since string, verbose bool) error {
 	}
 	fmt.Printf("%s: %d of %d faults were noticed\n", language, noticed, len(chosen))
 	if noticed < len(chosen) {
-		return errors.New("mend the broken entries, and add a case for each survivor, or name a test if no case can see it")
+		return errors.New("fix the broken entries, and add a case for each survivor, or name a test if no case can see it")
 	}
 	return nil
 }

@@ -79,7 +79,7 @@ def show(page: Page, tmp_path: Path) -> Show:
 
 def test_matrix_filters_and_the_address_keeps_the_filter(page: Page, show: Show) -> None:
     show("run", faulty("accepts"), "--surface=go", *EXAMPLES)
-    expect(page.locator("h1")).to_have_text("1 of 6 judged cases failed, counted over 2 surfaces")
+    expect(page.locator("h1")).to_have_text("1 of 6 cases failed, counted over 2 surfaces")
     page.get_by_label("EB-13 on mine: 1 failed, 1 passed").click()
     expect(page).to_have_url(re.compile("#clause=EB-13&surface=mine$"))
     page.reload()
@@ -213,7 +213,7 @@ def test_diff(page: Page, show: Show, tmp_path: Path) -> None:
     conform("run", faulty("accepts", "a"), faulty("none", "b"), REBALANCE, "--json", new)
     show("diff", old, new)
     expect(page.locator(".part > summary")).to_have_text(
-        ["Newly failing: 1 case", "Gone: 2 cases", "Mended: 1 case"]
+        ["Newly failing: 1 case", "Gone: 2 cases", "Fixed: 1 case"]
     )
     expect(page.locator(".card strong")).to_have_text([SENTENCE, f"Before: {SENTENCE}"])
     expect(page.locator("header .card")).to_have_text(
