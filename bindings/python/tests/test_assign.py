@@ -181,3 +181,9 @@ def test_wrong_type_names_its_place(
     with pytest.raises(error) as raised:
         call(value)
     assert str(raised.value).startswith(f"invalid argument: {said}")
+
+
+@pytest.mark.parametrize("kind", [Subscription, Assignment])
+def test_a_message_as_text_gets_a_hint(kind: Any) -> None:
+    with pytest.raises(TypeError, match=r"not str; convert hexadecimal text with bytes\.fromhex"):
+        kind.decode("0000 00000000 ffffffff")

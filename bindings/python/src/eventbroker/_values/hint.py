@@ -60,6 +60,8 @@ def _is_text_of(number: type[float], value: object) -> bool:
 def _hint_for_text(name: str, kind: type, wanted: str) -> str:
     is_binary = wanted.startswith("bytes")
     then = ", and then with encode()" if is_binary else ""
+    if name == "bytes" and issubclass(kind, str):  # a message of Kafka is never text
+        return "convert hexadecimal text with bytes.fromhex()"
     if issubclass(kind, str if is_binary else _BYTES):
         return f"convert it with {'encode' if is_binary else 'decode'}()"
     if "payload" in name and issubclass(kind, (dict, list)):
