@@ -129,6 +129,7 @@ def interrupt(call: Callable[[], object]) -> None:
 
 def test_connections_share_the_brokers(cluster: Cluster, broker: EventBroker) -> None:
     with cluster.connect() as other:
+        assert repr(other) == "<EventBroker on a cluster>"
         assert other.topic("t").send("b", key="k") == (0, 1)
         with pytest.raises(FullError, match="no group"):
             other.send("t", "c", timeout=0.01)

@@ -29,6 +29,7 @@ from eventbroker._native.constants import CLOSED
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from pathlib import Path
 
 BROKERS: list[Any] = [EventBroker, MessageBroker, PubSub]
 KINDS: list[Any] = [*BROKERS, Topic, Consumer]
@@ -55,6 +56,18 @@ def test_a_context_closes(kind: Any) -> None:
         _ = 1 / 0
     with made:  # does not open it again
         assert repr(made) == f"<{kind.__name__} closed>"
+
+
+def test_repr_names_the_home(tmp_path: Path) -> None:
+    for kind in BROKERS:
+        with make(kind) as made:
+            assert repr(made) == f"<{kind.__name__} in memory>"
+    with EventBroker.at(tmp_path / "event.db") as event:
+        assert repr(event) == "<EventBroker in a file>"
+        assert repr(EventBroker.from_handle(event.handle)) == "<EventBroker in a file>"
+    with PubSub(path=tmp_path / "pubsub.db") as pubsub:
+        assert repr(pubsub) == "<PubSub in a file>"
+        assert repr(PubSub.from_handle(pubsub.handle)) == "<PubSub borrowed>"
 
 
 def interrupt_at(line: int) -> Callable[..., Any]:
@@ -161,7 +174,6 @@ def test_a_borrower_shares_the_broker_and_never_closes_it(kind: Any) -> None:
     add = "create" if kind is EventBroker else "create_topic"
     arguments = ("u", 1)[: 2 if kind is EventBroker else 1]
     owner = make(kind)
-    assert repr(owner) == f"<{kind.__name__} handle={owner.handle:#x}>"
     with kind.from_handle(owner.handle) as borrower:
         assert borrower.handle == owner.handle
         assert getattr(borrower, add)(*arguments) is True

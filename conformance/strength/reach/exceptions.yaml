@@ -10,6 +10,7 @@ python:
   test_a_batch_is_a_sequence_of_any_size: ["batches.py __getitem__:"]
   test_a_later_field_is_no_item_of_the_tuple: [results.py history]
   test_both_paths_agree: [__repr__, format_record]
+  test_repr_names_the_home: [_describe_home]
   # Values that the protocol cannot express
   test_not_a_str: [hint.py, "argument.py type_error:", "argument.py _shorten:", "send_many.py _name_record:"]
   test_lists_are_copied: ["argument.py copy_bytes:"]

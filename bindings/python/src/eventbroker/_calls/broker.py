@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NoReturn, TypedDict
 from weakref import WeakValueDictionary
 
 from eventbroker._native import log, structs
-from eventbroker._native.constants import EVENT_DEFAULT_PAYLOAD
+from eventbroker._native.constants import CONNECTED, EVENT_DEFAULT_PAYLOAD, FILE
 from eventbroker._native.error import ClosedError
 from eventbroker._native.owner import Owner
 from eventbroker._native.structs import EventOptions, Log
@@ -217,8 +217,14 @@ class Broker(Owner, Generic[Payload]):
         return arguments
 
     def __repr__(self) -> str:
-        state = f"handle={self._handle:#x}" if self._handle else "closed"
+        state = self._describe_home() if self._handle else "closed"
         return f"<{type(self).__name__} {state}>"
+
+    def _describe_home(self) -> str:
+        """Return the home for repr, without the address, which may contain a password."""
+        if self._handle < CONNECTED:
+            return "in memory"
+        return "in a file" if self._handle & FILE else "on a cluster"
 
 
 def _check_max_bytes(value: int | None) -> int:

@@ -707,6 +707,11 @@ class PubSub(Broker[Payload]):
     abackup = awaitable(backup)
     astatus = awaitable(status)
 
+    def _describe_home(self) -> str:
+        if self._finalizer is None:  # the handle does not tell the home
+            return "borrowed"
+        return "in memory" if self._is_in_memory else "in a file"
+
     def _may_wait(self) -> bool:
         return not self._is_in_memory and not pubsub_thread.is_in_handler()
 
