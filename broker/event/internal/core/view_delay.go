@@ -1,0 +1,86 @@
+package core
+
+import (
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// Delayed yields at most limit delayed records of all partitions that come after this place, in their order (EX-41).
+func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.DelayedRecord] {
+	return func(yield func(base.DelayedRecord) bool) {
+		from := stored.DueTime{Due: afterDue, Number: min(afterSequence, base.Never-1) + 1}
+		for d := range v.topic.delays.recordsFrom(from, limit) {
+			record := v.topic.partitions[d.partition].consumerRecord(base.Delayed, d.Record)
+			if !yield(base.DelayedRecord{Record: record, Due: time.UnixMilli(d.Time.Due), Sequence: d.Time.Number}) {
+				return
+			}
+		}
+	}
+}
+
+// recordsFrom yields at most limit delayed records from this time on, in their order. They must not change meanwhile.
+// d may be nil.
+func (d *delays) recordsFrom(from stored.DueTime, limit int) iter.Seq[*delayedRecord] {
+	return func(yield func(*delayedRecord) bool) {
+		if d == nil {
+			return
+		}
+		next := pqueue.Queue[*delayedRecord](d.firstInMemory(from, limit)) // and the next record of each run
+		// A record of a run waits with only its time, so that a damaged block behind the page is not read.
+		addFromRun := func(partition int, run *stored.Run, number int64) {
+			if number = run.SkipCancelled(number); number < run.Records.End {
+				unread := stored.Delayed{Time: run.TimeOf(d.replicated.blocks, number)}
+				next.Add(&delayedRecord{Delayed: unread, partition: partition, run: run, index: number})
+			}
+		}
+		for i := range d.partitions {
+			for _, run := range d.partitions[i].runs {
+				addFromRun(i, run, run.SearchOnce(d.replicated.blocks, from))
+			}
+		}
+		for left := limit; left > 0 && len(next) > 0; left-- {
+			record := next.RemoveFirst()
+			if record.run != nil {
+				record = readDelayed(d.replicated.blocks, record.partition, record.run, record.index)
+			}
+			if !yield(record) {
+				return
+			}
+			if record.run != nil && left > 1 {
+				addFromRun(record.partition, record.run, record.index+1)
+			}
+		}
+	}
+}
+
+// firstInMemory returns the first records in memory from this time on, sorted. It may return more than limit.
+func (d *delays) firstInMemory(from stored.DueTime, limit int) (first []*delayedRecord) {
+	byTime := func(a, b *delayedRecord) int { return a.Time.Compare(b.Time) }
+	end := stored.DueTime{Due: base.Never} // at least limit records of first are before it
+	var visit func(h delayHeap, i int)
+	visit = func(h delayHeap, i int) {
+		if i >= len(h) || h[i].Time.Compare(end) >= 0 {
+			return
+		}
+		if h[i].Time.Compare(from) >= 0 {
+			first = append(first, h[i])
+		}
+		if len(first) > 2*limit {
+			slices.SortFunc(first, byTime)
+			end = first[limit].Time
+			first = first[:limit]
+		}
+		visit(h, 2*i+1)
+		visit(h, 2*i+2)
+	}
+	for i := range d.partitions {
+		visit(d.partitions[i].inMemory, 0)
+	}
+	slices.SortFunc(first, byTime)
+	return first
+}
