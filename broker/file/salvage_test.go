@@ -383,6 +383,18 @@ func TestSalvage_OneBitInANewBlockCostsOnlyThatBlock(t *testing.T) {
 	assert.Equal(t, []string{"second", "third"}, payloadsOf(t, path+".new"))
 }
 
+func TestCheck_SaysThatOpenRepairsOneCopyOfTheHeader(t *testing.T) {
+	path := tempPath(t)
+	require.NoError(t, must(Open(path, Options{})).Close())
+	damaged := must(os.ReadFile(path))
+	damaged[pageSize+headerSize-1] ^= 1
+	require.NoError(t, os.WriteFile(path, damaged, 0))
+	assert.Contains(t, fmt.Sprint(must(check(path))), "the next program that opens the file repairs it")
+
+	require.NoError(t, must(Open(path, Options{})).Close())
+	assert.Empty(t, must(check(path)))
+}
+
 // MV-06. The workload keeps writing checkpoints and reusing space.
 func TestCheck_OfAFileInUse(t *testing.T) {
 	path := tempPath(t)
