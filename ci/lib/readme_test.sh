@@ -36,14 +36,17 @@ activate_venv() {
 }
 
 try_readme() {
+    local activate
     cd "$EVENTBROKER"
     unset EVENTBROKER
     follows console README.md
     cd ../shop
     readme python >worker.py
-    tries README.md '.venv/bin/python worker.py'
+    activate=$(readme console | grep -o 'source .*') # each call of runs has its own shell
+    says README.md 'python worker.py'
+    runs "$activate && unset BROKER && python worker.py"
     printed 'billed book'
-    .venv/bin/eventbroker --version
+    runs "$activate && $(grep '^eventbroker status' "$root/README.md")"
 }
 
 try_go() {
