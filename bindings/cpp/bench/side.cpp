@@ -1,11 +1,9 @@
 // Sends records through one queue to workers in C++. ci/suites/bench/experiment/serve.go starts this program, and
-// describes its arguments, input and output. With EARLIER defined, it uses only calls that every release has.
+// describes its arguments, input and output.
 #include "plain_broker.hpp"
 
-#include <eventbroker/event.hpp>
-#ifndef EARLIER
 #include <eventbroker/broker.hpp>
-#endif
+#include <eventbroker/event.hpp>
 
 #include <atomic>
 #include <condition_variable>
@@ -164,22 +162,8 @@ template <typename Broker>
     call_by_names(b, members);
 }
 
-/// Sends records without keys to a service in memory.
-[[noreturn]] void serve(int workers) {
-    EventBroker b(capacity);
-    b.create(topic, partitions);
-    eventbroker::ServeOptions options;
-    options.workers = workers;
-    const auto service = b.serve(
-        topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
-
-    eventbroker::SendOptions waiting;
-    waiting.timeout.reset();
-    answer_singly([&](const std::string &payload) { b.send(topic, payload, waiting); });
-}
-
-#ifndef EARLIER
-[[noreturn]] void serve_with_keys(const std::string &address, eventbroker::Order order, int workers) {
+/// Sends records to a service. The way is keys, bykey, or empty for records without keys.
+[[noreturn]] void serve(const std::string &address, const std::string &way, int workers) {
     using eventbroker::Broker;
     Broker::Options limits;
     limits.capacity = capacity;
@@ -187,19 +171,20 @@ template <typename Broker>
     b.create(topic, partitions);
     Broker::ServeOptions options;
     options.workers = workers;
-    options.order = order;
+    options.order = way == "bykey" ? eventbroker::Order::key : eventbroker::Order::partition;
     const auto service = b.serve(
         topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
 
-    std::vector<Broker::SendOptions> keyed(1000);
-    for (std::size_t i = 0; i < keyed.size(); ++i) {
-        keyed[i].key = "customer-" + std::to_string(i);
-        keyed[i].timeout.reset();
+    std::vector<Broker::SendOptions> sends(way.empty() ? 1 : 1000);
+    for (std::size_t i = 0; i < sends.size(); ++i) {
+        if (!way.empty()) {
+            sends[i].key = "customer-" + std::to_string(i);
+        }
+        sends[i].timeout.reset();
     }
     std::size_t sent = 0;
-    answer_singly([&](const std::string &payload) { b.send(topic, payload, keyed[++sent % keyed.size()]); });
+    answer_singly([&](const std::string &payload) { b.send(topic, payload, sends[++sent % sends.size()]); });
 }
-#endif
 
 } // namespace
 
@@ -221,14 +206,12 @@ int main(int argc, char **argv) {
         call_by_names(b, name_members(workers));
     }
     if (queue == "memory") {
-        serve(workers);
+        serve(argv[3], "", workers);
     }
-#ifndef EARLIER
     const std::string way = queue.substr(queue.find('+') + 1);
     if (way == "keys" || way == "bykey") {
-        serve_with_keys(argv[3], way == "bykey" ? eventbroker::Order::key : eventbroker::Order::partition, workers);
+        serve(argv[3], way, workers);
     }
-#endif
     std::cerr << "there is no queue " << queue << '\n';
     return 2;
 }

@@ -1,3 +1,4 @@
+import io.github.eventbroker.ConnectOptions;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.SendOptions;
 import io.github.eventbroker.ServeOptions;
@@ -5,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -15,9 +17,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends records through one queue to workers in Java. ci/suites/bench/experiment/serve.go starts this program, and
- * describes its arguments, input and output. This class uses only calls that every release has; Newer has the others.
+ * describes its arguments, input and output.
  */
-class Side {
+final class Side {
     static final String TOPIC = "orders";
     static final String GROUP = "billing";
     static final String MEMBER = "m1";
@@ -28,14 +30,11 @@ class Side {
     private static final long BEGAN = System.nanoTime();
     private static final AtomicLong handled = new AtomicLong();
     private static final Queue<Long> delays = new ConcurrentLinkedQueue<>();
+    private static int turn; // chooses the next key
 
     /** Sends the payload count times, and waits for room. */
     interface Sender {
         void send(String payload, int count) throws InterruptedException;
-    }
-
-    public static void main(String[] args) throws Exception {
-        new Side().answer(args);
     }
 
     /** The handler of every queue. A payload of digits is the time at which it was sent. */
@@ -47,7 +46,7 @@ class Side {
     }
 
     /** Answers the lines of the input, and ends the process. */
-    void answer(String[] args) throws Exception {
+    public static void main(String[] args) throws Exception {
         Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
             failure.printStackTrace();
             System.exit(1); // the workers would keep the process alive
@@ -88,24 +87,28 @@ class Side {
     }
 
     /** Starts the workers of a queue. */
-    Sender open(String queue, int workers, String place) {
+    private static Sender open(String queue, int workers, String place) {
         return switch (queue) {
             case "plain" -> executor(workers);
             case "calls" -> calls();
             case "handles" -> handles();
-            case "memory" -> serve(new EventBroker(CAPACITY), new ServeOptions().workers(workers));
+            case "memory", "memory+keys", "memory+bykey", "file+bykey", "cluster+bykey" -> serve(queue, workers, place);
             default -> throw new IllegalArgumentException("there is no queue " + queue);
         };
     }
 
-    /** Starts a service, and returns a sender of records without keys. */
-    static Sender serve(EventBroker broker, ServeOptions options) {
+    /** Starts a service, and returns its sender. Records have keys with +keys and +bykey. */
+    private static Sender serve(String queue, int workers, String place) {
+        EventBroker broker = EventBroker.at(place, new ConnectOptions().capacityPerPartition(CAPACITY));
         broker.create(TOPIC, PARTITIONS);
-        broker.serve(TOPIC, GROUP, options, record -> handle(record.payload()));
-        var none = new SendOptions();
+        var order = queue.endsWith("+bykey") ? EventBroker.Order.KEY : EventBroker.Order.PARTITION;
+        var serving = new ServeOptions().workers(workers).order(order);
+        broker.serve(TOPIC, GROUP, serving, record -> handle(record.payload()));
+        var options = new SendOptions[1000];
+        Arrays.setAll(options, i -> queue.contains("+") ? new SendOptions().key("customer-" + i) : new SendOptions());
         return (payload, count) -> {
             for (int i = 0; i < count; i++) {
-                broker.send(TOPIC, payload, none, TIMEOUT);
+                broker.send(TOPIC, payload, options[++turn % options.length], TIMEOUT);
             }
         };
     }

@@ -46,14 +46,11 @@ def answer_as_worker() -> None:
         print(" ".join(map(str, new)), flush=True)
 
 
-def share_file(path: str, role: str, topic: str, threads: int, ways: list[str]) -> None:
+def share_file(path: str, role: str, topic: str, ways: list[str]) -> None:
     """Sends to the file, or serves it."""
     import eventbroker
 
-    if hasattr(eventbroker.EventBroker, "at"):
-        broker = eventbroker.EventBroker.at(path, capacity=CAPACITY)
-    else:  # the targets for idle workers compare with version 0.2.0
-        broker = eventbroker.EventBroker.open(path, CAPACITY)
+    broker = eventbroker.EventBroker.at(path, capacity=CAPACITY)
     broker.create(topic, PARTITIONS if "bykey" in ways else 16)
 
     def send(payload: str) -> None:
@@ -66,17 +63,14 @@ def share_file(path: str, role: str, topic: str, threads: int, ways: list[str]) 
         topic,
         GROUP,
         lambda record: handle(record.payload),
-        workers=threads,
+        workers=1,
         order="key" if "bykey" in ways else "partition",
     )
     Thread(target=answer_as_worker).start()
-    if "run" in ways:
-        eventbroker.run(service)
-    else:
-        service.wait()
+    service.wait()
 
 
-def share_redis(socket: str, role: str, topic: str, threads: int) -> None:
+def share_redis(socket: str, role: str, topic: str) -> None:
     """Does the same with a stream. Like a service, a thread takes one entry at a time."""
     client = connect_redis("redis", socket)
     try:
@@ -85,18 +79,14 @@ def share_redis(socket: str, role: str, topic: str, threads: int) -> None:
         if "BUSYGROUP" not in str(error):
             raise
 
-    def work(name: str) -> None:
-        while True:
-            streams = client.xreadgroup(GROUP, name, {topic: ">"}, 1, block=0)
-            client.xack(topic, GROUP, *handle_entries(streams))
-
     if role == "send":
         answer_as_sender(lambda payload: client.xadd(topic, {"payload": payload}, maxlen=BACKLOG))
         return
     Thread(target=answer_as_worker).start()
-    for i in range(1, threads):
-        Thread(target=work, args=[f"{os.getpid()}-{i}"]).start()
-    work(f"{os.getpid()}-0")
+    name = str(os.getpid())
+    while True:
+        streams = client.xreadgroup(GROUP, name, {topic: ">"}, 1, block=0)
+        client.xack(topic, GROUP, *handle_entries(streams))
 
 
 def exit_with_input() -> NoReturn:
@@ -107,23 +97,23 @@ def exit_with_input() -> NoReturn:
     os._exit(0)
 
 
-def run_process(queue: str, threads: int, place: str, role_and_topic: str) -> NoReturn:
+def run_process(queue: str, place: str, role_and_topic: str) -> NoReturn:
     """Runs a process after its fork."""
     home, *ways = queue.split("+")
     role, topic = role_and_topic.split(":")
     try:
         Thread(target=exit_with_input).start()
         if home == "redis":
-            share_redis(place, role, topic, threads)
+            share_redis(place, role, topic)
         else:
-            share_file(place, role, topic, threads, ways)
+            share_file(place, role, topic, ways)
     except BaseException:
         traceback.print_exc()
         os._exit(1)
     os._exit(0)
 
 
-def run(queue: str, threads: int, place: str, roles: list[str]) -> None:
+def run(queue: str, place: str, roles: list[str]) -> None:
     """Imports the library, forks a process for each role, and waits for them."""
     if queue.startswith("redis"):
         import_module("redis")
@@ -135,7 +125,7 @@ def run(queue: str, threads: int, place: str, roles: list[str]) -> None:
             os.dup2(socket, sys.stdin.fileno())
             os.dup2(socket, sys.stdout.fileno())
             os.closerange(sockets.start, sockets.stop)
-            run_process(queue, threads, place, role)
+            run_process(queue, place, role)
     os.closerange(sockets.start, sockets.stop)
     statuses = [os.wait()[1] for _ in roles]
     sys.exit(any(statuses))

@@ -24,31 +24,21 @@ if TYPE_CHECKING:
 keys = cycle([f"customer-{i}" for i in range(1000)])
 
 
-def has_keys(ways: list[str]) -> bool:
-    """Reports whether the records of a queue have keys."""
-    return "keys" in ways or "bykey" in ways
-
-
 def open_broker(address: str, ways: list[str]) -> EventBroker[str]:
-    """Returns a broker that has the topic. Without keys, it also works in releases that lack at."""
+    """Returns a broker that has the topic."""
     from eventbroker import EventBroker
 
     sync: Literal["sends", False] = "sends" if "durable" in ways else False
-    if has_keys(ways):
-        broker = EventBroker.at(address, capacity=CAPACITY, sync=sync)
-    elif address == "memory:":
-        broker = EventBroker(CAPACITY)
-    else:
-        broker = EventBroker.open(address, CAPACITY, sync=sync)
+    broker = EventBroker.at(address, capacity=CAPACITY, sync=sync)
     broker.create(TOPIC, PARTITIONS)
     return broker
 
 
 def options(ways: list[str]) -> dict[str, Any]:
-    """Returns only the options of a service that differ, because a release lacks them."""
+    """Returns the options of a service that differ from the defaults."""
     if "batches" in ways:
         return {"prefetch": PREFETCH}
-    return {"order": "partition"} if "keys" in ways else {}
+    return {} if "bykey" in ways else {"order": "partition"}
 
 
 def batch(payload: str, count: int) -> list[ProducerRecord[str]]:
@@ -75,31 +65,26 @@ def serve(broker: EventBroker[str], ways: list[str], workers: int) -> None:
     def send_many(payload: str, count: int) -> None:
         broker.send_many(TOPIC, batch(payload, count), timeout=None)
 
-    send_singly = send_with_keys if has_keys(ways) else send
+    send_singly = send_with_keys if "keys" in ways or "bykey" in ways else send
     with broker.serve(TOPIC, GROUP, handler, workers=workers, **options(ways)):
         answer(send_many if "batches" in ways else send_singly)
 
 
 async def aserve(broker: EventBroker[str], ways: list[str], workers: int) -> None:
-    """Measures asend or asend_many, and aserve."""
+    """Measures asend or asend_many, and aserve. The records have keys."""
 
     async def handler(record: HeldRecord[str]) -> None:
         handle(record.payload)
 
     async def send(payload: str, count: int) -> None:
-        for _ in range(count):
-            await broker.asend(TOPIC, payload, timeout=None)
-
-    async def send_with_keys(payload: str, count: int) -> None:
         for key in islice(keys, count):
             await broker.asend(TOPIC, payload, key=key, timeout=None)
 
     async def send_many(payload: str, count: int) -> None:
         await broker.asend_many(TOPIC, batch(payload, count), timeout=None)
 
-    send_singly = send_with_keys if has_keys(ways) else send
     async with broker.aserve(TOPIC, GROUP, handler, workers=workers, **options(ways)):
-        await answer_async(send_many if "batches" in ways else send_singly)
+        await answer_async(send_many if "batches" in ways else send)
 
 
 def by_names(broker: EventBroker[str] | PlainBroker, members: list[str]) -> Sender:
@@ -176,6 +161,6 @@ if __name__ == "__main__":
     if roles := sys.argv[4:]:
         import crowd
 
-        crowd.run(sys.argv[1], int(sys.argv[2]), sys.argv[3], roles)
+        crowd.run(sys.argv[1], sys.argv[3], roles)
     else:
         main(sys.argv[1], int(sys.argv[2]), sys.argv[3])

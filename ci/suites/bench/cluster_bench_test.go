@@ -5,9 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
@@ -28,8 +26,7 @@ var duration = flag.Duration("cluster.time", time.Second, "how long BenchmarkClu
 
 const (
 	maxWorkers = 256
-	partitions = 64 // of a topic; each worker owns one
-	processes  = 64
+	partitions = 64               // of a topic; each worker owns one
 	timeout    = 10 * time.Minute // for the start of a server and its answers on a busy machine
 )
 
@@ -39,17 +36,12 @@ type work func(worker int) error
 // BenchmarkCluster reports all figures of one run, because they share their servers. Each is the
 // time of W in nanoseconds, with a unit such as "synced/jetstream/workers=16".
 func BenchmarkCluster(b *testing.B) {
-	b.Run("default", func(b *testing.B) {
-		url := compareOnCluster(b, "", "")
-		b.ReportMetric(inProcesses(b, url), fmt.Sprint("ours/processes=", processes))
-	})
-	b.Run("synced", func(b *testing.B) {
-		compareOnCluster(b, "synced/", "sync_interval: always")
-	})
+	b.Run("default", func(b *testing.B) { compareOnCluster(b, "", "") })
+	b.Run("synced", func(b *testing.B) { compareOnCluster(b, "synced/", "sync_interval: always") })
 }
 
-func compareOnCluster(b *testing.B, prefix, jetStream string) (url string) {
-	url = natstest.New(b, 3, natstest.Options{JetStream: jetStream}).URL()
+func compareOnCluster(b *testing.B, prefix, jetStream string) {
+	url := natstest.New(b, 3, natstest.Options{JetStream: jetStream}).URL()
 	replica := natstest.Process{Log: filepath.Join(b.TempDir(), "log"),
 		Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "orders"}}
 	require.NoError(b, replica.Start())
@@ -63,7 +55,7 @@ func compareOnCluster(b *testing.B, prefix, jetStream string) (url string) {
 		}
 		return err
 	})
-	sides := map[string]work{"ours": ourWork(ours, 0), "jetstream": jetStreamWork(b, url)}
+	sides := map[string]work{"ours": ourWork(ours), "jetstream": jetStreamWork(b, url)}
 	for _, workers := range []int{1, 16, maxWorkers} {
 		for name, w := range sides {
 			together(b, workers, w) // opens connections
@@ -72,7 +64,6 @@ func compareOnCluster(b *testing.B, prefix, jetStream string) (url string) {
 			b.ReportMetric(float64(time.Since(began))/float64(count), fmt.Sprintf("%s%s/workers=%d", prefix, name, workers))
 		}
 	}
-	return url
 }
 
 func together(t testing.TB, workers int, w work) {
@@ -112,9 +103,9 @@ func assignmentOf(worker int) (topic, member string, partition int) {
 	return fmt.Sprint("orders", worker/partitions), fmt.Sprintf("m%03d", worker), worker % partitions
 }
 
-func ourWork(b *event.Broker, firstWorker int) work {
+func ourWork(b *event.Broker) work {
 	return func(worker int) error {
-		topic, member, partition := assignmentOf(firstWorker + worker)
+		topic, member, partition := assignmentOf(worker)
 		offset, errPublish := b.Publish(topic, partition, string(payload))
 		_, errPoll := b.Poll(topic, "billing", member, 1)
 		acked, errAck := b.Ack(topic, "billing", member, partition, offset)
@@ -154,49 +145,4 @@ func jetStreamWork(b *testing.B, url string) work {
 		}
 		return m.DoubleAck(b.Context())
 	}
-}
-
-// inProcesses returns the time of W if the workers are spread over many processes.
-func inProcesses(b *testing.B, url string) float64 {
-	gate, start, err := os.Pipe()
-	require.NoError(b, err)
-	var outputs []io.Reader
-	for i := range processes {
-		client := exec.CommandContext(b.Context(), os.Args[0], "-test.run=^TestClusterClient$", "-cluster.time="+duration.String())
-		client.Env = append(os.Environ(), fmt.Sprintf("CLUSTER_CLIENT=%s %d", url, i*maxWorkers/processes))
-		client.Stdin = gate
-		output, err := client.StdoutPipe()
-		require.NoError(b, errors.Join(err, client.Start()))
-		b.Cleanup(func() { _ = client.Wait() })
-		outputs = append(outputs, output)
-	}
-	readCounts := func() (sum float64) {
-		for _, output := range outputs {
-			var count float64
-			if _, err := fmt.Fscanln(output, &count); err != nil {
-				rest, _ := io.ReadAll(output)
-				b.Fatalf("a client failed: %s", rest)
-			}
-			sum += count
-		}
-		return sum
-	}
-	readCounts()
-	began := time.Now()
-	require.NoError(b, errors.Join(start.Close(), gate.Close()))
-	count := readCounts()
-	return float64(time.Since(began)) / count
-}
-
-// TestClusterClient prints 0 when it is connected, works when its input ends, and prints its count.
-func TestClusterClient(t *testing.T) {
-	var url string
-	var firstWorker int
-	if _, err := fmt.Sscan(os.Getenv("CLUSTER_CLIENT"), &url, &firstWorker); err != nil {
-		t.Skip("runs only as a process of BenchmarkCluster")
-	}
-	w := ourWork(connect(t, url), firstWorker)
-	fmt.Println(0)
-	_, _ = io.ReadAll(os.Stdin)
-	fmt.Println(repeat(t, maxWorkers/processes, w))
 }

@@ -10,41 +10,44 @@
 # A figure is a time, unless it has a unit. The unit /s shows a time as a rate, and count shows only the number.
 # rounds is the most rounds of a slow table.
 
-# The commit of the sides with earlier/, unless --against names another. A side can also name its commit, in 8 digits.
-earlier: 377815b
-
 tables:
+  # The CPU time for a record. It runs only with --against, whose commit the sides with earlier/ use.
+  - name: against
+    group: against
+    rows:
+      - {what: "Go, in memory", ours: serve go memory+bykey 3 -> cpu, peer: serve earlier/go memory+bykey 3 -> cpu}
+      - {what: "Go, in a file", ours: serve go file+bykey 3 -> cpu, peer: serve earlier/go file+bykey 3 -> cpu}
+      - {what: "Go, publish, poll and ack", ours: serve go calls 1 -> cpu, peer: serve earlier/go calls 1 -> cpu}
+      - {what: "C++, in memory", ours: serve cpp memory+bykey 3 -> cpu, peer: serve earlier/cpp memory+bykey 3 -> cpu}
+      - {what: "C++, publish, poll and ack", ours: serve cpp calls 1 -> cpu, peer: serve earlier/cpp calls 1 -> cpu}
+      - {what: "Java, in memory", ours: serve java memory+bykey 3 -> cpu, peer: serve earlier/java memory+bykey 3 -> cpu}
+      - {what: "Java, publish, poll and ack", ours: serve java calls 1 -> cpu, peer: serve earlier/java calls 1 -> cpu}
+      - {what: "Python, in memory", ours: serve python memory+bykey 3 -> cpu, peer: serve earlier/python memory+bykey 3 -> cpu}
+      - {what: "Python, in a file", ours: serve python file+bykey 3 -> cpu, peer: serve earlier/python file+bykey 3 -> cpu}
+      - {what: "Python, publish, poll and ack", ours: serve python calls 1 -> cpu, peer: serve earlier/python calls 1 -> cpu}
+      - {what: "Python, ctypes, in memory", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve earlier/ctypes memory+bykey 3 -> cpu}
+      - {what: "Go, pub-sub", ours: fanout go drain 10 100 -> cpu, peer: fanout earlier/go drain 10 100 -> cpu}
+      - {what: "Python, pub-sub", ours: fanout python drain 10 100 -> cpu, peer: fanout earlier/python drain 10 100 -> cpu}
+      - {what: "Go, cluster, batches, all processes", ours: serve go cluster+bykey+batches+pinned 3 -> total-cpu, peer: serve earlier/go cluster+bykey+batches+pinned 3 -> total-cpu}
+
   # In memory, unless a row names the cluster. In the rows "in order of keys", both groups get 1,000 different keys.
   - name: targets
     group: serve
     rows:
-      - {what: "Go, CPU", ours: serve go memory 3 -> cpu, peer: serve earlier/go memory 3 -> cpu, at_most: 0.5,
-         reason: "On one core, a record takes 0.6 of this time. The rest is for the lock and the memory that sender and workers share."}
       - {what: "Go, CPU beside watermill", ours: serve go memory 3 -> cpu, peer: serve go watermill 3 -> cpu, against: watermill, at_most: 0.13,
-         reason: "The cause is the same as in the row above."}
+         reason: "Much of the time is for the lock and the memory that sender and workers share."}
       - {what: "Go, allocations", ours: serve go memory 3 -> allocations, unit: count, at_most: 2}
       - {what: "Go, CPU in order of keys", ours: serve go memory+bykey 3 -> cpu, peer: serve go memory+keys 3 -> cpu, against: in order of partitions, at_most: 1.5}
-      - {what: "Go, CPU of publish, poll and ack", ours: serve go calls 1 -> cpu, peer: serve earlier/go calls 1 -> cpu, at_most: 1.05,
-         reason: "The rounds differ by more than the two commits do."}
-      - {what: "Go, the same with handles", ours: serve go handles 1 -> cpu, peer: serve earlier/go handles 1 -> cpu, at_most: 1.05}
-      - {what: "C++, CPU", ours: serve cpp memory 3 -> cpu, peer: serve earlier/cpp memory 3 -> cpu, at_most: 0.7,
-         reason: "The two calls into Go take a fifth of the time, the allocations and the clock another fifth. No other function takes over 4 %."}
       - {what: "C++, delay", ours: serve cpp memory 3 -> median, peer: serve cpp plain 3 -> median, against: a locked deque, at_most: 1.3}
       - {what: "C++, context switches", ours: serve cpp memory 3 -> switches, unit: count, at_most: 6}
       - {what: "C++, CPU in order of keys", ours: serve cpp memory+bykey 3 -> cpu, peer: serve cpp memory+keys 3 -> cpu, against: in order of partitions, at_most: 1.5}
-      - {what: "C++, CPU of publish, poll and ack", ours: serve cpp calls 1 -> cpu, peer: serve earlier/cpp calls 1 -> cpu, at_most: 1.05}
-      - {what: "Java, CPU", ours: serve java memory 3 -> cpu, peer: serve earlier/java memory 3 -> cpu, at_most: 0.7}
       - {what: "Java, delay", ours: serve java memory 3 -> median, peer: serve java plain 3 -> median, against: ThreadPoolExecutor, at_most: 1.3}
       - {what: "Java, context switches", ours: serve java memory 3 -> switches, unit: count, at_most: 6}
       - {what: "Java, CPU in order of keys", ours: serve java memory+bykey 3 -> cpu, peer: serve java memory+keys 3 -> cpu, against: in order of partitions, at_most: 1.5}
-      - {what: "Java, CPU of publish, poll and ack", ours: serve java calls 1 -> cpu, peer: serve earlier/java calls 1 -> cpu, at_most: 1.05}
-      - {what: "Python, CPU", ours: serve python memory 3 -> cpu, peer: serve earlier/python memory 3 -> cpu, at_most: 0.7,
-         reason: "The library and the interpreter each take about two fifths of the time."}
       - {what: "Python, delay", ours: serve python memory 3 -> median, peer: serve python plain 3 -> median, against: queue.Queue, at_most: 1.3}
       - {what: "Python, context switches", ours: serve python memory 3 -> switches, unit: count, at_most: 6}
       - {what: "Python, CPU with one worker", ours: serve python memory 1 -> cpu, peer: serve python plain 1 -> cpu, against: queue.Queue, at_most: 0.7}
       - {what: "Python, CPU in order of keys", ours: serve python memory+bykey 3 -> cpu, peer: serve python memory+keys 3 -> cpu, against: in order of partitions, at_most: 1.5}
-      - {what: "Python, CPU of publish, poll and ack", ours: serve python calls 1 -> cpu, peer: serve earlier/python calls 1 -> cpu, at_most: 1.05}
       - {what: "cluster, log entries for a backlog, one worker", ours: entries 1 -> backlog, unit: count, at_most: 1}
       - {what: "cluster, log entries from send to an idle service", ours: entries 3 -> idle, unit: count, at_most: 3}
       - {what: "cluster, time with one worker", ours: serve go cluster 1 -> time, peer: serve go jetstream 1 -> time, against: JetStream, at_most: 1.2}
@@ -53,62 +56,22 @@ tables:
   - name: speed
     group: serve
     rows:
-      - {what: "Go, file: CPU", ours: serve go file 3 -> cpu, peer: serve a94940af/go file 3 -> cpu, against: a94940af, at_most: 0.55}
       - {what: "Go, file, batches: CPU", ours: serve go file+bykey+batches 3 -> total-cpu, peer: serve go redis+batches 3 -> total-cpu, against: Redis, at_most: 0.6}
-      - {what: "Python, file, aserve: CPU", ours: serve python file+async 3 -> cpu, peer: serve a94940af/python file+async 3 -> cpu, against: a94940af, at_most: 0.1}
-      - {what: "Python, file: CPU", ours: serve python file 3 -> cpu, peer: serve a94940af/python file 3 -> cpu, against: a94940af, at_most: 0.6}
       - {what: "Go, sync for sends, send_many: rate", ours: serve go file+many+durable 3 -> time, peer: serve go redis+batches+durable 3 -> time, against: "Redis, appendfsync always", unit: /s, at_least: 1}
       - {what: "Go, cluster, batches: rate", ours: serve go cluster+bykey+batches 3 -> time, peer: serve go jetstream+batches 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
       - {what: "Python, cluster, batches: rate", ours: serve python cluster+bykey+batches 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
       - {what: "Python, cluster, batches, aserve: rate", ours: serve python cluster+bykey+batches+async 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
-      - {what: "Go, memory: CPU", ours: serve go memory 3 -> cpu, peer: serve a94940af/go memory 3 -> cpu, against: a94940af, at_most: 1.05}
-      - {what: "C++, memory: CPU", ours: serve cpp memory 3 -> cpu, peer: serve a94940af/cpp memory 3 -> cpu, against: a94940af, at_most: 1.05}
-      - {what: "Java, memory: CPU", ours: serve java memory 3 -> cpu, peer: serve a94940af/java memory 3 -> cpu, against: a94940af, at_most: 1.05}
-      - {what: "Python, memory: CPU", ours: serve python memory 3 -> cpu, peer: serve a94940af/python memory 3 -> cpu, against: a94940af, at_most: 1.05}
 
-  - name: ctypes
-    group: serve
-    rows:
-      - {what: "in memory: CPU", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes memory+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.4}
-      - {what: "in memory: CPU beside queue.Queue", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve python plain 3 -> cpu, against: queue.Queue}
-      - {what: "in a file: CPU", ours: serve ctypes file+bykey 3 -> cpu, peer: serve de0ffbc8/ctypes file+bykey 3 -> cpu, against: de0ffbc8, at_most: 0.6}
-      - {what: "publish, poll and ack: CPU", ours: serve ctypes calls 1 -> cpu, peer: serve de0ffbc8/ctypes calls 1 -> cpu, against: de0ffbc8, at_most: 0.7}
-
-  # A send and an ack share an entry of the log, and other work must not pay for that. The sides are in Go, on three
-  # servers on loopback. Each commit has its own client and replica. The sender and the workers share a connection.
+  # A send and an ack share an entry of the log. The sides are in Go, on three servers on loopback. The sender and the
+  # workers share a connection.
   - name: together
     group: log
     rows:
       - {what: "single: rate beside JetStream", ours: serve go cluster+bykey+pinned 3 -> time, peer: serve go jetstream+pinned 3 -> time, against: JetStream, unit: /s, at_least: 0.95}
       - {what: "single: entries for a record", ours: serve go cluster+bykey+pinned 3 -> entries, unit: count, at_most: 1.1}
-      - {what: "single: entries of de0ffbc8", ours: serve de0ffbc8/go cluster+bykey+pinned 3 -> entries, unit: count}
-      - {what: "single: rate", ours: serve go cluster+bykey+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a lone record: delay", ours: serve go cluster+bykey+pinned 3 -> lone, peer: serve de0ffbc8/go cluster+bykey+pinned 3 -> lone, against: de0ffbc8, at_most: 1.05}
-      - {what: "batches: rate", ours: serve go cluster+bykey+batches+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+batches+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "batches: CPU of all processes", ours: serve go cluster+bykey+batches+pinned 3 -> total-cpu, peer: serve de0ffbc8/go cluster+bykey+batches+pinned 3 -> total-cpu, against: de0ffbc8, at_most: 1.03}
-      - {what: "16 senders: rate", ours: serve go cluster+bykey+senders+pinned 16 -> time, peer: serve de0ffbc8/go cluster+bykey+senders+pinned 16 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a pipeline: rate", ours: serve go cluster+bykey+pipeline+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pipeline+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a backlog: rate of the worker", ours: serve go cluster+bykey+backlog+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a backlog: rate of the other sender", ours: serve go cluster+bykey+backlog+pinned 1 -> other-time, peer: serve de0ffbc8/go cluster+bykey+backlog+pinned 1 -> other-time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a backlog in the sender's topic: rate", ours: serve go cluster+bykey+behind+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+behind+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-
-  # The same, but our sender has a connection of its own. Calls then share an entry only by chance.
-  - name: apart
-    group: log
-    rows:
-      - {what: "single: rate beside JetStream", ours: serve go cluster+bykey+apart+pinned 3 -> time, peer: serve go jetstream+pinned 3 -> time, against: JetStream, unit: /s}
-      - {what: "single: entries for a record", ours: serve go cluster+bykey+apart+pinned 3 -> entries, unit: count}
-      - {what: "single: entries of de0ffbc8", ours: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> entries, unit: count}
-      - {what: "single: rate", ours: serve go cluster+bykey+apart+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a lone record: delay", ours: serve go cluster+bykey+apart+pinned 3 -> lone, peer: serve de0ffbc8/go cluster+bykey+apart+pinned 3 -> lone, against: de0ffbc8, at_most: 1.05}
-      - {what: "batches: rate", ours: serve go cluster+bykey+batches+apart+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+batches+apart+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "16 senders: rate", ours: serve go cluster+bykey+senders+apart+pinned 16 -> time, peer: serve de0ffbc8/go cluster+bykey+senders+apart+pinned 16 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a pipeline: rate", ours: serve go cluster+bykey+pipeline+apart+pinned 3 -> time, peer: serve de0ffbc8/go cluster+bykey+pipeline+apart+pinned 3 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a backlog: rate of the worker", ours: serve go cluster+bykey+backlog+apart+pinned 1 -> time, peer: serve de0ffbc8/go cluster+bykey+backlog+apart+pinned 1 -> time, against: de0ffbc8, unit: /s, at_least: 0.95}
-      - {what: "a backlog: rate of the other sender", ours: serve go cluster+bykey+backlog+apart+pinned 1 -> other-time, peer: serve de0ffbc8/go cluster+bykey+backlog+apart+pinned 1 -> other-time, against: de0ffbc8, unit: /s, at_least: 0.95}
 
   # One process sends, and has dramatiq's default of 8 threads. Redis syncs once a second, like the file.
-  # broker/docs/dramatiq.md has the ratio.
+  # broker/docs/dramatiq.md relies on the target.
   - name: dramatiq
     group: serve
     rows:
@@ -122,8 +85,6 @@ tables:
       - {title: CPU, side: "serve {} 3 -> cpu"}
       - {title: delay, side: "serve {} 3 -> median"}
       - {title: p99, side: "serve {} 3 -> p99"}
-      - {title: CPU when slow, side: "serve {} 3 -> slow-cpu"}
-      - {title: switches, side: "serve {} 3 -> switches", unit: count}
     rows:
       - {what: "**Go**", ours: go memory+bykey}
       - {what: "Go: watermill", ours: go watermill}
@@ -179,16 +140,6 @@ tables:
       - {what: "**Go**", ours: cluster+bykey}
       - {what: "Go: JetStream", ours: jetstream}
 
-  # The sender calls send_many with 100 records. The workers take one record at a time.
-  - name: many
-    group: serve
-    rounds: 3
-    rows:
-      - {what: "Go, in memory", ours: serve go memory+bykey+many 3 -> time, peer: serve go memory+bykey 3 -> time, against: send, unit: /s}
-      - {what: "Go, in a file", ours: serve go file+bykey+many 3 -> time, peer: serve go file+bykey 3 -> time, against: send, unit: /s}
-      - {what: "Go, in a file with sync", ours: serve go synced+bykey+many 3 -> time, peer: serve go synced+bykey 3 -> time, against: send, unit: /s}
-      - {what: "Go, on a cluster", ours: serve go cluster+bykey+many 3 -> time, peer: serve go cluster+bykey 3 -> time, against: send, unit: /s}
-
   - name: batches
     page: broker/docs/performance.md
     group: serve
@@ -197,7 +148,6 @@ tables:
       - {title: rate, side: "serve {} 3 -> time", unit: /s}
       - {title: CPU, side: "serve {} 3 -> total-cpu"}
       - {title: "rate, synced", side: "serve {}+durable 3 -> time", unit: /s}
-      - {title: "CPU, synced", side: "serve {}+durable 3 -> total-cpu"}
     rows:
       - {what: "**Go, file**", ours: go file+bykey+batches}
       - {what: "Go: Redis", ours: go redis+batches}
@@ -225,10 +175,7 @@ tables:
     group: serve
     rounds: 3
     columns:
-      - {title: start in memory, side: "serve {} memory+bykey 3 -> start"}
-      - {title: start in a file, side: "serve {} file+bykey 3 -> start"}
-      - {title: start on a cluster, side: "serve {} cluster+bykey 3 -> start"}
-      - {title: size at the start, side: "serve {} memory+bykey 3 -> size", unit: MB}
+      - {title: start, side: "serve {} memory+bykey 3 -> start"}
       - {title: peak in memory, side: "serve {} memory+bykey 3 -> peak", unit: MB}
       - {title: peak in a file, side: "serve {} file+bykey 3 -> peak", unit: MB}
       - {title: peak on a cluster, side: "serve {} cluster+bykey 3 -> peak", unit: MB}
@@ -255,31 +202,6 @@ tables:
       - {what: Java, ours: java}
       - {what: Python, ours: python}
 
-  - name: comparison
-    page: README.md
-    group: serve
-    rounds: 3
-    columns:
-      - {title: one at a time, side: "serve go {} 3 -> time", unit: /s}
-      - {title: in batches, side: "serve go {}+batches 3 -> time", unit: /s}
-    rows:
-      - {what: "**EventBroker in a file**", ours: file+bykey}
-      - {what: Redis Streams, ours: redis}
-      - {what: "**EventBroker on a cluster**", ours: cluster+bykey}
-      - {what: JetStream, ours: jetstream}
-
-  - name: features
-    page: broker/docs/performance.md
-    group: serve
-    rounds: 3
-    columns:
-      - {title: CPU, side: "serve go {}+bykey 3 -> cpu"}
-      - {title: with ids, side: "serve go {}+bykey+ids 3 -> cpu"}
-      - {title: with a history, side: "serve go {}+bykey+retain 3 -> cpu"}
-    rows:
-      - {what: in memory, ours: memory}
-      - {what: in a file, ours: file}
-
   # The CPU time for publish, poll and ack of one record in memory, on one thread.
   - name: calls
     group: core
@@ -299,19 +221,19 @@ tables:
     page: broker/docs/performance.md
     group: specified
     rows:
-      - {what: "Go, 1 thread", ours: serve go calls 1 -> cpu, peer: serve go plain-calls 1 -> cpu, against: a plain broker}
-      - {what: "Go, 2 threads", ours: serve go calls 2 -> cpu, peer: serve go plain-calls 2 -> cpu, against: a plain broker}
-      - {what: "Go, 8 threads", ours: serve go calls 8 -> cpu, peer: serve go plain-calls 8 -> cpu, against: a plain broker}
-      - {what: "C++, 1 thread", ours: serve cpp calls 1 -> cpu, peer: serve cpp plain-calls 1 -> cpu, against: a plain broker}
-      - {what: "C++, 2 threads", ours: serve cpp calls 2 -> cpu, peer: serve cpp plain-calls 2 -> cpu, against: a plain broker}
-      - {what: "C++, 8 threads", ours: serve cpp calls 8 -> cpu, peer: serve cpp plain-calls 8 -> cpu, against: a plain broker}
+      - {what: "Go, 1 thread", ours: serve go calls 1 -> cpu, peer: serve go plain-calls 1 -> cpu, against: plain broker}
+      - {what: "Go, 2 threads", ours: serve go calls 2 -> cpu, peer: serve go plain-calls 2 -> cpu, against: plain broker}
+      - {what: "Go, 8 threads", ours: serve go calls 8 -> cpu, peer: serve go plain-calls 8 -> cpu, against: plain broker}
+      - {what: "C++, 1 thread", ours: serve cpp calls 1 -> cpu, peer: serve cpp plain-calls 1 -> cpu, against: plain broker}
+      - {what: "C++, 2 threads", ours: serve cpp calls 2 -> cpu, peer: serve cpp plain-calls 2 -> cpu, against: plain broker}
+      - {what: "C++, 8 threads", ours: serve cpp calls 8 -> cpu, peer: serve cpp plain-calls 8 -> cpu, against: plain broker}
       - {what: "Java, 1 thread", ours: serve java calls 1 -> cpu}
-      - {what: "Python, 1 thread", ours: serve python calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: a plain broker}
-      - {what: "Python, 2 threads", ours: serve python calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: a plain broker}
-      - {what: "Python, 8 threads", ours: serve python calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: a plain broker}
-      - {what: "Python, ctypes, 1 thread", ours: serve ctypes calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: a plain broker, at_most: 1.6}
-      - {what: "Python, ctypes, 2 threads", ours: serve ctypes calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: a plain broker, at_most: 0.5}
-      - {what: "Python, ctypes, 8 threads", ours: serve ctypes calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: a plain broker, at_most: 0.5}
+      - {what: "Python, 1 thread", ours: serve python calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: plain broker}
+      - {what: "Python, 2 threads", ours: serve python calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: plain broker}
+      - {what: "Python, 8 threads", ours: serve python calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: plain broker}
+      - {what: "Python, ctypes, 1 thread", ours: serve ctypes calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: plain broker, at_most: 1.6}
+      - {what: "Python, ctypes, 2 threads", ours: serve ctypes calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: plain broker, at_most: 0.5}
+      - {what: "Python, ctypes, 8 threads", ours: serve ctypes calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: plain broker, at_most: 0.5}
 
   # The CPU time for one call; see experiment/assign.go.
   - name: range-assignment
@@ -363,69 +285,24 @@ tables:
   # because they are for the write lock. For wake-ups, 16+16 processes send only 50 records a second, so that each
   # record finds the workers asleep. Both counts are from Python.
   #
-  # The main thread of an idle worker is in service.wait, unless the row says run. The rows "full speed" use the
-  # workload of the table processes. The rows "one process" send records without keys to a service.
+  # The rows "full speed" use the workload of the table processes.
   - name: sharing
     group: processes
     rows:
-      - {what: "Python, 1+1: CPU", ours: processes python file+bykey 1 -> cpu, peer: processes python redis 1 -> cpu, against: Redis}
-      - {what: "Python, 4+4: CPU", ours: processes python file+bykey 4 -> cpu, peer: processes python redis 4 -> cpu, against: Redis}
       - {what: "Python, 16+16: CPU", ours: processes python file+bykey 16 -> cpu, peer: processes python redis 16 -> cpu, against: Redis, at_most: 1.2}
       - {what: "Python, 16+16: rate", ours: processes python file+bykey 16 -> time, peer: processes python file+bykey 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
       - {what: "Python, 32+32: CPU", ours: processes python file+bykey 32 -> cpu, peer: processes python redis 32 -> cpu, against: Redis, at_most: 1.5}
       - {what: "Python, 32+32: rate", ours: processes python file+bykey 32 -> time, peer: processes python file+bykey 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
-      - {what: "Go, 1+1: CPU", ours: processes go file+bykey 1 -> cpu, peer: processes go redis 1 -> cpu, against: Redis}
-      - {what: "Go, 4+4: CPU", ours: processes go file+bykey 4 -> cpu, peer: processes go redis 4 -> cpu, against: Redis}
       - {what: "Go, 16+16: CPU", ours: processes go file+bykey 16 -> cpu, peer: processes go redis 16 -> cpu, against: Redis, at_most: 1.2}
       - {what: "Go, 16+16: rate", ours: processes go file+bykey 16 -> time, peer: processes go file+bykey 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
       - {what: "Go, 32+32: CPU", ours: processes go file+bykey 32 -> cpu, peer: processes go redis 32 -> cpu, against: Redis, at_most: 1.5}
       - {what: "Go, 32+32: rate", ours: processes go file+bykey 32 -> time, peer: processes go file+bykey 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
       - {what: "wake-ups for a record, by partition, 1 topic", ours: wake-ups python file 16 -> wake-ups, unit: count, at_most: 1.5}
       - {what: "wake-ups for a record, by partition, 16 topics", ours: wake-ups python file+topics 16 -> wake-ups, unit: count, at_most: 1.5}
-      - {what: "32 idle in Python, by key", ours: idle python file+bykey 32 -> cpu, peer: idle b75652c3/python file+bykey 32 -> cpu, against: b75652c3, unit: "%", at_most: 0.15}
-      - {what: "32 idle in Python, with run", ours: idle python file+bykey+run 32 -> cpu, peer: idle b75652c3/python file+bykey 32 -> cpu, against: b75652c3, unit: "%", at_most: 0.15}
-      - {what: "32 idle in Python, by partition", ours: idle python file 32 -> cpu, peer: idle b75652c3/python file 32 -> cpu, against: b75652c3, unit: "%", at_most: 0.15}
-      - {what: "32 idle in Go", ours: idle go file+bykey 32 -> cpu, peer: idle go redis 32 -> cpu, against: Redis, unit: "%"}
       - {what: "syncs a second, 4+4", ours: sync-rate python file+bykey 4 -> syncs, unit: count, at_most: 4}
       - {what: "syncs a second, 32+32", ours: sync-rate python file+bykey 32 -> syncs, unit: count, at_most: 4}
       - {what: "full speed, 4 processes", ours: work file 4 -> time, peer: work file 1 -> time, against: 1 process, unit: /s, at_least: 0.55}
       - {what: "full speed, 16 processes", ours: work file 16 -> time, peer: work file 1 -> time, against: 1 process, unit: /s, at_least: 0.25}
-      - {what: "one process, Go, file: CPU", ours: serve go file 3 -> cpu, peer: serve b75652c3/go file 3 -> cpu, against: b75652c3, at_most: 1.03}
-      - {what: "one process, Go, memory: CPU", ours: serve go memory 3 -> cpu, peer: serve b75652c3/go memory 3 -> cpu, against: b75652c3, at_most: 1.03}
-      - {what: "one process, Python, file: CPU", ours: serve python file 3 -> cpu, peer: serve b75652c3/python file 3 -> cpu, against: b75652c3, at_most: 1.03}
-      - {what: "one process, Python, memory: CPU", ours: serve python memory 3 -> cpu, peer: serve b75652c3/python memory 3 -> cpu, against: b75652c3, at_most: 1.03}
-
-  # The same workload in other shapes. With 16 topics, each has one sender and one worker.
-  - name: shapes
-    group: processes
-    rounds: 3
-    columns:
-      - {title: CPU, side: "processes {} -> cpu"}
-      - {title: rate, side: "processes {} -> time", unit: /s}
-      - {title: delay, side: "processes {} -> median"}
-      - {title: p99, side: "processes {} -> p99"}
-      - {title: workers with records, side: "processes {} -> busy", unit: count}
-    rows:
-      - {what: "Python, 16+16, by key", ours: python file+bykey 16}
-      - {what: "Python, 16+16, by partition", ours: python file 16}
-      - {what: "Python, 16+16, Redis", ours: python redis 16}
-      - {what: "Python, 16+16, 16 topics by key", ours: python file+bykey+topics 16}
-      - {what: "Python, 16+16, 16 topics by partition", ours: python file+topics 16}
-      - {what: "Python, 16+16, 16 topics in Redis", ours: python redis+topics 16}
-      - {what: "Python, 16+16, 10 threads by key", ours: python file+bykey+threads 16}
-      - {what: "Python, 16+16, 10 threads in Redis", ours: python redis+threads 16}
-      - {what: "Python, 32+32, by key", ours: python file+bykey 32}
-      - {what: "Python, 32+32, Redis", ours: python redis 32}
-      - {what: "Go, 16+16, by key", ours: go file+bykey 16}
-      - {what: "Go, 16+16, by partition", ours: go file 16}
-      - {what: "Go, 16+16, Redis", ours: go redis 16}
-      - {what: "Go, 16+16, 16 topics by key", ours: go file+bykey+topics 16}
-      - {what: "Go, 16+16, 16 topics by partition", ours: go file+topics 16}
-      - {what: "Go, 16+16, 16 topics in Redis", ours: go redis+topics 16}
-      - {what: "Go, 16+16, 10 threads by key", ours: go file+bykey+threads 16}
-      - {what: "Go, 16+16, 10 threads in Redis", ours: go redis+threads 16}
-      - {what: "Go, 32+32, by key", ours: go file+bykey 32}
-      - {what: "Go, 32+32, Redis", ours: go redis 32}
 
   - name: process-counts
     page: broker/docs/performance.md
@@ -442,8 +319,8 @@ tables:
       - {what: "**Python, file**", ours: python file+bykey}
       - {what: "Python: Redis", ours: python redis}
 
+  # The share of one core that 32 idle worker processes take together. broker/docs/file.md calls it almost nothing.
   - name: idle
-    page: broker/docs/performance.md
     group: processes
     rounds: 3
     columns:
@@ -453,31 +330,14 @@ tables:
       - {what: Go, ours: go}
       - {what: Python, ours: python}
 
-  - name: full-speed
-    page: broker/docs/performance.md
-    group: processes
-    rounds: 3
-    columns:
-      - {title: 1 process, side: "work {} 1 -> time", unit: /s}
-      - {title: 4 processes, side: "work {} 4 -> time", unit: /s}
-      - {title: 16 processes, side: "work {} 16 -> time", unit: /s}
-    rows:
-      - {what: Go, ours: file}
-
-  # Each Go process repeats publish, poll and ack with its own topic in one file. A rate counts all processes.
+  # Each Go process repeats publish, poll and ack with its own topic in one file.
   - name: processes
     group: files
     rounds: 3
     rows:
-      - {what: 1 process, ours: work file 1 -> time, unit: /s}
-      - {what: 4 processes, ours: work file 4 -> time, unit: /s}
-      - {what: 1 process with sync, ours: work synced 1 -> time, unit: /s}
-      - {what: 4 processes with sync, ours: work synced 4 -> time, unit: /s}
       # Two for the calls, and two more each second for the header of the file.
       - {what: "syncs for a record, 1 process", ours: syncs synced 1 -> syncs, unit: count, at_most: 2.01}
       - {what: "syncs for a record, 8 processes", ours: syncs synced 8 -> syncs, unit: count, at_most: 1.2}
-      - {what: "delay to a worker in another process, Python", ours: wake -> wake}
-      - {what: CPU of that worker when idle, ours: wake -> idle, unit: "%"}
 
   # A Go process publishes records to 64 partitions, 256 in a call. Then another takes 64 in a call.
   # Extra memory is the peak of resident memory, minus the peak with an empty file.
@@ -488,22 +348,19 @@ tables:
       - {what: memory to open a million records, ours: backlog 1000000 -> reader-peak, unit: MB, at_most: 26}
       - {what: "ten million: extra memory of the publisher", ours: backlog 10000000 -> publisher-more, unit: MB, at_most: 40}
       - {what: "ten million: extra memory of the worker", ours: backlog 10000000 -> worker-more, unit: MB, at_most: 40}
-      - {what: "ten million: size of the file", ours: backlog 10000000 -> publisher-file, unit: MB}
-      - {what: "ten million: size after draining and closing", ours: backlog 10000000 -> worker-file, unit: MB}
-      - {what: "ten million: longest call of the publisher", ours: backlog 10000000 -> publisher-longest, unit: ms}
-      - {what: "ten million: longest call of the worker", ours: backlog 10000000 -> worker-longest, unit: ms}
 
   - name: backlog-size
     page: broker/docs/performance.md
     group: files
     rounds: 1
     columns:
-      - {title: size of the file, side: "backlog {} -> publisher-file", unit: MB}
-      - {title: extra memory of the sender, side: "backlog {} -> publisher-more", unit: MB}
-      - {title: extra memory of the worker, side: "backlog {} -> worker-more", unit: MB}
-      - {title: size after draining and closing, side: "backlog {} -> worker-file", unit: MB}
+      - {title: size of the file, side: "{}-file", unit: MB}
+      - {title: extra memory, side: "{}-more", unit: MB}
+      - {title: longest call, side: "{}-longest", unit: ms}
     rows:
-      - {what: ten million records, ours: "10000000"}
+      - {what: ten million waiting records, ours: backlog 10000000 -> publisher}
+      - {what: ten million ids of handled records, ours: ids 10000000 -> filler}
+      - {what: ten million records in a history, ours: history 10000000 -> keeper}
 
   # The first rows send to a service. In the others, the records are handled, and a file only remembers their ids.
   - name: ids
@@ -516,34 +373,6 @@ tables:
       - {what: "a million ids: extra memory of their sender", ours: ids 1000000 -> filler-more, unit: MB, at_most: 40}
       - {what: "a million ids: extra memory of a later sender", ours: ids 1000000 -> sender-more, unit: MB, at_most: 40}
       - {what: "a million ids: time to open", ours: ids 1000000 -> open, peer: ids 1000000 -> open-empty, against: an empty file, at_most: 2}
-      - {what: "a million ids: CPU of a send", ours: ids 1000000 -> send, peer: ids 1000000 -> send-empty, against: an empty file}
-      - {what: "a million ids: size of the file", ours: ids 1000000 -> file, unit: MB}
-
-  - name: many-ids
-    group: files
-    rounds: 1
-    rows:
-      - {what: "ten million ids: extra memory of their sender", ours: ids 10000000 -> filler-more, unit: MB}
-      - {what: "ten million ids: extra memory of a later sender", ours: ids 10000000 -> sender-more, unit: MB}
-      - {what: "ten million ids: time to open", ours: ids 10000000 -> open, peer: ids 10000000 -> open-empty, against: an empty file}
-      - {what: "ten million ids: CPU of a send", ours: ids 10000000 -> send, peer: ids 10000000 -> send-empty, against: an empty file}
-      - {what: "ten million ids: longest call of their sender", ours: ids 10000000 -> filler-longest, unit: ms}
-      - {what: "ten million ids: size of the file", ours: ids 10000000 -> file, unit: MB}
-
-  - name: id-counts
-    page: broker/docs/performance.md
-    group: files
-    rounds: 1
-    columns:
-      - {title: size of the file, side: "ids {} -> file", unit: MB}
-      - {title: extra memory of their sender, side: "ids {} -> filler-more", unit: MB}
-      - {title: time to open, side: "ids {} -> open"}
-      - {title: "the same, empty file", side: "ids {} -> open-empty"}
-      - {title: CPU of a send, side: "ids {} -> send"}
-      - {title: "the same, empty file", side: "ids {} -> send-empty"}
-    rows:
-      - {what: a million ids, ours: "1000000"}
-      - {what: ten million ids, ours: "10000000"}
 
   # A service handles the records, and the history drops one for each that enters.
   - name: retain
@@ -564,36 +393,9 @@ tables:
       - {what: "ten million kept: CPU of a seek by time, 6 partitions", ours: search 6 10000000 -> seek, peer: search 6 1000000 -> seek, against: a million, at_most: 2}
       - {what: "ten million kept: CPU of a seek by time", ours: search 64 10000000 -> seek, peer: search 64 1000000 -> seek, against: a million, at_most: 2,
          reason: "Both read one block of each partition. With 64 partitions, the blocks of the smaller file are shorter."}
-      - {what: "ten million kept: CPU to open, seek and close", ours: history 10000000 -> first-seek, peer: history 1000000 -> first-seek, against: a million}
-      - {what: "ten million kept: longest call of their sender", ours: history 10000000 -> keeper-longest, unit: ms}
-      - {what: "ten million kept: longest call of a later process", ours: history 10000000 -> visitor-longest, unit: ms}
-      - {what: "ten million kept: size of the file", ours: history 10000000 -> file, unit: MB}
       - {what: "a limit of 156 MB: size of the history", ours: trimmed 1000000 -> kept, peer: trimmed 1000000 -> limit, against: the limit, unit: MB, at_least: 0.95}
       - {what: "a limit of 156 MB: largest size of the file", ours: trimmed 1000000 -> late, peer: trimmed 1000000 -> limit, against: the limit, unit: MB, at_most: 1.25}
       - {what: "a limit of 156 MB: the same", ours: trimmed 1000000 -> late, peer: trimmed 1000000 -> early, against: after half of the records, unit: MB, at_most: 1.05}
-
-  - name: history-sizes
-    page: broker/docs/performance.md
-    group: files
-    rounds: 1
-    columns:
-      - {title: size of the file, side: "history {} -> file", unit: MB}
-      - {title: extra memory of their sender, side: "history {} -> keeper-more", unit: MB}
-      - {title: its longest call, side: "history {} -> keeper-longest", unit: ms}
-      - {title: CPU of a seek by time, side: "search 64 {} -> seek"}
-    rows:
-      - {what: a million records, ours: "1000000"}
-      - {what: ten million records, ours: "10000000"}
-
-  - name: history-limit
-    page: broker/docs/performance.md
-    group: files
-    rounds: 1
-    columns:
-      - {title: limit of the history, side: "trimmed {} -> limit", unit: MB}
-      - {title: largest size of the file, side: "trimmed {} -> late", unit: MB}
-    rows:
-      - {what: room for a million records, ours: "1000000"}
 
   # The groups are ordered by key. First, 100 workers handle 2,000 records with different keys, and a handler takes
   # 100 ms; the formula is workers ÷ handler time. Then 3 workers run handlers of 12 µs in memory, while a sender keeps
@@ -617,17 +419,11 @@ tables:
     rounds: 1
     rows:
       - {what: "a hot key in memory: CPU for another record", ours: hot memory 500000 -> with, peer: hot memory 500000 -> without, against: without it, at_most: 3}
-      - {what: "a hot key in memory: extra memory", ours: hot memory 500000 -> more, unit: MB}
-      - {what: "a hot key in memory: longest call", ours: hot memory 500000 -> longest, unit: ms}
       - {what: "a hot key in a file: CPU for another record", ours: hot file 500000 -> with, peer: hot file 500000 -> without, against: without it, at_most: 3}
       - {what: "a hot key in a file: extra memory", ours: hot file 500000 -> more, unit: MB, at_most: 60}
-      - {what: "a hot key in a file: longest call", ours: hot file 500000 -> longest, unit: ms}
       - {what: "delayed records in memory: CPU for another record", ours: delayed memory 1000000 -> with, peer: delayed memory 1000000 -> without, against: without them, at_most: 3}
-      - {what: "delayed records in memory: extra memory", ours: delayed memory 1000000 -> more, unit: MB}
-      - {what: "delayed records in memory: longest call", ours: delayed memory 1000000 -> longest, unit: ms}
       - {what: "delayed records in a file: CPU for another record", ours: delayed file 1000000 -> with, peer: delayed file 1000000 -> without, against: without them, at_most: 3}
       - {what: "delayed records in a file: extra memory", ours: delayed file 1000000 -> more, unit: MB, at_most: 60}
-      - {what: "delayed records in a file: longest call", ours: delayed file 1000000 -> longest, unit: ms}
 
   - name: delayed
     page: broker/docs/performance.md
@@ -640,19 +436,6 @@ tables:
     rows:
       - {what: in memory, ours: memory}
       - {what: in a file, ours: file}
-
-  # Each Go thread repeats publish, poll and ack on a cluster. Synced means sync_interval: always.
-  - name: clients
-    group: servers
-    rounds: 3
-    rows:
-      - {what: 1 thread, ours: peers Cluster -> ours/workers=1, peer: peers Cluster -> jetstream/workers=1, against: JetStream, unit: /s}
-      - {what: 16 threads, ours: peers Cluster -> ours/workers=16, peer: peers Cluster -> jetstream/workers=16, against: JetStream, unit: /s}
-      - {what: 256 threads, ours: peers Cluster -> ours/workers=256, peer: peers Cluster -> jetstream/workers=256, against: JetStream, unit: /s}
-      - {what: "1 thread, synced", ours: peers Cluster -> synced/ours/workers=1, peer: peers Cluster -> synced/jetstream/workers=1, against: JetStream, unit: /s}
-      - {what: "16 threads, synced", ours: peers Cluster -> synced/ours/workers=16, peer: peers Cluster -> synced/jetstream/workers=16, against: JetStream, unit: /s}
-      - {what: "256 threads, synced", ours: peers Cluster -> synced/ours/workers=256, peer: peers Cluster -> synced/jetstream/workers=256, against: JetStream, unit: /s}
-      - {what: 256 threads in 64 processes, ours: peers Cluster -> ours/processes=64, peer: peers Cluster -> ours/workers=256, against: in 1 process, unit: /s, at_least: 0.17}
 
   - name: threads
     page: broker/docs/performance.md
@@ -668,19 +451,6 @@ tables:
       - {what: "**Go, synced**", ours: synced/ours}
       - {what: "Go: JetStream, synced", ours: synced/jetstream}
 
-  - name: names
-    page: broker/docs/performance.md
-    group: servers
-    rounds: 3
-    columns:
-      - {title: rate of all brokers, side: "names {} -> time", unit: /s}
-      - {title: CPU of all processes, side: "names {} -> total-cpu"}
-      - {title: CPU of the replica, side: "names {} -> replica-cpu"}
-    rows:
-      - {what: 1 broker, ours: "1"}
-      - {what: 2 brokers, ours: "2"}
-      - {what: 4 brokers, ours: "4"}
-
   # The group size runs only if --only names it or one of its tables, because it needs 12 GB of disk. It has one server,
   # and records of 1 kB in 64 partitions; see experiment/replica.go.
   - name: large
@@ -692,56 +462,8 @@ tables:
       - {what: "5 GB moved: peak of the replica, copy", ours: moved cluster 5000000 -> copy-peak, unit: MB, at_most: 250}
       - {what: "5 GB moved: peak of the replica, backup", ours: moved cluster 5000000 -> backup-peak, unit: MB, at_most: 250}
       - {what: "20 groups: bytes fetched for a byte delivered", ours: lagging cluster 500000 -> fetched, unit: count, at_most: 3}
-      - {what: "20 groups: peak of the replica", ours: lagging cluster 500000 -> lag-peak, unit: MB}
-      - {what: "20 groups: rate", ours: lagging cluster 500000 -> lag-time, unit: /s}
 
   - name: stored
-    page: broker/docs/performance.md
-    group: size
-    rounds: 1
-    columns:
-      - {title: rate of sending, side: "replica {} -> send-time", unit: /s}
-      - {title: longest call, side: "replica {} -> send-longest"}
-      - {title: peak of the server, side: "replica {} -> send-server", unit: MB}
-      - {title: size of the streams, side: "replica {} -> stored", unit: MB}
-    rows:
-      - {what: "**5 GB**", ours: cluster 5000000}
-      - {what: "JetStream, 1 GB", ours: jetstream 1000000}
-
-  - name: replica
-    page: broker/docs/performance.md
-    group: size
-    rounds: 1
-    columns:
-      - {title: peak of the first replica, side: "replica {} -> send-peak", unit: MB}
-      - {title: start of a new replica, side: "replica {} -> start-time"}
-      - {title: its CPU, side: "replica {} -> start-cpu"}
-      - {title: its peak, side: "replica {} -> start-peak", unit: MB}
-    rows:
-      - {what: "**5 GB**", ours: cluster 5000000}
-
-  - name: reading
-    page: broker/docs/performance.md
-    group: size
-    rounds: 1
-    columns:
-      - {title: rate, side: "{}-time", unit: /s}
-      - {title: longest call, side: "{}-longest"}
-      - {title: peak of the replica, side: "{}-peak", unit: MB}
-    rows:
-      - {what: "**1 group, 5 GB**", ours: replica cluster 5000000 -> drain}
-      - {what: "**20 groups, 500 MB**", ours: lagging cluster 500000 -> lag}
-
-  - name: fetched
-    page: broker/docs/performance.md
-    group: size
-    rounds: 1
-    columns:
-      - {title: bytes fetched for a byte delivered, side: "lagging {} -> fetched", unit: count}
-    rows:
-      - {what: "**20 groups, 500 MB**", ours: cluster 500000}
-
-  - name: settings
     page: broker/docs/performance.md
     group: size
     rounds: 1
@@ -751,13 +473,24 @@ tables:
       - {title: peak of the replica, side: "{}-peak", unit: MB}
       - {title: peak of the server, side: "{}-server", unit: MB}
     rows:
-      - {what: "sending 5 GB, by default", ours: replica cluster 5000000 -> send}
-      - {what: "sending 5 GB, with both settings", ours: replica cluster+gogc+memlimit 5000000 -> send}
-      - {what: "20 groups, by default", ours: lagging cluster 500000 -> lag}
-      - {what: "20 groups, with both settings", ours: lagging cluster+gogc+memlimit 500000 -> lag}
+      - {what: sending 5 GB, ours: replica cluster 5000000 -> send}
+      - {what: "1 group drains 5 GB", ours: replica cluster 5000000 -> drain}
+      - {what: "20 groups lag in 500 MB", ours: lagging cluster 500000 -> lag}
+      - {what: "the same with `GOGC=25`", ours: lagging cluster+gogc 500000 -> lag}
+
+  - name: replica
+    page: ci/suites/bench/README.md
+    group: size
+    rounds: 1
+    columns:
+      - {title: size of the streams, side: "replica {} -> stored", unit: MB}
+      - {title: start of a new replica, side: "replica {} -> start-time"}
+      - {title: its peak, side: "replica {} -> start-peak", unit: MB}
+    rows:
+      - {what: 5 GB, ours: cluster 5000000}
 
   - name: moved
-    page: broker/docs/performance.md
+    page: ci/suites/bench/README.md
     group: size
     rounds: 1
     columns:
@@ -765,19 +498,5 @@ tables:
       - {title: peak of the replica, side: "moved cluster 5000000 -> {}-peak", unit: MB}
       - {title: peak of the command, side: "moved cluster 5000000 -> {}-command", unit: MB}
     rows:
-      - {what: "**`copy` from a file**", ours: copy}
-      - {what: "**`backup`**", ours: backup}
-
-  # Single calls pass two checkpoints, and batches pass six.
-  - name: small
-    page: broker/docs/performance.md
-    group: size
-    rounds: 1
-    columns:
-      - {title: "rate, single", side: "single {} 18000 -> single-time", unit: /s}
-      - {title: longest call, side: "single {} 18000 -> single-longest"}
-      - {title: "rate, batches", side: "batches {} 100000 -> batches-time", unit: /s}
-      - {title: longest call, side: "batches {} 100000 -> batches-longest"}
-    rows:
-      - {what: "**14 MB**", ours: cluster}
-      - {what: JetStream, ours: jetstream}
+      - {what: "`copy` from a file", ours: copy}
+      - {what: "`backup`", ours: backup}

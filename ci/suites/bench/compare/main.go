@@ -28,17 +28,8 @@ const allPages = "pages"
 // sizeGroup has the tables that a whole run leaves out, because they need much disk.
 const sizeGroup = "size"
 
-// pubSubGroup has the table of pub-sub.
-const pubSubGroup = "pubsub"
-
-// specifiedGroup has the tables of the specified calls: publish, poll and ack, and range assignment.
-const specifiedGroup = "specified"
-
-// hasOwnRun reports whether the page has a separate line about the run of the group, so that --write can write the
-// group alone.
-func hasOwnRun(group string) bool {
-	return group == sizeGroup || group == pubSubGroup || group == specifiedGroup
-}
+// againstTable compares this checkout with the commit of --against, and runs only with that flag.
+const againstTable = "against"
 
 // options has the flags, which ci/bench --help explains.
 type options struct {
@@ -53,11 +44,11 @@ func main() {
 	flag.IntVar(&o.rounds, "rounds", 5, "how many rounds")
 	flag.StringVar(&o.only, "only", "", "measure only this group or table, or the pages")
 	flag.StringVar(&o.match, "match", "", "measure only the rows whose first cell contains this text")
-	flag.StringVar(&o.against, "against", "", "the earlier commit; the default is in targets.yaml")
+	flag.StringVar(&o.against, "against", "", "compare the CPU time with this commit")
 	flag.BoolVar(&o.write, "write", false, "also write the tables to the pages")
 	flag.BoolVar(&o.smoke, "smoke", false, "one tiny round")
 	flag.BoolVar(&o.saved, "saved", false, "measure nothing, and use the figures of the last run")
-	flag.BoolVar(&o.list, "list", false, "only print the earlier commit and the experiments")
+	flag.BoolVar(&o.list, "list", false, "only print the commit of --against and the experiments")
 	flag.BoolVar(&o.noJava, "no-java", false, "leave out the rows of Java")
 	flag.Parse()
 	o.translate()
@@ -68,15 +59,17 @@ func main() {
 }
 
 func (o options) check() error {
-	hasWholePages := o.only == "" || o.only == allPages || hasOwnRun(o.only)
+	hasWholePages := o.only == "" || o.only == allPages || o.only == sizeGroup
 	switch {
 	case flag.NArg() > 0:
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
+	case o.only == againstTable && o.against == "":
+		return errors.New("--only against: needs --against COMMIT")
 	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
-		return errors.New("--write: needs a whole run, or --only with pages, specified, pubsub or size, without --match, --against and --smoke")
-	case o.write && o.noJava && o.only != sizeGroup && o.only != pubSubGroup:
+		return errors.New("--write: needs a whole run, or --only with pages or size, without --match, --against and --smoke")
+	case o.write && o.noJava && o.only != sizeGroup:
 		return errors.New("--write: the rows of Java need JDK 22 or later")
 	}
 	return nil
@@ -95,7 +88,7 @@ func (o options) run() error {
 	}
 	if o.list {
 		if !o.saved {
-			fmt.Println(t.Earlier)
+			fmt.Println(o.against)
 			for _, e := range plan(t.Tables, o.rounds) {
 				fmt.Println(e.name)
 			}
@@ -121,7 +114,7 @@ func (o options) run() error {
 func (o options) measure(t targets) (results, error) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	r := results{Date: time.Now().UTC().Format(time.DateOnly), Earlier: t.Earlier, Scale: 1, Rounds: o.rounds}
+	r := results{Date: time.Now().UTC().Format(time.DateOnly), Against: o.against, Scale: 1, Rounds: o.rounds}
 	if o.smoke {
 		r.Scale, r.Rounds = 0.01, 1
 	}
@@ -152,7 +145,7 @@ func (o options) load(t targets) (r results, _ error) {
 	if err != nil {
 		return r, fmt.Errorf("--saved: %w", err)
 	}
-	if r.Earlier != t.Earlier || (o.write && r.Scale != 1) {
+	if (o.against != "" && o.against != r.Against) || (o.write && r.Scale != 1) {
 		return r, fmt.Errorf("--saved: the last run does not fit: %s", r.Command)
 	}
 	for _, table := range t.Tables {

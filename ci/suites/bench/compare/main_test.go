@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,11 +15,14 @@ import (
 
 const readmeFile = "README.md"
 
+// pages has every file that --write changes.
+var pages = []string{readmeFile, figuresFile, "ci/suites/bench/README.md"}
+
 // copyPages moves the test into a folder with copies of the pages and the targets, and with a saved run in which
 // every figure is 1,234.
 func copyPages(t *testing.T, scale float64) targets {
 	folder := t.TempDir()
-	for _, path := range []string{readmeFile, figuresFile, targetsFile} {
+	for _, path := range append([]string{targetsFile}, pages...) {
 		data, err := os.ReadFile(filepath.Join("../../../..", path))
 		require.NoError(t, err)
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(folder, path)), 0o700))
@@ -27,7 +31,7 @@ func copyPages(t *testing.T, scale float64) targets {
 	t.Chdir(folder)
 	all, err := readTargets(targetsFile)
 	require.NoError(t, err)
-	r := results{Command: "ci/bench --made-up", Earlier: all.Earlier, Scale: scale, Figures: map[side][]float64{}}
+	r := results{Command: "ci/bench --made-up", Scale: scale, Figures: map[side][]float64{}}
 	r.Commit = "0123abcd"
 	for _, table := range all.Tables {
 		for _, s := range table.sides() {
@@ -52,6 +56,7 @@ func TestPagesHaveAPlaceForTheirTables(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, string(page), marker("run")+"Measured with `ci/bench --made-up` at commit 0123abcd,")
 	assert.Contains(t, string(page), "| Go: JetStream | 810,000/s | 810,000/s | 810,000/s |\n")
+	assert.Contains(t, string(page), "| 1.2 µs | blinker | 1.2 µs | 1.00 |\n")
 }
 
 func TestSizeIsWrittenAlone(t *testing.T) {
@@ -63,41 +68,27 @@ func TestSizeIsWrittenAlone(t *testing.T) {
 			require.NoError(t, err)
 			const run = "Measured with `ci/bench --made-up`"
 			assert.Equal(t, only != sizeGroup, strings.Contains(string(page), marker("run")+run))
-			assert.Equal(t, only != sizeGroup, strings.Contains(string(page), marker("run of pubsub")+run))
 			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), marker("run of size")+run))
-			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), "| **5 GB** | 810,000/s |"))
+			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), "| sending 5 GB | 810,000/s |"))
 		})
 	}
 }
 
-func TestPubSubIsWrittenAlone(t *testing.T) {
-	copyPages(t, 1)
-	read := func() (page, rest string) {
-		data, err := os.ReadFile(figuresFile)
-		require.NoError(t, err)
-		rest = string(data)
-		for _, name := range []string{"pubsub", "run of pubsub"} {
-			rest, err = between(rest, marker(name), "")
-			require.NoError(t, err)
-		}
-		return string(data), rest
+// Otherwise a run without --against would need the files of another commit.
+func TestOnlyOneTableUsesAnotherCommit(t *testing.T) {
+	for _, table := range copyPages(t, 1).Tables {
+		assert.Equal(t, table.Name == againstTable, strings.Contains(fmt.Sprint(table.sides()), "earlier/"), table.Name)
 	}
-	_, before := read()
-	require.NoError(t, options{rounds: 1, saved: true, write: true, only: pubSubGroup, noJava: true}.run())
-	page, after := read()
-	assert.Equal(t, before, after)
-	assert.Contains(t, page, marker("run of pubsub")+"Measured with `ci/bench --made-up`")
-	assert.Contains(t, page, "| 1.2 µs | blinker | 1.2 µs | 1.00 |\n")
 }
 
 // Otherwise a table would keep its old figures below the date of a new run.
 func TestEveryMarkerHasATable(t *testing.T) {
-	written := map[string][]string{figuresFile: {marker("run"), marker("run of size"), marker("run of pubsub"), marker("run of specified")}} // page => markers
+	written := map[string][]string{figuresFile: {marker("run"), marker("run of size")}} // page => markers
 	for _, table := range copyPages(t, 1).Tables {
 		written[table.Page] = append(written[table.Page], marker(table.Name))
 	}
 	markers := regexp.MustCompile(marker(".*"))
-	for _, path := range []string{readmeFile, figuresFile} {
+	for _, path := range pages {
 		page, err := os.ReadFile(path)
 		require.NoError(t, err)
 		assert.ElementsMatch(t, written[path], markers.FindAllString(string(page), -1), path)
@@ -119,13 +110,15 @@ func TestTargetsArePrinted(t *testing.T) {
 	require.NoError(t, err)
 	var text strings.Builder
 	require.NoError(t, r.writeText(&text, all.Tables))
-	assert.Regexp(t, `\nGo, CPU +1.23 µs +377815b +1.23 µs +1.00 +≤ 0.5, MISSED\n`, text.String())
-	assert.Contains(t, text.String(), "\n- Go, CPU: ")
+	assert.Regexp(t, `\nGo, CPU beside watermill +1.23 µs +watermill +1.23 µs +1.00 +≤ 0.13, MISSED\n`, text.String())
+	assert.Contains(t, text.String(), "\n- Go, CPU beside watermill: ")
 }
 
 func TestSavedRunMustFit(t *testing.T) {
 	all := copyPages(t, 0.01)
 	_, err := options{write: true}.load(all)
+	require.EqualError(t, err, "--saved: the last run does not fit: ci/bench --made-up")
+	_, err = options{against: "HEAD"}.load(all)
 	require.EqualError(t, err, "--saved: the last run does not fit: ci/bench --made-up")
 	all.Tables = []table{{Rows: []row{{Ours: "new -> cpu"}}}}
 	_, err = options{}.load(all)
@@ -134,6 +127,7 @@ func TestSavedRunMustFit(t *testing.T) {
 
 func TestOptionsAreRefused(t *testing.T) {
 	require.EqualError(t, options{}.check(), "--rounds: 0 is less than 1")
+	require.EqualError(t, options{rounds: 1, only: againstTable}.check(), "--only against: needs --against COMMIT")
 	for _, o := range []options{{only: "serve"}, {match: "Go"}, {against: "HEAD"}, {smoke: true}, {noJava: true}} {
 		o.rounds = 1
 		require.NoError(t, o.check())

@@ -21,8 +21,8 @@ func (r results) writePages(tables []table) (err error) {
 			continue
 		}
 		err = errors.Join(err, writeBetween(t.Page, marker(t.Name), r.markdown(t)))
-		if hasOwnRun(t.Group) {
-			runs["run of "+t.Group] = true
+		if t.Group == sizeGroup {
+			runs["run of size"] = true
 		} else {
 			runs["run"] = true
 		}

@@ -14,7 +14,7 @@ type results struct {
 	Command string             `json:"command"`
 	Commit  string             `json:"commit"`
 	Date    string             `json:"date"`
-	Earlier string             `json:"earlier"`
+	Against string             `json:"against,omitempty"`
 	Machine machine            `json:"machine"`
 	Rounds  int                `json:"rounds"`
 	Scale   float64            `json:"scale"`   // multiplies the durations and the numbers of records

@@ -13,8 +13,7 @@ import (
 
 // targets is the content of targets.yaml, which explains the fields.
 type targets struct {
-	Earlier string  `yaml:"earlier"`
-	Tables  []table `yaml:"tables"`
+	Tables []table `yaml:"tables"`
 }
 
 type table struct {
@@ -45,8 +44,6 @@ type row struct {
 	AtLeast float64 `yaml:"at_least"`
 	Reason  string  `yaml:"reason"`
 }
-
-func (r row) isAgainstEarlier() bool { return strings.Contains(string(r.Peer), "earlier/") }
 
 // names returns the values of --only that choose the table.
 func (t table) names() []string {
@@ -102,7 +99,7 @@ func (t table) check(r row) error {
 	switch {
 	case slices.ContainsFunc(t.sidesOf(r), func(s side) bool { _, figure := s.split(); return figure == "" }):
 		return errors.New("has a side that is not EXPERIMENT -> FIGURE")
-	case r.Peer != "" && r.Against == "" && !r.isAgainstEarlier():
+	case r.Peer != "" && r.Against == "" && t.Name != againstTable:
 		return errors.New("does not say what the peer is: against")
 	case r.AtMost != 0 && r.AtLeast != 0:
 		return errors.New("has two targets")
@@ -112,20 +109,26 @@ func (t table) check(r row) error {
 	return nil
 }
 
-// selected returns the tables and rows that the options choose. Against another commit, the rows that compare
-// with it have no targets.
-func (t targets) selected(o options) (targets, error) {
-	chosen := targets{Earlier: t.Earlier}
-	if o.against != "" {
-		chosen.Earlier = o.against
+// chooses reports whether the options choose the table.
+func (o options) chooses(t table) bool {
+	switch {
+	case t.Name == againstTable:
+		return o.against != ""
+	case o.only != "":
+		return slices.Contains(t.names(), o.only)
+	case o.against != "":
+		return false
 	}
+	return t.Group != sizeGroup || o.smoke
+}
+
+// selected returns the tables and rows that the options choose.
+func (t targets) selected(o options) (targets, error) {
+	var chosen targets
 	var names []string
 	for _, table := range t.Tables {
 		names = append(names, table.names()...)
-		if o.only != "" && !slices.Contains(table.names(), o.only) {
-			continue
-		}
-		if o.only == "" && table.Group == sizeGroup && !o.smoke {
+		if !o.chooses(table) {
 			continue
 		}
 		var rows []row
@@ -134,11 +137,8 @@ func (t targets) selected(o options) (targets, error) {
 			if !strings.Contains(r.What, o.match) || (o.noJava && isJava) {
 				continue
 			}
-			if r.isAgainstEarlier() {
-				r.Against = chosen.Earlier
-				if chosen.Earlier != t.Earlier {
-					r.AtMost, r.AtLeast = 0, 0
-				}
+			if table.Name == againstTable {
+				r.Against = o.against
 			}
 			rows = append(rows, r)
 		}

@@ -10,25 +10,34 @@ import (
 )
 
 func TestOptionsSelectRows(t *testing.T) {
-	goRow := row{What: "Go", Ours: "serve go memory 3 -> cpu", Peer: "serve earlier/go memory 3 -> cpu", AtMost: 0.5}
+	goRow := row{What: "Go", Ours: "serve go memory 3 -> cpu", AtMost: 2}
 	javaRow := row{What: "Java", Ours: "serve java memory 3 -> cpu", AtMost: 6}
-	all := targets{"abc", []table{{Name: "a", Group: "serve", Rows: []row{goRow, javaRow}}, {Name: "b", Group: "keys", Rows: []row{javaRow}}}}
-	held, free := goRow, goRow
-	held.Against, free.Against, free.AtMost = "abc", "HEAD", 0
+	oldRow := row{What: "Go", Ours: "serve go memory 3 -> cpu", Peer: "serve earlier/go memory 3 -> cpu"}
+	all := targets{[]table{
+		{Name: againstTable, Group: againstTable, Rows: []row{oldRow}},
+		{Name: "a", Group: "serve", Rows: []row{goRow, javaRow}},
+		{Name: "b", Group: "keys", Rows: []row{javaRow}},
+	}}
+	oldRow.Against = "HEAD"
 	for o, want := range map[options][]row{
-		{only: "serve"}:              {held, javaRow},
+		{}:                           {goRow, javaRow, javaRow},
+		{only: "serve"}:              {goRow, javaRow},
 		{only: "b"}:                  {javaRow},
-		{match: "Go"}:                {held},
-		{noJava: true}:               {held},
-		{only: "a", against: "HEAD"}: {free, javaRow},
+		{match: "Go"}:                {goRow},
+		{noJava: true}:               {goRow},
+		{against: "HEAD"}:            {oldRow},
+		{only: "b", against: "HEAD"}: {oldRow, javaRow},
 	} {
 		chosen, err := all.selected(o)
 		require.NoError(t, err)
-		require.Len(t, chosen.Tables, 1)
-		assert.Equal(t, want, chosen.Tables[0].Rows)
+		var rows []row
+		for _, table := range chosen.Tables {
+			rows = append(rows, table.Rows...)
+		}
+		assert.Equal(t, want, rows, "%+v", o)
 	}
 	_, err := all.selected(options{only: "rust"})
-	require.EqualError(t, err, `--only: there is no group or table "rust"; there are a, b, keys, serve`)
+	require.EqualError(t, err, `--only: there is no group or table "rust"; there are a, against, b, keys, serve`)
 	_, err = all.selected(options{match: "Rust"})
 	assert.EqualError(t, err, `--match: no row that can run here contains "Rust"`)
 }

@@ -30,18 +30,14 @@ const (
 func backlog(path string, records int) (figures, error) {
 	result := figures{}
 	for _, role := range []string{"publisher", "reader", "worker"} {
-		err := result.addProcess(role, path, records)
-		if err == nil {
-			result[role+"-file"], err = fileSize(path)
-		}
-		if err != nil {
+		if err := result.addProcess(role, path, records); err != nil {
 			return nil, err
 		}
 	}
 	return result, nil
 }
 
-// addProcess runs the process of a role, and adds its figures peak, more and longest.
+// addProcess runs the process of a role, and adds its figures peak, more, longest and file.
 func (f figures) addProcess(role, path string, records int) error {
 	var empty, peak, longest float64
 	c, err := start(childCommand(role, "file", path, records), &empty, &peak, &longest)
@@ -49,7 +45,11 @@ func (f figures) addProcess(role, path string, records int) error {
 		return err
 	}
 	f[role+"-peak"], f[role+"-more"], f[role+"-longest"] = peak, peak-empty, longest/1e6
-	return c.stop()
+	if err := c.stop(); err != nil {
+		return err
+	}
+	f[role+"-file"], err = fileSize(path)
+	return err
 }
 
 // fileSize returns the size in MB.

@@ -25,10 +25,9 @@ type cluster struct {
 	replicas []*exec.Cmd
 }
 
-// startServers returns a cluster without replicas. The servers get the variables, each as NAME=VALUE.
-func startServers(count int, variables ...string) (*cluster, error) {
-	withVariables := func(int, string) (string, []string) { return "127.0.0.1", append([]string{"env"}, variables...) }
-	s, err := natstest.Start(count, natstest.Options{Place: withVariables})
+// startServers returns a cluster without replicas.
+func startServers(count int) (*cluster, error) {
+	s, err := natstest.Start(count, natstest.Options{})
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +41,7 @@ func startCluster(servers int) (*cluster, error) {
 		return nil, err
 	}
 	var b *event.Broker
-	if err = c.addReplica(topic); err == nil {
+	if err = c.startReplica(replicaProgram); err == nil {
 		b, err = c.connect()
 	}
 	if err == nil {
@@ -55,11 +54,9 @@ func startCluster(servers int) (*cluster, error) {
 	return c, nil
 }
 
-// addReplica starts a replica for the name, and waits until it is ready.
-func (c *cluster) addReplica(name string) error { return c.startReplica(replicaProgram, name) }
-
-func (c *cluster) startReplica(program, name string, variables ...string) error {
-	cmd := exec.Command(program, "--server", c.url, "--name", name)
+// startReplica waits until the replica is ready. It gets the variables, each as NAME=VALUE.
+func (c *cluster) startReplica(program string, variables ...string) error {
+	cmd := exec.Command(program, "--server", c.url, "--name", topic)
 	cmd.Env = append(cmd.Environ(), variables...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	log, err := cmd.StderrPipe()
@@ -80,13 +77,6 @@ func (c *cluster) startReplica(program, name string, variables ...string) error 
 		printed = append(printed, lines.Text())
 	}
 	return fmt.Errorf("the replica is not ready:\n%s", strings.Join(printed, "\n"))
-}
-
-func (c *cluster) replicaIDs() (pids []int) {
-	for _, cmd := range c.replicas {
-		pids = append(pids, cmd.Process.Pid)
-	}
-	return pids
 }
 
 func (c *cluster) connect() (*event.Broker, error) {

@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -16,7 +15,7 @@ import (
 
 // A crowd has processes that send records of 100 bytes and processes that handle them, all with one file or one Redis.
 //
-// Each process is a side with the arguments QUEUE THREADS PLACE ROLE:TOPIC. It prints its process id when it is ready,
+// Each process is a side with the arguments QUEUE 1 PLACE ROLE:TOPIC. It prints its process id when it is ready,
 // and ends as soon as its input is closed. Times are in nanoseconds, and points in time count from 1970. The roles are:
 //
 //	send    for each line FIRST PAUSE END, sends a record at FIRST and after each pause until END, and prints the count
@@ -29,8 +28,6 @@ import (
 //
 //	+bykey     a group in order of keys with 6 partitions, instead of one in order of partitions with 16
 //	+topics    a topic for each worker and its sender, instead of one for all
-//	+threads   ten threads in each worker, instead of one
-//	+run       the main thread of a worker is in run, instead of the service's wait; only in Python
 type crowd struct {
 	senders, workers []*process
 	commands         []*exec.Cmd
@@ -53,7 +50,7 @@ func startCrowd(path, language, queue string, senders, workers int, traced strin
 	}
 	words := strings.Split(queue, "+")
 	for _, way := range words[1:] {
-		if !slices.Contains([]string{"bykey", "topics", "threads", "run"}, way) {
+		if !slices.Contains([]string{"bykey", "topics"}, way) {
 			return nil, fmt.Errorf("there is no queue %q", queue)
 		}
 	}
@@ -61,10 +58,7 @@ func startCrowd(path, language, queue string, senders, workers int, traced strin
 	if err != nil {
 		return nil, err
 	}
-	threads, topics := "1", 1
-	if slices.Contains(words, "threads") {
-		threads = "10"
-	}
+	topics := 1
 	if slices.Contains(words, "topics") {
 		topics = workers
 	}
@@ -72,11 +66,11 @@ func startCrowd(path, language, queue string, senders, workers int, traced strin
 	c.senders = withRole("send", senders, topics)
 	c.workers = withRole("serve", workers, topics)
 	perCommand := 1
-	if filepath.Base(language) == "python" {
+	if language == "python" {
 		perCommand = senders + workers
 	}
 	for processes := range slices.Chunk(c.all(), perCommand) {
-		words := slices.Concat(command, []string{queue, threads, place})
+		words := slices.Concat(command, []string{queue, "1", place})
 		if traced != "" {
 			words = append(strace(traced+","+threadStart, path, len(c.commands)), words...)
 		}
@@ -158,7 +152,6 @@ func (c *crowd) cpuMeter() func() float64 {
 type flow struct {
 	began, ended time.Time
 	delays       []float64 // from send to the handler, one for each record
-	busy         int       // how many workers got records
 }
 
 // send makes the senders take turns, with this pause between two records. It returns when all records are handled.
@@ -186,7 +179,6 @@ func (c *crowd) send(pause, duration time.Duration) (flow, error) {
 
 // collect asks the workers until they have handled as many records as were sent. It fails if they have handled more.
 func (c *crowd) collect(sent int, limit time.Duration) (f flow, _ error) {
-	busy := map[*process]bool{}
 	for deadline := time.Now().Add(limit); ; time.Sleep(10 * time.Millisecond) {
 		for _, p := range c.workers {
 			if _, err := io.WriteString(p.socket, "\n"); err != nil {
@@ -198,12 +190,9 @@ func (c *crowd) collect(sent int, limit time.Duration) (f flow, _ error) {
 			if err != nil {
 				return f, err
 			}
-			for _, delay := range delays {
-				f.delays = append(f.delays, delay)
-				busy[p] = true
-			}
+			f.delays = append(f.delays, delays...)
 		}
-		f.ended, f.busy = time.Now(), len(busy)
+		f.ended = time.Now()
 		if len(f.delays) == sent {
 			return f, nil
 		}

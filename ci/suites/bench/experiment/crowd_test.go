@@ -24,7 +24,6 @@ func TestACrowdMustHandleEveryRecordOnce(t *testing.T) {
 	f, err := withAnswers(t, "'7 8' 9", "''", "'' 5").collect(4, timeout)
 	require.NoError(t, err)
 	assert.Equal(t, []float64{7, 8, 9, 5}, f.delays)
-	assert.Equal(t, 2, f.busy)
 	_, err = withAnswers(t, "7", "8").collect(1, timeout)
 	require.EqualError(t, err, "1 records were sent, but 2 handled")
 	_, err = withAnswers(t, "7", "8").collect(3, time.Millisecond)

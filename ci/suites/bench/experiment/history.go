@@ -22,10 +22,8 @@ func timeOf(n int) time.Time { return time.UnixMilli(1_800_000_000_000 + int64(n
 
 // history makes a file keep this many handled records, in 64 partitions. Its figures are:
 //
-//	keeper-more, keeper-longest     as in backlog, for the process that sends and handles these records
-//	visitor-more, visitor-longest   the same for a later process that sends and handles more, seeks, and replays
-//	file                            the size of the file in MB
-//	first-seek                      the CPU time to open the file, seek to a random time, and close it
+//	keeper-more, ...    as in backlog, for the process that sends and handles these records
+//	visitor-more, ...   the same for a later process that sends and handles more, seeks, and replays
 func history(path string, records int) (figures, error) {
 	result := figures{}
 	for _, role := range []string{"keeper", "visitor"} {
@@ -33,18 +31,7 @@ func history(path string, records int) (figures, error) {
 			return nil, err
 		}
 	}
-	var err error
-	if result["file"], err = fileSize(path); err != nil {
-		return nil, err
-	}
-	result["first-seek"], err = meanCPU(opens, func() error {
-		b, err := openFile(path)
-		if err != nil {
-			return err
-		}
-		return errors.Join(seekAnywhere(b, records), b.Close())
-	})
-	return result, err
+	return result, nil
 }
 
 // search makes a file keep this many handled records. Its figure seek is the CPU time of a seek to a random time. Each

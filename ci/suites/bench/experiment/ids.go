@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"os"
 	"slices"
 	"strconv"
 	"time"
@@ -20,11 +19,9 @@ const (
 
 // ids makes a file remember this many ids of handled records. Its figures are:
 //
-//	filler-more, filler-longest   as in backlog, for the process that sends and handles these records
-//	sender-more, sender-longest   the same for a later process that sends more, one at a time
-//	file                          the size of the file in MB
-//	open, open-empty              the median time to open this file, and one without ids
-//	send, send-empty              the CPU time of a send with an id, in these two files
+//	filler-more, ...   as in backlog, for the process that sends and handles these records
+//	sender-more, ...   the same for a later process that sends more, one at a time
+//	open, open-empty   the median time to open this file, and one without ids
 func ids(path string, records int) (figures, error) {
 	result := figures{}
 	for _, role := range []string{"filler", "sender"} {
@@ -32,20 +29,7 @@ func ids(path string, records int) (figures, error) {
 			return nil, err
 		}
 	}
-	var err error
-	if result["file"], err = fileSize(path); err != nil {
-		return nil, err
-	}
-	paths := map[string]string{"": path, "-empty": path + "-sender"}
-	if err := timeOpens(paths, result); err != nil {
-		return nil, err
-	}
-	for suffix, path := range paths {
-		if result["send"+suffix], err = timeSends(path); err != nil {
-			return nil, err
-		}
-	}
-	return result, nil
+	return result, timeOpens(map[string]string{"": path, "-empty": path + "-sender"}, result)
 }
 
 // timeOpens opens the files in turn. paths has them by the suffix of their figure.
@@ -69,16 +53,6 @@ func timeOpens(paths map[string]string, result figures) error {
 		result["open"+suffix] = float64(list[opens/2])
 	}
 	return nil
-}
-
-func timeSends(path string) (float64, error) {
-	b, err := openFile(path)
-	if err != nil {
-		return 0, err
-	}
-	before := cpuTime(os.Getpid())
-	_, err = sendWithIDs(b, "timed-", scaled(singleSends), 1)
-	return float64(cpuTime(os.Getpid())-before) / float64(scaled(singleSends)), errors.Join(err, b.Close())
 }
 
 func fillIDs(b *event.Broker, records int) (time.Duration, error) {

@@ -5,13 +5,12 @@
 //	fanout LANGUAGE QUEUE N M      CPU for a delivery of pub-sub to N subscribers, M messages at a time; see fanout.go
 //	assign LIBRARY MEMBERS         CPU for a range assignment in Python; see assign.go
 //	entries WORKERS                the entries in the log of a cluster for a record; see entries.go
-//	work FILE PROCESSES            cpu, time and longest for publish, poll and ack
+//	work FILE PROCESSES            time for publish, poll and ack
 //	syncs FILE PROCESSES           syncs for these three calls
 //	processes LANGUAGE QUEUE N     N senders and N workers, each a process; see crowd.go and processes.go
 //	idle LANGUAGE QUEUE N          the CPU of N such workers without records, in percent
 //	wake-ups LANGUAGE QUEUE N      the wake-ups of N such workers for a record
 //	sync-rate LANGUAGE QUEUE N     the syncs of all these processes in a second
-//	wake                           wake, and idle CPU in percent
 //	backlog RECORDS                memory and file size in MB, and the longest calls in ms
 //	ids RECORDS                    what this many ids cost in a file; see ids.go
 //	history RECORDS                what a history of this many records costs in a file; see history.go
@@ -19,17 +18,14 @@
 //	trimmed RECORDS                the size of a file whose history is limited to this many records
 //	replica SITE RECORDS           the cost of this many records of 1 kB in a cluster; see replica.go, also for the next
 //	moved SITE RECORDS             memory and time of copy from a file, and of backup
-//	single SITE RECORDS            time and the longest call, while the backlog fits the cache
-//	batches SITE RECORDS           the same with batches
 //	lagging SITE RECORDS           the bytes that a replica fetches for 20 groups
-//	names COUNT                    time and CPU for a record, with COUNT names on three servers; see names.go
 //	slow HOME                      time and ideal for a record; see keys.go
 //	failing N CAPACITY             time for a record if N of 1,000 records fail
 //	hot HOME RECORDS               CPU for a record, memory and the longest call; see waiting.go
 //	delayed HOME RECORDS           the same
 //
 // A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
-// A SITE is cluster, cluster+gogc+memlimit with either or both settings of site.go, or jetstream for a plain stream.
+// A SITE is cluster, or cluster+gogc for a replica with GOGC=25.
 package main
 
 import (
@@ -85,9 +81,6 @@ func run(args []string) error {
 }
 
 func experiment(path string, args []string) (figures, error) {
-	if len(args) == 1 && args[0] == "wake" {
-		return wake(path)
-	}
 	if len(args) == 2 && args[0] == "slow" {
 		return slow(path, args[1])
 	}
@@ -125,8 +118,6 @@ func experiment(path string, args []string) (figures, error) {
 			return trimmed(path, scaled(n))
 		case len(args) == 3 && siteExperiments[args[0]] != nil:
 			return onSite(path, args[0], args[1], scaled(n))
-		case len(args) == 2 && args[0] == "names":
-			return names(n)
 		case len(args) == 3 && (args[0] == "hot" || args[0] == "delayed"):
 			return waiting(path, args[1], args[0], scaled(n))
 		case len(args) == 3 && args[0] == "failing":

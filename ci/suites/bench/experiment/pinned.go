@@ -71,7 +71,7 @@ func (p pinnedCluster) pinJetStream() error {
 func (p pinnedCluster) pinReplica(program string) error {
 	for began := time.Now(); time.Since(began) < timeout; p.killReplicas() {
 		started := time.Now()
-		if err := p.startReplica(program, topic); err != nil {
+		if err := p.startReplica(program); err != nil {
 			return err
 		}
 		log, err := p.js.Stream(context.Background(), logStream)

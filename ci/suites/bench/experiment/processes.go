@@ -2,7 +2,6 @@ package main
 
 import (
 	"errors"
-	"slices"
 	"time"
 )
 
@@ -23,23 +22,17 @@ var crowdExperiments = map[string]func(path, language, queue string, count int) 
 //
 //	cpu           the CPU time of all processes for a record
 //	time, ideal   the time for a record, and the time that was asked for
-//	median, p99   the delay from send to the handler
-//	busy          how many workers got records
 func manyProcesses(path, language, queue string, count int) (figures, error) {
 	p := pace{pause: time.Millisecond, duration: 1500 * time.Millisecond}
 	f, cpu, err := runCrowd(path, language, queue, count, p)
 	if err != nil {
 		return nil, err
 	}
-	slices.Sort(f.delays)
 	records := len(f.delays)
 	return figures{
-		"cpu":    cpu / float64(records),
-		"time":   float64(f.ended.Sub(f.began)) / float64(records),
-		"ideal":  float64(p.pause),
-		"median": f.delays[records/2],
-		"p99":    f.delays[records*99/100],
-		"busy":   float64(f.busy),
+		"cpu":   cpu / float64(records),
+		"time":  float64(f.ended.Sub(f.began)) / float64(records),
+		"ideal": float64(p.pause),
 	}, nil
 }
 

@@ -14,8 +14,6 @@ const (
 var siteExperiments = map[string]func(s *site, records int){
 	"replica": replica,
 	"moved":   moved,
-	"single":  func(s *site, records int) { s.load("single", records) },
-	"batches": func(s *site, records int) { s.load("batches", records) },
 	"lagging": lagging,
 }
 
@@ -26,9 +24,7 @@ func replica(s *site, records int) {
 	s.monitor("jsz", &server)
 	s.figures["stored"] = server.Bytes / megabyte
 	s.replaceReplica()
-	if isWanted("drain-time", "drain-longest", "drain-peak", "drain-server") {
-		s.load("drain", records)
-	}
+	s.load("drain", records)
 }
 
 // moved copies a file into the cluster, and makes a backup through a new replica.

@@ -18,10 +18,8 @@ import (
 // For each line STEP PAUSE DURATION of its input, it sleeps for the pause and sends STEP records, again and again
 // until the duration is over. When the workers have caught up, it prints a line: the records sent and handled since its
 // start, the allocations of Go or 0, and after a pause the delay of each record. Times are in nanoseconds.
-// With +backlog, the records for the other topic take the place of the allocations.
 //
-// The pages show only queues with +bykey, whose broker comes from at. The queues memory, file, file+async, calls and
-// handles use the other constructors, because targets compare them with releases that lack at. A QUEUE is one of:
+// The broker of a service comes from at. A QUEUE is one of:
 //
 //	memory, file, cluster   send and serve without keys, in order of partitions, with 6 partitions of 1,000 records
 //	synced                  a file that waits for the disk; only in Go
@@ -30,23 +28,18 @@ import (
 //	QUEUE+batches           the same with a prefetch of 1,000; also in Python, after +bykey
 //	QUEUE+ids               with a new id for each record; only in Go
 //	QUEUE+retain            with a history of 4 MB, which is full after the warm-up; only in Go
-//	QUEUE+senders           with 16 threads that send; only in Go, like the next six
-//	QUEUE+pipeline          through another topic, whose handler sends each record on
-//	QUEUE+backlog           with send_many, and then with sends to another topic until the workers have caught up
-//	QUEUE+behind            with send, and with send_many whenever the workers are about to catch up
-//	QUEUE+apart             the sender has a connection of its own
-//	QUEUE+pinned            as the last word, for cluster or jetstream: see pinned.go; COMMIT/ also chooses the replica
+//	QUEUE+pinned            as the last word, for cluster or jetstream in Go: see pinned.go
 //	QUEUE+distant           the same with a delay on every link
 //	redis+batches           Redis Streams; the sender keeps at most 6,000 records unhandled, and the workers hold 1,000
 //	jetstream+batches       the same with a stream of JetStream that has three copies
-//	QUEUE+async             with asyncio, for example asend and aserve; only in Python
+//	QUEUE+async             with asyncio, for example asend and aserve; only in Python, after +bykey
 //	QUEUE+durable           a file with sync for sends, or Redis with appendfsync always
 //	QUEUE+dramatiq          an actor of dramatiq on a file or on Redis; only in Python
 //	calls, handles          publish, poll and ack in memory; for calls, WORKERS threads share each step and the topic,
 //	                        each with its own member and partition; at most 9, and in Java only 1
 //	plain-calls             the same as calls with a plain broker that has one lock; not in Java
 //	plain                   the queue of the standard library, for 6,000 records
-//	another library         see side/newer.go, and side.py of the binding
+//	another library         see side/queues.go, and side.py of the binding
 //
 // A cluster without keys exists only in Go, and a file without keys only in Go and Python.
 type side struct {
@@ -69,8 +62,6 @@ func scheduleOf(ways ...string) schedule {
 		switch way {
 		case "batches", "many", "dramatiq":
 			s.flood = batchesTime
-		case "senders":
-			s.step = 8 * floodStep // because the threads wait for each other after a step
 		case "pinned":
 			s.flood = max(s.flood, time.Second)
 		case "distant":
@@ -91,28 +82,24 @@ const (
 
 // ways has what each language knows behind a + of a queue.
 var ways = map[string][]string{
-	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable", "senders", "pipeline", "backlog", "behind", "apart", "pinned", "distant"},
+	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable", "pinned", "distant"},
 	"cpp":    {"keys", "bykey"},
 	"java":   {"keys", "bykey"},
 	"python": {"keys", "bykey", "async", "batches", "durable", "dramatiq"},
 	"ctypes": {"keys", "bykey", "async"},
 }
 
-// treeOf returns the folder of the commit before a language, or of this checkout.
+// treeOf returns the folder of this checkout. With earlier/ before the language, it returns the commit of --against.
 func treeOf(language string) string {
-	if commit, _, found := strings.Cut(language, "/"); found {
-		return "build/bench/" + commit
+	if strings.HasPrefix(language, "earlier/") {
+		return "build/bench/earlier"
 	}
 	return "."
 }
 
-// programCommand returns the command of a program, such as side, in a language. With COMMIT/ before the language,
-// a side uses that commit, and with earlier/ the commit of --against.
+// programCommand returns the command of a program, such as side, in a language.
 func programCommand(program, language string) ([]string, error) {
-	tree, class := treeOf(language), "Newer"
-	if tree != "." {
-		class = "Side"
-	}
+	tree := treeOf(language)
 	env := []string{"env", "LD_LIBRARY_PATH=" + tree + "/build/lib", "EVENTBROKER_LIBRARY=" + tree + "/build/lib/libeventbroker.so.1",
 		"PYTHONPATH=" + tree + "/bindings/python/src:build/bench/python"}
 	switch language = filepath.Base(language); language {
@@ -124,21 +111,20 @@ func programCommand(program, language string) ([]string, error) {
 		return append(env, "EVENTBROKER_PURE=1", "python3", "bindings/python/bench/"+program+".py"), nil
 	case "java": // the compiler's threads must stay, so that their CPU time can be left out
 		return append(env, "java", "--enable-native-access=ALL-UNNAMED", "-XX:-UseDynamicNumberOfCompilerThreads",
-			"--class-path", tree+"/build/bench/java", class), nil
+			"--class-path", tree+"/build/bench/java", "Side"), nil
 	}
 	return nil, fmt.Errorf("there is no language %q", language)
 }
 
 // serve measures a side. The figures are:
 //
-//	start, size              the time until the first record is handled, and the resident MB then
+//	start                    the time until the first record is handled
 //	cpu, time, allocations   for a record at full speed
 //	total-cpu                CPU time for a record, including the servers and the replica
 //	entries                  the entries of the log for a record, on a pinned cluster
-//	other-time               with +backlog, the time for a record of the other topic
 //	peak                     the most resident MB until then
 //	median, p99              the delay from send to the handler, with a pause of 1 ms before each record
-//	slow-cpu, switches       the CPU time and the context switches for such a record
+//	switches                 the context switches for such a record
 //	lone                     the median delay of a record that finds the queue at rest
 func serve(path, language, queue string, workers int) (_ figures, err error) {
 	command, err := programCommand("side", language)
@@ -176,18 +162,11 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 		return nil, err
 	}
 	f := figures{"start": float64(time.Since(began))}
-	if f["size"], err = peakMemory(c.cmd.Process.Pid); err != nil {
-		return nil, err
-	}
 	if err := s.warmUp(); err != nil {
 		return nil, err
 	}
 	if err := s.measureFlood(f, p); err != nil {
 		return nil, err
-	}
-	if slices.Contains(words, "backlog") {
-		f["other-time"] = f["time"] / f["allocations"]
-		delete(f, "allocations")
 	}
 	return f, s.measureDelays(f)
 }
@@ -246,13 +225,13 @@ func (s *side) measureFlood(f figures, p place) error {
 }
 
 func (s *side) measureDelays(f figures) error {
-	if isWanted("median", "p99", "slow-cpu", "switches") {
+	if isWanted("median", "p99", "switches") {
 		r, err := s.trickle(time.Millisecond, trickleTime)
 		if err != nil {
 			return err
 		}
 		f["median"], f["p99"] = r.delays[len(r.delays)/2], r.delays[len(r.delays)*99/100]
-		f["slow-cpu"], f["switches"] = r.cpu/r.records, r.switches/r.records
+		f["switches"] = r.switches / r.records
 	}
 	if isWanted("lone") {
 		r, err := s.trickle(s.lonePause, s.loneTime)

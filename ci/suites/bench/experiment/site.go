@@ -7,18 +7,15 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"syscall"
 	"time"
 )
 
-// A site is one server with a replica, or with a plain stream. Its methods add figures. After the first
-// error they do nothing.
+// A site is one server with a replica. Its methods add figures. After the first error they do nothing.
 type site struct {
 	*cluster
 	figures          figures
 	err              error
-	isPlainStream    bool
 	replicaVariables []string
 	server           int    // the id of its process
 	path             string // for a file
@@ -30,21 +27,14 @@ func onSite(path, name, kind string, records int) (figures, error) {
 		return nil, err
 	}
 	s := &site{figures: figures{}, path: path}
-	var serverVariables []string
-	for word := range strings.SplitSeq(kind, "+") {
-		switch word {
-		case "cluster":
-		case "jetstream":
-			s.isPlainStream = true
-		case "gogc":
-			s.replicaVariables = []string{"GOGC=25"}
-		case "memlimit":
-			serverVariables = []string{"GOMEMLIMIT=128MiB"}
-		default:
-			return nil, fmt.Errorf("there is no site %q", kind)
-		}
+	switch kind {
+	case "cluster":
+	case "cluster+gogc":
+		s.replicaVariables = []string{"GOGC=25"}
+	default:
+		return nil, fmt.Errorf("there is no site %q", kind)
 	}
-	c, err := startServers(1, serverVariables...)
+	c, err := startServers(1)
 	if err != nil {
 		return nil, err
 	}
@@ -56,23 +46,17 @@ func onSite(path, name, kind string, records int) (figures, error) {
 	return s.figures, s.err
 }
 
-func (s *site) address() string {
-	if s.isPlainStream {
-		return "jetstream+" + s.URL()
-	}
-	return s.URL() + "/" + topic
-}
+func (s *site) address() string { return s.URL() + "/" + topic }
 
-// replaceReplica kills the replica, and starts a new one. It sets start-time, start-cpu and start-peak.
+// replaceReplica kills the replica, and starts a new one. It sets start-time and start-peak.
 func (s *site) replaceReplica() {
-	if s.err != nil || s.isPlainStream {
+	if s.err != nil {
 		return
 	}
 	s.killReplicas()
 	began := time.Now()
-	if s.err = s.startReplica(replicaProgram, topic, s.replicaVariables...); s.err == nil {
+	if s.err = s.startReplica(replicaProgram, s.replicaVariables...); s.err == nil {
 		s.figures["start-time"] = float64(time.Since(began))
-		s.figures["start-cpu"] = float64(cpuTime(s.replicaIDs()[0]))
 	}
 	s.recordPeaks("start")
 }
@@ -82,8 +66,8 @@ func (s *site) recordPeaks(step string) {
 	if s.err == nil {
 		s.figures[step+"-server"], s.err = peakMemory(s.server)
 	}
-	if s.err == nil && !s.isPlainStream {
-		s.figures[step+"-peak"], s.err = peakMemory(s.replicaIDs()[0])
+	if s.err == nil {
+		s.figures[step+"-peak"], s.err = peakMemory(s.replicas[0].Process.Pid)
 	}
 }
 

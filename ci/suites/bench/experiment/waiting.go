@@ -17,7 +17,6 @@ import (
 //
 //	without, with   CPU for sending, taking and acknowledging another record, before and after these records came
 //	more            the peak of resident memory, minus its peak before they came
-//	longest         the longest call for them, in milliseconds
 func waiting(path, home, kind string, records int) (figures, error) {
 	m := &member{home: home, path: path, capacity: 2 * records}
 	if err := m.join(); err != nil {
@@ -33,7 +32,6 @@ type member struct {
 	capacity   int
 	broker     *event.Broker
 	consumer   *event.Consumer
-	longest    time.Duration // of the calls of send and next
 }
 
 func (m *member) join() error {
@@ -61,7 +59,6 @@ func (m *member) measure(kind string, records int) (figures, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.longest = 0
 	if err := m.fill(kind, records); err != nil {
 		return nil, err
 	}
@@ -79,21 +76,17 @@ func (m *member) measure(kind string, records int) (figures, error) {
 	}
 	peak, err := peakMemory(os.Getpid())
 	more := max(peak-before, 0.1) // compare takes 0 for a missing figure
-	return figures{"without": without, "with": with, "more": more, "longest": float64(m.longest) / 1e6}, err
+	return figures{"without": without, "with": with, "more": more}, err
 }
 
 func (m *member) send(o event.SendOptions) error {
-	began := time.Now()
 	_, err := m.broker.Send(context.Background(), topic, payload, o)
-	m.longest = max(m.longest, time.Since(began))
 	return err
 }
 
 // next makes one step in the broker, unlike Next, which repeats it until it has passed the held-back records.
 func (m *member) next(done []event.Settlement, maxRecords int, now time.Time) ([]event.ConsumerRecord, error) {
-	began := time.Now()
 	taken, err := m.consumer.NextAt(done, maxRecords, now)
-	m.longest = max(m.longest, time.Since(began))
 	return taken.Records, err
 }
 

@@ -17,7 +17,6 @@ import (
 // it publishes a record, polls it and acknowledges it.
 type load struct {
 	count        float64
-	cpu, longest float64 // in nanoseconds
 	began, ended time.Time
 }
 
@@ -33,7 +32,7 @@ var (
 
 func work(path, home string, processes int) (figures, error) {
 	l, err := runLoad(path, home, processes, nil)
-	return figures{"cpu": l.cpu / l.count, "time": float64(scaled(workTime)) / l.count, "longest": l.longest}, err
+	return figures{"time": float64(scaled(workTime)) / l.count}, err
 }
 
 // syncs counts system calls with strace. It leaves out the syncs of open and close.
@@ -73,18 +72,18 @@ func runLoad(path, home string, processes int, prefix func(process int) []string
 		}
 	}
 	for _, c := range children {
-		var count, cpu, longest float64
-		if err := c.read(&count, &cpu, &longest); err != nil {
+		var count float64
+		if err := c.read(&count); err != nil {
 			return l, err
 		}
-		l.count, l.cpu, l.longest = l.count+count, l.cpu+cpu, max(l.longest, longest)
+		l.count += count
 	}
 	l.ended = time.Now()
 	return l, nil
 }
 
 // repeatWork is a process of a load. It warms up, prints a line, reads a duration, and repeats W for so
-// long. Then it prints the count, the CPU time of all its threads, and the longest W.
+// long. Then it prints the count.
 func repeatWork(home, path string, warmUp int) error {
 	b, err := eventbroker.At(context.Background(), path, eventbroker.Options{Sync: home == "synced"})
 	if err != nil {
@@ -100,19 +99,17 @@ func repeatWork(home, path string, warmUp int) error {
 		}
 	}
 	fmt.Println()
-	var duration, longest time.Duration
+	var duration time.Duration
 	if _, err := fmt.Scanln(&duration); err != nil {
 		return err
 	}
-	count, before, last := 0, cpuTime(os.Getpid()), time.Now()
-	for end := last.Add(duration); last.Before(end); count++ {
+	count := 0
+	for end := time.Now().Add(duration); count == 0 || time.Now().Before(end); count++ {
 		if err := w(); err != nil {
 			return err
 		}
-		now := time.Now()
-		last, longest = now, max(longest, now.Sub(last))
 	}
-	fmt.Println(count, (cpuTime(os.Getpid()) - before).Nanoseconds(), longest.Nanoseconds())
+	fmt.Println(count)
 	_, err = io.Copy(io.Discard, os.Stdin) // closing must not disturb the other processes
 	return errors.Join(err, b.Close())
 }

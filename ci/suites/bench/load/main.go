@@ -1,12 +1,10 @@
 // Command load is the client of ../experiment/replica.go. It moves numbered records of 1,000 bytes, and fails unless
 // the records of each key arrive once, intact and in order.
 //
-// Its arguments are ADDRESS TASK COUNT. With jetstream+ before a server's URL, it uses a plain stream. The tasks are:
+// Its arguments are ADDRESS TASK COUNT. The tasks are:
 //
 //	send      sends COUNT records
 //	drain     takes and acknowledges them
-//	single    sends and takes COUNT records one at a time, behind a small backlog
-//	batches   the same with batches
 //	spread    creates COUNT groups, at equal distances in the records of send
 //	lag       lets these groups take turns, until each has reached the place of the next
 //
@@ -31,9 +29,7 @@ const (
 	keys         = 16 * partitions
 	sendBatch    = 256
 	takeBatch    = 64
-	// standing is the backlog of single and batches. It fits a replica's cache, and nearly causes a checkpoint.
-	standing = 14_000
-	timeout  = 2 * time.Minute
+	timeout      = 2 * time.Minute
 )
 
 var (
@@ -42,14 +38,6 @@ var (
 	began   = time.Now()
 	longest time.Duration
 )
-
-// A queue is a broker or a stream.
-type queue interface {
-	// send sends the records from first up to end, and waits until they are stored.
-	send(first, end int)
-	// take acknowledges the records that it has last returned, and returns at most count payloads.
-	take(count int) []string
-}
 
 func main() {
 	if len(os.Args) != 4 {
@@ -60,71 +48,45 @@ func main() {
 }
 
 func run(address, task string, count int) (records int) {
-	if url, found := strings.CutPrefix(address, "jetstream+"); found {
-		return move(openStream(url), task, count)
-	}
 	b := openBroker(address)
 	defer func() { check(b.Close()) }()
-	switch task {
-	case "spread":
-		return spread(b, count)
-	case "lag":
-		return lag(b, count)
-	}
-	return move(&member{broker: b, group: group, order: event.ByKey}, task, count)
-}
-
-func move(q queue, task string, count int) (records int) {
-	l := ledger{queue: q}
+	l := ledger{member: &member{broker: b, group: group, order: event.ByKey}}
 	switch task {
 	case "send":
 		l.fill(count)
 	case "drain":
 		l.drain(count)
-		q.take(0)
-	case "single":
-		l.flow(count, 1)
-	case "batches":
-		l.flow(count, sendBatch)
+		l.member.take(0)
+	case "spread":
+		return spread(b, count)
+	case "lag":
+		return lag(b, count)
 	default:
 		log.Fatalf("there is no task %q", task)
 	}
 	return count
 }
 
-// A ledger numbers and checks the records of a queue. The key of a record is its number modulo keys.
+// A ledger numbers and checks the records of a member. The key of a record is its number modulo keys.
 type ledger struct {
-	queue queue
-	sent  int
-	taken [keys]int
+	member *member
+	taken  [keys]int
 }
 
 func (l *ledger) fill(count int) {
-	for end := l.sent + count; l.sent < end; {
-		next := min(l.sent+sendBatch, end)
-		l.queue.send(l.sent, next)
-		l.sent = next
+	for first := 0; first < count; first += sendBatch {
+		l.member.send(first, min(first+sendBatch, count))
 	}
 }
 
 func (l *ledger) drain(count int) {
 	for count > 0 {
-		for _, got := range l.queue.take(min(count, takeBatch)) {
+		for _, got := range l.member.take(min(count, takeBatch)) {
 			key := numberOf(got) % keys
 			expect(got, l.taken[key]*keys+key)
 			l.taken[key]++
 			count--
 		}
-	}
-}
-
-func (l *ledger) flow(count, step int) {
-	l.fill(min(standing, count))
-	began = time.Now()
-	longest = 0
-	for ; count > 0; count -= step {
-		l.fill(min(step, count))
-		l.drain(min(step, count))
 	}
 }
 

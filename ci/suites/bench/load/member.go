@@ -21,7 +21,7 @@ func openBroker(address string) *event.Broker {
 	return b
 }
 
-// A member is the queue of a broker.
+// A member sends records, and takes them for its group.
 type member struct {
 	broker   *event.Broker
 	group    string
@@ -30,6 +30,7 @@ type member struct {
 	acks     []event.Settlement
 }
 
+// send sends the records from first up to end, and waits until they are stored.
 func (m *member) send(first, end int) {
 	var records []event.ProducerRecord
 	for n := first; n < end; n++ {
@@ -38,13 +39,10 @@ func (m *member) send(first, end int) {
 		records = append(records, r)
 	}
 	defer timeCall(time.Now())
-	if r := records[0]; len(records) == 1 {
-		must(m.broker.Send(ctx, topic, r.Payload, event.SendOptions{Key: r.Key, Partition: r.Partition}))
-		return
-	}
 	must(m.broker.SendMany(ctx, topic, records, event.SendManyOptions{}))
 }
 
+// take acknowledges the records that it has last returned, and returns at most count payloads.
 func (m *member) take(count int) (payloads []string) {
 	if m.consumer == nil {
 		must(m.broker.JoinWith(topic, m.group, "m1", event.Rules{Order: m.order}))

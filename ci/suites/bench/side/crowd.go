@@ -1,5 +1,3 @@
-//go:build !earlier
-
 package main
 
 import (
@@ -19,8 +17,9 @@ import (
 )
 
 // joinCrowd is one process of a crowd. ../experiment/crowd.go describes its arguments, input and output.
-func joinCrowd(queue string, threads int, place, roleAndTopic string) {
+func joinCrowd(queue, place, roleAndTopic string) {
 	role, topic, _ := strings.Cut(roleAndTopic, ":")
+	threads := 1
 	if role == "send" {
 		threads = 0 // a sender handles no records
 	}

@@ -1,9 +1,6 @@
 // Command side sends records through one queue to workers in Go. ../experiment/serve.go starts it, and
 // describes its arguments, input and output. If CPUPROFILE names a file, it writes a profile there.
 // With a fourth argument, it is a process of ../experiment/crowd.go.
-//
-// With the build tag earlier, it uses only a file and the calls that every release has. The tag nofile leaves out the
-// file.
 package main
 
 import (
@@ -26,7 +23,6 @@ var (
 	handled atomic.Int64
 	mu      sync.Mutex // guards delays
 	delays  []any
-	counter = allocations // for the third number of an answer
 )
 
 // clock returns the time that a payload carries, and from which its handler computes the delay.
@@ -65,7 +61,7 @@ func main() {
 	}
 	if len(os.Args) == 5 {
 		began = time.Unix(0, 0) // senders and handlers are in different processes, so they need a common origin
-		joinCrowd(os.Args[1], must(strconv.Atoi(os.Args[2])), os.Args[3], os.Args[4])
+		joinCrowd(os.Args[1], os.Args[3], os.Args[4])
 		return
 	}
 	send := open(os.Args[1], must(strconv.Atoi(os.Args[2])), os.Args[3])
@@ -78,7 +74,7 @@ func main() {
 			return
 		}
 		check(err)
-		before := counter()
+		before := allocations()
 		for end, more := time.Now().Add(duration), true; more; more = time.Now().Before(end) {
 			if pause == 0 {
 				send(payload, step)
@@ -91,7 +87,7 @@ func main() {
 		for handled.Load() < int64(sent) {
 			time.Sleep(200 * time.Microsecond)
 		}
-		fmt.Println(append([]any{sent, handled.Load(), counter() - before}, takeDelays()...)...)
+		fmt.Println(append([]any{sent, handled.Load(), allocations() - before}, takeDelays()...)...)
 	}
 }
 

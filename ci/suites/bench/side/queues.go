@@ -3,7 +3,9 @@ package main
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 )
@@ -21,11 +23,7 @@ type sender func(payload string, count int)
 
 // open starts the workers of a queue.
 func open(queue string, workers int, place string) sender {
-	switch queue {
-	case "memory":
-		return serve(openMemory(), event.ServeOptions{Workers: workers})
-	case "file":
-		return serve(openFile(place), event.ServeOptions{Workers: workers})
+	switch strings.TrimSuffix(queue, "+durable") { // for Redis, that is a setting of the server
 	case "calls":
 		return calls(workers)
 	case "handles":
@@ -34,25 +32,33 @@ func open(queue string, workers int, place string) sender {
 		return plainCalls(workers)
 	case "plain":
 		return channel(workers)
+	case "watermill":
+		return watermillRouter()
+	case "jetstream":
+		return jetStream(place, workers)
+	case "jetstream+batches":
+		return jetStreamInBatches(place, workers)
+	case "redis":
+		return redisStream(place, workers)
+	case "redis+batches":
+		return redisInBatches(place, workers)
 	}
-	return openNewer(queue, workers, place)
+	return openService(queue, workers, place)
+}
+
+// bounded makes the sender of another library wait for room, as a topic does.
+func bounded(send sender) sender {
+	sent := 0
+	return func(payload string, count int) {
+		sent += count
+		for sent-int(handled.Load()) > backlog {
+			time.Sleep(time.Millisecond)
+		}
+		send(payload, count)
+	}
 }
 
 func openMemory() *event.Broker { return must(event.New(capacity, event.Options{})) }
-
-// serve starts a service, and returns a sender of records without keys.
-func serve(b *event.Broker, o event.ServeOptions) sender {
-	must(b.Create(topic, partitions))
-	must(b.Serve(topic, group, func(_ context.Context, r *event.HeldRecord) error {
-		handle(r.Payload)
-		return nil
-	}, o))
-	return func(payload string, count int) {
-		for range count {
-			must(b.Send(ctx, topic, payload, event.SendOptions{Timeout: event.Forever}))
-		}
-	}
-}
 
 // calls publishes, polls and acknowledges each record on one goroutine. Each goroutine has a member and a partition.
 func calls(threads int) sender {

@@ -1,5 +1,3 @@
-//go:build !earlier
-
 package main
 
 import (
