@@ -116,15 +116,18 @@ func ago(minutes time.Duration) time.Time { return time.Now().Add(-minutes * tim
 // stuck makes a hung handler, and a record that always fails.
 func stuck() {
 	group("orders", "billing", 4)
-	group("emails", "sender", 1)
+	must(b.Create("emails", 1))
+	must(b.CreateGroup("emails", "sender", event.ByKey))
+	must(b.JoinWith("emails", "sender", "mail-1-208-77be", event.Rules{Order: event.ByKey}))
 	for i := range 120 {
 		payload := fmt.Sprintf(`{"order": %d, "item": "yacht", "cents": 120000}`, 1041+i)
 		send("orders", payload, event.SendOptions{Key: fmt.Sprint("customer-", 7+i), Time: ago(14)})
-		send("emails", `{"to": "ada@example", "template": "welcome"}`, event.SendOptions{Time: ago(9)})
+		send("emails", `{"to": "ada@example", "template": "welcome"}`, event.SendOptions{Key: "ada", Time: ago(9)})
 	}
 	must(join("orders", "billing", "web-2-4312-9f3a").NextAt(nil, 1, ago(12)))
 	for range 17 {
-		settle("emails", "sender", "mail-1-208-77be", event.Retry, "smtp: 550 no such domain", time.Now())
+		retry := must(b.NextAt("emails", "sender", "mail-1-208-77be", nil, 1, time.Now())).Records[0].Settle(event.Retry)
+		must(b.SettleWith("emails", "sender", "mail-1-208-77be", retry, "smtp: 550 no such domain", time.Now()))
 	}
 }
 
