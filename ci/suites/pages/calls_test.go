@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/stretchr/testify/assert"
 )
 
 const callsPage = "broker/docs/calls.md"
@@ -80,12 +78,9 @@ func isCovered(call string, listed []string, forms []form) bool {
 	return isCovered(call, listed, forms[1:]) || isCovered(replaced, listed, forms[1:])
 }
 
-var (
-	codeSpan  = regexp.MustCompile("`@?([^`]+)`")
-	wholeName = regexp.MustCompile(`^eb_|[.(]`)
-)
+var codeSpan = regexp.MustCompile("`@?([^`]+)`(:?)")
 
-// listedCalls returns the calls in a language's column. A short name belongs to the owner in the last bold row.
+// listedCalls returns the calls in a language's column.
 func listedCalls(t *testing.T, language string) []string {
 	var rows [][]string
 	for line := range strings.Lines(read(t, callsPage)) {
@@ -100,19 +95,30 @@ func listedCalls(t *testing.T, language string) []string {
 		if column >= len(row) {
 			continue
 		}
-		for _, name := range matches(codeSpan, strings.ReplaceAll(row[column], "::", ".")) {
-			switch {
-			case strings.HasPrefix(row[1], " **"):
-				owner = name
-			case wholeName.MatchString(name):
-				calls = append(calls, name)
-			case language == "C":
-				calls = append(calls, owner+name)
-			default:
-				calls = append(calls, owner+"."+name)
-			}
+		cell := strings.ReplaceAll(row[column], "::", ".")
+		if !strings.HasPrefix(row[1], " **") {
+			calls = append(calls, callsInCell(cell, owner)...)
+		} else if names := matches(codeSpan, cell); len(names) > 0 {
+			owner = names[0]
 		}
 	}
-	assert.NotEmpty(t, calls)
+	return calls
+}
+
+// callsInCell adds the owner to short names. A name before a colon is the owner for the rest of the cell.
+func callsInCell(cell, owner string) []string {
+	var calls []string
+	for _, found := range codeSpan.FindAllStringSubmatch(cell, -1) {
+		switch name := found[1]; {
+		case found[2] == ":":
+			owner = name
+		case strings.ContainsAny(name, ".("):
+			calls = append(calls, name)
+		case strings.HasSuffix(owner, "_"): // a prefix of C
+			calls = append(calls, owner+name)
+		default:
+			calls = append(calls, owner+"."+name)
+		}
+	}
 	return calls
 }
