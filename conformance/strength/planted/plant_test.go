@@ -1,12 +1,25 @@
 package main
 
 import (
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
+
+// A change to a binding can outdate a list, which would otherwise show only before a release.
+func TestPlantAll_FindsEachQuotationInTheCheckout(t *testing.T) {
+	t.Chdir("../../..")
+	for _, language := range []string{"python", "cpp", "java"} {
+		faults, err := readList(language)
+		require.NoError(t, err)
+		require.NotEmpty(t, faults)
+		_, err = plantAll(os.DirFS("."), faults)
+		assert.NoError(t, err, "update %s", listOf(language))
+	}
+}
 
 func TestPlant_NestsChoices(t *testing.T) {
 	text, err := plant("A.java", "f(a); g(a +\n  b);", []fault{
