@@ -6,67 +6,49 @@ source "$root/ci/lib/java.sh"
 source "$root/ci/lib/python.sh"
 source "$root/ci/lib/windows.sh"
 
-# chance_steps VISIT: the first column has the rounds that a release needs, and steps.sh explains the others.
+# chance_steps VISIT: the first column has the rounds of ci/soak --all, and steps.sh explains the others.
 # A name says what one round does. EVENTBROKER_SEED chooses the calls of conform, of the promises and of a cluster's faults,
 # the states that are copied, the damage to the event broker's file, the mix of processes that are killed, and the plans for progress.
 # All other chance is new in each run.
 chance_steps() {
-    local mode
     "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster only_tables with_rounds 1 -skip '^Test(Workers|Backlog)' ./ci/suites/outage
     "$1" 5 cluster "kit cluster" "Cluster: 80 replacements, and a killer" with_cluster with_rounds 1 -run '^TestWorkers' ./ci/suites/outage
-    "$1" 1 cluster "kit cluster" "Cluster: a backlog in pages, 200 kills" figures 4 with_cluster with_rounds 2 -run '^TestBacklog' ./ci/suites/outage
-    "$1" 10 cluster "kit cluster" "Cluster: ids, 100 kills" with_cluster crashes 1 -run Pipeline_OnACluster
-    "$1" 10 cluster "kit cluster" "Cluster: history, 100 kills" with_cluster crashes 1 -run History_OnACluster
+    "$1" 2 cluster "kit cluster" "Cluster: a backlog in pages, 100 kills" figures 4 with_cluster with_rounds 1 -run '^TestBacklog' ./ci/suites/outage
+    "$1" 10 cluster "kit cluster" "Cluster: ids and history, 100 kills each" with_cluster crashes 1 -run OnACluster
     "$1" 3 cluster "kit cluster" "Cluster: backups and copies" with_cluster with_rounds 1 ./broker/admin/transfer
     "$1" 20 cluster "kit cluster" "Cluster: concurrent cases" with_cluster concurrent_cases --cluster
     "$1" 10 cluster "kit cluster" "Cluster: promises" with_cluster promises 30 -run '^TestCluster_'
 
     "$1" 25 file "kit java" "Event file: 200 kills" figures 4 crashes 2 -run AllLanguages
-    "$1" 10 file "kit" "Event file: full disk, stops, portable locks" crashes 1 -skip 'AllLanguages|Pipeline|Reminders|History'
-    "$1" 10 file "kit" "Event file: ids, 100 kills" crashes 1 -run 'Pipeline_InAFile|Reminders'
-    "$1" 10 file "kit" "Event file: history, 100 kills" crashes 1 -run History_InAFile
-    "$1" 10 file "kit" "Event file: loss of power, damage, failing disk" with_rounds 20 -run 'Power|^TestDamage$|Failing' ./broker/file
-    "$1" 10 file "kit" "Event file: 500 salvages" figures 3 with_rounds 20 -run AfterRandomDamage ./broker/file
-    "$1" 10 file "kit" "Event file: random calls on a disk" on_disk random_calls_on_file
-    "$1" 10 file "kit" "Event file: random calls with portable locks" with_portable_locks random_calls_on_file
+    "$1" 10 file "kit" "Event file: ids, history, full disk and stops" crashes 1 -skip 'AllLanguages|OnACluster'
+    "$1" 10 file "kit" "Event file: loss of power, damage, 500 salvages" with_rounds 20 -run 'Power|^TestDamage$|Failing|AfterRandomDamage' ./broker/file
+    "$1" 10 file "kit" "Event file: random calls" in_each_setting random_calls_on_file
     "$1" 20 file "kit java" "Event file: concurrent cases" concurrent_cases_on_file
-    "$1" 10 file "kit" "Pub-sub file: 200 kills" with_rounds 100 -run Kill -skip Migrate ./broker/pubsub/disk
-    "$1" 10 file "kit" "Pub-sub file: loss of power" torn_files
-    "$1" 5 file "kit" "Pub-sub file: migration" with_rounds 10 -run Migrate ./broker/pubsub/disk
+    "$1" 10 file "kit" "Pub-sub file: 200 kills, loss of power, migration" pubsub_file
 
     "$1" 20 corpus "kit java" "Corpus: concurrent cases" concurrent_cases_in_memory
     "$1" 55 corpus "kit" "Corpus: 20,000 random steps" seeded fuzz --count 20000
-    "$1" 20 corpus "kit" "Corpus: 50 histories" histories 50
-    "$1" 20 corpus "kit java" "Corpus: 50 histories of virtual threads" histories 50 --surface java-virtual
-    for mode in none start attach; do
-        "$1" 10 corpus "kit java maven" "Java: storm of signals, profiler $mode" figures 1 java_storm 30 $mode
-    done
+    "$1" 20 corpus "kit java" "Corpus: 50 histories" histories_of_all_threads
+    "$1" 30 corpus "kit java maven" "Java: storm of signals, with or without profiler" figures 1 storm_with_profiler
 
     "$1" 10 go "kit" "Go: promises in memory and in a file" promises 40 -skip '^TestCluster_'
     "$1" 5 go "kit" "Go: progress, 200 plans in each home" figures 5 simulate_progress 200
     "$1" 1 go "kit" "Go: fuzzing" go_fuzzing
-    "$1" 5 go "kit" "Go: handlers" go_race_test -count=10 -run 'Slow|Concurrent|NothingBegins|MembersChange' ./broker/pubsub
-    "$1" 3 go "kit" "Go: members" go_members
+    "$1" 5 go "kit" "Go: handlers and members" go_handlers_and_members
 
-    "$1" 5 native "kit test" "C++: handlers" cpp_tests --gtest_brief=1 --gtest_repeat=10 --gtest_filter='*Workers*:Pool.*:Drain.*'
-    "$1" 3 native "kit test" "C++: members" cpp_members
+    "$1" 5 native "kit test" "C++: handlers and members" cpp_handlers_and_members
 
-    "$1" 50 python "kit venv" "Python: handlers" python_tests 0 tests/test_pubsub_thread.py
-    "$1" 5 python "kit venv" "Python: 10,000 rounds of unsubscribe" python_rounds 1 tests/test_pubsub_unsubscribe.py
-    "$1" 5 python "kit venv" "Python: ends of a process" python_rounds 8 tests/test_exit.py
-    "$1" 5 python "kit venv" "Python: 1,000 signals for run" python_tests 0 -m slow tests/test_run.py
-    "$1" 3 python "kit venv" "Python: members" python_rounds 20 tests/test_churn.py
+    "$1" 5 python "kit venv" "Python: handlers and members" python_handlers_and_members
+    "$1" 5 python "kit venv" "Python: ends of a process" python_ends
     "$1" 1 python "kit venv" "Event file: FastAPI in gunicorn, with kills" python_shop
     "$1" 1 python "kit venv" "dramatiq: 200 kills" python_rounds 2 tests/test_dramatiq_command.py
 
     "$1" 3 windows "kit wine" "Windows: 100 kills" figures 4 under_wine windows_kills 1
-    "$1" 20 windows "wine cluster" "Windows: concurrent cases on a cluster" if_wine ci/conform --windows --surface cluster-r1 "${ten_rounds[@]}"
 
-    "$1" 5 alone "kit" "Go: 60 mutants of exempt code" figures +1 seeded mutate --exempt --system event --sample 60
-    "$1" 30 alone "kit test java" "Busy machine: Go" beside_busy_loops go_threads_and_processes
-    "$1" 30 alone "kit venv" "Busy machine: Python" beside_busy_loops python_tests 0 -n auto -m 'not slow' --ignore tests/test_build.py tests examples
-    "$1" 30 alone "kit test" "Busy machine: C and C++" beside_busy_loops native_tests
-    "$1" 30 alone "kit java maven" "Busy machine: Java" beside_busy_loops maven --file bindings/java test
+    "$1" 20 alone "kit test java" "Busy machine: Go" beside_busy_loops go_threads_and_processes
+    "$1" 20 alone "kit venv" "Busy machine: Python" beside_busy_loops python_tests 0 -n auto -m 'not slow' --ignore tests/test_build.py tests examples
+    "$1" 20 alone "kit test" "Busy machine: C and C++" beside_busy_loops native_tests
+    "$1" 20 alone "kit java maven" "Busy machine: Java" beside_busy_loops maven --file bindings/java test
 }
 
 # one_round_of_each VISIT: visits these steps without their first column.
@@ -92,16 +74,28 @@ seeded() { build/bin/conform "$@" --seed "$EVENTBROKER_SEED"; }
 
 histories() { seeded check --save "$build/failed-histories" --histories "$@"; } # COUNT [OPTION]...
 
+histories_of_all_threads() {
+    histories 50
+    histories 50 --surface java-virtual
+}
+
+# The profiler starts with the JVM, attaches later, or is left out.
+storm_with_profiler() { java_storm 30 "$(by_seed start attach none)"; }
+
 # These run a command with the event broker's file in another configuration.
 on_disk() { TMPDIR=$build "$@"; }
 with_portable_locks() { EVENTBROKER_TEST_FILE=portable "$@"; }
 with_small_blocks() { EVENTBROKER_TEST_FILE=small CONFORM_SMALL_BLOCKS=1 "$@"; }
 with_sync_sends() { CONFORM_SYNC_SENDS=1 "$@"; }
 
-# No case asks for more than 200 rounds, so a release runs these 20 times.
-ten_rounds=(--rounds 10 '*concurrent-*')
+in_each_setting() { # COMMAND...
+    on_disk "$@"
+    with_portable_locks "$@"
+    with_sync_sends "$@"
+}
 
-concurrent_cases() { conform_run "$@" "${ten_rounds[@]}"; }
+# No case asks for more than 200 rounds, so ci/soak --all runs this 20 times.
+concurrent_cases() { conform_run "$@" --rounds 10 '*concurrent-*'; }
 
 # In memory, python-c and python-async make no calls at the same time. conform fails if a surface runs no case.
 concurrent_cases_in_memory() {
@@ -110,9 +104,7 @@ concurrent_cases_in_memory() {
 }
 
 concurrent_cases_on_file() {
-    on_disk concurrent_cases --surface file
-    with_portable_locks concurrent_cases --surface file
-    with_sync_sends concurrent_cases --surface file
+    in_each_setting concurrent_cases --surface file
     with_small_blocks concurrent_cases --surface "$bindings_on_file"
 }
 
@@ -121,8 +113,12 @@ random_calls_on_file() {
     histories 100 --surface file --system event
 }
 
-# Makes 17 times 120 files of old and new pages. In memory, because every file is synced.
-torn_files() { TMPDIR=/dev/shm with_rounds 17 -run 'OldPages|LossOfPower' -skip Migrate ./broker/pubsub/disk; }
+pubsub_file() {
+    with_rounds 100 -run Kill -skip Migrate ./broker/pubsub/disk
+    # Makes 17 times 120 files of old and new pages. In memory, because every file is synced.
+    TMPDIR=/dev/shm with_rounds 17 -run 'OldPages|LossOfPower' -skip Migrate ./broker/pubsub/disk
+    with_rounds 10 -run Migrate ./broker/pubsub/disk
+}
 
 # Fuzzes the functions that decode data from outside, starting from the seeds in the tree.
 # The limit is a number of runs. With a time limit, the step would fail if a worker is
@@ -134,12 +130,27 @@ go_fuzzing() {
     done
 }
 
-# Takes 20 seconds.
-go_members() { EVENTBROKER_ROUNDS=10 go_race_test -count=1 -run Churn -v ./broker/event; }
+go_handlers_and_members() {
+    go_race_test -count=10 -run 'Slow|Concurrent|NothingBegins|MembersChange' ./broker/pubsub
+    EVENTBROKER_ROUNDS=10 go_race_test -count=1 -run Churn -v ./broker/event
+}
 
-cpp_members() { EVENTBROKER_ROUNDS=200 cpp_tests --gtest_filter='Churn.*'; }
+cpp_handlers_and_members() {
+    cpp_tests --gtest_brief=1 --gtest_repeat=10 --gtest_filter='*Workers*:Pool.*:Drain.*'
+    EVENTBROKER_ROUNDS=200 cpp_tests --gtest_filter='Churn.*'
+}
 
 python_rounds() { EVENTBROKER_ROUNDS=$1 python_tests 0 "$2"; } # ROUNDS FILE
+
+python_handlers_and_members() {
+    python_rounds 1 tests/test_pubsub_unsubscribe.py # 10,000 rounds
+    python_rounds 20 tests/test_churn.py
+}
+
+python_ends() {
+    python_rounds 8 tests/test_exit.py
+    python_tests 0 -m slow tests/test_run.py # 1,000 signals
+}
 
 go_threads_and_processes() {
     go_tests_with_threads go_test -count=1

@@ -179,12 +179,28 @@ a_failed_build_leaves_no_old_report() (
     [[ ! -e cases/old.json && ! -e old.xml && -L link && ! -s linked ]] || fail 'ci/conform leaves an old report'
 )
 
-the_workflow_runs_every_job() {
-    local job
-    copied test --list
-    while read -r job _; do
-        grep -q -- "- ci/test $job$" "$checkout/.github/workflows/test.yaml" || fail "the workflow lacks the job $job"
-    done <"$work/out"
+the_workflows_run_every_job() {
+    local command job
+    for command in test prove 'soak --all' 'strength --all'; do
+        copied "${command% *}" --list
+        while read -r job _; do
+            grep -qE -- "- ci/$command( [a-z]+)* $job( [a-z]+)*$" "$checkout"/.github/workflows/{test,weekly}.yaml ||
+                fail "no workflow runs ci/$command $job"
+        done <"$work/out"
+    done
+}
+
+seeds_choose_each_variant_in_turn() {
+    local seed
+    table <<'END'
+require_seed
+choose() { by_seed a b c >>"$root/chosen"; }
+steps() { "$1" one "" choosing choose; }
+END
+    for seed in '' 2 3 4; do EVENTBROKER_SEED=$seed copied table; done
+    [[ $(paste -sd ' ' "$work/chosen") == 'a b c a' ]] || fail 'the seeds choose other variants'
+    ! EVENTBROKER_SEED=0 copied table || fail 'a run takes the seed 0'
+    prints 'must be a number from 1 on'
 }
 
 # A mistyped argument or --help must not start a long command.
@@ -274,7 +290,8 @@ main() {
     a_release_refuses_an_early_go
     missing_packages_are_named_at_once
     an_old_jdk_is_passed_over
-    the_workflow_runs_every_job
+    the_workflows_run_every_job
+    seeds_choose_each_variant_in_turn
     : >"$work/ci/lib/packages.txt"
     the_run_ends_with_the_slowest_steps
     jobs_run_at_the_same_time

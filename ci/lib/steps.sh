@@ -76,6 +76,15 @@ need_kit() {
     export EVENTBROKER_BUILD=$build # Go's tests then use the kit, instead of building parts of it again
 }
 
+# require_seed sets EVENTBROKER_SEED to 1, unless the user has chosen a seed.
+require_seed() {
+    export EVENTBROKER_SEED=${EVENTBROKER_SEED:-1}
+    [[ $EVENTBROKER_SEED =~ ^[1-9][0-9]{0,11}$ ]] || die "EVENTBROKER_SEED is \"$EVENTBROKER_SEED\", but must be a number from 1 on"
+}
+
+# by_seed VARIANT...: prints the first variant for the seed 1, the second for the seed 2, and so on in turn.
+by_seed() { echo "${@:(EVENTBROKER_SEED - 1) % $# + 1:1}"; }
+
 # figures LINES COMMAND...: runs the command of a step. If it passes, the run prints these lines of its output.
 figures() {
     "${@:2}" | tee "$shared/output-$worker"
