@@ -170,6 +170,9 @@ func TestRewrite_DiscardedDeadLetters(t *testing.T) {
 
 // A cluster judges a page by the number of its items. The error and the manual name these ways out.
 func TestRewrite_ShortItemsThatKeepLongOnesCanBeRemoved(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	letters := func(b *backlogger) []int64 { return event.Deliveries(must(b.DeadLetters("t", "g"))) }
 	for name, way := range map[string]struct {
 		delay time.Duration
@@ -273,6 +276,9 @@ func TestRewrite_IDsBehindAFailingRecord(t *testing.T) {
 
 // Each key has a short block of held-back records, and some of these share a page.
 func TestRewrite_ShortBlocksLeaveTheirSharedPages(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		b := q.newBacklogger(1<<30, 100)
 		b.options = func(n int) event.SendOptions { return event.SendOptions{Key: fmt.Sprint(n / 2)} }

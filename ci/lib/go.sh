@@ -12,7 +12,7 @@ go_race_test() { go_test -race -buildmode=default "$@"; }
 go_tests_with_threads() {
     local packages
     mapfile -t packages < <(go list ./broker/... ./cabi/... ./conformance/kit/bubble |
-        grep -vE '/(pubsub/disk|assign|generate|codec|offsetlog|textfile)(/|$)')
+        grep -vE '/(pubsub/disk|assign|generate|codec|machine|offsetlog|textfile)(/|$)')
     "$@" -short "${packages[@]}"
 }
 

@@ -24,8 +24,8 @@
 //     goes on beside this version, until that raises the file's level; then the worker ends with a clear error.
 //
 // Each release has kept the names, flags and outputs of those before it. So without --all, they are compared only
-// with the last release, except in C. If two releases have the same version, the cases, Go adapter, replica and
-// bindings of the first run only with --all. Everything else is tested for each release.
+// with the last release, except in C. The cases, Go adapter, replica and bindings of 377815b and of the last release
+// always run, and those of the others with --all. Everything else is tested for each release.
 //
 // A release is a commit in releases.txt, even without a tag.
 //

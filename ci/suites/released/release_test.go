@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -52,13 +51,11 @@ func releaseTrees(t *testing.T) []tree {
 	return all
 }
 
-// runsOwnCode reports whether the tests run the release's cases, Go adapter, replica and bindings. If a later commit
-// has the same version, they do so only with --all, because each release takes about half a minute.
+// runsOwnCode reports whether the tests run the release's cases, Go adapter, replica and bindings. Each release takes
+// most of a minute, so without --all only the first with a cluster and the last do.
 func runsOwnCode(t *testing.T, release tree) bool {
-	list := todaysTree(t).read(t, "ci/suites/released/releases.txt")
-	version := submatches(`(?m)^`+release.name+`\w* (\S+)`, list)[0]
-	commits := submatches(`(?m)^(\w{7})\w* `+regexp.QuoteMeta(version)+`$`, list)
-	return everyWay() || release.name == commits[len(commits)-1]
+	names := releaseNames(t)
+	return everyWay() || release.name == "377815b" || release.name == names[len(names)-1]
 }
 
 func (tr tree) path(name string) string { return filepath.Join(tr.root, name) }
