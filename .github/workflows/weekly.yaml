@@ -26,7 +26,8 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: buildpack-deps:bookworm-scm # as in test.yaml
-      options: --init --privileged # the bare Debian and the faults of a cluster need namespaces
+      # The bare Debian and the faults of a cluster need namespaces. Several tests keep their files in /dev/shm.
+      options: --init --privileged --shm-size=4g
     env:
       EVENTBROKER_SEED: ${{ github.run_number }}
     steps:

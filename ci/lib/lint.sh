@@ -106,7 +106,7 @@ c_warnings() (
 exempt_from_ruff=(
     conformance/bazel/testdata/python_test.py
     conformance/cmd/conform/testdata/mybroker.py
-    ci/suites/pages/testdata/{kafka,testing}.py
+    ci/suites/pages/testdata/testing.py
 )
 
 python_files() { { sources -name '*.py' -o -name '*.pyi' && scripts '^#!.*python'; } | sort -u; }

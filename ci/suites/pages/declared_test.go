@@ -13,6 +13,7 @@ import (
 )
 
 // These functions find the public calls in the sources, so they need no compiler. They rely on the formatters' layout.
+// They read only the classes and files that they list, so add a new class, or a new place for functions, here.
 
 // sources returns the text of the files that match the patterns, without Go's tests.
 func sources(t *testing.T, patterns ...string) string {
@@ -67,7 +68,7 @@ func pythonCalls(t *testing.T) []string {
 		"EventBroker":   {`\w*EventBroker`, "Broker", "Owner"},
 		"MessageBroker": {"MessageBroker", "Broker", "Owner"},
 		"PubSub":        {"PubSub", "Broker"},
-		"Service":       {"Service", "AsyncService", "BaseService"},
+		"Service":       {"Service", "AsyncService", "TaskService", "BaseService"},
 		"Records":       {"Records"},
 		"HeldRecord":    {"HeldRecord"},
 		"Batch":         {"Batch"},

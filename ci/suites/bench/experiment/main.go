@@ -21,7 +21,7 @@
 //	lagging SITE RECORDS           the bytes that a replica fetches for 20 groups
 //	slow HOME                      time and ideal for a record; see keys.go
 //	failing N CAPACITY             time for a record if N of 1,000 records fail
-//	hot HOME RECORDS               CPU for a record, memory and the longest call; see waiting.go
+//	hot HOME RECORDS               CPU for a record, and memory; see waiting.go
 //	delayed HOME RECORDS           the same
 //
 // A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
