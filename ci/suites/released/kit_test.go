@@ -179,7 +179,7 @@ func TestKit(t *testing.T) {
 				args = append(args, c.ID)
 			}
 			fresh := temporaryFile(t, "new.json", conform.run(t, args...))
-			assert.Contains(t, conform.run(t, "diff", stored, fresh), "ok: 0 newly failing, 1 fixed, 0 gone")
+			assert.Contains(t, conform.run(t, "diff", stored, fresh), "ok: 0 newly failing, 1 mended, 0 gone")
 		})
 	}
 }
@@ -294,6 +294,6 @@ func TestKit_StoredReports(t *testing.T) {
 		assert.Regexp(t, `^Step 9 .*should return false, but returned true\.$`, failed.Sentence, name)
 
 		require.NoError(t, d.Compare(readStoredReport(t, name)))
-		assert.Equal(t, "0 newly failing, 0 fixed, 0 gone", d.Title, name)
+		assert.Equal(t, "0 newly failing, 0 mended, 0 gone", d.Title, name)
 	}
 }

@@ -12,12 +12,12 @@ import (
 const diffLong = `Compare two reports that run or check wrote with --json. The old one may also be
 from run --write-baseline. Results belong together if they have the same case
 and the same surface name. While the list of known failures has a case as flaky,
-the case is neither newly failing nor fixed.
+the case is neither newly failing nor mended.
 
   newly failing   fails now, and did not fail before or is new; or returned a
                   wrong result before, and crashes or times out now; or failed
                   only an extension before, and fails the core now
-  fixed           failed before, and passes now; its kind in JSON is "mended"
+  mended          failed before, and passes now
   gone            passed or failed before, but now it is missing, does not
                   apply or has no result
   worse           a profile's verdict has dropped, because a case is newly

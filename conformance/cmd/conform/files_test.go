@@ -73,7 +73,7 @@ func TestDiff(t *testing.T) {
 	assert.NotContains(t, out, "ran up to", "the number of the request causes these crashes, not a step")
 	code, out, _ = conform(t, "diff", bad, good)
 	assert.Equal(t, runner.ExitOK, code)
-	assert.Contains(t, out, "\nok: 0 newly failing, 5 fixed, 0 gone. Now: 5 of 5 cases passed\n")
+	assert.Contains(t, out, "\nok: 0 newly failing, 5 mended, 0 gone. Now: 5 of 5 cases passed\n")
 
 	before, fresh := contents(t, good), filepath.Join(dir, "fresh")
 	for reason, args := range map[string][]string{

@@ -65,7 +65,7 @@ func TestCompare_AFlakyCaseChangesNothing(t *testing.T) {
 				d := document(now)
 				require.NoError(t, d.Compare(old))
 				assert.Equal(t, runner.ExitOK, d.Exit)
-				assert.Equal(t, "0 newly failing, 0 fixed, 0 gone", d.Title)
+				assert.Equal(t, "0 newly failing, 0 mended, 0 gone", d.Title)
 			}
 		}
 	}
@@ -76,7 +76,7 @@ func TestCompare_AFlakyCaseChangesNothing(t *testing.T) {
 
 	d = document(flaky("pp"))
 	require.NoError(t, d.Compare(document(verdicts("fp"))))
-	assert.Empty(t, d.Diff.Changes, "a pass by chance fixes nothing")
+	assert.Empty(t, d.Diff.Changes, "a pass by chance mends nothing")
 
 	old, d := document(verdicts("kp")), document(flaky("fp"))
 	old.Surfaces[0].Cases[0].Profile = "strict"

@@ -26,7 +26,7 @@ type Change struct {
 	Name
 	Surface  string `json:"surface"`
 	Kind     Kind   `json:"kind"`
-	Sentence string `json:"sentence" jsonschema:"The new failure, the fixed failure, or why the result is gone."`
+	Sentence string `json:"sentence" jsonschema:"The new failure, the mended failure, or why the result is gone."`
 }
 
 // A Kind says how a result changed.
@@ -36,19 +36,11 @@ type Kind string
 const (
 	NewlyFailing Kind = "newly failing" // also a new case, and a failure that became a crash or a timeout, or reached the core
 	Gone         Kind = "gone"          // the case was judged, and is not any more
-	Fixed        Kind = "mended"        // the released name in JSON
+	Mended       Kind = "mended"
 )
 
 // Kinds lists the kinds of changes, the worst first.
-var Kinds = []Kind{NewlyFailing, Gone, Fixed}
-
-// label returns the kind's name for people.
-func (k Kind) label() string {
-	if k == Fixed {
-		return "fixed"
-	}
-	return string(k)
-}
+var Kinds = []Kind{NewlyFailing, Gone, Mended}
 
 // Compare adds the changes since an older report, and sets the title and the exit code for them.
 func (d *Document) Compare(old *Document) error {
@@ -91,7 +83,7 @@ func (d *Document) Compare(old *Document) error {
 			causes.add(k.surface, cmp.Or(now.countsFor, before[k].countsFor), now.Verdict == runner.NotApplicable)
 			d.Exit = runner.ExitIncomplete
 		case was.Verdict.Failed() && now.Verdict == runner.Pass && !was.Flaky && !now.Flaky:
-			add(k, Fixed, "Before: "+cmp.Or(was.Sentence, string(was.Verdict)+".")) // a baseline has no sentences
+			add(k, Mended, "Before: "+cmp.Or(was.Sentence, string(was.Verdict)+".")) // a baseline has no sentences
 		}
 	}
 	newlyKnown := 0
@@ -122,7 +114,7 @@ func (d *Document) Compare(old *Document) error {
 	d.addGroups(isWorse)
 	d.addGroups(anyResult)
 	d.sortByRank(d.Diff.Changes)
-	d.Title = fmt.Sprintf("%d newly failing, %d fixed, %d gone", len(d.Diff.of(NewlyFailing)), len(d.Diff.of(Fixed)), len(d.Diff.of(Gone)))
+	d.Title = fmt.Sprintf("%d newly failing, %d mended, %d gone", len(d.Diff.of(NewlyFailing)), len(d.Diff.of(Mended)), len(d.Diff.of(Gone)))
 	if newlyKnown > 0 {
 		d.Title += "; " + plural(newlyKnown, "new failure is known", "new failures are known")
 	}
@@ -184,7 +176,7 @@ func (d *Document) WriteChanges(w io.Writer) error {
 	var b strings.Builder
 	for _, kind := range Kinds {
 		for _, c := range d.Diff.of(kind) {
-			fmt.Fprintf(&b, "%s  %s\n  %s\n", strings.ToUpper(kind.label()), key{c.Surface, c.Name}, textfile.Printable(c.Sentence))
+			fmt.Fprintf(&b, "%s  %s\n  %s\n", strings.ToUpper(string(kind)), key{c.Surface, c.Name}, textfile.Printable(c.Sentence))
 		}
 	}
 	for _, p := range d.Diff.Worse {

@@ -47,7 +47,7 @@ func verdicts(letters string) runner.Report {
 		}[letter]}
 		o.Case.ID = fmt.Sprint("case-", i)
 		if letter == 'k' {
-			o.Known = &runner.Known{Verdict: runner.Fail, Reason: "being fixed"}
+			o.Known = &runner.Known{Verdict: runner.Fail, Reason: "being mended"}
 		}
 		if letter == '!' {
 			r.Broken = errors.New("exited with status 3")
@@ -133,7 +133,7 @@ func TestJSON(t *testing.T) {
 	assert.Equal(t, 3, *first.Step)
 	assert.Equal(t, "[0]", first.Expected)
 	assert.Equal(t, `"\u0000\u2028"`, first.Actual)
-	assert.Equal(t, "being fixed", got.Surfaces[1].Cases[0].Known)
+	assert.Equal(t, "being mended", got.Surfaces[1].Cases[0].Known)
 	assert.Equal(t, "no hello within 10s", got.Surfaces[2].Broken)
 	assert.Equal(t, runner.Incomplete, got.Surfaces[2].Cases[0].Verdict)
 }
@@ -190,15 +190,15 @@ func TestCompare(t *testing.T) {
 		exit            int
 		tone            report.Tone
 	}{
-		{"pn ", "ppp", "0 newly failing, 0 fixed, 0 gone", runner.ExitOK, report.Good},
-		{"p", "p!", "0 newly failing, 0 fixed, 0 gone", runner.ExitBroken, report.Bad},
-		{"kf", "ct", "2 newly failing, 0 fixed, 0 gone", runner.ExitFailed, report.Bad},
-		{"fkc", "ppf", "0 newly failing, 2 fixed, 0 gone", runner.ExitOK, report.Warning},
-		{"pn p", "fct ", "3 newly failing, 0 fixed, 1 gone; 1 profile is worse", runner.ExitFailed, report.Bad},
-		{"p", "k", "1 newly failing, 0 fixed, 0 gone; 1 new failure is known; 1 profile is worse", runner.ExitOK, report.Warning},
-		{"n", "n", "0 newly failing, 0 fixed, 0 gone", runner.ExitIncomplete, report.Warning},
-		{"p", "pi", "0 newly failing, 0 fixed, 0 gone; 1 profile is worse", runner.ExitIncomplete, report.Warning},
-		{"ppfn", "pn  ", "0 newly failing, 0 fixed, 2 gone", runner.ExitIncomplete, report.Warning},
+		{"pn ", "ppp", "0 newly failing, 0 mended, 0 gone", runner.ExitOK, report.Good},
+		{"p", "p!", "0 newly failing, 0 mended, 0 gone", runner.ExitBroken, report.Bad},
+		{"kf", "ct", "2 newly failing, 0 mended, 0 gone", runner.ExitFailed, report.Bad},
+		{"fkc", "ppf", "0 newly failing, 2 mended, 0 gone", runner.ExitOK, report.Warning},
+		{"pn p", "fct ", "3 newly failing, 0 mended, 1 gone; 1 profile is worse", runner.ExitFailed, report.Bad},
+		{"p", "k", "1 newly failing, 0 mended, 0 gone; 1 new failure is known; 1 profile is worse", runner.ExitOK, report.Warning},
+		{"n", "n", "0 newly failing, 0 mended, 0 gone", runner.ExitIncomplete, report.Warning},
+		{"p", "pi", "0 newly failing, 0 mended, 0 gone; 1 profile is worse", runner.ExitIncomplete, report.Warning},
+		{"ppfn", "pn  ", "0 newly failing, 0 mended, 2 gone", runner.ExitIncomplete, report.Warning},
 	} {
 		d := document(verdicts(tc.now))
 		require.NoError(t, d.Compare(document(verdicts(tc.old))))

@@ -58,7 +58,7 @@ func (d *Document) Markdown(w io.Writer) error {
 		}
 		writeList(&b, "Worse profiles", worse)
 		for _, kind := range Kinds {
-			writeList(&b, capital(kind.label()), d.items(d.Diff.of(kind)))
+			writeList(&b, capital(string(kind)), d.items(d.Diff.of(kind)))
 		}
 	}
 	fmt.Fprintf(&b, "\n%s", code("conform "+d.Version))

@@ -62,10 +62,10 @@ func TestCompare_AnAliasIsNotGone(t *testing.T) {
 	now.Outcomes[0].Case.Aliases = []string{"case-1"}
 	d := document(now)
 	require.NoError(t, d.Compare(document(verdicts("ppp"))))
-	assert.Equal(t, "0 newly failing, 0 fixed, 1 gone", d.Title)
+	assert.Equal(t, "0 newly failing, 0 mended, 1 gone", d.Title)
 
 	now.Outcomes[0].Verdict = runner.Fail
 	d = document(now)
 	require.NoError(t, d.Compare(document(verdicts(" f"))))
-	assert.Equal(t, "0 newly failing, 0 fixed, 0 gone", d.Title)
+	assert.Equal(t, "0 newly failing, 0 mended, 0 gone", d.Title)
 }

@@ -290,7 +290,7 @@ func TestText_ManyStepsAreCut(t *testing.T) {
 
 // broken returns a run with many kinds of failures.
 func broken() report.Run {
-	listed := &runner.Known{Case: "retry-keeps-the-offset", Surface: "go", Verdict: runner.Fail, Reason: "being fixed", Line: 3}
+	listed := &runner.Known{Case: "retry-keeps-the-offset", Surface: "go", Verdict: runner.Fail, Reason: "being mended", Line: 3}
 	known := failing(adapter.Result{Value: true})
 	known.Surface, known.Outcomes[0].Known = "go", listed
 	run := runOf(runner.ExitBroken,
@@ -361,7 +361,7 @@ func TestJUnit(t *testing.T) {
 	assert.Contains(t, python.Cases[0].Failure.Text, "run again: conform run --surface python retry-keeps-the-offset")
 
 	known, c, cpp, stale := got.Suites[1], got.Suites[2], got.Suites[3], got.Suites[4]
-	assert.Contains(t, known.Cases[0].Skipped.Message, "being fixed")
+	assert.Contains(t, known.Cases[0].Skipped.Message, "being mended")
 	assert.Equal(t, []int{2, 1, 1}, []int{c.Tests, c.Errors, c.Skipped})
 	assert.Equal(t, "no hello within 10s", c.Cases[1].Error.Message)
 	assert.Equal(t, "no answer within 10s", cpp.Cases[0].Error.Message)

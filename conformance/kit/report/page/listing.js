@@ -100,7 +100,7 @@ function part(title, list, { open, printed = true }, content) {
 // changes shows what a diff has found. A result that is gone may belong to no case of the report.
 function changes(report, entries, filter) {
   const failing = narrow(entries, (result) => result.change === "newly failing");
-  const fixed = narrow(entries, (result) => result.change === "mended");
+  const mended = narrow(entries, (result) => result.change === "mended");
   const { known = [], red = [] } = Object.groupBy(failing, partOf);
   const cases = new Map(report.cases.map((c) => [nameOf(c), c]));
   const isGone = (change) =>
@@ -111,7 +111,7 @@ function changes(report, entries, filter) {
   return [
     part("Newly failing", failing, { open: true }, () => [failures(report, red, filter), cards(known, 0)]),
     part("Gone", gone, { open: gone.length <= MANY }, () => html("ul", {}, gone.map(line))),
-    part("Fixed", fixed, { open: fixed.length <= MANY }, () => cards(fixed, 0)),
+    part("Mended", mended, { open: mended.length <= MANY }, () => cards(mended, 0)),
   ];
 }
 
