@@ -56,7 +56,7 @@ func classBody(t *testing.T, pattern, class, text string) string {
 	return strings.Join(bodies, "\n")
 }
 
-var constructors = []string{"EventBroker()", "MessageBroker()", "PubSub()"}
+var constructors = []string{"EventBroker(…)", "MessageBroker(…)", "PubSub()"}
 
 func pythonCalls(t *testing.T) []string {
 	const folder = "bindings/python/src/eventbroker/"
