@@ -197,7 +197,7 @@ require_seed
 choose() { by_seed a b c >>"$root/chosen"; }
 steps() { "$1" one "" choosing choose; }
 END
-    for seed in '' 2 3 4; do EVENTBROKER_SEED=$seed copied table; done
+    for seed in '' 2 3 4; do EVENTBROKER_SEED=$seed copied table || fail "the seed $seed is refused"; done
     [[ $(paste -sd ' ' "$work/chosen") == 'a b c a' ]] || fail 'the seeds choose other variants'
     ! EVENTBROKER_SEED=0 copied table || fail 'a run takes the seed 0'
     prints 'must be a number from 1 on'
@@ -291,8 +291,8 @@ main() {
     missing_packages_are_named_at_once
     an_old_jdk_is_passed_over
     the_workflows_run_every_job
-    seeds_choose_each_variant_in_turn
     : >"$work/ci/lib/packages.txt"
+    seeds_choose_each_variant_in_turn
     the_run_ends_with_the_slowest_steps
     jobs_run_at_the_same_time
     steps_ignore_no_more_signals_than_their_caller

@@ -19,9 +19,9 @@ wine_go_test() { for_target go_test -exec "$root/ci/wine" -count=1 "$@"; }
 
 # The long tests run only in the packages that keep a broker in a file, because the others have little code for Windows.
 windows_go_tests() {
-    local packages
-    mapfile -t packages < <(go list ./broker/... | grep -vE '/(file|pubsub/disk)$')
-    wine_go_test -short "${packages[@]}"
+    local others
+    mapfile -t others < <(go list ./broker/... | grep -vE '/(file|pubsub/disk)$')
+    wine_go_test -short "${others[@]}"
     wine_go_test ./broker/file ./broker/pubsub/disk
     CGO_ENABLED=1 wine_go_test -ldflags=-extldflags=-static ./cabi/...
     windows_format
