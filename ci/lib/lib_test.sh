@@ -292,8 +292,8 @@ main() {
     an_old_jdk_is_passed_over
     the_workflows_run_every_job
     : >"$work/ci/lib/packages.txt"
-    seeds_choose_each_variant_in_turn
     the_run_ends_with_the_slowest_steps
+    seeds_choose_each_variant_in_turn
     jobs_run_at_the_same_time
     steps_ignore_no_more_signals_than_their_caller
     soak_counts_rounds_and_prints_seeds
