@@ -10,7 +10,7 @@
 //   - The JSON keys and exit codes of eventbroker remain, and so do its routes and metrics and those of the replica.
 //   - The programs on its pages build with this tree and print the same, also with its own binding and today's library.
 //   - A C++ program with its headers loads a plugin with today's, and the other way round. Before de0ffbc8, today's
-//     module needs hidden visibility, and only ci/released --all tests that.
+//     module needs hidden visibility.
 //   - Its adapters for dramatiq and Watermill keep their names and options, and exchange messages with today's.
 //   - Its case files, Go adapter and JSON report work with today's conform.
 //   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.
@@ -24,8 +24,8 @@
 //     goes on beside this version, until that raises the file's level; then the worker ends with a clear error.
 //
 // Each release has kept the names, flags and outputs of those before it. So without --all, they are compared only
-// with the last release, except in C. The cases, Go adapter, replica and bindings of 377815b and of the last release
-// always run, and those of the others with --all. Everything else is tested for each release.
+// with the last release, except in C. The cases, Go adapter, replica, bindings and C++ modules of the other releases
+// also run only with --all. Everything else is tested for each release.
 //
 // A release is a commit in releases.txt, even without a tag.
 //

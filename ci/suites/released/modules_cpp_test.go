@@ -57,7 +57,7 @@ func TestModules_Run(t *testing.T) {
 	check(t, visible, hidden, "two-loggers", "invalid argument: logger: another Logger exists")
 
 	for _, release := range releaseTrees(t) {
-		if !everyWay() && !slices.Contains(sameLayouts, release) {
+		if !runsOwnCode(t, release) {
 			continue
 		}
 		t.Run(release.name, func(t *testing.T) {

@@ -52,10 +52,10 @@ func releaseTrees(t *testing.T) []tree {
 }
 
 // runsOwnCode reports whether the tests run the release's cases, Go adapter, replica and bindings. Each release takes
-// most of a minute, so without --all only the first with a cluster and the last do.
+// most of a minute, so without --all only the last release does.
 func runsOwnCode(t *testing.T, release tree) bool {
 	names := releaseNames(t)
-	return everyWay() || release.name == "377815b" || release.name == names[len(names)-1]
+	return everyWay() || release.name == names[len(names)-1]
 }
 
 func (tr tree) path(name string) string { return filepath.Join(tr.root, name) }
