@@ -153,7 +153,9 @@ python_ends() {
 }
 
 go_threads_and_processes() {
-    go_tests_with_threads go_test -count=1
+    local packages
+    mapfile -t packages < <(packages_with_threads)
+    go_test -count=1 -short "${packages[@]}"
     crashes 0
 }
 

@@ -7,13 +7,10 @@ go_test() { go test -vet=off -timeout 120m "$@"; }
 # Go refuses -race with the build mode of compile_once.
 go_race_test() { go_test -race -buildmode=default "$@"; }
 
-# go_tests_with_threads COMMAND...: runs the short form of the brokers' tests with this command, for example go_test.
-# It leaves out the pub-sub file, and the packages that use one goroutine.
-go_tests_with_threads() {
-    local packages
-    mapfile -t packages < <(go list ./broker/... ./cabi/... ./conformance/kit/bubble |
-        grep -vE '/(pubsub/disk|assign|generate|codec|machine|offsetlog|textfile)(/|$)')
-    "$@" -short "${packages[@]}"
+# packages_with_threads prints the brokers' packages, except the pub-sub file and those that use one goroutine.
+packages_with_threads() {
+    local single='assign|address|base|buildlib|cmdline|codec|generate|inspect|machine|membername|namelist|offsetlog|snapshot|stored|textfile'
+    go list ./broker/... ./cabi/... ./conformance/kit/bubble | grep -vE "/(pubsub/disk|$single)(/|$)"
 }
 
 # with_rounds ROUNDS OPTION...: runs the long form of Go's random tests.
