@@ -130,7 +130,7 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: peek drops group, at: 'c.eventPeek(topic, «group»', to: '""'}
   - {what: backup writes another file, at: 'c.eventBackup(«Check.path("path", path)»)', to: «» + "2", on: java-file}
   - {what: close drops log, at: 'BrokerLog.close(c, «Call::eventClose»)', to: 'call -> call.nextLog(0, 0) + call.eventClose()'}
-  - {what: open starts the log of no broker, at: 'BrokerLog.start(«broker.handle.number»)', to: 0L, test: BrokerLogTest#anEntryNeedsNoFurtherCall}
+  - {what: open starts the log of no broker, at: 'BrokerLog.start(«broker.handle.number»)', to: 0L, test: BrokerLogTest#closeReturnsAfterItsEntryAndTheThread}
 bindings/java/src/main/java/io/github/eventbroker/Sending.java:
   - {what: send without id returns duplicate, at: 'int64(), «false»', to: 'true', test: IdTest#everyMethodReturnsTheFirstResultForADuplicate}
   - {what: send timeout is too short, at: 'null ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
