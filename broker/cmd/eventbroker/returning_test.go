@@ -30,7 +30,9 @@ func TestStatus_ShowsEachRecordThatKeepsEndingItsWorker(t *testing.T) {
 	status := ok(t, "status", f.home)
 	assert.Equal(t, 6, strings.Count(status, "STUCK"))
 	assert.NotContains(t, status, "try now")
-	require.Zero(t, typed(t, "y\n", nil, paste(t, status, "reject")...).code)
+	_, commands, _ := strings.Cut(status, "see more:") // in the advice before it, the word BROKER may replace the path
+	pasted := typed(t, "y\n", nil, paste(t, commands, "reject")...)
+	require.Zero(t, pasted.code, pasted.err)
 	ok(t, f.on("reject", "billing", "--offset", "5", "--partition", "0", "--yes")...)
 	assert.Equal(t, 2, f.group("billing").DeadLetters)
 }
