@@ -22,6 +22,9 @@ const (
 func TestCluster_Pages(t *testing.T) {
 	t.Parallel()
 	releases := releaseTrees(t)
+	if !everyWay() {
+		t.Skip("only with ci/released --all, because it compiles another release")
+	}
 	old := buildCluster(t, releases[slices.Index(releaseNames(t), lastWithoutPages)])
 	today := buildCluster(t, todaysTree(t))
 	t.Run("conversion", func(t *testing.T) { newClusterRig(t).convert(old, today) })

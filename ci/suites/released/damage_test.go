@@ -23,7 +23,7 @@ const troubledRecords = 400
 
 func TestCheckAndSalvage_OfACluster(t *testing.T) {
 	t.Parallel()
-	releases := releaseTrees(t)
+	releases := comparedReleasesWith(t, "broker/cluster/check.go")
 	r := newClusterRig(t)
 	r.replica(clusterPrograms{replica: todaysTree(t).build(t, replicaFolder)})
 	b := r.connect("shop")
@@ -32,9 +32,6 @@ func TestCheckAndSalvage_OfACluster(t *testing.T) {
 		r.awaitRewrite(b)
 	}
 	for _, release := range releases {
-		if !release.has("broker/cluster/check.go") {
-			continue
-		}
 		t.Run(release.name, func(t *testing.T) {
 			program, address := release.build(t, commandFolder), r.servers.URL()+"/shop"
 			requireSound(t, program, "check", address)

@@ -24,7 +24,7 @@
 //     goes on beside this version, until that raises the file's level; then the worker ends with a clear error.
 //
 // Each release has kept the names, flags and outputs of those before it. So without --all, they are compared only
-// with the last release, except in C. The cases, Go adapter, replica, bindings and C++ modules of the other releases
+// with the last release, except in C. The cases, Go adapter, commands, bindings and C++ modules of the other releases
 // also run only with --all. Everything else is tested for each release.
 //
 // A release is a commit in releases.txt, even without a tag.

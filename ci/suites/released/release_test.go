@@ -51,11 +51,9 @@ func releaseTrees(t *testing.T) []tree {
 	return all
 }
 
-// runsOwnCode reports whether the tests run the release's cases, Go adapter, replica and bindings. Each release takes
-// most of a minute, so without --all only the last release does.
+// runsOwnCode reports whether the tests run the release's cases, commands and bindings, which takes most of a minute.
 func runsOwnCode(t *testing.T, release tree) bool {
-	names := releaseNames(t)
-	return everyWay() || release.name == names[len(names)-1]
+	return slices.Contains(comparedReleases(t), release)
 }
 
 func (tr tree) path(name string) string { return filepath.Join(tr.root, name) }
