@@ -121,6 +121,10 @@ func (o options) measure(t targets) (results, error) {
 	r.Command = strings.Join(append([]string{"ci/bench"}, os.Args[1:]...), " ")
 	r.Commit = thisCommit()
 	experiments := plan(t.Tables, r.Rounds)
+	r.Rounds = 0 // the pages name the rounds, and slow tables have fewer than the flag asks for
+	for _, e := range experiments {
+		r.Rounds = max(r.Rounds, e.rounds)
+	}
 	r.Machine = thisMachine(slices.ContainsFunc(experiments, func(e experiment) bool { return needsJava(e.name) }))
 	err := r.measure(ctx, experiments, os.Stderr)
 	return r, err
