@@ -7,7 +7,7 @@ go_test() { go test -vet=off -timeout 120m "$@"; }
 # Go refuses -race with the build mode of compile_once.
 go_race_test() { go_test -race -buildmode=default "$@"; }
 
-# packages_with_threads prints the brokers' packages, except the pub-sub file and those that use one goroutine.
+# packages_with_threads prints the brokers' packages. It leaves out the pub-sub file, and packages with one goroutine.
 packages_with_threads() {
     local single='assign|address|base|buildlib|cmdline|codec|generate|inspect|machine|membername|namelist|offsetlog|snapshot|stored|textfile'
     go list ./broker/... ./cabi/... ./conformance/kit/bubble | grep -vE "/(pubsub/disk|$single)(/|$)"

@@ -86,7 +86,10 @@ cluster_programs() {
     go_program -o "$kit/bin/adapter-cluster$exe" -tags cluster ./conformance/adapters/go
 }
 
-conform_run() { GOGC=400 "$build/bin/conform" run "$@"; } # more memory, less processor time
+# with_more_memory COMMAND...: lets Go's programs collect garbage less often, which saves processor time.
+with_more_memory() { GOGC=400 "$@"; }
+
+conform_run() { with_more_memory "$build/bin/conform" run "$@"; }
 
 # The surfaces that open a file from the other languages.
 # shellcheck disable=SC2034 # the tables of steps use it

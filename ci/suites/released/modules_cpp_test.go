@@ -56,10 +56,7 @@ func TestModules_Run(t *testing.T) {
 	}
 	check(t, visible, hidden, "two-loggers", "invalid argument: logger: another Logger exists")
 
-	for _, release := range releaseTrees(t) {
-		if !runsOwnCode(t, release) {
-			continue
-		}
+	for _, release := range comparedReleases(t) {
 		t.Run(release.name, func(t *testing.T) {
 			t.Parallel()
 			released := compileModules(t, release)
