@@ -3,6 +3,7 @@ package ebwatermill_test
 import (
 	"context"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -163,14 +164,20 @@ func TestClose_WaitsForDeliveredMessages(t *testing.T) {
 }
 
 func TestClose_GivesBackAnUnreadMessageAtOnce(t *testing.T) {
-	inShop(t, func(s shop) {
-		s.publish("a1")
-		synctest.Wait()
-		began := time.Now()
-		require.NoError(s, s.subscriber.Close())
-		assert.Zero(s, time.Since(began))
-		assert.Equal(s, []string{"a1"}, s.unsettled())
-	})
+	// The worker races against the stop of its service. With one thread, the winner keeps running.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	logged := captureLog(t)
+	for range 20 {
+		inShop(t, func(s shop) {
+			s.publish("a1")
+			synctest.Wait()
+			began := time.Now()
+			require.NoError(s, s.subscriber.Close())
+			assert.Zero(s, time.Since(began))
+			assert.Equal(s, []string{"a1"}, s.unsettled())
+		})
+	}
+	assert.Empty(t, logged("keeps coming back"), "the worker must not take the message again")
 }
 
 func TestSubscribe_EndsWithItsTopicOrBroker(t *testing.T) {

@@ -82,12 +82,14 @@ func (s *Subscriber) Subscribe(ctx context.Context, topic string) (<-chan *messa
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	sub := &subscription{owner: s, ctx: ctx, out: make(chan *message.Message)}
+	sub := &subscription{owner: s, ctx: ctx, serving: make(chan struct{}), out: make(chan *message.Message)}
 	service, err := s.broker.Serve(topic, s.config.Group, sub.deliver, s.config.Serve)
 	if err != nil {
 		cancel()
 		return nil, err
 	}
+	sub.service = service
+	close(sub.serving)
 	s.running.Go(func() {
 		defer context.AfterFunc(s.open, cancel)()
 		if err := service.Wait(ctx); ctx.Err() == nil {
@@ -130,6 +132,8 @@ func (s *Subscriber) warnOfSharedReplies(topic string) {
 
 type subscription struct {
 	owner      *Subscriber
+	service    *event.Service
+	serving    chan struct{} // closed when service is set, because a handler may begin before Serve returns
 	firstReply sync.Once
 	ctx        context.Context // ends before out is closed
 	out        chan *message.Message
@@ -152,6 +156,10 @@ func (s *subscription) deliver(held context.Context, r *event.HeldRecord) error 
 			}
 		case <-held.Done():
 		}
+	}
+	if s.ctx.Err() != nil { // stops first, so that no worker takes the record again
+		<-s.serving
+		s.service.Stop(s.ctx) // does not wait in a handler
 	}
 	r.Release(0) // has no effect after a retry
 	return nil
