@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -51,6 +52,7 @@ type viewer struct {
 }
 
 var (
+	_ remote.Addresser  = (*viewer)(nil)
 	_ remote.DiskUser   = (*viewer)(nil)
 	_ remote.FileViewer = (*viewer)(nil)
 )
@@ -174,6 +176,12 @@ func (v *viewer) Close(ctx context.Context) {
 	if c != nil {
 		c.Close(ctx)
 	}
+}
+
+// Address implements [remote.Addresser].
+func (v *viewer) Address() string {
+	absolute, _ := osfile.RealPath(v.path) // empty if the file is gone
+	return absolute
 }
 
 // ViewsFile tells package event that the home is a file.

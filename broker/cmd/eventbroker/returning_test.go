@@ -35,4 +35,9 @@ func TestStatus_ShowsEachRecordThatKeepsEndingItsWorker(t *testing.T) {
 	require.Zero(t, pasted.code, pasted.err)
 	ok(t, f.on("reject", "billing", "--offset", "5", "--partition", "0", "--yes")...)
 	assert.Equal(t, 2, f.group("billing").DeadLetters)
+
+	require.NoError(t, f.Close())
+	status = ok(t, "status", f.home)
+	require.Contains(t, status, "STUCK")
+	assert.NotRegexp(t, `reject\s+file\s`, status, "the advice needs the path of a closed file, too")
 }
