@@ -1,18 +1,22 @@
 package disk_test
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"log"
 	"math/rand/v2"
 	"os"
 	"reflect"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/pubsub"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
@@ -86,6 +90,25 @@ func checkState(path string, file []byte, states [][]engine.KeptTopic) error {
 		err = errors.New("it has another state:\n" + difference(states[0], kept))
 	}
 	return errors.Join(err, j.Close())
+}
+
+// Damage may look like a loss of power, and then costs a call that had returned (PS-15).
+func TestDamage_LastCallIsUndoneWithAWarning(t *testing.T) {
+	var logged bytes.Buffer
+	defer log.SetOutput(log.Writer())
+	log.SetOutput(&logged)
+	path := newPath(t)
+	b := must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{})}))
+	must(b.CreateTopic("orders"))
+	must(b.Publish("orders", "the last message"))
+	require.NoError(t, b.Close())
+	damaged := bytes.ReplaceAll(must(os.ReadFile(path)), []byte("last message"), []byte("lost message"))
+	require.NoError(t, os.WriteFile(path, damaged, 0o600))
+
+	for range 2 {
+		require.NoError(t, open(t, path, disk.Options{}).Close())
+		require.Equal(t, 1, strings.Count(logged.String(), "WARN the last call in the file is incomplete or damaged"))
+	}
 }
 
 // A truncated file is refused, or has lost only its last call (PS-15).

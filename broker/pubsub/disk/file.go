@@ -3,6 +3,7 @@ package disk
 import (
 	"cmp"
 	"errors"
+	"log/slog"
 	"os"
 
 	"go.etcd.io/bbolt"
@@ -62,6 +63,7 @@ func (l *lock) open(options Options) (*Journal, error) {
 		if _, err := l.file.WriteAt(make([]byte, pageSize), (1-state.page())*pageSize); err != nil {
 			return nil, writeError(l.path, err)
 		}
+		slog.Warn("the last call in the file is incomplete or damaged, and is undone", slog.String("path", l.path))
 	}
 	// The last process may have died before it synced the file's name or its last change.
 	// The next change overwrites pages of the state before that, which may be all that the disk has.
