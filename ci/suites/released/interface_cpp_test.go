@@ -3,11 +3,11 @@ package released_test
 import (
 	"encoding/xml"
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -65,16 +65,20 @@ func listCpp(t *testing.T, tr tree) api {
 	return l.api
 }
 
+// cppListings maps a tree to the function that runs CastXML once, because that takes seconds.
+var cppListings sync.Map
+
 // parseCpp returns a lister with the nodes of the tree's headers, and the namespace eventbroker.
 func parseCpp(t *testing.T, tr tree) (cppLister, cppNode) {
 	headers, err := filepath.Glob(tr.path("bindings/cpp/include/eventbroker/*.hpp"))
 	require.NoError(t, err)
 	source := temporaryFile(t, "all.cpp", `#include "`+strings.Join(headers, "\"\n#include \"")+"\"\n")
-	tr.run(t, "castxml", "--castxml-output=1", "--castxml-start", "eventbroker", "--castxml-cc-gnu", "(", "g++", "-std=c++17", ")",
-		"-std=c++17", "-fsized-deallocation", "-w", "-Icabi", "-Ibindings/cpp/include", source, "-o", source+".xml")
-	data, err := os.ReadFile(source + ".xml")
+	c := tr.command(t, "castxml", "--castxml-output=1", "--castxml-start", "eventbroker", "--castxml-cc-gnu", "(", "g++", "-std=c++17", ")",
+		"-std=c++17", "-fsized-deallocation", "-w", "-Icabi", "-Ibindings/cpp/include", source, "-o", "-")
+	once, _ := cppListings.LoadOrStore(tr, sync.OnceValues(func() (string, error) { return standardOutput(c) }))
+	listing, err := once.(func() (string, error))()
 	require.NoError(t, err)
-	data = regexp.MustCompile(`detail_v\d+_\d+_\d+`).ReplaceAll(data, []byte("detail"))
+	data := regexp.MustCompile(`detail_v\d+_\d+_\d+`).ReplaceAll([]byte(listing), []byte("detail"))
 	var document cppNode
 	require.NoError(t, xml.Unmarshal(data, &document))
 	l := cppLister{map[string]cppNode{}, api{}}

@@ -54,6 +54,9 @@ func TestEveryFaultIsCaught(t *testing.T) {
 	cases := sequentialCases(t)
 	sortByCost(cases)
 	for _, fault := range all {
+		if fault.Core { // the next test demands more
+			continue
+		}
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
 			t.Parallel()
 			assert.True(t, slices.ContainsFunc(cases, func(c corpus.Case) bool { return isCaught(fault, &c) }),

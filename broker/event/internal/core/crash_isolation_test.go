@@ -550,8 +550,11 @@ func TestOverdue_AHandlerIsAnotherCauseOfALoss(t *testing.T) {
 
 // A worker would otherwise sleep beside a record, or spin. A restart must change no result either.
 func TestIsolation_WatchesAndRestartsAgreeWithCalls(t *testing.T) {
-	bookings := 0
-	for seed := range uint64(12) {
+	bookings, seeds := 0, uint64(12)
+	if testing.Short() {
+		seeds = 2
+	}
+	for seed := range seeds {
 		var states [2][]byte
 		for restarts := range states {
 			r := newReplica(t, 6, 3)
