@@ -10,7 +10,6 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -102,12 +101,23 @@ func TestDamage_LastCallIsUndoneWithAWarning(t *testing.T) {
 	must(b.CreateTopic("orders"))
 	must(b.Publish("orders", "the last message"))
 	require.NoError(t, b.Close())
-	damaged := bytes.ReplaceAll(must(os.ReadFile(path)), []byte("last message"), []byte("lost message"))
-	require.NoError(t, os.WriteFile(path, damaged, 0o600))
+	whole := must(os.ReadFile(path))
+	warningsOf := func(content []byte) string {
+		logged.Reset()
+		require.NoError(t, os.WriteFile(path, content, 0o600))
+		j := open(t, path, disk.Options{})
+		require.NoError(t, j.CreateTopic("another", engine.TopicOptions{}))
+		require.NoError(t, j.Close())
+		return logged.String()
+	}
 
-	for range 2 {
-		require.NoError(t, open(t, path, disk.Options{}).Close())
-		require.Equal(t, 1, strings.Count(logged.String(), "WARN the last call in the file is incomplete or damaged"))
+	damaged := bytes.ReplaceAll(whole, []byte("last message"), []byte("lost message"))
+	require.Contains(t, warningsOf(damaged), "WARN the last call in the file is incomplete or damaged")
+	require.Empty(t, warningsOf(must(os.ReadFile(path))), "after the next change")
+	for _, root := range []int{32, 4096 + 32} { // a field of each meta page
+		damaged := slices.Clone(whole)
+		damaged[root] ^= 1
+		require.Contains(t, warningsOf(damaged), "WARN a header of the file is damaged")
 	}
 }
 

@@ -20,8 +20,8 @@
 // replaces or changes the open file. [Backup] still writes what the broker has in memory.
 //
 // [Open] never opens a file in a state that the broker did not have. If a part of the
-// last call is missing or damaged, it undoes that call. It logs a warning if the file shows that
-// there was such a call. Otherwise it refuses a damaged file with [broker.ErrDamaged] and does not change it.
+// last call is missing or damaged, it undoes that call and logs a warning. Otherwise it refuses
+// a damaged file with [broker.ErrDamaged] and does not change it.
 //
 // # Versions
 //

@@ -65,6 +65,9 @@ func (l *lock) open(options Options) (*Journal, error) {
 		}
 		slog.Warn("the last call in the file is incomplete or damaged, and is undone", slog.String("path", l.path))
 	}
+	if state.alone { // nothing shows whether the other page was the newer one; the next change overwrites it
+		slog.Warn("a header of the file is damaged, so its last call may be undone", slog.String("path", l.path))
+	}
 	// The last process may have died before it synced the file's name or its last change.
 	// The next change overwrites pages of the state before that, which may be all that the disk has.
 	if options.Sync {

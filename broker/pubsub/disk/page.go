@@ -66,6 +66,7 @@ func findState(file io.ReaderAt, size, onDisk int64) (state meta, undone bool, e
 			return meta{}, false, damage
 		}
 		if damage == nil && (i == 0 || m.layout != firstLayout) {
+			m.alone = len(found) == 1
 			return m, i > 0, nil
 		}
 		if i == 0 {
@@ -81,6 +82,7 @@ type meta struct {
 	root, freelist, end, transaction uint64
 	total                            uint64 // the sum of the records' weights; set by check
 	layout                           int    // the layout of this state; set by check
+	alone                            bool   // whether the other meta page is invalid; set by findState
 }
 
 // page returns the number of the meta page.
