@@ -43,13 +43,14 @@ func main() {
 	if len(os.Args) != 4 {
 		log.Fatal("usage: load ADDRESS TASK COUNT")
 	}
-	records := run(os.Args[1], os.Args[2], must(strconv.Atoi(os.Args[3])))
+	count := must(strconv.Atoi(os.Args[3]))
+	b := openBroker(os.Args[1])
+	records := run(b, os.Args[2], count)
+	check(b.Close())
 	fmt.Println(records, time.Since(began).Nanoseconds(), longest.Nanoseconds())
 }
 
-func run(address, task string, count int) (records int) {
-	b := openBroker(address)
-	defer func() { check(b.Close()) }()
+func run(b *event.Broker, task string, count int) (records int) {
 	l := ledger{member: &member{broker: b, group: group, order: event.ByKey}}
 	switch task {
 	case "send":
