@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -155,6 +156,21 @@ func TestRangeTakesLittleMemory(t *testing.T) {
 	partitions := map[string]int{"wanted": 1_000_000, "unwanted": 9_000_000}
 	members := []Member{member("a", "wanted"), member("b", "wanted", "wanted")}
 	assert.Less(t, allocated(func() { _, _ = Range(partitions, members) }), uint64(4*1_000_000+64<<10))
+}
+
+// A member takes memory for its own topics, not for those of the whole group.
+func TestRangeTakesLittleMemoryForEachMember(t *testing.T) {
+	const count = 500
+	partitions := make(map[string]int)
+	var members []Member
+	for i := range count {
+		name := strconv.Itoa(i)
+		partitions[name] = 1
+		members = append(members, member(name, name))
+	}
+	var err error
+	assert.Less(t, allocated(func() { _, err = Range(partitions, members) }), uint64(count*4096))
+	require.NoError(t, err)
 }
 
 // Appending to the partitions of a member must not overwrite another member's partitions.
