@@ -140,3 +140,28 @@ func TestWindow_RejectsARecordThatARedeliveryHasDisplaced(t *testing.T) {
 	r.settle(m, redelivery, base.Ack)
 	assert.EqualValues(t, 2, r.take(m, 1)[0].Offset)
 }
+
+// EX-24
+func TestWindow_ADisplacedRecordStaysBehindALaterRedeliveryAfterARestart(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a", "a", "a")
+	first := r.take(m, 1)[0]
+	r.settle(m, first, base.Reject)
+	second := r.take(m, 1)[0]
+	r.settle(m, second, base.Reject)
+	r.settle(m, r.take(m, 1)[0], base.Release)
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{first.Delivery})) })
+	redelivery := r.take(m, 1)[0] // it displaces offset 2
+	require.Zero(t, redelivery.Offset)
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{second.Delivery})) })
+	r.take(m, 0)
+	r.settle(m, redelivery, base.Ack)
+	redelivery = r.take(m, 1)[0]
+	require.EqualValues(t, 1, redelivery.Offset)
+
+	r.restart()
+	r.take(m, 0)
+	r.settle(m, redelivery, base.Ack)
+	assert.EqualValues(t, 2, r.take(m, 1)[0].Offset)
+}
