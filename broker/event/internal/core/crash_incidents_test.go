@@ -125,28 +125,32 @@ func TestAcquittal_FollowsTheLastCrashOfAnOverdueHandler(t *testing.T) {
 }
 
 func TestAcquittal_CoversTheOverdueHandlersOfOthers(t *testing.T) {
-	inCrashScenes(t, func(t *testing.T, s *crashScene) {
-		s.send(0, "killer")
-		s.send(1, "slow")
-		for _, r := range s.take(s.m, 2) {
-			s.settle(s.m, r, base.Fail)
-		}
-		loseWithOverdue := func(records ...base.Position) {
-			s.call(1, func() { require.NoError(t, s.Crashes.SetOverdue(s.m, records)) })
-			s.lose()
-		}
-		killer := base.Position{Partition: 0}
-		slow := base.Position{Partition: 1}
-		loseWithOverdue(killer, slow)
-		loseWithOverdue(slow) // this crash stays
-		loseWithOverdue(killer)
-		loseWithOverdue(killer)
-		require.Len(t, s.deadLetters(), 1)
-		loseWithOverdue(slow)
-		assert.Len(t, s.deadLetters(), 1)
-		loseWithOverdue(slow)
-		assert.Len(t, s.deadLetters(), 2)
-	})
+	for ownCrashes := range 2 {
+		inCrashScenes(t, func(t *testing.T, s *crashScene) {
+			s.send(0, "killer")
+			s.send(1, "slow")
+			for _, r := range s.take(s.m, 2) {
+				s.settle(s.m, r, base.Fail)
+			}
+			loseWithOverdue := func(records ...base.Position) {
+				s.call(1, func() { require.NoError(t, s.Crashes.SetOverdue(s.m, records)) })
+				s.lose()
+			}
+			killer := base.Position{Partition: 0}
+			slow := base.Position{Partition: 1}
+			loseWithOverdue(killer, slow)
+			for range ownCrashes {
+				loseWithOverdue(slow) // this crash stays
+			}
+			loseWithOverdue(killer)
+			loseWithOverdue(killer)
+			for range maxLosses - ownCrashes {
+				require.Len(t, s.deadLetters(), 1)
+				loseWithOverdue(slow)
+			}
+			assert.Len(t, s.deadLetters(), 2)
+		})
+	}
 }
 
 func TestAcquittal_IsNotForOlderLevels(t *testing.T) {
