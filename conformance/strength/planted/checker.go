@@ -83,21 +83,14 @@ var (
 
 // notice returns the case or test that fails twice with the fault, and passes without it. If the
 // fault survives, it returns what ran, and errSurvived. Any other error means that the entry is broken.
-func (ch *checker) notice(ctx context.Context, f fault) (by string, err error) {
+func (ch *checker) notice(ctx context.Context, f fault) (string, error) {
 	if f.Test != "" {
 		return f.Test, ch.noticeByTest(ctx, f)
 	}
 	order := ch.likelyFirst(f)
+	withFault := func(some []corpus.Case) runner.Report { return ch.run(ctx, f.On, f.number, some) }
 	for range attempts {
-		report := ch.run(ctx, f.On, f.number, order)
-		if failure(report) == "" {
-			continue
-		}
-		var failed []corpus.Case // stays empty if the adapter broke before a case failed
-		if i := slices.IndexFunc(report.Outcomes, runner.Outcome.Red); i >= 0 {
-			failed = order[i : i+1]
-		}
-		by = failure(ch.run(ctx, f.On, f.number, failed))
+		failed, by := failsTwice(withFault, order)
 		if by == "" {
 			continue
 		}
@@ -116,6 +109,27 @@ func (ch *checker) notice(ctx context.Context, f fault) (by string, err error) {
 		})
 	}
 	return "no case fails on " + f.On, errSurvived
+}
+
+// failsTwice returns the first case that fails twice, and a description of its failure, or "" if there is none.
+// It returns a description without a case if the adapter breaks before any case fails.
+func failsTwice(run func([]corpus.Case) runner.Report, order []corpus.Case) (failed []corpus.Case, by string) {
+	for len(order) > 0 {
+		report := run(order)
+		if failure(report) == "" {
+			break
+		}
+		i := slices.IndexFunc(report.Outcomes, runner.Outcome.Red)
+		if i < 0 {
+			return nil, failure(run(nil))
+		}
+		failed = order[i : i+1]
+		if by = failure(run(failed)); by != "" {
+			return failed, by
+		}
+		order = order[i+1:] // this case notices the fault by chance, and must not hide a later one that always does
+	}
+	return nil, ""
 }
 
 // failure describes the first failure of a run, or returns "". The kit's check of the types of errors
