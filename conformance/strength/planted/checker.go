@@ -111,8 +111,8 @@ func (ch *checker) notice(ctx context.Context, f fault) (string, error) {
 	return "no case fails on " + f.On, errSurvived
 }
 
-// failsTwice returns the first case that fails twice, and a description of its failure, or "" if there is none.
-// It returns a description without a case if the adapter breaks before any case fails.
+// failsTwice returns the first case that fails twice, and describes its failure. If no case does, both results are
+// empty. If the adapter breaks before any case fails, there is only a description.
 func failsTwice(run func([]corpus.Case) runner.Report, order []corpus.Case) (failed []corpus.Case, by string) {
 	for len(order) > 0 {
 		report := run(order)
@@ -127,7 +127,8 @@ func failsTwice(run func([]corpus.Case) runner.Report, order []corpus.Case) (fai
 		if by = failure(run(failed)); by != "" {
 			return failed, by
 		}
-		order = order[i+1:] // this case notices the fault by chance, and must not hide a later one that always does
+		// This case failed only by chance. A later case may notice the fault every time.
+		order = order[i+1:]
 	}
 	return nil, ""
 }
