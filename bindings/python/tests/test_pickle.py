@@ -17,7 +17,16 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 TESTDATA = Path(__file__).with_name("testdata")
-RELEASES = ["cb97c13", "377815b", "a94940af", "b75652c3", "d0a62878", "de0ffbc8", "87d3b2d4"]
+RELEASES = [
+    "cb97c13",
+    "377815b",
+    "a94940af",
+    "b75652c3",
+    "d0a62878",
+    "de0ffbc8",
+    "87d3b2d4",
+    "a5c96e73",
+]
 
 # DeadLetter and Letter have more fields than in this release.
 LONGER_REPRS = {("cb97c13", "eventbroker.DeadLetter"), ("cb97c13", "eventbroker.Letter")}

@@ -108,6 +108,18 @@ dead-letter-does-not-keep-its-id-by-key mine fail a redelivered dead letter did 
 			"safe_stops,pubsub_log,pubsub_threads,retry_log,extra_attempts,given_up_log",
 		ownCases: 2898, floor: 2898,
 	},
+	"a5c96e7": {
+		require: "event,message,pubsub,assign,threads,long_integers,raw_bytes,send,send_many,create_group,delete_group,batch," +
+			"join_with,next,settle_with,wait_idle,failures,seek,delete_topic,describe,details,inspect,inspect_more," +
+			"pending,pending_reason,peek,failures_after,cancel,set_id_window,delayed,pause,resume,is_paused,retry_now," +
+			"retry_record_now,retain,history,create_group_at,seek_to,reject,find,forget,cancel_keeping_id,end_delay," +
+			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,id,replace,latest," +
+			"batch_options,safe_replay,resting_fronts,retain_by_time,redelivered_ids,close_warning,services,cancellation," +
+			"batches,whole_records,prefetch,at,create_with,retry_for,run,problems," +
+			"used_bytes,key_progress,steady_find,long_repairs,worker_log,no_limit," +
+			"safe_stops,pubsub_log,pubsub_threads,retry_log,extra_attempts,given_up_log",
+		ownCases: 2898, floor: 2898,
+	},
 }
 
 // A kit is today's conform.
