@@ -3,7 +3,7 @@
     <modelVersion>4.0.0</modelVersion>
     <groupId>io.github.eventbroker</groupId>
     <artifactId>eventbroker</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
 
     <name>EventBroker</name>
     <description>An event broker in memory, in a file or on a cluster: bounded partitioned logs with consumer groups</description>

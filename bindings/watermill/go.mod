@@ -4,7 +4,7 @@ go 1.26.0
 
 require (
 	github.com/ThreeDotsLabs/watermill v1.5.3
-	github.com/eventbroker/eventbroker v0.6.0
+	github.com/eventbroker/eventbroker v0.7.0
 	github.com/stretchr/testify v1.12.1
 )
 

@@ -2,4 +2,4 @@
 package version
 
 // Number equals EB_VERSION in cabi/eventbroker.h.
-const Number = "0.6.0"
+const Number = "0.7.0"

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>eventbroker</groupId>
   <artifactId>kafka-oracle</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -16,7 +16,7 @@
         <dependency>
             <groupId>io.github.eventbroker</groupId>
             <artifactId>eventbroker</artifactId>
-            <version>0.6.0</version>
+            <version>0.7.0</version>
         </dependency>
         <dependency>
             <groupId>org.jetbrains.kotlin</groupId>

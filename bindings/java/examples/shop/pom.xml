@@ -14,7 +14,7 @@
         <dependency>
             <groupId>io.github.eventbroker</groupId>
             <artifactId>eventbroker</artifactId>
-            <version>0.6.0</version>
+            <version>0.7.0</version>
         </dependency>
         <dependency>
             <groupId>com.google.code.gson</groupId>

@@ -178,7 +178,7 @@ __all__ = [
 ]
 # `import *` leaves these out, because it would replace a program's own run, or asyncio's.
 _FUNCTIONS = ("arun", "run")
-__version__ = "0.6.0"
+__version__ = "0.7.0"
 
 DELAYED = _EVENT_DELAYED
 """The offset that EventBroker.send returns for a delayed record."""

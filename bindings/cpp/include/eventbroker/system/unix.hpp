@@ -18,11 +18,11 @@
 ///
 /// Mark each function outside detail that uses a smart pointer to an object of detail, or calls a marked function.
 /// The public classes themselves cannot have the version, because programs may forward-declare them.
-#define EVENTBROKER_VERSIONED [[gnu::abi_tag("v0_6_0")]]
+#define EVENTBROKER_VERSIONED [[gnu::abi_tag("v0_7_0")]]
 
 /// The namespace that holds the names of detail. Open it instead of detail, so that their symbols have the version.
 /// The generated readers need not, because they have the version from their parameter's type.
-#define EVENTBROKER_DETAIL detail_v0_6_0
+#define EVENTBROKER_DETAIL detail_v0_7_0
 
 namespace eventbroker {
 namespace EVENTBROKER_DETAIL {}
