@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/bbolt"
 	bbolterrors "go.etcd.io/bbolt/errors"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
@@ -27,6 +28,9 @@ import (
 //   - [broker.ErrDiskFull] if there is no room for a new file or for the conversion;
 //   - [broker.ErrStorage] if the system fails to read or write.
 func Open(path string, options Options) (journal *Journal, err error) {
+	if options.Sync && options.NoSync {
+		return nil, &broker.ArgumentError{Argument: "NoSync", Reason: "cannot be combined with Sync"}
+	}
 	if err := checkLocal(path); err != nil {
 		return nil, err
 	}

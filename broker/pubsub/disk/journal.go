@@ -15,7 +15,8 @@ import (
 
 // Options of a journal. The zero value is the default.
 type Options struct {
-	Sync bool // whether each call waits for the disk, so that its changes survive a loss of power
+	Sync   bool // whether each call waits for the disk, so that its changes survive a loss of power
+	NoSync bool // whether no call waits for the disk; it excludes Sync
 }
 
 // A Journal stores the state of a broker in a file. The broker calls its methods
