@@ -76,6 +76,7 @@ func canBeSharedPage(file *os.File) bool {
 func (c *client) mapSharedPage() (err error) {
 	if c.mapping, err = mapPage(c.lockFile); err == nil {
 		c.shared = (*sharedPage)(unsafe.Pointer(&c.mapping[0]))
+		c.syncer = c.newSyncer()
 	}
 	return systemError(c.absolute+"-lock", err)
 }

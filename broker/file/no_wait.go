@@ -6,6 +6,8 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/stopwatch"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // A call that must not wait (FI-13) makes only short reads and writes, which the system's cache normally serves.
@@ -46,7 +48,7 @@ func spin(try func() bool) bool {
 	if try() {
 		return true
 	}
-	for began := stopwatch(); stopwatch()-began < spinTime; {
+	for began := stopwatch.Now(); stopwatch.Now()-began < spinTime; {
 		if try() {
 			return true
 		}
@@ -72,13 +74,13 @@ type timedDevice struct {
 func (d *timedDevice) mayBlock() bool { return d.syncs.Load() > 0 || d.slowUntil.Load() != 0 }
 
 func (d *timedDevice) ReadAt(data []byte, offset int64) (int, error) {
-	began := stopwatch()
+	began := stopwatch.Now()
 	defer d.measure(began)
 	return d.device.ReadAt(data, offset)
 }
 
 func (d *timedDevice) WriteAt(data []byte, offset int64) (int, error) {
-	began := stopwatch()
+	began := stopwatch.Now()
 	defer d.measure(began)
 	return d.device.WriteAt(data, offset)
 }
@@ -90,9 +92,9 @@ func (d *timedDevice) Sync() error {
 }
 
 func (d *timedDevice) measure(began time.Duration) {
-	now := stopwatch()
+	now := stopwatch.Now()
 	if took := now - began; took >= slowAccess {
-		storeMax(&d.slowUntil, int64(now+slowFactor*took))
+		wal.StoreMax(&d.slowUntil, int64(now+slowFactor*took))
 	} else if until := d.slowUntil.Load(); until != 0 && until < int64(began) {
 		d.slowUntil.CompareAndSwap(until, 0)
 	}

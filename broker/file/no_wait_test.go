@@ -17,6 +17,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/stopwatch"
 )
 
 var notWaiting = event.WithoutWaiting(context.Background())
@@ -258,10 +259,10 @@ func TestStopwatch_CanMeasureASpin(t *testing.T) {
 	eventually(t, "most steps are shorter than a spin", func() bool {
 		short := 0
 		for range 100 {
-			began := stopwatch()
+			began := stopwatch.Now()
 			now := began
 			for now == began {
-				now = stopwatch()
+				now = stopwatch.Now()
 			}
 			if now-began < spinTime {
 				short++

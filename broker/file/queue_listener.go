@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/stopwatch"
 )
 
 // listenInQueue is the goroutine of a [listener] in a [waitQueue]. In each round it registers, catches up if necessary,
@@ -43,9 +44,9 @@ func (c *client) listenInQueue(l *listener, queue *waitQueue, name uint32) {
 		if spurious > 8 {
 			time.Sleep(time.Millisecond)
 		}
-		began := stopwatch()
+		began := stopwatch.Now()
 		catchFault(func() { c.system.sleep(&queue.wakeCount, wakeCount, limit) })
-		isQuick = stopwatch()-began < time.Millisecond/2
+		isQuick = stopwatch.Now()-began < time.Millisecond/2
 	}
 }
 

@@ -1,4 +1,4 @@
-package file
+package stopwatch
 
 import (
 	"sync"
@@ -15,9 +15,8 @@ var (
 	counterFrequency = sync.OnceValue(func() int64 { return askCounter(kernel32.NewProc("QueryPerformanceFrequency")) })
 )
 
-// stopwatch returns the time since a fixed instant, exactly enough to measure microseconds. The clock of package time
-// moves only in steps of up to 16 ms.
-func stopwatch() time.Duration {
+// Now returns the time since a fixed instant. The clock of package time moves only in steps of up to 16 ms.
+func Now() time.Duration {
 	seconds := float64(askCounter(counter)) / float64(counterFrequency())
 	return time.Duration(seconds * float64(time.Second))
 }

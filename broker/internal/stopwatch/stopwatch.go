@@ -1,0 +1,2 @@
+// Package stopwatch measures times of microseconds on every system.
+package stopwatch

@@ -1,0 +1,133 @@
+package wal
+
+import (
+	"math"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/stopwatch"
+)
+
+// TakeOverAfter is how long a syncer waits for the sync of another process, which may be stopped or dead.
+const TakeOverAfter = 50 * time.Millisecond
+
+// A Syncer lets all calls that wait for the disk share their syncs, which databases call group commit. A position is a
+// number that rises with each write to the log. Any number of goroutines may use a Syncer.
+//
+// One goroutine of a process is the leader, and the others wait for it. The leaders of several processes take turns.
+// A sync needs no lock of the log, so the next sync serves all calls that are made meanwhile.
+type Syncer struct {
+	shared Shared
+	sync   func() (position int64, err error)
+
+	mu      sync.Mutex
+	step    chan struct{} // closed when the leader has made a step; nil without a leader
+	failure error         // of a sync; the system considers the bytes written, so a later sync would prove nothing
+}
+
+// Shared is what the syncers of one log have in common, also across processes.
+type Shared struct {
+	Synced    *atomic.Int64  // position up to which the disk has the log
+	Turn      *atomic.Uint32 // odd while a leader syncs for all
+	Gathering *Gathering
+
+	// Sleep returns when the word may have changed from this value, or after the limit.
+	Sleep func(word *atomic.Uint32, value uint32, limit time.Duration)
+	// Wake ends the sleep of count threads after the word has changed from the old value.
+	Wake func(word *atomic.Uint32, old uint32, count int)
+}
+
+// NewSyncer returns the syncer of a log that only this process writes. sync gives the disk the log, and returns the
+// position that the log had before.
+func NewSyncer(sync func() (position int64, err error)) *Syncer {
+	s := newSleeper()
+	return NewSharedSyncer(Shared{new(atomic.Int64), new(atomic.Uint32), new(Gathering), s.sleep, s.wake}, sync)
+}
+
+// NewSharedSyncer is [NewSyncer] for a log that several processes write.
+func NewSharedSyncer(shared Shared, sync func() (position int64, err error)) *Syncer {
+	return &Syncer{shared: shared, sync: sync}
+}
+
+// Synced returns the position up to which the disk has the log.
+func (s *Syncer) Synced() int64 { return s.shared.Synced.Load() }
+
+// Commit is [Syncer.Await] for a caller that has just written, and is likely to write again when the call returns.
+func (s *Syncer) Commit(position int64) error {
+	if s.Synced() < position {
+		s.shared.arrive()
+	}
+	return s.Await(position)
+}
+
+// Await returns when the disk has the log up to a position that is already written. After a failed sync, it fails for
+// each position that the disk may lack.
+func (s *Syncer) Await(position int64) error {
+	for s.Synced() < position {
+		if err := s.leadOrFollow(position); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// leadOrFollow makes a step, or waits for the step of the leader. A queue for a lock would delay goroutines whose calls
+// are already on the disk.
+func (s *Syncer) leadOrFollow(position int64) (err error) {
+	s.mu.Lock()
+	if failure, step := s.failure, s.step; failure != nil || step != nil {
+		s.mu.Unlock()
+		if step != nil {
+			<-step
+		}
+		return failure
+	}
+	step := make(chan struct{})
+	s.step = step
+	s.mu.Unlock()
+	defer func() { // also after a fault of the shared memory
+		s.mu.Lock()
+		s.step, s.failure = nil, err
+		s.mu.Unlock()
+		close(step)
+	}()
+	return s.syncInTurn(position)
+}
+
+// syncInTurn syncs for all processes, or waits for the process that does.
+func (s *Syncer) syncInTurn(position int64) error {
+	shared := &s.shared
+	turn := shared.Turn.Load()
+	for began := time.Now(); turn&1 == 1 && time.Since(began) < TakeOverAfter; {
+		shared.Sleep(shared.Turn, turn, TakeOverAfter)
+		if shared.Turn.Load() != turn {
+			return nil
+		}
+	}
+	// A take-over gets a new odd number, so the slow process cannot end this turn when it goes on.
+	mine := (turn + 1) | 1
+	if s.Synced() >= position || !shared.Turn.CompareAndSwap(turn, mine) {
+		return nil
+	}
+	defer shared.Wake(shared.Turn, mine, math.MaxInt32)
+	defer shared.Turn.CompareAndSwap(mine, mine+1)
+	served := shared.gather()
+	began := stopwatch.Now()
+	reached, err := s.sync()
+	if err != nil {
+		return err
+	}
+	shared.expect(served, stopwatch.Now()-began) // first, because the served callers return once Synced has risen
+	StoreMax(shared.Synced, reached)
+	return nil
+}
+
+// StoreMax raises the value, unless it is higher already.
+func StoreMax(value *atomic.Int64, to int64) {
+	for {
+		if old := value.Load(); old >= to || value.CompareAndSwap(old, to) {
+			return
+		}
+	}
+}
