@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // A closedFile is open only for reading, and keeps no lock. So it needs no right to write, and leaves nothing behind.
@@ -41,7 +42,7 @@ func openForReading(path string) (*closedFile, error) {
 		return nil, openError(path, err)
 	}
 	OnLock(file.Fd(), true)
-	f := &closedFile{file: file, store: &store{dataFile{file}, path}}
+	f := &closedFile{file: file, store: &store{wal.DataFile{File: file}, path}}
 	f.wasInUse = f.isInUse()
 	f.headers = f.readHeaderBytes()
 	if f.info, err = file.Stat(); err != nil {

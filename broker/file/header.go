@@ -2,23 +2,23 @@ package file
 
 import (
 	"bytes"
-	"encoding/binary"
-	"hash/crc32"
-	"slices"
+	"errors"
+	"fmt"
 	"sync"
 
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // The file begins with two copies of its header, each at the beginning of a page.
 const (
-	magic          = "eventbroker file"
+	magic          = wal.EventMagic
 	format         = 1
-	headerSize     = 512
-	pageSize       = 4096
-	headerAreaSize = 2 * pageSize
+	headerSize     = wal.HeaderSize
+	pageSize       = wal.PageSize
+	headerAreaSize = wal.HeaderAreaSize
 )
 
 // An epoch locates a checkpoint and the journal that follows it. Positions count the bytes of all journals, so they
@@ -50,15 +50,13 @@ type header struct {
 
 // writeHeader writes the copy 0 or 1.
 func (s *store) writeHeader(which int, h header) error {
-	sector, _ := binary.Append(le.AppendUint32([]byte(magic), format), le, &h)
-	sector = append(sector, zeros[:headerSize-4-len(sector)]...)
-	return s.write(le.AppendUint32(sector, crc32.Checksum(sector, castagnoli)), int64(which)*pageSize)
+	return s.write(wal.EncodeHeader(magic, format, &h), int64(which)*pageSize)
 }
 
 // endsAt reports whether the end marker is at the header's end, as in a copy of the closed file.
 func (s *store) endsAt(h header) bool {
 	length, err := s.read(make([]byte, 4), h.Epoch.offset(h.End))
-	return err == nil && bytes.Equal(length, zeros[:4])
+	return err == nil && bytes.Equal(length, wal.Zeros[:4])
 }
 
 // headerAreas saves garbage, because connections verify their file ten times a second.
@@ -72,31 +70,20 @@ func (s *store) readHeaders() (intact []header, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(area) <= headerSize && bytes.Equal(area, zeros[:len(area)]) { // also after a loss of power
+	if wal.IsBlank(area) {
 		return []header{{}}, nil
 	}
 	if bytes.HasPrefix(area, []byte(archive.Magic)) {
 		return nil, osfile.InvalidPath(s.path, "is the backup of a cluster, which only `eventbroker restore` reads")
 	}
-	isOurs := false
-	for page := range slices.Chunk(area, pageSize) {
-		if !bytes.HasPrefix(page, []byte(magic)) {
-			continue
-		}
-		isOurs = true
-		if len(page) < headerSize || le.Uint32(page[headerSize-4:]) != crc32.Checksum(page[:headerSize-4], castagnoli) {
-			continue
-		}
-		// This follows the checksum, because a flipped bit must not look like the file of a newer version.
-		if has := int(le.Uint32(page[len(magic):])); has != format {
-			return nil, newerError(s.path, "format", has, format)
-		}
-		var h header
-		_, _ = binary.Decode(page[len(magic)+4:], le, &h)
-		intact = append(intact, h)
+	intact, err = wal.DecodeHeaders[header](area, magic, format)
+	if has, isNewer := errors.AsType[wal.FormatError](err); isNewer {
+		return nil, newerError(s.path, "format", int(has), format)
 	}
 	switch {
-	case !isOurs && !s.hasSecondCopy(): // with the checkpoint's copy, a salvage needs no header
+	case wal.HasMagic(area, wal.PubSubMagic):
+		return nil, fmt.Errorf("%w, but of pub-sub", foreignError(s.path))
+	case !wal.HasMagic(area, magic) && !s.hasSecondCopy(): // with the checkpoint's copy, a salvage needs no header
 		return nil, foreignError(s.path)
 	case len(intact) == 0:
 		return nil, damagedError(s.path, "its header is cut off or has a wrong checksum")

@@ -13,6 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/random"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 func (c *client) inUseError() error {
@@ -70,7 +71,7 @@ func canBeSharedPage(file *os.File) bool {
 	size, _ := file.ReadAt(page, 0)
 	first := binary.NativeEndian.Uint64(page)
 	isHalfFilled := first == 0 && size == pageSize
-	return first == sharedPageMagic || isHalfFilled || bytes.Equal(page, zeros[:pageSize])
+	return first == sharedPageMagic || isHalfFilled || bytes.Equal(page, wal.Zeros[:pageSize])
 }
 
 func (c *client) mapSharedPage() (err error) {

@@ -2,7 +2,6 @@ package file
 
 import (
 	"bytes"
-	"hash/crc32"
 	"os"
 	"path/filepath"
 	"sync"
@@ -17,6 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // snapshot returns the files of a folder, without those of the portable locks.
@@ -80,7 +80,7 @@ func TestOpen_Refuses(t *testing.T) {
 		"newer format": {func(t *testing.T, path string) string {
 			file := must(os.ReadFile(closed(t, path)))
 			file[len(magic)]++
-			le.PutUint32(file[headerSize-4:], crc32.Checksum(file[:headerSize-4], castagnoli))
+			le.PutUint32(file[headerSize-4:], wal.Checksum(0, file[:headerSize-4]))
 			return write("", file)(t, path)
 		}, Options{}, broker.ErrInvalidArgument, "newer version of the library: it has the format 2"},
 		"newer level": {func(t *testing.T, path string) string {

@@ -2,6 +2,8 @@ package file
 
 import (
 	"math/bits"
+
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // maxCorrectedFrame is the size up to which a flipped bit in a frame is corrected. In such a frame, other damage looks
@@ -82,7 +84,7 @@ func (j *journal) correct(data []byte) bool {
 		return false
 	}
 	frame := data[:frameHead+length]
-	sum := frameSum(j.sum, frame)
+	sum := wal.FrameSum(j.sum, frame)
 	difference := sum ^ le.Uint32(frame[4:])
 	if bits.OnesCount32(difference) == 1 {
 		le.PutUint32(frame[4:], sum)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // Only a checkpoint says which blocks are in use, so a salvage cannot do without one. The file therefore has a second
@@ -23,14 +24,14 @@ func secondCopyEnd(checkpointSize int64) int64 {
 // labelOf returns a link to the epoch that follows no frame. With it, a search finds the checkpoint.
 func labelOf(ep epoch) []byte {
 	frame := appendLink(make([]byte, frameHead), ep, firstLevel)
-	seal(frame, 0)
+	wal.Seal(frame, 0)
 	return frame
 }
 
 // hasSecondCopy reports whether the file has the label of a second copy, and so belongs to an event broker.
 func (s *store) hasSecondCopy() bool {
 	label, _ := s.read(make([]byte, linkSize), headerAreaSize)
-	return len(label) == linkSize && le.Uint32(label[4:]) == frameSum(0, label)
+	return len(label) == linkSize && le.Uint32(label[4:]) == wal.FrameSum(0, label)
 }
 
 // secondCopyOf returns where the second copy of the epoch's checkpoint would be. The checksum shows whether it is

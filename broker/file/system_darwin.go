@@ -5,11 +5,7 @@ import (
 	"syscall"
 
 	"golang.org/x/sys/unix"
-
-	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
-
-func (f dataFile) Sync() error { return osfile.Sync(f.File) }
 
 // blockUnit returns the bytes of the blocks that s counts.
 func blockUnit(s *syscall.Statfs_t) int64 { return int64(s.Bsize) }

@@ -38,11 +38,6 @@ func mapPage(file *os.File) ([]byte, error) {
 
 func unmapPage(page []byte) { _ = syscall.Munmap(page) }
 
-// openDevice returns the device of a connection's file. closeDevice frees it, and leaves the file open.
-func openDevice(file *os.File) (device, error) { return dataFile{file}, nil }
-
-func closeDevice(device) {}
-
 // statPath describes the file that is now at the path at which this file was opened.
 func statPath(_ *os.File, path string) (fs.FileInfo, error) { return os.Stat(path) }
 

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sys/windows"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 const (
@@ -198,7 +199,7 @@ func TestWindows_NamesOfLocksAndEvents(t *testing.T) {
 func TestWindows_ChildrenInheritNoHandle(t *testing.T) {
 	_, c := connect(t, tempPath(t), Options{}, newTuning())
 	getFlags := windows.NewLazySystemDLL("kernel32.dll").NewProc("GetHandleInformation")
-	for _, file := range []*os.File{c.file, c.lockFile, c.device.(twoHandleFile).second} {
+	for _, file := range []*os.File{c.file, c.lockFile, c.device.(wal.TwoHandleFile).Second} {
 		var flags uint32
 		ok, _, err := getFlags.Call(file.Fd(), uintptr(unsafe.Pointer(&flags)))
 		require.NotZero(t, ok, err)

@@ -1,6 +1,9 @@
 package file
 
-import "github.com/eventbroker/eventbroker/broker/internal/osfile"
+import (
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
+)
 
 // A tolerantDevice reads zeros in place of the pages that the disk has lost. The checksums then show the damage. It is
 // not safe for concurrent use.
@@ -34,5 +37,5 @@ func (d *tolerantDevice) readInPage(data []byte, offset int64) (int, error) {
 		}
 		d.lost = newSpace(append(d.lost, extent{offset - offset%pageSize, pageSize}))
 	}
-	return copy(data, zeros[:]), nil
+	return copy(data, wal.Zeros[:]), nil
 }
