@@ -132,6 +132,7 @@ func TestAt_ValidatesOptionsInEveryHome(t *testing.T) {
 			"lease":       {Lease: time.Second},
 			"key":         {Certificate: "me.pem"},
 			"certificate": {Key: "me.key"},
+			"NoSync":      {Sync: true, NoSync: true},
 		} {
 			refuse(t, argument, address, o)
 		}
@@ -139,6 +140,7 @@ func TestAt_ValidatesOptionsInEveryHome(t *testing.T) {
 		open(t, address, eventbroker.Options{
 			Sync: true, Timeout: time.Minute, Lease: time.Minute, Credentials: "no.creds", CA: "no.pem",
 		})
+		open(t, address, eventbroker.Options{NoSync: true})
 	}
 }
 

@@ -17,7 +17,7 @@ func ExampleAt() {
 	defer os.RemoveAll(folder)
 	address := filepath.Join(folder, "orders.db") // or a cluster: "nats://HOST:4222/orders"
 
-	sender, err := eventbroker.At(ctx, address, eventbroker.Options{SyncSends: true}) // survives a loss of power
+	sender, err := eventbroker.At(ctx, address, eventbroker.Options{})
 	if err != nil {
 		panic(err)
 	}

@@ -24,7 +24,7 @@ func TestMaintenance_ManyConnectionsCauseTwoSyncsInATurn(t *testing.T) {
 		path := tempPath(t)
 		var writers []*event.Broker
 		for range 8 {
-			writers = append(writers, openTuned(t, path, Options{}, tuned))
+			writers = append(writers, openTuned(t, path, Options{NoSync: true}, tuned))
 		}
 		syncs.Store(0)
 		began := time.Now()

@@ -97,9 +97,9 @@ func TestWithoutWaiting(t *testing.T) {
 			r := rig{disk: &fakeDisk{}}
 			tuned := roomy(r.disk)
 			tuned.room, tuned.maxRoom = 1<<20, 1<<20
-			r.b, r.c = connect(t, path, Options{Capacity: 2, Logger: slog.New(slog.DiscardHandler)}, tuned)
+			r.b, r.c = connect(t, path, Options{Capacity: 2, NoSync: true, Logger: slog.New(slog.DiscardHandler)}, tuned)
 			tuned.wrap = roomy(&fakeDisk{}).wrap
-			r.other, r.holder = connect(t, path, Options{}, tuned)
+			r.other, r.holder = connect(t, path, Options{NoSync: true}, tuned)
 			must(r.b.Create("t", 1))
 			must(r.b.CreateGroup("t", "g"))
 			soon(t, r.b, func() bool { return trySend(r.b, "first") == nil })
@@ -119,7 +119,7 @@ func TestWithoutWaiting(t *testing.T) {
 // Checkpoints and growth are left to the repetition, and each record is stored once.
 func TestWithoutWaiting_WritesOnlyItsCall(t *testing.T) {
 	disk := &fakeDisk{}
-	b := openTuned(t, tempPath(t), Options{}, roomy(disk))
+	b := openTuned(t, tempPath(t), Options{NoSync: true}, roomy(disk))
 	must(b.Create("t", 1))
 	var writes, direct int
 	disk.locked(func() { disk.observe = func(diskOp) { writes++ } })
@@ -142,7 +142,7 @@ func TestWithoutWaiting_WritesOnlyItsCall(t *testing.T) {
 }
 
 func TestWithoutWaiting_WithSync(t *testing.T) {
-	for _, o := range []Options{{Sync: true}, {SyncSends: true}} {
+	for _, o := range []Options{{Sync: true}, {}} {
 		b := openTuned(t, tempPath(t), o, roomy(&fakeDisk{}))
 		must(b.Create("t", 1))
 		must(b.Publish("t", 0, "first"))
@@ -164,8 +164,8 @@ func TestWithoutWaiting_WithSync(t *testing.T) {
 func TestTryNext(t *testing.T) {
 	for _, prefetch := range []int{0, 8} {
 		path := tempPath(t)
-		b := openTuned(t, path, Options{}, roomy(&fakeDisk{}))
-		_, holder := connect(t, path, Options{}, roomy(&fakeDisk{}))
+		b := openTuned(t, path, Options{NoSync: true}, roomy(&fakeDisk{}))
+		_, holder := connect(t, path, Options{NoSync: true}, roomy(&fakeDisk{}))
 		must(b.Create("t", 1))
 		for range 3 {
 			must(b.Publish("t", 0, "x"))
@@ -209,7 +209,7 @@ func (c postponingClient) Do(_ context.Context, r *remote.Request) ([]byte, erro
 // One of the postponed calls needs a quarantine, which only a call that may wait can begin.
 func TestWithoutWaiting_DropsNoPostponedCall(t *testing.T) {
 	path := damagedFile(t, 2, event.ByPartition, func(b *event.Broker) { fillPartitions(b, 2, event.SendOptions{}) })
-	b, c := connect(t, path, Options{Logger: slog.New(slog.DiscardHandler)}, roomy(&fakeDisk{}))
+	b, c := connect(t, path, Options{NoSync: true, Logger: slog.New(slog.DiscardHandler)}, roomy(&fakeDisk{}))
 	must(b.Join("t", "g", "m"))
 	postponing := event.NewRemote(postponingClient{c}, c.settings.Limits)
 	for range recordsOfAPartition {
@@ -229,7 +229,7 @@ func TestWithoutWaiting_DoesNotRepeatItself(t *testing.T) {
 	disk := &fakeDisk{}
 	tuned := roomy(disk)
 	tuned.room, tuned.maxRoom = 16<<20, 16<<20
-	b := openTuned(t, tempPath(t), Options{Capacity: 1 << 20}, tuned)
+	b := openTuned(t, tempPath(t), Options{Capacity: 1 << 20, NoSync: true}, tuned)
 	must(b.Create("t", 1))
 	must(b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey}))
 	consumer := must(must(b.Topic("t")).Consumer("g", "m"))

@@ -14,7 +14,7 @@ import (
 )
 
 // syncModes has the options of the three kinds of connections.
-var syncModes = map[string]Options{"no sync": {}, "sends": {SyncSends: true}, "sync": {Sync: true}}
+var syncModes = map[string]Options{"no sync": {NoSync: true}, "sends": {}, "sync": {Sync: true}}
 
 // A history has everything that a workload has given to the disk.
 type history struct {

@@ -48,7 +48,7 @@ func TestSendMany_IsOneWriteAndOneSync(t *testing.T) {
 func TestSendMany_ACutJournalHasAllRecordsOrNone(t *testing.T) {
 	path := tempPath(t)
 	disk := &fakeDisk{}
-	b, c := connect(t, path, Options{}, quiet(disk))
+	b, c := connect(t, path, Options{NoSync: true}, quiet(disk))
 	must(b.Create("t", 2))
 	var frame diskOp
 	disk.locked(func() {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // DefaultCapacity is the default of [Options.Capacity].
@@ -49,6 +50,9 @@ func (o *Options) withDefaults() Options {
 func (o *Options) check() error {
 	if o.Timeout < 0 || o.Timeout > event.MaxWait {
 		return &broker.ArgumentError{Argument: "timeout", Reason: o.Timeout.String() + " is outside 0 through 24 hours"}
+	}
+	if err := remote.CheckSync(o.Sync, o.NoSync); err != nil {
+		return err
 	}
 	s := o.newSettings()
 	_, err := event.New(s.Capacity, broker.Options(s.Limits))

@@ -220,7 +220,7 @@ func TestSyncSends_WorkersNeverWaitForTheDisk(t *testing.T) {
 			tuned.retired = 1 << 30
 			tuned.wrap = func(d device) device { return heldDevice{d, disk} }
 			path := tempPath(t)
-			b := openTuned(t, path, Options{SyncSends: true}, tuned)
+			b := openTuned(t, path, Options{}, tuned)
 			sending := b
 			if o, found := syncModes[sender]; found {
 				sending = openTuned(t, path, o, tuned)

@@ -46,7 +46,7 @@ func (w *workload) step(b *event.Broker) error {
 // isDurable reports whether the last step has made a change for which such a connection waits for the disk (FI-03).
 func (w *workload) isDurable(o Options) bool {
 	last := len(w.states) - 1
-	syncs := o.Sync || (o.SyncSends && !w.settles)
+	syncs := o.Sync || (!o.NoSync && !w.settles)
 	return w.states[last] != w.states[last-1] && syncs
 }
 

@@ -79,7 +79,7 @@ func TestRecovery_WritesAgainWhatAFailedSyncHasLeftOut(t *testing.T) {
 	path := tempPath(t)
 	var ops []diskOp
 	disk := recordedDisk(&ops)
-	b, c := connect(t, path, withoutWarnings, manual(disk))
+	b, c := connect(t, path, Options{NoSync: true}, manual(disk))
 	must(b.Create("t", 1))
 	require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
 	onDisk := must(os.ReadFile(path))

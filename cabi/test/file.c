@@ -13,7 +13,7 @@ static void wrong_options(void) {
     check_refused((eb_file_options){.binary = 2}, "binary");
     check_refused((eb_file_options){.kafka_limits = -2}, "kafka_limits");
     check_refused((eb_file_options){.no_create = 2}, "no_create");
-    check_refused((eb_file_options){.sync = EB_OFF}, "sync");
+    check_refused((eb_file_options){.sync = EB_OFF - 1}, "sync");
     check_refused((eb_file_options){.sync = EB_SYNC_SENDS + 1}, "sync");
     check_refused((eb_file_options){.timeout = INT64_MAX}, "timeout");
 

@@ -104,7 +104,11 @@ static void pubsub(void) {
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
         check_option((eb_pubsub_options){.dispatcher = EB_PUBSUB_POOL, .handler_timeout = wrong[i]}, "handler_timeout");
         check_option((eb_pubsub_options){.block_timeout = wrong[i]}, "block_timeout");
-        check_option((eb_pubsub_options){.path = "x", .path_len = 1, .sync = wrong[i]}, "sync");
+    }
+    static const int64_t wrong_sync[] = {EB_OFF - 1, EB_SYNC_SENDS + 1, INT64_MIN, INT64_MAX, WIDE + 1};
+    for (size_t i = 0; i < sizeof wrong_sync / sizeof *wrong_sync; i++) {
+        check_option((eb_pubsub_options){.path = "x", .path_len = 1, .sync = wrong_sync[i]}, "sync");
+        check_option((eb_pubsub_options){.sync = wrong_sync[i]}, "sync");
     }
     check_option((eb_pubsub_options){.dispatcher = EB_PUBSUB_LANES, .handler_timeout = 1}, "handler_timeout");
     check_option((eb_pubsub_options){.sync = 1}, "sync");

@@ -86,12 +86,12 @@ storm_with_profiler() { java_storm 30 "$(by_seed start attach none)"; }
 on_disk() { TMPDIR=$build "$@"; }
 with_portable_locks() { EVENTBROKER_TEST_FILE=portable "$@"; }
 with_small_blocks() { EVENTBROKER_TEST_FILE=small CONFORM_SMALL_BLOCKS=1 "$@"; }
-with_sync_sends() { CONFORM_SYNC_SENDS=1 "$@"; }
+without_sync() { CONFORM_NO_SYNC=1 "$@"; }
 
 in_each_setting() { # COMMAND...
     on_disk "$@"
     with_portable_locks "$@"
-    with_sync_sends "$@"
+    without_sync "$@"
 }
 
 # No case asks for more than 200 rounds, so ci/soak --all runs this 20 times.

@@ -25,8 +25,7 @@ type cart struct {
 
 // connect opens the broker, and creates the topics and groups that are missing.
 func connect(ctx context.Context, address string) (*event.Broker, error) {
-	// With SyncSends, a sent record survives even a loss of power.
-	b, err := eventbroker.At(ctx, address, eventbroker.Options{SyncSends: true})
+	b, err := eventbroker.At(ctx, address, eventbroker.Options{})
 	if err != nil {
 		return nil, err
 	}

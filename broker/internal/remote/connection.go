@@ -24,6 +24,14 @@ func checkDuration(argument string, d, low, high time.Duration) error {
 	return &broker.ArgumentError{Argument: argument, Reason: fmt.Sprintf("%v is outside %v through %v", d, low, high)}
 }
 
+// CheckSync returns an error if both options are set.
+func CheckSync(sync, noSync bool) error {
+	if sync && noSync {
+		return &broker.ArgumentError{Argument: "NoSync", Reason: "cannot be combined with Sync"}
+	}
+	return nil
+}
+
 // CheckKeyPair returns an error if only one of the two files is given.
 func CheckKeyPair(certificate, key string) error {
 	switch {

@@ -62,7 +62,7 @@ func isCluster(path string) bool { return strings.HasPrefix(path, "nats://") }
 // connect connects to a cluster with the lease, or opens a file with or without sync for sends.
 func connect(path string, lease time.Duration, syncsSends bool) (*event.Broker, error) {
 	if !isCluster(path) {
-		return file.Open(path, file.Options{Timeout: longTimeout, SyncSends: syncsSends})
+		return file.Open(path, file.Options{Timeout: longTimeout, NoSync: !syncsSends})
 	}
 	o := natscluster.Options{MaxPayload: 64 << 10, Timeout: longTimeout, Lease: lease}
 	return natscluster.Connect(context.Background(), path, clusterName, taskCapacity, o)

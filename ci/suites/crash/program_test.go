@@ -29,8 +29,9 @@ const (
 	handlers = 3 // of each worker
 )
 
-// The values of the argument SYNC, beside "false".
+// The values of the argument SYNC.
 const (
+	syncOff   = "false"
 	syncAll   = "true"
 	syncSends = "sends"
 )
@@ -62,7 +63,7 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	path, name, role := os.Args[2], os.Args[3], os.Args[4]
-	o := file.Options{Timeout: longTimeout, Sync: os.Args[5] == syncAll, SyncSends: os.Args[5] == syncSends}
+	o := file.Options{Timeout: longTimeout, Sync: os.Args[5] == syncAll, NoSync: os.Args[5] == syncOff}
 	b, err := file.Open(path, o)
 	if err != nil {
 		log.Fatal(name, ": ", err)

@@ -60,7 +60,7 @@ type rig struct {
 type program struct {
 	language    language
 	role        string
-	sync        string // syncAll, syncSends, or empty
+	sync        string // syncAll, syncSends, or empty for syncOff
 	small       bool   // adds "small" to the switches of the test
 	maxAttempts int    // the default is no limit
 	prefetch    int
@@ -143,7 +143,7 @@ func (r *rig) start(with program) *process {
 	}
 	p := &process{program: with, name: fmt.Sprint(with.language.name, r.started)}
 	p.cmd = exec.Command(p.language.command[0], p.language.command[1:]...)
-	p.cmd.Args = append(p.cmd.Args, r.path, p.name, p.role, cmp.Or(p.sync, "false"),
+	p.cmd.Args = append(p.cmd.Args, r.path, p.name, p.role, cmp.Or(p.sync, syncOff),
 		fmt.Sprint(cmp.Or(p.maxAttempts, event.NoLimit)), fmt.Sprint(p.prefetch))
 	if p.small {
 		p.cmd.Env = append(os.Environ(), switches+"="+strings.TrimSuffix("small,"+os.Getenv(switches), ","))

@@ -6,8 +6,8 @@
 // With the build tag "cluster" it is adapter-cluster, which starts NATS servers and connects
 // to them; if a command follows its flags, that adapter connects instead. The tag keeps NATS out of adapter-go.
 //
-// With CONFORM_PREFETCH=1, each service has prefetch, unless its case sets that option. With CONFORM_SYNC_SENDS=1, each
-// connection to a file has sync for sends. Both also apply to the adapter that follows. With CONFORM_SMALL_BLOCKS=1, a
+// With CONFORM_PREFETCH=1, each service has prefetch, unless its case sets that option. With CONFORM_NO_SYNC=1, sends
+// to a file do not wait for the disk. Both also apply to the adapter that follows. With CONFORM_SMALL_BLOCKS=1, a
 // cluster has tiny blocks and two replicas, which must agree at each stored checkpoint and after each case.
 package main
 

@@ -9,8 +9,8 @@ import (
 
 // Switches that run the cases with options that must not change their results.
 var (
-	alwaysPrefetch  = os.Getenv("CONFORM_PREFETCH") == "1"
-	alwaysSyncSends = os.Getenv("CONFORM_SYNC_SENDS") == "1"
+	alwaysPrefetch = os.Getenv("CONFORM_PREFETCH") == "1"
+	withoutSync    = os.Getenv("CONFORM_NO_SYNC") == "1"
 )
 
 // addPrefetch gives the option prefetch to each step serve in a request that lacks it, also inside other steps,

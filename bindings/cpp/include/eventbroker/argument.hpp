@@ -150,5 +150,8 @@ inline std::int64_t check_timeout(std::optional<std::chrono::milliseconds> timeo
     return timeout ? check_time("timeout", *timeout).count() : -1;
 }
 
+/// Returns the option sync of the C interface.
+constexpr std::int64_t to_sync(bool all, bool sends) { return all ? 1 : sends ? EB_SYNC_SENDS : EB_OFF; }
+
 } // namespace EVENTBROKER_DETAIL
 } // namespace eventbroker

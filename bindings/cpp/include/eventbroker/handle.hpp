@@ -161,8 +161,6 @@ class Owner : public Handle<Close> {
 
     static std::int64_t to_switch(std::optional<bool> on) { return !on ? 0 : *on ? EB_ON : EB_OFF; }
 
-    static std::int64_t to_sync(bool all, bool sends) { return all ? 1 : sends ? EB_SYNC_SENDS : 0; }
-
     /// Refuses a value of 0, because the library would take the default.
     template <typename Value>
     static Value zero_if_omitted(const char *name, std::optional<Value> option) {

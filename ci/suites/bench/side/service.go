@@ -42,7 +42,8 @@ func openService(queue string, workers int, place string) sender {
 			newSender = withIDs
 		}
 	}
-	options := eventbroker.Options{Capacity: capacity, Sync: home == "synced", SyncSends: slices.Contains(ways, "durable")}
+	options := eventbroker.Options{Capacity: capacity, Sync: home == "synced"}
+	options.NoSync = !options.Sync && !slices.Contains(ways, "durable")
 	b := must(eventbroker.At(ctx, place, options))
 	must(b.Create(topic, partitions))
 	must(b.Serve(topic, group, func(_ context.Context, r *event.HeldRecord) error {

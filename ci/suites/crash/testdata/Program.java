@@ -56,7 +56,7 @@ final class Program {
     public static void main(String[] args) throws IOException, InterruptedException {
         name = args[1];
         prefetch = Integer.parseInt(args[5]);
-        var file = new FileOptions().sync(args[3].equals("true")).syncSends(args[3].equals("sends"));
+        var file = new FileOptions().sync(args[3].equals("true")).syncSends(!args[3].equals("false"));
         try (var broker = EventBroker.open(Path.of(args[0]), file)) {
             if (args[2].equals("publisher")) {
                 publish(broker);

@@ -65,7 +65,7 @@ int main(int, char **argv) {
     const std::string role = argv[3];
     eventbroker::FileOptions file;
     file.sync = std::string(argv[4]) == "true";
-    file.sync_sends = std::string(argv[4]) == "sends";
+    file.sync_sends = std::string(argv[4]) != "false";
     auto broker = eventbroker::EventBroker::open(argv[1], file);
     if (role == "publisher") {
         publish(broker);

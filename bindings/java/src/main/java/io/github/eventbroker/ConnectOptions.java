@@ -5,14 +5,14 @@ import java.time.Duration;
 
 /**
  * Options of {@link EventBroker#at}, {@link EventBroker#connect} and {@link MessageBroker#connect}, for example {@code
- * new ConnectOptions().sync(true)}. Options for a file or for a cluster have no effect elsewhere, so the same options
- * suit every address.
+ * new ConnectOptions().timeout(Duration.ofSeconds(5))}. Options for a file or for a cluster have no effect elsewhere,
+ * so the same options suit every address.
  */
 public final class ConnectOptions {
     BrokerOptions limits = new BrokerOptions();
     private int capacityPerPartition;
     private boolean sync;
-    private boolean syncSends;
+    private boolean syncSends = true;
     private long timeout;
     private long lease;
     private String credentials;
@@ -46,13 +46,13 @@ public final class ConnectOptions {
         return this;
     }
 
-    /** Makes the calls wait for the disk of a file, like {@link FileOptions#sync}. */
+    /** Makes every call wait for the disk of a file, like {@link FileOptions#sync}. */
     public ConnectOptions sync(boolean sync) {
         this.sync = sync;
         return this;
     }
 
-    /** Works like {@link #sync}, but calls that only take or settle records do not wait. */
+    /** Makes sends wait for the disk of a file, like {@link FileOptions#syncSends}. The default is true. */
     public ConnectOptions syncSends(boolean syncSends) {
         this.syncSends = syncSends;
         return this;
@@ -100,7 +100,7 @@ public final class ConnectOptions {
                 limits.maxPayload,
                 limits.binaryIfSet,
                 limits.maxBytes,
-                sync ? 1 : syncSends ? Abi.SYNC_SENDS : 0,
+                sync ? 1 : syncSends ? Abi.SYNC_SENDS : Abi.OFF,
                 timeout,
                 lease,
                 c.copy("credentials", credentials),

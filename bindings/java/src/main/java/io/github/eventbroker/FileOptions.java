@@ -3,7 +3,7 @@ package io.github.eventbroker;
 import java.time.Duration;
 
 /**
- * Options of {@link EventBroker#open}, for example {@code new FileOptions().sync(true)}.
+ * Options of {@link EventBroker#open}, for example {@code new FileOptions().create(false)}.
  *
  * <p>The file keeps the capacity and the limits, from {@link #maxPayload} through {@link #maxBytes}. Those that you do
  * not set are taken from the file, or get their default if the file is new. Those that you set must match.
@@ -16,7 +16,7 @@ public final class FileOptions {
     private long maxBytes;
     private boolean create = true;
     private boolean sync;
-    private boolean syncSends;
+    private boolean syncSends = true;
     private long timeout;
 
     /** Creates the default options. */
@@ -59,8 +59,8 @@ public final class FileOptions {
     }
 
     /**
-     * Makes the calls of this connection wait for the disk, so that they survive a loss of power. By default, the disk
-     * gets them about a second later.
+     * Makes every call of this connection wait for the disk, also those that take or settle records. By default, the
+     * records that were handled in the last second before a loss of power may come again.
      */
     public FileOptions sync(boolean sync) {
         this.sync = sync;
@@ -68,8 +68,8 @@ public final class FileOptions {
     }
 
     /**
-     * Works like {@link #sync}, but calls that only take or settle records do not wait. A loss of power then loses no
-     * record whose send has returned, but handled records may come again. {@code sync(true)} includes this.
+     * Makes sends and operators' changes wait for the disk, so that they survive a loss of power. The default is true.
+     * If this and {@link #sync} are false, no call waits, and the disk gets the calls about a second later.
      */
     public FileOptions syncSends(boolean syncSends) {
         this.syncSends = syncSends;
@@ -91,7 +91,7 @@ public final class FileOptions {
                 kafkaLimits,
                 maxBytes,
                 create ? 0 : 1,
-                sync ? 1 : syncSends ? Abi.SYNC_SENDS : 0,
+                sync ? 1 : syncSends ? Abi.SYNC_SENDS : Abi.OFF,
                 timeout,
                 c.log(null));
     }

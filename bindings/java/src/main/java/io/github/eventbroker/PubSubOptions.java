@@ -15,6 +15,7 @@ public final class PubSubOptions {
     private int maxAttempts;
     private String path;
     private boolean sync;
+    private boolean syncSends = true;
 
     /** Creates the default options. */
     public PubSubOptions() {}
@@ -68,9 +69,19 @@ public final class PubSubOptions {
         return this;
     }
 
-    /** Makes the file survive a power failure as well. This makes changes slower. */
+    /** Makes every change wait for the disk, also the confirmation of a handled message. It needs a {@link #path}. */
     public PubSubOptions sync(boolean sync) {
         this.sync = sync;
+        return this;
+    }
+
+    /**
+     * Makes {@link PubSub#publish} and the changes of topics and subscriptions wait for the disk, so that they survive
+     * a loss of power. The default is true. If this and {@link #sync} are false, no call waits. It has no effect
+     * without a {@link #path}.
+     */
+    public PubSubOptions syncSends(boolean syncSends) {
+        this.syncSends = syncSends;
         return this;
     }
 
@@ -85,7 +96,7 @@ public final class PubSubOptions {
                 limits.maxPayload,
                 c.copy("path", path),
                 c.copiedLength(),
-                sync ? 1 : 0,
+                sync ? 1 : syncSends ? Abi.SYNC_SENDS : Abi.OFF,
                 limits.binary,
                 limits.kafkaLimits);
     }
