@@ -122,19 +122,22 @@ func shim_go_report_unhandled(handle C.uint64_t, log *C.eb_log) (result C.int64_
 	return refuseNoWait(handle)
 }
 
-// closeAndWarn closes the value of an entry, and queues its warning about unhandled records.
-func closeAndWarn(e *entry, closeValue func()) {
+// closeAndWarn closes the value of an entry, and queues its warning about unhandled records. It returns the error of
+// an event broker's file.
+func closeAndWarn(e *entry, closeValue func()) error {
 	if _, ok := e.value.(reporter); ok {
 		// Only one thread gets the warning. The others wait, because they would end the queue too early.
 		e.closing.Lock()
 		defer e.closing.Unlock()
 	}
 	if b, ok := e.value.(*event.Broker); ok { // its Close would write the warning to Go's log
-		queueEntry(e.handle, b.CloseWithWarning())
-		return
+		warning, err := b.CloseWithWarning()
+		queueEntry(e.handle, warning)
+		return err
 	}
 	closeValue()
 	queueEntry(e.handle, reportUnhandled(e))
+	return nil
 }
 
 // reportUnhandled returns one warning for all brokers among the entries, or nil.

@@ -25,7 +25,22 @@ func endsConnection(err error) bool {
 // A movedError means that the file is intact, but no longer at its path.
 type movedError struct{ error }
 
+func (e movedError) Error() string {
+	return e.error.Error() + "; until you close the broker, backup can save it"
+}
+
 func (e movedError) Unwrap() error { return e.error }
+
+// lossAfter returns the error of Close for a connection that has made changes, and has ended for this reason or not.
+func lossAfter(reason error) error {
+	if reason == nil || errors.Is(reason, broker.ErrInvalidArgument) { // a newer version has taken over the calls
+		return nil
+	}
+	if moved, ok := errors.AsType[movedError](reason); ok { // it is too late for its advice
+		reason = moved.error
+	}
+	return fmt.Errorf("%w; the file may lack the last calls", reason)
+}
 
 // A busyError means that the call has done nothing, and should be repeated after a pause. Its text is the cause.
 type busyError string

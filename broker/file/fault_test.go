@@ -436,8 +436,7 @@ func TestFileIsTakenAway(t *testing.T) {
 			require.NoError(t, b.Close())
 			require.NoError(t, os.WriteFile(path+".copy", must(os.ReadFile(path)), 0o600))
 			b = openTuned(t, path, Options{}, tuned)
-			var warnings bytes.Buffer
-			closed := openTuned(t, path, Options{Logger: logTo(&warnings)}, tuned)
+			closed := openTuned(t, path, Options{}, tuned)
 			must(closed.Publish("t", 0, "x"))
 			c := must(must(b.Topic("t")).Join("g", "m"))
 			must(c.Poll(1))
@@ -452,12 +451,26 @@ func TestFileIsTakenAway(t *testing.T) {
 				_, err := c.Next(context.Background(), nil, 1)
 				waited <- err
 			}()
+			var senders []*event.Broker
+			for _, o := range syncModes {
+				sender, client := connect(t, path, o, tuned)
+				client.checked = time.Now().Add(time.Hour) // as if it had verified the file just before its send
+				senders = append(senders, sender)
+			}
 			require.NoError(t, test.do(path))
+			for _, sender := range senders {
+				_, err := sender.Send(t.Context(), "t", "lost", event.SendOptions{})
+				require.ErrorIs(t, err, broker.ErrStorage)
+				require.ErrorContains(t, err, test.says)
+				require.NoError(t, sender.Close(), "it has changed nothing")
+			}
 			require.ErrorIs(t, <-waited, broker.ErrStorage)
 			_, err := b.Publish("t", 0, "x")
 			require.ErrorContains(t, err, test.says)
+			lost := closed.Close()
+			require.ErrorIs(t, lost, broker.ErrStorage)
+			assert.Regexp(t, test.says+".* while it was open; the file may lack the last calls$", lost.Error())
 			require.NoError(t, closed.Close())
-			assert.Contains(t, warnings.String(), "the file may lack the last calls")
 			if strings.Contains(err.Error(), "backup can save it") {
 				require.NoError(t, b.Backup(path+".saved"))
 				assert.EqualValues(t, 1, must(openTuned(t, path+".saved", Options{}, tuned).Publish("t", 0, "x")))
@@ -468,6 +481,7 @@ func TestFileIsTakenAway(t *testing.T) {
 			if strings.HasPrefix(name, "lock") {
 				assert.EqualValues(t, 1, must(again.Publish("t", 0, "x")))
 			}
+			assert.ErrorIs(t, b.Close(), broker.ErrStorage, "also after the connection has ended")
 		})
 	}
 }

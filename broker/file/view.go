@@ -167,15 +167,16 @@ func (v *viewer) Backup(path string) error {
 }
 
 // Close implements [remote.Client].
-func (v *viewer) Close(ctx context.Context) {
+func (v *viewer) Close(ctx context.Context) error {
 	v.mu.Lock()
 	v.isClosed = true
 	v.local = nil
 	c := v.client
 	v.mu.Unlock()
-	if c != nil {
-		c.Close(ctx)
+	if c == nil {
+		return nil
 	}
+	return c.Close(ctx)
 }
 
 // Address implements [remote.Addresser].

@@ -424,7 +424,7 @@ func TestWaitSlot_AWaitEndsAfterTheLockFileWasTruncated(t *testing.T) {
 			b, service, waited := truncateDuringWaits(t, onThread, checkInterval)
 			closed := make(chan error)
 			go func() { closed <- b.Close() }()
-			require.NoError(t, receive(t, closed, "Close returns"))
+			require.ErrorIs(t, receive(t, closed, "Close returns"), broker.ErrStorage)
 			_ = receive(t, waited, "the wait ends")
 			_ = receive(t, service, "the service ends")
 		})

@@ -93,7 +93,7 @@ func (b *Broker) Close() error {
 	if b.remote != nil {
 		ctx, cancel := context.WithTimeout(context.Background(), remote.Grace)
 		defer cancel()
-		b.remote.Close(ctx)
+		_ = b.remote.Close(ctx) // only a file fails
 	}
 	return nil
 }

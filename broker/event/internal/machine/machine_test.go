@@ -101,7 +101,7 @@ func (*directClient) Watch(ctx context.Context, _ []byte) error {
 	return ctx.Err()
 }
 
-func (*directClient) Close(context.Context) {}
+func (*directClient) Close(context.Context) error { return nil }
 
 // Otherwise a handler on a cluster would go on with a record that was taken away. Random calls
 // include every operation of the kit's table.
