@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/ci/suites/released/shell"
 )
 
 // Reproduces each error message that a page quotes. In the pages, … stands for any
@@ -51,6 +53,6 @@ func checkFailure(t *testing.T, app string, b block) {
 		printed += words(string(out)) + "\n"
 	}
 	for line := range strings.Lines(b.text) {
-		assert.Regexp(t, quotedPattern(words(line)), printed)
+		assert.Regexp(t, shell.QuotedPattern(words(line)), printed)
 	}
 }

@@ -25,11 +25,6 @@ func (b block) where() string { return fmt.Sprintf("%s:%d", b.page, b.line) }
 
 var fenced = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
 
-// quotedPattern matches a line of output as a page quotes it, where … stands for any text.
-func quotedPattern(line string) *regexp.Regexp {
-	return regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(line), "…", ".*"))
-}
-
 // root returns the root of the checkout.
 func root(t *testing.T) string {
 	root, err := filepath.Abs("../../..")

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/ci/suites/released/shell"
 )
 
 // absentImport matches the import of a module that the reader has, but build/venv lacks.
@@ -33,7 +35,7 @@ func TestPyright(t *testing.T) {
 	for _, b := range allBlocks(t) {
 		switch {
 		case b.page == tutorialPage && (b.language == "python" || b.language == "diff"):
-			saveBlock(t, shop, b)
+			shell.Save(t, shop, b.text, b.language == "diff")
 			require.NoError(t, os.CopyFS(newFolder(b), os.DirFS(shop)))
 		case b.language == "python":
 			text := absentImport.ReplaceAllString(wrap(t, b), "$0  # pyright: ignore[reportMissingImports]")

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/ci/suites/released/shell"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
@@ -54,25 +55,27 @@ func TestTutorial(t *testing.T) {
 			t.Parallel()
 			url := natstest.New(t, 1, natstest.Options{}).URL() // on a free port, in place of the page's server
 			replacer := strings.NewReplacer(append(shops[language], pageURL, url, "$ nats-server ", "$ true ")...)
-			s := startShell(t, path+tutorialPath(t))
+			bash := command(t, "bash")
+			bash.Env = append(bash.Env, "PATH="+path+tutorialPath(t))
+			s := shell.Start(t, bash.Cmd)
 			defer func() {
-				log, _ := os.ReadFile(filepath.Join(s.folder, "worker.log"))
+				log, _ := os.ReadFile(filepath.Join(s.Folder, "worker.log"))
 				t.Logf("worker.log:\n%s", log)
 				assert.Contains(t, string(log), "the bank does not answer")
 			}()
 			for _, b := range blocks(t, tutorialPage) {
 				switch b.language {
 				case "python", "diff":
-					saveBlock(t, s.folder, b)
+					shell.Save(t, s.Folder, b.text, b.language == "diff")
 				case "console":
-					s.follow(replacer.Replace(b.text))
+					require.NoError(t, s.Follow(replacer.Replace(b.text)))
 				}
 			}
-			s.follow("$ eventbroker find $BROKER orders order-7\nbilling: handled")
-			s.follow(replacer.Replace("$ kill $! && wait $!"))
+			require.NoError(t, s.Follow("$ eventbroker find $BROKER orders order-7\nbilling: handled"))
+			require.NoError(t, s.Follow(replacer.Replace("$ kill $! && wait $!")))
 			// Nothing is billed or mailed twice, or out of order.
 			effects := regexp.MustCompile(`(?m)^(billed|mailed) .*`)
-			assert.Equal(t, effects.FindAllString(read(t, tutorialPage), -1), effects.FindAllString(s.output(), -1))
+			assert.Equal(t, effects.FindAllString(read(t, tutorialPage), -1), effects.FindAllString(s.Output(), -1))
 		})
 	}
 }
@@ -87,34 +90,4 @@ func tutorialPath(t *testing.T) string {
 	tutorialPrograms.Do(func() { tutorialPrograms.err = build.quietly() }) // a built kit lacks them
 	require.NoError(t, tutorialPrograms.err)
 	return folder + ":" + filepath.Join(root(t), "build/venv/bin") + ":" + os.Getenv("PATH")
-}
-
-// saveBlock writes or changes the file that the first line of the block names.
-func saveBlock(t *testing.T, folder string, b block) {
-	name, text, _ := strings.Cut(strings.TrimPrefix(b.text, "# "), "\n")
-	path := filepath.Join(folder, name)
-	if b.language == "diff" {
-		old, err := os.ReadFile(path)
-		require.NoError(t, err)
-		text = patch(t, string(old), text)
-	}
-	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
-}
-
-// patch applies a diff whose parts are divided by lines with an ellipsis.
-func patch(t *testing.T, text, diff string) string {
-	for part := range strings.SplitSeq(diff, "…\n") {
-		before, after := "", ""
-		for line := range strings.Lines(part) {
-			if line[0] != '+' {
-				before += line[1:]
-			}
-			if line[0] != '-' {
-				after += line[1:]
-			}
-		}
-		require.Equal(t, 1, strings.Count(text, before), "the file must have this once:\n%s", before)
-		text = strings.Replace(text, before, after, 1)
-	}
-	return text
 }
