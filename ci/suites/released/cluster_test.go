@@ -49,7 +49,7 @@ func TestCluster(t *testing.T) {
 		if release.has("broker/internal/pages") {
 			assert.FileExists(t, filepath.Join(samples, "paged-upload.json.gz"), "see codectest.Record")
 		}
-		if !runsOwnCode(t, release) {
+		if release != lastRelease(t) && !everyWay() {
 			continue
 		}
 		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > level

@@ -10,8 +10,6 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
-// These outputs exist since 87d3b2d.
-
 // listCheckedCopy checks a cluster on three servers, because check names the server only if there are several copies.
 func (l outputLister) listCheckedCopy() {
 	servers := natstest.New(l.t, 3, natstest.Options{})

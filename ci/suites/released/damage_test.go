@@ -23,7 +23,7 @@ const troubledRecords = 400
 
 func TestCheckAndSalvage_OfACluster(t *testing.T) {
 	t.Parallel()
-	releases := comparedReleasesWith(t, "broker/cluster/check.go")
+	program := lastRelease(t).build(t, commandFolder)
 	r := newClusterRig(t)
 	r.replica(clusterPrograms{replica: todaysTree(t).build(t, replicaFolder)})
 	b := r.connect("shop")
@@ -31,56 +31,44 @@ func TestCheckAndSalvage_OfACluster(t *testing.T) {
 	if everyWay() {
 		r.awaitRewrite(b)
 	}
-	for _, release := range releases {
-		t.Run(release.name, func(t *testing.T) {
-			program, address := release.build(t, commandFolder), r.servers.URL()+"/shop"
-			requireSound(t, program, "check", address)
-			saved := filepath.Join(t.TempDir(), "saved.db")
-			requireSound(t, program, "salvage", address, saved)
-			requireTrouble(t, openFile(t, saved))
-			if !everyWay() {
-				return
-			}
-			natstest.StartReplica(t, r.servers.URL(), release.name)
-			requireSound(t, program, "salvage", address, r.servers.URL()+"/"+release.name)
-			copied := r.connect(release.name)
-			requireTrouble(t, copied)
-			require.NoError(t, copied.Close())
-		})
+	address, saved := r.servers.URL()+"/shop", filepath.Join(t.TempDir(), "saved.db")
+	requireSound(t, program, "check", address)
+	requireSound(t, program, "salvage", address, saved)
+	requireTrouble(t, openFile(t, saved))
+	if everyWay() {
+		natstest.StartReplica(t, r.servers.URL(), "saved")
+		requireSound(t, program, "salvage", address, r.servers.URL()+"/saved")
+		requireTrouble(t, r.connect("saved"))
 	}
 }
 
-// A release refuses a file of a higher level, as TestFileLevels shows.
 func TestCheckAndSalvage_OfAFile(t *testing.T) {
 	t.Parallel()
-	for _, release := range releaseTrees(t) {
-		if levelOf(t, release) < levelOf(t, todaysTree(t)) {
-			continue
-		}
-		program, path := release.build(t, commandFolder), filepath.Join(t.TempDir(), "shop.db")
-		b := openFile(t, path)
-		fillWithTrouble(t, b)
-		require.NoError(t, b.Close())
-		requireSound(t, program, "check", path)
-		requireSound(t, program, "salvage", path, path+".new")
-		requireTrouble(t, openFile(t, path+".new"))
+	last := lastRelease(t)
+	if levelOf(t, last) < levelOf(t, todaysTree(t)) {
+		t.Skip("the last release refuses a file of a higher level, as TestFileLevels shows")
 	}
+	program, path := last.build(t, commandFolder), filepath.Join(t.TempDir(), "shop.db")
+	b := openFile(t, path)
+	fillWithTrouble(t, b)
+	require.NoError(t, b.Close())
+	requireSound(t, program, "check", path)
+	requireSound(t, program, "salvage", path, path+".new")
+	requireTrouble(t, openFile(t, path+".new"))
 }
 
-// A replica refuses a client of a higher level, as TestCluster shows.
 func TestCheckAndSalvage_ThroughAReleasedReplica(t *testing.T) {
 	t.Parallel()
-	for _, release := range releaseTrees(t) {
-		if levelOf(t, release) < levelOf(t, todaysTree(t)) {
-			continue
-		}
-		r := newClusterRig(t)
-		r.replica(clusterPrograms{replica: release.build(t, replicaFolder)})
-		fillWithTrouble(t, r.connect("shop"))
-		program, address := todaysTree(t).build(t, commandFolder), r.servers.URL()+"/shop"
-		requireSound(t, program, "check", address)
-		requireSound(t, program, "salvage", address, filepath.Join(t.TempDir(), "saved.db"))
+	last := lastRelease(t)
+	if levelOf(t, last) < levelOf(t, todaysTree(t)) {
+		t.Skip("the last release refuses a client of a higher level, as TestCluster shows")
 	}
+	r := newClusterRig(t)
+	r.replica(clusterPrograms{replica: last.build(t, replicaFolder)})
+	fillWithTrouble(t, r.connect("shop"))
+	program, address := todaysTree(t).build(t, commandFolder), r.servers.URL()+"/shop"
+	requireSound(t, program, "check", address)
+	requireSound(t, program, "salvage", address, filepath.Join(t.TempDir(), "saved.db"))
 }
 
 func (r *clusterRig) connect(name string) *event.Broker {

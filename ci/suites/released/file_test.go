@@ -57,8 +57,7 @@ func TestFileLevels(t *testing.T) {
 // Versions may wait in different places of the lock file, so a made-up next level cannot stand for a release here.
 func TestFileLevels_AWorkerOfTheLastReleaseWaits(t *testing.T) {
 	t.Parallel()
-	releases := releaseTrees(t)
-	last := releases[len(releases)-1]
+	last := lastRelease(t)
 	older := last.buildAlone(t, todaysTree(t).path(fileClient))
 	for _, order := range []string{"partition", "key"} {
 		t.Run(order, func(t *testing.T) {

@@ -88,51 +88,94 @@ func (h cHeader) probe() string {
 		variables.String() + "int main(void) {\n" + prints.String() + "}\n"
 }
 
+// abiVersion returns the number of EB_ABI_MAJOR or EB_ABI_MINOR.
+func abiVersion(t *testing.T, tr tree, part string) int {
+	found := submatches(`#define EB_ABI_`+part+` (\d+)`, tr.read(t, "cabi/eventbroker.h"))
+	require.Len(t, found, 1)
+	number, err := strconv.Atoi(found[0])
+	require.NoError(t, err)
+	return number
+}
+
 // stubLibrary returns a library with the name, the symbols and the symbol versions of the release's
 // library, and with no code. A program that is linked with it runs with today's library.
 func stubLibrary(t *testing.T, release tree) string {
 	functions := readCHeader(t, release).functions
 	source := temporaryFile(t, "stub.c", "void "+strings.Join(functions, "(void) {}\nvoid ")+"(void) {}\n")
 	release.run(t, "cc", "-shared", "-fPIC", source, "-o", source+".so",
-		"-Wl,-soname,libeventbroker.so.1,--version-script=cabi/eventbroker.map")
+		fmt.Sprintf("-Wl,-soname,libeventbroker.so.%d,--version-script=cabi/eventbroker.map", abiVersion(t, release, "MAJOR")))
 	return source + ".so"
 }
 
-// Compiles the probe of each release with its own header and with today's header. The compiler
+// checkCHeader returns an error if the header has changed more than its version says.
+func checkCHeader(t *testing.T, release, today tree) error {
+	if abiVersion(t, today, "MAJOR") > abiVersion(t, release, "MAJOR") {
+		return nil // the loader refuses the programs of the release
+	}
+	header := readCHeader(t, release)
+	if err := compareProbes(t, header, release, today); err != nil {
+		return fmt.Errorf("undo this change, or raise EB_ABI_MAJOR: %w", err)
+	}
+	// A program can ask eb_abi_version whether the library has a new name.
+	released := header.names()
+	added := slices.DeleteFunc(readCHeader(t, today).names(), func(name string) bool { return slices.Contains(released, name) })
+	if abiVersion(t, today, "MINOR") < abiVersion(t, release, "MINOR")+min(len(added), 1) {
+		return fmt.Errorf("raise EB_ABI_MINOR, because the release %s lacks %v", release.name, added)
+	}
+	return nil
+}
+
+// compareProbes compiles the release's probe with its own header and with today's header. The compiler
 // reports names that are gone, the loader symbols that are gone, and abidiff changed types.
+func compareProbes(t *testing.T, header cHeader, release, today tree) error {
+	source := temporaryFile(t, "probe.c", header.probe())
+	before, now := source+".released", source+".today"
+	flags := []string{"-g", "-rdynamic", "-fno-diagnostics-show-caret", "-Icabi", source, stubLibrary(t, release), "-o"}
+	release.run(t, "cc", append(flags, before)...)
+	if _, err := standardOutput(today.command(t, "cc", append(flags, now)...)); err != nil {
+		return err
+	}
+	if err := parseAPI(today.run(t, before)).keptIn(parseAPI(today.run(t, now))); err != nil {
+		return err
+	}
+	allowed := temporaryFile(t, "allowed", "[suppress_type]\nname_regexp = ^("+strings.Join(header.growing(), "|")+
+		")$\nhas_data_member_inserted_at = end\n")
+	_, err := standardOutput(today.command(t, "abidiff", "--no-default-suppression", "--suppressions", allowed, "--fail-no-debug-info", before, now))
+	return err
+}
+
 func TestInterface_C(t *testing.T) {
 	t.Parallel()
-	for _, release := range releaseTrees(t) {
-		t.Run(release.name, func(t *testing.T) {
-			today, header, stub := todaysTree(t), readCHeader(t, release), stubLibrary(t, release)
-			source := temporaryFile(t, "probe.c", header.probe())
-			before, now := source+".released", source+".today"
-			flags := []string{"-g", "-rdynamic", "-fno-diagnostics-show-caret", "-Icabi", source, stub, "-o"}
-			release.run(t, "cc", append(flags, before)...)
-			today.run(t, "cc", append(flags, now)...)
-			reportBreaks(t, release, parseAPI(today.run(t, before)).breaks(parseAPI(today.run(t, now)), nil))
-
-			allowed := temporaryFile(t, "allowed", "[suppress_type]\nname_regexp = ^("+strings.Join(header.growing(), "|")+
-				")$\nhas_data_member_inserted_at = end\n")
-			today.run(t, "abidiff", "--no-default-suppression", "--suppressions", allowed, "--fail-no-debug-info", before, now)
-		})
+	if err := checkCHeader(t, lastRelease(t), todaysTree(t)); err != nil {
+		t.Error(err)
 	}
 }
 
-// A program can ask eb_abi_version whether the library has a new name.
-func TestInterface_CVersion(t *testing.T) {
+// Compares made-up headers. They declare only a function that each library has.
+func TestInterface_CFindsBreaks(t *testing.T) {
 	t.Parallel()
-	releases, today := releaseTrees(t), todaysTree(t)
-	last := releases[len(releases)-1]
-	minor := func(tr tree) int {
-		found := submatches(`#define EB_ABI_MINOR (\d+)`, tr.read(t, "cabi/eventbroker.h"))
-		require.Len(t, found, 1)
-		number, err := strconv.Atoi(found[0])
-		require.NoError(t, err)
-		return number
+	releaseTrees(t)
+	today := todaysTree(t)
+	major := abiVersion(t, today, "MAJOR")
+	headerTree := func(major, minor int, declarations string) tree {
+		return tree{"made-up", writeFiles(t, map[string]string{
+			"cabi/eventbroker.map": today.read(t, "cabi/eventbroker.map"),
+			"cabi/eventbroker.h":   fmt.Sprintf("#define EB_ABI_MAJOR %d\n#define EB_ABI_MINOR %d\n%s", major, minor, declarations),
+		})}
 	}
-	released := readCHeader(t, last).names()
-	added := slices.DeleteFunc(readCHeader(t, today).names(), func(name string) bool { return slices.Contains(released, name) })
-	assert.GreaterOrEqual(t, minor(today), minor(last)+min(len(added), 1),
-		"raise EB_ABI_MINOR, because the release %s lacks %v", last.name, added)
+	const released = "long eb_abi_version(void);\nenum { EB_FULL = 3 };\ntypedef struct { long first, last; } eb_range;\n"
+	release := headerTree(major, 0, released)
+	for name, change := range map[string][2]string{
+		"a removed function": {"eb_abi_version", "eb_version"},
+		"a changed function": {"(void)", "(int)"},
+		"a changed constant": {"= 3", "= 4"},
+		"a changed struct":   {"first, last", "last, first"},
+	} {
+		changed := strings.Replace(released, change[0], change[1], 1)
+		assert.ErrorContains(t, checkCHeader(t, release, headerTree(major, 1, changed)), "raise EB_ABI_MAJOR", name)
+		assert.NoError(t, checkCHeader(t, release, headerTree(major+1, 0, changed)), name)
+	}
+	const added = released + "void eb_new(void);\n"
+	assert.ErrorContains(t, checkCHeader(t, release, headerTree(major, 0, added)), "raise EB_ABI_MINOR")
+	assert.NoError(t, checkCHeader(t, release, headerTree(major, 1, added)))
 }

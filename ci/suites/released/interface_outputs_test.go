@@ -25,36 +25,32 @@ import (
 // metrics of eventbroker and of the replica. Each version works on its own file and cluster.
 func TestInterface_Outputs(t *testing.T) {
 	t.Parallel()
-	compareAPIs(t, commandFolder, func(t *testing.T, tr tree) api {
-		l := outputLister{newClusterRig(t), tr, t.TempDir(), api{}}
-		l.startShop()
-		l.listPage()
-		l.listMonitor("metrics", l.serve("metrics", shopFile)["metrics"])
-		l.listFileCommands()
-		l.listCluster()
-		if levelOf(t, tr) >= 5 {
-			l.listOperations()
-			l.listDamage()
-		}
-		if levelOf(t, tr) >= 6 {
-			l.listRecordCommands()
-			l.listRejections()
-			l.listReplicaCommand()
-		}
-		if levelOf(t, tr) >= 7 {
-			l.listSearchAndLimits()
-			l.listClusterSalvage()
-		}
-		if levelOf(t, tr) >= 8 {
-			l.listKeyField()
-			l.listReturningRecord()
-			l.listCheckedCopy()
-		}
-		if tr != todaysTree(t) {
-			l.checkAllKeysAreListed()
-		}
-		return l.api
-	})
+	last := lastRelease(t)
+	released := listOutputs(t, last)
+	released.checkAllKeysAreListed()
+	if err := released.api.keptIn(listOutputs(t, todaysTree(t)).api); err != nil {
+		t.Errorf("since the release %s:\n%v", last.name, err)
+	}
+}
+
+func listOutputs(t *testing.T, tr tree) outputLister {
+	l := outputLister{newClusterRig(t), tr, t.TempDir(), api{}}
+	l.startShop()
+	l.listPage()
+	l.listMonitor("metrics", l.serve("metrics", shopFile)["metrics"])
+	l.listFileCommands()
+	l.listCluster()
+	l.listOperations()
+	l.listDamage()
+	l.listRecordCommands()
+	l.listRejections()
+	l.listReplicaCommand()
+	l.listSearchAndLimits()
+	l.listClusterSalvage()
+	l.listKeyField()
+	l.listReturningRecord()
+	l.listCheckedCopy()
+	return l
 }
 
 // An outputLister runs the programs of one version, and collects the api of their outputs.

@@ -4,11 +4,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
@@ -59,7 +61,7 @@ func TestKnownFailures_Run(t *testing.T) {
 	t.Parallel()
 	releaseTrees(t)
 	today := todaysTree(t)
-	conform, adapter := today.build(t, "conformance/cmd/conform"), today.build(t, "conformance/adapters/go")
+	conform, adapter := today.build(t, conformFolder), today.build(t, "conformance/adapters/go")
 	sample := func(name string) string { return today.path("ci/suites/released/testdata/" + name) }
 	run := []string{"run", "--adapter=mine='" + adapter + "' | sed -u s/false/true/", "example-publish-*", "retry-of-the-previous-*"}
 
@@ -71,4 +73,32 @@ func TestKnownFailures_Run(t *testing.T) {
 		"retry-of-the-delivery-*", "retry-of-one-*", "ack-twice-*", "--known-failing", sample("a5c96e7/known/known.txt"), "--json", fresh,
 	})...), "2 failed, 2 known")
 	assert.Contains(t, today.run(t, conform, "diff", sample("a5c96e7/known/baseline.json"), fresh), "ok: 0 newly failing")
+}
+
+// A stored list may name any case of a release, and conform refuses an id that is neither a case nor retired.
+func TestKnownFailures_CasesStayOrAreRetired(t *testing.T) {
+	t.Parallel()
+	releases, today := releaseTrees(t), todaysTree(t)
+	accepted := caseIDs(t, today)
+	for id := range strings.FieldsSeq(today.read(t, "conformance/kit/runner/retired.txt")) {
+		assert.False(t, accepted[id], "%s is retired: give the new case another id", id)
+		accepted[id] = true
+	}
+	for _, release := range releases {
+		for id := range caseIDs(t, release) {
+			assert.True(t, accepted[id], "%s of %s is gone: add it to conformance/kit/runner/retired.txt", id, release.name)
+		}
+	}
+}
+
+func caseIDs(t *testing.T, tr tree) map[string]bool {
+	cases, err := corpus.Load(os.DirFS(tr.path("cases")))
+	require.NoError(t, err)
+	ids := map[string]bool{}
+	for _, c := range cases {
+		for _, id := range c.IDs() {
+			ids[id] = true
+		}
+	}
+	return ids
 }

@@ -9,9 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// These outputs exist since b75652c. They use their own broker files, so that the older outputs come from the same
-// data in every version.
-
 // listOperations lists the commands, the routes and the metrics for ids, pauses and a history.
 func (l outputLister) listOperations() {
 	for _, line := range []string{

@@ -96,7 +96,7 @@ func TestInterface_OutputsFindBreaks(t *testing.T) {
 		"another cause":  {"batch", "many", "metric blocked"},
 		"a new label":    {`"t"}`, `"t",zone="z"}`, "metric lag"},
 	} {
-		breaks := list("", "").breaks(list(c.old, c.replacement), nil)
+		breaks := list("", "").breaks(list(c.old, c.replacement))
 		assert.Equal(t, c.broken, strings.Join(slices.Sorted(maps.Keys(breaks)), ", "), name)
 	}
 }

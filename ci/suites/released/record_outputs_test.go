@@ -8,8 +8,6 @@ import (
 	"strings"
 )
 
-// These outputs exist since d0a6287.
-
 // listRecordCommands lists the commands and the flags for single records, for input files and for a repair's scope.
 func (l outputLister) listRecordCommands() {
 	l.write("lines.txt", "heading\ncaf\xe9\ntea\n")

@@ -2,6 +2,7 @@ package released_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,6 +13,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+)
+
+const (
+	commandFolder = "broker/cmd/eventbroker"
+	replicaFolder = "broker/cluster/cmd/eventbroker-replica"
+	conformFolder = "conformance/cmd/conform"
 )
 
 // A tree is the source of an unpacked release, or of this checkout.
@@ -27,14 +34,22 @@ func todaysTree(t *testing.T) tree {
 	return tree{"today", root}
 }
 
-// releaseNames returns the short commits of the releases in releases.txt, oldest first.
-func releaseNames(t *testing.T) (names []string) {
+// releaseLines returns the commit and the version of each release in releases.txt, oldest first.
+func releaseLines(t *testing.T) (lines [][]string) {
 	for line := range strings.Lines(todaysTree(t).read(t, "ci/suites/released/releases.txt")) {
-		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
-			names = append(names, line[:7])
+		if words := strings.Fields(line); len(words) > 0 && line[0] != '#' {
+			lines = append(lines, words)
 		}
 	}
-	require.NotEmpty(t, names)
+	require.NotEmpty(t, lines)
+	return lines
+}
+
+// releaseNames returns the short commits of the releases, oldest first.
+func releaseNames(t *testing.T) (names []string) {
+	for _, line := range releaseLines(t) {
+		names = append(names, line[0][:7])
+	}
 	return names
 }
 
@@ -51,10 +66,14 @@ func releaseTrees(t *testing.T) []tree {
 	return all
 }
 
-// runsOwnCode reports whether the tests run the release's cases, commands and bindings, which takes most of a minute.
-func runsOwnCode(t *testing.T, release tree) bool {
-	return slices.Contains(comparedReleases(t), release)
+// lastRelease returns the newest release. It skips the test if the releases are not unpacked.
+func lastRelease(t *testing.T) tree {
+	releases := releaseTrees(t)
+	return releases[len(releases)-1]
 }
+
+// everyWay reports whether ci/released has the option --all.
+func everyWay() bool { return os.Getenv("EVENTBROKER_RELEASES_ALL") != "" }
 
 func (tr tree) path(name string) string { return filepath.Join(tr.root, name) }
 
@@ -69,16 +88,21 @@ func (tr tree) read(t *testing.T, name string) string {
 	return string(data)
 }
 
-// command returns a command that runs in the tree, with its Python package and today's library.
+// command returns a command that runs in the tree, with today's library and Python package.
 func (tr tree) command(t *testing.T, name string, args ...string) *exec.Cmd {
-	library := todaysTree(t).path("build/lib")
+	today := todaysTree(t)
 	c := exec.CommandContext(t.Context(), name, args...)
 	c.Dir = tr.root
-	c.Env = append(c.Environ(), "LD_LIBRARY_PATH="+library, "EVENTBROKER_LIBRARY="+library+"/libeventbroker.so.1",
-		"PYTHONPATH="+tr.path("bindings/python/src"), "PYTHONUNBUFFERED=1", "PYTHONDONTWRITEBYTECODE=",
+	// Some programs open the address in BROKER, which may be a broker of the contributor.
+	c.Env = slices.DeleteFunc(c.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "BROKER=") })
+	c.Env = append(c.Env, "LD_LIBRARY_PATH="+today.path("build/lib"), "EVENTBROKER_LIBRARY="+today.path("build/lib/libeventbroker.so"),
+		"PYTHONPATH="+today.path("bindings/python/src"), "PYTHONUNBUFFERED=1", "PYTHONDONTWRITEBYTECODE=",
 		"PYTHONPYCACHEPREFIX="+filepath.Join(os.Getenv("EVENTBROKER_RELEASES"), "pycache"))
 	return c
 }
+
+// venvPython returns the path of the interpreter for which ci/released has installed pytest and dramatiq.
+func venvPython(t *testing.T) string { return todaysTree(t).path("build/venv/bin/python") }
 
 // run returns the standard output of a command that must succeed.
 func (tr tree) run(t *testing.T, name string, args ...string) string {
@@ -90,24 +114,29 @@ func (tr tree) run(t *testing.T, name string, args ...string) string {
 	return output
 }
 
-// builds maps the path of a program to the function that builds it once.
+// builds maps a path to the function that builds it once.
 var builds sync.Map
+
+// buildOnce builds a file or folder that all tests share, and returns its path.
+func buildOnce(t *testing.T, name string, build func(path string) error) string {
+	path := filepath.Join(os.Getenv("EVENTBROKER_RELEASES"), "built", name)
+	once, _ := builds.LoadOrStore(path, sync.OnceValue(func() error { return errors.Join(os.RemoveAll(path), build(path)) }))
+	require.NoError(t, once.(func() error)())
+	return path
+}
 
 // build builds the Go program in a folder of the tree, and returns its path. All tests share it.
 func (tr tree) build(t *testing.T, folder string) string {
-	program := filepath.Join(os.Getenv("EVENTBROKER_RELEASES"), "programs", tr.name, folder)
-	once, _ := builds.LoadOrStore(program, sync.OnceValue(func() error {
-		_, err := standardOutput(tr.command(t, "go", "build", "-buildvcs=false", "-ldflags=-s", "-o", program, "./"+folder))
+	return buildOnce(t, filepath.Join(tr.name, folder), func(path string) error {
+		_, err := standardOutput(tr.command(t, "go", "build", "-buildvcs=false", "-ldflags=-s", "-o", path, "./"+folder))
 		return err
-	}))
-	require.NoError(t, once.(func() error)())
-	return program
+	})
 }
 
 // buildAlone builds a Go file or package with the tree's packages, and returns the path of a program for one test.
 func (tr tree) buildAlone(t *testing.T, source string, flags ...string) string {
-	program := filepath.Join(t.TempDir(), "program")
-	tr.run(t, "go", slices.Concat([]string{"build", "-buildvcs=false", "-ldflags=-s", "-o", program}, flags, []string{source})...)
+	program, err := compileGo(t, tr, append(flags, source)...)
+	require.NoError(t, err)
 	return program
 }
 
@@ -135,4 +164,15 @@ func temporaryFile(t *testing.T, name, text string) string {
 	path := filepath.Join(t.TempDir(), name)
 	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 	return path
+}
+
+// writeFiles writes the files, a map from path to text, into a new folder and returns the folder.
+func writeFiles(t *testing.T, files map[string]string) string {
+	folder := t.TempDir()
+	for name, text := range files {
+		path := filepath.Join(folder, name)
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
+		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+	}
+	return folder
 }

@@ -36,6 +36,9 @@ func TestSamples_Unchanged(t *testing.T) {
 	first := map[string]string{} // today's path => blob
 	sampled := map[string]bool{}
 	for _, added := range addedSample.FindAllStringSubmatch(history, -1) { // newest first
+		if strings.Contains(added[2], "/programs/") { // the history has such files, but they are no stored data
+			continue
+		}
 		first[sampleFolders[0]+added[2]] = added[1]
 		sampled[added[3]] = true
 	}

@@ -9,8 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// These outputs exist since de0ffbc.
-
 // listSearchAndLimits lists the search for an id, and the keys and metrics of a broker with max_bytes.
 func (l outputLister) listSearchAndLimits() {
 	l.command("create limited.db orders billing --like-at --max-bytes 1MB")

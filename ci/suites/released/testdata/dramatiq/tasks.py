@@ -1,4 +1,4 @@
-"""Sends or runs messages with each option of the adapter for dramatiq in d0a6287.
+"""Sends or runs messages with each option of the adapter for dramatiq.
 
 python tasks.py PATH send|work
 """

@@ -1,5 +1,5 @@
-// Command returning makes a file with a record that keeps ending its worker. The tests build it with each release since
-// 87d3b2d.
+// Command returning makes a file with a record that keeps ending its worker. The tests build it with the last
+// release, too.
 //
 //	returning PATH
 package main

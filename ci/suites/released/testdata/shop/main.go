@@ -1,5 +1,5 @@
 // Command shop makes a file in which the outputs of eventbroker have all their keys. It prints
-// "ready", and keeps its members until it is ended. The tests build it with each release since a94940a.
+// "ready", and keeps its members until it is ended. The tests build it with the last release, too.
 //
 //	shop PATH
 package main

@@ -1,4 +1,4 @@
-// Command watermill sends or receives a message with each option of the adapter for Watermill in d0a6287.
+// Command watermill sends or receives a message with each option of the adapter for Watermill.
 //
 //	watermill PATH send|work
 package main

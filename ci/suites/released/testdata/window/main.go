@@ -1,5 +1,5 @@
 // Command window makes a file in which failing records fill a window. Their ids are their offsets. It prints
-// "ready", and keeps its member until it is ended. The tests build it with each release since d0a6287.
+// "ready", and keeps its member until it is ended. The tests build it with the last release, too.
 //
 //	window PATH
 package main
