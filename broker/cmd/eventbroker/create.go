@@ -122,7 +122,7 @@ func (f *createFlags) add(cmd *cobra.Command) {
 }
 
 // create validates as much as it can before each change, so that a mistake leaves nothing half made.
-func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, groups []string) error {
+func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, groups []string) (err error) {
 	plan := createPlan{topic: topic, groups: groups}
 	if err := plan.readFlags(f); err != nil {
 		return err
@@ -141,7 +141,7 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if err != nil {
 		return err
 	}
-	defer b.Close() //nolint:errcheck // always nil
+	defer func() { err = withCloseError(err, b.Close()) }()
 	existing, err := plan.findTopic(b, h, f)
 	if err != nil {
 		return err

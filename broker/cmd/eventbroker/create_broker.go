@@ -98,7 +98,7 @@ func (a *app) openLikeAt(ctx context.Context, h home, f *createFlags) (*event.Br
 	}
 	b, err := eventbroker.At(ctx, cmp.Or(h.path, f.address), o)
 	if err == nil && b.Home() == "memory" { // parseHome accepts that name if such a file exists
-		_ = b.Close() // always nil
+		_ = b.Close() // always nil in memory
 		return nil, usagef("%s is a broker in memory for --like-at; for the file, put ./ before it", h)
 	}
 	return b, h.explain(err)

@@ -124,6 +124,16 @@ func (a *app) withBroker(ctx context.Context, argument string, use func(*event.B
 	if err != nil {
 		return err
 	}
-	defer b.Close() //nolint:errcheck // always nil
-	return use(b, h)
+	return withCloseError(use(b, h), b.Close())
+}
+
+// withCloseError adds the error of closing a broker to the result of a command.
+func withCloseError(result, closing error) error {
+	if closing == nil {
+		return result
+	}
+	if errors.As(result, new(exit)) { // it would hide every message
+		result = nil
+	}
+	return errors.Join(result, fmt.Errorf("closing the broker: %w", closing))
 }

@@ -19,3 +19,14 @@ func TestExplain_DoesNotBlameAnAcceptedPassword(t *testing.T) {
 	assert.Contains(t, explain(nats.ErrAuthorization), "Check the password")
 	assert.NotContains(t, explain(nats.ErrPermissionViolation), "password")
 }
+
+func TestTheErrorOfClosingIsNeverHidden(t *testing.T) {
+	require.NoError(t, withCloseError(nil, nil))
+	require.Equal(t, exit(exitProblem), withCloseError(exit(exitProblem), nil))
+	for _, result := range []error{nil, exit(exitProblem), broker.ErrFull} {
+		err := withCloseError(result, broker.ErrStorage)
+		require.ErrorIs(t, err, broker.ErrStorage)
+		require.NotErrorAs(t, err, new(exit))
+	}
+	assert.ErrorIs(t, withCloseError(broker.ErrFull, broker.ErrStorage), broker.ErrFull)
+}

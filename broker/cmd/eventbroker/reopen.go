@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,20 +38,25 @@ func (c *connection) InspectAll() (map[string]event.TopicStatus, error) {
 
 // withConnection is [app.withBroker] for a command that runs until it is stopped.
 func (a *app) withConnection(ctx context.Context, argument string, use func(*connection) error) error {
-	return a.withBroker(ctx, argument, func(first *event.Broker, h home) error {
-		c := &connection{home: h}
-		c.current.Store(first)
-		c.measureDisk()
-		ctx, stop := context.WithCancel(ctx)
-		var watcher sync.WaitGroup
-		watcher.Go(func() { a.keepOpen(ctx, c) })
-		err := use(c)
-		stop()
-		_ = c.current.Load().Close() // ends a probe that waits for a cluster
-		watcher.Wait()
-		_ = c.current.Load().Close() // the watcher may have replaced it just now
+	h, err := parseHome(argument)
+	if err != nil {
 		return err
-	})
+	}
+	first, err := a.open(ctx, h)
+	if err != nil {
+		return err
+	}
+	c := &connection{home: h}
+	c.current.Store(first)
+	c.measureDisk()
+	ctx, stop := context.WithCancel(ctx)
+	var watcher sync.WaitGroup
+	watcher.Go(func() { a.keepOpen(ctx, c) })
+	err = use(c)
+	stop()
+	closing := c.current.Load().Close() // ends a probe that waits for a cluster
+	watcher.Wait()
+	return withCloseError(err, cmp.Or(closing, c.current.Load().Close())) // the watcher may have replaced it just now
 }
 
 // keepOpen replaces a broker that fails, until ctx ends. It reports the beginning and the end of each outage.
@@ -76,7 +82,9 @@ func (a *app) keepOpen(ctx context.Context, c *connection) {
 			if err != nil {
 				continue
 			}
-			_ = c.current.Swap(next).Close() // always nil
+			if err := c.current.Swap(next).Close(); err != nil {
+				a.warn("closing the earlier connection: %v", err)
+			}
 		} else if isDown {
 			isDown = false
 			fmt.Fprintln(a.err, "eventbroker: the broker can be read again")

@@ -154,7 +154,11 @@ func TestServersFollowARestore(t *testing.T) {
 			assert.Contains(t, <-log, "warning: cannot read the broker")
 			assert.Equal(t, http.StatusServiceUnavailable, webStatus(t, "GET", printed.Health, "", ""))
 			ok(t, "restore", f.home+".backup", f.home)
-			assert.Contains(t, <-log, "can be read again")
+			line := <-log
+			if strings.Contains(line, "closing the earlier connection") { // only if the command had connected
+				line = <-log
+			}
+			assert.Contains(t, line, "can be read again")
 			assert.Equal(t, http.StatusOK, webStatus(t, "GET", printed.Health, "", ""))
 			if page, token, isWeb := strings.Cut(printed.Page, "#token="); isWeb {
 				assert.Equal(t, http.StatusOK, webStatus(t, "GET", page+"?api=overview", token, ""))
