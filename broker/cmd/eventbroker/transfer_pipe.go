@@ -77,11 +77,20 @@ func (a *app) backupToOutput(ctx context.Context, from home) (s transfer.Summary
 			return fmt.Errorf("the backup on standard output is incomplete: %w", err)
 		}
 		if isFile {
-			return fileOf(out).Sync()
+			return syncWithFolder(fileOf(out))
 		}
 		return nil
 	})
 	return s, err
+}
+
+// syncWithFolder syncs a file that the shell has created, and its folder if the system tells its path, as Linux does.
+func syncWithFolder(f *os.File) error {
+	err := osfile.Sync(f)
+	if path, unknown := osfile.RealPath(fmt.Sprint("/proc/self/fd/", f.Fd())); err == nil && unknown == nil {
+		err = osfile.SyncFolder(path)
+	}
+	return err
 }
 
 // restoreFromInput restores the backup that comes from standard input.
