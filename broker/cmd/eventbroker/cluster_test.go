@@ -71,4 +71,8 @@ func TestCluster_Commands(t *testing.T) {
 	assert.Regexp(t, `billing: dead_letter, .*declined`, ok(t, f.on("find", "2")...))
 	assert.Equal(t, "Forgot 1 id.\n", ok(t, f.on("forget", "2", "--yes")...))
 	assert.Equal(t, []string{"billing", "mail", "shipping"}, groupNames(f.status()))
+
+	ok(t, "create", f.home, "import", "billing", "--partitions", "1")
+	r := runWith(t.Context(), &app{in: asInput(numbered(30)...)}, "send", f.home, "import")
+	assert.Contains(t, r.err, "Sent 10 records, and nothing from line 11 on.")
 }

@@ -44,7 +44,7 @@ func (m *meter) cost(work func()) (calls, bytes int) {
 
 // newMetered returns a fixture with the group billing. It has no home, so commands cannot open it.
 func newMetered(t *testing.T) (*fixture, *meter) {
-	stateMachine, err := event.NewMachine(event.MaxCapacity, event.Options{})
+	stateMachine, err := event.NewMachine(100_000, event.Options{KafkaLimits: true})
 	require.NoError(t, err)
 	m := &meter{stateMachine: stateMachine}
 	f := &fixture{

@@ -104,10 +104,14 @@ func TestSend_TakesNoIDUnasked(t *testing.T) {
 func TestSend_SaysThatAnUnknownOutcomeWithAnIDIsSafeToRepeat(t *testing.T) {
 	_, m := newMetered(t)
 	f := &sendFlags{idField: "n", input: sendInput{fromLine: 1, limits: broker.Options{MaxPayload: 100}}}
+	f.input.limits.MaxBytes = 100 // so that each line is a call
 	lines := strings.NewReader(`{"n": 1}` + "\n" + `{"n": 2}`)
 	err := (&app{}).send(t.Context(), failingTarget(m, 1, broker.ErrUnknownOutcome), f, lines)
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 	assert.Regexp(t, "Whether line 2 was sent is unknown, but its id makes it safe.*\n.*--from-line 2$", err.Error())
+
+	_, err = sendThrough(t.Context(), failingTarget(m, 0, broker.ErrUnknownOutcome), *f, asInput(`{"n": 3}`, `{"n": 4}`))
+	assert.ErrorContains(t, err, "the batch of lines 1 through 2 was sent is unknown, but its ids make it safe")
 }
 
 func TestCreate_SetsTheIDWindow(t *testing.T) {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bufio"
-	"context"
 	"errors"
 	"io"
 	"iter"
@@ -96,42 +95,4 @@ type longLineError int
 
 func (e longLineError) Error() string {
 	return "it is longer than the broker's max_payload of " + figure.Count(int(e), "byte")
-}
-
-// interruptible ends a sequence with the error of ctx, even while the sequence waits for its input.
-func interruptible(ctx context.Context, payloads iter.Seq2[string, error]) iter.Seq2[string, error] {
-	type result struct {
-		payload string
-		err     error
-	}
-	return func(yield func(string, error) bool) {
-		results := make(chan result, 16)
-		done := make(chan struct{})
-		defer close(done)
-		go func() {
-			defer close(results)
-			for payload, err := range payloads {
-				select {
-				case results <- result{payload, err}:
-				case <-done:
-					return
-				}
-			}
-		}()
-		for {
-			var r result
-			more := true
-			select {
-			case r, more = <-results:
-			case <-ctx.Done():
-			}
-			if ctx.Err() != nil { // also at the end, because Ctrl-C may have ended the writer in the middle of a line
-				yield("", ctx.Err())
-				return
-			}
-			if !more || !yield(r.payload, r.err) {
-				return
-			}
-		}
-	}
 }

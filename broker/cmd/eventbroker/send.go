@@ -42,6 +42,10 @@ it sends each line as it arrives. At the first record that fails, it stops and
 says where to continue. It warns if the lines look like one JSON array, or like
 a table with a title row.
 
+Lines that have already arrived go in batches of up to 1,024, which share a wait
+for the disk. If the outcome of a batch is unknown, either all its lines were
+sent or none. send names them; with --json, from stopped_at to uncertain_through.
+
 --id-field and --key-field name a field at the top level of a JSON object. Its
 value is a string or a number: 7 and "7" are the same, but 7.0 is different.
 
@@ -174,34 +178,34 @@ func (f *sendFlags) optionsFor(payload string) (options event.SendOptions, err e
 
 // send sends the arguments, or the source if there is no PAYLOAD.
 func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reader) error {
-	result := f.newResult()
+	ctx, stopReading := context.WithCancel(ctx)
+	defer stopReading()
+	b := newBatcher(t, f)
+	source = &readAhead{ctx: ctx, source: source, beforeWait: func() error { return b.flush(ctx) }}
 	var first []string
-	n, blank, err := f.input.forEach(ctx, source, func(payload string) error {
-		options, err := f.optionsFor(payload)
-		if err != nil {
-			return err
-		}
-		receipt, err := t.SendWithReceipt(ctx, t.topic, payload, options)
-		if err == nil {
-			result.add(receipt, options.ID)
-		}
-		if err == nil && len(first) < 2 {
+	end, err := f.input.forEach(ctx, source, func(payload string, at inputPosition) error {
+		if len(first) < 2 {
 			first = append(first, payload)
 		}
-		return err
+		return b.add(ctx, payload, at)
 	})
-	result.EmptyLines = blank
-	if err != nil {
-		err = a.sendFailed(result, f, n, max(n, f.input.fromLine), err)
+	// The lines before a bad line are still sent. If one of them fails, it is the first failure.
+	if b.flush(ctx) == nil && err != nil {
+		b.failure = &sendFailure{cause: err, at: end}
+	}
+	if b.failure != nil {
+		err = a.sendFailed(b.result, f, b.failure, max(b.failure.at.number, f.input.fromLine))
 		if errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && !f.options.Latest && f.options.Timeout == 0 {
 			err = fmt.Errorf("%w\nTo wait for room, add for example --wait 1m", err)
 		}
 		return err
 	}
-	if n < f.input.fromLine-1 {
+	if end.number < f.input.fromLine-1 {
 		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.input.fromLine,
-			figure.Count(n, "line"))
+			figure.Count(end.number, "line"))
 	}
+	result := b.result
+	result.EmptyLines = end.blank
 	a.report(result, "%s", result.describe(t.topic, f))
 	a.printDuplicatesHint(t, &result)
 	a.warnOfLikelyMistakes(f, result.accepted)

@@ -40,7 +40,8 @@ func (a *app) sendFile(ctx context.Context, t *target, f *sendFlags) error {
 			"If it really is %s, send it through standard input", path, f.input.encodingName)
 	}
 	if n, err := f.dryRun(ctx, t, content()); err != nil {
-		return fmt.Errorf("%s: %w", path, a.sendFailed(f.newResult(), f, n, f.input.fromLine, err))
+		failure := &sendFailure{cause: err, at: inputPosition{number: n}}
+		return fmt.Errorf("%s: %w", path, a.sendFailed(f.newResult(), f, failure, f.input.fromLine))
 	}
 	return a.send(ctx, t, f, content())
 }
@@ -52,11 +53,11 @@ func (f *sendFlags) dryRun(ctx context.Context, t *target, source io.Reader) (li
 	if err != nil {
 		return 0, err
 	}
-	defer b.Close() //nolint:errcheck // always nil
+	defer b.Close() //nolint:errcheck // always nil in memory
 	if _, err := b.Create(t.topic, t.status.Partitions); err != nil {
 		return 0, err
 	}
-	line, _, err = f.input.forEach(ctx, source, func(payload string) error {
+	at, err := f.input.forEach(ctx, source, func(payload string, _ inputPosition) error {
 		options, err := f.optionsFor(payload)
 		if err != nil {
 			return err
@@ -67,7 +68,7 @@ func (f *sendFlags) dryRun(ctx context.Context, t *target, source io.Reader) (li
 		}
 		return nil
 	})
-	return line, err
+	return at.number, err
 }
 
 // openInBackground returns the content of a file. Opening a named pipe waits for its writer, and must not hold up

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -83,31 +84,40 @@ func (in *sendInput) isText() bool {
 	return in.encodingName != "" || isTextFile
 }
 
-// forEach calls use for each payload, and stops at the first error. It returns the number of the last line or payload
-// that it has read, and how many blank lines it has skipped.
-func (in *sendInput) forEach(ctx context.Context, source io.Reader, use func(string) error) (n, blank int, _ error) {
-	for payload, err := range interruptible(ctx, in.payloads(source)) {
-		n++
+// An inputPosition is the place of a line or payload.
+type inputPosition struct {
+	number int // from 1
+	blank  int // the blank lines that were skipped so far
+}
+
+// forEach calls use for each payload, and stops at the first error. It returns the position of the last line or payload
+// that it has read.
+func (in *sendInput) forEach(
+	ctx context.Context, source io.Reader, use func(string, inputPosition) error,
+) (at inputPosition, _ error) {
+	for payload, err := range in.payloads(source) {
+		at.number++
+		err = cmp.Or(ctx.Err(), err)
 		if in.hasLines() && in.isText() {
 			payload = strings.TrimSuffix(payload, "\x1a") // Windows' copy appends Ctrl-Z when it joins files
 		}
 		switch {
-		case n < in.fromLine && (err == nil || errors.As(err, new(longLineError))):
+		case at.number < in.fromLine && (err == nil || errors.As(err, new(longLineError))):
 			continue
 		case err != nil:
-			return n, blank, err
+			return at, err
 		case in.hasLines() && strings.Trim(payload, " \t") == "":
-			blank++
+			at.blank++
 			continue
 		}
-		if err := in.checkPayload(payload, n == blank+1); err != nil {
-			return n, blank, err
+		if err := in.checkPayload(payload, at.number == at.blank+1); err != nil {
+			return at, err
 		}
-		if err := use(payload); err != nil {
-			return n, blank, err
+		if err := use(payload, at); err != nil {
+			return at, err
 		}
 	}
-	return n, blank, nil
+	return at, nil
 }
 
 // payloads returns the arguments, the lines of the source, or the whole source. Only the sequence reads the source.
@@ -121,7 +131,7 @@ func (in *sendInput) payloads(source io.Reader) iter.Seq2[string, error] {
 		if len(in.args) > 0 {
 			return
 		}
-		switch text, err := in.decode(bufio.NewReaderSize(source, 64<<10)); {
+		switch text, err := in.decode(bufio.NewReaderSize(source, chunkBytes)); {
 		case err != nil:
 			yield("", err)
 		case in.whole:

@@ -19,6 +19,8 @@ type sendResult struct {
 	Offset     *int64 `json:"offset"`     // the offset of that record; nil if it was delayed
 	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
 	Uncertain  bool   `json:"uncertain"`  // whether that line or argument may have been sent
+	// UncertainThrough is the last line or argument of an uncertain batch. It is 0 for a single record.
+	UncertainThrough int `json:"uncertain_through,omitempty"`
 
 	accepted    int    // the records that were sent or are duplicates
 	duplicateID string // the id of the last duplicate
@@ -92,11 +94,22 @@ func (a *app) printDuplicatesHint(t *target, r *sendResult) {
 	}
 }
 
-// sendFailed returns the error for line or payload n. next is the first line or payload that is still to be sent.
-func (a *app) sendFailed(result sendResult, f *sendFlags, n, next int, cause error) error {
-	unit := f.input.unit()
+// A sendFailure is the error of a line or payload, or of the batch that begins with it.
+type sendFailure struct {
+	cause error
+	at    inputPosition
+	last  int // the number of the last line or payload of the call; 0 if no call has failed
+}
+
+// sendFailed returns the error for a failure. next is the first line or payload that is still to be sent.
+func (a *app) sendFailed(result sendResult, f *sendFlags, failure *sendFailure, next int) error {
+	unit, n := f.input.unit(), failure.at.number
+	result.EmptyLines = failure.at.blank
 	result.StoppedAt = &next
-	result.Uncertain = errors.Is(cause, broker.ErrUnknownOutcome)
+	result.Uncertain = errors.Is(failure.cause, broker.ErrUnknownOutcome)
+	if result.Uncertain && failure.last > n {
+		result.UncertainThrough = failure.last
+	}
 	if a.json {
 		_ = a.printJSON(result) // the cause is more important
 	}
@@ -105,13 +118,17 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, n, next int, cause err
 	if result.accepted > result.Sent {
 		progress += " (skipped " + figure.Count(*result.Duplicates, "duplicate") + ")"
 	}
+	uncertain, id, it := fmt.Sprintf("%s %d", unit, n), "its id makes", "that line"
+	if result.UncertainThrough != 0 {
+		uncertain, id, it = fmt.Sprintf("the batch of %ss %d through %d", unit, n, failure.last), "its ids make", "that batch"
+	}
 	switch {
 	case result.Uncertain && mayRepeat:
-		progress += fmt.Sprintf(". Whether %s %d was sent is unknown, but its id makes it safe to send again "+
-			"within the id window; nothing after it was sent.", unit, n)
+		progress += fmt.Sprintf(". Whether %s was sent is unknown, but %s it safe to send again "+
+			"within the id window; nothing after it was sent.", uncertain, id)
 	case result.Uncertain:
-		progress += fmt.Sprintf(". Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
-			unit, n)
+		progress += fmt.Sprintf(". Whether %s was sent is unknown, so check with peek; nothing after it was sent.",
+			uncertain)
 	case next == 1 && f.input.hasFile():
 		progress = "Nothing was sent."
 	default:
@@ -120,8 +137,8 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, n, next int, cause err
 	if f.input.hasLines() && next > 1 {
 		progress += fmt.Sprintf("\nTo continue with the same lines, add --from-line %d", next)
 		if result.Uncertain && !mayRepeat {
-			progress += fmt.Sprintf(", or %d if that line was sent", next+1)
+			progress += fmt.Sprintf(", or %d if %s was sent", failure.last+1, it)
 		}
 	}
-	return fmt.Errorf("%s %d: %w\n%s", unit, n, cause, progress)
+	return fmt.Errorf("%s %d: %w\n%s", unit, n, failure.cause, progress)
 }
