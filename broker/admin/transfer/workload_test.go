@@ -48,7 +48,7 @@ func newFile(t *testing.T) Home { return Home{Path: filepath.Join(t.TempDir(), "
 // open connects to a broker that exists.
 func open(t *testing.T, h Home) (b *event.Broker) {
 	if h.URL == "" {
-		b = must(file.Open(h.Path, file.Options{NoCreate: true}))
+		b = must(file.Open(h.Path, file.Options{NoCreate: true, NoSync: true}))
 	} else {
 		b = must(natscluster.ConnectExisting(t.Context(), h.URL, h.Name, longTimeouts))
 	}
@@ -58,6 +58,7 @@ func open(t *testing.T, h Home) (b *event.Broker) {
 
 func create(t *testing.T, o file.Options) (Home, *event.Broker) {
 	h := newFile(t)
+	o.NoSync = true
 	b := must(file.Open(h.Path, o))
 	t.Cleanup(func() { _ = b.Close() })
 	return h, b

@@ -24,7 +24,7 @@ type fixture struct {
 
 func newFixture(t *testing.T, partitions int, groups ...string) *fixture {
 	path := filepath.Join(t.TempDir(), "orders.db")
-	b, err := file.Open(path, file.Options{Binary: new(true)})
+	b, err := file.Open(path, file.Options{Binary: new(true), NoSync: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, b.Close()) })
 	_, err = b.Create("orders", partitions)

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"os"
+	"runtime"
 	"testing"
 
 	"github.com/nats-io/nats.go"
@@ -29,4 +31,18 @@ func TestTheErrorOfClosingIsNeverHidden(t *testing.T) {
 		require.NotErrorAs(t, err, new(exit))
 	}
 	assert.ErrorIs(t, withCloseError(broker.ErrFull, broker.ErrStorage), broker.ErrFull)
+}
+
+func TestACommandFailsIfItsFileIsGoneAtTheEnd(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("an open file cannot be deleted")
+	}
+	for _, command := range []string{"pause", "create", "send"} {
+		f := newLimited(t)
+		deleting := writerFunc(func(p []byte) (int, error) { return len(p), os.RemoveAll(f.home) })
+		word := map[string]string{"pause": "billing", "create": "mail", "send": "a pen"}[command]
+		r := runWith(t.Context(), &app{out: deleting}, f.on(command, word)...)
+		assert.Equal(t, exitFailed, r.code, command)
+		assert.Regexp(t, "closing the broker: .*deleted", r.err, command)
+	}
 }
