@@ -110,7 +110,8 @@ func TestSend_SaysThatAnUnknownOutcomeWithAnIDIsSafeToRepeat(t *testing.T) {
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 	assert.Regexp(t, "Whether line 2 was sent is unknown, but its id makes it safe.*\n.*--from-line 2$", err.Error())
 
-	_, err = sendThrough(t.Context(), failingTarget(m, 0, broker.ErrUnknownOutcome), *f, asInput(`{"n": 3}`, `{"n": 4}`))
+	batch := asInput(`{"n": 3}`, `{"n": 4}`)
+	_, err = sendThrough(t.Context(), failingTarget(m, 0, broker.ErrUnknownOutcome), *f, batch)
 	assert.ErrorContains(t, err, "the batch of lines 1 through 2 was sent is unknown, but its ids make it safe")
 }
 

@@ -38,7 +38,8 @@ type inputRecord struct {
 
 func newBatcher(t *target, f *sendFlags) *batcher {
 	b := &batcher{target: t, flags: f, maxBytes: maxBatchBytes, perCall: event.MaxBatch, result: f.newResult()}
-	if most := f.input.limits.MaxBytes; most > 0 { // a broker that is not full yet takes a whole batch beyond that limit
+	// A broker that is not full yet takes a whole batch, also beyond its max_bytes.
+	if most := f.input.limits.MaxBytes; most > 0 {
 		b.maxBytes = int(min(maxBatchBytes, most/100))
 	}
 	return b

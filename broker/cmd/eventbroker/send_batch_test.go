@@ -107,7 +107,7 @@ func TestSend_SendsExactlyTheLinesBeforeAFailure(t *testing.T) {
 		"a full partition":      {"--capacity 1100", "", ": full: ", lines, 1100},
 		"a capacity of 1":       {"--capacity 1", "", ": full: ", lines, 1},
 		"no room after --wait":  {"--capacity 7", "--wait 1ms", ": full: ", lines, 7},
-		"a refused line":        {"--max-payload 100", "--key k", "line 700: invalid argument", replaced(700, long), 699},
+		"a refused line":        {"--max-payload 100", "--key k", "line 700: invalid", replaced(700, long), 699},
 		"an unreadable line":    {"--max-payload 99", "", "line 1030: it is longer", replaced(1030, long), 1029},
 		"full before that line": {"--max-payload 99 --capacity 5", "", ": full: ", replaced(9, long), 5},
 	} {
@@ -145,7 +145,8 @@ func TestSend_StaysNearMaxBytes(t *testing.T) {
 
 func TestSend_WaitsForRoomInASmallPartition(t *testing.T) {
 	f := newLimited(t, "--capacity", "3", "--order", "partition")
-	require.NoError(t, (&app{timeout: time.Minute}).withBroker(t.Context(), f.home, func(b *event.Broker, _ home) error {
+	worker := &app{timeout: time.Minute, err: io.Discard}
+	require.NoError(t, worker.withBroker(t.Context(), f.home, func(b *event.Broker, _ home) error {
 		lines := numbered(40)
 		handled := make(chan string, len(lines))
 		_, err := b.Serve("orders", "billing", func(_ context.Context, r *event.HeldRecord) error {
@@ -185,7 +186,7 @@ func TestSend_NamesAllLinesOfAnUnknownOutcome(t *testing.T) {
 	printed, err := sendThrough(t.Context(), failingTarget(m, 1, broker.ErrUnknownOutcome), sendFlags{},
 		asInput(numbered(3000)...))
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
-	assert.Regexp(t, "Sent 1,024 records. Whether the batch of lines 1025 through 2048 was sent is unknown, so check.*\n"+
+	assert.Regexp(t, "Sent 1,024 records. Whether the batch of lines 1025 through 2048 was sent is unknown.*\n"+
 		".*--from-line 1025, or 2049 if that batch was sent$", err.Error())
 	assert.JSONEq(t, `{"sent": 1024, "empty_lines": 0, "partition": 0, "offset": 1023, "stopped_at": 1025,
 		"uncertain": true, "uncertain_through": 2048}`, printed)

@@ -120,7 +120,8 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, failure *sendFailure, 
 	}
 	uncertain, id, it := fmt.Sprintf("%s %d", unit, n), "its id makes", "that line"
 	if result.UncertainThrough != 0 {
-		uncertain, id, it = fmt.Sprintf("the batch of %ss %d through %d", unit, n, failure.last), "its ids make", "that batch"
+		uncertain = fmt.Sprintf("the batch of %ss %d through %d", unit, n, failure.last)
+		id, it = "its ids make", "that batch"
 	}
 	switch {
 	case result.Uncertain && mayRepeat:

@@ -146,7 +146,9 @@ func TestServersFollowARestore(t *testing.T) {
 			t.Parallel()
 			f := &fixture{home: webFile(t)}
 			if command == "web" {
-				f = newFixture(t, 1) // has the file open, so that the command connects
+				other, err := file.Open(f.home, file.Options{}) // so that the command connects
+				require.NoError(t, err)
+				t.Cleanup(func() { assert.NoError(t, other.Close()) })
 			}
 			printed, log := startServer(t, command, f.home, "--listen", "127.0.0.1:0")
 			ok(t, "backup", f.home, f.home+".backup")
@@ -154,11 +156,7 @@ func TestServersFollowARestore(t *testing.T) {
 			assert.Contains(t, <-log, "warning: cannot read the broker")
 			assert.Equal(t, http.StatusServiceUnavailable, webStatus(t, "GET", printed.Health, "", ""))
 			ok(t, "restore", f.home+".backup", f.home)
-			line := <-log
-			if strings.Contains(line, "closing the earlier connection") { // only if the command had connected
-				line = <-log
-			}
-			assert.Contains(t, line, "can be read again")
+			assert.Contains(t, <-log, "can be read again")
 			assert.Equal(t, http.StatusOK, webStatus(t, "GET", printed.Health, "", ""))
 			if page, token, isWeb := strings.Cut(printed.Page, "#token="); isWeb {
 				assert.Equal(t, http.StatusOK, webStatus(t, "GET", page+"?api=overview", token, ""))
