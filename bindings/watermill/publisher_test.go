@@ -3,7 +3,9 @@ package ebwatermill_test
 import (
 	"context"
 	"log"
+	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -44,6 +46,20 @@ func fullPublisher(t *testing.T, address string) *ebwatermill.Publisher {
 	p := newPublisher(t, b, ebwatermill.PublisherConfig{})
 	require.NoError(t, p.Publish("full", message.NewMessage("a", nil), message.NewMessage("b", nil)))
 	return p
+}
+
+func TestPublish_FailsAtOnceIfTheFileIsDeleted(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows cannot delete an open file")
+	}
+	path := filepath.Join(t.TempDir(), "broker.db")
+	b, err := eventbroker.At(t.Context(), path, eventbroker.Options{})
+	require.NoError(t, err)
+	p := newPublisher(t, b, ebwatermill.PublisherConfig{})
+	require.NoError(t, p.Publish("t", message.NewMessage("a", nil)))
+	require.NoError(t, os.Remove(path))
+	assert.ErrorIs(t, p.Publish("t", message.NewMessage("b", nil)), broker.ErrStorage)
+	assert.ErrorIs(t, b.Close(), broker.ErrStorage)
 }
 
 func TestPublish_WaitsForRoomUntilAContextEnds(t *testing.T) {

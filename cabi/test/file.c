@@ -57,6 +57,11 @@ static void handles(void) {
     close_and_delete(broker);
 }
 
+static int64_t send_one(uint64_t broker) {
+    int64_t offset;
+    return eb_event_send(broker, S("t"), 0, S("x"), "", 0, 0, &offset);
+}
+
 static void log_entries(void) {
     eb_log log;
     const uint64_t broker = open_with((eb_file_options){0});
@@ -67,19 +72,36 @@ static void log_entries(void) {
     CHECK_EQ(eb_event_topic_close(topic), EB_OK);
     CHECK_EQ(eb_next_log(broker, 1, &log), 0);
     CHECK_EQ(log.level, EB_LOG_NONE);
-#ifdef _WIN32 /* which cannot rename an open file */
-    close_and_delete(broker);
-#else
-    CHECK_EQ(rename(PATH, "moved"), 0);
-    CHECK_EQ(eb_event_close(broker), EB_OK);
-    CHECK_EQ(rename("moved", PATH), 0);
+    CHECK(eb_event_create_group(broker, S("t"), S("g")) >= 0);
+    CHECK_EQ(send_one(broker), 0);
+    CHECK_EQ(eb_event_delete_topic(broker, S("t")), 1); /* warns of the unhandled record */
     close_and_delete(broker);
     CHECK_EQ(eb_next_log(broker, 0, &log), 1); /* the entry has outlived the broker */
     CHECK_EQ(log.level, EB_LOG_WARNING);
-    CHECK(strstr(log.text, "the file may lack the last calls: ") == log.text);
-#endif
     CHECK_EQ(eb_next_log(broker, -1, &log), -1);
 }
+
+#ifndef _WIN32 /* which cannot rename an open file */
+static void lost_file(int is_replaced, int sends_again) {
+    const uint64_t broker = open_with((eb_file_options){0});
+    CHECK_EQ(send_one(broker), 0);
+    CHECK_EQ(rename(PATH, "moved"), 0);
+    if (is_replaced) {
+        FILE *other = fopen(PATH, "w");
+        CHECK(other != NULL && fclose(other) == 0);
+    }
+    if (sends_again) {
+        CHECK_EQ(send_one(broker), EB_STORAGE);
+    }
+    CHECK_EQ(eb_event_close(broker), EB_STORAGE);
+    char message[1000] = {0};
+    eb_last_error(message, sizeof message - 1);
+    CHECK(strstr(message, "the file may lack the last calls") != NULL);
+    CHECK_EQ(send_one(broker), EB_CLOSED);
+    CHECK_EQ(rename("moved", PATH), 0);
+    close_and_delete(broker); /* the second close succeeds */
+}
+#endif
 
 int main(void) {
     const char *folder = enter_new_folder();
@@ -88,6 +110,11 @@ int main(void) {
     kept_options();
     handles();
     log_entries();
+#ifndef _WIN32
+    lost_file(0, 0);
+    lost_file(0, 1);
+    lost_file(1, 1);
+#endif
     delete_folder(folder);
     return 0;
 }

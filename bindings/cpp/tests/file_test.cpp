@@ -130,15 +130,58 @@ TEST_F(File, EntriesThatAreNotTakenGoToStandardError) {
 }
 
 #ifndef _WIN32 // which cannot delete an open file
-TEST_F(File, CloseWarnsThroughCerr) {
-    EventBroker broker = EventBroker::open(path);
+/// Returns a new broker that has a record.
+EventBroker open_and_send(const std::string &path) {
+    EventBroker broker = EventBroker::at(path);
     broker.create("t", 1);
-    std::filesystem::remove(path);
+    broker.send("t", "a");
+    return broker;
+}
+
+/// Returns what the action writes to std::cerr.
+template <typename Action>
+std::string written_to_cerr(Action action) {
     std::stringbuf log;
     std::streambuf *const original = std::cerr.rdbuf(&log);
-    broker.close();
+    action();
     std::cerr.rdbuf(original);
-    EXPECT_EQ(log.str().rfind("eventbroker: the file may lack the last calls: ", 0), 0U) << log.str();
+    return log.str();
+}
+
+TEST_F(File, ASendFailsAtOnceIfTheFileIsDeleted) {
+    EventBroker broker = open_and_send(path);
+    std::filesystem::remove(path);
+    EXPECT_THROW(broker.send("t", "b"), storage_error);
+    EXPECT_THROW(broker.close(), storage_error);
+}
+
+TEST_F(File, ASendFailsAtOnceIfTheFileIsReplaced) {
+    EventBroker broker = open_and_send(path);
+    std::filesystem::copy_file(path, copy);
+    std::filesystem::rename(copy, path);
+    EXPECT_THROW(broker.send("t", "b"), storage_error);
+    EXPECT_THROW(broker.close(), storage_error);
+}
+
+TEST_F(File, CloseThrowsIfTheFileIsGone) {
+    const auto close_twice = [&] {
+        EventBroker broker = open_and_send(path);
+        std::filesystem::remove(path);
+        EventBroker::from_handle(broker.handle()).close(); // leaves the broker, and so its error, to the owner
+        EXPECT_THROW(broker.close(), storage_error);
+        EXPECT_EQ(broker.handle(), 0U);
+        EXPECT_NO_THROW(broker.close());
+    };
+    EXPECT_EQ(written_to_cerr(close_twice).find("may lack"), std::string::npos);
+}
+
+TEST_F(File, ADestructorPrintsThatTheFileIsGone) {
+    const std::string log = written_to_cerr([&] {
+        const EventBroker broker = open_and_send(path);
+        std::filesystem::remove(path);
+    });
+    EXPECT_NE(log.find("eventbroker: storage failed: "), std::string::npos) << log;
+    EXPECT_NE(log.find("the file may lack the last calls\n"), std::string::npos) << log;
 }
 #endif
 

@@ -230,7 +230,7 @@ TEST_F(Stub, At) {
     EXPECT_NOTED(
         EventBroker::at("path", {{}, {}, {}, {}, true, false, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "my-key.pem"}),
         "path sync=1 timeout=7000 lease=8000 credentials=a.creds ca=ca.pem certificate=cert.pem key=my-key.pem log=1");
-    EXPECT_NOTED(EventBroker::at("path"), "path sync=0 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
+    EXPECT_NOTED(EventBroker::at("path"), "path sync=2 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
 }
 
 TEST_F(Stub, Open) {
@@ -238,19 +238,19 @@ TEST_F(Stub, Open) {
     options.sync = true;
     options.timeout = 7s;
     EXPECT_NOTED(EventBroker::open("path", options), "path sync=1 timeout=7000 log=1");
-    EXPECT_NOTED(EventBroker::open("path"), "path sync=0 timeout=30000 log=1");
+    EXPECT_NOTED(EventBroker::open("path"), "path sync=2 timeout=30000 log=1");
 }
 
-TEST_F(Stub, SyncSends) {
+TEST_F(Stub, SyncOff) {
     FileOptions options;
-    options.sync_sends = true;
-    EXPECT_NOTED(EventBroker::open("path", options), "path sync=2 timeout=30000 log=1");
+    options.sync_sends = false;
+    EXPECT_NOTED(EventBroker::open("path", options), "path sync=-1 timeout=30000 log=1");
     options.sync = true;
     EXPECT_NOTED(EventBroker::open("path", options), "path sync=1 timeout=30000 log=1");
 
     AtOptions at;
-    at.sync_sends = true;
-    EXPECT_NOTED(EventBroker::at("path", at), "path sync=2 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
+    at.sync_sends = false;
+    EXPECT_NOTED(EventBroker::at("path", at), "path sync=-1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
     at.sync = true;
     EXPECT_NOTED(EventBroker::at("path", at), "path sync=1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
 }
@@ -499,7 +499,11 @@ TEST_F(Stub, PubSubOptions) {
     options.path = "path";
     options.sync = true;
     EXPECT_NOTED(PubSub(options), "handler_timeout=7000 block_timeout=1000 path=path sync=1");
-    EXPECT_NOTED(PubSub(), "handler_timeout=0 block_timeout=1000 path= sync=0");
+    EXPECT_NOTED(PubSub(), "handler_timeout=0 block_timeout=1000 path= sync=2");
+    options.sync = false;
+    EXPECT_NOTED(PubSub(options), "handler_timeout=7000 block_timeout=1000 path=path sync=2");
+    options.sync_sends = false;
+    EXPECT_NOTED(PubSub(options), "handler_timeout=7000 block_timeout=1000 path=path sync=-1");
 }
 
 TEST_F(Stub, PubSubBackup) { EXPECT_NOTED(PubSub().backup("path"), "path"); }

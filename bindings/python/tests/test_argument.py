@@ -290,7 +290,7 @@ OPTIONS: list[tuple[Callable[..., Any], str, Any]] = [
     (MessageBroker, "max_attempts", None),
     *((partial(kind, 1), "max_payload", "1") for kind in (EventBroker, MessageBroker)),
     *((PubSub, name, True) for name in ("dispatcher", "max_attempts", "max_payload", "path")),
-    *((PubSub, "sync", value) for value in (0, "yes")),
+    (PubSub, "sync", 0),
     *(
         (kind, name, 1)
         for kind in (partial(EventBroker, 1), partial(MessageBroker, 1), PubSub)

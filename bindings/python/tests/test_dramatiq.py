@@ -15,9 +15,11 @@ from dramatiq.results import ResultMissing, Results
 from dramatiq.results.backends.stub import StubBackend
 from handlers import HANG, eventually, location
 from homes import HOMES, Cluster, new_home
+from intercept import intercept
 from marks import needs_fork, needs_unix
 
 from eventbroker import EventBroker, StorageError
+from eventbroker._native.constants import OFF, SYNC_SENDS
 from eventbroker._values.warning import warn_once
 from eventbroker.dramatiq import Broker
 
@@ -356,6 +358,26 @@ def test_a_worker_waits_for_a_restored_file(
     assert app.calls == [*["lost"] * min(held, 2), "new"]
     assert "bug in Dramatiq" not in caplog.text
     assert "Failed to process" not in caplog.text
+
+
+@needs_unix("way to delete an open file")
+def test_enqueue_and_close_report_a_deleted_file(path: Path) -> None:
+    broker = Broker(path)
+    message = dramatiq.actor(lambda: None, broker=broker).message()
+    broker.enqueue(message)
+    path.unlink()
+    with pytest.raises(StorageError, match="deleted"):
+        broker.enqueue(message)
+    with pytest.raises(StorageError, match="may lack the last calls"):
+        broker.close()
+    broker.close()
+
+
+@pytest.mark.parametrize(("options", "sync"), [({}, SYNC_SENDS), ({"sync": False}, OFF)])
+def test_enqueue_waits_for_the_disk_by_default(path: Path, options: Any, sync: int) -> None:
+    with intercept("event_at") as call:
+        Broker(path, **options).client  # noqa: B018 - the property opens the file
+    assert call[3].sync == sync
 
 
 def test_a_worker_goes_on_after_a_cluster_has_lost_its_log(tmp_path: Path) -> None:

@@ -316,6 +316,8 @@ def test_a_deleted_file_ends_next_with_what_it_has_settled(broker: EventBroker, 
     assert consumer.next(records) == ([], [1])
     with pytest.raises(StorageError):
         consumer.next()
+    with pytest.raises(StorageError):
+        broker.close()
 
 
 @pytest.mark.parametrize("is_locked", [False, True])

@@ -24,7 +24,6 @@ if TYPE_CHECKING:
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
 DAMAGE = "a damaged block holds up a partition: error="
-LAST_CALLS = "the file may lack the last calls: error="
 
 
 @pytest.fixture
@@ -73,7 +72,6 @@ def test_an_entry_needs_no_further_call_and_holds_up_none(
     assert capfd.readouterr().err == ""
 
 
-@needs_unix("way to delete an open file")
 def test_close_returns_after_its_entry_and_the_thread(
     damaged: Path, caplog: pytest.LogCaptureFixture, capfd: pytest.CaptureFixture[str]
 ) -> None:
@@ -81,15 +79,13 @@ def test_close_returns_after_its_entry_and_the_thread(
     before = log_threads()
     with EventBroker(1), EventBroker.open(damaged) as broker:
         [thread] = log_threads() - before
-        broker.create("u", 1)
-        damaged.unlink()
+        meet_damage(broker)
     assert not thread.is_alive()
     [entry] = caplog.records
-    assert (entry.levelname, entry.message[: len(LAST_CALLS)]) == ("WARNING", LAST_CALLS)
+    assert entry.message.startswith(DAMAGE)
     assert capfd.readouterr().err == ""
 
 
-@needs_unix("way to delete an open file")
 def test_without_a_thread_only_close_reaches_the_logger(
     damaged: Path,
     caplog: pytest.LogCaptureFixture,
@@ -101,12 +97,13 @@ def test_without_a_thread_only_close_reaches_the_logger(
 
     broker_log.end()
     monkeypatch.setattr(threading.Thread, "start", refuse)
-    with EventBroker.open(damaged) as broker:
+    with EventBroker.open(damaged) as broker, EventBroker.at("memory:") as in_memory:
         meet_damage(broker)
         assert capfd.readouterr().err.startswith(f"eventbroker: {DAMAGE}")
-        damaged.unlink()
+        in_memory.create("t", groups=["g"])
+        in_memory.send("t", "unhandled")
     [entry] = caplog.records
-    assert entry.message.startswith(LAST_CALLS)
+    assert entry.message.startswith("records were not handled")
 
 
 def test_a_log_handler_may_close_the_broker(damaged: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,14 +20,18 @@ def assert_fields(struct: Any, expected: dict[str, Any]) -> None:
 @pytest.mark.parametrize(
     ("options", "expected"),
     [
-        ({}, {"sync": 0, "timeout": 30_000}),
+        ({}, {"sync": constants.SYNC_SENDS, "timeout": 30_000}),
         ({"sync": True, "timeout": 2.5}, {"sync": 1, "timeout": 2500}),
         ({"sync": "sends"}, {"sync": constants.SYNC_SENDS}),
+        ({"sync": False}, {"sync": constants.OFF}),
     ],
 )
 def test_open(options: dict[str, Any], expected: dict[str, Any], tmp_path: Path) -> None:
     with intercept("event_open") as call:
         EventBroker.open(tmp_path / "orders.db", **options)
+    assert_fields(call[3], expected)
+    with intercept("event_open") as call:
+        asyncio.run(EventBroker.aopen(tmp_path / "orders.db", **options))
     assert_fields(call[3], expected)
 
 
@@ -51,8 +55,10 @@ CONNECT = [
 
 
 AT = [
-    ({}, {"capacity_per_partition": 0, "binary": 0, "sync": 0, "timeout": 30_000, "lease": 10_000}),
-    ({"binary": False, "sync": "sends"}, {"binary": constants.OFF, "sync": constants.SYNC_SENDS}),
+    ({}, {"capacity_per_partition": 0, "binary": 0, "timeout": 30_000, "lease": 10_000}),
+    ({}, {"sync": constants.SYNC_SENDS}),
+    ({"binary": False, "sync": False}, {"binary": constants.OFF, "sync": constants.OFF}),
+    ({"sync": True}, {"sync": 1}),
     *CONNECT[2:],
 ]
 
@@ -95,7 +101,9 @@ def test_connect(
 
 
 PUBSUB = [
-    ({}, {"handler_timeout": 0, "block_timeout": 1000, "path": None, "sync": 0}),
+    ({}, {"handler_timeout": 0, "block_timeout": 1000, "path": None}),
+    ({"path": Path("state")}, {"sync": constants.SYNC_SENDS}),
+    ({"path": Path("state"), "sync": False}, {"sync": constants.OFF}),
     ({"handler_timeout": 2.5}, {"handler_timeout": 2500}),
     ({"block_timeout": 3.5}, {"block_timeout": 3500}),
     ({"path": Path("state"), "sync": True}, {"path": b"state", "path_len": 5, "sync": 1}),

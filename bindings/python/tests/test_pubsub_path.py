@@ -78,6 +78,9 @@ def test_a_path_that_cannot_be_opened(path: Path) -> None:
             PubSub(path=wrong)
     with pytest.raises(ValueError, match=r"^invalid argument: sync: "):
         PubSub(sync=True)
+    with pytest.raises(ValueError, match=r"^invalid argument: sync: 'yes' is not True, False or "):
+        PubSub(sync="yes")  # type: ignore[call-overload]
+    PubSub(sync=False).close()
 
 
 @needs_unix("limit of a file's size")

@@ -12,7 +12,7 @@ bindings/cpp/include/eventbroker/handle.hpp:
   - {what: open drops max_bytes, at: '«given.max_bytes.value_or(0)»', to: '0', on: cpp-file}
   - {what: open drops create, at: '!«given.create»', to: 'true', on: cpp-file}
   - {what: open drops sync, at: '(«given.sync»,', to: 'false', test: Stub.Open}
-  - {what: open drops sync_sends, at: '«given.sync_sends»', to: 'false', test: Stub.SyncSends}
+  - {what: open drops sync_sends, at: '«given.sync_sends»', to: 'true', test: Stub.SyncOff}
   - {what: open timeout is too short, at: 'sync_sends), «timeout»', to: «» / 1000, test: Stub.Open}
   - {what: open drops its log, after: '!given.create', at: '«log.entry()»', to: nullptr, test: Stub.Open}
   - {what: open takes a timeout of 0 for the default, at: '«timeout == 0» || given', to: 'false', test: Stub.ZeroIsNotTheDefault}
@@ -39,7 +39,7 @@ bindings/cpp/include/eventbroker/handle.hpp:
   - {what: at drops binary, at: '«to_switch(wanted.binary)»', to: '0'}
   - {what: at drops max_bytes, at: '«wanted.max_bytes.value_or(0)»', to: '0'}
   - {what: at drops sync, at: '(«wanted.sync»,', to: 'false', test: Stub.At}
-  - {what: at drops sync_sends, at: '«wanted.sync_sends»', to: 'false', test: Stub.SyncSends}
+  - {what: at drops sync_sends, at: '«wanted.sync_sends»', to: 'true', test: Stub.SyncOff}
   - {what: at takes timeout for lease, at: '«wanted.lease»', to: wanted.timeout, test: Stub.At}
   - {what: at takes 0 for the default, at: '«option == Value{}»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: publish_many lacks max_payload of at, after: eb_event_at(, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
@@ -50,8 +50,8 @@ bindings/cpp/include/eventbroker/options.hpp:
   - {what: open does not create by default, at: 'create = «true»', to: 'false', on: cpp-file}
   - {what: at syncs by default, after: struct AtOptions, at: 'sync = «false»', to: 'true', test: Stub.At}
   - {what: open syncs by default, after: struct FileOptions, at: 'sync = «false»', to: 'true', test: Stub.Open}
-  - {what: at has sync_sends by default, after: struct AtOptions, at: 'sync_sends = «false»', to: 'true', test: Stub.At}
-  - {what: open has sync_sends by default, after: struct FileOptions, at: 'sync_sends = «false»', to: 'true', test: Stub.Open}
+  - {what: at lacks sync_sends by default, after: struct AtOptions, at: 'sync_sends = «true»', to: 'false', test: Stub.At}
+  - {what: open lacks sync_sends by default, after: struct FileOptions, at: 'sync_sends = «true»', to: 'false', test: Stub.Open}
   - {what: default timeout of open is too short, after: struct FileOptions, at: 'seconds(«30»)', to: '3', test: Stub.Open}
   - {what: default timeout of connect is too short, after: 'struct ConnectOptions', at: 'seconds(«30»)', to: '3', test: Stub.Connect}
   - {what: default lease is too short, at: 'seconds(«10»)', to: '2', test: Stub.Connect}
@@ -102,6 +102,8 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
   - {what: connect sets max_bytes, at: 'capacity_per_partition, options, «0»)', to: '1', test: Stub.Connect}
   - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
+  - {what: close drops the error of the file, at: '= «owned_handle()»', to: '0', test: File.CloseThrowsIfTheFileIsGone}
+  - {what: a destructor drops the error of the file, at: 'print_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: File.ADestructorPrintsThatTheFileIsGone}
   - {what: create_with drops partition_count, at: '«count», names.data()', to: '0'}
   - {what: create_with takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key', test: Stub.AnEventBrokerOrdersGroupsByPartition}
@@ -132,6 +134,7 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: Topic lacks max_payload, at: 'std::move(copy), «payload_limit()»', to: EB_EVENT_DEFAULT_PAYLOAD, test: Stub.PayloadLimit}
 
 bindings/cpp/include/eventbroker/argument.hpp:
+  - {what: sync_sends of false becomes the default, at: ': «EB_OFF»', to: '0', test: Stub.SyncOff}
   - {what: a timeout of stop or send_many is too short, at: '«check_time("timeout", *timeout).count()»', to: «» / 1000}
   - {what: no limit for stop or drain becomes 0, at: '.count() : «-1»', to: '0'}
   - {what: not_before is rounded down, at: 'is_cut_ ? «1»', to: '0', test: Stub.StartSendDelays}
@@ -359,7 +362,9 @@ bindings/cpp/include/eventbroker/pubsub.hpp:
   - {what: default block_timeout is too long, at: 'seconds(«1»)', to: '10', test: Stub.PubSubOptions}
   - {what: pubsub publish does not wait for block_timeout, at: 'payload.size(), «broker_timeout»', to: '0'}
   - {what: pubsub drops path, at: 'if («options.path»)', to: 'std::nullopt', test: Stub.PubSubOptions}
-  - {what: pubsub drops sync, at: '«options.sync»', to: 'false', test: Stub.PubSubOptions}
+  - {what: pubsub drops sync, at: '(«options.sync»,', to: 'false', test: Stub.PubSubOptions}
+  - {what: pubsub drops sync_sends, at: '«options.sync_sends»', to: 'true', test: Stub.PubSubOptions}
+  - {what: pubsub lacks sync_sends by default, at: 'sync_sends = «true»', to: 'false', test: Stub.PubSubOptions}
   - {what: subscribe allows a filter in a group, at: 'options.filter ? «1»', to: '0'}
   - {what: subscribe drops filter, at: '«std::move(options.filter)»', to: Filter()}
   - {what: pubsub wait_idle timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.Timeouts}

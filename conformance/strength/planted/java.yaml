@@ -54,8 +54,8 @@ bindings/java/src/main/java/io/github/eventbroker/FileOptions.java:
   - {what: reopen drops max_bytes, after: 'c.options(', at: '«maxBytes»', to: 0L, on: java-file}
   - {what: reopen drops create, at: '«create» ? 0 : 1', to: 'true', on: java-file}
   - {what: reopen drops sync, at: '«sync» ? 1 :', to: 'false', test: OptionsTest#file}
-  - {what: reopen drops sync_sends, at: '«syncSends» ?', to: 'false', test: OptionsTest#syncSends}
-  - {what: reopen has sync_sends by default, at: '«syncSends» ?', to: 'true', test: OptionsTest#fileDefaults}
+  - {what: reopen drops sync_sends, at: '«syncSends» ?', to: 'true', test: OptionsTest#syncOff}
+  - {what: reopen lacks sync_sends by default, at: 'syncSends = «true»', to: 'false', test: OptionsTest#fileDefaults}
   - {what: reopen timeout is too short, after: 'c.options(', at: '«timeout»', to: timeout / 1000, test: OptionsTest#file}
   - {what: reopen does not create by default, at: 'boolean create = «true»', to: 'false', test: OptionsTest#fileDefaults}
   - {what: reopen syncs by default, at: '«sync» ? 1 :', to: 'true', test: OptionsTest#fileDefaults}
@@ -82,7 +82,8 @@ bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
   - {what: at drops binary, at: '«limits.binaryIfSet»', to: '0'}
   - {what: at drops max_bytes, after: 'long writeForAt(', at: '«limits.maxBytes»', to: 0L}
   - {what: at drops sync, at: '«sync» ? 1 :', to: 'false', test: OptionsTest#at}
-  - {what: at syncs by default, at: '«syncSends» ?', to: 'true', test: OptionsTest#atDefaults}
+  - {what: at drops sync_sends, at: '«syncSends» ?', to: 'true', test: OptionsTest#at}
+  - {what: at lacks sync_sends by default, at: 'syncSends = «true»', to: 'false', test: OptionsTest#atDefaults}
   - {what: at takes timeout for lease, after: 'long writeForAt(', at: '«lease»', to: timeout, test: OptionsTest#at}
   - {what: at drops log, after: 'long writeForAt(', at: '«c.log(null)»', to: 0L, test: FileTest#openAndAtWarnOfUndoneCalls}
 
@@ -346,8 +347,10 @@ bindings/java/src/main/java/io/github/eventbroker/PubSubOptions.java:
   - {what: pubsub hides block_timeout from the library, after: 'c.options(', at: '«blockTimeout»', to: 0L, test: OptionsTest#pubSub}
   - {what: pubsub block_timeout is too short by default, at: 'long blockTimeout = «DEFAULT_BLOCK_TIMEOUT»', to: 1L, test: OptionsTest#pubSub}
   - {what: pubsub drops path, at: 'c.copy("path", «path»)', to: 'null', test: OptionsTest#pubSub}
-  - {what: pubsub drops sync, at: '«sync» ? 1 : 0', to: 'false', test: OptionsTest#pubSub}
-  - {what: pubsub syncs by default, at: '«sync» ? 1 : 0', to: 'true', test: OptionsTest#pubSubDefaults}
+  - {what: pubsub drops sync, at: '«sync» ? 1 :', to: 'false', test: OptionsTest#pubSub}
+  - {what: pubsub syncs by default, at: '«sync» ? 1 :', to: 'true', test: OptionsTest#pubSubDefaults}
+  - {what: pubsub drops sync_sends, at: '«syncSends» ?', to: 'true', test: OptionsTest#syncOff}
+  - {what: pubsub lacks sync_sends by default, at: 'syncSends = «true»', to: 'false', test: OptionsTest#pubSubDefaults}
 bindings/java/src/main/java/io/github/eventbroker/SubscribeOptions.java:
   - {what: subscribe hides filter from the library, at: '«filter == null»', to: 'true'}
 bindings/java/src/main/java/io/github/eventbroker/PubSub.java:

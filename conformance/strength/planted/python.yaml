@@ -6,7 +6,7 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: at drops max_payload, after: 'stored = (', at: '«max_payload»', to: None}
   - {what: at drops binary, after: 'stored = (', at: '«binary»', to: None}
   - {what: at drops max_bytes, after: 'stored = (', at: '«max_bytes»', to: None}
-  - {what: at has sync by default, at: 'None, sync: Sync = «False»', to: 'True', test: tests/test_options.py::test_at}
+  - {what: at lacks sync by default, at: 'None, sync: Sync = «"sends"»', to: 'False', test: tests/test_options.py::test_at}
   - {what: at has a short timeout by default, at: 'Duration = «30», lease', to: '3', test: tests/test_options.py::test_at}
   - {what: at has a short lease by default, at: 'lease: Duration = «10»', to: '3', test: tests/test_options.py::test_at}
   - {what: at has no executor thread for a cluster, at: '«b"://" in data»', to: 'False', test: tests/test_at.py::test_only_a_cluster_needs_an_executor_for_ctrl_c}
@@ -20,7 +20,7 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: reopen drops create, at: '*kept, «create»', to: 'True', on: python-file}
   - {what: reopen creates no file by default, at: 'create: bool = «True»', to: 'False', on: python-file}
   - {what: reopen drops sync, at: '*kept, create, «sync»', to: 'False', test: tests/test_options.py::test_open}
-  - {what: reopen has sync by default, at: 'True, sync: Sync = «False»', to: 'True', test: tests/test_options.py::test_open}
+  - {what: reopen lacks sync by default, at: 'True, sync: Sync = «"sends"»', to: 'False', test: tests/test_options.py::test_open}
   - {what: reopen has a short timeout by default, at: 'timeout: Duration = «30», ) ->', to: '3', test: tests/test_options.py::test_open}
   - {what: async reopen drops capacity_per_partition, at: 'cls.open, path, «capacity_per_partition»', to: None, on: python-async-file}
   - {what: async reopen drops binary, at: 'binary=«binary», **options)', to: None, on: python-async-file}
@@ -328,7 +328,8 @@ bindings/python/src/eventbroker/_values/start.py:
   - {what: a start is not rounded down, at: '«(milliseconds / 1000 > seconds)»', to: '-(milliseconds / 1000 < seconds)', test: tests/test_history.py::test_a_start_includes_the_record_of_its_time}
 
 bindings/python/src/eventbroker/_values/file.py:
-  - {what: reopen takes false for a missing option, at: 'or «OFF»', to: '0', on: python-file}
+  - {what: reopen takes false for a missing option, at: 'value) or «OFF»', to: '0', on: python-file}
+  - {what: sync=False becomes the default, at: 'return value or «OFF»', to: '0', test: tests/test_options.py::test_at}
   - {what: reopen timeout is too short, at: '«to_milliseconds("timeout", timeout)»', to: «» // 1000, test: tests/test_options.py::test_open}
 
 bindings/python/src/eventbroker/_values/json_payload.py:
@@ -356,6 +357,7 @@ bindings/python/src/eventbroker/_calls/short_call.py:
   - {what: poll returns the group as topic, at: 'first[«1»].decode()', to: '3'}
 
 bindings/python/src/eventbroker/_calls/broker.py:
+  - {what: close drops the error of the file, at: '«error_of(status)»', to: None, test: tests/test_lost_file.py::test_only_the_first_close_raises}
   - {what: reopen forgets that the file is binary, at: '«limits.binary == 1»', to: options.binary == 1, on: python-file}
   - {what: publish_many in a file forgets max_payload, at: '= «limits.max_payload» or', to: '0', on: python-file}
   - {what: publish_many forgets max_payload, at: '= «options.max_payload» or', to: '0'}
@@ -527,7 +529,8 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: pubsub has a short block_timeout by default, after: 'binary: Literal[True],', at: 'block_timeout: Duration = «1.0»', to: '0.1',
      test: tests/test_options.py::test_pubsub}
   - {what: pubsub drops path, at: 'None if «path is None»', to: 'True', test: tests/test_options.py::test_pubsub}
-  - {what: pubsub drops sync, at: '«check_bool("sync", sync)»', to: '0', test: tests/test_options.py::test_pubsub}
+  - {what: pubsub drops sync, at: '«encode_sync(sync)»', to: '0', test: tests/test_options.py::test_pubsub}
+  - {what: pubsub lacks sync by default, at: 'sync: Sync = «"sends"», binary: bool', to: 'False', test: tests/test_options.py::test_pubsub}
   - {what: subscribe drops filter, at: 'None if «filter is None»', to: 'True'}
   - {what: subscribe hides filter from the library, at: 'filtered=«filter is not None»', to: 'False'}
   - {what: subscribe has policy block by default, after: 'def subscribe( self,', at: 'Policy = «"drop"»', to: '"block"'}

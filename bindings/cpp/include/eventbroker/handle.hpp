@@ -53,6 +53,9 @@ class Handle {
     Handle(std::uint64_t handle, bool owned) noexcept : handle_(handle), owned_(owned) {}
     ~Handle() { close(); }
 
+    /// Returns the handle, or 0 if it is borrowed.
+    [[nodiscard]] std::uint64_t owned_handle() const noexcept { return owned_ ? handle() : 0; }
+
   private:
     std::atomic<std::uint64_t> handle_;
     bool owned_;

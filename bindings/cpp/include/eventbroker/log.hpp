@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <exception>
 #include <iostream>
 #include <string_view>
 
@@ -42,6 +43,20 @@ class Log {
   private:
     eb_log entry_;
 };
+
+/// Prints an error that a destructor cannot throw.
+inline void print_error(const std::exception_ptr &error) noexcept {
+    try {
+        std::rethrow_exception(error);
+    } catch (const std::exception &thrown) {
+        Log log;
+        eb_log &entry = *log.entry();
+        entry.level = EB_LOG_ERROR;
+        const std::size_t size = std::string_view(thrown.what()).copy(entry.text, EB_LOG_SIZE - 1);
+        entry.text[size] = '\0';
+        entry.len = static_cast<std::int64_t>(size);
+    }
+}
 
 /// Prints the entries of eb_next_log until none comes within the timeout.
 inline void print_entries(std::uint64_t source, std::int64_t timeout) noexcept {

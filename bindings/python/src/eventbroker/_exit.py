@@ -12,7 +12,7 @@ from ._calls.broker import open_brokers
 from ._calls.worker import exiting, threads
 from ._native import abi
 from ._native.ffi import when_loaded
-from ._native.owner import Owner
+from ._native.owner import log_close_error
 from ._pubsub import pubsub_thread
 
 _GRACE = 1.0  # s: how long the exit waits for handlers
@@ -46,7 +46,7 @@ def _close_all() -> None:
     poller.end_threads(left())
     for reference in open_brokers.valuerefs():  # last, because running handlers can use them
         if owner := reference():
-            Owner.close(owner)
+            log_close_error(owner._close_handle())
     broker_log.end()
 
 

@@ -194,11 +194,16 @@ class Broker(dramatiq.Broker):
             self.flush(queue_name)
 
     def close(self) -> None:
-        """Close the connection until the next use. Unfinished messages go back to their queues."""
+        """Close the connection until the next use. Unfinished messages go back to their queues.
+
+        Raises like EventBroker.close.
+        """
         with self._opening:
             if self._client is not None:
-                self._client.close()
-                self._client = None
+                try:
+                    self._client.close()
+                finally:
+                    self._client = None
 
     def _open(self) -> EventBroker[bytes]:
         self._created.clear()
@@ -229,7 +234,8 @@ class Broker(dramatiq.Broker):
                 raise
             dramatiq.get_logger(__name__).warning("connecting again after this error: %s", error)
         with self._opening:
-            client.close()
+            with suppress(*_ENDED):  # the warning has named this error
+                client.close()
             if self._client is client:  # another thread may have replaced it
                 self._client = None
         return work(self.client)

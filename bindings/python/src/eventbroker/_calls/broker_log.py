@@ -14,7 +14,7 @@ from ctypes import PYFUNCTYPE, byref, c_void_p, pythonapi
 from functools import partial
 from operator import methodcaller
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from eventbroker._native import abi, log
 from eventbroker._native.constants import FILE, PROCESS_LOG
@@ -26,6 +26,8 @@ from .thread import Thread
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+_T = TypeVar("_T")
 
 _THREAD_TIMEOUT = 5.0  # s: how long a call waits for the thread, which may need the caller's lock
 
@@ -83,16 +85,16 @@ def _find_thread(source: int) -> Thread | None:
 
 
 def close(
-    function: Callable[[int], int], broker: int, warn: Callable[[int, bytes], object] = log.write
-) -> int:
+    function: Callable[[int], _T], broker: int, warn: Callable[[int, bytes], object] = log.write
+) -> _T:
     """Return function(broker), which closes the broker, after its last entries are logged."""
     if _find_thread(broker) is None:
         flush()  # first, because these entries are older
         _forward(broker, warn)  # from this call on, the library keeps the entries
-    status = function(broker)
+    result = function(broker)
     _join(broker)
     _forward(broker, warn)
-    return status
+    return result
 
 
 def flush() -> None:

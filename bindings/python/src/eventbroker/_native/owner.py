@@ -6,7 +6,8 @@ import weakref
 from ctypes import byref, c_uint64
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from .constants import CONNECTED
+from . import log
+from .constants import CONNECTED, LOG_ERROR
 from .ffi import check
 
 if TYPE_CHECKING:
@@ -22,22 +23,23 @@ class Owner:
     # Defaults for an object whose __init__ failed.
     _handle = 0
     _binary = False  # whether the payloads are bytes
-    _finalizer: weakref.finalize[[int], Any] | None = None
+    _finalizer: weakref.finalize[..., Any] | None = None
 
     _check = staticmethod(check)  # for the accelerator
 
     def _own_new(
-        self, close: Callable[[int], int], new: Callable[..., int], *arguments: Any
+        self, close: Callable[[int], object], new: Callable[..., int], *arguments: Any
     ) -> int:
         """Own the handle that new(*arguments, address) writes to the address; return the result.
 
-        close(handle) frees it, at the latest when self is collected.
+        close(handle) frees it, at the latest when self is collected. If that fails, close returns
+        the exception, which a finalizer can only log.
         """
         handle = c_uint64()
         try:
             result = check(new(*arguments, byref(handle)))
             self._handle = handle.value
-            self._finalizer = weakref.finalize(self, close, handle.value)
+            self._finalizer = weakref.finalize(self, _finalize, close, handle.value)
             self._finalizer.atexit = False  # _exit closes the brokers at exit
         except BaseException:  # Ctrl-C may come as soon as new has returned
             close(handle.value)
@@ -49,11 +51,17 @@ class Owner:
 
         Calls in progress on other threads finish. In a forked child it does nothing.
         """
+        self._close_handle()
+
+    def _close_handle(self) -> object:
+        """Close the handle, and return the exception if that has failed."""
+        result = None
         if self._finalizer is not None and (alive := self._finalizer.peek()):
-            _, close, arguments, _ = alive
-            close(*arguments)
+            _, _, (close, handle), _ = alive
+            result = close(handle)
             self._finalizer.detach()  # not earlier: Ctrl-C may have interrupted close
         self._handle = 0  # not earlier: a closed object must not have an open broker
+        return result
 
     def _may_wait(self) -> bool:
         """Return whether every call may wait, so that an event loop needs an executor thread."""
@@ -72,3 +80,13 @@ class Owner:
 
     def __reduce__(self) -> NoReturn:
         raise TypeError(f"{type(self).__name__} cannot be copied or pickled")
+
+
+def _finalize(close: Callable[[int], object], handle: int) -> None:
+    log_close_error(close(handle))
+
+
+def log_close_error(result: object) -> None:
+    """Log the result of closing if it is an exception, because no caller is left to get it."""
+    if isinstance(result, Exception):
+        log.write(LOG_ERROR, str(result).encode(errors="replace"))

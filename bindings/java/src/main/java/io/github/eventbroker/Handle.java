@@ -19,7 +19,11 @@ final class Handle {
         this.close = close;
         Log.countHandles(1); // also loads Log and Wait, while the heap has room
         cleanable = CLEANER.register(this, () -> {
-            Call.run(number, close);
+            try {
+                Call.run(number, close);
+            } catch (StorageException e) { // the garbage collector has no caller to throw it to
+                Log.error(e.getMessage());
+            }
             Log.countHandles(-1);
         });
     }
@@ -86,7 +90,12 @@ final class Handle {
 
     void close() {
         closed = true;
-        Call.run(number, close); // the cleaner tries only once, even if the stack overflows
+        try {
+            Call.run(number, close); // the cleaner tries only once, even if the stack overflows
+        } catch (StorageException e) { // the handle is closed nevertheless
+            cleanable.clean();
+            throw e;
+        }
         cleanable.clean();
     }
 }

@@ -46,6 +46,11 @@ final class Log {
         }
     }
 
+    /** Logs the message of an error of the library. */
+    static void error(String message) {
+        write(Level.ERROR, message, null);
+    }
+
     /** Logs the eb_log at the address. */
     static void entry(long address, Throwable cause) {
         try {

@@ -57,23 +57,18 @@ class BrokerLogTest {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be deleted")
     void closeReturnsAfterItsEntryAndTheThread(@TempDir Path folder) throws Exception {
-        Path path = folder.resolve("deleted-while-open");
         Set<Thread> before = logThreads();
         try (var warnings = new Warnings()) {
-            var broker = EventBroker.open(path);
+            var broker = meetDamage(folder.resolve("closed-at-once"));
             Set<Thread> started = logThreads();
             started.removeAll(before);
             ThreadGroup group = started.iterator().next().getThreadGroup();
             assertFalse(Thread.currentThread().getThreadGroup().parentOf(group), "Thread.activeCount would count it");
-            broker.create("t", 1);
-            Files.delete(path);
             Thread.currentThread().interrupt();
             broker.close();
             assertTrue(Thread.interrupted());
-            assertEquals(1, warnings.with("deleted-while-open").size());
-            assertEquals(Level.WARNING, warnings.await("deleted-while-open").getLevel());
+            assertEquals(1, warnings.with("closed-at-once").size());
             assertFalse(started.iterator().next().isAlive());
         }
     }

@@ -9,10 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.eventbroker.EventBroker.Message;
+import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.logging.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -124,6 +127,59 @@ class FileTest {
             Files.delete(path);
             assertEquals(List.of(), waiting.result().records());
             assertThrows(StorageException.class, broker::topics);
+            assertThrows(StorageException.class, broker::close);
+        }
+    }
+
+    private EventBroker openAndSend() {
+        var broker = EventBroker.at(path);
+        broker.create("t", List.of("g"));
+        broker.send("t", "a");
+        return broker;
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be deleted")
+    void aSendFailsAtOnceIfTheFileIsDeleted() throws Exception {
+        var broker = openAndSend();
+        Files.delete(path);
+        assertThrows(StorageException.class, () -> broker.send("t", "b"));
+        assertThrows(StorageException.class, broker::close);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be replaced")
+    void aSendFailsAtOnceIfTheFileIsReplaced() throws Exception {
+        var broker = openAndSend();
+        Files.move(Files.copy(path, copy), path, StandardCopyOption.ATOMIC_MOVE);
+        assertThrows(StorageException.class, () -> broker.send("t", "b"));
+        assertThrows(StorageException.class, broker::close);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be deleted")
+    void onlyTheFirstCloseThrowsIfTheFileIsGone() throws Exception {
+        var broker = openAndSend();
+        Files.delete(path);
+        String message = assertThrows(StorageException.class, broker::close).getMessage();
+        assertTrue(message.endsWith("the file may lack the last calls"), message);
+        assertThrows(IllegalStateException.class, broker::topics);
+        broker.close();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be deleted")
+    void theGarbageCollectorLogsThatTheFileIsGone() throws Exception {
+        try (var warnings = new Warnings()) {
+            var broker = openAndSend();
+            Files.delete(path);
+            Reference.reachabilityFence(broker);
+            broker = null;
+            Threads.eventually(() -> {
+                System.gc();
+                return !warnings.with("may lack the last calls").isEmpty();
+            });
+            assertEquals(Level.SEVERE, warnings.await("may lack the last calls").getLevel());
         }
     }
 

@@ -38,7 +38,7 @@ class OptionsTest {
     @Test
     void at() {
         var options = new ConnectOptions()
-                .syncSends(true)
+                .syncSends(false)
                 .timeout(Duration.ofSeconds(3))
                 .lease(Duration.ofSeconds(4))
                 .credentials(Path.of("/user.creds"))
@@ -49,7 +49,7 @@ class OptionsTest {
                     0,
                     c -> new Struct(options.sync(sync).writeForAt(c))
                             .skip(4)
-                            .has("sync", sync ? 1 : Abi.SYNC_SENDS)
+                            .has("sync", sync ? 1 : Abi.OFF)
                             .has("timeout", 3000)
                             .has("lease", 4000)
                             .has("credentials", Path.of("/user.creds"))
@@ -65,7 +65,7 @@ class OptionsTest {
                 0,
                 c -> new Struct(new ConnectOptions().writeForAt(c))
                         .skip(4)
-                        .has("sync", 0)
+                        .has("sync", Abi.SYNC_SENDS)
                         .has("timeout", 0)
                         .has("lease", 0));
     }
@@ -89,15 +89,17 @@ class OptionsTest {
                             .has("kafka_limits", Abi.OFF)
                             .has("max_bytes", 1L << 40)
                             .has("no_create", 0)
-                            .has("sync", sync ? 1 : 0)
+                            .has("sync", sync ? 1 : Abi.SYNC_SENDS)
                             .has("timeout", 3000));
         }
     }
 
     @Test
-    void syncSends() {
-        var options = new FileOptions().syncSends(true);
-        Call.run(0, c -> new Struct(options.write(c)).skip(6).has("sync", Abi.SYNC_SENDS));
+    void syncOff() {
+        var pubSub = new PubSubOptions().syncSends(false);
+        Call.run(0, c -> new Struct(pubSub.write(c)).skip(8).has("sync", Abi.OFF));
+        var options = new FileOptions().syncSends(false);
+        Call.run(0, c -> new Struct(options.write(c)).skip(6).has("sync", Abi.OFF));
         Call.run(0, c -> new Struct(options.sync(true).write(c)).skip(6).has("sync", 1));
     }
 
@@ -118,7 +120,7 @@ class OptionsTest {
                         .has("kafka_limits", 0)
                         .has("max_bytes", 0)
                         .has("no_create", 0)
-                        .has("sync", 0)
+                        .has("sync", Abi.SYNC_SENDS)
                         .has("timeout", 0));
     }
 
@@ -186,7 +188,7 @@ class OptionsTest {
                             .has("block_timeout", 1000) // the default
                             .has("max_payload", 5000)
                             .has("path", Path.of("/journal"))
-                            .has("sync", sync ? 1 : 0));
+                            .has("sync", sync ? 1 : Abi.SYNC_SENDS));
         }
     }
 
@@ -202,7 +204,7 @@ class OptionsTest {
                         .has("block_timeout", 1000)
                         .has("max_payload", 0)
                         .has("path", "")
-                        .has("sync", 0)
+                        .has("sync", Abi.SYNC_SENDS)
                         .has("binary", 0)
                         .has("kafka_limits", 0));
     }
