@@ -273,8 +273,8 @@ var optionOf = map[string]string{
 	// Only of reopen.
 	"capacity_per_partition": "The number of records that a partition can hold.",
 	"create":                 "Whether a missing file is created.",
-	"sync":                   "Whether calls wait for the disk.",
-	"sync_sends":             "Whether calls wait for the disk, except those that only take or settle records.",
+	"sync":                   "Whether all calls wait for the disk, also those that take or settle records.",
+	"sync_sends":             "Whether sends and operators' changes wait for the disk. The default is true.",
 }
 
 func structure(t *surface.Struct, side side) object {

@@ -135,6 +135,36 @@ cases:
       - {call: [join, t, g, m], returns: [0]}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
 
+  - id: file-keeps-calls-with-the-sync-off
+    spec: [FI-02, FI-03]
+    why: a send and a settlement that do not wait for the disk are in the file after close
+    new: [3]
+    steps:
+      - {call: [reopen, first, {sync_sends: false}], returns: null}
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [ack, t, g, m, 0, 0], returns: true}
+      - {call: [reopen, first], returns: null}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
+
+  - id: file-takes-each-combination-of-sync-options
+    spec: [FI-03]
+    why: sync applies whatever sync_sends is, and each connection chooses for itself, because the file keeps neither
+    new: [10]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [reopen, first, {sync: true, sync_sends: false}], returns: null}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [reopen, first, {sync: false, sync_sends: false}], returns: null}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [reopen, first, {sync: false, sync_sends: true}], returns: null}
+      - {call: [publish, t, 0, c], returns: 2}
+      - {call: [reopen, first, {sync: false}], returns: null}
+      - {call: [publish, t, 0, d], returns: 3}
+
   - id: file-keeps-dead-letters-and-attempts
     spec: [FI-02, EX-21]
     why: a dead letter keeps its cause and its number, and a failed attempt still counts

@@ -15,8 +15,7 @@ using namespace std::chrono_literals;
 
 /// Opens the broker, and creates the topics and groups that are missing.
 inline std::shared_ptr<Broker> connect(const std::string &address) {
-    // With sync_sends, a sent record survives even a loss of power.
-    auto b = std::make_shared<Broker>(Broker::at(address, {.sync_sends = true}));
+    auto b = std::make_shared<Broker>(Broker::at(address));
     b->create("orders", {"billing"});
     b->create("reminders", {"mail"});
     return b;

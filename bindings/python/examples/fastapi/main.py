@@ -28,7 +28,7 @@ async def pay(record: HeldRecord) -> None:
 
 @asynccontextmanager
 async def lifespan(app: FastAPI) -> AsyncIterator[None]:
-    broker = await EventBroker.aat(os.environ.get("BROKER", "orders.db"), sync="sends")
+    broker = await EventBroker.aat(os.environ.get("BROKER", "orders.db"))
     async with broker, httpx.AsyncClient(base_url=os.environ["PAYMENTS"], timeout=20) as payments:
         app.state.broker = broker
         app.state.payments = payments

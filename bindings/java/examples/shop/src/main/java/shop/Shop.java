@@ -1,7 +1,6 @@
 package shop;
 
 import com.google.gson.Gson;
-import io.github.eventbroker.ConnectOptions;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.Receipt;
 import io.github.eventbroker.SendOptions;
@@ -20,8 +19,7 @@ public final class Shop {
 
     /** Opens the broker, and creates the topics and groups that are missing. */
     static EventBroker connect(String address) {
-        // With syncSends, a sent record survives even a loss of power.
-        var broker = EventBroker.at(address, new ConnectOptions().syncSends(true));
+        var broker = EventBroker.at(address);
         try {
             broker.create("orders", List.of("billing"));
             broker.create("reminders", List.of("mail"));
