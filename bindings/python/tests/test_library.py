@@ -265,7 +265,7 @@ def test_wrong_files(run_python: RunPython, tmp_path: Path) -> None:
 @needs_linux("ELF")
 def test_wrong_files_on_linux(run_python: RunPython, tmp_path: Path) -> None:
     older = compiled(tmp_path, "long long eb_abi_version(void) { return 9; }")
-    assert "version 0.9, and 1.6 or a later 1.x is needed" in import_error(run_python, older)
+    assert "version 0.9, and 1.7 or a later 1.x is needed" in import_error(run_python, older)
     good = LIBRARY.read_bytes()
     file = tmp_path / "wrong.so"
     for message, content in {

@@ -47,7 +47,7 @@ def test_a_send_fails_at_once(path: Path, is_replaced: bool, is_async: bool) -> 
     broker.create("t", groups=["g"])
     broker.send("t", "a")
     replace_by_copy(path) if is_replaced else path.unlink()
-    with pytest.raises(StorageError, match="deleted"):
+    with pytest.raises(StorageError, match="replaced" if is_replaced else "deleted"):
         asyncio.run(broker.asend("t", "b")) if is_async else broker.send("t", "b")
     with pytest.raises(StorageError):
         broker.close()
