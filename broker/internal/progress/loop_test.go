@@ -70,7 +70,9 @@ func startLoop(t *testing.T, h home, attempts chan<- int) (b *event.Broker, stop
 	}()
 	t.Cleanup(func() {
 		<-ended
-		assert.NoError(t, b.Close())
+		if err := b.Close(); err != nil { // a file reports the simulated kill
+			assert.ErrorContains(t, err, "the process was killed")
+		}
 	})
 	return b, stop
 }

@@ -54,7 +54,7 @@ func (s *simulation) supervise(stages ...stage) {
 		s.goroutines.Go(func() {
 			p.killing.Wait() // otherwise the broker could see a close, which counts no crash
 			if s.canCrash || s.ctx.Err() != nil {
-				_ = b.Close() // always nil
+				_ = b.Close() // a file reports a simulated kill
 			}
 			p.stop()
 			close(p.closed)
