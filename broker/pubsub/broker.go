@@ -30,7 +30,7 @@
 // [broker.ErrClosed]. If an argument is wrong, it is a [*broker.ArgumentError],
 // which names the argument and matches [broker.ErrInvalidArgument] in
 // [errors.Is]. If the journal cannot save a change, it is the journal's error,
-// for example [broker.ErrDiskFull].
+// for example [broker.ErrDiskFull]. Only after a failed sync may the file have the change.
 //
 // The names of topics, subscriptions and groups have 1 to 64 characters: letters
 // A-Z and a-z, digits, _ and -. Options.KafkaLimits allows more.
@@ -230,8 +230,8 @@ func (b *Broker) Unsubscribe(topic, name string) (bool, error) {
 // Publish appends the payload to the topic's log and returns its offset, from 0,
 // or [Absent] if the topic does not exist. It does not call handlers.
 //
-// Publish waits only if the topic is full ([Retain]) and a subscription with the
-// policy [Block] has not processed the earliest message. After
+// With a file, Publish waits for the disk. Otherwise it waits only if the topic is full
+// ([Retain]) and a subscription with the policy [Block] has not processed the earliest message. After
 // Options.BlockTimeout it fails with [broker.ErrTimedOut]; inside a handler, it
 // fails at once.
 //
@@ -246,7 +246,7 @@ func (b *Broker) Publish(topic, payload string) (int64, error) {
 	return offset, err
 }
 
-// TryPublish is [Broker.Publish], but never waits: it fails with
+// TryPublish is [Broker.Publish], but never waits for a subscription: it fails with
 // [broker.ErrTimedOut] instead.
 func (b *Broker) TryPublish(topic, payload string) (int64, error) {
 	return b.engine.TryPublish(topic, payload)

@@ -126,7 +126,7 @@ func (c *cursor) unsettled() int {
 		return 0
 	}
 	log := &c.topic.log
-	n := int(log.Next()-max(c.progress.Next, log.Base())) + len(c.deadLetters) - len(c.notRedelivering())
+	n := int(max(log.Next()-max(c.progress.Next, log.Base()), 0)) + len(c.deadLetters) - len(c.notRedelivering())
 	if n == 0 && c.running != nil { // a seek has skipped the message
 		return 1
 	}

@@ -27,6 +27,17 @@ type Journal interface {
 	Close() error
 }
 
+// A SyncDeferrer is a [Journal] that lets the engine wait for the disk outside of its locks, so that publishers share
+// their syncs. The journal of package disk is one. Other journals need not be.
+type SyncDeferrer interface {
+	// DeferSyncs is called once, after Load. From then on, the methods may return before the disk has their change.
+	// position returns a number that rises with each change. commit waits until the disk has the changes up to a
+	// position; if it fails, all later changes must fail, too. It may be called during and after Close.
+	//
+	// The engine commits all changes but the outcomes of handlers, and offers a message only after its commit.
+	DeferSyncs() (position func() int64, commit func(position int64) error)
+}
+
 // A CursorID identifies a cursor: the progress of a subscription or of a group
 // in a topic.
 type CursorID struct {

@@ -32,6 +32,9 @@ func (e *Engine) load() error {
 		}
 		e.add(t)
 	}
+	if deferrer, ok := e.journal.(SyncDeferrer); ok {
+		e.position, e.commit = deferrer.DeferSyncs()
+	}
 	return nil
 }
 
@@ -124,7 +127,9 @@ func (t *topic) state() KeptTopic {
 		k.Payloads = append(k.Payloads, *t.log.At(o))
 	}
 	for id, c := range t.cursors {
-		k.Cursors = append(k.Cursors, KeptCursor{ID: id, Progress: c.progress, Letters: slices.Clone(c.deadLetters)})
+		progress := c.progress
+		progress.Next = min(progress.Next, t.log.Next()) // it may be past pending messages
+		k.Cursors = append(k.Cursors, KeptCursor{ID: id, Progress: progress, Letters: slices.Clone(c.deadLetters)})
 	}
 	return k
 }

@@ -50,15 +50,16 @@ func (t *topic) queueOf(c *cursor) *queue {
 	return t.engine.pool
 }
 
-// wakeAll wakes all idle cursors. None becomes idle again, because each has the
-// new message.
+// wakeAll wakes all idle cursors. A cursor becomes idle again if it begins after a pending message; it then takes a
+// place in the list that the loop has passed.
 func (t *topic) wakeAll() {
-	for _, c := range t.idle {
+	idle := t.idle
+	t.idle = t.idle[:0]
+	for _, c := range idle {
 		c.idleIndex = 0
 		t.wake(c)
 	}
-	clear(t.idle)
-	t.idle = t.idle[:0]
+	clear(idle[len(t.idle):])
 }
 
 // requeue puts a cursor back if offer has returned no delivery for it. If the journal
