@@ -24,7 +24,7 @@ chance_steps() {
     "$1" 10 file "kit" "Event file: loss of power, damage, 500 salvages" with_rounds 20 -run 'Power|^TestDamage$|Failing|AfterRandomDamage' ./broker/file
     "$1" 10 file "kit" "Event file: random calls" in_each_setting random_calls_on_file
     "$1" 20 file "kit java" "Event file: concurrent cases" concurrent_cases_on_file
-    "$1" 10 file "kit" "Pub-sub file: 200 kills, loss of power, migration" pubsub_file
+    "$1" 10 file "kit" "Pub-sub file: 200 kills, 10,000 losses of power, conversion" pubsub_file
 
     "$1" 20 corpus "kit java" "Corpus: concurrent cases" concurrent_cases_in_memory
     "$1" 55 corpus "kit" "Corpus: 20,000 random steps" seeded fuzz --count 20000
@@ -114,10 +114,10 @@ random_calls_on_file() {
 }
 
 pubsub_file() {
-    with_rounds 100 -run Kill -skip Migrate ./broker/pubsub/disk
-    # Makes 17 times 120 files of old and new pages. In memory, because every file is synced.
-    TMPDIR=/dev/shm with_rounds 17 -run 'OldPages|LossOfPower' -skip Migrate ./broker/pubsub/disk
-    with_rounds 10 -run Migrate ./broker/pubsub/disk
+    with_rounds 100 -run Kill -skip Convert ./broker/pubsub/disk
+    # A round has 650 losses: under load, after kills, and in conversions. In memory, because each Open syncs a folder.
+    TMPDIR=/dev/shm with_rounds 16 -run LossOfPower ./broker/pubsub/disk
+    with_rounds 10 -run 'Convert|Damage' -skip LossOfPower ./broker/pubsub/disk
 }
 
 # Fuzzes the functions that decode data from outside, starting from the seeds in the tree.

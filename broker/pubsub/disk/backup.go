@@ -5,9 +5,9 @@ import (
 	"errors"
 	"os"
 
-	"go.etcd.io/bbolt"
-
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
@@ -32,6 +32,9 @@ func Backup(b interface {
 	if err != nil {
 		return err
 	}
+	if _, err := stateOf(topics); err != nil {
+		return &broker.ArgumentError{Argument: "broker", Reason: err.Error()}
+	}
 	return untilInPlace(path, func() error { return backup(topics, path) })
 }
 
@@ -41,39 +44,48 @@ func backup(topics []engine.KeptTopic, path string) error {
 		return err
 	}
 	defer l.release()
-	if l.info.Size() > 0 {
-		_, _, err := l.findState()
-		if errors.As(err, new(newerError)) {
-			return readError(path, err)
-		}
-		if err != nil {
-			return osfile.InvalidPath(path, "is not the file of a broker, or it is damaged")
-		}
+	switch err := l.check(); {
+	case errors.As(err, new(newerError)):
+		return readError(path, err)
+	case errors.Is(err, errEventFile):
+		return osfile.InvalidPath(path, "is the file of an event broker, not of pub-sub")
+	case err != nil:
+		return osfile.InvalidPath(path, "is not the file of a broker, or it is damaged")
 	}
-	return l.replace(topics, l.moveIn)
-}
-
-// replace replaces the locked file with a journal that has these topics. It writes the journal under another name, and
-// calls install with that name when it is complete. So there is never an incomplete file at the path.
-func (l *lock) replace(topics []engine.KeptTopic, install func(name string) error) error {
-	if err := l.writeAndInstall(topics, install); err != nil {
-		if l.created && l.info.Size() == 0 {
-			_ = l.remove()
-		}
+	if err := l.replace(topics); err != nil {
+		l.removeIfNew()
 		return openError(l.path, err)
 	}
 	return osfile.SyncFolder(l.absolute)
 }
 
-func (l *lock) writeAndInstall(topics []engine.KeptTopic, install func(name string) error) error {
+// check fails unless the locked file is empty or an intact journal.
+func (l *lock) check() error {
+	area, err := readHeaderArea(l.device)
+	if err != nil || isBlank(area) {
+		return err
+	}
+	if isOldFormat(area) {
+		_, _, err := findState(l.device, area, l.info.Size(), l.sizeOnDisk())
+		return err
+	}
+	h, err := decodeHeader(area)
+	if err == nil {
+		_, _, _, err = replay(l.device, l.info.Size(), h)
+	}
+	return err
+}
+
+// replace replaces the locked file with a journal that has these topics. It writes the journal under another name, so
+// that there is never an incomplete file at the path.
+func (l *lock) replace(topics []engine.KeptTopic) error {
 	file, err := osfile.CreateTemp(l.absolute)
 	if err != nil {
 		return err
 	}
 	l.copyPermissions(file)
-	err = recoverPanic(func() error { return write(file, topics) })
-	if err == nil {
-		err = install(file.Name())
+	if err = cmp.Or(writeFile(file, topics), file.Close()); err == nil {
+		err = l.moveIn(file.Name())
 	}
 	if err != nil {
 		_ = osfile.Remove(file.Name())
@@ -81,89 +93,17 @@ func (l *lock) writeAndInstall(topics []engine.KeptTopic, install func(name stri
 	return err
 }
 
-// write writes a journal to an empty file and closes it.
-func write(file *os.File, topics []engine.KeptTopic) error {
-	db, err := openBolt(file)
-	if err != nil {
+// writeFile writes a journal to an empty file, and syncs it.
+func writeFile(file *os.File, topics []engine.KeptTopic) (err error) {
+	h := header{First: newJump(wal.HeaderAreaSize)}
+	if h.Length, err = writeSnapshot(file, h.First, topics, nil); err != nil {
 		return err
 	}
-	w := writer{db: db}
-	w.begin()
-	w.format()
-	for i, t := range topics {
-		w.topic(uint64(i+1), t)
+	area := make([]byte, wal.HeaderAreaSize)
+	copy(area, h.encode())
+	copy(area[wal.PageSize:], h.encode())
+	if _, err := file.WriteAt(area, 0); err != nil {
+		return err
 	}
-	w.commit()
-	w.begin() // so that both meta pages have the whole state
-	w.commit()
-	if w.err == nil {
-		w.err = db.Sync()
-	}
-	return cmp.Or(w.err, db.Close())
-}
-
-// A writer writes records to a new file. It commits after about maxChange bytes, because
-// bbolt keeps uncommitted records in memory. After an error it does nothing more.
-type writer struct {
-	db *bbolt.DB
-	change
-	size int // bytes in this change
-	err  error
-}
-
-const maxChange = 4 << 20
-
-func (w *writer) begin() {
-	if w.err == nil {
-		w.tx, w.err = w.db.Begin(true)
-		w.size = 0
-	}
-}
-
-func (w *writer) commit() {
-	if w.err == nil {
-		w.err = w.finish()
-	}
-	if w.err == nil {
-		w.err = w.tx.Commit()
-	}
-	if w.err != nil && w.tx != nil {
-		_ = w.tx.Rollback() // otherwise Close would wait for it
-	}
-}
-
-func (w *writer) put(bucket, key, body []byte) {
-	w.size += len(key) + len(body)
-	if w.size > maxChange {
-		w.commit()
-		w.begin()
-	}
-	if w.err == nil {
-		w.tx.Bucket(bucket).FillPercent = fill
-		w.err = w.change.put(bucket, key, body)
-	}
-}
-
-// format creates the buckets of an empty journal.
-func (w *writer) format() {
-	for _, name := range buckets {
-		if w.err == nil {
-			_, w.err = w.tx.CreateBucket(name)
-		}
-	}
-	w.put(formatBucket, versionKey, versionBody())
-}
-
-func (w *writer) topic(number uint64, t engine.KeptTopic) {
-	w.put(topicBucket, topicKey(number), topicBody(t.Name, t.Options))
-	for i, payload := range t.Payloads {
-		w.put(messageBucket, messageKey(number, t.Earliest+int64(i)), []byte(payload))
-	}
-	for _, c := range t.Cursors {
-		key := cursorKey(number, c.ID)
-		w.put(cursorBucket, key, progressBody(c.Progress))
-		for _, l := range c.Letters {
-			w.put(deadLetterBucket, deadLetterKey(key, l.ID), deadLetterBody(l))
-		}
-	}
+	return osfile.Sync(file)
 }

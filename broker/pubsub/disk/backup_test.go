@@ -40,17 +40,14 @@ func TestBackup(t *testing.T) {
 	}
 }
 
-// The longest payloads fill pages that are as long as a page can be.
+// The longest payloads are longer than what the file reads and writes at once.
 func TestBackup_LongPayloads(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	path := newPath(t)
 	copied := newPath(t)
 	payload := strings.Repeat("x", broker.MaxMaxPayload)
 	b := must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{}), MaxPayload: len(payload)}))
 	must(b.CreateTopic("t"))
-	for many := 1; many < 9; many++ {
+	for many := 1; many < 4; many++ {
 		must(b.Publish("t", payload))
 		require.NoError(t, disk.Backup(b, copied))
 		require.NoError(t, b.Close())

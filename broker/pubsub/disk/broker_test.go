@@ -29,7 +29,8 @@ func init() {
 	roles["publisher"] = func(args []string) {
 		lanes := args[1] == "lanes"
 		sync := args[2] == "true"
-		options := pubsub.Options{MaxAttempts: attempts, Journal: must(disk.Open(args[0], disk.Options{Sync: sync}))}
+		journal := must(disk.OpenSmall(args[0], disk.Options{NoSync: !sync}, nil))
+		options := pubsub.Options{MaxAttempts: attempts, Journal: journal}
 		if lanes {
 			options.Dispatcher = pubsub.Lanes
 		}

@@ -2,45 +2,40 @@ package disk_test
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
-	"log"
 	"math/rand/v2"
 	"os"
 	"reflect"
-	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/pubsub"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
-// A sample is the content of a journal file, with its state after the last call
-// and before it. The latter remains if the last write is incomplete.
+// A sample is the content of a closed file, with the states that a damaged copy may have.
 type sample struct {
 	content      []byte
 	now, earlier []engine.KeptTopic
 }
 
-// newSample returns the file after a script with this number of calls.
+// newSample returns the file after a script with this number of calls. A damaged copy must not lose any of them.
 func newSample(t testing.TB, seed uint64, calls int) sample {
 	path := newPath(t)
-	j := open(t, path, disk.Options{})
+	j := must(new(fakeDisk).openSmall(path, disk.Options{}))
 	s := newScript(seed)
-	var v sample
 	for s.calls < calls {
-		v.earlier = must(s.memory.Load())
 		require.NoError(t, s.step().make(j))
 	}
 	require.NoError(t, j.Close())
-	v.content = must(os.ReadFile(path))
-	v.now = must(s.memory.Load())
-	return v
+	return sample{must(os.ReadFile(path)), must(s.memory.Load()), must(s.memory.Load())}
 }
 
 // checkDamaged opens a damaged copy of the file. Open must refuse the copy and
@@ -50,7 +45,7 @@ func (v sample) checkDamaged(path string, damaged []byte) error {
 	if err := os.WriteFile(path, damaged, 0o600); err != nil {
 		return err
 	}
-	j, err := disk.Open(path, disk.Options{})
+	j, err := new(fakeDisk).openQuiet(path, disk.Options{})
 	if err != nil {
 		return checkRefused(err, path, damaged)
 	}
@@ -76,56 +71,114 @@ func checkRefused(err error, path string, damaged []byte) error {
 
 // checkState opens the file, and fails if its state is none of these.
 func checkState(path string, file []byte, states [][]engine.KeptTopic) error {
-	if err := os.WriteFile(path, file, 0o600); err != nil {
-		return err
-	}
-	j, err := disk.Open(path, disk.Options{})
-	if err != nil {
-		return err
-	}
-	kept, err := j.Load()
+	kept, err := loadFile(path, file)
 	same := func(state []engine.KeptTopic) bool { return reflect.DeepEqual(state, kept) }
 	if err == nil && !slices.ContainsFunc(states, same) {
 		err = errors.New("it has another state:\n" + difference(states[0], kept))
 	}
-	return errors.Join(err, j.Close())
+	return err
 }
 
-// Damage may look like a loss of power, and then costs a call that had returned (PS-15).
-func TestDamage_LastCallIsUndoneWithAWarning(t *testing.T) {
-	var logged bytes.Buffer
-	defer log.SetOutput(log.Writer())
-	log.SetOutput(&logged)
+// The same wrong byte is a torn end before the header names its change, and damage afterwards (PS-15).
+func TestDamage_OrTornEnd(t *testing.T) {
+	logged := quiet(t)
 	path := newPath(t)
-	b := must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{})}))
-	must(b.CreateTopic("orders"))
-	must(b.Publish("orders", "the last message"))
-	require.NoError(t, b.Close())
-	whole := must(os.ReadFile(path))
-	warningsOf := func(content []byte) string {
-		logged.Reset()
-		require.NoError(t, os.WriteFile(path, content, 0o600))
-		j := open(t, path, disk.Options{})
-		require.NoError(t, j.CreateTopic("another", engine.TopicOptions{}))
-		require.NoError(t, j.Close())
-		return logged.String()
+	j := must(new(fakeDisk).openQuiet(path, disk.Options{}))
+	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+	require.NoError(t, j.Append("t", 0, "the first message", 0))
+	last := j.End()
+	require.NoError(t, j.Append("t", 1, "the last message", 0))
+	killed := must(os.ReadFile(path))
+	require.NoError(t, j.Close())
+	closed := must(os.ReadFile(path))
+	damage := func(file []byte) []byte {
+		return bytes.ReplaceAll(file, []byte("last message"), []byte("lost message"))
 	}
 
-	damaged := bytes.ReplaceAll(whole, []byte("last message"), []byte("lost message"))
-	require.Contains(t, warningsOf(damaged), "WARN the last call in the file is incomplete or damaged")
-	require.Empty(t, warningsOf(must(os.ReadFile(path))), "after the next change")
-	for _, root := range []int{32, 4096 + 32} { // a field of each meta page
-		damaged := slices.Clone(whole)
-		damaged[root] ^= 1
-		require.Contains(t, warningsOf(damaged), "WARN a header of the file is damaged")
+	require.Len(t, must(loadFile(path, killed))[0].Payloads, 2)
+	require.Empty(t, logged.String())
+	reopened := must(os.ReadFile(path))
+	require.Equal(t, []string{"the first message"}, must(loadFile(path, damage(killed)))[0].Payloads)
+	require.Len(t, must(loadFile(path, must(os.ReadFile(path))))[0].Payloads, 1)
+	require.Equal(t, 1, strings.Count(logged.String(), "WARN the last changes in the file are incomplete"))
+
+	for _, file := range [][]byte{closed, reopened} {
+		_, err := loadFile(path, damage(file))
+		require.EqualError(t, err, fmt.Sprintf("%v: %s: wrong checksum of the change at byte %d", broker.ErrDamaged, path,
+			last))
+		require.NoError(t, checkRefused(err, path, damage(file)))
+	}
+	_, err := loadFile(path, closed[:last+10])
+	require.ErrorContains(t, err, "it was cut off")
+}
+
+// Each copy of the header is enough, and Open repairs the other.
+func TestDamage_Header(t *testing.T) {
+	quiet(t)
+	path := newPath(t)
+	v := newSample(t, 6, 200)
+	for _, at := range []int{0, 20, 4096, 4096 + 20} {
+		damaged := slices.Clone(v.content)
+		damaged[at] ^= 1
+		same(t, v.now, must(loadFile(path, damaged)))
+		require.Equal(t, v.content, must(os.ReadFile(path)))
+	}
+	v.content[20] ^= 1
+	v.content[4096+20] ^= 1
+	_, err := loadFile(path, v.content)
+	require.ErrorContains(t, err, "both copies of its header")
+}
+
+// Frames with right checksums that no broker can have written are damage, too.
+func TestDamage_WrongFrames(t *testing.T) {
+	const seed = 7
+	topic := []byte{1, 0, 0, 0, 1, 't'}
+	jumpTo := func(offset int64) []byte {
+		return binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint64([]byte{5}, uint64(offset)), seed)
+	}
+	fileOf := func(bodies ...[]byte) []byte {
+		h := struct {
+			Offset int64
+			Seed   uint32
+			Length int64
+		}{wal.HeaderAreaSize, seed, 0}
+		file := resize(wal.EncodeHeader("eventbroker subs", 3, &h), wal.HeaderAreaSize)
+		sum := h.Seed
+		for _, body := range bodies {
+			frame := append(make([]byte, wal.FrameHead), body...)
+			sum = wal.Seal(frame, sum)
+			file = append(file, frame...)
+		}
+		return wal.AppendEndMarker(file, sum)
+	}
+	path := newPath(t)
+	same(t, []engine.KeptTopic{{Name: "t", Payloads: []string{"a"}}},
+		must(loadFile(path, fileOf(topic, []byte{2, 0, 0, 0, 1, 'a'}))))
+	for why, bodies := range map[string][][]byte{
+		"an unknown kind":        {topic, {9, 0}},
+		"a short body":           {topic[:5]},
+		"a long body":            {append(topic, 0)},
+		"a topic twice":          {topic, {1, 1, 0, 0, 1, 't'}},
+		"a wrong name":           {{1, 0, 0, 0, 1, '/'}},
+		"an unknown topic":       {topic, {2, 1, 0, 0, 0}},
+		"a gap between messages": {topic, {2, 0, 0, 0, 0}, {2, 0, 2, 0, 0}},
+		"too many are removed":   {topic, {2, 0, 0, 1, 0}},
+		"a cursor after the end": {topic, {3, 0, 0, 1, 's', 1, 0, 0, 0, 0, 0, 0}},
+		"a dead letter 0":        {topic, {3, 0, 0, 1, 's', 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0}},
+		"a jump into the header": {jumpTo(100)},
+		"a circle":               {jumpTo(wal.HeaderAreaSize)},
+	} {
+		require.NoError(t, os.WriteFile(path, fileOf(bodies...), 0o600))
+		requireRefused(t, path, why)
 	}
 }
 
-// A truncated file is refused, or has lost only its last call (PS-15).
+// A truncated file is refused, or has lost nothing (PS-15).
 func TestDamage_CutOff(t *testing.T) {
+	quiet(t)
 	v := newSample(t, 1, 60)
 	path := newPath(t)
-	lengths := []int{1, 79, 80, 81}
+	lengths := []int{1, 511, 512, 513}
 	for page := 4096; page < len(v.content); page += 4096 {
 		lengths = append(lengths, page-1, page, page+1)
 	}
@@ -137,11 +190,9 @@ func TestDamage_CutOff(t *testing.T) {
 	}
 }
 
-// A file with a flipped bit is refused, or has lost only its last call (PS-15).
+// A file with a flipped bit is refused, or has lost nothing (PS-15).
 func TestDamage_BitFlips(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	quiet(t)
 	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
 	path := newPath(t)
 	flip := func(v sample, at int) {
@@ -157,17 +208,15 @@ func TestDamage_BitFlips(t *testing.T) {
 	}
 	small := newSample(t, 2, 12)
 	for at := range small.content {
-		if at%4096 < 48 { // the headers of the page and of its first records
+		if at%4096 < 48 || (at >= 8192 && at < 8192+200) { // the headers, and the first frames
 			flip(small, at)
 		}
-	}
-	for _, name := range regexp.MustCompile("format|topics|messages|cursors|letters").FindAllIndex(small.content, -1) {
-		flip(small, name[1]-1) // the names of buckets have no checksum
 	}
 }
 
 // The same for words and pages that are overwritten or copied.
 func TestDamage_Overwritten(t *testing.T) {
+	quiet(t)
 	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
 	path := newPath(t)
 	v := newSample(t, 5, 300)
@@ -194,51 +243,6 @@ func TestDamage_Overwritten(t *testing.T) {
 	}
 }
 
-// Without sync, a loss of power leaves some pages as they were before the last calls. Such a
-// file is refused, or has a state that the broker had. If only one page of the last call is
-// missing, only that call is undone (PS-15).
-func TestDamage_OldPages(t *testing.T) {
-	const most = 10 // calls of which pages may be missing
-	path := newPath(t)
-	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
-	for range rounds(t, 4) {
-		seed := rng.Uint64()
-		original := newPath(t)
-		j := open(t, original, disk.Options{})
-		s := newScript(seed)
-		files := [][]byte{must(os.ReadFile(original))}
-		states := [][]engine.KeptTopic{nil}
-		for s.calls < 60 {
-			require.NoError(t, s.step().make(j))
-			files = append(files, must(os.ReadFile(original)))
-			states = append(states, must(s.memory.Load()))
-			files = files[max(0, len(files)-most):]
-
-			before := files[len(files)-2]
-			now := files[len(files)-1]
-			changed := slices.DeleteFunc(pagesOf(before), func(page int) bool {
-				return slices.Equal(pageOf(before, page), pageOf(now, page))
-			})
-			missing := changed[rng.IntN(len(changed))]
-			torn := slices.Clone(now)
-			copy(pageOf(torn, missing), pageOf(before, missing))
-			require.NoError(t, checkState(path, torn, states[len(states)-2:]), "seed %d, call %d, page %d", seed,
-				s.calls, missing)
-
-			recent := files[rng.IntN(len(files)):]
-			for _, page := range pagesOf(now) {
-				if older := recent[rng.IntN(len(recent))]; len(older) == len(now) {
-					copy(pageOf(torn, page), pageOf(older, page))
-				}
-			}
-			if err := checkState(path, torn, states); !errors.Is(err, broker.ErrDamaged) {
-				require.NoError(t, err, "seed %d, call %d", seed, s.calls)
-			}
-		}
-		require.NoError(t, j.Close())
-	}
-}
-
 func pagesOf(file []byte) []int {
 	pages := make([]int, len(file)/4096)
 	for i := range pages {
@@ -249,49 +253,24 @@ func pagesOf(file []byte) []int {
 
 func pageOf(file []byte, page int) []byte { return file[4096*page:][:4096] }
 
-// A file that claims to be huge is refused before it takes as much memory.
-func TestDamage_Sparse(t *testing.T) {
-	path := newPath(t)
-	require.NoError(t, open(t, path, disk.Options{}).Close())
-	allowHoles(t, path)
-	require.NoError(t, os.Truncate(path, 1<<40))
-	_, err := disk.Open(path, disk.Options{})
-	require.ErrorIs(t, err, broker.ErrDamaged)
-}
-
-// If another program damages the open file, calls fail instead of ending the process, and
-// Close releases the lock.
+// If another program damages the header or the end of the open file, calls fail, and Close releases the lock.
 func TestDamage_WhileOpen(t *testing.T) {
-	for name, damage := range map[string]func(page []byte){
-		"garbage":    func(page []byte) { copy(page, slices.Repeat([]byte{0xFF}, len(page))) },
-		"wrong kind": func(page []byte) { page[8] = 0x10 }, // the flag of a list of free pages
-	} {
-		t.Run(name, func(t *testing.T) { damageWhileOpen(t, damage) })
+	quiet(t)
+	for _, isHeader := range []bool{false, true} {
+		path := newPath(t)
+		j := must(new(fakeDisk).openQuiet(path, disk.Options{}))
+		require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+		if isHeader {
+			overwrite(t, path, []byte("garbage"), 0)
+		} else {
+			overwrite(t, path, []byte("garbage"), j.End())
+		}
+		err := j.Append("t", 0, "a", 0)
+		require.ErrorIs(t, err, broker.ErrStorage)
+		require.Equal(t, err, j.CreateTopic("u", engine.TopicOptions{}), "and all later calls")
+		_, loadErr := j.Load()
+		require.Equal(t, err, loadErr)
+		require.Equal(t, err, j.Close())
+		require.NoError(t, open(t, path, disk.Options{}).Close())
 	}
-}
-
-func damageWhileOpen(t *testing.T, damage func(page []byte)) {
-	path := newPath(t)
-	j := open(t, path, disk.Options{})
-	s := newScript(7)
-	for range 500 {
-		require.NoError(t, s.step().make(j))
-	}
-	file := must(os.OpenFile(path, os.O_WRONLY, 0))
-	pages := must(os.ReadFile(path))[8192:]
-	for page := range slices.Chunk(pages, 4096) {
-		damage(page)
-	}
-	must(file.WriteAt(pages, 8192))
-	require.NoError(t, file.Close())
-	err := j.CreateTopic("t", engine.TopicOptions{})
-	require.ErrorIs(t, err, broker.ErrDamaged)
-	require.Equal(t, err, j.CreateTopic("t", engine.TopicOptions{}), "and all later calls")
-	_, loadErr := j.Load()
-	require.ErrorIs(t, loadErr, broker.ErrDamaged)
-	require.Equal(t, err, j.Close())
-	_, err = disk.Open(path, disk.Options{})
-	require.ErrorIs(t, err, broker.ErrDamaged)
-	require.NoError(t, os.WriteFile(path, nil, 0o600), "the file can be restored")
-	require.NoError(t, open(t, path, disk.Options{}).Close())
 }

@@ -19,7 +19,7 @@ func ExampleOpen() {
 	defer os.RemoveAll(folder)
 	path := filepath.Join(folder, "orders.db")
 
-	journal, err := disk.Open(path, disk.Options{Sync: true}) // Sync: also survive a loss of power
+	journal, err := disk.Open(path, disk.Options{})
 	if err != nil {
 		panic(err)
 	}

@@ -21,7 +21,7 @@ func init() {
 		folder := args[1]
 		sync := args[2] == "true"
 		r := map[string]func(string) space{"file system": smallFileSystem, "file size": limitedSize}[kind](folder)
-		fillUp(r, folder, disk.Options{Sync: sync})
+		fillUp(r, folder, disk.Options{NoSync: !sync})
 		fmt.Print("done")
 	}
 }

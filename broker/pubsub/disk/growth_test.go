@@ -1,10 +1,13 @@
 package disk_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,78 +16,112 @@ import (
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
-// The space of removed messages is reused (PS-13): after 16 times as many
-// messages as the topic keeps, the file is at most 1.5 times as large as after 4
-// times.
+func sizeOf(path string) int64 { return must(os.Stat(path)).Size() }
+
+// written returns how many bytes the events have written.
+func written(events []event) (bytes int64) {
+	for _, e := range events {
+		bytes += int64(len(e.data))
+	}
+	return bytes
+}
+
+// The space of removed messages is reused (PS-13), and compactions write no more than the calls do.
 func TestGrowth(t *testing.T) {
 	const retain = 100
-	const times = 16
-	rng := rand.New(rand.NewPCG(1, 0)) // a fixed seed, because with some sizes the file grows later
-	for name, payload := range map[string]func() string{
-		"small": func() string { return strings.Repeat("-", 100) },
-		"mixed": func() string { return strings.Repeat("-", rng.IntN(1<<rng.IntN(15))) },
+	const times = 40
+	for name, length := range map[string]func() int{
+		"small": func() int { return 100 },
+		"mixed": func() int { return rand.IntN(1 << rand.IntN(13)) },
 	} {
 		path := newPath(t)
-		j := open(t, path, disk.Options{})
+		var d fakeDisk
+		j := must(d.openSmall(path, disk.Options{NoSync: true}))
 		require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: retain}))
-		var sizes []int64
-		for round := range times {
-			for i := range retain {
-				offset := int64(round*retain + i)
-				require.NoError(t, j.Append("t", offset, payload(), max(0, offset+1-retain)))
-				cursor := engine.CursorID{Name: fmt.Sprint(i % 7)}
-				require.NoError(t, j.Save("t", cursor, engine.Progress{Next: offset}, nil, nil))
+		var lengths []int64
+		var total, live, mostLive, largest int64
+		for offset := range int64(times * retain) {
+			payload := strings.Repeat("-", length())
+			require.NoError(t, j.Append("t", offset, payload, max(0, offset+1-retain)))
+			cursor := engine.CursorID{Name: fmt.Sprint(offset % 7)}
+			require.NoError(t, j.Save("t", cursor, engine.Progress{Next: offset}, nil, nil))
+			lengths = append(lengths, int64(len(payload))+60) // with the two frames
+			total, live = total+lengths[offset], live+lengths[offset]
+			if offset >= retain {
+				live -= lengths[offset-retain]
 			}
-			info, err := os.Stat(path)
-			require.NoError(t, err)
-			sizes = append(sizes, info.Size())
+			mostLive, largest = max(mostLive, live), max(largest, sizeOf(path))
 		}
 		require.NoError(t, j.Close())
-		t.Log(name, sizes)
-		require.LessOrEqual(t, sizes[times-1], sizes[times/4]*3/2, name)
+		t.Logf("%s: the file has %.1f times the state, and got %.1f times the calls", name,
+			float64(largest)/float64(mostLive), float64(written(d.events))/float64(total))
+		require.LessOrEqual(t, largest, 7*mostLive+16<<10, name)
+		require.LessOrEqual(t, written(d.events), 3*total, name)
 	}
 }
 
-// A publish writes as many bytes after many dead letters were redelivered as before, and
-// redelivering takes one small change (PS-17).
-func TestGrowth_Redelivered(t *testing.T) {
-	const many = 30_000
-	const atOnce = 100
-	writtenSoFar(t) // may skip the test
-	j := open(t, newPath(t), disk.Options{})
-	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: 1}))
-	offset := int64(0)
-	publish := func() {
-		require.NoError(t, j.Append("t", offset, strings.Repeat("-", 500), offset))
-		offset++
-	}
-	publish()
-	cursor := engine.CursorID{Name: "s"}
-	progress := engine.Progress{}
-	before := written(t, publish)
-	for first := int64(1); first < many; first += atOnce {
+// addDeadLetters gives a cursor of the topic t this many hundred dead letters.
+func addDeadLetters(t *testing.T, j *disk.Journal, cursor engine.CursorID, hundreds int64) {
+	for hundred := range hundreds {
 		var deadLetters []engine.DeadLetter
-		for id := first; id < first+atOnce; id++ {
+		for id := 100*hundred + 1; id <= 100*hundred+100; id++ {
 			deadLetters = append(deadLetters, engine.DeadLetter{ID: id, Attempts: 1, Payload: strings.Repeat("-", 500)})
 		}
-		require.NoError(t, j.Save("t", cursor, progress, deadLetters, nil))
+		require.NoError(t, j.Save("t", cursor, engine.Progress{}, deadLetters, nil))
 	}
-	progress.Again = many
-	require.LessOrEqual(t, written(t, func() { require.NoError(t, j.Save("t", cursor, progress, nil, nil)) }), 2*before)
-	for first := int64(1); first < many; first += atOnce {
-		var ids []int64
-		for id := first; id < first+atOnce; id++ {
-			ids = append(ids, id)
-		}
-		require.NoError(t, j.Save("t", cursor, progress, nil, ids))
-	}
-	require.LessOrEqual(t, written(t, publish), before+4096)
+}
+
+// Redelivering takes one small change (PS-17).
+func TestGrowth_Redelivered(t *testing.T) {
+	j := must(new(fakeDisk).openQuiet(newPath(t), disk.Options{}))
+	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+	cursor := engine.CursorID{Name: "s"}
+	addDeadLetters(t, j, cursor, 30)
+	before := j.End()
+	require.NoError(t, j.Save("t", cursor, engine.Progress{Again: 3000}, nil, nil))
+	require.Less(t, j.End()-before, int64(64))
 	require.NoError(t, j.Close())
 }
 
-// written returns how many bytes the process writes during the call.
-func written(t *testing.T, call func()) int {
-	before := writtenSoFar(t)
-	call()
-	return writtenSoFar(t) - before
+// The file shrinks with its state. It stays the same file, so it keeps its lock, its permissions and all its names.
+func TestCompaction_Shrinks(t *testing.T) {
+	path, hard := newPath(t), newPath(t)
+	require.NoError(t, errors.Join(os.WriteFile(path, nil, 0o600), os.Link(path, hard)))
+	before := must(os.Stat(path))
+	j := must(new(fakeDisk).openSmall(path, disk.Options{}))
+	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+	require.NoError(t, j.Append("t", 0, "stays", 0))
+	addDeadLetters(t, j, engine.CursorID{Name: "s"}, 100)
+	require.Greater(t, sizeOf(path), int64(5_000_000))
+	require.NoError(t, j.Forget("t", engine.CursorID{Name: "s"}))
+	j.AwaitCompaction()
+	require.Less(t, sizeOf(hard), int64(20_000))
+	require.True(t, os.SameFile(before, must(os.Stat(path))))
+	j, kept := reopen(t, j, hard)
+	same(t, []engine.KeptTopic{{Name: "t", Payloads: []string{"stays"}}}, kept)
+	require.NoError(t, j.Close())
+}
+
+// Calls go on while a compaction waits for the disk. They wait only when they are far ahead of it.
+func TestCompaction_SlowDisk(t *testing.T) {
+	path := newPath(t)
+	d := newSlowDisk()
+	j := must(d.openQuiet(path, disk.Options{NoSync: true}))
+	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: 1}))
+	release := d.hold()
+	var calls sync.WaitGroup
+	var made atomic.Int64
+	calls.Go(func() {
+		for offset := range int64(2000) {
+			check(j.Append("t", offset, strings.Repeat("-", 10_000), offset))
+			made.Add(1)
+		}
+	})
+	await(t, func() bool { return d.waiting.Load() == 1 && made.Load() > 200 }) // a compaction is due after 107 calls
+	release(nil)
+	calls.Wait()
+	for _, e := range d.recorded() {
+		require.Less(t, e.offset, int64(7<<20))
+	}
+	require.NoError(t, j.Close())
 }

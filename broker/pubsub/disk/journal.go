@@ -1,274 +1,253 @@
 package disk
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"os"
-	"runtime/debug"
+	"slices"
 	"sync"
-
-	"go.etcd.io/bbolt"
+	"sync/atomic"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
-// Options of a journal. The zero value is the default.
+// Options of a journal. With the zero value, a publish and each other change that you ask the broker for wait for the
+// disk. The outcomes of handlers do not wait, so a loss of power may repeat the deliveries of about the last second.
 type Options struct {
-	Sync   bool // whether each call waits for the disk, so that its changes survive a loss of power
-	NoSync bool // whether no call waits for the disk; it excludes Sync
+	Sync   bool // whether the outcomes of handlers wait for the disk, too
+	NoSync bool // whether nothing waits, so that a loss of power may cost about the last second; it excludes Sync
 }
+
+// A tuning has what tests change.
+type tuning struct {
+	garbage    int64         // a compaction needs this much more garbage than the state has bytes
+	reserve    int64         // bytes that a publish leaves for the other changes, so that they go on with a full disk
+	flushAfter time.Duration // the time from a change until the header names it
+	retryAfter time.Duration // the pause after a compaction has found no room
+
+	wrap func(wal.Device) wal.Device // nil except in tests
+}
+
+var defaultTuning = tuning{garbage: 1 << 20, reserve: 64 << 10, flushAfter: time.Second, retryAfter: time.Second}
 
 // A Journal stores the state of a broker in a file. The broker calls its methods
 // and closes it. Any number of goroutines may use it.
 type Journal struct {
-	path    string // for error messages
-	lock    *lock
-	options Options
+	lock       *lock
+	options    Options
+	tuning     tuning
+	syncer     *wal.Syncer
+	isDeferred atomic.Bool // whether DeferSyncs was called
 
-	mu          sync.Mutex        // guards everything below
-	db          *bbolt.DB         // nil after a panic, because its own locks may still be held
-	dbFile      *os.File          // the descriptor of db
-	unmapped    bool              // whether db is useless, because the file could not grow with its mapping
-	transaction uint64            // the ID of the last committed transaction
-	total       uint64            // the sum of the records' weights
-	topics      map[string]uint64 // topic => number
-	broken      error             // error of all later calls if it is unknown what the file has; otherwise nil
+	// broken is the error of all later calls, once it is unknown what the file has. A sync sets it without a lock.
+	broken atomic.Pointer[error]
+
+	maintaining sync.Mutex // held during a compaction, a flush and Close; locked before mu
+
+	mu         sync.Mutex // guards everything below; never held during a sync
+	log        *log
+	state      *state
+	isClosed   bool
+	flushTimer *time.Timer // nil unless a flush is due
+	compaction compaction
 }
 
 var _ engine.Journal = (*Journal)(nil)
 
-// fill is how full a page of messages gets before it is split. It is high,
-// because messages are added at the end of their topic.
-const fill = 0.9
-
-// Load implements [engine.Journal]. It fails with [broker.ErrDamaged] if the state
-// cannot be read.
+// Load implements [engine.Journal].
 func (j *Journal) Load() ([]engine.KeptTopic, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	if err := j.remap(); err != nil {
+	if err := j.checkUsable(); err != nil {
 		return nil, err
 	}
-	var kept []engine.KeptTopic
-	err := j.run(func(db *bbolt.DB) error {
-		return db.View(func(tx *bbolt.Tx) (err error) {
-			kept, err = new(loader).load(tx)
-			return err
-		})
-	})
-	if err != nil {
-		return nil, damagedError(j.path, err)
+	topics := j.state.snapshot()
+	for i := range topics {
+		t := &topics[i]
+		t.Payloads = slices.Clone(t.Payloads)
+		for k := range t.Cursors {
+			t.Cursors[k].Letters = slices.Clone(t.Cursors[k].Letters)
+		}
 	}
-	for i, topic := range kept {
-		j.topics[topic.Name] = uint64(i + 1)
-	}
-	return kept, nil
+	return topics, nil
 }
 
 // CreateTopic implements [engine.Journal].
 func (j *Journal) CreateTopic(topic string, options engine.TopicOptions) error {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	number := uint64(len(j.topics) + 1)
-	err := j.update(func(c *change) error {
-		return c.put(topicBucket, topicKey(number), topicBody(topic, options))
-	})
-	if err == nil {
-		j.topics[topic] = number
-	}
-	return err
+	return j.store(topic, &change{kind: topicFrame, retain: options.Retain, text: topic}, 0)
 }
 
 // Append implements [engine.Journal].
 func (j *Journal) Append(topic string, offset int64, payload string, earliest int64) error {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	number := j.number(topic)
-	return j.update(func(c *change) error {
-		c.tx.Bucket(messageBucket).FillPercent = fill
-		if err := c.put(messageBucket, messageKey(number, offset), []byte(payload)); err != nil {
-			return err
-		}
-		return c.removeRange(messageBucket, topicKey(number), messageKey(number, earliest))
-	})
+	return j.store(topic, &change{kind: messageFrame, offset: offset, text: payload}, earliest)
 }
 
 // Save implements [engine.Journal].
 func (j *Journal) Save(topic string, cursor engine.CursorID, progress engine.Progress, add []engine.DeadLetter,
 	drop []int64) error {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	key := cursorKey(j.number(topic), cursor)
 	progress = progress.WithLetters(add) //nolint:staticcheck // callers may still mark dead letters
-	return j.update(func(c *change) error {
-		for _, added := range add {
-			if err := c.put(deadLetterBucket, deadLetterKey(key, added.ID), deadLetterBody(added)); err != nil {
-				return err
-			}
-		}
-		for _, id := range drop {
-			if err := c.remove(deadLetterBucket, deadLetterKey(key, id)); err != nil {
-				return err
-			}
-		}
-		return c.put(cursorBucket, key, progressBody(progress))
-	})
+	return j.store(topic, &change{kind: saveFrame, cursor: cursor, progress: progress, add: add, drop: drop}, 0)
 }
 
 // Forget implements [engine.Journal].
 func (j *Journal) Forget(topic string, cursor engine.CursorID) error {
+	return j.store(topic, &change{kind: forgetFrame, cursor: cursor}, 0)
+}
+
+// DeferSyncs implements [engine.SyncDeferrer]; only the broker calls it. Until then, each change waits for the disk
+// unless [Options.NoSync] is set, because the journal cannot tell a confirmation from a seek.
+func (j *Journal) DeferSyncs() (position func() int64, commit func(position int64) error) {
+	j.isDeferred.Store(true)
+	return j.log.writes.Load, j.commit
+}
+
+// store makes a change, and waits for the disk unless the broker will.
+func (j *Journal) store(topic string, c *change, earliest int64) error {
+	position, err := j.write(topic, c, earliest)
+	mayBeOutcome := c.kind == saveFrame || c.kind == forgetFrame
+	switch {
+	case err != nil:
+		return err
+	case !j.isDeferred.Load():
+		return j.commit(position)
+	case j.options.Sync && mayBeOutcome: // before the subscription gets its next message
+		return j.syncer.Await(position)
+	}
+	return nil
+}
+
+// write completes the change, appends it to the log, and returns its position.
+func (j *Journal) write(topic string, c *change, earliest int64) (position int64, err error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	key := cursorKey(j.number(topic), cursor)
-	return j.update(func(c *change) error {
-		if err := c.removeRange(deadLetterBucket, key, deadLetterKey(key, -1)); err != nil {
-			return err
-		}
-		return c.remove(cursorBucket, key)
-	})
-}
-
-// Close implements [engine.Journal]. When it returns nil, all changes are on the
-// disk, even without [Options.Sync]. If an earlier call failed with [broker.ErrStorage],
-// Close returns its error again.
-func (j *Journal) Close() error {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	defer j.lock.release()
-	if j.broken == nil && !j.lock.isInPlace() {
-		j.fail(errMoved)
+	number, exists := j.state.numbers[topic]
+	if !exists {
+		number = int64(len(j.state.topics))
 	}
-	if j.broken == nil {
-		syncFile := j.db.Sync
-		if j.unmapped { // then db may be closed
-			syncFile = j.lock.file.Sync
-		}
-		if err := syncFile(); err != nil {
-			j.fail(err)
-		}
+	c.topic = number
+	reserve := int64(0)
+	if c.kind == messageFrame && exists {
+		t := j.state.topics[number]
+		c.removes = min(max(earliest-t.earliest, 0), int64(len(t.payloads)))
+		reserve = j.tuning.reserve
 	}
-	if j.db != nil {
-		_ = j.db.Close() // nothing is written any more
-	}
-	return j.broken
-}
-
-// number returns the number of a topic. The caller holds mu.
-func (j *Journal) number(topic string) uint64 {
-	number, known := j.topics[topic]
-	if !known {
-		panic("disk: no topic " + topic + " was created or loaded")
-	}
-	return number
-}
-
-// update makes an atomic change. The caller holds mu.
-func (j *Journal) update(do func(*change) error) error {
-	if err := j.remap(); err != nil {
-		return err
-	}
-	var c change
-	err := j.run(func(db *bbolt.DB) error {
-		if !j.lock.isInPlace() {
-			return errMoved
+	err = j.access(func() error {
+		if !j.state.allows(c) {
+			return &broker.ArgumentError{Argument: "change", Reason: fmt.Sprintf("does not fit the topic %q", topic)}
 		}
-		err := transact(db, func(tx *bbolt.Tx) error {
-			if err := j.checkUnchanged(tx); err != nil {
-				return err
-			}
-			c = change{tx: tx, total: j.total}
-			return errors.Join(do(&c), c.finish())
-		})
-		if err == nil && j.options.Sync {
-			err = db.Sync()
-		}
-		return err
+		return j.log.append(c, reserve)
 	})
 	if err == nil {
-		j.total = c.total
-		j.transaction++
+		j.state.apply(c)
+		j.flushSoon()
+	}
+	if isFull := errors.Is(err, broker.ErrDiskFull); err == nil || isFull {
+		j.compactIfDue(isFull)
+	}
+	return j.log.writes.Load(), err
+}
+
+// commit is the wait that follows a publish, or another change by a user.
+func (j *Journal) commit(position int64) error {
+	j.throttle()
+	if j.options.NoSync {
 		return nil
 	}
-	if nothingWritten(err) {
-		return writeError(j.path, err)
-	}
-	if j.broken == nil && growthError(err) != nil {
-		j.unmapped = true // before the change has written anything
-		return writeError(j.path, err)
-	}
-	if j.broken == nil {
-		j.fail(err)
-	}
-	return j.broken
+	return j.syncer.Commit(position)
 }
 
-// remap opens the database again if it has lost its mapping. The caller holds mu.
-func (j *Journal) remap() error {
-	if j.broken != nil {
-		return j.broken
+// sync is the syncer's function.
+func (j *Journal) sync() (position int64, err error) {
+	if err := j.failure(); err != nil {
+		return 0, err
 	}
-	if !j.unmapped {
-		return nil
+	position = j.log.writes.Load()
+	if err := j.log.device.Sync(); err != nil {
+		return 0, j.fail(err)
 	}
-	_ = j.db.Close()
-	err := j.openDB()
-	j.unmapped = err != nil
-	if err != nil && !errors.Is(err, broker.ErrDiskFull) {
-		j.fail(errors.New(err.Error())) // of no other kind than ErrStorage
-		return j.broken
-	}
-	return err
+	return position, nil
 }
 
-// transact is like db.Update, but leaves the transaction open after a panic; run then drops db.
-// Update would check all pages of the damaged file, and panic on another goroutine, which ends
-// the process.
-func transact(db *bbolt.DB, do func(*bbolt.Tx) error) error {
-	tx, err := db.Begin(true)
-	if err != nil {
+// syncAll waits until the disk has all writes so far. The caller does not hold mu.
+func (j *Journal) syncAll() error { return j.syncer.Await(j.log.writes.Load()) }
+
+// Close implements [engine.Journal]. When it returns nil, all changes are on the disk, even with [Options.NoSync]. If
+// the journal has failed with [broker.ErrStorage], in a call or in the background, Close returns that error.
+func (j *Journal) Close() error {
+	j.maintaining.Lock()
+	defer j.maintaining.Unlock()
+	if j.isClosed { // only Close sets it
+		return j.failure()
+	}
+	j.compactWhileDue()
+	// On a full disk, the header may stay behind. The next Open finds the later frames all the same.
+	_ = j.advanceHeader()
+	j.mu.Lock()
+	_ = j.access(func() error { return nil })
+	j.isClosed = true
+	if j.flushTimer != nil {
+		j.flushTimer.Stop()
+	}
+	j.mu.Unlock()
+	_ = j.syncAll() // also after a failure, because no sync may be running when the file is closed
+	j.lock.release()
+	return j.failure()
+}
+
+// access calls a function that writes to the file, unless another program has taken the file away. Each error of the
+// system but a full disk ends the journal. The caller holds mu.
+func (j *Journal) access(write func() error) error {
+	if err := j.checkUsable(); err != nil {
 		return err
 	}
-	if err := do(tx); err != nil {
-		_ = tx.Rollback() // fails only if the transaction has ended
+	err := errMoved
+	if j.lock.isInPlace(j.log.size) {
+		err = j.log.verify()
+	}
+	if err == nil {
+		err = write()
+	}
+	switch {
+	case err == nil, errors.Is(err, broker.ErrInvalidArgument):
 		return err
+	case osfile.NoRoom(err) != nil:
+		return osfile.WriteError(j.lock.path, err)
 	}
-	return tx.Commit()
+	return j.fail(err)
 }
 
-// fail makes all later calls fail.
-func (j *Journal) fail(reason error) {
-	j.broken = fmt.Errorf("%w: %s cannot be used any more: %w; make a backup before you close the broker",
-		broker.ErrStorage, j.path, reason)
+// locked is access for a caller that does not hold mu.
+func (j *Journal) locked(write func() error) error {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	return j.access(write)
 }
 
-// run calls the function do, unless the journal is broken. If do panics, the journal
-// is broken from then on. The caller holds mu.
-func (j *Journal) run(do func(*bbolt.DB) error) error {
-	if j.broken != nil {
-		return j.broken
+var errMoved = errors.New("the file was removed, renamed, replaced or truncated while it was open")
+
+// checkUsable fails if the journal is broken or closed. The caller holds mu.
+func (j *Journal) checkUsable() error {
+	if j.isClosed {
+		return cmp.Or(j.failure(), broker.ErrClosed)
 	}
-	err := recoverPanic(func() error { return do(j.db) })
-	if errors.Is(err, errPanic) {
-		abandon(j.db, j.dbFile)
-		j.db = nil
-		j.broken = damagedError(j.path, err)
-		return j.broken
-	}
-	return err
+	return j.failure()
 }
 
-var errPanic = errors.New("bbolt panicked")
+// fail makes all later calls fail, and returns their error.
+func (j *Journal) fail(reason error) error {
+	err := fmt.Errorf("%w: %s cannot be used any more: %w; make a backup before you close the broker",
+		broker.ErrStorage, j.lock.path, withoutPath(reason))
+	j.broken.CompareAndSwap(nil, &err)
+	return j.failure()
+}
 
-// recoverPanic calls the function do and returns its panics and memory faults as
-// errors. bbolt panics if a page is damaged, and causes a memory fault if another
-// program has truncated the file.
-func recoverPanic(do func() error) (err error) {
-	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("%w: %v", errPanic, p)
-		}
-	}()
-	return do()
+func (j *Journal) failure() error {
+	if err := j.broken.Load(); err != nil {
+		return *err
+	}
+	return nil
 }

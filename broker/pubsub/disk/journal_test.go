@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
@@ -54,7 +55,7 @@ func TestJournalAgreesWithMemory(t *testing.T) {
 		path := filepath.Join(folder, "journal")
 		defer func() { require.NoError(t, os.Remove(path)) }()
 		m := newMemory()
-		j := open(t, path, disk.Options{})
+		j := must(new(fakeDisk).openSmall(path, disk.Options{}))
 		defer func() { _ = j.Close() }()
 		t.Repeat(map[string]func(*rapid.T){
 			"call": func(t *rapid.T) {
@@ -66,32 +67,48 @@ func TestJournalAgreesWithMemory(t *testing.T) {
 				if rapid.IntRange(0, 3).Draw(t, "not now") > 0 {
 					t.Skip()
 				}
-				var kept []engine.KeptTopic
-				j, kept = reopen(t, j, path)
-				want, _ := m.Load()
-				same(t, want, kept)
+				require.NoError(t, j.Close())
+				j = must(new(fakeDisk).openSmall(path, disk.Options{}))
+				same(t, must(m.Load()), must(j.Load()))
 			},
 		})
 	})
 }
 
-// Repeats TestJournalAgreesWithMemory with a larger file, which has every kind of
-// page.
+// Repeats TestJournalAgreesWithMemory with a larger file, and with calls during long compactions.
 func TestLargeJournalAgreesWithMemory(t *testing.T) {
 	path := newPath(t)
-	m := newMemory()
-	j := open(t, path, disk.Options{})
-	rng := rand.New(rand.NewPCG(1, 1))
+	var d fakeDisk
+	s := newScript(rand.Uint64())
 	for range 4 {
+		j := must(d.openSmall(path, disk.Options{NoSync: true}))
+		require.Empty(t, s.diff(must(j.Load())))
 		for range 600 {
-			c := m.next(rng.IntN)
-			require.NoError(t, c.make(m))
-			require.NoError(t, c.make(j), c.name)
+			require.NoError(t, s.step().make(j))
 		}
-		var kept []engine.KeptTopic
-		j, kept = reopen(t, j, path)
-		want, _ := m.Load()
-		same(t, want, kept)
+		require.NoError(t, j.Close())
 	}
+	require.Empty(t, s.diff(must(loadFile(path, must(os.ReadFile(path))))))
+	require.Positive(t, compactions(d.events))
+}
+
+// A change that no broker can make is refused, because the file could not be opened with it.
+func TestWrongChange(t *testing.T) {
+	path := newPath(t)
+	j := open(t, path, disk.Options{})
+	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+	require.NoError(t, j.Append("t", 5, "a topic may begin at any offset", 5))
+	for why, err := range map[string]error{
+		"a topic twice":          j.CreateTopic("t", engine.TopicOptions{}),
+		"an unknown topic":       j.Append("u", 0, "", 0),
+		"a gap":                  j.Append("t", 7, "", 5),
+		"a cursor after the end": j.Save("t", engine.CursorID{Name: "s"}, engine.Progress{Next: 7}, nil, nil),
+	} {
+		require.ErrorIs(t, err, broker.ErrInvalidArgument, why)
+	}
+	require.NoError(t, j.Close())
+	require.ErrorIs(t, j.Append("t", 6, "", 5), broker.ErrClosed)
+	j, kept := reopen(t, j, path)
+	same(t, []engine.KeptTopic{{Name: "t", Earliest: 5, Payloads: []string{"a topic may begin at any offset"}}}, kept)
 	require.NoError(t, j.Close())
 }

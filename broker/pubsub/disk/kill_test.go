@@ -66,7 +66,7 @@ func init() {
 			s.step()
 		}
 		say()
-		j := must(disk.Open(args[0], disk.Options{Sync: args[4] == "true"}))
+		j := must(disk.OpenSmall(args[0], disk.Options{NoSync: args[4] != "true"}, nil))
 		must(j.Load())
 		say()
 		for s.calls < last {
@@ -109,9 +109,10 @@ func killAfter(t testing.TB, p *process, bytes int) int {
 	return int(read + rest)
 }
 
-// If a process is killed at any moment, the file can be opened and has all calls
+// If a process is killed at any moment, also in a compaction, the file can be opened and has all calls
 // that returned, and no incomplete one (PS-15).
 func TestKill(t *testing.T) {
+	quiet(t)
 	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
 	var path string
 	var seed uint64

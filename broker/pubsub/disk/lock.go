@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // OnLock is for programs whose C or Python code may fork. A forked child must close the
@@ -15,11 +16,11 @@ import (
 // it unlocks the file. Set it before the first use of this package.
 var OnLock = func(_ uintptr, _ bool) {}
 
-// A lock is a locked file. It does not use bbolt's descriptor. bbolt maps the file into
-// memory, and a forked child inherits the mapping, which would keep the file locked.
+// A lock is a locked file.
 type lock struct {
 	file     *os.File    // nil after release
-	info     fs.FileInfo // the file's state when isInPlace last found it
+	device   wal.Device  // reads, writes and syncs file
+	info     fs.FileInfo // the file's state when it was locked
 	path     string      // for error messages: relative if the user gave a relative one
 	absolute string      // the absolute path, without links
 	created  bool        // whether there was no file before
@@ -36,7 +37,7 @@ func untilInPlace(path string, do func() error) error {
 			return err
 		}
 	}
-	return writeError(path, errReplaced)
+	return osfile.WriteError(path, errReplaced)
 }
 
 // lockPath locks the file at path. If there is no file, it creates an empty one.
@@ -76,24 +77,30 @@ func (l *lock) take(path string) (err error) {
 	if l.info, err = l.file.Stat(); err != nil {
 		return openError(path, err)
 	}
-	if !l.isInPlace() {
+	if !l.isInPlace(0) {
 		return errReplaced
+	}
+	if l.device, err = wal.OpenDevice(l.file); err != nil {
+		return openError(path, err)
 	}
 	return nil
 }
 
-// isInPlace reports whether the file is still at its path, and has not shrunk. It returns
+// isInPlace reports whether the file is still at its path, and has at least this size. It returns
 // true if the system does not tell, for example because the process has given up the permission to search the folder.
-func (l *lock) isInPlace() bool {
+func (l *lock) isInPlace(size int64) bool {
 	named, err := l.statAtPath()
 	if err != nil {
 		return !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.ENOTDIR)
 	}
-	if !os.SameFile(named, l.info) || named.Size() < l.info.Size() { // a truncated file causes memory faults in bbolt
-		return false
+	return os.SameFile(named, l.info) && named.Size() >= size
+}
+
+// removeIfNew removes the file if lockPath has created it, and it is still empty.
+func (l *lock) removeIfNew() {
+	if info, err := os.Stat(l.absolute); l.created && err == nil && info.Size() == 0 {
+		_ = l.remove()
 	}
-	l.info = named
-	return true
 }
 
 // release unlocks and closes the file. Closing alone is not enough while a process that was
@@ -102,6 +109,7 @@ func (l *lock) release() {
 	if l.file == nil {
 		return
 	}
+	wal.CloseDevice(l.device)
 	OnLock(l.file.Fd(), false)
 	_ = unlockFile(l.file)
 	_ = l.file.Close()

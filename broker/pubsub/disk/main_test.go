@@ -2,7 +2,9 @@ package disk_test
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
+	"log"
 	"os"
 	"os/exec"
 	"testing"
@@ -59,6 +61,15 @@ func start(t testing.TB, cmd *exec.Cmd) process {
 	require.NoError(t, err)
 	require.NoError(t, cmd.Start())
 	return process{cmd, bufio.NewReader(pipe)}
+}
+
+// quiet collects the warnings until the end of the test.
+func quiet(t testing.TB) *bytes.Buffer {
+	var logged bytes.Buffer
+	before := log.Writer()
+	t.Cleanup(func() { log.SetOutput(before) })
+	log.SetOutput(&logged)
+	return &logged
 }
 
 func argumentOf(err error) string {

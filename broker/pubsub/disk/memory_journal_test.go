@@ -92,7 +92,7 @@ func (m *memory) Load() ([]engine.KeptTopic, error) {
 	return kept, nil
 }
 
-// byKey compares cursors in the order of their keys.
+// byKey compares cursors in the order of Load.
 func byKey(a, b engine.CursorID) int {
 	return cmp.Or(cmp.Compare(fmt.Sprint(a.Group), fmt.Sprint(b.Group)), len(a.Name)-len(b.Name),
 		strings.Compare(a.Name, b.Name))
@@ -109,7 +109,10 @@ func (m *memory) next(draw func(below int) int) call {
 	topic := fmt.Sprint("topic-", draw(3))
 	t := m.topics[topic]
 	if t == nil {
-		options := engine.TopicOptions{Retain: draw(3) * 4}
+		options := engine.TopicOptions{Retain: []int{0, 4, 8}[draw(3)]}
+		if topic != "topic-0" { // so that there is garbage
+			options.Retain = max(options.Retain, 2)
+		}
 		return call{"create " + topic, func(j engine.Journal) error { return j.CreateTopic(topic, options) }}
 	}
 	cursor := engine.CursorID{Name: strings.Repeat("c", 1+draw(3)), Group: draw(2) == 1}

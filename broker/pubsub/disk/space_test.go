@@ -14,8 +14,7 @@ import (
 // A space is where a journal is stored. fill uses up the room, so that no file
 // can grow; free undoes that.
 type space struct {
-	fill, free  func()
-	freesToOpen bool // whether opening an existing file needs room
+	fill, free func()
 }
 
 // fillUp checks that disk.Open and the methods of a journal fail and change nothing
@@ -38,11 +37,8 @@ func fillUp(r space, folder string, options disk.Options) {
 		}
 		r.fill()
 		made, _ := s.makeSome(j, func(_, failed int) bool { return failed == 20 })
-		fmt.Println(made, "calls fitted into free pages")
+		fmt.Println(made, "calls fitted into the file")
 		check(j.Close())
-		if r.freesToOpen {
-			r.free()
-		}
 		j = must(disk.Open(path, options))
 		if diff := s.diff(must(j.Load())); diff != "" {
 			panic("after calls that failed: " + diff)

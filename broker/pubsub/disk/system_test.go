@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -42,18 +41,6 @@ func wrongPaths(t *testing.T, file string) []wrongPath {
 		{file + strings.Repeat("x", 256), "cannot be opened: file name too long"},
 		{"/proc/journal", "is in a folder that does not exist"}, // no file can be created there
 	}
-}
-
-// writtenSoFar returns how many bytes the process has written.
-func writtenSoFar(t *testing.T) (bytes int) {
-	if runtime.GOOS != "linux" {
-		t.Skip("the system does not count the bytes that a process writes")
-	}
-	counters, err := os.ReadFile("/proc/self/io")
-	require.NoError(t, err)
-	_, after, _ := strings.Cut(string(counters), "wchar: ")
-	must(fmt.Sscan(after, &bytes))
-	return bytes
 }
 
 // The error names the file, not the link.

@@ -1,14 +1,11 @@
 package disk
 
 import (
-	"cmp"
 	"io/fs"
 	"os"
-	"strings"
 	"syscall"
 	"unsafe"
 
-	"go.etcd.io/bbolt"
 	"golang.org/x/sys/windows"
 
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
@@ -18,7 +15,7 @@ import (
 const errLocked = windows.ERROR_LOCK_VIOLATION
 
 // lockedByte returns the position of the lock, 2^61-1. A lock of Windows forbids reads and writes, so it lies far
-// behind the end of the file. An event broker locks the same byte of its file; bbolt locks another.
+// behind the end of the file. An event broker locks the same byte of its file.
 func lockedByte() *windows.Overlapped {
 	return &windows.Overlapped{Offset: 1<<32 - 1, OffsetHigh: 1<<29 - 1}
 }
@@ -34,11 +31,6 @@ func unlockFile(file *os.File) error {
 	return windows.UnlockFileEx(handle(file), 0, 1, 0, lockedByte())
 }
 
-// lend and takeBack do nothing, because bbolt's lock does not conflict with this one.
-func (l *lock) lend() error { return nil }
-
-func (l *lock) takeBack(*os.File) error { return nil }
-
 // resolve sets the paths of the open file.
 func (l *lock) resolve(path string) (err error) {
 	l.path = path
@@ -48,7 +40,7 @@ func (l *lock) resolve(path string) (err error) {
 	return nil
 }
 
-// checkLocal fails if the path is on a network share, where a mapping may not show what was written.
+// checkLocal fails if the path is on a network share, whose locks and syncs are not reliable.
 func checkLocal(path string) error {
 	if path != "" && osfile.NetworkShare(path) {
 		return osfile.InvalidPath(path, "is on a network share; use a local disk")
@@ -90,27 +82,6 @@ func (l *lock) copyPermissions(to *os.File) {
 	_ = windows.SetNamedSecurityInfo(to.Name(), windows.SE_FILE_OBJECT, what, nil, nil, list, nil)
 }
 
-// create fills the locked, empty file with a new journal, in one write. moveIn would not do: while the file is not
-// locked, another process could create a journal there and store messages, which would then be lost.
-func (l *lock) create() error {
-	return l.replace(nil, func(name string) error {
-		var content []byte
-		err := osfile.Retry(func() (err error) {
-			content, err = os.ReadFile(name)
-			return err
-		})
-		if err != nil {
-			return err
-		}
-		_ = osfile.Remove(name)
-		_, err = l.file.WriteAt(content, 0)
-		if err = cmp.Or(err, l.file.Sync()); err != nil {
-			_ = l.file.Truncate(0)
-		}
-		return err
-	})
-}
-
 // moveIn replaces the locked file with the file of this name. It releases the lock first, because Windows replaces no
 // open file. For the same reason it fails while a broker has the file open.
 func (l *lock) moveIn(name string) error {
@@ -125,23 +96,4 @@ func (l *lock) remove() error {
 		return err
 	}
 	return os.Remove(l.absolute)
-}
-
-// growthError returns the system's error if bbolt found no room to enlarge its mapping of the file, which Windows
-// allows only as far as the file reaches. bbolt passes on only the text of that error.
-func growthError(err error) error {
-	for _, number := range []windows.Errno{windows.ERROR_DISK_FULL, windows.ERROR_HANDLE_DISK_FULL,
-		windows.ERROR_DISK_QUOTA_EXCEEDED, windows.ERROR_FILE_TOO_LARGE, windows.ERROR_FILE_SYSTEM_LIMITATION} {
-		if strings.Contains(err.Error(), "truncate: ") && strings.HasSuffix(err.Error(), number.Error()) {
-			return number
-		}
-	}
-	return nil
-}
-
-// abandon frees the file of a database that cannot be closed. Otherwise the file could be neither opened nor replaced
-// until the process ends.
-func abandon(db *bbolt.DB, file *os.File) {
-	_ = recoverPanic(func() error { return windows.UnmapViewOfFile(db.Info().Data) }) // Info panics without a mapping
-	_ = file.Close()
 }

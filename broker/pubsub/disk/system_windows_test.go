@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"unsafe"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/windows"
@@ -61,15 +60,6 @@ func wrongPaths(_ *testing.T, file string) []wrongPath {
 		{file + "?", "cannot be opened: " + windows.ERROR_INVALID_NAME.Error()},
 		{file + strings.Repeat("x", 256), ""}, // the error depends on the file system
 	}
-}
-
-// writtenSoFar returns how many bytes the process has written.
-func writtenSoFar(t *testing.T) int {
-	skipUnderWine(t, "does not count the bytes that a process writes")
-	var counters windows.IO_COUNTERS
-	require.NoError(t, windows.NtQueryInformationProcess(windows.CurrentProcess(), windows.ProcessIoCounters,
-		unsafe.Pointer(&counters), uint32(unsafe.Sizeof(counters)), nil))
-	return int(counters.WriteTransferCount)
 }
 
 // All spellings of a path mean the same file.
@@ -130,10 +120,9 @@ func TestDiskFull(t *testing.T) {
 			}
 			check(file.Close())
 		}
-		// Wine needs room to set a file to the size that it has.
-		r := space{fill: fill, free: func() { check(os.RemoveAll(filler)) }, freesToOpen: underWine}
-		fillUp(r, folder, disk.Options{Sync: sync})
-		checkGrowth(t, r, filepath.Join(folder, "growing"), disk.Options{Sync: sync})
+		r := space{fill: fill, free: func() { check(os.RemoveAll(filler)) }}
+		fillUp(r, folder, disk.Options{NoSync: !sync})
+		checkGrowth(t, r, filepath.Join(folder, "growing"), disk.Options{NoSync: !sync})
 		require.NoError(t, os.RemoveAll(folder))
 	}
 }

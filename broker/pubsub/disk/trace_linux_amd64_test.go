@@ -14,24 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// An event is a successful system call of a process.
-type event struct {
-	kind   kind
-	offset int64  // of a write; the new size, of a truncate
-	data   []byte // of a write
-}
-
-type kind string
-
-const (
-	say      kind = "say" // a byte on standard output, which means that a call has returned
-	write    kind = "write"
-	truncate kind = "truncate"
-	flush    kind = "flush"   // sync of the file
-	rename   kind = "rename"  // rename to the path of the journal
-	publish  kind = "publish" // sync of the folder, which makes the rename durable
-)
-
 // trace runs the command and returns its system calls on the journal in the
 // folder and its writes to standard output. Calls for which refuse returns true
 // fail with EIO; refuse may be nil.
@@ -158,7 +140,7 @@ func (tr *tracer) eventOf(thread int, info callInfo) *event {
 		}
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
 		if journal {
-			return &event{kind: flush}
+			return &event{kind: flush, covers: len(tr.events)}
 		}
 		if file == tr.folder {
 			return &event{kind: publish}

@@ -360,16 +360,12 @@ broker/docs/troubleshooting.md:
       py - <<'END'
       from pathlib import Path
       from eventbroker import PubSub
-      def version(layout):  # the record, with the CRC-32C of its key and body
-          body, crc = b"eventbroker pubsub %d" % layout, 0xFFFFFFFF
-          for byte in b"version" + body:
-              crc ^= byte
-              for _ in range(8):
-                  crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
-          return (crc ^ 0xFFFFFFFF).to_bytes(4, "big") + body
-      PubSub(path="orders.db").close()
-      file = Path("orders.db")
-      file.write_bytes(file.read_bytes().replace(version(2), version(9)))
+      header, crc = b"eventbroker subs\x09".ljust(508, b"\0"), 0xFFFFFFFF  # format 9, and its CRC-32C
+      for byte in header:
+          crc ^= byte
+          for _ in range(8):
+              crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
+      Path("orders.db").write_bytes(header + (crc ^ 0xFFFFFFFF).to_bytes(4, "little"))
       PubSub(path="orders.db")
       END
   - starts: eventbroker.UnreachableError

@@ -9,6 +9,7 @@ import (
 	"hash/fnv"
 	"io"
 	"slices"
+	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -38,7 +39,6 @@ const (
 var order = binary.NativeEndian
 
 var (
-	errNoMeta  = errors.New("it is no journal, or both of its first two pages are damaged")
 	errForeign = errors.New("it belongs to another program")
 	errSparse  = errors.New("it has much less data than its size")
 	errTotal   = errors.New("its records are not all of the same moment")
@@ -49,24 +49,15 @@ var (
 // did not reach the disk, the state before it is still there (PS-15). undone reports whether
 // that state is returned although the meta page of a newer one is valid.
 //
-// It runs before bbolt opens the file, because bbolt would panic or silently lose records.
-// It finds every page that is damaged, used twice, or as old as another state.
-//
-// It never undoes a change in a newer layout, which it cannot check. It never goes back to a
+// It finds every page that is damaged, used twice, or as old as another state. It never goes back to a
 // state in layout 1, which has no total that would show pages of another state.
-func findState(file io.ReaderAt, size, onDisk int64) (state meta, undone bool, err error) {
-	found, err := metas(file)
-	if err != nil {
-		return meta{}, false, err
-	}
-	err = errNoMeta
-	for i, m := range found {
+func findState(file io.ReaderAt, area []byte, size, onDisk int64) (state meta, undone bool, err error) {
+	for i, m := range metas(area) {
 		damage := m.check(file, size, onDisk)
-		if errors.As(damage, new(newerError)) {
+		if _, isUnread := errors.AsType[syscall.Errno](damage); isUnread { // the state may be intact
 			return meta{}, false, damage
 		}
 		if damage == nil && (i == 0 || m.layout != firstLayout) {
-			m.alone = len(found) == 1
 			return m, i > 0, nil
 		}
 		if i == 0 {
@@ -80,27 +71,21 @@ func findState(file io.ReaderAt, size, onDisk int64) (state meta, undone bool, e
 // are meta pages.
 type meta struct {
 	root, freelist, end, transaction uint64
-	total                            uint64 // the sum of the records' weights; set by check
-	layout                           int    // the layout of this state; set by check
-	alone                            bool   // whether the other meta page is invalid; set by findState
+	layout                           int // the layout of this state; set by check
 }
 
 // page returns the number of the meta page.
 func (m meta) page() int64 { return int64(m.transaction % 2) }
 
-// metas returns the valid meta pages, the newest first.
-func metas(file io.ReaderAt) (found []meta, err error) {
-	for page := range int64(2) {
-		buf := make([]byte, headerSize+metaSize)
-		if _, err := file.ReadAt(buf, page*pageSize); err != nil && !errors.Is(err, io.EOF) {
-			return nil, err
-		}
-		if m, ok := parseMeta(buf[headerSize:]); ok && m.page() == page {
+// metas returns the valid meta pages of the header area, the newest first.
+func metas(area []byte) (found []meta) {
+	for page := int64(0); page*pageSize+headerSize+metaSize <= int64(len(area)); page++ {
+		if m, ok := parseMeta(area[page*pageSize+headerSize:]); ok && m.page() == page {
 			found = append(found, m)
 		}
 	}
 	slices.SortFunc(found, func(a, b meta) int { return cmp.Compare(b.transaction, a.transaction) })
-	return found, nil
+	return found
 }
 
 func parseMeta(b []byte) (m meta, ok bool) {
@@ -121,7 +106,7 @@ func (m *meta) check(file io.ReaderAt, size, onDisk int64) (err error) {
 	switch {
 	case m.end > uint64(size)/pageSize:
 		return fmt.Errorf("it was cut off: it has %d bytes of %d pages", size, m.end)
-	case size >= 1<<30 && size/1024 > onDisk: // bbolt needs memory for every page, even if it is in a hole
+	case size >= 1<<30 && size/1024 > onDisk: // a check needs memory for every page, even if it is in a hole
 		return errSparse
 	}
 	if m.layout, err = m.readLayout(file); err != nil {
@@ -144,7 +129,6 @@ func (m *meta) check(file io.ReaderAt, size, onDisk int64) (err error) {
 	if m.layout != firstLayout && string(c.stored) != string(totalBody(m.transaction, c.total)) {
 		return errTotal
 	}
-	m.total = c.total
 	return nil
 }
 
@@ -167,6 +151,31 @@ func (c *checker) markUsed(first, count uint64) error {
 			return fmt.Errorf("page %d: it is used twice", id)
 		}
 		c.used[id] = true
+	}
+	return nil
+}
+
+// freelist checks the list of free pages of layout 1, and marks them as used. Layout 1 has
+// no total, so a record on a free page is the only sign of pages from different states.
+func (c *checker) freelist(id uint64) error {
+	const idSize = 8
+	p, err := c.read(id, 1+uint64(len(c.used))*idSize/pageSize)
+	if err != nil {
+		return err
+	}
+	count := uint64(p.count)
+	ids := p.bytes[headerSize:]
+	if count == 0xFFFF { // the header is too small for the count, so the list begins with it
+		count = order.Uint64(ids)
+		ids = ids[idSize:]
+	}
+	if p.flags != freelistFlag || count > uint64(len(ids))/idSize {
+		return fmt.Errorf("page %d: it is no list of free pages", id)
+	}
+	for free := range slices.Chunk(ids[:count*idSize], idSize) {
+		if err := c.markUsed(order.Uint64(free), 1); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	eventfile "github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
@@ -41,11 +42,11 @@ func TestOpen_Path(t *testing.T) {
 	}
 }
 
-// The name leaves no room for the suffix of the temporary file.
+// The name leaves no room for the suffix of a backup's temporary file.
 func TestOpen_LongName(t *testing.T) {
-	j, err := disk.Open(filepath.Join(t.TempDir(), strings.Repeat("x", 250)), disk.Options{})
-	require.NoError(t, err)
-	require.NoError(t, j.Close())
+	path := filepath.Join(t.TempDir(), strings.Repeat("x", 250))
+	require.NoError(t, open(t, path, disk.Options{}).Close())
+	require.NoError(t, disk.Backup(newScript(1), path))
 }
 
 func TestOpen_InUse(t *testing.T) {
@@ -108,7 +109,7 @@ func TestOpen_TakenAway(t *testing.T) {
 		t.Run(why, func(t *testing.T) {
 			skipUnguarded(t, why)
 			path := newPath(t)
-			j := open(t, path, disk.Options{})
+			j := open(t, path, disk.Options{NoSync: true})
 			require.NoError(t, j.CreateTopic("mine", engine.TopicOptions{})) // as many changes as the replacement had
 			if refusesToTake {
 				require.Error(t, take(path))
@@ -120,7 +121,7 @@ func TestOpen_TakenAway(t *testing.T) {
 			}
 			require.NoError(t, take(path))
 			after, _ := os.ReadFile(path)
-			err := j.CreateTopic("t", engine.TopicOptions{})
+			err := j.Append("mine", 0, "lost", 0)
 			require.ErrorIs(t, err, broker.ErrStorage)
 			require.Equal(t, err, j.CreateTopic("u", engine.TopicOptions{}), "and all later calls")
 			require.Equal(t, err, j.Close())
@@ -133,6 +134,30 @@ func TestOpen_TakenAway(t *testing.T) {
 			}
 		})
 	}
+}
+
+// An earlier copy of the file has the same header and the same size. Close notices it without a call.
+func TestOpen_OverwrittenWithItsCopy(t *testing.T) {
+	for _, publishes := range []bool{false, true} {
+		path := newPath(t)
+		j := must(new(fakeDisk).openQuiet(path, disk.Options{NoSync: true}))
+		require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+		require.NoError(t, j.Append("t", 0, "in the copy", 0))
+		content := must(os.ReadFile(path))
+		require.NoError(t, j.Append("t", 1, "lost", 0))
+		overwrite(t, path, content, 0)
+		if publishes {
+			require.ErrorIs(t, j.Append("t", 2, "refused", 0), broker.ErrStorage)
+		}
+		require.ErrorContains(t, j.Close(), "overwritten")
+		require.Equal(t, content, must(os.ReadFile(path)))
+	}
+}
+
+func overwrite(t *testing.T, path string, data []byte, offset int64) {
+	file := must(os.OpenFile(path, os.O_WRONLY, 0))
+	must(file.WriteAt(data, offset))
+	require.NoError(t, file.Close())
 }
 
 // Several goroutines open a path without a file at the same time: only one
@@ -230,6 +255,39 @@ func TestOpen_OtherFile(t *testing.T) {
 			require.Equal(t, content, after, why)
 		}
 	}
+}
+
+// Each broker says whose file it refuses, and leaves the file as it is.
+func TestOpen_FileOfTheOtherBroker(t *testing.T) {
+	path := newPath(t)
+	require.NoError(t, must(eventfile.Open(path, eventfile.Options{})).Close())
+	requireRefused(t, path, "an event broker's")
+	_, err := disk.Open(path, disk.Options{})
+	require.ErrorContains(t, err, "is the file of an event broker, not of pub-sub")
+	require.ErrorContains(t, disk.Backup(newScript(1), path), "is the file of an event broker, not of pub-sub")
+
+	path = newPath(t)
+	require.NoError(t, open(t, path, disk.Options{}).Close())
+	before := must(os.ReadFile(path))
+	_, err = eventfile.Open(path, eventfile.Options{})
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	require.ErrorContains(t, err, "is not the file of an event broker, but of pub-sub")
+	require.Equal(t, before, must(os.ReadFile(path)))
+}
+
+// A file of a newer version is refused as such, and is not changed (PS-15).
+func TestOpen_NewerFormat(t *testing.T) {
+	path := newPath(t)
+	require.NoError(t, open(t, path, disk.Options{}).Close())
+	content := must(os.ReadFile(path))
+	copy(content[wal.PageSize:], wal.EncodeHeader(wal.PubSubMagic, 10, new(int64))) // one copy is enough
+	require.NoError(t, os.WriteFile(path, content, 0o600))
+	_, openErr := disk.Open(path, disk.Options{})
+	for _, err := range []error{openErr, disk.Backup(newScript(1), path)} {
+		require.Equal(t, "path", argumentOf(err), err)
+		require.Regexp(t, "newer version .* format 10, .* upgrade", err.Error())
+	}
+	require.Equal(t, content, must(os.ReadFile(path)))
 }
 
 // boltFile returns the content of a bbolt database with these buckets.
