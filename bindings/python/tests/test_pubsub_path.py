@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 import os
 import signal
+import threading
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -21,6 +22,7 @@ from eventbroker import (
     StorageError,
     TimedOutError,
 )
+from eventbroker._native import abi
 
 if TYPE_CHECKING:
     import subprocess
@@ -199,3 +201,44 @@ def test_errors_can_be_caught_as_those_of_the_operating_system() -> None:
     assert issubclass(TimedOutError, TimeoutError)
     assert issubclass(InUseError, OSError)
     assert issubclass(DamagedError, OSError)
+
+
+def test_an_async_handler_leaves_the_wait_for_the_disk_to_another_thread(
+    path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """All async handlers share one event loop, which a sync would block."""
+    callers: dict[str, int] = {}
+
+    def watch(name: str) -> None:
+        call = getattr(abi, name)
+
+        def watched(*arguments: object) -> object:
+            callers.setdefault(name, threading.get_ident())
+            return call(*arguments)
+
+        monkeypatch.setattr(abi, name, watched)
+
+    names = ("pubsub_publish", "pubsub_seek", "pubsub_unsubscribe", "pubsub_close")
+
+    async def handler(_: Message[str]) -> bool:
+        callers["loop"] = threading.get_ident()
+        for name in names:
+            watch(name)
+        with pytest.raises(TimedOutError):  # at once, because it would wait for itself
+            await broker.apublish("full", "b")
+        assert await broker.apublish("other", "b") == 0
+        assert await broker.aseek("full", "s", 0)
+        assert await broker.aunsubscribe("full", "s")
+        await broker.aclose()
+        done.set()
+        return True
+
+    done = threading.Event()
+    with PubSub(path=path, dispatcher="lanes", block_timeout=3600) as broker:
+        broker.create_topic("other")
+        broker.create_topic("full", retain=1)
+        broker.subscribe("full", "s", handler, policy="block")
+        broker.publish("full", "a")
+        assert done.wait(60)
+    assert callers.pop("loop") not in callers.values()
+    assert set(callers) == set(names)
