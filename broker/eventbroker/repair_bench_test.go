@@ -16,7 +16,7 @@ import (
 // withFailingRecords returns a broker whose group retries this many records, each with its own key and id. The windows
 // of the ids are over.
 func withFailingRecords(b *testing.B, address string, records int) *event.Broker {
-	broker := must(eventbroker.At(b.Context(), address, eventbroker.Options{}))
+	broker := must(eventbroker.At(b.Context(), address, eventbroker.Options{NoSync: true}))
 	b.Cleanup(func() { _ = broker.Close() })
 	must(broker.Create("t", 1))
 	must(broker.SetIDWindow("t", 0))

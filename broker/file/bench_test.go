@@ -11,7 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// These benchmarks are for profiles; ci/bench compares the file with other queues.
+// These benchmarks are for profiles, so the sync is off; ci/bench compares the file with other queues.
 
 func BenchmarkServe(b *testing.B) {
 	benchmarkService(b, 1, event.ServeOptions{Workers: 3})
@@ -22,7 +22,7 @@ func BenchmarkServe_Prefetch(b *testing.B) {
 }
 
 func benchmarkService(b *testing.B, batch int, o event.ServeOptions) {
-	events := openTuned(b, tempPath(b), Options{Capacity: 1000}, newTuning())
+	events := openTuned(b, tempPath(b), Options{Capacity: 1000, NoSync: true}, newTuning())
 	must(events.Create("t", 6))
 	s := must(events.Serve("t", "g", succeed, o))
 	records := make([]event.ProducerRecord, 1000)

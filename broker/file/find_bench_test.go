@@ -47,7 +47,7 @@ func BenchmarkFind_DeadLetters(b *testing.B) {
 func benchmarkFind(b *testing.B, n int, want event.RecordState, prepare func(*event.Broker)) {
 	id := func(i int) string { return fmt.Sprint("order-", i) }
 	path := tempPath(b)
-	options := Options{Capacity: 1_000_000, KafkaLimits: new(true)}
+	options := Options{Capacity: 1_000_000, KafkaLimits: new(true), NoSync: true}
 	events := openTuned(b, path, options, newTuning())
 	must(events.Create("orders", 16))
 	must(events.JoinWith("orders", "billing", "m", event.Rules{Order: event.ByKey}))

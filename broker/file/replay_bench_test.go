@@ -19,7 +19,7 @@ func BenchmarkReplay_ByKey(b *testing.B) { benchmarkReplayOfServices(b, event.By
 func BenchmarkReplay_ByPartition(b *testing.B) { benchmarkReplayOfServices(b, event.ByPartition) }
 
 func benchmarkReplayOfServices(b *testing.B, order event.Order) {
-	events, c := connect(b, tempPath(b), Options{}, longJournal())
+	events, c := connect(b, tempPath(b), Options{NoSync: true}, longJournal())
 	must(events.Create("orders", replayedMembers))
 	for range replayedMembers {
 		must(events.Serve("orders", "billing", succeed, event.ServeOptions{Workers: 1, Order: order}))
@@ -33,7 +33,7 @@ func benchmarkReplayOfServices(b *testing.B, order event.Order) {
 }
 
 func BenchmarkReplay_Poll(b *testing.B) {
-	events, c := connect(b, tempPath(b), Options{}, longJournal())
+	events, c := connect(b, tempPath(b), Options{NoSync: true}, longJournal())
 	must(events.Create("orders", replayedMembers))
 	member := func(i int) string { return "worker-" + strconv.Itoa(100+i%replayedMembers) }
 	for i := range replayedMembers {

@@ -61,7 +61,7 @@ func BenchmarkDeliveryBesideDeadLetters(b *testing.B) {
 func BenchmarkPublishToFile(b *testing.B) {
 	for _, n := range []int{0, 30000} {
 		b.Run(fmt.Sprintf("redelivered=%d", n), func(b *testing.B) {
-			journal, err := disk.Open(filepath.Join(b.TempDir(), "journal"), disk.Options{})
+			journal, err := disk.Open(filepath.Join(b.TempDir(), "journal"), disk.Options{NoSync: true})
 			if err != nil {
 				b.Fatal(err)
 			}

@@ -43,7 +43,7 @@ func BenchmarkDamage(b *testing.B) {
 // damagedBacklog returns a file with records of 100 bytes, and a damaged page in its middle.
 func damagedBacklog(b *testing.B, records int) string {
 	path := filepath.Join(b.TempDir(), "orders.db")
-	events := must(file.Open(path, file.Options{}))
+	events := must(file.Open(path, file.Options{NoSync: true}))
 	must(events.Create("t", 16))
 	must(events.CreateGroup("t", "g"))
 	batch := make([]event.ProducerRecord, 1000)

@@ -63,7 +63,7 @@ func benchHome(b *testing.B, home string) (address string, open func() *event.Br
 	}
 	if home == "file" {
 		path := filepath.Join(b.TempDir(), "orders.db")
-		return path, func() *event.Broker { return keep(file.Open(path, file.Options{})) }
+		return path, func() *event.Broker { return keep(file.Open(path, file.Options{NoSync: true})) }
 	}
 	server := natstest.New(b, 1, natstest.Options{}).URL()
 	replica, err := natscluster.StartReplica(b.Context(), server, "shop", natscluster.ReplicaOptions{})
