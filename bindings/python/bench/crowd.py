@@ -12,7 +12,7 @@ import traceback
 from importlib import import_module
 from random import randrange
 from threading import Thread
-from typing import TYPE_CHECKING, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from load import BACKLOG, CAPACITY, GROUP, PARTITIONS, delays, handle, now
 from peers import connect_redis, handle_entries
@@ -50,7 +50,10 @@ def share_file(path: str, role: str, topic: str, ways: list[str]) -> None:
     """Sends to the file, or serves it."""
     import eventbroker
 
-    broker = eventbroker.EventBroker.at(path, capacity=CAPACITY)
+    sync: dict[str, Any] = {"sync": False} if "nosync" in ways else {}
+    broker: eventbroker.EventBroker[str] = eventbroker.EventBroker.at(
+        path, capacity=CAPACITY, **sync
+    )
     broker.create(topic, PARTITIONS if "bykey" in ways else 16)
 
     def send(payload: str) -> None:

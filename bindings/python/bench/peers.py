@@ -53,8 +53,8 @@ def dramatiq(workers: int, broker: Any) -> None:
 
 
 def huey(workers: int, place: str) -> None:
-    """Measures huey on SQLite. Like a file of the broker, it does not wait for the disk."""
-    queue = import_module("huey").SqliteHuey(filename=place, fsync=False, results=False)
+    """Measures huey on SQLite. Like a file of the broker, it waits for the disk."""
+    queue = import_module("huey").SqliteHuey(filename=place, fsync=True, results=False)
     task = queue.task(retries=2)(handle)
     queue.create_consumer(workers=workers, periodic=False).start()
     answer_singly(task)
@@ -162,7 +162,7 @@ async def jetstream(workers: int, urls: str) -> None:
 
 def run(queue: str, workers: int, place: str) -> None:
     """Runs the queue."""
-    match queue.removesuffix("+durable"):  # which only concerns the server
+    match queue:
         case "plain":
             plain(workers)
         case "plain+async":

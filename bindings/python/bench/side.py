@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import sys
 from itertools import cycle, islice
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any
 
 from load import CAPACITY, GROUP, PARTITIONS, PREFETCH, TOPIC, answer, answer_async, handle
 
@@ -28,8 +28,8 @@ def open_broker(address: str, ways: list[str]) -> EventBroker[str]:
     """Returns a broker that has the topic."""
     from eventbroker import EventBroker
 
-    sync: Literal["sends", False] = "sends" if "durable" in ways else False
-    broker = EventBroker.at(address, capacity=CAPACITY, sync=sync)
+    sync: dict[str, Any] = {"sync": False} if "nosync" in ways else {}
+    broker: EventBroker[str] = EventBroker.at(address, capacity=CAPACITY, **sync)
     broker.create(TOPIC, PARTITIONS)
     return broker
 

@@ -9,6 +9,9 @@
 #
 # A figure is a time, unless it has a unit. The unit /s shows a time as a rate, and count shows only the number.
 # rounds is the most rounds of a slow table.
+#
+# A send to a file waits for the disk, as by default, and Redis has appendfsync always. The exceptions are the sides with
+# +nosync, and the tables that say that the sync is off.
 
 tables:
   # The CPU time for a record. It runs only with --against, whose commit the sides with earlier/ use.
@@ -16,14 +19,14 @@ tables:
     group: against
     rows:
       - {what: "Go, in memory", ours: serve go memory+bykey 3 -> cpu, peer: serve earlier/go memory+bykey 3 -> cpu}
-      - {what: "Go, in a file", ours: serve go file+bykey 3 -> cpu, peer: serve earlier/go file+bykey 3 -> cpu}
+      - {what: "Go, in a file without sync", ours: serve go file+bykey+nosync 3 -> cpu, peer: serve earlier/go file+bykey+nosync 3 -> cpu}
       - {what: "Go, publish, poll and ack", ours: serve go calls 1 -> cpu, peer: serve earlier/go calls 1 -> cpu}
       - {what: "C++, in memory", ours: serve cpp memory+bykey 3 -> cpu, peer: serve earlier/cpp memory+bykey 3 -> cpu}
       - {what: "C++, publish, poll and ack", ours: serve cpp calls 1 -> cpu, peer: serve earlier/cpp calls 1 -> cpu}
       - {what: "Java, in memory", ours: serve java memory+bykey 3 -> cpu, peer: serve earlier/java memory+bykey 3 -> cpu}
       - {what: "Java, publish, poll and ack", ours: serve java calls 1 -> cpu, peer: serve earlier/java calls 1 -> cpu}
       - {what: "Python, in memory", ours: serve python memory+bykey 3 -> cpu, peer: serve earlier/python memory+bykey 3 -> cpu}
-      - {what: "Python, in a file", ours: serve python file+bykey 3 -> cpu, peer: serve earlier/python file+bykey 3 -> cpu}
+      - {what: "Python, in a file without sync", ours: serve python file+bykey+nosync 3 -> cpu, peer: serve earlier/python file+bykey+nosync 3 -> cpu}
       - {what: "Python, publish, poll and ack", ours: serve python calls 1 -> cpu, peer: serve earlier/python calls 1 -> cpu}
       - {what: "Python, ctypes, in memory", ours: serve ctypes memory+bykey 3 -> cpu, peer: serve earlier/ctypes memory+bykey 3 -> cpu}
       - {what: "Go, pub-sub", ours: fanout go drain 10 100 -> cpu, peer: fanout earlier/go drain 10 100 -> cpu}
@@ -56,8 +59,8 @@ tables:
   - name: speed
     group: serve
     rows:
-      - {what: "Go, file, batches: CPU", ours: serve go file+bykey+batches 3 -> total-cpu, peer: serve go redis+batches 3 -> total-cpu, against: Redis, at_most: 0.6}
-      - {what: "Go, sync for sends, send_many: rate", ours: serve go file+many+durable 3 -> time, peer: serve go redis+batches+durable 3 -> time, against: "Redis, appendfsync always", unit: /s, at_least: 1}
+      - {what: "Go, file without sync, batches: CPU", ours: serve go file+bykey+batches+nosync 3 -> total-cpu, peer: serve go redis+batches+nosync 3 -> total-cpu, against: Redis, at_most: 0.6}
+      - {what: "Go, file, send_many: rate", ours: serve go file+many 3 -> time, peer: serve go redis+batches 3 -> time, against: Redis, unit: /s, at_least: 1}
       - {what: "Go, cluster, batches: rate", ours: serve go cluster+bykey+batches 3 -> time, peer: serve go jetstream+batches 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
       - {what: "Python, cluster, batches: rate", ours: serve python cluster+bykey+batches 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
       - {what: "Python, cluster, batches, aserve: rate", ours: serve python cluster+bykey+batches+async 3 -> time, peer: serve python jetstream+batches+async 3 -> time, against: JetStream, unit: /s, at_least: 1.3}
@@ -70,8 +73,7 @@ tables:
       - {what: "single: rate beside JetStream", ours: serve go cluster+bykey+pinned 3 -> time, peer: serve go jetstream+pinned 3 -> time, against: JetStream, unit: /s, at_least: 0.95}
       - {what: "single: entries for a record", ours: serve go cluster+bykey+pinned 3 -> entries, unit: count, at_most: 1.1}
 
-  # One process sends, and has dramatiq's default of 8 threads. Redis syncs once a second, like the file.
-  # broker/docs/dramatiq.md relies on the target.
+  # One process sends, and has dramatiq's default of 8 threads. broker/docs/dramatiq.md relies on the target.
   - name: dramatiq
     group: serve
     rows:
@@ -100,14 +102,72 @@ tables:
       - {what: "**Python, aserve**", ours: python memory+bykey+async}
       - {what: "Python: asyncio.Queue", ours: python plain+async}
 
+  # In Python, with the default options; see experiment/durable.go. A run fails if a lone send of any side does not wait
+  # for a sync. The targets are for syncs of 2 ms, because the ratios fall as a disk gets faster.
+  - name: slow-disk
+    page: broker/docs/performance.md
+    group: disk
+    rounds: 3
+    rows:
+      - {what: "1 thread", ours: durable 2ms file threads 1 -> time, peer: durable 2ms sqlite threads 1 -> time, against: SQLite, unit: /s, at_least: 0.95}
+      - {what: "1 thread", ours: durable 2ms file threads 1 -> time, peer: durable 2ms redis threads 1 -> time, against: Redis, unit: /s, at_least: 0.95}
+      - {what: "8 threads", ours: durable 2ms file threads 8 -> time, peer: durable 2ms sqlite threads 8 -> time, against: SQLite, unit: /s, at_least: 6}
+      - {what: "8 threads", ours: durable 2ms file threads 8 -> time, peer: durable 2ms redis threads 8 -> time, against: Redis, unit: /s, at_least: 1.5}
+      - {what: "8 tasks", ours: durable 2ms file tasks 8 -> time, peer: durable 2ms sqlite tasks 8 -> time, against: SQLite, unit: /s, at_least: 6}
+      - {what: "8 tasks", ours: durable 2ms file tasks 8 -> time, peer: durable 2ms redis tasks 8 -> time, against: Redis, unit: /s, at_least: 1.5}
+      - {what: "64 tasks", ours: durable 2ms file tasks 64 -> time, peer: durable 2ms sqlite tasks 64 -> time, against: SQLite, unit: /s, at_least: 28}
+      - {what: "64 tasks", ours: durable 2ms file tasks 64 -> time, peer: durable 2ms redis tasks 64 -> time, against: Redis, unit: /s, at_least: 1.3}
+      - {what: "8 processes", ours: durable 2ms file processes 8 -> time, peer: durable 2ms sqlite processes 8 -> time, against: SQLite, unit: /s, at_least: 6}
+      - {what: "8 processes", ours: durable 2ms file processes 8 -> time, peer: durable 2ms redis processes 8 -> time, against: Redis, unit: /s, at_least: 1.4}
+      - {what: "8 senders to 3 workers", ours: durable 2ms file workers 8 -> time, peer: durable 2ms sqlite workers 8 -> time, against: SQLite, unit: /s, at_least: 11}
+      - {what: "8 senders to 3 workers", ours: durable 2ms file workers 8 -> time, peer: durable 2ms redis workers 8 -> time, against: Redis, unit: /s, at_least: 3.7}
+      - {what: "pub-sub, 1 publisher", ours: durable 2ms file subscribers 1 -> time, peer: durable 2ms sqlite subscribers 1 -> time, against: SQLite, unit: /s, at_least: 3.5}
+      - {what: "pub-sub, 8 publishers", ours: durable 2ms file subscribers 8 -> time, peer: durable 2ms sqlite subscribers 8 -> time, against: SQLite, unit: /s, at_least: 20}
+
+  - name: own-disk
+    page: broker/docs/performance.md
+    group: disk
+    rounds: 3
+    rows:
+      - {what: "1 thread", ours: durable own file threads 1 -> time, peer: durable own sqlite threads 1 -> time, against: SQLite, unit: /s}
+      - {what: "1 thread", ours: durable own file threads 1 -> time, peer: durable own redis threads 1 -> time, against: Redis, unit: /s}
+      - {what: "8 threads", ours: durable own file threads 8 -> time, peer: durable own sqlite threads 8 -> time, against: SQLite, unit: /s}
+      - {what: "8 threads", ours: durable own file threads 8 -> time, peer: durable own redis threads 8 -> time, against: Redis, unit: /s}
+      - {what: "8 tasks", ours: durable own file tasks 8 -> time, peer: durable own sqlite tasks 8 -> time, against: SQLite, unit: /s}
+      - {what: "8 tasks", ours: durable own file tasks 8 -> time, peer: durable own redis tasks 8 -> time, against: Redis, unit: /s}
+      - {what: "64 tasks", ours: durable own file tasks 64 -> time, peer: durable own sqlite tasks 64 -> time, against: SQLite, unit: /s}
+      - {what: "64 tasks", ours: durable own file tasks 64 -> time, peer: durable own redis tasks 64 -> time, against: Redis, unit: /s}
+      - {what: "8 processes", ours: durable own file processes 8 -> time, peer: durable own sqlite processes 8 -> time, against: SQLite, unit: /s}
+      - {what: "8 processes", ours: durable own file processes 8 -> time, peer: durable own redis processes 8 -> time, against: Redis, unit: /s}
+      - {what: "8 senders to 3 workers", ours: durable own file workers 8 -> time, peer: durable own sqlite workers 8 -> time, against: SQLite, unit: /s}
+      - {what: "8 senders to 3 workers", ours: durable own file workers 8 -> time, peer: durable own redis workers 8 -> time, against: Redis, unit: /s}
+      - {what: "pub-sub, 1 publisher", ours: durable own file subscribers 1 -> time, peer: durable own sqlite subscribers 1 -> time, against: SQLite, unit: /s}
+      - {what: "pub-sub, 8 publishers", ours: durable own file subscribers 8 -> time, peer: durable own sqlite subscribers 8 -> time, against: SQLite, unit: /s}
+      - {what: "1 thread, without sync", ours: durable own file+nosync threads 1 -> time, peer: durable own sqlite+nosync threads 1 -> time, against: SQLite, unit: /s}
+      - {what: "1 thread, without sync", ours: durable own file+nosync threads 1 -> time, peer: durable own redis+nosync threads 1 -> time, against: Redis, unit: /s}
+
+  - name: readme-file
+    page: README.md
+    group: disk
+    rounds: 3
+    columns:
+      - {title: EventBroker, side: "durable own file{} -> time", unit: /s}
+      - {title: SQLite, side: "durable own sqlite{} -> time", unit: /s}
+      - {title: Redis, side: "durable own redis{} -> time", unit: /s}
+    rows:
+      - {what: 1 thread, ours: " threads 1"}
+      - {what: 8 threads, ours: " threads 8"}
+      - {what: 64 tasks, ours: " tasks 64"}
+      - {what: 8 senders to 3 workers, ours: " workers 8"}
+      - {what: "1 thread, without sync", ours: "+nosync threads 1"}
+
   - name: file
     page: broker/docs/performance.md
-    group: serve
+    group: disk
     rounds: 3
     columns: *speed
     rows:
       - {what: "**Go**", ours: go file+bykey}
-      - {what: "**Go, with sync**", ours: go synced+bykey}
       - {what: "Go: Redis", ours: go redis}
       - {what: "**C++**", ours: cpp file+bykey}
       - {what: "**Java**", ours: java file+bykey}
@@ -142,12 +202,11 @@ tables:
 
   - name: batches
     page: broker/docs/performance.md
-    group: serve
+    group: disk
     rounds: 3
     columns:
       - {title: rate, side: "serve {} 3 -> time", unit: /s}
       - {title: CPU, side: "serve {} 3 -> total-cpu"}
-      - {title: "rate, synced", side: "serve {}+durable 3 -> time", unit: /s}
     rows:
       - {what: "**Go, file**", ours: go file+bykey+batches}
       - {what: "Go: Redis", ours: go redis+batches}
@@ -177,7 +236,6 @@ tables:
     columns:
       - {title: start, side: "serve {} memory+bykey 3 -> start"}
       - {title: peak in memory, side: "serve {} memory+bykey 3 -> peak", unit: MB}
-      - {title: peak in a file, side: "serve {} file+bykey 3 -> peak", unit: MB}
       - {title: peak on a cluster, side: "serve {} cluster+bykey 3 -> peak", unit: MB}
     rows:
       - {what: Go, ours: go}
@@ -191,10 +249,8 @@ tables:
     rounds: 3
     columns:
       - {title: rate in memory, side: "serve {} memory+bykey 3 -> time", unit: /s}
-      - {title: rate in a file, side: "serve {} file+bykey 3 -> time", unit: /s}
       - {title: rate on a cluster, side: "serve {} cluster+bykey 3 -> time", unit: /s}
       - {title: delay in memory, side: "serve {} memory+bykey 3 -> median"}
-      - {title: delay in a file, side: "serve {} file+bykey 3 -> median"}
       - {title: delay on a cluster, side: "serve {} cluster+bykey 3 -> median"}
     rows:
       - {what: Go, ours: go}
@@ -257,7 +313,7 @@ tables:
     rounds: 3
     rows:
       - {what: "message broker: publish, poll and ack", ours: message Work -> ns/op, peer: peers WatermillWork -> ns/op, against: watermill, unit: /s}
-      - {what: "pub-sub: publish to a file, after 30,000 redeliveries", ours: pubsub PublishToFile/redelivered=30000 -> ns/op, peer: pubsub PublishToFile/redelivered=0 -> ns/op, against: before them, at_most: 1.5}
+      - {what: "pub-sub: publish to a file without sync, after 30,000 redeliveries", ours: pubsub PublishToFile/redelivered=30000 -> ns/op, peer: pubsub PublishToFile/redelivered=0 -> ns/op, against: before them, at_most: 1.5}
 
   # The CPU time for one delivery; see experiment/fanout.go. The targets of Python's pool and of 1 × 1 are only aims.
   - name: pubsub
@@ -285,28 +341,30 @@ tables:
   # because they are for the write lock. For wake-ups, 16+16 processes send only 50 records a second, so that each
   # record finds the workers asleep. Both counts are from Python.
   #
+  # The sync is off, so that the disk does not hide what the processes cost each other.
   # The rows "full speed" use the workload of the table processes.
   - name: sharing
     group: processes
     rows:
-      - {what: "Python, 16+16: CPU", ours: processes python file+bykey 16 -> cpu, peer: processes python redis 16 -> cpu, against: Redis, at_most: 1.2}
-      - {what: "Python, 16+16: rate", ours: processes python file+bykey 16 -> time, peer: processes python file+bykey 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
-      - {what: "Python, 32+32: CPU", ours: processes python file+bykey 32 -> cpu, peer: processes python redis 32 -> cpu, against: Redis, at_most: 1.5}
-      - {what: "Python, 32+32: rate", ours: processes python file+bykey 32 -> time, peer: processes python file+bykey 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
-      - {what: "Go, 16+16: CPU", ours: processes go file+bykey 16 -> cpu, peer: processes go redis 16 -> cpu, against: Redis, at_most: 1.2}
-      - {what: "Go, 16+16: rate", ours: processes go file+bykey 16 -> time, peer: processes go file+bykey 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
-      - {what: "Go, 32+32: CPU", ours: processes go file+bykey 32 -> cpu, peer: processes go redis 32 -> cpu, against: Redis, at_most: 1.5}
-      - {what: "Go, 32+32: rate", ours: processes go file+bykey 32 -> time, peer: processes go file+bykey 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
-      - {what: "wake-ups for a record, by partition, 1 topic", ours: wake-ups python file 16 -> wake-ups, unit: count, at_most: 1.5}
-      - {what: "wake-ups for a record, by partition, 16 topics", ours: wake-ups python file+topics 16 -> wake-ups, unit: count, at_most: 1.5}
-      - {what: "syncs a second, 4+4", ours: sync-rate python file+bykey 4 -> syncs, unit: count, at_most: 4}
-      - {what: "syncs a second, 32+32", ours: sync-rate python file+bykey 32 -> syncs, unit: count, at_most: 4}
+      - {what: "Python, 16+16: CPU", ours: processes python file+bykey+nosync 16 -> cpu, peer: processes python redis+nosync 16 -> cpu, against: Redis, at_most: 1.2}
+      - {what: "Python, 16+16: rate", ours: processes python file+bykey+nosync 16 -> time, peer: processes python file+bykey+nosync 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "Python, 32+32: CPU", ours: processes python file+bykey+nosync 32 -> cpu, peer: processes python redis+nosync 32 -> cpu, against: Redis, at_most: 1.5}
+      - {what: "Python, 32+32: rate", ours: processes python file+bykey+nosync 32 -> time, peer: processes python file+bykey+nosync 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "Go, 16+16: CPU", ours: processes go file+bykey+nosync 16 -> cpu, peer: processes go redis+nosync 16 -> cpu, against: Redis, at_most: 1.2}
+      - {what: "Go, 16+16: rate", ours: processes go file+bykey+nosync 16 -> time, peer: processes go file+bykey+nosync 16 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "Go, 32+32: CPU", ours: processes go file+bykey+nosync 32 -> cpu, peer: processes go redis+nosync 32 -> cpu, against: Redis, at_most: 1.5}
+      - {what: "Go, 32+32: rate", ours: processes go file+bykey+nosync 32 -> time, peer: processes go file+bykey+nosync 32 -> ideal, against: the asked rate, unit: /s, at_least: 0.97}
+      - {what: "wake-ups for a record, by partition, 1 topic", ours: wake-ups python file+nosync 16 -> wake-ups, unit: count, at_most: 1.5}
+      - {what: "wake-ups for a record, by partition, 16 topics", ours: wake-ups python file+topics+nosync 16 -> wake-ups, unit: count, at_most: 1.5}
+      - {what: "syncs a second, 4+4", ours: sync-rate python file+bykey+nosync 4 -> syncs, unit: count, at_most: 4}
+      - {what: "syncs a second, 32+32", ours: sync-rate python file+bykey+nosync 32 -> syncs, unit: count, at_most: 4}
       - {what: "full speed, 4 processes", ours: work file 4 -> time, peer: work file 1 -> time, against: 1 process, unit: /s, at_least: 0.55}
       - {what: "full speed, 16 processes", ours: work file 16 -> time, peer: work file 1 -> time, against: 1 process, unit: /s, at_least: 0.25}
 
+  # The same load with the default sync.
   - name: process-counts
     page: broker/docs/performance.md
-    group: processes
+    group: disk
     rounds: 3
     columns:
       - {title: 1 + 1, side: "processes {} 1 -> cpu"}
@@ -330,7 +388,7 @@ tables:
       - {what: Go, ours: go}
       - {what: Python, ours: python}
 
-  # Each Go process repeats publish, poll and ack with its own topic in one file.
+  # Each Go process repeats publish, poll and ack with its own topic in one file. Every call waits for the disk.
   - name: processes
     group: files
     rounds: 3
@@ -340,7 +398,8 @@ tables:
       - {what: "syncs for a record, 8 processes", ours: syncs synced 8 -> syncs, unit: count, at_most: 1.2}
 
   # A Go process publishes records to 64 partitions, 256 in a call. Then another takes 64 in a call.
-  # Extra memory is the peak of resident memory, minus the peak with an empty file.
+  # Extra memory is the peak of resident memory, minus the peak with an empty file. The sync is off, also in the
+  # tables from here to delayed.
   - name: backlog
     group: files
     rounds: 1
@@ -369,7 +428,7 @@ tables:
     rows:
       - {what: "Go, CPU with ids, in memory", ours: serve go memory+ids 3 -> cpu, peer: serve go memory 3 -> cpu, against: without ids, at_most: 1.5,
          reason: "A new id misses the cache once, and the workers spin for the topic's lock meanwhile. The hash and the clock add to that."}
-      - {what: "Go, CPU with ids, in a file", ours: serve go file+ids 3 -> cpu, peer: serve go file 3 -> cpu, against: without ids, at_most: 1.5}
+      - {what: "Go, CPU with ids, in a file", ours: serve go file+ids+nosync 3 -> cpu, peer: serve go file+nosync 3 -> cpu, against: without ids, at_most: 1.5}
       - {what: "a million ids: extra memory of their sender", ours: ids 1000000 -> filler-more, unit: MB, at_most: 40}
       - {what: "a million ids: extra memory of a later sender", ours: ids 1000000 -> sender-more, unit: MB, at_most: 40}
       - {what: "a million ids: time to open", ours: ids 1000000 -> open, peer: ids 1000000 -> open-empty, against: an empty file, at_most: 2}
@@ -380,7 +439,7 @@ tables:
     rounds: 3
     rows:
       - {what: "Go, CPU with a history, in memory", ours: serve go memory+retain 3 -> cpu, peer: serve go memory 3 -> cpu, against: without it, at_most: 1.5}
-      - {what: "Go, CPU with a history, in a file", ours: serve go file+retain 3 -> cpu, peer: serve go file 3 -> cpu, against: without it, at_most: 1.5}
+      - {what: "Go, CPU with a history, in a file", ours: serve go file+retain+nosync 3 -> cpu, peer: serve go file+nosync 3 -> cpu, against: without it, at_most: 1.5}
 
   # A Go process sends and handles records in 64 partitions of a file, which keeps them. A later process sends and
   # handles more, seeks to random times, and replays. In the last rows, six times the limit passes through a history.

@@ -28,6 +28,9 @@ const allPages = "pages"
 // sizeGroup has the tables that a whole run leaves out, because they need much disk.
 const sizeGroup = "size"
 
+// diskGroup has the tables of the pages whose sends wait for the disk.
+const diskGroup = "disk"
+
 // againstTable compares this checkout with the commit of --against, and runs only with that flag.
 const againstTable = "against"
 
@@ -59,7 +62,7 @@ func main() {
 }
 
 func (o options) check() error {
-	hasWholePages := o.only == "" || o.only == allPages || o.only == sizeGroup
+	hasWholePages := slices.Contains([]string{"", allPages, diskGroup, sizeGroup}, o.only)
 	switch {
 	case flag.NArg() > 0:
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
@@ -68,7 +71,7 @@ func (o options) check() error {
 	case o.only == againstTable && o.against == "":
 		return errors.New("--only against: needs --against COMMIT")
 	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
-		return errors.New("--write: needs a whole run, or --only with pages or size, without --match, --against and --smoke")
+		return errors.New("--write: needs a whole run, or --only with pages, disk or size, without --match, --against and --smoke")
 	case o.write && o.noJava && o.only != sizeGroup:
 		return errors.New("--write: the rows of Java need JDK 22 or later")
 	}

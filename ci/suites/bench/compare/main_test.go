@@ -59,15 +59,16 @@ func TestPagesHaveAPlaceForTheirTables(t *testing.T) {
 	assert.Contains(t, string(page), "| 1.2 µs | blinker | 1.2 µs | 1.00 |\n")
 }
 
-func TestSizeIsWrittenAlone(t *testing.T) {
-	for _, only := range []string{"", allPages, sizeGroup} {
+func TestDiskAndSizeAreWrittenAlone(t *testing.T) {
+	for _, only := range []string{"", allPages, diskGroup, sizeGroup} {
 		t.Run(only, func(t *testing.T) {
 			copyPages(t, 1)
 			require.NoError(t, options{rounds: 1, saved: true, write: true, only: only}.run())
 			page, err := os.ReadFile(figuresFile)
 			require.NoError(t, err)
 			const run = "Measured with `ci/bench --made-up`"
-			assert.Equal(t, only != sizeGroup, strings.Contains(string(page), marker("run")+run))
+			assert.Equal(t, only == "" || only == allPages, strings.Contains(string(page), marker("run")+run))
+			assert.Equal(t, only != sizeGroup, strings.Contains(string(page), marker("run of disk")+run))
 			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), marker("run of size")+run))
 			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), "| sending 5 GB | 810,000/s |"))
 		})
@@ -83,7 +84,7 @@ func TestOnlyOneTableUsesAnotherCommit(t *testing.T) {
 
 // Otherwise a table would keep its old figures below the date of a new run.
 func TestEveryMarkerHasATable(t *testing.T) {
-	written := map[string][]string{figuresFile: {marker("run"), marker("run of size")}} // page => markers
+	written := map[string][]string{figuresFile: {marker("run"), marker("run of disk"), marker("run of size")}} // page => markers
 	for _, table := range copyPages(t, 1).Tables {
 		written[table.Page] = append(written[table.Page], marker(table.Name))
 	}
@@ -101,6 +102,22 @@ func TestReadmeRepeatsOnlyFiguresOfThePage(t *testing.T) {
 		sides[table.Page] = append(sides[table.Page], table.sides()...)
 	}
 	assert.Subset(t, sides[figuresFile], sides[readmeFile])
+}
+
+// Otherwise --only disk would leave another figure of the same experiment on a page.
+func TestOnlyTheGroupDiskShowsItsExperiments(t *testing.T) {
+	isOfDisk := map[string]bool{} // by experiment
+	for _, shown := range copyPages(t, 1).Tables {
+		if shown.Page == "" {
+			continue
+		}
+		for _, e := range plan([]table{shown}, 1) {
+			if earlier, found := isOfDisk[e.name]; found {
+				assert.Equal(t, earlier, shown.Group == diskGroup, e.name)
+			}
+			isOfDisk[e.name] = shown.Group == diskGroup
+		}
+	}
 }
 
 func TestTargetsArePrinted(t *testing.T) {

@@ -21,8 +21,8 @@ func (r results) writePages(tables []table) (err error) {
 			continue
 		}
 		err = errors.Join(err, writeBetween(t.Page, marker(t.Name), r.markdown(t)))
-		if t.Group == sizeGroup {
-			runs["run of size"] = true
+		if t.Group == diskGroup || t.Group == sizeGroup { // they can be written alone
+			runs["run of "+t.Group] = true
 		} else {
 			runs["run"] = true
 		}

@@ -101,8 +101,9 @@ func useBacklog(role, path string, records int) error {
 	return nil
 }
 
+// openFile switches the sync off, because the experiments that fill a file measure its memory, size and CPU time.
 func openFile(path string) (*event.Broker, error) {
-	return eventbroker.At(context.Background(), path, eventbroker.Options{})
+	return eventbroker.At(context.Background(), path, eventbroker.Options{NoSync: true})
 }
 
 func createGroup(b *event.Broker) error {

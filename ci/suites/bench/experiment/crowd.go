@@ -28,6 +28,7 @@ import (
 //
 //	+bykey     a group in order of keys with 6 partitions, instead of one in order of partitions with 16
 //	+topics    a topic for each worker and its sender, instead of one for all
+//	+nosync    a file whose sync is off, or Redis with appendfsync everysec instead of always
 type crowd struct {
 	senders, workers []*process
 	commands         []*exec.Cmd
@@ -50,11 +51,11 @@ func startCrowd(path, language, queue string, senders, workers int, traced strin
 	}
 	words := strings.Split(queue, "+")
 	for _, way := range words[1:] {
-		if !slices.Contains([]string{"bykey", "topics"}, way) {
+		if !slices.Contains([]string{"bykey", "topics", "nosync"}, way) {
 			return nil, fmt.Errorf("there is no queue %q", queue)
 		}
 	}
-	place, stopPlace, err := startPlace(path, words[0], false)
+	place, stopPlace, err := startPlace(path, words)
 	if err != nil {
 		return nil, err
 	}

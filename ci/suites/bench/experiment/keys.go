@@ -25,7 +25,7 @@ const (
 	keyCount      = 10_000
 )
 
-// openByKey opens a broker in memory or in the file. Its topic has a group that is ordered by key.
+// openByKey opens a broker in memory, or in the file with the sync off. Its topic has a group that is ordered by key.
 func openByKey(home, path string, partitions, capacity int) (b *event.Broker, err error) {
 	o := eventbroker.Options{Capacity: capacity}
 	switch home {
@@ -33,6 +33,7 @@ func openByKey(home, path string, partitions, capacity int) (b *event.Broker, er
 		o.MaxBytes = 1 << 40 // so that only the capacity limits the backlog, as in a file
 		b, err = eventbroker.At(context.Background(), "memory:", o)
 	case "file":
+		o.NoSync = true
 		b, err = eventbroker.At(context.Background(), path, o)
 	default:
 		err = fmt.Errorf("there is no home %q", home)

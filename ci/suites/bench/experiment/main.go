@@ -4,6 +4,7 @@
 //	serve LANGUAGE QUEUE WORKERS   send and serve, or another queue; see serve.go
 //	fanout LANGUAGE QUEUE N M      CPU for a delivery of pub-sub to N subscribers, M messages at a time; see fanout.go
 //	assign LIBRARY MEMBERS         CPU for a range assignment in Python; see assign.go
+//	durable DISK QUEUE LOAD N      time for a record of N senders in Python that wait for the disk; see durable.go
 //	entries WORKERS                the entries in the log of a cluster for a record; see entries.go
 //	work FILE PROCESSES            time for publish, poll and ack
 //	syncs FILE PROCESSES           syncs for these three calls
@@ -25,6 +26,7 @@
 //	delayed HOME RECORDS           the same
 //
 // A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
+// The sync is off for a file as HOME or FILE, and from backlog to trimmed. With synced, every call waits for the disk.
 // A SITE is cluster, or cluster+gogc for a replica with GOGC=25.
 package main
 
@@ -92,6 +94,8 @@ func experiment(path string, args []string) (figures, error) {
 			return serve(path, args[1], args[2], n)
 		case len(args) == 5 && args[0] == "fanout":
 			return fanOut(args[1], args[2], args[3], n)
+		case len(args) == 5 && args[0] == "durable":
+			return durable(path, args[1], durableLoad{args[2], args[3], max(min(n, 2), scaled(n))})
 		case len(args) == 3 && args[0] == "assign":
 			return rangeAssign(args[1], args[2])
 		case len(args) == 4 && crowdExperiments[args[0]] != nil:

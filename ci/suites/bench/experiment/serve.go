@@ -22,7 +22,6 @@ import (
 // The broker of a service comes from at. A QUEUE is one of:
 //
 //	memory, file, cluster   send and serve without keys, in order of partitions, with 6 partitions of 1,000 records
-//	synced                  a file that waits for the disk; only in Go
 //	HOME+keys, HOME+bykey   with 1,000 keys, for a group in order of partitions or of keys
 //	QUEUE+many              with send_many, a step at a time; only in Go
 //	QUEUE+batches           the same with a prefetch of 1,000; also in Python, after +bykey
@@ -33,7 +32,7 @@ import (
 //	redis+batches           Redis Streams; the sender keeps at most 6,000 records unhandled, and the workers hold 1,000
 //	jetstream+batches       the same with a stream of JetStream that has three copies
 //	QUEUE+async             with asyncio, for example asend and aserve; only in Python, after +bykey
-//	QUEUE+durable           a file with sync for sends, or Redis with appendfsync always
+//	QUEUE+nosync            a file whose sync is off, or Redis with appendfsync everysec instead of always
 //	QUEUE+dramatiq          an actor of dramatiq on a file or on Redis; only in Python
 //	calls, handles          publish, poll and ack in memory; for calls, WORKERS threads share each step and the topic,
 //	                        each with its own member and partition; at most 9, and in Java only 1
@@ -75,17 +74,17 @@ const (
 	floodStep   = 100
 	sharedStep  = 80_000 // for threads that share a step: each runs for several of Python's switch intervals
 	floodTime   = 400 * time.Millisecond
-	batchesTime = 1500 * time.Millisecond // so that the last 6,000 records count little, and Redis syncs meanwhile
+	batchesTime = 1500 * time.Millisecond // so that the last 6,000 records count little
 	trickleTime = 600 * time.Millisecond
 	timeout     = 2 * time.Minute // for an answer of a side; a lost record would otherwise hang the run
 )
 
 // ways has what each language knows behind a + of a queue.
 var ways = map[string][]string{
-	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "durable", "pinned", "distant"},
+	"go":     {"keys", "bykey", "many", "ids", "retain", "batches", "nosync", "pinned", "distant"},
 	"cpp":    {"keys", "bykey"},
 	"java":   {"keys", "bykey"},
-	"python": {"keys", "bykey", "async", "batches", "durable", "dramatiq"},
+	"python": {"keys", "bykey", "async", "batches", "nosync", "dramatiq"},
 	"ctypes": {"keys", "bykey", "async"},
 }
 
@@ -142,7 +141,7 @@ func serve(path, language, queue string, workers int) (_ figures, err error) {
 		queue = strings.TrimSuffix(queue, "+"+last)
 		p, err = startPinned(treeOf(language), words[0], last == "distant")
 	} else {
-		p.address, p.stop, err = startPlace(path, words[0], slices.Contains(words, "durable"))
+		p.address, p.stop, err = startPlace(path, words)
 	}
 	if err != nil {
 		return nil, err
@@ -178,13 +177,14 @@ type place struct {
 	js      jetstream.JetStream // only for a pinned cluster, whose entries are counted
 }
 
-// startPlace starts the servers of a queue, if it has any, and returns the address of its place.
-func startPlace(path, home string, durable bool) (address string, stop func(), _ error) {
-	switch home {
+// startPlace starts the servers of a queue, if it has any, and returns the address of its place. The words are the home
+// and the ways of the queue.
+func startPlace(path string, words []string) (address string, stop func(), _ error) {
+	switch words[0] {
 	case "memory":
 		return "memory:", func() {}, nil
 	case "redis":
-		server, err := startRedis(path, durable)
+		server, err := startRedis(path, !slices.Contains(words, "nosync"))
 		if err != nil {
 			return "", nil, err
 		}

@@ -85,7 +85,7 @@ func runLoad(path, home string, processes int, prefix func(process int) []string
 // repeatWork is a process of a load. It warms up, prints a line, reads a duration, and repeats W for so
 // long. Then it prints the count.
 func repeatWork(home, path string, warmUp int) error {
-	b, err := eventbroker.At(context.Background(), path, eventbroker.Options{Sync: home == "synced"})
+	b, err := eventbroker.At(context.Background(), path, eventbroker.Options{Sync: home == "synced", NoSync: home != "synced"})
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 // joinCrowd is one process of a crowd. ../experiment/crowd.go describes its arguments, input and output.
@@ -58,7 +57,7 @@ func sendOnTime(send func(payload string), line string) (count int) {
 
 // shareFile starts a service unless threads is 0, and returns a function that sends a record.
 func shareFile(path, topic string, threads int, queue string) func(payload string) {
-	b := must(eventbroker.At(ctx, path, eventbroker.Options{Capacity: capacity}))
+	b := openBroker(queue, path)
 	o := event.ServeOptions{Workers: threads, Order: event.ByPartition}
 	if strings.Contains(queue, "+bykey") {
 		o.Order = event.ByKey

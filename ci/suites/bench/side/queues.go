@@ -23,7 +23,7 @@ type sender func(payload string, count int)
 
 // open starts the workers of a queue.
 func open(queue string, workers int, place string) sender {
-	switch strings.TrimSuffix(queue, "+durable") { // for Redis, that is a setting of the server
+	switch strings.TrimSuffix(queue, "+nosync") { // for Redis, that is a setting of the server
 	case "calls":
 		return calls(workers)
 	case "handles":

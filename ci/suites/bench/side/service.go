@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log"
+	"reflect"
 	"slices"
 	"strings"
 	"unsafe"
@@ -19,7 +20,7 @@ const prefetch = 1000
 // openService starts a service, and returns its sender. The queue is a home and its ways, with + between them.
 func openService(queue string, workers int, place string) sender {
 	home, _, _ := strings.Cut(queue, "+")
-	if !slices.Contains([]string{"memory", "file", "synced", "cluster"}, home) {
+	if !slices.Contains([]string{"memory", "file", "cluster"}, home) {
 		log.Fatalf("there is no queue %q", queue)
 	}
 	ways := strings.Split(queue, "+")[1:]
@@ -42,9 +43,7 @@ func openService(queue string, workers int, place string) sender {
 			newSender = withIDs
 		}
 	}
-	options := eventbroker.Options{Capacity: capacity, Sync: home == "synced"}
-	options.NoSync = !options.Sync && !slices.Contains(ways, "durable")
-	b := must(eventbroker.At(ctx, place, options))
+	b := openBroker(queue, place)
 	must(b.Create(topic, partitions))
 	must(b.Serve(topic, group, func(_ context.Context, r *event.HeldRecord) error {
 		handle(r.Payload)
@@ -54,6 +53,16 @@ func openService(queue string, workers int, place string) sender {
 		must(b.Retain(topic, event.Retention{MaxBytes: 4_000_000}))
 	}
 	return newSender(b, nextKey)
+}
+
+// openBroker opens the place with the defaults, except for the capacity and the way nosync.
+func openBroker(queue, place string) *event.Broker {
+	o := eventbroker.Options{Capacity: capacity}
+	// With --against, this program is also built with commits that lack the field. Their sync is off by default.
+	if noSync := reflect.ValueOf(&o).Elem().FieldByName("NoSync"); noSync.IsValid() {
+		noSync.SetBool(strings.Contains(queue, "+nosync"))
+	}
+	return must(eventbroker.At(ctx, place, o))
 }
 
 // customers returns a function that returns 1,000 keys in turn.
