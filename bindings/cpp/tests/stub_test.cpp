@@ -250,7 +250,8 @@ TEST_F(Stub, SyncOff) {
 
     AtOptions at;
     at.sync_sends = false;
-    EXPECT_NOTED(EventBroker::at("path", at), "path sync=-1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
+    EXPECT_NOTED(EventBroker::at("path", at),
+                 "path sync=-1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
     at.sync = true;
     EXPECT_NOTED(EventBroker::at("path", at), "path sync=1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
 }

@@ -363,7 +363,7 @@ def test_a_worker_waits_for_a_restored_file(
 @needs_unix("way to delete an open file")
 def test_enqueue_and_close_report_a_deleted_file(path: Path) -> None:
     broker = Broker(path)
-    message = dramatiq.actor(lambda: None, broker=broker).message()
+    message = dramatiq.actor(broker=broker)(lambda: None).message()
     broker.enqueue(message)
     path.unlink()
     with pytest.raises(StorageError, match="deleted"):

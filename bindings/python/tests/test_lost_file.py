@@ -25,7 +25,9 @@ LAST_CALLS = "the file may lack the last calls"
 
 
 def replace_by_copy(path: Path) -> None:
-    shutil.copy(path, path.with_name("copy")).replace(path)
+    copy = path.with_name("copy")
+    shutil.copy(path, copy)
+    copy.replace(path)
 
 
 def send_and_delete(path: Path) -> EventBroker:

@@ -127,8 +127,10 @@ func (r *rig) readOutput(lines io.ReadCloser) {
 	}
 }
 
+// open opens the test's own connection. Only the processes draw a value of sync, because the test fills disks with
+// single sends, and must act right after a send has woken a worker.
 func (r *rig) open(o file.Options) *event.Broker {
-	o.Timeout = longTimeout
+	o.Timeout, o.NoSync = longTimeout, true
 	b, err := file.Open(r.path, o)
 	require.NoError(r.t, err)
 	r.t.Cleanup(func() { _ = b.Close() })
