@@ -8,7 +8,9 @@
 #include <eventbroker/pubsub.hpp>
 
 #include <algorithm>
+#include <iostream>
 #include <sstream>
+#include <utility>
 
 namespace {
 
@@ -18,8 +20,9 @@ using std::int64_t;
 using std::uint64_t;
 using std::chrono::system_clock;
 
-std::string noted;      // what the last stub has got
-int64_t answer = EB_OK; // what the stubs return
+std::string noted;            // what the last stub has got
+int64_t answer = EB_OK;       // what the stubs return
+int64_t close_answer = EB_OK; // what the next eb_event_close returns
 eb_event_service_options last_service{};
 
 template <typename... Parts>
@@ -48,6 +51,12 @@ int64_t eb_last_cause() { return EB_CAUSE_DENIED; }
 
 int64_t eb_event_open(const char *path, int64_t path_len, const eb_file_options *o, eb_event_options *, uint64_t *) {
     return note(view(path, path_len), " sync=", o->sync, " timeout=", o->timeout, " log=", o->log != nullptr);
+}
+
+/// Closes the real broker, and then fails like a file if a test has asked for that.
+int64_t eb_event_close(uint64_t broker) {
+    reinterpret_cast<decltype(&eb_event_close)>(library_function("eb_event_close"))(broker);
+    return std::exchange(close_answer, EB_OK);
 }
 
 int64_t eb_event_at(const char *address, int64_t address_len, const eb_at_options *o, eb_event_options *adopted,
@@ -209,6 +218,20 @@ TEST_F(Stub, Errors) {
     expect_error<unknown_outcome_error>(EB_UNKNOWN_OUTCOME);
     expect_error<internal_error>(EB_INTERNAL);
     expect_error<internal_error>(-99);
+}
+
+TEST_F(Stub, CloseThrows) {
+    close_answer = EB_DAMAGED;
+    EXPECT_THROW(broker.close(), damaged_error);
+}
+
+TEST_F(Stub, ADestructorPrintsTheErrorOfClose) {
+    std::stringbuf log;
+    std::streambuf *const original = std::cerr.rdbuf(&log);
+    close_answer = EB_STORAGE;
+    (void)EventBroker(1);
+    std::cerr.rdbuf(original);
+    EXPECT_EQ(log.str(), "eventbroker: " + detail::message(EB_STORAGE) + "\n");
 }
 
 TEST_F(Stub, UnreachableHasACause) {

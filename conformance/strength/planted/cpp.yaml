@@ -102,8 +102,8 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
   - {what: connect sets max_bytes, at: 'capacity_per_partition, options, «0»)', to: '1', test: Stub.Connect}
   - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
-  - {what: close drops the error of the file, at: '= «owned_handle()»', to: '0', test: File.CloseThrowsIfTheFileIsGone}
-  - {what: a destructor drops the error of the file, at: 'print_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: File.ADestructorPrintsThatTheFileIsGone}
+  - {what: close drops the error of the file, at: '= «owned_handle()»', to: '0', test: Stub.CloseThrows}
+  - {what: a destructor drops the error of the file, at: 'print_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: Stub.ADestructorPrintsTheErrorOfClose}
   - {what: create_with drops partition_count, at: '«count», names.data()', to: '0'}
   - {what: create_with takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key', test: Stub.AnEventBrokerOrdersGroupsByPartition}
