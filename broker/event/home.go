@@ -54,11 +54,24 @@ func (b *Broker) Home() string {
 // as [Broker.Send], [Broker.SendMany] and [Consumer.AppendNext]. Such a call to a file fails with [broker.ErrWouldWait]
 // in place of waiting for a lock, a sync, a checkpoint, a disk that has lately been slow, or room. It has then changed
 // nothing, so repeat it with another context on a thread that may wait. A call to a cluster always fails like this, and
-// so does AppendNext with a timeout.
+// so does AppendNext with a timeout. Unless the file's sync is off, so does each call that sends or takes records.
 //
 // A call of AppendNext that has carried out settlements does not fail, but may take no record although one waits.
 // The context has no such effect on a broker in memory, on services and loops, and on [Sender.Wait].
 func WithoutWaiting(ctx context.Context) context.Context { return remote.WithoutWaiting(ctx) }
+
+// WithSyncLater is for the bindings of other languages. It is [WithoutWaiting], but a send to a file succeeds before
+// the disk has it. The binding must keep the result from its caller until [Broker.AwaitSends] has returned nil.
+func WithSyncLater(ctx context.Context) context.Context { return remote.WithSyncLater(ctx) }
+
+// AwaitSends is for the bindings of other languages. It returns when the disk has the earlier sends with a context from
+// [WithSyncLater], also if the broker is closed meanwhile. It fails with [broker.ErrUnknownOutcome].
+func (b *Broker) AwaitSends() error {
+	if b.remote == nil {
+		return nil
+	}
+	return b.remote.AwaitSends()
+}
 
 // NewRemote is for packages cluster and file. It returns a broker that hands all calls to the client.
 func NewRemote(to remote.Client, limits broker.Limits) *Broker {

@@ -20,6 +20,8 @@ const (
 	quickBytes = 64 << 10
 	// slowAccess is the time from which a read or write has waited for the disk.
 	slowAccess = 5 * time.Millisecond
+	// slowSync is the time from which a sync shows that writes may hang, too. Most writes do not wait for a sync.
+	slowSync = 50 * time.Millisecond
 	// slowFactor times the length of a slow access must pass before the disk counts as fast again.
 	slowFactor = 10
 )
@@ -67,11 +69,14 @@ func (c *client) isFarFrom(ep epoch, end int64) bool {
 // A timedDevice knows whether its disk is slow or busy. Any number of goroutines may use it.
 type timedDevice struct {
 	device
-	syncs     atomic.Int32 // in progress
+	syncEnd   atomic.Int64 // by the stopwatch: when the sync in progress counts as hanging, or 0
 	slowUntil atomic.Int64 // by the stopwatch; the first fast access after this time sets it to 0
 }
 
-func (d *timedDevice) mayBlock() bool { return d.syncs.Load() > 0 || d.slowUntil.Load() != 0 }
+func (d *timedDevice) mayBlock() bool {
+	end := d.syncEnd.Load()
+	return d.slowUntil.Load() != 0 || (end != 0 && int64(stopwatch.Now()) > end)
+}
 
 func (d *timedDevice) ReadAt(data []byte, offset int64) (int, error) {
 	began := stopwatch.Now()
@@ -85,9 +90,10 @@ func (d *timedDevice) WriteAt(data []byte, offset int64) (int, error) {
 	return d.device.WriteAt(data, offset)
 }
 
+// Sync must not run twice at once.
 func (d *timedDevice) Sync() error {
-	d.syncs.Add(1)
-	defer d.syncs.Add(-1)
+	d.syncEnd.Store(int64(stopwatch.Now() + slowSync))
+	defer d.syncEnd.Store(0)
 	return d.device.Sync()
 }
 

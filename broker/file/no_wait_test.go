@@ -58,10 +58,10 @@ func TestWithoutWaiting(t *testing.T) {
 			r.c.mu.Lock()
 			return r.c.mu.Unlock
 		},
-		"a sync": func(r rig) func() {
+		"a sync that hangs": func(r rig) func() {
 			r.disk.mu.Lock()
 			go func() { _ = r.c.sync() }()
-			eventually(t, "the sync begins", func() bool { return r.c.disk.syncs.Load() > 0 })
+			eventually(t, "the sync has taken long", r.c.disk.mayBlock)
 			return r.disk.mu.Unlock
 		},
 		"a slow disk": func(r rig) func() {
@@ -148,14 +148,17 @@ func TestWithoutWaiting_WithSync(t *testing.T) {
 		must(b.Publish("t", 0, "first"))
 		consumer := must(must(b.Topic("t")).Join("g", "m"))
 		require.ErrorIs(t, trySend(b, "refused"), broker.ErrWouldWait)
-		takes := func() bool {
-			_, err := consumer.AppendNext(notWaiting, event.Taken{}, nil, 1, &event.NextOptions{})
+		_, err := consumer.AppendNext(event.WithSyncLater(t.Context()), event.Taken{}, nil, 1, &event.NextOptions{})
+		require.ErrorIs(t, err, broker.ErrWouldWait, "the disk might lack the record")
+		ack := []event.Settlement{must(consumer.Next(t.Context(), nil, 1)).Records[0].Settle(event.Ack)}
+		settles := func() bool {
+			_, err := consumer.AppendNext(notWaiting, event.Taken{}, ack, 0, &event.NextOptions{})
 			return !errors.Is(err, broker.ErrWouldWait)
 		}
 		if o.Sync {
-			assert.False(t, takes())
+			assert.False(t, settles())
 		} else {
-			soon(t, b, takes)
+			soon(t, b, settles)
 		}
 	}
 }

@@ -87,7 +87,7 @@ func TestRecovery_WritesAgainWhatAFailedSyncHasLeftOut(t *testing.T) {
 		must(b.Publish("t", 0, payloadAt(0, offset)))
 	}
 	disk.locked(func() { disk.refuse = func(diskOp) error { return syscall.EIO } })
-	require.ErrorIs(t, c.awaitDisk(c.shared.end.Load()), broker.ErrStorage)
+	require.ErrorIs(t, c.awaitDisk(c.syncer.Commit, c.shared.end.Load()), broker.ErrStorage)
 	kill(b, c)
 
 	ops = nil

@@ -16,6 +16,8 @@ type holdings struct {
 	calls int        // calls that may still settle or take a record
 	scans int        // counts the checks for revoked records
 
+	unsynced []*unsyncedRecord // the oldest first
+
 	forgetsLate bool // Options.ForgetLate
 }
 

@@ -16,6 +16,7 @@ type Member interface {
 	Settle(ctx context.Context, s Settlement) (Result, error)
 	// Next acknowledges done, unless it is nil, and then waits for a record, like event.Consumer.AppendNext. If it
 	// takes one, it sets taken. The records are pointers, because copies would be a large part of the call's time.
+	// If ctx forbids waits, it may set taken and return an [Unsynced].
 	Next(ctx context.Context, done, taken *Record, timeout time.Duration) error
 	// NextBatch is Next for any settlements that have the same Reason and Shared, and several records. A record that
 	// has failed comes alone, and not at all if the batch has begun; the call then fails with [ErrAlone].

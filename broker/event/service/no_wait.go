@@ -52,7 +52,7 @@ func (s *Service) isPlain(number int64) bool {
 	}
 	d := s.state.holdings.held.find(number)
 	if d == nil {
-		return true
+		return len(s.state.holdings.unsynced) == 0
 	}
 	if d.failure != nil || !d.mu.TryLock() {
 		return false

@@ -99,6 +99,11 @@ type Batch struct {
 	IsTimed bool
 	Asked   time.Time
 
+	// With SyncsLater, a call to a file that must not wait may take records that the disk lacks. It then sets Unsynced
+	// to the position for which the caller must wait before it uses them.
+	SyncsLater bool
+	Unsynced   int64
+
 	// Losses is set by such a client; see [NextResult].
 	Losses []Loss
 }

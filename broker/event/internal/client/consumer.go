@@ -196,6 +196,7 @@ func (c *Consumer) askNext(ctx context.Context, r *request, batch *base.Batch) e
 		batch.Asked = time.Now()
 	}
 	r.home.Hurried = c.hurried
+	r.home.SyncsLater = batch.SyncsLater
 	if c.Connection.file == nil {
 		r.isBusy = len(c.watching) == 0
 		var cancel context.CancelFunc
@@ -204,6 +205,7 @@ func (c *Consumer) askNext(ctx context.Context, r *request, batch *base.Batch) e
 		defer context.AfterFunc(c.hurried, cancel)()
 	}
 	err := askDirectly(ctx, c.Connection, protocol.Next, r, &r.Next)
+	batch.Unsynced = r.home.Unsynced
 	if err == nil && r.Count > 0 {
 		if r.Next.Quarantined != 0 {
 			c.quarantined.Or(r.Next.Quarantined)

@@ -41,6 +41,17 @@ func (n *Connection) Backup(path string) error {
 	return n.file.Backup(path)
 }
 
+// AwaitSends returns when the disk has the earlier sends with a context from [remote.WithSyncLater].
+func (n *Connection) AwaitSends() error {
+	if n.file == nil {
+		return nil
+	}
+	return n.file.AwaitChanges()
+}
+
+// AwaitTaken returns when the disk has reached [base.Batch.Unsynced].
+func (n *Connection) AwaitTaken(position int64) error { return n.file.AwaitTaken(position) }
+
 // Downloader returns the client. Its home must be a cluster.
 func (n *Connection) Downloader() remote.Downloader { return n.client.(remote.Downloader) }
 

@@ -94,6 +94,7 @@ func (n *Connection) do(ctx context.Context, op *protocol.Operation, r *request)
 	if n.file != nil {
 		r.home.KeepTrying = keepTrying
 		r.home.IsWork = op.IsWork()
+		r.home.Takes = (op == protocol.Next && r.Count > 0) || op == protocol.Poll
 		return n.file.Do(ctx, &r.home)
 	}
 	encoded := slices.Clone(r.home.Call) // a cluster's client may keep it

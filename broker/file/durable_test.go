@@ -3,10 +3,8 @@ package file
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"os"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -134,15 +132,36 @@ func TestLossOfPower_KeepsEachDurableChange(t *testing.T) {
 	}
 }
 
-func testDurableChange(t *testing.T, change func(context.Context, *event.Broker, *event.Broker), own, others Options) {
-	var ops []diskOp
-	disk := &fakeDisk{observe: func(op diskOp) {
-		op.data = slices.Clone(op.data)
-		ops = append(ops, op)
-	}}
-	tuned := small(disk)
+// A powerDisk keeps all that it gets, so that it can imitate a loss of power.
+type powerDisk struct {
+	*fakeDisk
+	ops []diskOp
+}
+
+// newPowerDisk also returns a tuning with which no maintenance syncs by chance.
+func newPowerDisk() (*powerDisk, tuning) {
+	disk := &powerDisk{}
+	disk.fakeDisk = recordedDisk(&disk.ops)
+	tuned := small(disk.fakeDisk)
 	tuned.delay = time.Hour
 	tuned.retired = 1 << 30
+	return disk, tuned
+}
+
+// restart opens the file as the worst loss of power would leave it now: without all writes after the last sync.
+func (d *powerDisk) restart(t *testing.T) *event.Broker {
+	var h history
+	d.locked(func() { h = history{ops: d.ops, returned: make([]int, len(d.ops))} })
+	random := rand.New(rand.NewPCG(0, 0))
+	_, synced := h.content(random, len(h.ops))
+	file, _ := h.content(random, synced)
+	path := tempPath(t)
+	require.NoError(t, os.WriteFile(path, file, 0o600))
+	return openTuned(t, path, withoutWarnings, small(&fakeDisk{}))
+}
+
+func testDurableChange(t *testing.T, change func(context.Context, *event.Broker, *event.Broker), own, others Options) {
+	disk, tuned := newPowerDisk()
 	path := tempPath(t)
 	own.Capacity = smallCapacity
 	b := openTuned(t, path, own, tuned)
@@ -153,18 +172,10 @@ func testDurableChange(t *testing.T, change func(context.Context, *event.Broker,
 	before := contentOf(b)
 
 	change(t.Context(), b, other)
-	var h history
-	disk.locked(func() { h = history{ops: ops, returned: make([]int, len(ops))} })
+	restarted := disk.restart(t)
 	want := contentOf(b)
 	require.NotEqual(t, want, before)
-	// In the worst case, the disk has nothing that was written after the last sync.
-	random := rand.New(rand.NewPCG(0, 0))
-	_, synced := h.content(random, len(h.ops))
-	file, _ := h.content(random, synced)
-	restarted := tempPath(t)
-	require.NoError(t, os.WriteFile(restarted, file, 0o600))
-	quiet := Options{Logger: slog.New(slog.DiscardHandler)}
-	assert.Equal(t, want, contentOf(openTuned(t, restarted, quiet, small(&fakeDisk{}))))
+	assert.Equal(t, want, contentOf(restarted))
 }
 
 // A heldDisk counts the syncs, and keeps them from returning while it is locked.
@@ -210,12 +221,15 @@ var settlements = []func(b *event.Broker){
 	},
 }
 
-// FI-03. The workers also write checkpoints, publish a delayed record, and get the record of the waiting sender.
-func TestSyncSends_WorkersNeverWaitForTheDisk(t *testing.T) {
+// FI-03. The workers also write checkpoints, after which they no longer know which call has sent a record.
+func TestWorkersDoNotWaitForTheDiskIfItHasTheirRecords(t *testing.T) {
 	for _, sender := range []string{"none", "own connection", "sends", "sync"} {
 		t.Run("sender: "+sender, func(t *testing.T) {
 			disk := &heldDisk{}
 			tuned := small(nil)
+			if sender != "none" { // a checkpoint would hide that only the last record is new
+				tuned.room, tuned.maxRoom = 1<<20, 1<<20
+			}
 			tuned.delay = time.Hour
 			tuned.retired = 1 << 30
 			tuned.wrap = func(d device) device { return heldDevice{d, disk} }
@@ -228,7 +242,6 @@ func TestSyncSends_WorkersNeverWaitForTheDisk(t *testing.T) {
 			records := 10 * len(settlements)
 			must(b.Create("t", 1))
 			must(b.Join("t", "g", "m"))
-			must(b.PublishMany("t", make([]event.Message, records-1)))
 			proceed := make(chan struct{})
 			var handled atomic.Int64
 			s := must(b.Serve("t", "served", func(context.Context, *event.HeldRecord) error {
@@ -237,7 +250,7 @@ func TestSyncSends_WorkersNeverWaitForTheDisk(t *testing.T) {
 				return nil
 			}, event.ServeOptions{Member: "m"}))
 			defer s.Stop(t.Context())
-			must(b.Send(t.Context(), "t", "soon", event.SendOptions{Delay: time.Millisecond}))
+			must(b.PublishMany("t", make([]event.Message, records)))
 
 			var calls sync.WaitGroup
 			defer calls.Wait()
@@ -246,7 +259,6 @@ func TestSyncSends_WorkersNeverWaitForTheDisk(t *testing.T) {
 			syncs := disk.syncs.Load()
 			var sent, settled atomic.Bool
 			if sender != "none" {
-				records++
 				syncs++
 				calls.Go(func() {
 					must(sending.Send(t.Context(), "t", "waits", event.SendOptions{}))
@@ -256,17 +268,20 @@ func TestSyncSends_WorkersNeverWaitForTheDisk(t *testing.T) {
 			}
 			close(proceed)
 			calls.Go(func() {
-				assert.NoError(t, b.WaitIdle(t.Context(), "t", "served"))
 				for i := range records {
 					settlements[i%len(settlements)](b)
 				}
-				assert.Zero(t, must(b.Describe("t")).Groups[0].Partitions[0].Lag)
 				settled.Store(true)
 			})
-			eventually(t, "the workers finish while the disk stands still", settled.Load)
+			eventually(t, "the workers finish while the disk stands still", func() bool {
+				groups := must(b.Describe("t")).Groups
+				return settled.Load() && groups[0].Partitions[0].Committed == groups[1].Partitions[0].Committed
+			})
 			assert.EqualValues(t, records, handled.Load())
-			assert.Equal(t, syncs, disk.syncs.Load(), "syncs")
 			assert.False(t, sent.Load(), "the send has returned before its sync")
+			if sender == "none" { // otherwise the service waits for the new record, and may take the sync over
+				assert.Equal(t, syncs, disk.syncs.Load(), "syncs")
+			}
 		})
 	}
 }
