@@ -13,7 +13,7 @@ import (
 func shim_go_event_send_record(
 	handle C.uint64_t, topic, record string, timeout C.int64_t, receipt *C.eb_event_receipt,
 ) C.int64_t {
-	return callEntry(handle&^noWait, func(e *entry, b *event.Broker) (int64, error) {
+	return callEntry(handle&^callBits, func(e *entry, b *event.Broker) (int64, error) {
 		return C.EB_OK, withRecord(e, record, timeout, func(payload string, o event.SendOptions) error {
 			sent, err := b.SendWithReceipt(contextOf(handle), topic, payload, o)
 			if err == nil {
@@ -28,7 +28,7 @@ func shim_go_event_send_record(
 func shim_go_event_topic_send_record(
 	handle C.uint64_t, record string, timeout C.int64_t, receipt *C.eb_event_receipt,
 ) C.int64_t {
-	return callEntry(handle&^noWait, func(e *entry, t *event.Topic) (int64, error) {
+	return callEntry(handle&^callBits, func(e *entry, t *event.Topic) (int64, error) {
 		return C.EB_OK, withRecord(e, record, timeout, func(payload string, o event.SendOptions) error {
 			sent, err := t.SendWithReceipt(contextOf(handle), payload, o)
 			if err == nil {
@@ -43,7 +43,7 @@ func shim_go_event_topic_send_record(
 func shim_go_event_send_records(
 	handle C.uint64_t, topic, records string, count, timeout C.int64_t, receipts *C.eb_event_receipt,
 ) C.int64_t {
-	return callEntry(handle&^noWait, func(e *entry, b *event.Broker) (int64, error) {
+	return callEntry(handle&^callBits, func(e *entry, b *event.Broker) (int64, error) {
 		return C.EB_OK, withRecords(e, fullRecords, records, count, func(copies []event.ProducerRecord) error {
 			sent, err := b.SendManyWithReceipts(contextOf(handle), topic, copies,
 				event.SendManyOptions{Timeout: readTimeout(timeout)})
@@ -57,7 +57,7 @@ func shim_go_event_send_records(
 func shim_go_event_topic_send_records(
 	handle C.uint64_t, records string, count, timeout C.int64_t, receipts *C.eb_event_receipt,
 ) C.int64_t {
-	return callEntry(handle&^noWait, func(e *entry, t *event.Topic) (int64, error) {
+	return callEntry(handle&^callBits, func(e *entry, t *event.Topic) (int64, error) {
 		return C.EB_OK, withRecords(e, fullRecords, records, count, func(copies []event.ProducerRecord) error {
 			sent, err := t.SendManyWithReceipts(contextOf(handle), copies,
 				event.SendManyOptions{Timeout: readTimeout(timeout)})

@@ -13,7 +13,7 @@ import (
 func shim_go_event_send_many(
 	handle C.uint64_t, topic, records string, count, timeout C.int64_t, positions *C.eb_event_position,
 ) C.int64_t {
-	return callEntry(handle&^noWait, func(e *entry, b *event.Broker) (int64, error) {
+	return callEntry(handle&^callBits, func(e *entry, b *event.Broker) (int64, error) {
 		return C.EB_OK, withRecords(e, shortRecords, records, count, func(copies []event.ProducerRecord) error {
 			sent, err := b.SendManyWithReceipts(contextOf(handle), topic, copies,
 				event.SendManyOptions{Timeout: readTimeout(timeout)})
@@ -27,7 +27,7 @@ func shim_go_event_send_many(
 func shim_go_event_topic_send_many(
 	handle C.uint64_t, records string, count, timeout C.int64_t, positions *C.eb_event_position,
 ) C.int64_t {
-	return callEntry(handle&^noWait, func(e *entry, t *event.Topic) (int64, error) {
+	return callEntry(handle&^callBits, func(e *entry, t *event.Topic) (int64, error) {
 		return C.EB_OK, withRecords(e, shortRecords, records, count, func(copies []event.ProducerRecord) error {
 			sent, err := t.SendManyWithReceipts(contextOf(handle), copies,
 				event.SendManyOptions{Timeout: readTimeout(timeout)})

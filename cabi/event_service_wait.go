@@ -15,14 +15,16 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
-// A serviceWait is a call that stops a service or waits for it, or that waits for a run.
+// A serviceWait is a call that stops a service or waits for it, or that waits for a run or for the disk.
 type serviceWait struct {
 	service *eventService
 	until   C.int64_t
 	caller  service.Caller
 	limit   time.Time // when the wait ends; zero without a timeout
 
-	ofRun *service.Run // if it is set, the fields above are not
+	// If one of these is set, the fields above are not.
+	ofRun *service.Run
+	begin func() // begins the wait for the disk, unless it has begun
 
 	done     chan struct{} // closed when the results below are set
 	stopped  service.Stopped
@@ -114,6 +116,9 @@ func (w *serviceWait) result(log *C.eb_log) (flags int64, err error) {
 
 // Wait returns when the wait is over, or ctx has ended.
 func (w *serviceWait) Wait(ctx context.Context) error {
+	if w.begin != nil {
+		w.begin()
+	}
 	select {
 	case <-w.done:
 	case <-ctx.Done():

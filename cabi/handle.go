@@ -9,7 +9,7 @@ import (
 )
 
 // A handleTable maps handles to entries. A handle consists of the sign bit, which is 0,
-// the bits connected and inFile, the bit noWait, which only callers set, a generation (28 bits)
+// the bits connected and inFile, the two callBits, which only callers set, a generation (27 bits)
 // and a slot (the lower 32 bits, from 1).
 // When a handle is closed, its slot is used again with the next generation, so
 // that the old handle remains invalid.
@@ -50,10 +50,12 @@ func (e *entry) checkOpen() error {
 }
 
 const (
-	lastGeneration = 1<<28 - 1
+	lastGeneration = 1<<27 - 1
 	connected      = 1 << 62 // EB_CONNECTED
 	inFile         = 1 << 61 // EB_FILE
 	noWait         = 1 << 60 // EB_NO_WAIT
+	syncLater      = 1 << 59 // EB_SYNC_LATER
+	callBits       = noWait | syncLater
 )
 
 var handles = newHandleTable()

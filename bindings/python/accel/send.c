@@ -129,13 +129,15 @@ PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names) {
     return result;
 }
 
-/* Takes the topic, the payload and all options by position. Returns None if it has not sent the record. */
+/* Takes the topic, the payload, all options and the handle's bits by position. Returns None if it has sent nothing. */
 PyObject *try_send_record(PyObject *self, const Call *call) {
     Send send;
     eb_event_receipt receipt;
-    if (!has_positional(call, 2 + OPTIONS) || !get_send(self, call->args[0], call->args[1], call->args + 2, &send))
+    int64_t bits;
+    if (!has_positional(call, 3 + OPTIONS) || !get_integer(call->args[2 + OPTIONS], &bits) ||
+        !get_send(self, call->args[0], call->args[1], call->args + 2, &send))
         return Py_NewRef(Py_None);
-    const int64_t status = send_now(NO_WAIT(self), &send, &receipt);
+    const int64_t status = send_now(NO_WAIT(self) | (uint64_t)bits, &send, &receipt);
     free_send(&send);
     return status >= 0 ? make_position(self, &receipt) : give_up(self, status);
 }

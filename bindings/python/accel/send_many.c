@@ -84,23 +84,25 @@ static eb_event_receipt read_receipt(const void *results, int has_options, Py_ss
     return (eb_event_receipt){position->partition, position->offset, 0};
 }
 
-/* Takes the topic, the results of _encode_records and the timeout. Returns None if it has not sent the records. */
+/* Takes the topic, the results of _encode_records, the timeout and the handle's bits. Returns None if it has sent
+ * nothing. */
 PyObject *try_send_records(PyObject *self, const Call *call) {
     Text topic, frame;
-    int64_t count, status;
-    if (!has_positional(call, 5) || !get_text(call->args[0], &topic) || !PyBytes_CheckExact(call->args[1]) ||
+    int64_t count, bits, status;
+    if (!has_positional(call, 6) || !get_integer(call->args[5], &bits) || !get_text(call->args[0], &topic) || !PyBytes_CheckExact(call->args[1]) ||
         !get_integer(call->args[2], &count) || count < 0 || count > EB_EVENT_MAX_BATCH || !is_timeout(call->args[4]))
         return Py_NewRef(Py_None);
     PyBytes_AsStringAndSize(call->args[1], (char **)&frame.data, &frame.size);
     const int has_options = call->args[3] == Py_True;
+    const uint64_t handle = NO_WAIT(self) | (uint64_t)bits;
     void *results = PyMem_Malloc((size_t)count * sizeof(eb_event_receipt));
     if (results == NULL)
         return PyErr_NoMemory();
     UNLOCKED_IF(frame.size > LARGE_COPY,
                 status =
                     has_options
-                        ? library.eb_event_send_records(NO_WAIT(self), STRING(topic), STRING(frame), count, 0, results)
-                        : library.eb_event_send_many(NO_WAIT(self), STRING(topic), STRING(frame), count, 0, results));
+                        ? library.eb_event_send_records(handle, STRING(topic), STRING(frame), count, 0, results)
+                        : library.eb_event_send_many(handle, STRING(topic), STRING(frame), count, 0, results));
     PyObject *list = status == EB_OK ? PyList_New((Py_ssize_t)count) : give_up(self, status);
     for (Py_ssize_t i = 0; status == EB_OK && list != NULL && i < count; i++) {
         const eb_event_receipt receipt = read_receipt(results, has_options, i);

@@ -1,4 +1,4 @@
-"""Waits for records and for room in asyncio's event loop, with one poller for each loop."""
+"""Waits for records, room and the disk in asyncio's event loop, with one poller for each loop."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import os
 from contextlib import suppress
 from ctypes import byref, c_uint64
 from math import inf
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 from weakref import WeakKeyDictionary, finalize, ref
 
 from eventbroker._native import abi
@@ -58,6 +58,7 @@ class Poller:
         check(abi.event_poller(descriptor, byref(handle)))
         self._handle = handle.value
         self.calls = asyncio.Semaphore(_MAX_CALLS)
+        self.next_disk_waits: dict[int, Any] = {}  # by broker: the DiskWait that has not begun
         self._ready = (c_uint64 * _MAX_READY)()
         self._waiting: dict[int, set[asyncio.Future[None]]] = {}
 
@@ -71,9 +72,8 @@ class Poller:
             timeout += 2 * system.TICK
         timer = loop.call_later(timeout, wake, future) if timeout < inf else None
         waiting = self._waiting.setdefault(handle, set())
-        waiting.add(future)
         try:
-            check(abi.event_poller_watch(self._handle, handle))
+            self.watch(handle, future)
             await future
         finally:
             if timer is not None:
@@ -81,6 +81,11 @@ class Poller:
             waiting.discard(future)
             if not waiting and self._waiting.get(handle) is waiting:
                 del self._waiting[handle]
+
+    def watch(self, handle: int, future: asyncio.Future[None]) -> None:
+        """Complete the future as soon as a call for this handle need not wait."""
+        self._waiting.setdefault(handle, set()).add(future)
+        check(abi.event_poller_watch(self._handle, handle))
 
     def _take_and_wake(self) -> None:
         count = _MAX_READY

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls.wait import call_and_wait
 from eventbroker._native import abi
-from eventbroker._native.constants import NO_WAIT, WOULD_WAIT
+from eventbroker._native.constants import WOULD_WAIT
 from eventbroker._native.ffi import check
 from eventbroker._native.structs import EVENT_RECEIPT_LAYOUT
 from eventbroker._native.system import monotonic, system
@@ -50,8 +50,8 @@ class MergedBatch:
         self._receipts = (c_int64 * (3 * self._count))()
 
     def try_directly(self) -> bool:
-        """Do the same as send, or return False if the call would wait."""
-        status = abi.event_send_records(self._broker | NO_WAIT, *self._records, 0, self._receipts)
+        """Do the same as send for a handle with NO_WAIT. Return False if the call would wait."""
+        status = abi.event_send_records(self._broker, *self._records, 0, self._receipts)
         if status == WOULD_WAIT:
             return False
         self._hand_out(status)

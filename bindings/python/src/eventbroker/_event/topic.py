@@ -29,6 +29,7 @@ from eventbroker._native.constants import (
     EVENT_MAX_BATCH,
     EVENT_MAX_PARTITIONS,
     EVENT_MAX_RECORDS,
+    NO_WAIT,
 )
 from eventbroker._native.error import OUTAGE, ClosedError, DamagedError, DiskFullError, StorageError
 from eventbroker._native.ffi import check
@@ -189,7 +190,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             payload = write_json(payload, json, self._binary)
         record = (self._name, payload, key, headers, time, partition, delay, not_before)
         broker = self._broker
-        if sent := try_send(broker, record, timeout, id, replace, latest):
+        if sent := try_send(broker, record, timeout, id, replace, latest, NO_WAIT):
             return sent
         return broker._sending(record, id, replace, latest).send(timeout)
 

@@ -1,0 +1,88 @@
+"""DiskWait: lets the tasks of an event loop wait until the disk has their sends to a file.
+
+A task writes its record on the loop's thread, with SYNC_LATER. All tasks that do so before the
+loop's next iteration share one waiter of the library, and so one sync:
+
+    disk = DiskWait.of(broker)  # first, because another thread may close the broker after the send
+    ...                         # the send; await nothing before it
+    await disk.wait()
+"""
+
+from __future__ import annotations
+
+from copy import copy
+from ctypes import byref, c_uint64
+from typing import TYPE_CHECKING
+
+from eventbroker._native import abi
+from eventbroker._native.constants import NO_WAIT, SYNC_LATER
+from eventbroker._native.ffi import check, error_of
+from eventbroker._native.lazy import asyncio
+
+from .background_call import await_briefly
+from .cancellation import Cancellation, create_future, wake
+from .poller import Poller
+from .shield import shield_after
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+WRITE_ONLY = NO_WAIT | SYNC_LATER  # the bits for the handle of such a send
+
+
+class DiskWait:
+    """The wait for the sends of one iteration of the event loop to one broker."""
+
+    @classmethod
+    def of(cls, broker: int) -> DiskWait:
+        """Return the wait that will cover the sends which the running task makes right now."""
+        poller = Poller.of_running_loop()
+        if (found := poller.next_disk_waits.get(broker)) is None:
+            found = poller.next_disk_waits[broker] = cls(broker)
+            asyncio.get_running_loop().call_soon(found._begin, poller, broker)
+        return found
+
+    def __init__(self, broker: int) -> None:
+        """Create the library's waiter, which does not wait yet."""
+        self._waiter = c_uint64()
+        self._close: Callable[[c_uint64], int] = abi.event_waiter_close  # also during the exit
+        self._tasks: list[asyncio.Future[None]] = []
+        self._is_over = False
+        self._error: Exception | None = None
+        check(abi.event_sync_waiter(broker, byref(self._waiter)))
+
+    def __del__(self) -> None:
+        self._close(self._waiter)
+
+    async def wait(self) -> None:
+        """Wait for the disk. The record is published, so a cancellation is postponed."""
+        if not self._is_over:
+            cancellation = Cancellation()
+            try:
+                await self._add_task(cancellation.on_cancel)
+            except asyncio.CancelledError as error:
+                if not self._is_over:
+                    with shield_after(asyncio.CancelledError):
+                        await await_briefly(self._add_task(None))
+                if not self._is_over or self._error or not cancellation.postpone(error):
+                    raise
+        if self._error:
+            raise copy(self._error)
+
+    def _add_task(self, on_cancel: Callable[[], object] | None) -> asyncio.Future[None]:
+        self._tasks.append(future := create_future(on_cancel))
+        return future
+
+    def _begin(self, poller: Poller, broker: int) -> None:
+        del poller.next_disk_waits[broker]
+        ready = create_future(None)
+        ready.add_done_callback(self._end)
+        poller.watch(self._waiter.value, ready)
+
+    def _end(self, _: object) -> None:
+        if (status := abi.event_waiter_wait(self._waiter, 0, None)) < 0:
+            self._error = error_of(status)
+        self._is_over = True
+        for task in self._tasks:
+            wake(task)
+        self._tasks.clear()
