@@ -53,7 +53,7 @@ static void check_all_sends(uint64_t broker, uint64_t topic, int64_t want) {
 static void calls_succeed(int64_t sync) {
     const uint64_t broker = open_file(sync);
     const uint64_t service = service_of(broker);
-    int has_sent = sync == EB_SYNC_SENDS, has_taken = 0, has_acknowledged = 0;
+    int has_sent = sync != EB_OFF, has_taken = 0, has_acknowledged = 0;
     for (int64_t round = 0; !has_sent || !has_taken || !has_acknowledged; round++) {
         CHECK(round < 1000000);
         int64_t got = send_one(broker | EB_NO_WAIT);
@@ -79,6 +79,26 @@ static void sends_need_a_sync(int64_t sync) {
     CHECK_EQ(offset, 0);
     CHECK_EQ(eb_event_topic_close(topic), EB_OK);
     close_and_delete(broker);
+}
+
+static void sends_sync_later(void) {
+    const uint64_t broker = open_file(0);
+    uint64_t waiter = 0, late = 0;
+    CHECK_EQ(eb_event_sync_waiter(broker, &waiter), EB_OK);
+    CHECK_EQ(eb_event_sync_waiter(broker, &late), EB_OK);
+    int64_t got = EB_WOULD_WAIT;
+    for (int64_t round = 0; got == EB_WOULD_WAIT; round++) {
+        CHECK(round < 1000000);
+        CHECK_EQ(send_one(broker), 0);
+        got = send_one(broker | EB_NO_WAIT | EB_SYNC_LATER);
+    }
+    CHECK_EQ(got, 0);
+    CHECK_EQ(eb_event_waiter_wait(waiter, -1, NULL), EB_OK);
+    close_and_delete(broker);
+    CHECK_EQ(eb_event_waiter_wait(late, -1, NULL), EB_OK);
+    CHECK_EQ(eb_event_waiter_close(waiter), EB_OK);
+    CHECK_EQ(eb_event_waiter_close(late), EB_OK);
+    CHECK_EQ(eb_event_sync_waiter(broker, &waiter), EB_CLOSED);
 }
 
 static void settlements_need_a_sync(void) {
@@ -137,10 +157,11 @@ static void refusals_of_pubsub(void) {
 int main(void) {
     const char *folder = enter_new_folder();
     CHECK(folder != NULL);
+    calls_succeed(EB_OFF);
     calls_succeed(0);
-    calls_succeed(EB_SYNC_SENDS);
     sends_need_a_sync(1);
-    sends_need_a_sync(EB_SYNC_SENDS);
+    sends_need_a_sync(0);
+    sends_sync_later();
     settlements_need_a_sync();
     no_effect_in_memory();
     refusals();

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG
+from test_file import open_indirect
 
 from eventbroker import EventBroker, Position
 from eventbroker._calls.background_call import BackgroundCall
@@ -34,8 +35,8 @@ def full(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker
         yield broker
 
 
-def open_file(folder: Path, capacity: int, sync: bool = False) -> EventBroker:
-    broker: EventBroker = EventBroker.open(folder / "o.db", capacity, sync=sync)
+def open_file(folder: Path, capacity: int) -> EventBroker:
+    broker: EventBroker = EventBroker.open(folder / "o.db", capacity)
     broker.create("t", 1)
     return broker
 
@@ -315,7 +316,8 @@ def test_a_record_on_its_way_to_a_file(
         await asyncio.wait([task])
         return None if task.cancelled() else task.result()
 
-    with open_file(tmp_path, 10, sync=True) as broker:  # so that asend needs an executor thread
+    with open_indirect(tmp_path / "o.db") as broker:
+        broker.create("t", 1)
         monkeypatch.setattr(kind, name, pause)
         assert asyncio.run(main()) == ((0, 0) if has_begun else None)
         assert ended.wait(HANG)

@@ -69,6 +69,13 @@ def broker(path: Path) -> Iterator[EventBroker]:
         yield opened
 
 
+def open_indirect(path: Path, capacity: int | None = None, **options: Any) -> EventBroker:
+    """Return a connection whose awaited sends all need an executor thread, as on a busy file."""
+    broker: EventBroker = EventBroker.open(path, capacity, **options)
+    broker._syncs = False  # so it omits SYNC_LATER, and the library refuses each direct send
+    return broker
+
+
 def open_hasty(path: Path) -> EventBroker:
     """Return a connection whose calls time out soon. On a busy machine, open itself may do so."""
     while True:

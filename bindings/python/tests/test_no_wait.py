@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, Slow, eventually
 from test_awaitable import COUNT, by_asend, by_aserve, by_loop, check_other_tasks_run
-from test_file import locked, tracking_executors, until_executors
+from test_file import locked, open_indirect, tracking_executors, until_executors
 
 from eventbroker import EventBroker, FullError, HeldRecord
 
@@ -62,8 +62,8 @@ def test_a_record_needs_no_executor(broker: EventBroker, repeat: Any) -> None:
     eventually(lambda: count_direct_calls(broker, repeat))
 
 
-@pytest.mark.parametrize("repeat", [*SENDS, by_aserve, by_loop])
-def test_an_executor_waits_for_each_sync(path: Path, repeat: Any) -> None:
+@pytest.mark.parametrize("repeat", [by_aserve, by_loop])
+def test_an_executor_waits_for_the_sync_of_each_acknowledgement(path: Path, repeat: Any) -> None:
     with EventBroker.open(path, sync=True) as broker:
         broker.create("t", 1)
         assert count_direct_calls(broker, repeat) == 0
@@ -79,7 +79,7 @@ def test_an_executor_gets_all_options(path: Path) -> None:
         await broker.asend("t", "d", not_before=5e9, id="j")
         await broker.asend("t", "e", not_before=5e9, id="j", latest=True)
 
-    with EventBroker.open(path, sync=True) as broker:
+    with open_indirect(path) as broker:
         broker.create("t", 64)
         asyncio.run(send(broker))
         [record] = broker.peek("t", "", 63)
@@ -87,13 +87,6 @@ def test_an_executor_gets_all_options(path: Path) -> None:
         delayed = [(one.record.payload, one.due) for one in broker.delayed("t")]
         assert delayed == [("c", 4e9), ("e", 5e9)]
         assert broker.inspect("t").sent == 1
-
-
-def test_with_sync_for_sends_only_sends_need_an_executor(path: Path) -> None:
-    with EventBroker.open(path, sync="sends") as broker:
-        broker.create("t", 1)
-        eventually(lambda: count_direct_calls(broker, by_aserve))
-        assert count_direct_calls(broker, by_asend) == 0
 
 
 @pytest.mark.parametrize("repeat", [by_asend, by_aserve, by_prefetch, by_loop])

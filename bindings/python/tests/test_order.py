@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 import pytest
 from handlers import HANG, eventually
-from test_file import BUSY, running, tracking_executors
+from test_file import BUSY, open_indirect, running, tracking_executors
 
 from eventbroker import (
     EventBroker,
@@ -40,17 +40,19 @@ KEYS = 10
 DAY = 86_400
 
 
-@pytest.fixture(params=["memory", False, "sends", True])
+@pytest.fixture(params=["memory", False, "sends", True, "indirect"])
 def open_broker(request: pytest.FixtureRequest, path: Path) -> Open:
     if request.param == "memory":
         return partial(EventBroker, kafka_limits=True)
+    if request.param == "indirect":
+        return partial(open_indirect, path)
     return partial(EventBroker.open, path, sync=request.param)
 
 
 @pytest.fixture
 def synced(path: Path) -> Iterator[EventBroker]:
     """A broker whose sends all need an executor thread."""
-    with EventBroker.open(path, sync=True) as broker:
+    with open_indirect(path) as broker:
         broker.create("t", 1)
         yield broker
 
@@ -341,7 +343,7 @@ def test_a_full_partition_holds_up_no_other(path: Path) -> None:
         await broker.aseek("t", "g", 0, 5)
         assert await asyncio.gather(*waiting) == [(0, 5), (0, 6), (0, 7)]
 
-    with EventBroker.open(path, 5, sync=True) as broker:
+    with open_indirect(path, 5) as broker:
         broker.create("t", 2)
         broker.create("u", 1)
         broker.create_group("t", "g")

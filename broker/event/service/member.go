@@ -60,6 +60,7 @@ type PausableMember interface {
 type PrefetchingMember interface {
 	Member
 	// Fetch is NextBatch for a batch that has not begun. It also returns when it asked for the records that it has got.
+	// If ctx forbids waits, it may return an [Unsynced] beside the records.
 	Fetch(
 		ctx context.Context, done []Settlement, maxRecords int, timeout time.Duration,
 	) (records []Record, asked time.Time, err error)

@@ -55,6 +55,7 @@ type aheadRecord struct {
 	Record
 	interruptions uint64        // before the call that took it
 	until         time.Duration // when it must be released; see [state.now]
+	disk          *Unsynced     // of that call, or nil
 }
 
 // newPrefetcher returns nil if the service takes no records ahead.
@@ -104,9 +105,10 @@ func (p *prefetcher) next(ctx context.Context, done *Delivery, taken *Record, ti
 		p.addAck(done)
 	}
 	*taken = p.ahead[0].Record
+	err := p.ahead[0].disk.pending()
 	p.ahead[0] = aheadRecord{}
 	p.ahead = p.ahead[1:]
-	return nil
+	return err
 }
 
 // gather keeps the acknowledgement of a delivery for the next call. It returns false if the caller must settle the
@@ -194,7 +196,7 @@ func (p *prefetcher) fetch(ctx context.Context, done *Delivery, taken *Record, t
 		*taken = records[0]
 		p.roundTrip = time.Since(began)
 		// The wait counts from the call, because the answer may have lain in a socket while the process was stopped.
-		p.addAhead(records[1:], interruptions, began.Sub(p.state.began)+p.flushTimeout())
+		p.addAhead(records[1:], interruptions, began.Sub(p.state.began)+p.flushTimeout(), unsyncedOf(err))
 	} else if err == nil && ctx.Err() != nil {
 		err = errAgain
 	}
@@ -203,10 +205,10 @@ func (p *prefetcher) fetch(ctx context.Context, done *Delivery, taken *Record, t
 }
 
 // addAhead adds records, and wakes the workers that wait. The caller holds mu.
-func (p *prefetcher) addAhead(records []Record, interruptions uint64, until time.Duration) {
+func (p *prefetcher) addAhead(records []Record, interruptions uint64, until time.Duration, disk *Unsynced) {
 	p.ahead = slices.Grow(p.ahead, len(records))
 	for _, r := range records {
-		p.ahead = append(p.ahead, aheadRecord{r, interruptions, until})
+		p.ahead = append(p.ahead, aheadRecord{r, interruptions, until, disk})
 	}
 	if len(records) > 0 {
 		p.wakeWaiters()

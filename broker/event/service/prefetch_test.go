@@ -21,6 +21,7 @@ type distantMember struct {
 	Member
 	interruptions atomic.Uint64
 	delay         time.Duration // between an answer of Fetch and its arrival
+	disk          *Unsynced     // the error of Fetch, unless it is nil
 
 	mu       sync.Mutex
 	supply   int
@@ -75,6 +76,9 @@ func (m *distantMember) Fetch(
 	asked := time.Now()
 	_, records, err := m.NextBatch(ctx, done, maxRecords, false, timeout)
 	time.Sleep(m.delay)
+	if m.disk != nil {
+		err = m.disk
+	}
 	return records, asked, err
 }
 
@@ -130,6 +134,26 @@ func (r *prefetchRig) fill() {
 		r.handle(1, time.Microsecond)
 	}
 	r.handle(1, time.Microsecond)
+}
+
+// FI-03. The worker of the first record has not waited yet.
+func TestPrefetch_NoRecordAheadPassesTheDisk(t *testing.T) {
+	withPrefetch(t, Options{Workers: 2, Prefetch: 8}, func(t *testing.T, r *prefetchRig) {
+		for r.handle(20, time.Microsecond); r.ahead() > 0; {
+			r.handle(1, time.Microsecond)
+		}
+		waits := 0
+		r.member.disk = &Unsynced{AwaitDisk: func() error {
+			waits++
+			return nil
+		}}
+		require.True(t, r.TryNext(1, r.last, Forever).WouldWait)
+		r.state.holdings.popUnsynced() // as if its worker had begun to wait
+		require.True(t, r.TryNext(2, 0, Forever).WouldWait, "for a record that is ahead")
+		d := r.Next(2, 0, Forever, 0).Delivery
+		assert.Equal(t, 1, waits)
+		assert.NotNil(t, r.TryNext(2, d.Delivery, Forever).Delivery, "the disk has all records of that call")
+	})
 }
 
 // SV-23.
