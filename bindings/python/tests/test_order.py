@@ -514,6 +514,6 @@ def test_a_send_need_not_wait_for_the_loop_to_notice_a_returned_call(
         return not has_loop_run
 
     monkeypatch.setattr(this_thread.budget, "end", inf)
-    with EventBroker.open(path) as broker:
+    with EventBroker.open(path, sync=False) as broker:
         broker.create("t", 1)
         eventually(lambda: asyncio.run(is_direct()))  # a slow disk refuses a direct call

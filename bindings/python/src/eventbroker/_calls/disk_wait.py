@@ -4,7 +4,7 @@ A task writes its record on the loop's thread, with SYNC_LATER. All tasks that d
 loop's next iteration share one waiter of the library, and so one sync:
 
     disk = DiskWait.of(broker)  # first, because another thread may close the broker after the send
-    ...                         # the send; await nothing before it
+    ...                         # the send, without an await before it
     await disk.wait()
 """
 
@@ -39,11 +39,11 @@ class DiskWait:
         poller = Poller.of_running_loop()
         if (found := poller.next_disk_waits.get(broker)) is None:
             found = poller.next_disk_waits[broker] = cls(broker)
-            asyncio.get_running_loop().call_soon(found._begin, poller, broker)
         return found
 
     def __init__(self, broker: int) -> None:
         """Create the library's waiter, which does not wait yet."""
+        self._broker = broker
         self._waiter = c_uint64()
         self._close: Callable[[c_uint64], int] = abi.event_waiter_close  # also during the exit
         self._tasks: list[asyncio.Future[None]] = []
@@ -70,11 +70,14 @@ class DiskWait:
             raise copy(self._error)
 
     def _add_task(self, on_cancel: Callable[[], object] | None) -> asyncio.Future[None]:
+        if not self._tasks:  # the other tasks that are ready send before it begins
+            asyncio.get_running_loop().call_soon(self._begin)
         self._tasks.append(future := create_future(on_cancel))
         return future
 
-    def _begin(self, poller: Poller, broker: int) -> None:
-        del poller.next_disk_waits[broker]
+    def _begin(self) -> None:
+        poller = Poller.of_running_loop()
+        del poller.next_disk_waits[self._broker]
         ready = create_future(None)
         ready.add_done_callback(self._end)
         poller.watch(self._waiter.value, ready)
