@@ -220,6 +220,28 @@ func TestLossOfPower(t *testing.T) {
 	t.Logf("%d losses of power", losses)
 }
 
+// The second copy of the header is enough at any moment, unless the loss of power has torn it. So the space that a
+// compaction frees is not used while the disk has an old copy.
+func TestLossOfPower_AndDamagedHeader(t *testing.T) {
+	quiet(t)
+	path := newPath(t)
+	var d fakeDisk
+	j := must(d.openSmall(path, disk.Options{NoSync: true}))
+	appendSome(j)
+	require.NoError(t, j.Close())
+	_, err := eachLoss(nil, d.events, 300*rounds(t, 1), func(_ []event, file []byte) error {
+		if len(file) == 0 {
+			return nil
+		}
+		file[20] ^= 1
+		if _, err := loadFile(path, file); err != nil && strings.Contains(err.Error(), " byte") {
+			return err // it names a place in the log, not the header
+		}
+		return nil
+	})
+	require.NoError(t, err)
+}
+
 // A loss of power may keep a frame, but not the one before it. That frame stays lost if the program repeats the earlier
 // call, and the power fails again.
 func TestLossOfPower_CutOffFramesStayLost(t *testing.T) {
