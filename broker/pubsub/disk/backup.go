@@ -32,7 +32,7 @@ func Backup(b interface {
 	if err != nil {
 		return err
 	}
-	if _, err := stateOf(topics); err != nil {
+	if err := checkState(topics); err != nil {
 		return &broker.ArgumentError{Argument: "broker", Reason: err.Error()}
 	}
 	return untilInPlace(path, func() error { return backup(topics, path) })

@@ -18,7 +18,7 @@ import (
 // the hard links and perhaps the owner, need a writable folder, and could not replace the open one on Windows.
 //
 // A compaction writes at most as much as there is garbage, so its work is linear in the changes. The log alternates
-// between the front of the file and the space behind, so the file has about four times the size of the state at most.
+// between the front of the file and the space behind, so the file has about four times the size of the state.
 type compaction struct {
 	done    chan struct{} // closed at the end of the goroutine that compacts; nil if there is none
 	from    int64         // the length of the log when that goroutine was started

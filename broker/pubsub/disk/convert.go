@@ -25,7 +25,7 @@ func (l *lock) convert(device wal.Device, area []byte) error {
 	}
 	topics, err := old.load(device)
 	if err == nil {
-		_, err = stateOf(topics) // a file that a replay would refuse must remain unchanged
+		err = checkState(topics) // before the file is changed
 	}
 	if err != nil {
 		return readError(l.path, err)

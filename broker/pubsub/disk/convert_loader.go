@@ -13,7 +13,7 @@ var (
 	errOutOfPlace = errors.New("it does not fit the records before it")
 )
 
-// A loader builds the topics from the records of an old file. It leaves most of their validation to [stateOf].
+// A loader builds the topics from the records of an old file. It leaves most of their validation to [checkState].
 type loader struct {
 	layout  int
 	topics  []engine.KeptTopic // topic number minus 1 => topic

@@ -104,8 +104,7 @@ func TestDamage_OrTornEnd(t *testing.T) {
 
 	for _, file := range [][]byte{closed, reopened} {
 		_, err := loadFile(path, damage(file))
-		require.EqualError(t, err, fmt.Sprintf("%v: %s: wrong checksum of the change at byte %d", broker.ErrDamaged, path,
-			last))
+		require.EqualError(t, err, fmt.Sprintf("damaged: %s: wrong checksum of the change at byte %d", path, last))
 		require.NoError(t, checkRefused(err, path, damage(file)))
 	}
 	_, err := loadFile(path, closed[:last+10])

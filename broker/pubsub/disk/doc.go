@@ -47,8 +47,8 @@
 // The file is a log to which each call appends one frame; format.go describes it. When more than half of the log, and
 // more than 1 MiB, is garbage, a compaction in the background begins it anew with a snapshot of the state. That needs
 // as much free space as the state takes, in the file or on the disk. The file has up to about four times the size of
-// the state plus a few MiB, and shrinks when the state does. Calls wait for a compaction only if they outrun it, even
-// with [Options.NoSync]; Open and Close finish one that is due.
+// the state plus a few MiB, under a heavy load six times, and shrinks when the state does. Calls wait for a compaction
+// only if they outrun it, even with [Options.NoSync]; Open and Close finish one that is due.
 //
 // While the file is open, it is locked. It always stays the same file, with its owner, permissions and links.
 //

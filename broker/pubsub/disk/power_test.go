@@ -72,7 +72,8 @@ func recordLoad(t *testing.T, dispatcher pubsub.Dispatcher, options disk.Options
 	for publisher := range 4 {
 		publishers.Go(func() {
 			for i := range 60 {
-				m := pubsub.Message{Topic: short, Payload: fmt.Sprint(publisher, i, strings.Repeat("-", rand.IntN(900)))}
+				m := pubsub.Message{Topic: short, Payload: fmt.Sprint(publisher, i)}
+				m.Payload += strings.Repeat("-", rand.IntN(900))
 				if i%10 == 0 {
 					m.Topic = kept
 				}

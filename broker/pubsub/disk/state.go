@@ -40,16 +40,16 @@ var errMisplaced = errors.New("it does not fit the changes before it")
 
 func newState() *state { return &state{numbers: map[string]int64{}, size: jumpSize} }
 
-// stateOf returns the state that has these topics. It fails if no broker can have them.
-func stateOf(topics []engine.KeptTopic) (*state, error) {
+// checkState fails if no broker can have these topics, so that a replay would refuse their snapshot.
+func checkState(topics []engine.KeptTopic) error {
 	s := newState()
 	for c := range changesOf(topics) {
 		if !s.allows(c) {
-			return nil, errors.New("the state of the topic " + topics[c.topic].Name + " is inconsistent")
+			return errors.New("the state of the topic " + topics[c.topic].Name + " is inconsistent")
 		}
 		s.apply(c)
 	}
-	return s, nil
+	return nil
 }
 
 // allows reports whether the change leads to a state that a broker can load.

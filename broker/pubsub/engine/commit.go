@@ -1,8 +1,8 @@
 package engine
 
 // With a [SyncDeferrer], a publish has two steps. The first gives the message its offset, and appends it to the journal
-// and to the topic's pending messages. The second follows the sync, and moves the message into the log. Cursors see only
-// the log, so no handler gets a message that the disk lacks, and no worker waits for the disk (PS-15).
+// and to the topic's pending messages. The second follows the sync, and moves the message into the log. Cursors see
+// only the log, so no handler gets a message that the disk lacks, and no worker waits for the disk (PS-15).
 //
 // The other changes by users count the pending messages as published. They commit these messages before they return.
 
