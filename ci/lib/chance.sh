@@ -115,9 +115,10 @@ random_calls_on_file() {
 
 pubsub_file() {
     with_rounds 100 -run Kill -skip Convert ./broker/pubsub/disk
-    # A round has 650 losses: under load, after kills, and in conversions. In memory, because each Open syncs a folder.
-    TMPDIR=/dev/shm with_rounds 16 -run LossOfPower ./broker/pubsub/disk
+    # A round has 950 losses: under load, after kills, and in conversions. In memory, because each Open syncs a folder.
+    TMPDIR=/dev/shm with_rounds 11 -run LossOfPower ./broker/pubsub/disk
     with_rounds 10 -run 'Convert|Damage' -skip LossOfPower ./broker/pubsub/disk
+    go_race_test -count=1 -run 'Slow|Large|UnderLoad|Compaction|WhileOthers' ./broker/pubsub/disk
 }
 
 # Fuzzes the functions that decode data from outside, starting from the seeds in the tree.

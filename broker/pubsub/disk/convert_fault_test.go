@@ -2,11 +2,14 @@ package disk_test
 
 import (
 	"os"
+	"strings"
 	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"go.etcd.io/bbolt"
 
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
@@ -59,4 +62,30 @@ func TestConvert_Fault(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Open moves the log to the front of an old file that was mostly free. If that finds no room, the file can still grow.
+func TestConvert_MostlyFree(t *testing.T) {
+	quiet(t)
+	path, state := newOldFile(t, 1, 2)
+	editFile(path, bbolt.Options{NoGrowSync: true}, func(tx *bbolt.Tx) {
+		putSealed(tx, "messages", numbers(2, 0), make([]byte, 100_000))
+	})
+	editFile(path, bbolt.Options{}, func(tx *bbolt.Tx) { check(tx.Bucket([]byte("messages")).Delete(numbers(2, 0))) })
+	old := must(os.ReadFile(path))
+	same(t, state, must(loadFile(path, old)))
+	require.Less(t, sizeOf(path), int64(20_000))
+
+	require.NoError(t, os.WriteFile(path, old, 0o600))
+	d := fakeDisk{before: func(e event) error {
+		if e.offset == wal.HeaderAreaSize { // the snapshot at the front
+			return syscall.ENOSPC
+		}
+		return nil
+	}}
+	j := must(d.openSmall(path, disk.Options{}))
+	state[1].Payloads = []string{strings.Repeat("-", 200_000)}
+	require.NoError(t, j.Append("empty", 0, state[1].Payloads[0], 0))
+	require.NoError(t, j.Close())
+	same(t, state, must(loadFile(path, must(os.ReadFile(path)))))
 }

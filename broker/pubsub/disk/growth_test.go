@@ -9,19 +9,24 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
 func sizeOf(path string) int64 { return must(os.Stat(path)).Size() }
 
-// written returns how many bytes the events have written.
+// written returns how many bytes the events have written. It leaves out the header, which is written by the clock.
 func written(events []event) (bytes int64) {
 	for _, e := range events {
-		bytes += int64(len(e.data))
+		if e.offset >= wal.HeaderAreaSize {
+			bytes += int64(len(e.data))
+		}
 	}
 	return bytes
 }
@@ -104,24 +109,55 @@ func TestCompaction_Shrinks(t *testing.T) {
 
 // Calls go on while a compaction waits for the disk. They wait only when they are far ahead of it.
 func TestCompaction_SlowDisk(t *testing.T) {
-	path := newPath(t)
-	d := newSlowDisk()
-	j := must(d.openQuiet(path, disk.Options{NoSync: true}))
-	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: 1}))
-	release := d.hold()
-	var calls sync.WaitGroup
-	var made atomic.Int64
-	calls.Go(func() {
-		for offset := range int64(2000) {
-			check(j.Append("t", offset, strings.Repeat("-", 10_000), offset))
-			made.Add(1)
-		}
+	synctest.Test(t, func(t *testing.T) {
+		d := newSlowDisk()
+		j := must(d.openQuiet(newPath(t), disk.Options{NoSync: true}))
+		require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: 1}))
+		release := d.hold()
+		var calls sync.WaitGroup
+		var made atomic.Int64
+		calls.Go(func() {
+			for offset := range int64(500) {
+				check(j.Append("t", offset, strings.Repeat("-", 10_000), offset))
+				made.Add(1)
+			}
+		})
+		synctest.Wait()
+		assert.InDelta(t, 210, made.Load(), 10, "1 MiB makes a compaction due, and calls may be 1 MiB ahead")
+		release(nil)
+		calls.Wait()
+		require.NoError(t, j.Close())
 	})
-	await(t, func() bool { return d.waiting.Load() == 1 && made.Load() > 200 }) // a compaction is due after 107 calls
-	release(nil)
-	calls.Wait()
-	for _, e := range d.recorded() {
-		require.Less(t, e.offset, int64(7<<20))
-	}
-	require.NoError(t, j.Close())
+}
+
+// While the log moves to the front, the header still names the old frames behind it. A long message goes around them.
+func TestCompaction_KeepsTheOldLog(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		path := newPath(t)
+		d := newSlowDisk()
+		j := must(d.openSmall(path, disk.Options{NoSync: true}))
+		j.DeferSyncs() // so that no call waits for the compaction
+		require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: 1}))
+		offset := int64(0)
+		publish := func(size int) {
+			require.NoError(t, j.Append("t", offset, strings.Repeat("-", size), offset))
+			offset++
+			synctest.Wait()
+		}
+		for compactions(d.recorded()) == 0 {
+			publish(100)
+		}
+		release := d.hold()
+		for back := j.End(); j.End() >= back; {
+			publish(100)
+		}
+		publish(20_000)
+		kept, err := loadFile(newPath(t), must(os.ReadFile(path)))
+		release(nil)
+		require.NoError(t, errors.Join(err, j.Close()))
+		same(t, []engine.KeptTopic{{
+			Name: "t", Options: engine.TopicOptions{Retain: 1}, Earliest: offset - 1,
+			Payloads: []string{strings.Repeat("-", 20_000)},
+		}}, kept)
+	})
 }

@@ -98,7 +98,7 @@ func waysToTake(content []byte) map[string]func(path string) error {
 }
 
 // If another program removes or replaces the open file, calls fail. They do not change the new
-// file (PS-15). Windows protects the open file instead.
+// file (PS-15). Windows protects the name of the open file instead.
 func TestOpen_TakenAway(t *testing.T) {
 	replacement := newPath(t)
 	j := open(t, replacement, disk.Options{})
@@ -111,7 +111,7 @@ func TestOpen_TakenAway(t *testing.T) {
 			path := newPath(t)
 			j := open(t, path, disk.Options{NoSync: true})
 			require.NoError(t, j.CreateTopic("mine", engine.TopicOptions{})) // as many changes as the replacement had
-			if refusesToTake {
+			if refusesToTake && why != "truncated" && why != "overwritten" {
 				require.Error(t, take(path))
 				require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
 				j, kept := reopen(t, j, path)

@@ -18,7 +18,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
-// refusesToTake is whether the system protects an open file from other programs.
+// refusesToTake is whether the system protects the name of an open file from other programs.
 const refusesToTake = false
 
 func skipUnguarded(*testing.T, string) {}

@@ -16,7 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
-// refusesToTake is whether the system protects an open file from other programs.
+// refusesToTake is whether the system protects the name of an open file from other programs.
 const refusesToTake = true
 
 var underWine = windows.NewLazySystemDLL("ntdll.dll").NewProc("wine_get_version").Find() == nil
