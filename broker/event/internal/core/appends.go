@@ -20,8 +20,13 @@ func (r *Replicated) markAppend(p *partition) {
 	if r == nil || r.call.Position == 0 {
 		return
 	}
-	if n := len(p.appends); n == 0 || p.appends[n-1].position != r.call.Position {
-		p.appends = append(p.appends, appendMark{r.call.Position, p.end()})
+	marks := r.appends[p]
+	if marks == nil {
+		marks = new(appendMarks)
+		r.appends[p] = marks
+	}
+	if n := len(*marks); n == 0 || (*marks)[n-1].position != r.call.Position {
+		*marks = append(*marks, appendMark{r.call.Position, p.end()})
 	}
 	r.hasAppended = true
 }
@@ -32,7 +37,11 @@ func (r *Replicated) HasAppended() bool { return r.hasAppended }
 // AppendedAt returns the position of the call that gave a record of [Call.Topic] its offset. It returns 0 for a record
 // that the broker had when it was restored.
 func (r *Replicated) AppendedAt(partition int, offset int64) int64 {
-	marks := r.topic.partitions[partition].appends
+	found := r.appends[&r.topic.partitions[partition]]
+	if found == nil {
+		return 0
+	}
+	marks := *found
 	later := sort.Search(len(marks), func(i int) bool { return marks[i].offset > offset })
 	if later == 0 {
 		return 0
