@@ -153,7 +153,7 @@ func checkSightings(t *testing.T, b *event.Broker, seen []sighting, crash int) {
 func TestSyncLater(t *testing.T) {
 	open := func(t *testing.T) (*powerDisk, *event.Broker) {
 		disk, tuned := newPowerDisk()
-		tuned.room, tuned.maxRoom, tuned.step = 4096, 4096, 64 << 10
+		tuned.room, tuned.maxRoom, tuned.step = 4096, 4096, 64<<10
 		b := openTuned(t, tempPath(t), Options{}, tuned)
 		must(b.Create("t", 1))
 		for range 3 {

@@ -127,6 +127,31 @@ func TestLossOfPower_KeepsTheOffsetOfEachTakenRecord(t *testing.T) {
 	}
 }
 
+// FI-03. The end of a crashed session makes a dead letter, and so gives the waiting record its offset.
+func TestLossOfPower_KeepsTheOffsetThatACrashHasMadeRoomFor(t *testing.T) {
+	disk, tuned := newPowerDisk()
+	tuned.room, tuned.maxRoom = 4096, 4096
+	path := tempPath(t)
+	sender := openTuned(t, path, Options{Capacity: 1, NoSync: true}, tuned)
+	worker := openTuned(t, path, Options{}, tuned)
+	must(sender.Create("t", 1))
+	must(sender.CreateGroup("t", "g"))
+	must(sender.Publish("t", 0, "old"))
+	must(sender.StartSendWithin("t", "new", event.SendOptions{}, time.Hour))
+	must(worker.Join("t", "g", "w"))
+	for len(must(sender.DeadLetters("t", "g"))) == 0 {
+		crashing, c := connect(t, path, Options{NoSync: true}, tuned)
+		must(crashing.JoinWith("t", "g", "m", event.Rules{MaxAttempts: 1})) // it comes before w
+		eventually(t, "m gets the record", func() bool {
+			return len(must(crashing.NextAt("t", "g", "m", nil, 1, time.Now())).Records) == 1
+		})
+		kill(crashing, c)
+		eventually(t, "m has left", func() bool { return len(must(sender.Inspect("t")).Groups[0].Members) == 1 })
+	}
+	require.Equal(t, "new", must(worker.Poll("t", "g", "w", 1))[0].Payload)
+	assert.EqualValues(t, 2, must(disk.restart(t).Describe("t")).Partitions[0].Next)
+}
+
 // tryUntilTaken repeats TryNext until it has taken the topic's only waiting record. A busy machine can make any disk
 // look slow, and the call then takes nothing.
 func tryUntilTaken(t *testing.T, b *event.Broker, s *service.Service, last int64) {

@@ -4,7 +4,6 @@ package file
 
 import (
 	"errors"
-	"io/fs"
 	"os"
 	"syscall"
 	"time"
@@ -37,9 +36,6 @@ func mapPage(file *os.File) ([]byte, error) {
 }
 
 func unmapPage(page []byte) { _ = syscall.Munmap(page) }
-
-// statPath describes the file that is now at the path at which this file was opened.
-func statPath(_ *os.File, path string) (fs.FileInfo, error) { return os.Stat(path) }
 
 // inodeOf returns the number of the file in its file system, or 0 if that is unknown.
 func inodeOf(file *os.File) uint64 {

@@ -73,3 +73,6 @@ func RealPath(path string) (string, error) {
 
 // Reserved returns why the system gives the path another meaning than a file, or "".
 func Reserved(string) string { return "" }
+
+// StatPath describes the file that is now at the path at which this file was opened.
+func StatPath(_ *os.File, path string) (fs.FileInfo, error) { return os.Stat(path) }

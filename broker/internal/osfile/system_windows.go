@@ -148,3 +148,6 @@ func isRemote(path string) bool {
 	root, err := windows.UTF16PtrFromString(drive + `\`)
 	return drive != "" && err == nil && windows.GetDriveType(root) == windows.DRIVE_REMOTE
 }
+
+// StatPath asks the handle, because Windows lets no program rename, replace or delete the file while it is open.
+func StatPath(file *os.File, _ string) (fs.FileInfo, error) { return file.Stat() }
