@@ -440,7 +440,7 @@ broker/pubsub/engine:
     Engine.checkLimits: {survivors: 2, why: "gap: a stored name or dead letter that needs an option"}
     Engine.compare: {survivors: 1, why: "gap: which call gets the warning"}
     topic.state: {survivors: 1, why: it only saves allocations}
-    topic.append: {survivors: 1, why: it only frees memory}
+    topic.add: {survivors: 2, why: it only frees memory or saves time}
     topic.removeCursor: {survivors: 2, why: "gap: the warning for skipped messages at the end; the timer of a removed cursor wakes nothing"}
     topic.removeSubscription: {survivors: 1, why: a worker skips a cursor that is in its queue twice}
     topic.settle: {survivors: 1, why: a back-off of 1 ns counts as none}
