@@ -415,6 +415,9 @@ func TestFileIsTakenAway(t *testing.T) {
 			return os.WriteFile(path,
 				must(os.ReadFile(path+".copy")), 0)
 		}, "overwritten"},
+		"overwritten with a longer copy": {func(path string) error {
+			return os.WriteFile(path, append(must(os.ReadFile(path+".copy")), make([]byte, 1<<20)...), 0)
+		}, "overwritten"},
 		"lock truncated": {func(path string) error { return os.Truncate(path+"-lock", 0) },
 			"changed its lock file"},
 		"lock overwritten": {func(path string) error {
