@@ -22,7 +22,7 @@ const (
 	maxBackoff        = 6 // after waits in vain, up to 2^6 - 1 syncs begin without a wait
 )
 
-// A Gathering tells a leader how long to wait for more calls. It may be in shared memory. The zero value waits for none.
+// A Gathering tells a leader how long to wait for more calls. It may be in shared memory, and begins as zeros.
 type Gathering struct {
 	arrived  atomic.Uint32 // commits since the last sync began
 	expected atomic.Uint32 // the number of commits with which the next sync begins

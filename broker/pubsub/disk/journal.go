@@ -204,8 +204,8 @@ func (j *Journal) access(write func() error) error {
 	if err := j.checkUsable(); err != nil {
 		return err
 	}
-	err := errMoved
-	if j.lock.isInPlace(j.log.size) {
+	err := osfile.CheckPlace(j.lock.file, j.lock.info, j.lock.absolute, j.log.size)
+	if err == nil {
 		err = j.log.verify()
 	}
 	if err == nil {
@@ -226,8 +226,6 @@ func (j *Journal) locked(write func() error) error {
 	defer j.mu.Unlock()
 	return j.access(write)
 }
-
-var errMoved = errors.New("the file was removed, renamed, replaced or truncated while it was open")
 
 // checkUsable fails if the journal is broken or closed. The caller holds mu.
 func (j *Journal) checkUsable() error {

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io/fs"
 	"os"
-	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/wal"
@@ -77,23 +76,13 @@ func (l *lock) take(path string) (err error) {
 	if l.info, err = l.file.Stat(); err != nil {
 		return openError(path, err)
 	}
-	if !l.isInPlace(0) {
+	if osfile.CheckPlace(l.file, l.info, l.absolute, 0) != nil {
 		return errReplaced
 	}
 	if l.device, err = wal.OpenDevice(l.file); err != nil {
 		return openError(path, err)
 	}
 	return nil
-}
-
-// isInPlace reports whether the file is still at its path, and has at least this size. It returns
-// true if the system does not tell, for example because the process has given up the permission to search the folder.
-func (l *lock) isInPlace(size int64) bool {
-	named, err := l.statAtPath()
-	if err != nil {
-		return !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.ENOTDIR)
-	}
-	return os.SameFile(named, l.info) && named.Size() >= size
 }
 
 // removeIfNew removes the file if lockPath has created it, and it is still empty.

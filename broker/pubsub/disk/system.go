@@ -37,9 +37,6 @@ func (l *lock) resolve(path string) (err error) {
 // checkLocal fails if the path is on another machine, and the system makes that unsafe.
 func checkLocal(string) error { return nil }
 
-// statAtPath describes the file that is now at the path.
-func (l *lock) statAtPath() (fs.FileInfo, error) { return os.Stat(l.absolute) }
-
 // sizeOnDisk returns the size of the file without its holes.
 func (l *lock) sizeOnDisk() int64 { return l.info.Sys().(*syscall.Stat_t).Blocks * 512 }
 

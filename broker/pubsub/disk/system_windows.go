@@ -1,7 +1,6 @@
 package disk
 
 import (
-	"io/fs"
 	"os"
 	"syscall"
 	"unsafe"
@@ -47,10 +46,6 @@ func checkLocal(path string) error {
 	}
 	return nil
 }
-
-// statAtPath describes the file that is now at the path. That is always the locked file, because Windows does not let
-// other programs remove or rename it or its folders.
-func (l *lock) statAtPath() (fs.FileInfo, error) { return l.file.Stat() }
 
 // sizeOnDisk returns the size of the file without its holes.
 func (l *lock) sizeOnDisk() int64 {
