@@ -97,7 +97,8 @@ func TestWithoutWaiting(t *testing.T) {
 			r := rig{disk: &fakeDisk{}}
 			tuned := roomy(r.disk)
 			tuned.room, tuned.maxRoom = 1<<20, 1<<20
-			r.b, r.c = connect(t, path, Options{Capacity: 2, NoSync: true, Logger: slog.New(slog.DiscardHandler)}, tuned)
+			o := Options{Capacity: 2, NoSync: true, Logger: slog.New(slog.DiscardHandler)}
+			r.b, r.c = connect(t, path, o, tuned)
 			tuned.wrap = roomy(&fakeDisk{}).wrap
 			r.other, r.holder = connect(t, path, Options{NoSync: true}, tuned)
 			must(r.b.Create("t", 1))

@@ -64,7 +64,7 @@ func TestOpen_Refuses(t *testing.T) {
 		"capacity": {at("q"), Options{Capacity: 1001, KafkaLimits: new(false)}, broker.ErrInvalidArgument,
 			"capacity_per_partition: 1001 is outside"},
 		"timeout": {at("q"), Options{Timeout: -1}, broker.ErrInvalidArgument, "timeout: -1ns is outside"},
-		"sync":    {at("q"), Options{Sync: true, NoSync: true}, broker.ErrInvalidArgument, "cannot be combined with Sync"},
+		"sync":    {at("q"), Options{Sync: true, NoSync: true}, broker.ErrInvalidArgument, "NoSync: cannot be"},
 		"foreign": {write("", []byte("SQLite format 3\x00")), Options{}, broker.ErrDamaged,
 			"is not the file of an event broker"},
 		"zeros": {write("", make([]byte, 1<<16)), Options{}, broker.ErrDamaged,
