@@ -58,17 +58,17 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: async send drops delay, after: 'sent := self', at: '«delay»', to: None, on: python-async}
   - {what: async send drops not_before, after: 'sent := self', at: '«not_before»', to: None, on: python-async}
   - {what: async send drops timeout, at: 'latest).asend(«timeout»)', to: '0', on: python-async}
-  - {what: async send to a file drops key, after: 'sent := self', at: 'record = (topic, payload, «key»', to: None,
+  - {what: async send to a file drops key, after: 'async def asend(', at: 'record = (topic, payload, «key»', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: async send to a file drops headers, after: 'sent := self', at: 'record = (topic, payload, key, «headers»', to: None,
+  - {what: async send to a file drops headers, after: 'async def asend(', at: 'record = (topic, payload, key, «headers»', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: async send to a file drops time, after: 'sent := self', at: '«time», partition, delay', to: None,
+  - {what: async send to a file drops time, after: 'async def asend(', at: '«time», partition, delay', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: async send to a file drops partition, after: 'sent := self', at: '«partition», delay', to: None,
+  - {what: async send to a file drops partition, after: 'async def asend(', at: '«partition», delay', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: async send to a file drops delay, after: 'sent := self', at: 'partition, «delay»', to: None,
+  - {what: async send to a file drops delay, after: 'async def asend(', at: 'partition, «delay»', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: async send to a file drops not_before, after: 'sent := self', at: 'partition, delay, «not_before»', to: None,
+  - {what: async send to a file drops not_before, after: 'async def asend(', at: 'partition, delay, «not_before»', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: send_many drops timeout, at: 'count).send(«timeout»)', to: '0'}
   - {what: async send_many drops timeout, at: 'sending.asend(«timeout»)', to: '0', on: python-async}

@@ -329,7 +329,7 @@ broker/docs/troubleshooting.md:
               broker.publish("t", "x" * 100_000)
       END
   - starts: the file was deleted
-    source: broker/file/verify.go broker/file/open.go broker/file/disk.go broker/file/client.go broker/file/call.go broker/file/errors.go
+    source: broker/internal/osfile/place.go broker/file/verify.go broker/file/open.go broker/file/disk.go broker/file/client.go broker/file/call.go broker/file/errors.go
   - starts: its header is cut off
     source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/errors.go broker/event/internal/core/replicated_quarantine.go
   - starts: the last calls before a crash
