@@ -93,6 +93,50 @@ func TestFault(t *testing.T) {
 	}
 }
 
+// Linux never repeats the writes of a failed sync, although it still shows them to readers. Each sync fails once, also
+// in a conversion and a compaction. After the next Open and a call, the disk has the whole state (PS-15).
+func TestFault_SyncThenLossOfPower(t *testing.T) {
+	quiet(t)
+	for _, isOld := range []bool{false, true} {
+		for n := 1; ; n++ {
+			path := newPath(t)
+			var before []byte
+			if isOld {
+				path, _ = newOldFile(t, 2, 10)
+				before = must(os.ReadFile(path))
+			}
+			d, hasFailed := failing(flush, n, syscall.EIO)
+			if j, err := d.openQuiet(path, disk.Options{}); err == nil {
+				err = j.CreateTopic("long", engine.TopicOptions{Retain: 1})
+				for offset := int64(0); offset < 6 && err == nil; offset++ {
+					err = j.Append("long", offset, strings.Repeat("-", 400_000), offset)
+					j.AwaitCompaction()
+				}
+				_ = j.Close()
+			}
+			if !hasFailed.Load() {
+				require.Positive(t, compactions(d.events))
+				break
+			}
+			simulated := simulatedDisk{flushed: before}
+			for _, e := range d.recorded() {
+				simulated.take(e)
+			}
+			simulated.since = nil
+			failed := len(d.recorded())
+
+			j := must(d.openQuiet(path, disk.Options{}))
+			require.NoError(t, j.CreateTopic("later", engine.TopicOptions{}))
+			state := must(j.Load())
+			for _, e := range d.recorded()[failed:] {
+				simulated.take(e)
+			}
+			require.NoError(t, j.Close())
+			require.NoError(t, checkState(path, simulated.flushed, [][]engine.KeptTopic{state}), "%v %d", isOld, n)
+		}
+	}
+}
+
 // If a file cannot be written while it is made, that is not the fault of the path.
 func TestFault_NewFile(t *testing.T) {
 	path := newPath(t)

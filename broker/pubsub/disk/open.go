@@ -1,7 +1,6 @@
 package disk
 
 import (
-	"bytes"
 	"cmp"
 	"log/slog"
 
@@ -73,7 +72,7 @@ func (j *Journal) open() error {
 	if j.log, j.state, isTorn, err = replay(device, info.Size(), h); err != nil {
 		return readError(path, err)
 	}
-	if err := j.log.recover(area, h, isTorn); err != nil {
+	if err := j.log.recover(h, isTorn); err != nil {
 		return osfile.WriteError(path, err)
 	}
 	// The last process may have died before it synced the file's name.
@@ -136,25 +135,43 @@ func (l *lock) create(device wal.Device) error {
 // recover makes the disk have what a replay has found, with an end marker and two equal copies of the header h.
 //
 // The last process may have died before it synced. Handlers must not get its messages before the disk has them, and
-// the space that h leaves free must not be used while the disk has an older header.
-func (l *log) recover(area []byte, h header, isTorn bool) error {
-	l.header = h
-	if err := l.device.Sync(); err != nil {
-		return err
-	}
-	var err error
+// the space that h leaves free must not be used while the disk has an older header. A sync alone is not enough: after a
+// failed sync, the system still has the bytes, but would never try to write them again.
+func (l *log) recover(h header, isTorn bool) error {
 	if isTorn {
-		if err = l.grow(l.run().end + jumpSize); err == nil {
-			err = l.writeEndMarker()
+		if err := l.grow(l.run().end + jumpSize); err != nil {
+			return err
 		}
 	}
-	for which := range int64(2) { // at most one copy differs
-		if has := area[min(int64(len(area)), which*wal.PageSize):]; err == nil && !bytes.HasPrefix(has, h.encode()) {
-			err = l.writeHeader(which, h)
-		}
-	}
-	if err != nil || l.writes.Swap(0) == 0 {
+	if err := l.rewrite(h.Length); err != nil {
 		return err
 	}
-	return l.device.Sync()
+	for which := range int64(2) { // a sync follows each copy, so a loss of power can tear only one of them
+		if err := l.writeHeader(which, h); err != nil {
+			return err
+		}
+		if err := l.device.Sync(); err != nil {
+			return err
+		}
+	}
+	l.writes.Store(0)
+	return nil
+}
+
+// rewrite writes the frames that follow this many bytes of the log again, and the end marker.
+func (l *log) rewrite(skip int64) error {
+	buffer := make([]byte, len(wal.Zeros))
+	for _, run := range l.runs {
+		for at := run.start + skip; at < run.end; at += int64(len(buffer)) {
+			data := buffer[:min(int64(len(buffer)), run.end-at)]
+			if _, err := l.device.ReadAt(data, at); err != nil {
+				return err
+			}
+			if err := l.write(data, at); err != nil {
+				return err
+			}
+		}
+		skip = max(0, skip-(run.end-run.start))
+	}
+	return l.writeEndMarker()
 }
