@@ -89,8 +89,9 @@ static eb_event_receipt read_receipt(const void *results, int has_options, Py_ss
 PyObject *try_send_records(PyObject *self, const Call *call) {
     Text topic, frame;
     int64_t count, bits, status;
-    if (!has_positional(call, 6) || !get_integer(call->args[5], &bits) || !get_text(call->args[0], &topic) || !PyBytes_CheckExact(call->args[1]) ||
-        !get_integer(call->args[2], &count) || count < 0 || count > EB_EVENT_MAX_BATCH || !is_timeout(call->args[4]))
+    if (!has_positional(call, 6) || !get_integer(call->args[5], &bits) || !get_text(call->args[0], &topic) ||
+        !PyBytes_CheckExact(call->args[1]) || !get_integer(call->args[2], &count) || count < 0 ||
+        count > EB_EVENT_MAX_BATCH || !is_timeout(call->args[4]))
         return Py_NewRef(Py_None);
     PyBytes_AsStringAndSize(call->args[1], (char **)&frame.data, &frame.size);
     const int has_options = call->args[3] == Py_True;
@@ -99,10 +100,9 @@ PyObject *try_send_records(PyObject *self, const Call *call) {
     if (results == NULL)
         return PyErr_NoMemory();
     UNLOCKED_IF(frame.size > LARGE_COPY,
-                status =
-                    has_options
-                        ? library.eb_event_send_records(handle, STRING(topic), STRING(frame), count, 0, results)
-                        : library.eb_event_send_many(handle, STRING(topic), STRING(frame), count, 0, results));
+                status = has_options
+                             ? library.eb_event_send_records(handle, STRING(topic), STRING(frame), count, 0, results)
+                             : library.eb_event_send_many(handle, STRING(topic), STRING(frame), count, 0, results));
     PyObject *list = status == EB_OK ? PyList_New((Py_ssize_t)count) : give_up(self, status);
     for (Py_ssize_t i = 0; status == EB_OK && list != NULL && i < count; i++) {
         const eb_event_receipt receipt = read_receipt(results, has_options, i);

@@ -164,6 +164,18 @@ def test_each_task_gets_the_error_of_the_sync(
     with_direct_calls(broker, scene)
 
 
+def test_a_wait_that_cannot_begin_fails_its_tasks(
+    broker: EventBroker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def main() -> None:
+        asyncio.get_running_loop().set_exception_handler(lambda *_: None)
+        with pytest.raises(UnknownOutcomeError, match="the wait for the disk has failed"):
+            await asyncio.wait_for(DiskWait.of(broker.handle).wait(), HANG)
+
+    monkeypatch.setattr(abi, "event_poller_watch", lambda *_: constants.CLOSED)
+    asyncio.run(main())
+
+
 @pytest.mark.skipif(sys.version_info < (3, 11), reason="needs Task.cancelling")
 def test_a_cancellation_comes_after_the_position(
     broker: EventBroker, monkeypatch: pytest.MonkeyPatch

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING
 
 from eventbroker._native import abi
 from eventbroker._native.constants import NO_WAIT, SYNC_LATER
+from eventbroker._native.error import UnknownOutcomeError
 from eventbroker._native.ffi import check, error_of
 from eventbroker._native.lazy import asyncio
 
@@ -80,11 +81,18 @@ class DiskWait:
         del poller.next_disk_waits[self._broker]
         ready = create_future(None)
         ready.add_done_callback(self._end)
-        poller.watch(self._waiter.value, ready)
+        try:
+            poller.watch(self._waiter.value, ready)
+        except BaseException as error:  # such as Ctrl-C; the tasks need an outcome
+            self._finish(UnknownOutcomeError(f"the wait for the disk has failed: {error!r}"))
+            raise
 
     def _end(self, _: object) -> None:
-        if (status := abi.event_waiter_wait(self._waiter, 0, None)) < 0:
-            self._error = error_of(status)
+        status = abi.event_waiter_wait(self._waiter, 0, None)
+        self._finish(error_of(status) if status < 0 else None)
+
+    def _finish(self, error: Exception | None) -> None:
+        self._error = error
         self._is_over = True
         for task in self._tasks:
             wake(task)
