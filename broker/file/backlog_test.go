@@ -98,7 +98,7 @@ func TestFileShrinks(t *testing.T) {
 			defer cancel()
 			c := must(open(path, Options{}, tuned))
 			must(c.broker().Create("other", 1))
-			c.Close(ctx)
+			_ = c.Close(ctx)
 		}
 		eventually(t, "the file shrinks", func() bool { return must(os.Stat(path)).Size() < 40_000 })
 		b = openTuned(t, path, Options{}, tuned)

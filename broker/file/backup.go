@@ -35,7 +35,7 @@ func openForBackup(path string, o Options) (*client, error) {
 		return nil, err
 	}
 	if err := c.beginBackup(); err != nil {
-		c.Close(context.Background())
+		_ = c.Close(context.Background())
 		return nil, err
 	}
 	return c, nil

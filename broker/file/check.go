@@ -42,7 +42,7 @@ func checkOpen(path string, o Options, read remote.Meter, use func(*Instant) err
 	if err != nil {
 		return remote.Damage{}, err
 	}
-	defer c.Close(context.Background())
+	defer func() { _ = c.Close(context.Background()) }() // a check changes nothing
 	defer c.users.Done()
 	return salvageWith(c.store, read, func(s *salvage) error {
 		s.isLive = true

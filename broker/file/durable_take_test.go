@@ -186,6 +186,11 @@ func TestTryNext_LeavesARecordThatTheDiskLacksToTheRepetition(t *testing.T) {
 			d := joinService(t, r.b, service.Options{Workers: 1}).Next(1, 0, service.Forever, service.Forever).Delivery
 			assert.Equal(t, []any{"second", 1}, []any{d.Payload, d.Attempt})
 		},
+		"the worker goes on with batches": func(t *testing.T, r rig, _ func() service.Step) {
+			d := r.s.NextBatch(1, 0, 8, 0, service.Forever, 0).Delivery
+			require.NotNil(t, d)
+			assert.Equal(t, []any{"second", 1}, []any{d.Payload, d.Attempt})
+		},
 		"the sync fails": func(t *testing.T, r rig, repeat func() service.Step) {
 			r.disk.locked(func() { r.disk.refuse = refuseSyncs })
 			assert.Nil(t, repeat().Delivery)

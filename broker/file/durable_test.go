@@ -104,8 +104,12 @@ var durableChanges = map[string]func(ctx context.Context, b, other *event.Broker
 		settleOne(other, event.Reject)
 		must(b.Discard("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
 	},
-	"seek":         func(_ context.Context, b, _ *event.Broker) { must(b.Seek("t", "g", 0, 1)) },
-	"pause":        func(_ context.Context, b, _ *event.Broker) { must(b.Pause("t", "g")) },
+	"seek":  func(_ context.Context, b, _ *event.Broker) { must(b.Seek("t", "g", 0, 1)) },
+	"pause": func(_ context.Context, b, _ *event.Broker) { must(b.Pause("t", "g")) },
+	"a repeated pause": func(_ context.Context, b, other *event.Broker) {
+		must(other.Pause("t", "g"))
+		must(b.Pause("t", "g"))
+	},
 	"create_group": func(_ context.Context, b, _ *event.Broker) { must(b.CreateGroup("t", "new")) },
 }
 

@@ -81,7 +81,7 @@ func TestStoppedHolder(t *testing.T) {
 	assert.Equal(t, 2, must(b.Describe("t")).Partitions[0].Retained, "a query needs no lock")
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
-	closing.Close(ended)
+	_ = closing.Close(ended)
 	assert.Equal(t, c.shared.end.Load(), c.shared.synced.Load(), "Close syncs without the lock")
 
 	resume()

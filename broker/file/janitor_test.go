@@ -177,7 +177,7 @@ func TestJanitor_ChangesNoBackup(t *testing.T) {
 func TestView_HasNoJanitor(t *testing.T) {
 	path := leaveHistory(t, time.Hour)
 	v := &viewer{path: path, options: (&Options{}).withDefaults()}
-	defer v.Close(t.Context())
+	defer func() { assert.NoError(t, v.Close(t.Context())) }()
 	assert.Zero(t, must(v.connect()).tuning.janitorInterval)
 }
 

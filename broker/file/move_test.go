@@ -212,7 +212,7 @@ func TestClose_MovesOnlyTheLastBlocks(t *testing.T) {
 			copied += len(op.data)
 		}
 	}
-	s.mover.Close(t.Context())
+	_ = s.mover.Close(t.Context())
 	assert.InDelta(t, s.mover.tuning.lastMove, copied, 2*stayingSize)
 	b, c := s.open()
 	visit(t, c)

@@ -8,8 +8,8 @@ import (
 )
 
 // TryNext is [Service.Next] for an event loop: its slice, the time limit for one call, is 0. It sets WouldWait in place
-// of waiting for a file or a cluster (FI-13). The worker then still holds the delivery last, and repeats the call with
-// Next on a thread that may wait.
+// of waiting for a file or a cluster (FI-13). The worker must then repeat the call with Next, on a thread that may
+// wait.
 func (s *Service) TryNext(thread Thread, last int64, timeout time.Duration) Step {
 	if s.group.Home == "" {
 		return s.Next(thread, last, timeout, 0)

@@ -16,6 +16,6 @@ func isSurelyInPlace(info fs.FileInfo, path string, size int64) bool {
 		return false
 	}
 	open := info.Sys().(*syscall.Stat_t)
-	isSameDevice := unix.Mkdev(named.Dev_major, named.Dev_minor) == uint64(open.Dev) //nolint:unconvert // not everywhere
-	return isSameDevice && named.Ino == open.Ino && int64(named.Size) >= size
+	device := uint64(open.Dev) //nolint:unconvert // the type depends on the processor
+	return unix.Mkdev(named.Dev_major, named.Dev_minor) == device && named.Ino == open.Ino && int64(named.Size) >= size
 }
