@@ -134,17 +134,17 @@ def test_a_send_succeeds_if_the_broker_is_closed_before_the_wait(path: Path) -> 
     def round_is_direct() -> bool:
         async def main() -> bool:
             with holding_the_disk(), tracking_executors() as steps:
-                task = asyncio.ensure_future(broker.asend("t", "x"))
+                task = asyncio.ensure_future(opened.asend("t", "x"))
                 await turns()
                 if steps:
                     await task
-                broker.close()
+                opened.close()
             assert (await task).partition == 0
             return not steps
 
-        with EventBroker.at(path) as broker:
-            broker.create("t")
-            broker.send("t", "grows the file")
+        with EventBroker.at(path) as opened:
+            opened.create("t")
+            opened.send("t", "grows the file")
             return asyncio.run(main())
 
     eventually(round_is_direct)
@@ -224,11 +224,11 @@ def test_a_cancellation_does_not_wait_for_a_disk_that_hangs(
 def test_without_a_sync_no_send_waits(path: Path, options: Any) -> None:
     async def main() -> None:
         with holding_the_disk() as held:
-            await broker.asend("t", "x")
-            await broker.asend_many("t", ["x"])
+            await opened.asend("t", "x")
+            await opened.asend_many("t", ["x"])
             await turns()
         assert not held
 
-    with EventBroker.at(options.get("address", path), sync=options.get("sync", "sends")) as broker:
-        broker.create("t")
+    with EventBroker.at(options.get("address", path), sync=options.get("sync", "sends")) as opened:
+        opened.create("t")
         asyncio.run(main())
