@@ -3,12 +3,13 @@ package disk
 import (
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
 // A compaction gives the log a new beginning, a snapshot of the state. The frames before it become free space.
 //
-//  1. Find free space for the snapshot, as near to the front as possible.
+//  1. Find free space for the snapshot, at the front if possible. room.go makes sure that the file has it.
 //  2. Take the snapshot, and append a jump to the end of that space. Calls go on there.
 //  3. Write the snapshot into the space, with the same jump at its end.
 //  4. Sync, and make the header name the snapshot.
@@ -17,22 +18,21 @@ import (
 // a loss of power. The work is done in the file itself, in short steps with the journal's lock. A new file would lose
 // the hard links and perhaps the owner, need a writable folder, and could not replace the open one on Windows.
 //
-// A compaction writes at most as much as there is garbage, so its work is linear in the changes. The log alternates
-// between the front of the file and the space behind, so the file has about four times the size of the state.
+// Unless the disk is full, a compaction writes at most as much as there is garbage, so its work is linear in the
+// changes. The log alternates between the front of the file and the space behind. With the room for one more snapshot,
+// the file has about five times the size of the state.
 type compaction struct {
 	done    chan struct{} // closed at the end of the goroutine that compacts; nil if there is none
 	from    int64         // the length of the log when that goroutine was started
-	isFull  bool          // whether a change has found no room; the next change resets it
-	retryAt time.Time     // no compaction begins before
+	retryAt time.Time     // no compaction is due before
 }
 
 // syncStep is how much a compaction writes between two syncs. The syncs of publishers have to write it, too.
 const syncStep = 4 << 20
 
-// compactIfDue follows each change, also one that has found no room. The caller holds mu.
-func (j *Journal) compactIfDue(isFull bool) {
+// compactIfDue follows each change. The caller holds mu.
+func (j *Journal) compactIfDue() {
 	c := &j.compaction
-	c.isFull = isFull
 	if c.done != nil || !j.isCompactionDue() {
 		return
 	}
@@ -47,7 +47,7 @@ func (j *Journal) compactIfDue(isFull bool) {
 		c.done = nil
 		close(done)
 		if err == nil {
-			j.compactIfDue(c.isFull)
+			j.compactIfDue()
 		}
 	}()
 }
@@ -66,21 +66,17 @@ func (j *Journal) compactWhileDue() {
 }
 
 // isCompactionDue reports whether the log has much garbage, or could move from the back of a file that is too large.
-// A full disk makes less of both enough. The caller holds mu.
+// The caller holds mu.
 func (j *Journal) isCompactionDue() bool {
-	l, live := j.log, j.state.size
-	garbage, largest := j.tuning.garbage, j.largestSize()
-	if j.compaction.isFull {
-		garbage, largest = min(garbage, j.tuning.reserve/4), 0
-	}
+	l, live, garbage := j.log, j.state.size, j.tuning.garbage
 	hasGarbage := l.length >= 2*live+garbage
-	canMove := l.size > largest && l.place(live)+live+garbage < l.run().end/2
+	canMove := l.size > j.largestSize() && place(live, l.span())+live+garbage < l.run().end/2
 	return (hasGarbage || canMove) && !time.Now().Before(j.compaction.retryAt)
 }
 
 // largestSize returns the size above which the file shrinks. It is more than a steady load needs, because a file that
 // shrinks and grows again makes syncs slow. The caller holds mu.
-func (j *Journal) largestSize() int64 { return 6*(j.state.size+j.tuning.garbage) + 2*j.tuning.reserve }
+func (j *Journal) largestSize() int64 { return 7*(j.state.size+j.tuning.garbage) + 2*j.tuning.reserve }
 
 // throttle waits for the running compaction if the calls are far ahead of it. Otherwise publishers that outrun the disk
 // would make the file grow without a limit.
@@ -112,10 +108,15 @@ func (j *Journal) compact() (err error) {
 	w := &backgroundWriter{journal: j}
 	for first.Offset == 0 {
 		err := w.step(func() error {
-			start := l.place(j.state.size)
+			used := l.span()
+			start := place(j.state.size, used)
 			end := start + j.state.size
-			if end > l.size+chunkSize { // zeros first, so that a full disk shows before the jump
-				return l.grow(l.size + chunkSize)
+			// The calls during the compaction need room for one more snapshot. They would write its zeros in one step.
+			used = extent{min(used.start, start), max(used.end, end+jumpSize)}
+			if sizeFor(j.state.size, used) > l.size+chunkSize {
+				if err := l.grow(l.size + chunkSize); osfile.NoRoom(err) == nil {
+					return err
+				}
 			}
 			next = newJump(end)
 			if err := l.jump(start, next); err != nil {
@@ -153,7 +154,7 @@ func (j *Journal) shrink() (err error) {
 	j.mu.Unlock()
 	for !isDone && err == nil {
 		err = j.locked(func() error {
-			size := max(l.size-syncStep, l.top()+j.tuning.reserve)
+			size := max(l.size-syncStep, j.wantedSize())
 			if isDone = size >= l.size; isDone {
 				return nil
 			}

@@ -252,24 +252,33 @@ func pagesOf(file []byte) []int {
 
 func pageOf(file []byte, page int) []byte { return file[4096*page:][:4096] }
 
-// If another program damages the header or the end of the open file, calls fail, and Close releases the lock.
+// If another program damages the end of the open file, calls fail, and Close releases the lock.
 func TestDamage_WhileOpen(t *testing.T) {
 	quiet(t)
-	for _, isHeader := range []bool{false, true} {
+	path := newPath(t)
+	j := must(new(fakeDisk).openQuiet(path, disk.Options{}))
+	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+	overwrite(t, path, []byte("garbage"), j.End())
+	err := j.Append("t", 0, "a", 0)
+	require.ErrorIs(t, err, broker.ErrStorage)
+	require.Equal(t, err, j.CreateTopic("u", engine.TopicOptions{}), "and all later calls")
+	_, loadErr := j.Load()
+	require.Equal(t, err, loadErr)
+	require.Equal(t, err, j.Close())
+	require.NoError(t, open(t, path, disk.Options{}).Close())
+}
+
+// If another program damages the header of the open file, the next flush or Close finds it.
+func TestDamage_HeaderWhileOpen(t *testing.T) {
+	quiet(t)
+	for _, needsFlush := range []bool{false, true} {
 		path := newPath(t)
 		j := must(new(fakeDisk).openQuiet(path, disk.Options{}))
-		require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
-		if isHeader {
-			overwrite(t, path, []byte("garbage"), 0)
-		} else {
-			overwrite(t, path, []byte("garbage"), j.End())
+		overwrite(t, path, []byte("garbage"), 0)
+		if needsFlush {
+			require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
 		}
-		err := j.Append("t", 0, "a", 0)
-		require.ErrorIs(t, err, broker.ErrStorage)
-		require.Equal(t, err, j.CreateTopic("u", engine.TopicOptions{}), "and all later calls")
-		_, loadErr := j.Load()
-		require.Equal(t, err, loadErr)
-		require.Equal(t, err, j.Close())
+		require.ErrorIs(t, j.Close(), broker.ErrStorage)
 		require.NoError(t, open(t, path, disk.Options{}).Close())
 	}
 }

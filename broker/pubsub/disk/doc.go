@@ -13,8 +13,11 @@
 // handlers do not wait, and reach the disk within about a second. [Options] can make everything wait, or nothing. With
 // any options, a loss of power leaves a state that the broker had.
 //
-// If the disk is full, a call fails with [broker.ErrDiskFull] and changes nothing; later calls may succeed. A publish
-// leaves 64 KiB of the file for the outcomes of handlers.
+// If the disk is full, a call that adds to the state fails with [broker.ErrDiskFull] and changes nothing: first a
+// publish, later also a dead letter, a new topic or a new subscription. The other calls go on, because the file holds
+// the room to compact itself. A state of up to about 40 % of the room runs for ever. There are two exceptions. A
+// converted file or a backup gets that room only if the disk has it; until then, the other calls use what is left. And
+// Btrfs, ZFS and APFS need free space even to overwrite a file.
 //
 // If a sync fails, or a write for another reason than room, it is unknown what is on the disk. That call and all later
 // ones fail with [broker.ErrStorage], also Close, and the file may or may not have that call. The same happens if
@@ -45,10 +48,10 @@
 // # The file
 //
 // The file is a log to which each call appends one frame; format.go describes it. When more than half of the log, and
-// more than 1 MiB, is garbage, a compaction in the background begins it anew with a snapshot of the state. That needs
-// as much free space as the state takes, in the file or on the disk. The file has up to about four times the size of
-// the state plus a few MiB, under a heavy load six times, and shrinks when the state does. Calls wait for a compaction
-// only if they outrun it, even with [Options.NoSync]; Open and Close finish one that is due.
+// more than 1 MiB, is garbage, a compaction in the background begins it anew with a snapshot of the state. To hold
+// the room for that, the file has at least 2.25 times the size of the state. It has up to about five times that size
+// plus a few MiB, under a heavy load seven times, and shrinks when the state does. Calls wait for a compaction only if
+// they outrun it or the disk is full, even with [Options.NoSync]; Open and Close finish one that is due.
 //
 // While the file is open, it is locked. It always stays the same file, with its owner, permissions and links.
 //

@@ -6,6 +6,8 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/wal"
@@ -38,6 +40,8 @@ type fakeDisk struct {
 	// before is called before each event, and makes it fail with its error. Of a failed write, the whole sectors in the
 	// first half are written. It may be nil.
 	before func(event) error
+
+	limit atomic.Int64 // the size at which the disk is full; 0 for none
 
 	mu     sync.Mutex
 	events []event
@@ -100,6 +104,8 @@ func (f fakeDevice) WriteAt(data []byte, offset int64) (int, error) {
 	refusal := f.disk.ask(event{kind: write, offset: offset, data: data})
 	if refusal != nil {
 		data = data[:max(0, (offset+int64(len(data))/2)/sector*sector-offset)]
+	} else if limit := f.disk.limit.Load(); limit > 0 && offset+int64(len(data)) > limit {
+		data, refusal = data[:max(0, limit-offset)], syscall.ENOSPC
 	}
 	if len(data) > 0 {
 		must(f.Device.WriteAt(data, offset))

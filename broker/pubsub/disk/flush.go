@@ -51,6 +51,6 @@ func (j *Journal) advanceHeader() error {
 	defer j.mu.Unlock()
 	l.runs = slices.Delete(l.runs, 0, l.retired)
 	l.retired = 0
-	l.limit = 0
+	l.measure()
 	return nil
 }

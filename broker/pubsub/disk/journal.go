@@ -25,7 +25,7 @@ type Options struct {
 // A tuning has what tests change.
 type tuning struct {
 	garbage    int64         // a compaction needs this much more garbage than the state has bytes
-	reserve    int64         // bytes that a publish leaves for the other changes, so that they go on with a full disk
+	reserve    int64         // the part of the reserve that does not depend on the state; see room.go
 	flushAfter time.Duration // the time from a change until the header names it
 	retryAfter time.Duration // the pause after a compaction has found no room
 
@@ -78,24 +78,31 @@ func (j *Journal) Load() ([]engine.KeptTopic, error) {
 
 // CreateTopic implements [engine.Journal].
 func (j *Journal) CreateTopic(topic string, options engine.TopicOptions) error {
-	return j.store(topic, &change{kind: topicFrame, retain: options.Retain, text: topic}, 0)
+	return j.store(topic, &change{kind: topicFrame, retain: options.Retain, text: topic})
 }
 
 // Append implements [engine.Journal].
 func (j *Journal) Append(topic string, offset int64, payload string, earliest int64) error {
-	return j.store(topic, &change{kind: messageFrame, offset: offset, text: payload}, earliest)
+	c := &change{kind: messageFrame, offset: offset, text: payload}
+	j.mu.Lock()
+	if number, exists := j.state.numbers[topic]; exists {
+		t := j.state.topics[number]
+		c.removes = min(max(earliest-t.earliest, 0), int64(len(t.payloads)))
+	}
+	j.mu.Unlock()
+	return j.store(topic, c)
 }
 
 // Save implements [engine.Journal].
 func (j *Journal) Save(topic string, cursor engine.CursorID, progress engine.Progress, add []engine.DeadLetter,
 	drop []int64) error {
 	progress = progress.WithLetters(add) //nolint:staticcheck // callers may still mark dead letters
-	return j.store(topic, &change{kind: saveFrame, cursor: cursor, progress: progress, add: add, drop: drop}, 0)
+	return j.store(topic, &change{kind: saveFrame, cursor: cursor, progress: progress, add: add, drop: drop})
 }
 
 // Forget implements [engine.Journal].
 func (j *Journal) Forget(topic string, cursor engine.CursorID) error {
-	return j.store(topic, &change{kind: forgetFrame, cursor: cursor}, 0)
+	return j.store(topic, &change{kind: forgetFrame, cursor: cursor})
 }
 
 // DeferSyncs implements [engine.SyncDeferrer]; only the broker calls it. Until then, each change waits for the disk
@@ -106,8 +113,11 @@ func (j *Journal) DeferSyncs() (position func() int64, commit func(position int6
 }
 
 // store makes a change, and waits for the disk unless the broker will.
-func (j *Journal) store(topic string, c *change, earliest int64) error {
-	position, err := j.write(topic, c, earliest)
+func (j *Journal) store(topic string, c *change) error {
+	position, isCrowded, err := j.write(topic, c, true)
+	if isCrowded {
+		position, err = j.compactAndWrite(topic, c)
+	}
 	mayBeOutcome := c.kind == saveFrame || c.kind == forgetFrame
 	switch {
 	case err != nil:
@@ -120,8 +130,9 @@ func (j *Journal) store(topic string, c *change, earliest int64) error {
 	return nil
 }
 
-// write completes the change, appends it to the log, and returns its position.
-func (j *Journal) write(topic string, c *change, earliest int64) (position int64, err error) {
+// write appends the change to the log, and returns its position. If mayCompact is set, isCrowded reports whether it has
+// failed for room that compactions would make.
+func (j *Journal) write(topic string, c *change, mayCompact bool) (position int64, isCrowded bool, err error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	number, exists := j.state.numbers[topic]
@@ -129,26 +140,36 @@ func (j *Journal) write(topic string, c *change, earliest int64) (position int64
 		number = int64(len(j.state.topics))
 	}
 	c.topic = number
-	reserve := int64(0)
-	if c.kind == messageFrame && exists {
-		t := j.state.topics[number]
-		c.removes = min(max(earliest-t.earliest, 0), int64(len(t.payloads)))
-		reserve = j.tuning.reserve
-	}
 	err = j.access(func() error {
 		if !j.state.allows(c) {
 			return &broker.ArgumentError{Argument: "change", Reason: fmt.Sprintf("does not fit the topic %q", topic)}
 		}
-		return j.log.append(c, reserve)
+		return j.log.append(c, func(size int64) error {
+			compactionHelps, err := j.makeRoom(c, size)
+			isCrowded = compactionHelps && mayCompact
+			if !isCrowded && osfile.NoRoom(err) != nil && j.mayUseLastRoom(c) {
+				return nil
+			}
+			return err
+		})
 	})
 	if err == nil {
 		j.state.apply(c)
 		j.flushSoon()
+		j.compactIfDue()
 	}
-	if isFull := errors.Is(err, broker.ErrDiskFull); err == nil || isFull {
-		j.compactIfDue(isFull)
+	return j.log.writes.Load(), isCrowded, err
+}
+
+// compactAndWrite is write for a change that needs compactions. The running compaction may already be enough.
+func (j *Journal) compactAndWrite(topic string, c *change) (int64, error) {
+	j.maintaining.Lock()
+	defer j.maintaining.Unlock()
+	for mayCompact := true; ; mayCompact = j.compact() == nil {
+		if position, isCrowded, err := j.write(topic, c, mayCompact); !isCrowded {
+			return position, err
+		}
 	}
-	return j.log.writes.Load(), err
 }
 
 // commit is the wait that follows a publish, or another change by a user.
@@ -187,7 +208,7 @@ func (j *Journal) Close() error {
 	// On a full disk, the header may stay behind. The next Open finds the later frames all the same.
 	_ = j.advanceHeader()
 	j.mu.Lock()
-	_ = j.access(func() error { return nil })
+	_ = j.access(j.log.verifyHeader)
 	j.isClosed = true
 	if j.flushTimer != nil {
 		j.flushTimer.Stop()
@@ -206,7 +227,7 @@ func (j *Journal) access(write func() error) error {
 	}
 	err := osfile.CheckPlace(j.lock.file, j.lock.info, j.lock.absolute, j.log.size)
 	if err == nil {
-		err = j.log.verify()
+		err = j.log.verifyEnd()
 	}
 	if err == nil {
 		err = write()
@@ -220,11 +241,16 @@ func (j *Journal) access(write func() error) error {
 	return j.fail(err)
 }
 
-// locked is access for a caller that does not hold mu.
+// locked is access for the work in the background, which does not hold mu. It also checks the header.
 func (j *Journal) locked(write func() error) error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	return j.access(write)
+	return j.access(func() error {
+		if err := j.log.verifyHeader(); err != nil {
+			return err
+		}
+		return write()
+	})
 }
 
 // checkUsable fails if the journal is broken or closed. The caller holds mu.

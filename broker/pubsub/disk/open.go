@@ -86,7 +86,12 @@ func (j *Journal) open() error {
 	j.maintaining.Lock()
 	defer j.maintaining.Unlock()
 	j.compactWhileDue()
-	_ = j.advanceHeader() // a full disk must not keep subscribers from their messages
+	// A full disk must not keep subscribers from their messages.
+	_ = j.advanceHeader()
+	if len(j.state.topics) > 0 { // a converted file and a backup lack the room
+		_ = j.locked(func() error { return j.log.grow(j.wantedSize()) })
+		_ = j.syncAll()
+	}
 	return j.failure()
 }
 

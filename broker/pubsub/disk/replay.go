@@ -17,6 +17,7 @@ func replay(device wal.Device, size int64, h header) (l *log, s *state, isTorn b
 	l.enter(h.First.Offset, h.First)
 	s = newState()
 	r := frameReader{file: device, size: size}
+	var before uint32 // the checksum before the last frame
 	for {
 		at := l.run().end
 		frame, err := r.read(at)
@@ -25,6 +26,7 @@ func replay(device wal.Device, size int64, h header) (l *log, s *state, isTorn b
 		}
 		body, isIntact := wal.ReadFrame(frame, l.sum)
 		if len(body) == 0 {
+			l.dropLastJump(h, before)
 			return l, s, !isIntact, l.checkEnd(h, frame)
 		}
 		var next jump
@@ -39,11 +41,25 @@ func replay(device wal.Device, size int64, h header) (l *log, s *state, isTorn b
 		if err != nil {
 			return nil, nil, false, fmt.Errorf("the change at byte %d: %w", at, err)
 		}
+		before = l.sum
 		l.skip(frame)
 		if kind(body[0]) == jumpFrame {
 			l.enter(next.Offset, next)
 		}
 	}
+}
+
+// dropLastJump makes the log end before a jump that no frame follows, unless the header names it. An interrupted
+// compaction leaves such a jump, and on a full disk the next one needs the space that it skips.
+func (l *log) dropLastJump(h header, before uint32) {
+	if len(l.runs) == 1 || l.run().start != l.run().end || l.length-jumpSize < h.Length {
+		return
+	}
+	l.runs = l.runs[:len(l.runs)-1]
+	l.run().end -= jumpSize
+	l.length -= jumpSize
+	l.sum = before
+	l.measure()
 }
 
 func (s *state) replay(body []byte) error {

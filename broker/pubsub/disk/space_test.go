@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
+	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
 // A space is where a journal is stored. fill uses up the room, so that no file
@@ -31,6 +32,9 @@ func fillUp(r space, folder string, options disk.Options) {
 	r.free()
 	j := must(disk.Open(path, options))
 	s := newScript(1)
+	for _, journal := range []engine.Journal{j, s.memory} { // only a state that grows fills the disk
+		check(journal.CreateTopic("topic-0", engine.TopicOptions{}))
+	}
 	for range 3 {
 		if _, failed := s.makeSome(j, func(made, _ int) bool { return made == 100 }); failed > 0 {
 			panic("no room, but there is")

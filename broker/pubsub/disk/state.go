@@ -77,6 +77,32 @@ func (s *state) allows(c *change) bool {
 	return least >= 0 && p.Next <= t.end() && p.Again <= maxNumber && !hasWrongID
 }
 
+// growth returns at least the bytes that a change adds to size. The state must allow the change.
+func (s *state) growth(c *change) (bytes int64) {
+	switch c.kind {
+	case topicFrame:
+		return topicOverhead + int64(len(c.text))
+	case messageFrame:
+		for _, payload := range s.topics[c.topic].payloads[:c.removes] {
+			bytes -= messageOverhead + int64(len(payload))
+		}
+		return bytes + messageOverhead + int64(len(c.text))
+	case forgetFrame:
+		return 0
+	}
+	for _, l := range c.add {
+		bytes += deadLetterSize(c.cursor, l)
+	}
+	cursor := s.topics[c.topic].cursors[c.cursor]
+	if cursor == nil {
+		return bytes + cursorOverhead + int64(len(c.cursor.Name))
+	}
+	if len(cursor.Letters) > 0 && slices.Contains(c.drop, cursor.Letters[0].ID) { // the engine drops no other
+		bytes -= deadLetterSize(c.cursor, cursor.Letters[0])
+	}
+	return bytes
+}
+
 // apply applies a change that the state allows.
 func (s *state) apply(c *change) {
 	if c.kind == topicFrame {
@@ -117,39 +143,33 @@ func (s *state) save(t *topicState, c *change) {
 		s.size += cursorOverhead + int64(len(c.cursor.Name))
 	}
 	cursor.Progress = c.progress
-	// The engine adds only at the end, and drops only at the front. Other callers may need a copy of a lent list.
-	isLent := s.isLent
-	own := func() {
-		if isLent {
-			cursor.Letters, isLent = slices.Clone(cursor.Letters), false
-		}
-	}
+	// A snapshot may share the list, so a change anywhere but at its ends makes a new one.
 	for _, l := range c.add {
 		l = engine.DeadLetter{ID: l.ID, Offset: l.Offset, Payload: l.Payload, Attempts: l.Attempts, Error: l.Error}
+		s.drop(cursor, l.ID)
 		s.size += deadLetterSize(c.cursor, l)
-		i, exists := findDeadLetter(cursor.Letters, l.ID)
+		i, _ := findDeadLetter(cursor.Letters, l.ID)
 		if i < len(cursor.Letters) {
-			own()
+			cursor.Letters = slices.Clip(cursor.Letters)
 		}
-		if exists {
-			s.size -= deadLetterSize(c.cursor, cursor.Letters[i])
-			cursor.Letters[i] = l
-		} else {
-			cursor.Letters = slices.Insert(cursor.Letters, i, l)
-		}
+		cursor.Letters = slices.Insert(cursor.Letters, i, l)
 	}
 	for _, id := range c.drop {
-		i, exists := findDeadLetter(cursor.Letters, id)
-		if !exists {
-			continue
-		}
-		s.size -= deadLetterSize(c.cursor, cursor.Letters[i])
-		if i == 0 {
-			cursor.Letters = dropFront(cursor.Letters, 1, isLent)
-		} else {
-			own()
-			cursor.Letters = slices.Delete(cursor.Letters, i, i+1)
-		}
+		s.drop(cursor, id)
+	}
+}
+
+// drop removes a dead letter if it exists.
+func (s *state) drop(cursor *engine.KeptCursor, id int64) {
+	i, exists := findDeadLetter(cursor.Letters, id)
+	if !exists {
+		return
+	}
+	s.size -= deadLetterSize(cursor.ID, cursor.Letters[i])
+	if i == 0 {
+		cursor.Letters = dropFront(cursor.Letters, 1, s.isLent)
+	} else {
+		cursor.Letters = slices.Concat(cursor.Letters[:i], cursor.Letters[i+1:])
 	}
 }
 
