@@ -230,7 +230,7 @@ func (b *Broker) Unsubscribe(topic, name string) (bool, error) {
 // Publish appends the payload to the topic's log and returns its offset, from 0,
 // or [Absent] if the topic does not exist. It does not call handlers.
 //
-// With a file, Publish waits for the disk. Otherwise it waits only if the topic is full
+// With a file, Publish waits for the disk. It also waits if the topic is full
 // ([Retain]) and a subscription with the policy [Block] has not processed the earliest message. After
 // Options.BlockTimeout it fails with [broker.ErrTimedOut]; inside a handler, it
 // fails at once.

@@ -172,8 +172,9 @@ public final class PubSub implements AutoCloseable {
     }
 
     /**
-     * Appends the payload and returns its offset, or -1 if the topic does not exist. It waits only if the topic is
-     * full, and a subscription with {@link Policy#BLOCK} still needs the earliest message.
+     * Appends the payload and returns its offset, or -1 if the topic does not exist. With a path, it waits for the
+     * disk. It also waits if the topic is full, and a subscription with {@link Policy#BLOCK} still needs the earliest
+     * message.
      *
      * @throws TimedOutException if the topic is still full after {@link PubSubOptions#blockTimeout(Duration)}
      * @throws BrokerException if the thread is interrupted while it waits; the interrupt remains set
