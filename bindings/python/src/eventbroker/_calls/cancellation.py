@@ -49,6 +49,25 @@ def create_future(on_cancel: Callable[[], object] | None) -> asyncio.Future[None
     return future
 
 
+@cache
+def cancellable_future() -> Callable[..., Any]:
+    """Return a subclass of Future that makes a Cancellation only if it is cancelled.
+
+    It is quicker than create_future. Set its attribute task to the task that awaits it.
+    """
+
+    class Cancellable(asyncio.Future):  # type: ignore[type-arg]
+        task: object = None
+        cancellation: Cancellation | None = None
+
+        def cancel(self, msg: Any = None) -> Any:
+            self.cancellation = self.cancellation or Cancellation(self.task)
+            self.cancellation.on_cancel()
+            return super().cancel(msg)
+
+    return Cancellable
+
+
 async def acquire(limit: asyncio.Semaphore, on_cancel: Callable[[], object]) -> None:
     """Acquire the semaphore. If the wait is cancelled, call on_cancel at once."""
     if not limit.locked():
@@ -72,9 +91,9 @@ def wake(future: asyncio.Future[None]) -> None:
 class Cancellation:
     """The requests to cancel the current task during one call."""
 
-    def __init__(self) -> None:
-        """Begin without a request."""
-        self._task: Any = asyncio.current_task()
+    def __init__(self, task: object = None) -> None:
+        """Begin without a request. The default is the current task."""
+        self._task: Any = task or asyncio.current_task()
         self._requests = 0
         self._counts: dict[Any, int] = {}  # task => its cancelling() at its first request
         self._cancelled: list[_Cancelled] = []  # this task, as of the last request

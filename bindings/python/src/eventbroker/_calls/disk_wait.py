@@ -12,7 +12,8 @@ from __future__ import annotations
 
 from copy import copy
 from ctypes import byref, c_uint64
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
+from weakref import WeakValueDictionary
 
 from eventbroker._native import abi
 from eventbroker._native.constants import NO_WAIT, SYNC_LATER
@@ -21,7 +22,7 @@ from eventbroker._native.ffi import check, error_of
 from eventbroker._native.lazy import asyncio
 
 from .background_call import await_briefly
-from .cancellation import Cancellation, create_future, wake
+from .cancellation import Cancellation, cancellable_future, create_future, wake
 from .poller import Poller
 from .shield import shield_after
 
@@ -30,6 +31,10 @@ if TYPE_CHECKING:
 
 WRITE_ONLY = NO_WAIT | SYNC_LATER  # the bits for the handle of such a send
 
+# By the id of the loop, and the broker: the wait that has not begun. It is weak, because all sends
+# of a wait may be refused.
+_next_waits: WeakValueDictionary[tuple[int, int], DiskWait] = WeakValueDictionary()
+
 
 class DiskWait:
     """The wait for the sends of one iteration of the event loop to one broker."""
@@ -37,14 +42,15 @@ class DiskWait:
     @classmethod
     def of(cls, broker: int) -> DiskWait:
         """Return the wait that will cover the sends which the running task makes right now."""
-        poller = Poller.of_running_loop()
-        if (found := poller.next_disk_waits.get(broker)) is None:
-            found = poller.next_disk_waits[broker] = cls(broker)
+        loop = asyncio.get_running_loop()
+        if (found := _next_waits.get((id(loop), broker))) is None:
+            found = _next_waits[id(loop), broker] = cls(loop, broker)
         return found
 
-    def __init__(self, broker: int) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, broker: int) -> None:
         """Create the library's waiter, which does not wait yet."""
         self._broker = broker
+        self._loop = loop  # also keeps its id from being used again
         self._waiter = c_uint64()
         self._close: Callable[[c_uint64], int] = abi.event_waiter_close  # also during the exit
         self._tasks: list[asyncio.Future[None]] = []
@@ -58,31 +64,33 @@ class DiskWait:
     async def wait(self) -> None:
         """Wait for the disk. The record is published, so a cancellation is postponed."""
         if not self._is_over:
-            cancellation = Cancellation()
+            future = self._add_task()
             try:
-                await self._add_task(cancellation.on_cancel)
+                await future
             except asyncio.CancelledError as error:
+                cancellation = future.cancellation or Cancellation()
                 if not self._is_over:
                     with shield_after(asyncio.CancelledError):
-                        await await_briefly(self._add_task(None))
+                        await await_briefly(self._add_task())
                 if not self._is_over or self._error or not cancellation.postpone(error):
                     raise
         if self._error:
             raise copy(self._error)
 
-    def _add_task(self, on_cancel: Callable[[], object] | None) -> asyncio.Future[None]:
+    def _add_task(self) -> Any:
         if not self._tasks:  # the other tasks that are ready send before it begins
-            asyncio.get_running_loop().call_soon(self._begin)
-        self._tasks.append(future := create_future(on_cancel))
+            self._loop.call_soon(self._begin)
+        future = cancellable_future()(loop=self._loop)
+        future.task = asyncio.current_task(self._loop)
+        self._tasks.append(future)
         return future
 
     def _begin(self) -> None:
-        poller = Poller.of_running_loop()
-        del poller.next_disk_waits[self._broker]
+        del _next_waits[id(self._loop), self._broker]
         ready = create_future(None)
         ready.add_done_callback(self._end)
         try:
-            poller.watch(self._waiter.value, ready)
+            Poller.of_running_loop().watch(self._waiter.value, ready)
         except BaseException as error:  # such as Ctrl-C; the tasks need an outcome
             self._finish(UnknownOutcomeError(f"the wait for the disk has failed: {error!r}"))
             raise

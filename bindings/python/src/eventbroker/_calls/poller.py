@@ -6,8 +6,8 @@ import os
 from contextlib import suppress
 from ctypes import byref, c_uint64
 from math import inf
-from typing import TYPE_CHECKING, Any, ClassVar
-from weakref import WeakKeyDictionary, WeakValueDictionary, finalize, ref
+from typing import TYPE_CHECKING, ClassVar
+from weakref import WeakKeyDictionary, finalize, ref
 
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, EVENT_NO_DESCRIPTOR
@@ -58,8 +58,6 @@ class Poller:
         check(abi.event_poller(descriptor, byref(handle)))
         self._handle = handle.value
         self.calls = asyncio.Semaphore(_MAX_CALLS)
-        # By broker: the DiskWait that has not begun. It is dropped if all its sends are refused.
-        self.next_disk_waits: WeakValueDictionary[int, Any] = WeakValueDictionary()
         self._ready = (c_uint64 * _MAX_READY)()
         self._waiting: dict[int, set[asyncio.Future[None]]] = {}
 
