@@ -76,7 +76,7 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 	if err != nil {
 		return err
 	}
-	defer c.Close(context.Background())
+	defer func() { _ = c.Close(context.Background()) }() // it only reads
 	defer c.users.Done()
 	now := time.Now()
 	return c.withSnapshot(c.store.metered(read), func(local *localState, sessions int) error {
