@@ -25,7 +25,7 @@ var idioms = map[string]string{
 
 	`Broker\.(NewService|ReportUnhandled|\w+With\w*Warning)`: "for the bindings, which run handlers and log",
 	`\w+\.(JoinWithin|MaxRecord)`:                            "for the bindings, whose buffers have a fixed size",
-	`\w+\.StartSend\w*|Consumer\.Wait`:                       "for the bindings' event loops",
+	`\w+\.(StartSend\w*|AwaitSends)|Consumer\.Wait`:          "for the bindings' event loops",
 	`Topic\.JoinNew|Consumer\.(Clone|Hurry|NextRebalance)`:   "parts of a service, which the C interface has, too",
 }
 
