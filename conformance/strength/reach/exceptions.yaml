@@ -37,6 +37,7 @@ python:
   test_an_idle_wait_makes_no_calls: [_calls/sleep.py, "member.py repeat:"]
   test_waits_let_other_greenlets_run: [_calls/wait.py]
   test_a_publish_wakes_a_task: [poller.py, time_budget.py]
+  test_without_a_sync_no_send_waits: [not owner._syncs]
   test_a_send_is_withdrawn: [cancellation.py, shield.py, def withdraw(), "sending.py _withdraw:"]
   test_cancels_and_sends_of_other_ids_go_together: # the concurrent cases on python-async-file run these, too
     [send_queue.py, merged_batch.py, ordered_call.py, MergedBatch(, needs_room_by, "sending.py batch_kind:",
