@@ -62,6 +62,8 @@ cpp:
   NextRebalance: [next_rebalance]
   TopicJoins: ["topic.hpp join:"]
   Connect: [Owner &&owner]
+  CloseThrowsIfTheFileIsGone: ["event.hpp try_close_event_broker: if"]
+  ADestructorPrintsThatTheFileIsGone: ["event.hpp close_event_broker: if"]
   ABorrowerDoesNotCallHandlers: ["pubsub.hpp PubSub:", "pubsub.hpp close:"]
   RestoresTheState: [options.path]
   BatchesOutliveTheirRecords: [batches.hpp operator]
