@@ -4,7 +4,7 @@ import "sort"
 
 // A loss of power takes the last calls of a file, and later records then get the same offsets. So no worker may see a
 // record before the disk has the call that gave the record its offset (FI-03). That call can be a send, but also a take
-// that finds a delayed record due, or a settlement that makes room. So the partition itself notes each such call.
+// that finds a delayed record due, or a settlement that makes room. So each append to a partition leaves a mark.
 
 // appendMarks has a mark for each call of a file that has appended to a partition, the oldest first. It is no part of
 // the state. It stays short, because each checkpoint replaces the whole broker.
@@ -21,12 +21,8 @@ func (r *Replicated) markAppend(p *partition) {
 		return
 	}
 	marks := r.appends[p]
-	if marks == nil {
-		marks = new(appendMarks)
-		r.appends[p] = marks
-	}
-	if n := len(*marks); n == 0 || (*marks)[n-1].position != r.call.Position {
-		*marks = append(*marks, appendMark{r.call.Position, p.end()})
+	if n := len(marks); n == 0 || marks[n-1].position != r.call.Position {
+		r.appends[p] = append(marks, appendMark{r.call.Position, p.end()})
 	}
 	r.hasAppended = true
 }
@@ -37,11 +33,7 @@ func (r *Replicated) HasAppended() bool { return r.hasAppended }
 // AppendedAt returns the position of the call that gave a record of [Call.Topic] its offset. It returns 0 for a record
 // that the broker had when it was restored.
 func (r *Replicated) AppendedAt(partition int, offset int64) int64 {
-	found := r.appends[&r.topic.partitions[partition]]
-	if found == nil {
-		return 0
-	}
-	marks := *found
+	marks := r.appends[&r.topic.partitions[partition]]
 	later := sort.Search(len(marks), func(i int) bool { return marks[i].offset > offset })
 	if later == 0 {
 		return 0

@@ -32,5 +32,5 @@ func TestAppendedAt(t *testing.T) {
 		assert.Equal(t, want, r.AppendedAt(0, int64(offset)), "offset %d", offset)
 	}
 	assert.Zero(t, r.AppendedAt(1, 0), "another partition")
-	assert.Len(t, *r.appends[&r.topic.partitions[0]], 3, "a batch has one mark")
+	assert.Len(t, r.appends[&r.topic.partitions[0]], 3, "a batch has one mark")
 }
