@@ -60,9 +60,13 @@ func TestWithoutWaiting(t *testing.T) {
 		},
 		"a sync that hangs": func(r rig) func() {
 			r.disk.mu.Lock()
-			go func() { _ = r.c.sync() }()
+			synced := make(chan error)
+			go func() { synced <- r.c.sync() }()
 			eventually(t, "the sync has taken long", r.c.disk.mayBlock)
-			return r.disk.mu.Unlock
+			return func() {
+				r.disk.mu.Unlock()
+				assert.NoError(t, <-synced) // Close does not wait for a sync that no call has begun
+			}
 		},
 		"a slow disk": func(r rig) func() {
 			r.disk.locked(func() { r.disk.observe = func(diskOp) { time.Sleep(slowAccess) } })
